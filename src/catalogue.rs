@@ -17,7 +17,9 @@ pub use faultline_kit::{
     RuleText, Rulebook, Run, Running, SWITCH, Scenario, Setup, Study, Variant, VariantKind,
     Witness, check_live_param, run_until, say_why,
 };
-pub use faultline_play_core::compare::pairs::{Aspect, Measure, PAIRS, Pair, Story, find_pair};
+pub use faultline_play_core::analysis::compare::pairs::{
+    Aspect, Measure, PAIRS, Pair, Story, find_pair,
+};
 
 pub use faultline_breaker as breaker;
 pub use faultline_bulkhead as bulkhead;

@@ -6,7 +6,7 @@ use serde::Serialize;
 
 use faultline_course::lesson::{self, AssignmentChecks, Card, CheckReport, Failure, GoalReport};
 use faultline_kit::catalogue;
-use faultline_play_core::link::Link;
+use faultline_play_core::share::link::Link;
 use faultline_sim::program::ProgramError;
 
 use super::{ExitStatus, RunArgs, display_name, format_located_error, read_text};

@@ -7,7 +7,7 @@ use clap::Args;
 use serde::Serialize;
 
 use faultline_kit::words::format_list;
-use faultline_play_core::causes::{Answer, Experiment, Question, Row, Verdict};
+use faultline_play_core::analysis::causes::{Answer, Experiment, Question, Row, Verdict};
 use faultline_play_core::jobs::RunningTask;
 use faultline_play_core::{Limits, ProblemKind, STEPS_MAX, Session, run_script};
 

@@ -3,8 +3,8 @@
 use std::io::{self, Write};
 
 use faultline_kit::catalogue;
-use faultline_play_core::compare::pairs::{PAIRS, find_pair};
-use faultline_play_core::compare::{Comparison, Figure, Request, Sweep};
+use faultline_play_core::analysis::compare::pairs::{PAIRS, find_pair};
+use faultline_play_core::analysis::compare::{Comparison, Figure, Request, Sweep};
 use faultline_play_core::script::lab_named;
 
 use super::{CompareArgs, ExitStatus, read_text};

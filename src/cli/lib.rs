@@ -45,8 +45,8 @@ use std::process::ExitCode;
 use clap::{Args, Parser, Subcommand};
 
 use faultline_kit::catalogue;
+use faultline_play_core::analysis::search::RUNS;
 use faultline_play_core::script::{TEXT_MAX, condition_errors};
-use faultline_play_core::search::RUNS;
 use faultline_play_core::{Limits, Script, ScriptError};
 
 pub use faultline_server as server;

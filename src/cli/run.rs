@@ -8,11 +8,11 @@ use serde::Serialize;
 
 use faultline_course::lesson;
 use faultline_kit::{Definition, Lab, Run, catalogue};
-use faultline_play_core::export::{Exporter, FORMATS};
-use faultline_play_core::headline::CheckedHeadline;
-use faultline_play_core::narrate::{Narrator, PRINT_RULE};
+use faultline_play_core::analysis::tracing::{TraceLog, write_otlp, write_otlp_lines};
+use faultline_play_core::explain::headline::CheckedHeadline;
+use faultline_play_core::explain::narrate::{Narrator, PRINT_RULE};
 use faultline_play_core::script::{self, Finding};
-use faultline_play_core::tracing::{TraceLog, write_otlp, write_otlp_lines};
+use faultline_play_core::share::export::{Exporter, FORMATS};
 use faultline_play_core::{
     Limits, Outcome, Problem, ProblemKind, Script, ScriptError, watch_script,
 };
@@ -359,7 +359,12 @@ fn print_summary(
 /// Prints the progress of each fault, the number of requests with each outcome, and any lasting damage.
 fn print_verdicts(scene: &Scene, out: &mut impl Write) -> io::Result<()> {
     for fault in &scene.faults {
-        writeln!(out, "Fault {}, {}.", fault.id.0, faultline_play_core::strip::describe(fault))?;
+        writeln!(
+            out,
+            "Fault {}, {}.",
+            fault.id.0,
+            faultline_play_core::explain::strip::describe(fault)
+        )?;
     }
     if scene.faults.len() > 1 && !scene.failures.is_empty() {
         writeln!(

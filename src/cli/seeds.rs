@@ -6,7 +6,7 @@ use std::io::{self, Write};
 use serde::Serialize;
 
 use faultline_kit::Setup;
-use faultline_play_core::batch::{
+use faultline_play_core::analysis::batch::{
     Batch, Buckets, Curves, Distribution, Measure, RunResult, Sweep, figures, setup_difference,
 };
 use faultline_play_core::{Limits, Script, script};

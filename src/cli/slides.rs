@@ -7,7 +7,7 @@ use std::path::Path;
 use faultline_draw::slides::{
     Moments, PICTURES_MAX, Picture, Slide, caption_series, captions, pictures, series,
 };
-use faultline_play_core::export::zip;
+use faultline_play_core::share::export::zip;
 use faultline_play_core::{Script, Session};
 use faultline_sim::{Span, Time};
 

@@ -13,10 +13,10 @@
 mod validate;
 
 use faultline_kit::Lab;
-use faultline_play_core::compare::pairs::find_pair;
-use faultline_play_core::embed::{Embed, Ui};
-use faultline_play_core::link::{Link, Reader, encode, pairs, read_actions, unpack};
+use faultline_play_core::analysis::compare::pairs::find_pair;
 use faultline_play_core::script::{self, Script, ScriptError};
+use faultline_play_core::share::embed::{Embed, Ui};
+use faultline_play_core::share::link::{Link, Reader, encode, pairs, read_actions, unpack};
 
 use crate::lesson::{self, Button};
 use crate::practice;

@@ -2,9 +2,10 @@
 //! highlights.
 
 use faultline_kit::Lab;
-use faultline_play_core::embed::messages::{LENGTH_MAX, NAMESPACE, Notice, VERSION};
-use faultline_play_core::words::format_metric;
-use faultline_play_core::{Session, labels};
+use faultline_play_core::Session;
+use faultline_play_core::explain::labels;
+use faultline_play_core::explain::words::format_metric;
+use faultline_play_core::share::embed::messages::{LENGTH_MAX, NAMESPACE, Notice, VERSION};
 use faultline_sim::{Condition, Metric, NodeId, Scene, tr};
 use serde_json::{Map, Value, json};
 

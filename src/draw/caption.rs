@@ -1,9 +1,9 @@
 //! The caption next to a node on the ring: at most two lines, shortened to fit the available space.
 
 use faultline_kit::Lab;
-use faultline_play_core::labels::{has_name, note_with_names};
-use faultline_play_core::narrate::capitalized;
-use faultline_play_core::words::{SceneExt, cropped, describe_field};
+use faultline_play_core::explain::labels::{has_name, note_with_names};
+use faultline_play_core::explain::narrate::capitalized;
+use faultline_play_core::explain::words::{SceneExt, cropped, describe_field};
 use faultline_sim::language::translate;
 use faultline_sim::view::{DeliveryOutcome, SceneNode};
 use faultline_sim::{Condition, Look, Scene, Value, language, tr};

@@ -1,6 +1,6 @@
 //! Chooses the captions of the fault chain so that it fits on one line.
 
-use faultline_play_core::chain::IncidentStep;
+use faultline_play_core::explain::chain::IncidentStep;
 use faultline_sim::faults::FaultStage;
 
 use crate::stage::text_metrics;

@@ -5,7 +5,7 @@ use faultline_sim::{NodeId, Scene};
 
 use super::ring::{Point, Rect, Ring, line, offset_sideways};
 use super::traffic::place_label;
-use faultline_play_core::words::link_differences;
+use faultline_play_core::explain::words::link_differences;
 
 /// A positioned label on a link.
 #[derive(Clone, Debug, PartialEq)]

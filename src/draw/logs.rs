@@ -1,6 +1,6 @@
 //! The table next to the ring, which shows the latest writes in each node's log, aligned by index.
 
-use faultline_play_core::words::cropped;
+use faultline_play_core::explain::words::cropped;
 use faultline_sim::panel::LogEntry;
 use faultline_sim::view::SceneNode;
 use faultline_sim::{Condition, Look, NodeId, Panel, Scene};

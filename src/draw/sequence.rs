@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use faultline_kit::Lab;
-use faultline_play_core::labels;
-use faultline_play_core::narrate::capitalized;
-use faultline_play_core::words::format_kind;
+use faultline_play_core::explain::labels;
+use faultline_play_core::explain::narrate::capitalized;
+use faultline_play_core::explain::words::format_kind;
 use faultline_sim::faults::FaultStage;
 use faultline_sim::language::translate;
 use faultline_sim::view::Envelope;

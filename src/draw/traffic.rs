@@ -13,8 +13,8 @@ use super::pills::{Pill, place_pills_with_backlogs};
 use super::ring::{Point, Rect, Ring, Seat, message_path};
 use super::stage::text_metrics;
 use faultline_picture::is_queued;
-use faultline_play_core::labels;
-use faultline_play_core::words::{SceneExt, format_kind, format_span, initials};
+use faultline_play_core::explain::labels;
+use faultline_play_core::explain::words::{SceneExt, format_kind, format_span, initials};
 
 /// If at least this many messages travel in one direction of a link, they are drawn as a flow instead of individually.
 const MIN_MESSAGES_FOR_FLOW: usize = 5;

@@ -6,13 +6,13 @@ use faultline_sim::{Audience, InputError, Scene, Service, Span, StepIndex, langu
 
 use crate::RunEdit;
 use crate::Session;
-use crate::chain::stage_title;
-use crate::compare::{Comparison, Reversal};
-use crate::headline::{CheckedHeadline, CountText, user_noun};
-use crate::labels::{fault_label, note_with_names};
-use crate::press::Presses;
-use crate::strip::strip_row;
-use crate::words::format_span;
+use crate::analysis::compare::{Comparison, Reversal};
+use crate::explain::chain::stage_title;
+use crate::explain::headline::{CheckedHeadline, CountText, user_noun};
+use crate::explain::labels::{fault_label, note_with_names};
+use crate::explain::press::Presses;
+use crate::explain::strip::strip_row;
+use crate::explain::words::format_span;
 
 /// One step of the chain.
 #[derive(Clone, Debug, PartialEq)]

@@ -8,12 +8,24 @@
 //! * **clock**: the playback time. It is the time of the last step, or a time between that step and the next.
 //! * **run**: one history, from the start to the latest time reached. Acting in the past forks a new run.
 //!
+//! # Modules
+//!
+//! | module | purpose |
+//! |---|---|
+//! | [`script`] | the text form of a run, and its interpreter |
+//! | [`explain`] | everything that puts a run into words |
+//! | [`analysis`] | comparisons, searches and other results of many runs |
+//! | [`share`] | links, frames, and files |
+//! | [`jobs`] | long computations on several threads |
+//! | [`program`] | data for the program editor |
+//! | [`diagnostics`] | benchmarks and the self-test |
+//!
 //! # Example
 //!
 //! Input is parsed leniently, in whatever form people type or paste it:
 //!
 //! ```
-//! use faultline_play_core::link;
+//! use faultline_play_core::share::link;
 //! use faultline_play_core::script::values;
 //! use faultline_sim::{NodeId, Time};
 //!
@@ -30,78 +42,37 @@
 //!
 //! | input | functions |
 //! |---|---|
-//! | a file or pasted text | [`import::import`], then [`import::Import::review`] once its lab is loaded |
-//! | a URL | [`link::place`], [`link::pairs`], [`link::unpack`], [`link::Link::read`] |
+//! | a file or pasted text | [`share::import::import`], then [`share::import::Import::review`] once its lab is loaded |
+//! | a URL | [`share::link::place`], [`share::link::pairs`], [`share::link::unpack`], [`share::link::Link::read`] |
 //! | a lab's name | [`script::lab_named`] |
 //! | a value in a form field | [`script::values`], which has a function for each type of value |
 //!
-//! [`Session::shared`] and [`link::Link::short_hash`] turn a run into a link with all its past and pending actions.
+//! [`Session::shared`] and [`share::link::Link::short_hash`] turn a run into a link with all its past and pending actions.
 //!
 //! The script parser and the script runner are public but hidden: `faultline-course` builds lessons on them.
 
-pub mod announce;
-pub mod batch;
-pub mod bench;
-#[doc(hidden)]
-pub mod causes;
-pub mod chain;
-#[cfg(test)]
-mod chip_tests;
-pub mod compare;
+pub mod analysis;
 mod compat;
-pub mod embed;
-pub mod export;
-#[doc(hidden)]
-pub mod faults;
-mod finder;
-pub mod glossary;
-pub mod headline;
-mod history;
-pub mod import;
+pub mod diagnostics;
+pub mod explain;
 pub mod jobs;
-pub mod labels;
-pub mod link;
-mod marks;
-pub mod messages;
-#[doc(hidden)]
-pub mod moments;
-pub mod narrate;
-pub mod orders;
-pub mod placeholders;
-pub mod press;
 pub mod program;
-#[doc(hidden)]
-pub mod runner;
-mod samples;
 pub mod script;
-mod script_progress;
-#[doc(hidden)]
-pub mod script_runner;
-#[cfg(test)]
-mod script_runner_tests;
-pub mod search;
-pub mod selftest;
 mod session;
-#[cfg(test)]
-mod session_tests;
-#[doc(hidden)]
-pub mod story;
-pub mod strip;
+pub mod share;
 #[cfg(test)]
 mod testing;
-pub mod tracing;
-pub mod words;
 
 pub use faultline_rulebook::{listing, sources};
-pub use finder::{Finder, LogFilter};
-pub use history::Recorded;
-pub use marks::{Mark, MarkKind, Marks};
-pub use runner::{Limits, Outcome, run_script, watch_script};
-pub use samples::{METRICS_MAX, Samples};
+pub use script::run::{Limits, Outcome, run_script, watch_script};
+pub use script::runner::{FIRINGS_MAX, Problem, ProblemKind};
 pub use script::{Script, ScriptError};
-pub use script_runner::{FIRINGS_MAX, Problem, ProblemKind};
 #[doc(hidden)]
 pub use session::Segment;
+pub use session::finder::{Finder, LogFilter};
+pub use session::history::Recorded;
+pub use session::marks::{Mark, MarkKind, Marks};
+pub use session::samples::{METRICS_MAX, Samples};
 pub use session::{
     ActionFilter, ActionResult, CHANGE_MAX, Chip, ChipEdit, EditResult, ExpectationResult, Halt,
     MoveResult, Origin, REPLAY_MAX, RUNS_MAX, Rhythm, RunEdit, RunId, RunTab, STEPS_MAX,

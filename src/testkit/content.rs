@@ -7,7 +7,7 @@ use std::path::Path;
 
 use faultline_draw::Ring;
 use faultline_kit::{Definition, Lab, Setup, VariantKind, Witness};
-use faultline_play_core::narrate::Narrator;
+use faultline_play_core::explain::narrate::Narrator;
 use faultline_play_core::{Limits, Outcome, Script, run_script, watch_script};
 use faultline_sim::{Cause, NodeId, Time};
 

@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use faultline_play_core::causes::{Experiment, Harm, Question};
-use faultline_play_core::chain::incident_chain;
-use faultline_play_core::faults::Fault;
-use faultline_play_core::headline::{CheckedHeadline, false_claims};
+use faultline_play_core::analysis::causes::{Experiment, Harm, Question};
+use faultline_play_core::explain::chain::incident_chain;
+use faultline_play_core::explain::faults::Fault;
+use faultline_play_core::explain::headline::{CheckedHeadline, false_claims};
+use faultline_play_core::explain::press::Presses;
 use faultline_play_core::jobs::RunningTask;
-use faultline_play_core::press::Presses;
 use faultline_play_core::{Limits, REPLAY_MAX, Script, Session, watch_script};
 use faultline_sim::faults::FaultStage;
 use faultline_sim::{Scene, Span};

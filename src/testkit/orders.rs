@@ -3,7 +3,7 @@
 
 use faultline_kit::Setup;
 use faultline_play_core::Script;
-use faultline_play_core::orders::{Conclusion, OrderSearch};
+use faultline_play_core::analysis::orders::{Conclusion, OrderSearch};
 use faultline_sim::orders::{Bounds, Search, System};
 
 /// Parses a setup.

@@ -8,7 +8,7 @@ use faultline_draw::stage::{
 };
 use faultline_kit::{Lab, Setup};
 use faultline_picture::{Layout, subject_of};
-use faultline_play_core::search::{Attack, attack};
+use faultline_play_core::analysis::search::{Attack, attack};
 use faultline_play_core::{STEPS_PER_MOVE_MAX, Script, Session};
 use faultline_sim::{Condition, Scene, Span, Standing, Time};
 

@@ -1,7 +1,7 @@
 //! Generates each of a lab's random runs once, and applies the checks of several modules to it.
 
 use faultline_kit::Run;
-use faultline_play_core::search::{Attack, attack};
+use faultline_play_core::analysis::search::{Attack, attack};
 use faultline_play_core::{Limits, watch_script};
 use faultline_sim::{Span, Step};
 

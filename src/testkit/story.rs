@@ -4,9 +4,9 @@ use std::path::Path;
 
 use faultline_kit::headline::Facts;
 use faultline_play_core::Session;
-use faultline_play_core::headline::CheckedHeadline;
-use faultline_play_core::moments::Moments;
-use faultline_play_core::story::{NextMove, Story, StoryProgress};
+use faultline_play_core::explain::headline::CheckedHeadline;
+use faultline_play_core::explain::moments::Moments;
+use faultline_play_core::explain::story::{NextMove, Story, StoryProgress};
 use faultline_sim::{Fact, Span, Time};
 
 use crate::cases::{SECTION_MARK, recording};

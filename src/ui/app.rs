@@ -8,9 +8,9 @@ use faultline_course::lesson;
 use faultline_course::outage::incident;
 use faultline_course::practice;
 use faultline_kit::Lab;
-use faultline_play_core::compare::pairs::find_pair;
-use faultline_play_core::link::{is_packed, unpack};
-use faultline_play_core::narrate::capital;
+use faultline_play_core::analysis::compare::pairs::find_pair;
+use faultline_play_core::explain::narrate::capital;
+use faultline_play_core::share::link::{is_packed, unpack};
 use faultline_sim::language::translate;
 use faultline_sim::{msg, tr};
 

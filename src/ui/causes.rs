@@ -8,9 +8,9 @@ use yew::prelude::{Callback, Component, Context, Html, MouseEvent, Properties, h
 
 use faultline_draw::timeline::TimeScale;
 use faultline_kit::words::format_list;
-use faultline_play_core::causes::{Answer, Experiment, Question, Row};
+use faultline_play_core::analysis::causes::{Answer, Experiment, Question, Row};
+use faultline_play_core::explain::words::format_span;
 use faultline_play_core::jobs::RunningTask;
-use faultline_play_core::words::format_span;
 use faultline_play_core::{Script, Session};
 use faultline_sim::{Time, tr};
 

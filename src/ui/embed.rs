@@ -16,10 +16,10 @@ use web_sys::{Element, Event, HtmlAnchorElement};
 use yew::prelude::{Callback, FocusEvent, Html, MouseEvent, PointerEvent, html};
 
 use faultline_course::lesson::Spotlight;
-use faultline_play_core::compare::pairs::find_pair;
-use faultline_play_core::embed::messages::Grade;
-use faultline_play_core::embed::options::{Action, Control, LOCKED, Open, Part};
-use faultline_play_core::embed::{Embed, Keys, ParsedOptions, Public, Ui};
+use faultline_play_core::analysis::compare::pairs::find_pair;
+use faultline_play_core::share::embed::messages::Grade;
+use faultline_play_core::share::embed::options::{Action, Control, LOCKED, Open, Part};
+use faultline_play_core::share::embed::{Embed, Keys, ParsedOptions, Public, Ui};
 use faultline_play_core::{ActionFilter, ExpectationResult, Recorded, Session};
 use faultline_sim::language::translate;
 use faultline_sim::{Input, StepIndex, Time, tr};

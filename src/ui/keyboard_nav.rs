@@ -3,7 +3,7 @@
 use faultline_draw::stage::Request;
 use faultline_draw::{Ring, Seat};
 use faultline_kit::Lab;
-use faultline_play_core::words::{SceneExt, describe_link, describe_node};
+use faultline_play_core::explain::words::{SceneExt, describe_link, describe_node};
 use faultline_sim::view::SceneLink;
 use faultline_sim::{Cause, Condition, Input, MsgId, NodeId, Scene, Step, msg, tr};
 

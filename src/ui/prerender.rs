@@ -10,8 +10,8 @@ use yew::prelude::{Callback, Html, Properties, component, html};
 use faultline_draw::slides;
 use faultline_draw::stage::{Paint, Priority, fit_to_area, svg};
 use faultline_kit::{Lab, catalogue};
-use faultline_play_core::headline::CheckedHeadline;
-use faultline_play_core::story::Story;
+use faultline_play_core::explain::headline::CheckedHeadline;
+use faultline_play_core::explain::story::Story;
 use faultline_sim::Scene;
 
 use crate::home::{self, HomeProps};

@@ -5,8 +5,10 @@ use faultline_course::lesson::outline;
 use faultline_course::outage::{pack_text, unpack_text};
 use faultline_kit::catalogue;
 use faultline_kit::{Lab, Listing, Scenario, Setup};
-use faultline_play_core::link::{Link, Look, Reader, Reading, other_version, pairs, read_actions};
 use faultline_play_core::script::{Script, read_with};
+use faultline_play_core::share::link::{
+    Link, Look, Reader, Reading, other_version, pairs, read_actions,
+};
 use faultline_sim::StepIndex;
 use faultline_sim::language::translate;
 
@@ -263,7 +265,7 @@ pub const PAGE_ME_HASH: &str = "/page-me";
 
 /// Returns the route of that form for the user's own design.
 pub fn page_me_hash(design: &str) -> String {
-    format!("{PAGE_ME_HASH}?text={}", faultline_play_core::link::encode(design))
+    format!("{PAGE_ME_HASH}?text={}", faultline_play_core::share::link::encode(design))
 }
 
 /// Returns the route of a lab's tile in the course.

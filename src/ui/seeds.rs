@@ -7,9 +7,11 @@ mod form;
 mod tables;
 
 use faultline_kit::{Lab, Study};
-use faultline_play_core::batch::{Batch, BatchPart, Chart, Curves, Distribution, Measure};
+use faultline_play_core::analysis::batch::{
+    Batch, BatchPart, Chart, Curves, Distribution, Measure,
+};
+use faultline_play_core::explain::narrate::capital;
 use faultline_play_core::jobs::run_serialized;
-use faultline_play_core::narrate::capital;
 use faultline_play_core::script;
 use faultline_sim::language::translate;
 use faultline_sim::{tr, trn};

@@ -9,7 +9,7 @@ mod widgets;
 use faultline_course::package::Lessons;
 use faultline_draw::slides::{Slide, caption_series, has_captions, series};
 use faultline_play_core::Session;
-use faultline_play_core::link::{Link, Look};
+use faultline_play_core::share::link::{Link, Look};
 use faultline_sim::{StepIndex, Time, tr};
 use web_sys::File;
 use yew::prelude::{Callback, Html, html};

@@ -10,7 +10,7 @@ use faultline::play::Session;
 use faultline_build::{font, shell};
 use faultline_language::markup::escape_html;
 use faultline_picture::{Layout, fit_to_area_with_names, svg};
-use faultline_play_core::story::{Story, StoryProgress};
+use faultline_play_core::explain::story::{Story, StoryProgress};
 
 const HEAD: &str = "<!doctype html><html lang=en><meta charset=utf-8><title>Pictures</title><style>\
     @font-face { font-family: Inter; font-weight: 100 900; src: url(inter.woff2) }\

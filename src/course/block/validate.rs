@@ -1,8 +1,8 @@
 //! Checks a block, and the prose that refers to it, against its lab.
 
 use faultline_kit::Lab;
-use faultline_play_core::compare;
-use faultline_play_core::compare::pairs::find_pair;
+use faultline_play_core::analysis::compare;
+use faultline_play_core::analysis::compare::pairs::find_pair;
 use faultline_play_core::script::{self, ScriptError};
 
 use super::{Block, Kind, error_in_line};

@@ -4,8 +4,8 @@
 use std::sync::Arc;
 
 use faultline_kit::catalogue;
+use faultline_play_core::analysis::search::DesignTrial;
 use faultline_play_core::jobs::{Job, Task, pause};
-use faultline_play_core::search::DesignTrial;
 use serde::{Deserialize, Serialize};
 
 use super::check_run::{CheckRun, RunResult};

@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use faultline_kit::{Run, say_why};
-use faultline_play_core::placeholders::expand_placeholders;
-use faultline_play_core::runner::{PlaybackEvent, ScriptPlayer};
+use faultline_play_core::analysis::search::DesignTrial;
+use faultline_play_core::explain::placeholders::expand_placeholders;
+use faultline_play_core::script::run::{PlaybackEvent, ScriptPlayer};
 use faultline_play_core::script::{Action, Script, condition_errors};
-use faultline_play_core::search::DesignTrial;
 use faultline_play_core::{ActionFilter, Halt, Limits, ProblemKind, Recorded, RunId, Session};
 use faultline_sim::language::{in_english, translate};
 use faultline_sim::{Input, NodeId, Span, StepIndex, Time, tr};
@@ -379,7 +379,7 @@ impl Attempt {
         let earlier = self.initial_run.violations().iter().find(|it| goal.proof.is_failed_by(it));
         let event = event.or_else(|| {
             let it = earlier?;
-            let why = faultline_play_core::labels::note_with_names(session.lab(), &it.why);
+            let why = faultline_play_core::explain::labels::note_with_names(session.lab(), &it.why);
             Some((it.step, timed_event(it.time, &why)))
         });
         let reason = self

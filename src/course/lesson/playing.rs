@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::sync::Arc;
 
-use faultline_play_core::placeholders::expand_placeholders;
+use faultline_play_core::explain::placeholders::expand_placeholders;
 use faultline_play_core::script::{Condition, Script, Trigger};
 use faultline_play_core::{ActionFilter, Session};
 use faultline_sim::language::translate;

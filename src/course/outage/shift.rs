@@ -8,9 +8,9 @@ use std::fmt;
 use std::rc::Rc;
 
 use faultline_kit::Run;
-use faultline_play_core::runner::{PlaybackEvent, Recording, process_next_due};
+use faultline_play_core::script::run::{PlaybackEvent, Recording, process_next_due};
+use faultline_play_core::script::runner::ScriptRunner;
 use faultline_play_core::script::{Action, Line, Script, Trigger};
-use faultline_play_core::script_runner::ScriptRunner;
 use faultline_play_core::{Limits, Recorded};
 use faultline_sim::requests::OutcomeCounts;
 use faultline_sim::{Input, Ppm, Span, StepIndex, Time, tr};

@@ -1,6 +1,6 @@
 //! Packages lessons and challenges. Each has its own page and result, and all share one copy of the program.
 
-use faultline_play_core::export::zip;
+use faultline_play_core::share::export::zip;
 use faultline_sim::language::markup::escape_html;
 
 use super::manifests::{self, LaunchableUnit};

@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use faultline_kit::{Lab, Run};
-use faultline_play_core::runner::{PlaybackEvent, ScriptPlayer};
+use faultline_play_core::script::run::{PlaybackEvent, ScriptPlayer};
 use faultline_play_core::{Limits, Script};
 use faultline_sim::practice::Facts;
 use faultline_sim::rng::{Purpose, Rng};

@@ -10,7 +10,7 @@ use crate::{
     loss_label_and_fraction, loss_position, message_path, stage_label, traffic, zigzag,
 };
 use faultline_kit::Lab;
-use faultline_play_core::words::SceneExt;
+use faultline_play_core::explain::words::SceneExt;
 use faultline_sim::view::{Flight, SceneNode};
 use faultline_sim::{Cause, Condition, Look, NodeId, Scene, Step, Time, Topic};
 

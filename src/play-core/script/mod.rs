@@ -36,7 +36,14 @@ mod normalize;
 pub mod parse;
 mod party;
 mod predicate;
+pub(crate) mod progress;
 mod retarget;
+#[doc(hidden)]
+pub mod run;
+#[doc(hidden)]
+pub mod runner;
+#[cfg(test)]
+mod runner_tests;
 #[doc(hidden)]
 pub mod setup;
 #[doc(hidden)]

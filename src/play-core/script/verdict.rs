@@ -184,7 +184,8 @@ impl VerdictCondition {
             VerdictCondition::AnyFaultAtStage(_)
             | VerdictCondition::FaultAtStage(..)
             | VerdictCondition::FaultCount(_) => {
-                let rows: Vec<String> = run.faults().iter().map(crate::strip::describe).collect();
+                let rows: Vec<String> =
+                    run.faults().iter().map(crate::explain::strip::describe).collect();
                 match rows.is_empty() {
                     true => "there is no fault".into(),
                     false => format!("the strip shows {}", rows.join("; ")),

@@ -3,10 +3,10 @@
 use faultline_sim::{Cause, Input, InputError, StepIndex, Time, msg, tr};
 
 use super::{ActionResult, Fork, Origin, RUNS_MAX, RunEdit, RunId, SavedRun, Session, UndoTarget};
-use crate::history::Recorded;
-use crate::runner::has_event_due_now;
+use crate::script::run::has_event_due_now;
+use crate::script::runner as script_runner;
 use crate::script::{self, Action, Template};
-use crate::script_runner;
+use crate::session::history::Recorded;
 
 impl Session {
     /// Applies an input at the current position. If that position is before the end of the run, this forks a new run

@@ -8,7 +8,7 @@ use faultline_sim::language::join_sentences;
 use faultline_sim::{Cause, Step, StepIndex, trn};
 
 use super::{Session, WhyLink};
-use crate::marks::{Mark, MarkKind};
+use crate::session::marks::{Mark, MarkKind};
 
 /// Maximum number of steps that "Why?" follows back.
 const CAUSAL_CHAIN_STEPS_MAX: usize = 1_000;

@@ -16,9 +16,9 @@ use super::{
     ActionResult, Chip, ChipEdit, EditResult, Halt, RejectedAction, RunEdit, RunId, Session,
     UndoTarget,
 };
-use crate::history::Recorded;
-use crate::press::Press;
+use crate::explain::press::Press;
 use crate::script::{Action, TIME_MAX, Template};
+use crate::session::history::Recorded;
 use crate::{Problem, ProblemKind};
 
 /// A chip and the data needed to reapply its action.

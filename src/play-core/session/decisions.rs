@@ -5,7 +5,7 @@ use std::panic::Location;
 use faultline_sim::{Span, StepIndex, Time};
 
 use super::{STEPS_PER_MOVE_MAX, Session};
-use crate::runner::{PlaybackEvent, Recording, process_next_due};
+use crate::script::run::{PlaybackEvent, Recording, process_next_due};
 
 /// Maximum simulated time to look ahead for a firing.
 const LOOKAHEAD: Span = Span::from_secs(60);

@@ -1,7 +1,7 @@
 //! Generalizes a run into a script that also works with other seeds and settings.
 
-use crate::history::Recorded;
 use crate::script::{Action, Condition, Line, Script, Template, Trigger, read_action};
+use crate::session::history::Recorded;
 use faultline_sim::{Input, NodeId, Time};
 
 use super::{REPLAY_MAX, Session};

@@ -4,20 +4,28 @@ mod action_filter;
 mod actions;
 mod causes;
 mod changes;
+#[cfg(test)]
+mod chip_tests;
 mod chips;
 mod decisions;
 mod director;
 mod edit;
 mod export;
+pub(crate) mod finder;
 mod generalize;
 mod guided;
+pub(crate) mod history;
+pub(crate) mod marks;
 mod moves;
 mod origins;
 mod outcome;
 mod pacing;
 mod runs;
+pub(crate) mod samples;
 mod seek;
 mod tempo;
+#[cfg(test)]
+mod tests;
 mod undo;
 
 use std::ops::Range;
@@ -27,13 +35,13 @@ use faultline_kit::{Lab, Run, Setup};
 use faultline_sim::view::Envelope;
 use faultline_sim::{Input, Metric, NodeId, Scene, Service, Step, StepIndex, Time};
 
-use super::history::{History, Recorded};
-use super::marks::Marks;
-use super::narrate::Narrator;
-use super::runner;
 use super::script::{Action, Line, Script, ScriptError, Trigger};
-use super::script_progress::ScriptProgress;
-use super::script_runner::{Problem, ProblemKind};
+use crate::explain::narrate::Narrator;
+use crate::script::progress::ScriptProgress;
+use crate::script::run as runner;
+use crate::script::runner::{Problem, ProblemKind};
+use crate::session::history::{History, Recorded};
+use crate::session::marks::Marks;
 
 pub use action_filter::ActionFilter;
 pub use chips::ScheduledAction;

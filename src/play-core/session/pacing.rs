@@ -1,7 +1,7 @@
 //! Pacing for scenario playback. Playback is slow around turning points and fast between them, and its total duration
 //! is bounded.
 
-use crate::runner::{Limits, PlaybackEvent, ScriptPlayer};
+use crate::script::run::{Limits, PlaybackEvent, ScriptPlayer};
 use faultline_sim::{Cause, Span, Time};
 
 use super::Session;

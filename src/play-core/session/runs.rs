@@ -4,10 +4,10 @@ use faultline_kit::{Run, Setup};
 use faultline_sim::{StepIndex, Time, msg};
 
 use super::{Fork, Origin, RunEdit, RunId, RunTab, SavedRun, Session, UndoTarget};
-use crate::history::{History, Recorded};
-use crate::runner;
+use crate::script::progress::ScriptProgress;
+use crate::script::run as runner;
 use crate::script::{Action, Line, Script, ScriptError, Trigger};
-use crate::script_progress::ScriptProgress;
+use crate::session::history::{History, Recorded};
 
 impl Session {
     /// Returns the id of the current run.

@@ -7,9 +7,9 @@ use faultline_sim::{Cause, Look, NodeId, Span, Step, StepIndex, Time, tr};
 
 use super::{Halt, MoveResult, SavedRun, Session};
 use crate::MarkKind;
-use crate::history::Recorded;
-use crate::runner::{PlaybackEvent, Recording, ScriptedInput, process_next_due};
+use crate::script::run::{PlaybackEvent, Recording, ScriptedInput, process_next_due};
 use crate::script::{Action, TIME_MAX};
+use crate::session::history::Recorded;
 
 /// Maximum simulated time to advance when looking for the next turning point.
 pub const CHANGE_MAX: Span = Span::from_secs(10);

@@ -7,8 +7,8 @@
 use faultline_sim::{InputError, StepIndex, Time, tr};
 
 use super::{EditResult, RunEdit, RunId, SavedRun, Session, UndoResult};
-use crate::history::Recorded;
-use crate::press::Presses;
+use crate::explain::press::Presses;
+use crate::session::history::Recorded;
 
 /// One action of the learner, which may consist of several inputs.
 pub(crate) struct LearnerAction {

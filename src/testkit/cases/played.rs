@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 
 use faultline_kit::Lab;
 use faultline_picture::{Mark, MarkShape, Paint};
-use faultline_play_core::headline::{CheckedHeadline, ServedCount};
-use faultline_play_core::narrate::Narrator;
+use faultline_play_core::explain::headline::{CheckedHeadline, ServedCount};
+use faultline_play_core::explain::narrate::Narrator;
 use faultline_play_core::{Limits, Outcome, Script, watch_script};
 use faultline_sim::faults::FaultRecord;
 

@@ -7,8 +7,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use faultline_kit::headline::HeadlineFile;
 use faultline_kit::{Lab, Run, Setup, run_until};
-use faultline_play_core::headline::{CheckedHeadline, false_claims};
-use faultline_play_core::search::{self, TimedInput, healing};
+use faultline_play_core::analysis::search::{self, TimedInput, healing};
+use faultline_play_core::explain::headline::{CheckedHeadline, false_claims};
 use faultline_play_core::{Limits, Script, watch_script};
 use faultline_sim::faults::FaultRecord;
 use faultline_sim::{Cause, Span, Step, Time};

@@ -7,7 +7,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use faultline_draw::place_line_names;
-use faultline_play_core::tracing::{Part, Recorder, SecondMetrics, format_duration};
+use faultline_play_core::analysis::tracing::{Part, Recorder, SecondMetrics, format_duration};
 use faultline_sim::language::{number, translate};
 use faultline_sim::{NodeId, Span, msg, tr};
 

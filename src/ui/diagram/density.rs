@@ -3,7 +3,7 @@
 use yew::prelude::{Html, html};
 
 use faultline_draw::{Density, DensityBin, Diagram};
-use faultline_play_core::words::format_span;
+use faultline_play_core::explain::words::format_span;
 use faultline_sim::tr;
 
 use crate::number::px;

@@ -4,7 +4,7 @@ use yew::prelude::{Callback, Html, PointerEvent, Properties, classes, component,
 
 use faultline_draw::{ArrowEnd, Diagram, LanePoint, MessageArrow, PointKind};
 use faultline_play_core::WhyLink;
-use faultline_play_core::words::initials;
+use faultline_play_core::explain::words::initials;
 use faultline_sim::view::DeliveryOutcome;
 use faultline_sim::{NodeId, StepIndex, Time, tr};
 

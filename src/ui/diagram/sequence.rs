@@ -5,7 +5,7 @@ use yew::prelude::{
 };
 
 use faultline_draw::sequence::{EventKind, RowContent, Sequence, SequenceRow};
-use faultline_play_core::words::{SceneExt, format_clock};
+use faultline_play_core::explain::words::{SceneExt, format_clock};
 use faultline_sim::{Condition, Look, NodeId, Scene, tr};
 
 use crate::browser;

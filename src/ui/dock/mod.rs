@@ -11,8 +11,8 @@ use yew::prelude::{
 
 use faultline_draw::stage::SuggestedAction;
 use faultline_play_core::RunId;
-use faultline_play_core::embed::options::Action;
-use faultline_play_core::labels::action_label;
+use faultline_play_core::explain::labels::action_label;
+use faultline_play_core::share::embed::options::Action;
 use faultline_sim::language::translate;
 use faultline_sim::{Input, Scene, msg, tr};
 

@@ -4,9 +4,9 @@ use yew::prelude::{Html, MouseEvent, classes, html};
 
 use faultline_draw::stage::Request;
 use faultline_play_core::WhySubject;
-use faultline_play_core::embed::options::Action;
-use faultline_play_core::labels::has_name;
-use faultline_play_core::words::SceneExt;
+use faultline_play_core::explain::labels::has_name;
+use faultline_play_core::explain::words::SceneExt;
+use faultline_play_core::share::embed::options::Action;
 use faultline_sim::language::translate;
 use faultline_sim::{Condition, Input, LinkSettings, Look, MsgId, NodeId, Ppm, Scene, Span, tr};
 
@@ -206,7 +206,9 @@ pub fn cut_both_directions(scene: &Scene, a: NodeId, b: NodeId) -> Option<Input>
 fn message_actions(props: &DockProps, id: MsgId) -> Html {
     let number = id.0;
     let kind = props.scene.messages.iter().find(|flight| flight.message.id == id);
-    let kind = faultline_play_core::words::kind_name(kind.map_or("", |flight| flight.message.kind));
+    let kind = faultline_play_core::explain::words::kind_name(
+        kind.map_or("", |flight| flight.message.kind),
+    );
     html! {
         <>
             { render_title(tr!("message {number}, {kind}")) }

@@ -3,7 +3,7 @@
 use yew::prelude::{Callback, Html, MouseEvent, classes, html};
 
 use faultline_play_core::Session;
-use faultline_play_core::story::{NextMove, StoryProgress, StoryStep};
+use faultline_play_core::explain::story::{NextMove, StoryProgress, StoryStep};
 use faultline_sim::language::translate;
 use faultline_sim::{Scene, tr};
 

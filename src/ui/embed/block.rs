@@ -9,7 +9,7 @@ use faultline_course::block::{Block, Kind};
 use faultline_course::figure::Figure;
 use faultline_kit::Lab;
 use faultline_play_core::ScriptError;
-use faultline_play_core::narrate::capital;
+use faultline_play_core::explain::narrate::capital;
 
 use super::figure::FigurePage;
 use crate::chunk::{AnyChunk, chunk, lazy_view};

@@ -9,7 +9,7 @@ use web_sys::MessageEvent;
 use faultline_course::lesson::Spotlight;
 use faultline_course::prose::Prose;
 use faultline_play_core::Session;
-use faultline_play_core::embed::messages::{NAMESPACE, Public, Topic};
+use faultline_play_core::share::embed::messages::{NAMESPACE, Public, Topic};
 
 use crate::browser;
 use crate::state::HostMessage;

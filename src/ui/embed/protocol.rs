@@ -1,10 +1,10 @@
 //! The frame's side of the host protocol: handles requests and sends notifications.
 
-use faultline_play_core::compare::Move;
-use faultline_play_core::embed::messages::{
+use faultline_play_core::analysis::compare::Move;
+use faultline_play_core::share::embed::messages::{
     Grade, HostRequest, Notice, Request, RequestError, Verb, statement,
 };
-use faultline_play_core::link::Link;
+use faultline_play_core::share::link::Link;
 use faultline_play_core::{ExpectationResult, Session};
 use faultline_sim::Time;
 use faultline_sim::faults::StageChange;

@@ -3,7 +3,7 @@
 use yew::prelude::{Callback, Component, Context, Html, InputEvent, MouseEvent, Properties, html};
 
 use faultline_course::course::Record;
-use faultline_play_core::narrate::capital;
+use faultline_play_core::explain::narrate::capital;
 use faultline_sim::tr;
 
 use crate::browser::{copy_to_clipboard, target_value};

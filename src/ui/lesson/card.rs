@@ -8,7 +8,7 @@ use faultline_course::lesson::{
     CardView, Listed, MissedGoal, Move, Outcome, QuestionView, SeedsView, TaskView,
 };
 use faultline_kit::{Lab, Param};
-use faultline_play_core::embed::options::Action;
+use faultline_play_core::share::embed::options::Action;
 use faultline_sim::language::translate;
 use faultline_sim::{StepIndex, msg, tr};
 

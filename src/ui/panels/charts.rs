@@ -4,7 +4,7 @@ use yew::prelude::{Html, Properties, component, html};
 
 use faultline_draw::spark_line;
 use faultline_play_core::METRICS_MAX;
-use faultline_play_core::words::format_metric;
+use faultline_play_core::explain::words::format_metric;
 use faultline_sim::language::translate;
 use faultline_sim::{Metric, Panel, tr};
 

@@ -6,7 +6,7 @@ use faultline_kit::Lab;
 use faultline_picture::history::{HistoryPanel, explanation, scope};
 use faultline_picture::svg;
 use faultline_play_core::Session;
-use faultline_play_core::words::format_clock;
+use faultline_play_core::explain::words::format_clock;
 use faultline_sim::language::join_sentences;
 use faultline_sim::linearizability::{Bar, ClientHistory, Finding};
 use faultline_sim::{Scene, tr};

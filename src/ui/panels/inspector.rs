@@ -4,8 +4,8 @@ use yew::prelude::{Callback, Html, MouseEvent, Properties, component, html};
 
 use faultline_kit::Lab;
 use faultline_play_core::WhySubject;
-use faultline_play_core::labels::has_name;
-use faultline_play_core::words::{SceneExt, format_span};
+use faultline_play_core::explain::labels::has_name;
+use faultline_play_core::explain::words::{SceneExt, format_span};
 use faultline_sim::language::{number, translate};
 use faultline_sim::view::{DeliveryOutcome, Flight, SceneNode, SceneTimer};
 use faultline_sim::{Belief, Condition, Input, MsgId, NodeId, Scene, Time, tr};
@@ -244,7 +244,7 @@ fn timer_line(props: &SelectionDetailsProps, node: &SceneNode, timer: &SceneTime
                 <rect class="timer-bar-track" width="100" height="6" /><rect class="timer-bar-left" {width} height="6" />
             </svg>
             <button type="button" class="button small" onclick={fire}
-                aria-label={tr!("Fire {timer} timer of {node}", timer = faultline_play_core::words::timer_name(&timer.name), node = spoken_name_in(props.lab, node.id))}>{ tr!("action on a timer" => "Fire") }</button>
+                aria-label={tr!("Fire {timer} timer of {node}", timer = faultline_play_core::explain::words::timer_name(&timer.name), node = spoken_name_in(props.lab, node.id))}>{ tr!("action on a timer" => "Fire") }</button>
         </li>
     }
 }

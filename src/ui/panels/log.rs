@@ -5,7 +5,7 @@ use yew::prelude::{
 };
 
 use faultline_kit::Lab;
-use faultline_play_core::words::format_clock;
+use faultline_play_core::explain::words::format_clock;
 use faultline_play_core::{LogFilter, MarkKind};
 use faultline_sim::language::translate;
 use faultline_sim::{NodeId, StepIndex, Time, msg, tr};

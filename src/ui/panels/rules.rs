@@ -4,8 +4,8 @@ use yew::prelude::{Callback, Html, MouseEvent, Properties, classes, component, h
 
 use faultline_kit::{Lab, RuleText, Rulebook};
 use faultline_play_core::WhySubject;
+use faultline_play_core::explain::words::{format_clock, format_span};
 use faultline_play_core::listing::SourceFile;
-use faultline_play_core::words::{format_clock, format_span};
 use faultline_sim::language::translate;
 use faultline_sim::{NodeId, StepIndex, Time, msg, tr};
 

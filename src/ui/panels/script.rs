@@ -3,8 +3,9 @@
 use yew::prelude::{Callback, Html, MouseEvent, Properties, component, html};
 
 use faultline_kit::Lab;
-use faultline_play_core::words::format_clock;
-use faultline_play_core::{Chip, labels};
+use faultline_play_core::Chip;
+use faultline_play_core::explain::labels;
+use faultline_play_core::explain::words::format_clock;
 use faultline_sim::tr;
 
 use crate::shared::Shared;

@@ -3,7 +3,7 @@
 use yew::prelude::{Callback, Html, MouseEvent, Properties, component, html};
 
 use faultline_play_core::WhyLink;
-use faultline_play_core::words::format_clock;
+use faultline_play_core::explain::words::format_clock;
 use faultline_sim::{StepIndex, tr};
 
 use crate::shared::Shared;

@@ -15,7 +15,7 @@ use faultline_draw::stage::{ClickAction, Picture, Target};
 use faultline_draw::{Point, Rect};
 use faultline_kit::Lab;
 use faultline_picture::{DrawnLink, point_along};
-use faultline_play_core::words::{SceneExt, describe_link, describe_node};
+use faultline_play_core::explain::words::{SceneExt, describe_link, describe_node};
 use faultline_sim::language::translate;
 use faultline_sim::{Input, Scene, tr};
 

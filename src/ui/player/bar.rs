@@ -2,7 +2,7 @@
 
 use yew::prelude::{Context, Html, html};
 
-use faultline_play_core::compare::Kind;
+use faultline_play_core::analysis::compare::Kind;
 use faultline_sim::language::translate;
 
 use crate::bar::{Bar, PlayerContent};

@@ -7,11 +7,11 @@ use wasm_bindgen_futures::spawn_local;
 use faultline_kit::Lab;
 use faultline_kit::{Setup, Witness};
 use faultline_play_core::EditResult;
-use faultline_play_core::compare::{
+use faultline_play_core::analysis::compare::{
     Comparison, Difference, Divergence, Figure, Kind, Request, Side, Sweep,
 };
-use faultline_play_core::embed::{Frame, SNIPPETS};
 use faultline_play_core::script::read_with;
+use faultline_play_core::share::embed::{Frame, SNIPPETS};
 use faultline_sim::language::join_sentences;
 use faultline_sim::{Span, Time, tr};
 

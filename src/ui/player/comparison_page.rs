@@ -2,8 +2,8 @@
 
 use yew::prelude::{Context, Html, MouseEvent, html};
 
-use faultline_play_core::compare::{Kind, NOT_APPLICABLE, story_for};
-use faultline_play_core::words::format_clock;
+use faultline_play_core::analysis::compare::{Kind, NOT_APPLICABLE, story_for};
+use faultline_play_core::explain::words::format_clock;
 use faultline_sim::language::translate;
 use faultline_sim::{Time, tr};
 

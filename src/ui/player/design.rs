@@ -3,7 +3,7 @@
 
 use yew::prelude::{Html, html};
 
-use faultline_play_core::compare::DesignBaseline;
+use faultline_play_core::analysis::compare::DesignBaseline;
 use faultline_sim::{Span, Time, tr};
 
 use crate::chunk::lazy_view;

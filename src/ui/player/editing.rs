@@ -1,13 +1,13 @@
 //! Changes to the runs: actions, the partition editor, undo and redo, and editing the timeline's markers.
 
 use faultline_kit::Lab;
-use faultline_play_core::labels::{
+use faultline_play_core::explain::labels::{
     action_label, note_with_names, with_quotation_marks, with_setting_labels,
 };
-use faultline_play_core::link::Link;
-use faultline_play_core::press::Press;
+use faultline_play_core::explain::press::Press;
+use faultline_play_core::explain::words::format_clock;
 use faultline_play_core::script::Action;
-use faultline_play_core::words::format_clock;
+use faultline_play_core::share::link::Link;
 use faultline_play_core::{ChipEdit, EditResult, RunEdit, RunId};
 use faultline_sim::language::join_sentences;
 use faultline_sim::{Input, Span, StepIndex, Time, tr};

@@ -4,7 +4,7 @@ use web_sys::KeyboardEvent;
 
 use faultline_play_core::ChipEdit;
 use faultline_play_core::WhySubject;
-use faultline_play_core::compare::Move;
+use faultline_play_core::analysis::compare::Move;
 use faultline_sim::Input;
 
 use crate::keys::{self, Command, FocusRegion, KeyPress};

@@ -1,6 +1,6 @@
 //! Follows a change of language. The runs, the undo history, the selection and the panels stay as they are.
 
-use faultline_play_core::compare::{Kind, Request};
+use faultline_play_core::analysis::compare::{Kind, Request};
 
 use super::{COMPARE, OpenRequest, Player, Redraw, RunView};
 

@@ -58,7 +58,7 @@ mod view;
 use yew::prelude::*;
 
 use faultline_play_core::Session;
-use faultline_play_core::compare::Comparison;
+use faultline_play_core::analysis::compare::Comparison;
 use faultline_sim::StepIndex;
 
 use super::host::HostRef;

@@ -1,14 +1,14 @@
-//! The player's screen reader announcements and toasts. [`Announcer`](faultline_play_core::announce) paces the
+//! The player's screen reader announcements and toasts. [`Announcer`](faultline_play_core::explain::announce) paces the
 //! announcements.
 
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::AttrValue;
 
 use faultline_play_core::RunId;
-use faultline_play_core::announce::{Announcer, Level};
-use faultline_play_core::labels::{with_quotation_marks, with_setting_labels};
-use faultline_play_core::link::{Link, Look};
-use faultline_play_core::narrate::capital;
+use faultline_play_core::explain::announce::{Announcer, Level};
+use faultline_play_core::explain::labels::{with_quotation_marks, with_setting_labels};
+use faultline_play_core::explain::narrate::capital;
+use faultline_play_core::share::link::{Link, Look};
 use faultline_sim::language::translate;
 use faultline_sim::tr;
 

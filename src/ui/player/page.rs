@@ -6,10 +6,10 @@ use yew::prelude::{Context, Html, MouseEvent, NodeRef, Properties, classes, comp
 use faultline_course::lesson::Button;
 use faultline_draw::stage::{Priority, SuggestedAction, text_metrics};
 use faultline_kit::{Lab, Param};
-use faultline_play_core::announce::Level;
-use faultline_play_core::headline::leader;
-use faultline_play_core::story::Story;
-use faultline_play_core::words::format_clock;
+use faultline_play_core::explain::announce::Level;
+use faultline_play_core::explain::headline::leader;
+use faultline_play_core::explain::story::Story;
+use faultline_play_core::explain::words::format_clock;
 use faultline_sim::language::translate;
 use faultline_sim::{Input, Scene, tr};
 

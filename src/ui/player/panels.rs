@@ -4,8 +4,8 @@ use gloo_timers::callback::Timeout;
 use web_sys::Element;
 
 use faultline_kit::VariantKind;
+use faultline_play_core::explain::words::format_clock;
 use faultline_play_core::listing::{self, SourceFile};
-use faultline_play_core::words::format_clock;
 use faultline_play_core::{Halt, LogFilter, Session, WhySubject};
 use faultline_sim::{StepIndex, tr};
 

@@ -4,11 +4,11 @@ use std::ops::Range;
 
 use gloo_render::AnimationFrame;
 
-use faultline_play_core::announce::Level;
-use faultline_play_core::compare::Move;
-use faultline_play_core::headline::CheckedHeadline;
-use faultline_play_core::moments::Moment;
-use faultline_play_core::words::format_clock;
+use faultline_play_core::analysis::compare::Move;
+use faultline_play_core::explain::announce::Level;
+use faultline_play_core::explain::headline::CheckedHeadline;
+use faultline_play_core::explain::moments::Moment;
+use faultline_play_core::explain::words::format_clock;
 use faultline_play_core::{Halt, Rhythm, RunId};
 use faultline_sim::language::{join_sentences, translate};
 use faultline_sim::{Condition, Span, StepIndex, Time, msg, tr};

@@ -2,7 +2,7 @@
 
 use faultline_draw::{Cursor, Direction};
 use faultline_play_core::MarkKind;
-use faultline_play_core::words::{SceneExt, summary_with_count};
+use faultline_play_core::explain::words::{SceneExt, summary_with_count};
 use faultline_sim::language::join_sentences;
 use faultline_sim::{Cause, MsgId, NodeId, StepIndex, Time, tr};
 

@@ -3,8 +3,8 @@
 use yew::prelude::{Html, html};
 
 use faultline_play_core::Session;
-use faultline_play_core::headline::suggested_actions;
-use faultline_play_core::story::{NextMove, Story, StoryProgress};
+use faultline_play_core::explain::headline::suggested_actions;
+use faultline_play_core::explain::story::{NextMove, Story, StoryProgress};
 use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Time, tr};
 

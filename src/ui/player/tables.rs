@@ -3,8 +3,8 @@
 use yew::prelude::{Html, MouseEvent, classes, html};
 
 use faultline_play_core::Chip;
-use faultline_play_core::compare::{AspectRow, Figure, Kind, Measured, MeasuredRun};
-use faultline_play_core::words::format_clock;
+use faultline_play_core::analysis::compare::{AspectRow, Figure, Kind, Measured, MeasuredRun};
+use faultline_play_core::explain::words::format_clock;
 use faultline_sim::language::translate;
 use faultline_sim::{tr, trn};
 

@@ -1,9 +1,9 @@
 //! The moves of *Step*, *Back*, the story's button and a clicker. Each plays to a moment, stops, and says one sentence.
 
 use faultline_play_core::Halt;
-use faultline_play_core::compare::Move;
-use faultline_play_core::headline::CheckedHeadline;
-use faultline_play_core::moments::Moment;
+use faultline_play_core::analysis::compare::Move;
+use faultline_play_core::explain::headline::CheckedHeadline;
+use faultline_play_core::explain::moments::Moment;
 use faultline_sim::{Span, Time};
 
 use crate::browser;

@@ -6,8 +6,8 @@ use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 
 use faultline_play_core::Session;
-use faultline_play_core::compare::Side;
-use faultline_play_core::link::{Link, Look, opened_at};
+use faultline_play_core::analysis::compare::Side;
+use faultline_play_core::share::link::{Link, Look, opened_at};
 use faultline_sim::StepIndex;
 
 use crate::browser;

@@ -9,8 +9,8 @@ use yew::prelude::{Callback, NodeRef};
 use faultline_draw::stage::{ClickAction, Picture, fit_to_area_with_names};
 use faultline_draw::{Diagram, DiagramReader, Flow, Ring, streams};
 use faultline_kit::Lab;
-use faultline_play_core::headline::{CheckedHeadline, HeadlinePacer, leader};
-use faultline_play_core::moments::{Moment, Moments};
+use faultline_play_core::explain::headline::{CheckedHeadline, HeadlinePacer, leader};
+use faultline_play_core::explain::moments::{Moment, Moments};
 use faultline_play_core::{RunId, Session};
 use faultline_sim::{Cause, Input, NodeId, Scene, Span, Step, StepIndex, Time, tr};
 

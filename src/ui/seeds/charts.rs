@@ -1,10 +1,10 @@
 //! Plots a batch's results.
 
-use faultline_play_core::batch::{
+use faultline_play_core::analysis::batch::{
     Axes, Batch, Chart, Curve, Curves, Measure, Moment, SIDE, Shape, Tick,
 };
-use faultline_play_core::labels;
-use faultline_play_core::narrate::capital;
+use faultline_play_core::explain::labels;
+use faultline_play_core::explain::narrate::capital;
 use faultline_sim::language::translate;
 use faultline_sim::{Metric, tr};
 use yew::prelude::{Html, html};

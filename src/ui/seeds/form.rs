@@ -2,7 +2,7 @@
 
 use faultline_kit::{Lab, Setup, Study};
 use faultline_play_core::Limits;
-use faultline_play_core::batch::{Batch, Measure, Sweep, figures};
+use faultline_play_core::analysis::batch::{Batch, Measure, Sweep, figures};
 use faultline_play_core::script::{self, values};
 use faultline_sim::tr;
 use yew::prelude::Event;

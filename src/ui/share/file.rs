@@ -10,11 +10,11 @@ use faultline_course::package::{LICENCES_FILE, Lessons};
 use faultline_course::package::{Package, Task};
 use faultline_draw::svg::{self, DiagramOptions};
 use faultline_play_core::Session;
-use faultline_play_core::embed::goals;
-use faultline_play_core::export::{Exporter, Format, metrics};
-use faultline_play_core::import::{FILE_MAX, Import, import};
-use faultline_play_core::link::{Link, place};
 use faultline_play_core::script::read_with;
+use faultline_play_core::share::embed::goals;
+use faultline_play_core::share::export::{Exporter, Format, metrics};
+use faultline_play_core::share::import::{FILE_MAX, Import, import};
+use faultline_play_core::share::link::{Link, place};
 use faultline_sim::language::{in_english, translate};
 use faultline_sim::{msg, tr};
 

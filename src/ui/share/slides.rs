@@ -9,7 +9,7 @@ use web_sys::Blob;
 use yew::prelude::{Callback, Component, Context, Event, Html, MouseEvent, Properties, html};
 
 use faultline_draw::slides::{Moments, PICTURES_MAX, Picture, Slide, captions, pictures};
-use faultline_play_core::export::zip;
+use faultline_play_core::share::export::zip;
 use faultline_sim::language::translate;
 use faultline_sim::{msg, tr, trn};
 

@@ -3,7 +3,7 @@
 use yew::prelude::{Html, Properties, classes, component, html};
 
 use faultline_draw::{LOG_COLUMNS, LogCell, LogRow, Rect, log_rows};
-use faultline_play_core::words::SceneExt;
+use faultline_play_core::explain::words::SceneExt;
 use faultline_sim::{Scene, tr};
 
 use crate::number::px;

@@ -22,7 +22,7 @@ use faultline_draw::{
     Detail, Flow, NodeCard, Ring, Traffic, caption_with_names, label_of_node, traffic,
 };
 use faultline_kit::Lab;
-use faultline_play_core::words::{SceneExt, describe_node, partition_groups};
+use faultline_play_core::explain::words::{SceneExt, describe_node, partition_groups};
 use faultline_sim::view::SceneNode;
 use faultline_sim::{Condition, Look, NodeId, Scene, Step, tr};
 

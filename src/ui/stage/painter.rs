@@ -8,7 +8,7 @@ use web_sys::{CssStyleDeclaration, Element, HtmlElement};
 
 use faultline_draw::timeline::TimeScale;
 use faultline_draw::{FlightPath, Ring};
-use faultline_play_core::words::format_clock;
+use faultline_play_core::explain::words::format_clock;
 use faultline_sim::{MsgId, Scene, Time};
 
 use crate::browser;

@@ -4,8 +4,8 @@ use yew::prelude::Callback;
 
 use faultline_draw::slides::{Moments, Slide};
 use faultline_kit::{Setup, Witness};
-use faultline_play_core::compare::Move;
-use faultline_play_core::search::Walkthrough;
+use faultline_play_core::analysis::compare::Move;
+use faultline_play_core::analysis::search::Walkthrough;
 use faultline_play_core::{ChipEdit, LogFilter, RunId, Script, Session, WhySubject};
 use faultline_sim::{Input, MsgId, NodeId, StepIndex, Time};
 

@@ -110,7 +110,7 @@ pub enum Dialog {
     Setup,
     Table,
     SendCommand(NodeId),
-    Causes(faultline_play_core::causes::Question),
+    Causes(faultline_play_core::analysis::causes::Question),
     /// The legend for the stage and the fault chain.
     Legend,
     /// Further actions on the selected node, link or message.

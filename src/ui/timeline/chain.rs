@@ -9,12 +9,12 @@ use yew::prelude::{
 use faultline_draw::chain::{FONT_SIZE, fit_captions};
 use faultline_draw::stage::text_metrics;
 use faultline_kit::Lab;
-use faultline_play_core::causes::Question;
-use faultline_play_core::chain::{IncidentStep, Occurrence, incident_chain};
-use faultline_play_core::faults::Fault;
-use faultline_play_core::labels::note_with_names;
-use faultline_play_core::strip::stage_meaning;
-use faultline_play_core::words::format_clock;
+use faultline_play_core::analysis::causes::Question;
+use faultline_play_core::explain::chain::{IncidentStep, Occurrence, incident_chain};
+use faultline_play_core::explain::faults::Fault;
+use faultline_play_core::explain::labels::note_with_names;
+use faultline_play_core::explain::strip::stage_meaning;
+use faultline_play_core::explain::words::format_clock;
 use faultline_sim::faults::FaultStage;
 use faultline_sim::language::translate;
 use faultline_sim::{Scene, UserCount, tr};

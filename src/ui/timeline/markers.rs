@@ -6,11 +6,12 @@ use yew::prelude::{Callback, FocusEvent, Html, MouseEvent, PointerEvent, classes
 use faultline_draw::stage::text_metrics;
 use faultline_draw::timeline::{ActionEffect, TimeScale, group_overlapping};
 use faultline_kit::Lab;
-use faultline_play_core::faults::Fault;
-use faultline_play_core::press::{Press, Presses};
+use faultline_play_core::Chip;
+use faultline_play_core::explain::faults::Fault;
+use faultline_play_core::explain::labels;
+use faultline_play_core::explain::press::{Press, Presses};
+use faultline_play_core::explain::words::format_clock;
 use faultline_play_core::script::any_input;
-use faultline_play_core::words::format_clock;
-use faultline_play_core::{Chip, labels};
 use faultline_sim::{Scene, Time, tr};
 
 use crate::browser;

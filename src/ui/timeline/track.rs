@@ -7,8 +7,8 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use faultline_draw::timeline::{RequestBar, TimeScale, silent_outages};
-use faultline_play_core::compare::Move;
-use faultline_play_core::words::format_clock;
+use faultline_play_core::analysis::compare::Move;
+use faultline_play_core::explain::words::format_clock;
 use faultline_sim::{Scene, Time, tr};
 
 use crate::browser::{self, SizeObserver};

@@ -3,9 +3,9 @@
 use yew::prelude::{Callback, Html, MouseEvent, Properties, SubmitEvent, component, html};
 
 use faultline_kit::{Lab, Setup, Variant, VariantKind};
-use faultline_play_core::compare::pairs::available_pairs;
-use faultline_play_core::compare::suggestions::{Suggestion, suggestions};
-use faultline_play_core::labels::keyword_label;
+use faultline_play_core::analysis::compare::pairs::available_pairs;
+use faultline_play_core::analysis::compare::suggestions::{Suggestion, suggestions};
+use faultline_play_core::explain::labels::keyword_label;
 use faultline_play_core::script::change_setup;
 use faultline_sim::language::translate;
 use faultline_sim::{tr, trn};

@@ -3,7 +3,7 @@
 use yew::prelude::{Html, html};
 
 use faultline_kit::words::comma_list;
-use faultline_play_core::headline::CountText;
+use faultline_play_core::explain::headline::CountText;
 use faultline_sim::{Service, UserCount, UserState, tr};
 
 /// Renders the count. Without users, its place stays empty, so that the headline does not move.

@@ -3,8 +3,8 @@
 use yew::prelude::{Callback, Html, MouseEvent, Properties, SubmitEvent, component, html};
 
 use faultline_kit::Lab;
+use faultline_play_core::explain::words::{SceneExt, format_span};
 use faultline_play_core::script::values;
-use faultline_play_core::words::{SceneExt, format_span};
 use faultline_sim::view::{SceneNode, SceneTimer};
 use faultline_sim::{Condition, Input, MsgId, Scene, tr};
 
@@ -54,7 +54,7 @@ fn render_node_actions(props: &MoreActionsProps, node: &SceneNode) -> Html {
         html! {
             <li class="row">
                 <button type="button" class="button small" onclick={fire}>
-                    { tr!("Fire {timer} timer of {node}", timer = faultline_play_core::words::timer_name(&timer.name), node = spoken_name_in(props.lab, node.id)) }
+                    { tr!("Fire {timer} timer of {node}", timer = faultline_play_core::explain::words::timer_name(&timer.name), node = spoken_name_in(props.lab, node.id)) }
                 </button>
                 <span class="soft small">{ tr!("due in {duration}", duration = format_span(timer.due.since(props.scene.time))) }</span>
             </li>

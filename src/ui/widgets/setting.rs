@@ -3,8 +3,8 @@
 use yew::prelude::*;
 
 use faultline_kit::{Lab, Param};
-use faultline_play_core::labels;
-use faultline_play_core::narrate::capital;
+use faultline_play_core::explain::labels;
+use faultline_play_core::explain::narrate::capital;
 use faultline_play_core::script::values;
 use faultline_sim::language::translate;
 use faultline_sim::tr;

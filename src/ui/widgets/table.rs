@@ -3,8 +3,8 @@
 use yew::prelude::{Callback, Html, MouseEvent, Properties, component, html};
 
 use faultline_kit::Lab;
-use faultline_play_core::faults::Fault;
-use faultline_play_core::words::{
+use faultline_play_core::explain::faults::Fault;
+use faultline_play_core::explain::words::{
     SceneExt, format_clock, format_metric, format_span, link_differences, node_states,
 };
 use faultline_sim::language::translate;

@@ -8,9 +8,9 @@ use faultline_course::lesson;
 use faultline_course::prose::{NAMES_MAX, Prose};
 use faultline_draw::stage::{Key, fit_to_area_with_names, height_range};
 use faultline_play_core::Script;
-use faultline_play_core::embed::Embed;
-use faultline_play_core::embed::generators::{GENERATORS, block_text};
-use faultline_play_core::link::{Link, pairs};
+use faultline_play_core::share::embed::Embed;
+use faultline_play_core::share::embed::generators::{GENERATORS, block_text};
+use faultline_play_core::share::link::{Link, pairs};
 use serde_json::{Value, json};
 
 const MANUAL: &str = include_str!("../../../docs/course_pages.md");

@@ -5,9 +5,9 @@ use faultline::sim::faults::FaultStage;
 use faultline::sim::stage::SuggestedAction;
 use faultline::sim::{Input, Span, Time};
 use faultline_draw::chain::{chain_width, fit_captions};
-use faultline_play_core::chain::{IncidentStep, incident_chain};
-use faultline_play_core::faults::Fault;
-use faultline_play_core::press::Presses;
+use faultline_play_core::explain::chain::{IncidentStep, incident_chain};
+use faultline_play_core::explain::faults::Fault;
+use faultline_play_core::explain::press::Presses;
 use faultline_play_core::{Script, Session};
 
 /// The room for the chain in a window of 1440 pixels, beside its buttons.
@@ -147,6 +147,7 @@ fn a_fault_is_detected_when_a_mechanism_reacts_to_it() {
 #[test]
 fn a_one_way_cut_adds_no_group_to_a_partition() {
     let script = "lab saga seed=1\n1s partition o1 | s1 s2 s3 s4\n2s cut s1 s4";
-    let groups = faultline_play_core::words::partition_groups(&session_at(script, 3_000).scene());
+    let groups =
+        faultline_play_core::explain::words::partition_groups(&session_at(script, 3_000).scene());
     assert_eq!(groups.iter().map(|(_, letter)| letter).collect::<String>(), "ABBBB");
 }

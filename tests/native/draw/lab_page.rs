@@ -7,8 +7,8 @@ use faultline_draw::{Ring, caption, log_rows};
 use faultline::labs::{ALL, Setup, raft};
 use faultline::sim::{NodeId, Time};
 use faultline_play_core::Session;
-use faultline_play_core::chain::chain;
-use faultline_play_core::compare::suggestions::suggestions;
+use faultline_play_core::analysis::compare::suggestions::suggestions;
+use faultline_play_core::explain::chain::chain;
 
 /// Returns a Raft session with seed 1, whose first leader is n4, after running these script lines until `ms`.
 fn raft_session_at(lines: &str, ms: u64) -> Session {

@@ -4,7 +4,7 @@ use faultline::sim::NodeId;
 use faultline_draw::stage::{Look, MarkShape, Paint, picture};
 use faultline_draw::timeline::silent_outages;
 use faultline_draw::{Ring, shows_suspicion, traffic};
-use faultline_play_core::words::SceneExt;
+use faultline_play_core::explain::words::SceneExt;
 
 use crate::sim::overlapping_faults::session_at;
 

@@ -2,7 +2,7 @@
 
 use faultline_course::lesson::{LessonPlayer, read};
 use faultline_kit::Setup;
-use faultline_play_core::compare::{Comparison, DesignBaseline, Request};
+use faultline_play_core::analysis::compare::{Comparison, DesignBaseline, Request};
 use faultline_play_core::script::read_with;
 use faultline_play_core::{Script, Session};
 use faultline_sim::Time;

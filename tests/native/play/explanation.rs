@@ -1,9 +1,9 @@
 //! Incidents, the count and "What caused this?". Each lab's random runs check the same properties.
 
-use faultline_play_core::causes::Question;
-use faultline_play_core::chain::incident_chain;
-use faultline_play_core::faults::Fault;
-use faultline_play_core::press::Presses;
+use faultline_play_core::analysis::causes::Question;
+use faultline_play_core::explain::chain::incident_chain;
+use faultline_play_core::explain::faults::Fault;
+use faultline_play_core::explain::press::Presses;
 use faultline_sim::faults::FaultStage::{
     self, Detected, Error, Failure, Introduced, Masked, Recovered,
 };

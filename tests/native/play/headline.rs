@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use faultline::labs::{ALL, Setup};
 use faultline::sim::{Input, Span, Time};
 use faultline_kit::headline::HeadlineFile;
-use faultline_play_core::headline::{
+use faultline_play_core::explain::headline::{
     CheckedHeadline, GENERAL_HEADLINES, ServedCount, false_claims, headline, leader,
     suggested_actions,
 };
@@ -107,7 +107,7 @@ fn the_headline_is_deterministic_and_suggests_only_valid_actions() {
     for lab in ALL {
         let mut run = Setup::new(lab, 7).start().expect("the defaults are valid");
         for second in 1..=4 {
-            faultline_play_core::search::run_until(
+            faultline_play_core::analysis::search::run_until(
                 run.as_mut(),
                 Time::ZERO + Span::from_secs(second),
             );
@@ -136,11 +136,11 @@ fn the_headline_is_deterministic_and_suggests_only_valid_actions() {
 fn headline_reports_the_newer_of_two_leaders() {
     let mut run =
         Setup::new(&faultline::labs::raft::LAB, 1).start().expect("the defaults are valid");
-    faultline_play_core::search::run_until(run.as_mut(), Time(2_000_000));
+    faultline_play_core::analysis::search::run_until(run.as_mut(), Time(2_000_000));
     let old = leader(&run.scene()).expect("a leader exists");
     let others = run.scene().nodes.iter().map(|node| node.id).filter(|id| *id != old).collect();
     run.apply(&Input::Partition(vec![vec![old], others])).expect("links can be cut");
-    faultline_play_core::search::run_until(run.as_mut(), Time(5_000_000));
+    faultline_play_core::analysis::search::run_until(run.as_mut(), Time(5_000_000));
     let scene = run.scene();
     let leading = scene.nodes.iter().filter(|node| node.view.role == "leader").count();
     assert_eq!(leading, 2);

@@ -2,7 +2,7 @@
 
 use faultline::sim::{Span, Time};
 use faultline_play_core::Session;
-use faultline_play_core::moments::{Moment, Moments};
+use faultline_play_core::explain::moments::{Moment, Moments};
 
 fn open(script: &str) -> Session {
     Session::play_script(&script.replace("; ", "\n").parse().unwrap()).unwrap()

@@ -4,7 +4,7 @@ use faultline::labs::{self, ALL, Setup};
 use faultline::sim::rng::{Purpose, Rng};
 use faultline::sim::{Span, Time};
 use faultline_play_core::Session;
-use faultline_play_core::story::{NextMove, Story, StoryProgress};
+use faultline_play_core::explain::story::{NextMove, Story, StoryProgress};
 
 fn begin(lab: &str) -> (StoryProgress, Session) {
     let session = Story::opening(labs::find(lab).unwrap(), 1).unwrap();

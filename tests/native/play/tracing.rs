@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use faultline_play_core::script::read_with;
-use faultline_play_core::tracing::{
+use faultline_play_core::analysis::tracing::{
     Recorder, SecondMetrics, TraceLog, Waterfall, write_otlp, write_otlp_lines,
 };
+use faultline_play_core::script::read_with;
 use faultline_play_core::{Limits, ProblemKind, Script, Session, watch_script};
 use faultline_sim::tracing::SpanKind;
 use faultline_sim::{NodeId, Time};

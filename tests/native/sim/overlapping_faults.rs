@@ -3,7 +3,7 @@
 use faultline::play::Session;
 use faultline::sim::Time;
 use faultline::sim::faults::FaultStage::{self, Error};
-use faultline_play_core::press::Presses;
+use faultline_play_core::explain::press::Presses;
 
 pub fn session_at(run: &str, ms: u64) -> Session {
     let script = format!("lab {}", run.replace("; ", "\n")).parse().unwrap();

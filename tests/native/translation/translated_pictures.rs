@@ -7,7 +7,7 @@ use faultline_draw::stage::{Mark, fit_to_area_with_names};
 use faultline_draw::{Ring, caption_with_names};
 use faultline_kit::{Lab, Setup};
 use faultline_picture::subject_of;
-use faultline_play_core::story::{Story, StoryProgress};
+use faultline_play_core::explain::story::{Story, StoryProgress};
 use faultline_play_core::{STEPS_PER_MOVE_MAX, Session};
 use faultline_sim::language::{self, Catalogue};
 use faultline_sim::{Input, Scene, Span, Time};

@@ -4,12 +4,12 @@ use std::collections::BTreeSet;
 
 use faultline::labs::{ALL, Lab, Setup};
 use faultline_kit::Run;
-use faultline_play_core::chain::incident_chain;
-use faultline_play_core::export::{Exporter, Format};
-use faultline_play_core::faults::Fault;
-use faultline_play_core::headline::suggested_actions;
-use faultline_play_core::headline::{CheckedHeadline, ServedCount};
-use faultline_play_core::press::Presses;
+use faultline_play_core::explain::chain::incident_chain;
+use faultline_play_core::explain::faults::Fault;
+use faultline_play_core::explain::headline::suggested_actions;
+use faultline_play_core::explain::headline::{CheckedHeadline, ServedCount};
+use faultline_play_core::explain::press::Presses;
+use faultline_play_core::share::export::{Exporter, Format};
 use faultline_play_core::{Limits, Script, Session, run_script};
 use faultline_sim::{Span, language};
 use faultline_testkit::{effort, languages};

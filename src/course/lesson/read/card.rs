@@ -1,6 +1,6 @@
 //! Groups texts, questions and tasks into cards, and checks that each card is complete.
 
-use faultline_play_core::placeholders::check_placeholders;
+use faultline_play_core::explain::placeholders::check_placeholders;
 use faultline_play_core::script::action::{ParseError, ParseResult, Word};
 use faultline_play_core::script::parse::error_at_column;
 use faultline_play_core::script::{Action, Trigger};

@@ -1,6 +1,6 @@
 //! Parses a question's choices.
 
-use faultline_play_core::placeholders::check_placeholders;
+use faultline_play_core::explain::placeholders::check_placeholders;
 use faultline_play_core::script::action::{ParseError, ParseResult, Word};
 use faultline_play_core::script::parse::error_at_column;
 use faultline_play_core::script::values;

@@ -4,8 +4,8 @@
 use std::collections::BTreeMap;
 
 use chrono::{DateTime, SecondsFormat};
-use faultline_play_core::link::packed::{Unpacked, pack, unpack};
 use faultline_play_core::script::{clean, read_line, values};
+use faultline_play_core::share::link::packed::{Unpacked, pack, unpack};
 use faultline_sim::Time;
 use serde::{Deserialize, Serialize};
 

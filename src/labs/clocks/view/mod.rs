@@ -240,7 +240,7 @@ impl Subject for Chat {
 mod tests {
     use faultline_picture::MarkShape;
     use faultline_play_core::Session;
-    use faultline_play_core::headline::ServedCount;
+    use faultline_play_core::explain::headline::ServedCount;
     use faultline_testkit::drawn::Drawn;
 
     use super::{Chat, Row};

@@ -3,9 +3,11 @@
 use faultline_kit::Setup;
 use faultline_picture::MarkShape;
 use faultline_picture::history::scope;
-use faultline_play_core::headline::CheckedHeadline;
-use faultline_play_core::search::{DEFAULT_FAILURE_DURATION, Plan, RUNS_MAX, Search, Target};
-use faultline_play_core::story::Story;
+use faultline_play_core::analysis::search::{
+    DEFAULT_FAILURE_DURATION, Plan, RUNS_MAX, Search, Target,
+};
+use faultline_play_core::explain::headline::CheckedHeadline;
+use faultline_play_core::explain::story::Story;
 use faultline_play_core::{Limits, Outcome, Script, Session, run_script};
 use faultline_sim::Time;
 use faultline_sim::linearizability::{Finding, Object};

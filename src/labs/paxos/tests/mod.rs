@@ -2,8 +2,8 @@
 
 use faultline_kit::Setup;
 use faultline_picture::{ClickAction, Layout, fit_drawing_to_area};
-use faultline_play_core::headline::ServedCount;
-use faultline_play_core::story::Story;
+use faultline_play_core::explain::headline::ServedCount;
+use faultline_play_core::explain::story::Story;
 use faultline_play_core::{Limits, Outcome, Script, run_script};
 use faultline_sim::{Input, Time};
 use faultline_testkit::effort;

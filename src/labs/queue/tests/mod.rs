@@ -1,7 +1,7 @@
 //! The reference figures, the challenges' solutions, and the search.
 
 use faultline_kit::Setup;
-use faultline_play_core::search::{Plan, Search, Target};
+use faultline_play_core::analysis::search::{Plan, Search, Target};
 use faultline_play_core::{Limits, Outcome, Script, run_script, watch_script};
 use faultline_sim::{Fact, Step};
 use faultline_testkit::effort;

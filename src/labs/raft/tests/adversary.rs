@@ -3,7 +3,9 @@
 use std::collections::BTreeSet;
 
 use faultline_kit::Setup;
-use faultline_play_core::search::{Attack, AttackResult, attack, heal_everything, healing, script};
+use faultline_play_core::analysis::search::{
+    Attack, AttackResult, attack, heal_everything, healing, script,
+};
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{Input, NodeId, Span, Standing};
 use faultline_testkit::adversary::{advance, assert_no_violation};

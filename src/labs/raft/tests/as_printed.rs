@@ -2,7 +2,7 @@
 //! corrected variant passes the same script.
 
 use faultline_kit::{Lab, Setup, Witness};
-use faultline_play_core::search::{Attack, TimedInput, attack, heal_everything};
+use faultline_play_core::analysis::search::{Attack, TimedInput, attack, heal_everything};
 use faultline_play_core::{Limits, Outcome, Script, watch_script};
 use faultline_sim::Span;
 

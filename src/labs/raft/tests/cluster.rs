@@ -3,8 +3,8 @@
 
 use faultline_draw::{NodeCard, tag};
 use faultline_kit::Setup;
-use faultline_play_core::search::{Attack, attack, heal_everything, run_until};
-use faultline_play_core::words::{format_kind, node_name};
+use faultline_play_core::analysis::search::{Attack, attack, heal_everything, run_until};
+use faultline_play_core::explain::words::{format_kind, node_name};
 use faultline_sim::{Condition, Panel, Span, Value};
 use faultline_testkit::played_script::{PlayedScript, message_text, play_script, recipients};
 

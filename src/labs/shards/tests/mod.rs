@@ -2,8 +2,8 @@
 
 use faultline_kit::{Run, Running};
 use faultline_play_core::Script;
-use faultline_play_core::headline::ServedCount;
-use faultline_play_core::search::{Plan, Search, Target};
+use faultline_play_core::analysis::search::{Plan, Search, Target};
+use faultline_play_core::explain::headline::ServedCount;
 use faultline_sim::{Input, Span, Time};
 use faultline_testkit::drawn::Drawn;
 use faultline_testkit::pictures::picture_problems;
@@ -255,12 +255,12 @@ fn a_customer_is_drawn_as_served_only_after_an_answer() {
 #[test]
 fn customers_are_harmed_at_their_deadline_even_if_every_node_has_stopped() {
     let mut run = crate::start(&"lab shards".parse::<Script>().unwrap().setup);
-    faultline_play_core::search::run_until(&mut run, Time(1_050_000));
+    faultline_play_core::analysis::search::run_until(&mut run, Time(1_050_000));
     for input in (1..=SERVERS).map(crash).chain([Input::Crash(ROUTER)]) {
         run.apply(&input).unwrap();
     }
     for (time, harmed) in [(1_950_000, 0), (2_060_000, 840)] {
-        faultline_play_core::search::run_until(&mut run, Time(time));
+        faultline_play_core::analysis::search::run_until(&mut run, Time(time));
         assert_eq!(run.service().failing, harmed, "{time}");
     }
 }
@@ -268,7 +268,7 @@ fn customers_are_harmed_at_their_deadline_even_if_every_node_has_stopped() {
 #[test]
 fn page_and_picture_serve_nobody_once_the_last_server_has_crashed() {
     let mut run = crate::start(&"lab shards seed=1".parse::<Script>().unwrap().setup);
-    faultline_play_core::search::run_until(&mut run, Time(1_050_000));
+    faultline_play_core::analysis::search::run_until(&mut run, Time(1_050_000));
     for server in [2, 7] {
         run.apply(&crash(server)).unwrap();
     }
@@ -371,7 +371,7 @@ fn assert_headline_contains(lines: &str, words: &str) {
     let script = lines.replace("; ", "\n").parse().unwrap();
     let mut session = faultline_play_core::Session::play_script(&script).unwrap();
     session.follow_script(faultline_play_core::STEPS_PER_MOVE_MAX);
-    let headline = faultline_play_core::headline::CheckedHeadline::of(
+    let headline = faultline_play_core::explain::headline::CheckedHeadline::of(
         &crate::LAB,
         session.run(),
         &session.scene(),

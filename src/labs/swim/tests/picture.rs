@@ -81,7 +81,7 @@ fn a_verdict_from_before_a_restart_is_not_listed_as_wrong() {
         let script = lines.replace("; ", "\n").parse().unwrap();
         let mut session = Session::play_script(&script).unwrap();
         session.follow_script(faultline_play_core::STEPS_PER_MOVE_MAX);
-        let headline = faultline_play_core::headline::CheckedHeadline::of(
+        let headline = faultline_play_core::explain::headline::CheckedHeadline::of(
             &crate::LAB,
             session.run(),
             &session.scene(),
@@ -103,7 +103,7 @@ fn a_slow_member_is_not_blamed_for_the_user_of_a_crashed_one() {
     let lines = "lab swim seed=6954; 3838ms crash n5; 4819ms slow n3 200ms; 10149ms stop";
     let mut session = Session::play_script(&lines.replace("; ", "\n").parse().unwrap()).unwrap();
     session.follow_script(faultline_play_core::STEPS_PER_MOVE_MAX);
-    let headline = faultline_play_core::headline::CheckedHeadline::of(
+    let headline = faultline_play_core::explain::headline::CheckedHeadline::of(
         &crate::LAB,
         session.run(),
         &session.scene(),
@@ -116,7 +116,7 @@ fn a_cut_does_not_seem_to_cause_a_minoritys_verdict_on_a_slow_member() {
     let lines = "lab swim seed=607; 2255ms slow n8 200ms; 4008ms partition n1 | n2 n3 n4 n5 n6 n7 n8; 6428ms stop";
     let mut session = Session::play_script(&lines.replace("; ", "\n").parse().unwrap()).unwrap();
     session.follow_script(faultline_play_core::STEPS_PER_MOVE_MAX);
-    let headline = faultline_play_core::headline::CheckedHeadline::of(
+    let headline = faultline_play_core::explain::headline::CheckedHeadline::of(
         &crate::LAB,
         session.run(),
         &session.scene(),

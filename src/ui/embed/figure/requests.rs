@@ -1,6 +1,6 @@
 //! A figure's side of the host protocol.
 
-use faultline_play_core::embed::messages::{HostRequest, Notice, Request, RequestError};
+use faultline_play_core::share::embed::messages::{HostRequest, Notice, Request, RequestError};
 
 use super::FigurePage;
 use crate::browser;

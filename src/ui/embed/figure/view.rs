@@ -5,10 +5,10 @@ use yew::prelude::{AttrValue, Context, Html, InputEvent, MouseEvent, classes, ht
 use faultline_course::figure::{Chart, Slider};
 use faultline_course::lesson::Button;
 use faultline_draw::{LOG_COLUMNS, LogRow, log_rows};
-use faultline_play_core::chain::incident_chain;
-use faultline_play_core::labels;
-use faultline_play_core::narrate::capital;
-use faultline_play_core::words::{format_metric, format_span, summary_with_count};
+use faultline_play_core::explain::chain::incident_chain;
+use faultline_play_core::explain::labels;
+use faultline_play_core::explain::narrate::capital;
+use faultline_play_core::explain::words::{format_metric, format_span, summary_with_count};
 use faultline_sim::language::translate;
 use faultline_sim::{Metric, Span, Time, msg, tr};
 

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use faultline_course::lesson::{Listed, Spotlight};
 use faultline_course::practice::{Harm, Question, Trap};
 use faultline_kit::words::capitalized;
-use faultline_play_core::compare::{Kind, Request};
+use faultline_play_core::analysis::compare::{Kind, Request};
 use faultline_play_core::{ActionFilter, Session};
 use faultline_sim::language::translate;
 use faultline_sim::{Input, Time, tr};

@@ -32,8 +32,8 @@ use faultline_course::outage::{
     Briefing, Dashboard, Debrief, OnCallShift, Outage, ShiftEnd, ShiftLink, SystemMap,
 };
 use faultline_kit::Lab;
-use faultline_play_core::link::pairs;
-use faultline_play_core::tracing::Recorder;
+use faultline_play_core::analysis::tracing::Recorder;
+use faultline_play_core::share::link::pairs;
 use faultline_sim::tr;
 
 use super::report::ScoreReport;

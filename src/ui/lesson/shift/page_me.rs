@@ -7,7 +7,7 @@ use faultline_course::lesson::{self, Listed};
 use faultline_course::outage::Sliced;
 use faultline_course::outage::incident::{DESIGNS, Incident, Level, built_in_design, generate};
 use faultline_kit::{Lab, Setup};
-use faultline_play_core::narrate::capital;
+use faultline_play_core::explain::narrate::capital;
 use faultline_sim::language::translate;
 use faultline_sim::{msg, tr};
 

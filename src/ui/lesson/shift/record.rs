@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use faultline_course::lesson::submission::{CardWork, TaskWork, Work};
 use faultline_course::outage::{IssuedAction, OnCallShift, ShiftEnd, ShiftLink};
-use faultline_play_core::link::pairs;
+use faultline_play_core::share::link::pairs;
 
 use crate::lesson::report::ScoreReport;
 use crate::lesson::store;

@@ -1,0 +1,195 @@
+//! Finds where runs diverge: the first differing step, and the first differing outcome.
+
+use crate::explain::words::format_clock;
+use faultline_sim::{Cause, Change, Held, NodeId, Step, StepIndex, Time, tr, trn};
+
+use super::{Comparison, Outcome, Side};
+
+/// The first step that differs between two runs.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Difference {
+    /// Index of the step. All earlier steps match.
+    pub step: StepIndex,
+    /// The time of the step. If the step occurs at different times in the two runs, this is the earlier time.
+    pub time: Time,
+    /// Two sentences that describe what happened: one for the first run, and one for the other run.
+    pub told: [String; 2],
+    /// The node that handled the step in each run.
+    pub node: [Option<NodeId>; 2],
+    /// For each of the two runs, whether it has a step at `time`.
+    pub acts: [bool; 2],
+}
+
+/// The first time at which the runs have different outcomes.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Divergence {
+    /// The simulated time of the divergence.
+    pub time: Time,
+    /// The outcome of each run at that time.
+    pub outcomes: Vec<Outcome>,
+}
+
+impl Difference {
+    /// Describes the difference, using `first` and `other` as the names of the runs.
+    pub fn sentence(&self, first: &str, other: &str) -> String {
+        let [here, there] = &self.told;
+        let (step, when) = (self.step, format_clock(self.time));
+        tr!("First difference: step {step} at {when}. {first}: {here} {other}: {there}")
+    }
+}
+
+impl Outcome {
+    /// Describes the outcome, such as `two leaders, service fails`. The number of leaders is included only if `led` is
+    /// true, which means that the lab has leaders.
+    pub fn words(&self, led: bool) -> String {
+        let mut words = Vec::new();
+        if led {
+            words.push(match self.leaders {
+                0 => tr!("no leader").to_string(),
+                1 => tr!("one leader").to_string(),
+                2 => tr!("two leaders").to_string(),
+                many => trn!(many, "{many} leader", "{many} leaders"),
+            });
+        }
+        words.push(
+            if self.failed { tr!("service fails") } else { tr!("service works") }.to_string(),
+        );
+        match self.broken {
+            0 => {}
+            count => {
+                words.push(trn!(count, "an invariant is broken", "{count} invariants are broken"))
+            }
+        }
+        words.join(", ")
+    }
+}
+
+impl Comparison {
+    /// Returns the first recorded time at which the runs' outcomes differ. Runs start up at different speeds, so a
+    /// divergence before the first action is reported only if the runs do not diverge after that action.
+    pub fn first_divergence(&self) -> Option<Divergence> {
+        let first = self.sides().iter().filter_map(|side| Some(side.session.inputs().next()?.time));
+        first
+            .min()
+            .and_then(|act| self.first_divergence_since(act))
+            .or_else(|| self.first_divergence_since(Time::ZERO))
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `first_divergence`")]
+    pub fn parting(&self) -> Option<Divergence> {
+        self.first_divergence()
+    }
+
+    fn first_divergence_since(&self, from: Time) -> Option<Divergence> {
+        let tracks: Vec<_> = self.sides().iter().map(|side| side.track.outcome_changes()).collect();
+        let known = self.sides().iter().map(|side| side.track.computed_until()).min()?;
+        let mut indexes = vec![0; tracks.len()];
+        loop {
+            let next = tracks.iter().zip(&indexes).filter_map(|(track, &index)| track.get(index));
+            let time = next.map(|(time, _)| *time).min().filter(|time| *time <= known)?;
+            for (track, index) in tracks.iter().zip(&mut indexes) {
+                *index += usize::from(track.get(*index).is_some_and(|(at, _)| *at == time));
+            }
+            // Every track starts at time zero, so every index is at least 1 by now, and `index - 1` cannot underflow.
+            let outcomes: Vec<Outcome> =
+                tracks.iter().zip(&indexes).map(|(track, &index)| track[index - 1].1).collect();
+            if time >= from && outcomes.windows(2).any(|pair| pair[0] != pair[1]) {
+                return Some(Divergence { time, outcomes });
+            }
+        }
+    }
+}
+
+/// Searches the steps that both runs have computed so far for the first difference.
+pub(super) fn find_difference(first: &mut Side, other: &mut Side) {
+    if other.first_difference.is_some() {
+        return;
+    }
+    let both = first.session.end().0.min(other.session.end().0);
+    while other.matching_steps < both {
+        let until = both.min(other.matching_steps + 256);
+        let range = other.matching_steps..until;
+        let (ours, theirs) =
+            (first.session.steps(range.clone()), other.session.steps(range.clone()));
+        match ours.iter().zip(&theirs).position(|(one, two)| !steps_match(one, two)) {
+            Some(index) => {
+                other.matching_steps += index as StepIndex;
+                other.first_difference = describe_difference(first, other);
+                return;
+            }
+            None => other.matching_steps = until,
+        }
+    }
+    other.first_difference = describe_difference(first, other);
+}
+
+/// Describes the first step after the matching prefix, or returns `None` if a run has not reached it yet.
+fn describe_difference(first: &mut Side, other: &mut Side) -> Option<Difference> {
+    let step = other.matching_steps;
+    let ours = first.session.step_at(step);
+    let theirs = other.session.step_at(step);
+    let times = [ours.as_ref().map(|step| step.time), theirs.as_ref().map(|step| step.time)];
+    let time = times.into_iter().flatten().min()?;
+    // A run that has not been computed up to this time may still produce the same step, so there is no difference to
+    // report yet.
+    let known =
+        |own: Option<Time>, side: &Side| own.is_some() || side.track.computed_until() > time;
+    if !known(times[0], first) || !known(times[1], other) {
+        return None;
+    }
+    let acts = times.map(|own| own == Some(time));
+    let describe = |step: Option<&Step>, side: &Side| match step {
+        Some(step) if step.time == time => side.session.sentence(step),
+        Some(step) => {
+            let (next, when) = (side.session.sentence(step), format_clock(step.time));
+            tr!("Nothing happens then. The next event is at {when}: {next}")
+        }
+        None => tr!("Nothing happens then.").to_string(),
+    };
+    let describe = [describe(ours.as_deref(), first), describe(theirs.as_deref(), other)];
+    let node = [ours.and_then(|step| step.node), theirs.and_then(|step| step.node)];
+    Some(Difference { step, time, told: describe, node, acts })
+}
+
+/// Returns whether two steps are externally equal: same node, time, cause, notable changes, and kinds and recipients of
+/// sent messages. Rules and other state are ignored, because they differ between variants.
+fn steps_match(one: &Step, two: &Step) -> bool {
+    let sent = |step: &Step| {
+        let sent = step.sent.iter().map(|sent| (sent.message.kind, sent.message.to));
+        sent.collect::<Vec<_>>()
+    };
+    (one.time, one.node) == (two.time, two.node)
+        && causes_match(&one.cause, &two.cause)
+        && notable_changes(one).eq(notable_changes(two))
+        && sent(one) == sent(two)
+}
+
+fn notable_changes(step: &Step) -> impl Iterator<Item = (&'static str, String)> {
+    let counts = |change: &&Change| change.notable || change.field == "role";
+    step.changes.iter().filter(counts).map(|change| (change.field, change.new.to_string()))
+}
+
+fn causes_match(one: &Cause, two: &Cause) -> bool {
+    match (one, two) {
+        (Cause::Start, Cause::Start) => true,
+        (Cause::Deliver(one), Cause::Deliver(two)) => (one.kind, one.from) == (two.kind, two.from),
+        (Cause::Timer(one), Cause::Timer(two)) => one == two,
+        (Cause::Input { input: one, .. }, Cause::Input { input: two, .. }) => one == two,
+        (
+            Cause::Undelivered { message: one, why: lost },
+            Cause::Undelivered { message: two, why },
+        ) => (one.kind, one.from, lost) == (two.kind, two.from, why),
+        (Cause::Held(Held::Message(one)), Cause::Held(Held::Message(two))) => one.kind == two.kind,
+        (Cause::Held(Held::Timer(one)), Cause::Held(Held::Timer(two))) => one == two,
+        (
+            Cause::Start
+            | Cause::Deliver(_)
+            | Cause::Timer(_)
+            | Cause::Input { .. }
+            | Cause::Undelivered { .. }
+            | Cause::Held(_),
+            _,
+        ) => false,
+    }
+}

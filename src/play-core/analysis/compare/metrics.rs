@@ -1,0 +1,294 @@
+//! The comparison table: metrics and verdicts of all runs, side by side.
+
+use crate::explain::labels::{fault_label, keyword_label, labelled, metric_label};
+use crate::explain::words::format_span;
+use faultline_kit::Lab;
+use faultline_kit::jobs::WRITES_LOST_METRIC;
+use faultline_kit::words::without_full_stop;
+use faultline_sim::faults::FaultRecord;
+use faultline_sim::language::translate;
+use faultline_sim::{Metric, Scene, Span, msg, tr};
+
+use super::{Comparison, Kind, Side, Tally};
+
+/// Cell text for a metric that does not apply to a run. It is translated where it is shown.
+pub const NOT_APPLICABLE: &str = msg!("not applicable");
+
+/// One row of the table: a metric or verdict for all runs.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Figure {
+    /// The row's heading.
+    pub name: String,
+    /// One-sentence explanation, or empty if the name is self-explanatory.
+    pub means: String,
+    /// One cell per run.
+    pub cells: Vec<FigureCell>,
+    /// Whether the value differs between the runs.
+    pub differs: bool,
+    /// Whether this is one of the few key metrics shown next to each run.
+    pub main: bool,
+}
+
+/// The value of a metric or verdict in one run.
+#[derive(Clone, Debug, PartialEq)]
+pub struct FigureCell {
+    /// The formatted value, with its unit.
+    pub text: String,
+    /// Difference from the first run's value: `+12`.
+    pub difference: Option<String>,
+}
+
+/// The most metrics that are shown next to each run.
+const KEY_METRICS_MAX: usize = 4;
+
+/// The unit of a metric.
+#[derive(Clone, Copy)]
+enum MetricUnit {
+    Count,
+    Time,
+}
+
+impl Comparison {
+    /// Returns whether all compared labs have leaders.
+    pub fn has_leaders(&self) -> bool {
+        let leads = |side: &Side| side.session.lab().selectors.iter().any(|s| s.name == "leader");
+        self.sides().iter().all(leads)
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `has_leaders`")]
+    pub fn is_led(&self) -> bool {
+        self.has_leaders()
+    }
+
+    /// Returns the metrics up to the current time: first those computed the same way for every lab, then the labs' own.
+    pub fn figures(&self) -> Vec<Figure> {
+        self.figures_named(|_, metric| metric.name)
+    }
+
+    /// Like [`Comparison::figures`], but names the labs' own metrics by their labels, as the Charts panel does.
+    pub fn labelled_figures(&self) -> Vec<Figure> {
+        self.figures_named(metric_label)
+    }
+
+    fn figures_named(&self, name_of: fn(&Lab, &Metric) -> &'static str) -> Vec<Figure> {
+        let scenes: Vec<Scene> = self.sides().iter().map(|side| side.session.scene()).collect();
+        let key = |figure| Figure { main: true, ..figure };
+        let tally = |side: &Side| side.track.tally_at(side.session.clock());
+        let tallies: Vec<Tally> = self.sides().iter().map(tally).collect();
+        let counted = |name: &str, means: &str, unit: MetricUnit, of: fn(&Tally) -> u64| {
+            numeric_row(name, means, unit, tallies.iter().map(|tally| Some(of(tally))).collect())
+        };
+        let mut figures = Vec::new();
+        let clients = tallies.iter().any(|tally| tally.client_messages > 0);
+        // Omit this row if all messages involve clients, as in a lab with a single server.
+        if !clients || tallies.iter().any(|tally| tally.messages > 0) {
+            let means = tr!("Messages between nodes, not counting clients.");
+            figures.push(key(counted(tr!("Messages"), means, MetricUnit::Count, |t| t.messages)));
+        }
+        if clients {
+            let means = tr!("Messages to and from clients.");
+            figures.push(counted(tr!("Client messages"), means, MetricUnit::Count, |t| {
+                t.client_messages
+            }));
+        }
+        if self.has_leaders() {
+            let of = |t: &Tally| t.leaderless.us();
+            let means = tr!("Time during which no running node considered itself the leader.");
+            figures.push(key(counted(tr!("Without a leader"), means, MetricUnit::Time, of)));
+            let means = tr!(
+                "The largest number of nodes that considered themselves the leader at the same time."
+            );
+            let of = |t: &Tally| u64::from(t.most_leaders);
+            figures.push(key(counted(tr!("Most leaders at once"), means, MetricUnit::Count, of)));
+            let means =
+                tr!("Time during which two or more nodes considered themselves the leader.");
+            figures.push(counted(
+                tr!("Time with two or more leaders"),
+                means,
+                MetricUnit::Time,
+                |t| t.rivals.us(),
+            ));
+        }
+        figures.extend(self.lost_writes_row(&scenes).map(key));
+        let means = tr!("How long users were not served.");
+        figures.push(key(counted(tr!("Downtime"), means, MetricUnit::Time, |t| t.failing.us())));
+        let common = matches!(self.kind, Kind::Labs(_));
+        let labs = self.sides().iter().map(|side| side.session.lab());
+        let metrics = labs
+            .zip(&scenes)
+            .flat_map(|(lab, scene)| scene.metrics.iter().map(move |it| (it, name_of(lab, it))));
+        let mut own = lab_metric_rows(metrics, &scenes, common);
+        // Without leaders, the key metrics are the downtime and the lab's own.
+        if !self.has_leaders() && !own.is_empty() {
+            figures.iter_mut().rev().skip(1).for_each(|it| it.main = false);
+            own.iter_mut().for_each(|it| it.main = true);
+        }
+        figures.extend(own);
+        figures
+            .iter_mut()
+            .filter(|it| it.main)
+            .skip(KEY_METRICS_MAX)
+            .for_each(|it| it.main = false);
+        figures
+    }
+
+    /// Returns the verdicts at the current time: service, invariants, last fault, script and goals.
+    pub fn verdicts(&self) -> Vec<Figure> {
+        let scenes: Vec<Scene> = self.sides().iter().map(|side| side.session.scene()).collect();
+        let all = |name: &str, means: &str, describe: &dyn Fn(&Side, &Scene) -> String| {
+            let texts = self.sides().iter().zip(&scenes);
+            text_row(name, means, texts.map(|(side, scene)| describe(side, scene)).collect())
+        };
+        let mut verdicts = vec![
+            all(tr!("Service now"), "", &|_, scene| describe_service(scene)),
+            all(
+                tr!("Invariants"),
+                tr!("Properties that always hold in the corrected variant."),
+                &|_, scene| describe_violations(scene),
+            ),
+            all(tr!("Last fault"), "", &|side, scene| {
+                describe_last_fault(side.session.lab(), &scene.faults)
+            }),
+            all(tr!("Script"), tr!("Whether the script ran as written."), &|side, _| {
+                describe_script_problems(side)
+            }),
+        ];
+        let first = self.sides()[0].session.lab();
+        let goals = first
+            .goals
+            .iter()
+            .filter(|goal| self.sides().iter().any(|side| side.session.run().applies(goal.name)))
+            .filter(|goal| self.sides().iter().all(|side| side.session.holds(goal.name).is_some()));
+        verdicts.extend(goals.map(|goal| {
+            let name = without_full_stop(translate(goal.means));
+            all(name, "", &|side, _| match side.session.holds(goal.name) {
+                Some(true) => tr!("yes").to_string(),
+                Some(false) | None => tr!("no").to_string(),
+            })
+        }));
+        verdicts
+    }
+
+    /// Returns the row for acknowledged writes that were lost, when two labs are compared. If a lab has its own metric
+    /// for lost writes, the value comes from that metric. Otherwise it comes from the lab's violated invariants.
+    fn lost_writes_row(&self, scenes: &[Scene]) -> Option<Figure> {
+        let Kind::Labs(pair) = self.kind else { return None };
+        if pair.writes == [None, None] {
+            return None;
+        }
+        let texts = scenes.iter().zip(pair.writes).map(|(scene, durability_invariants)| {
+            if let Some(metric) =
+                scene.metrics.iter().find(|metric| metric.name == WRITES_LOST_METRIC)
+            {
+                return metric.value.to_string();
+            }
+            let Some(durability_invariants) = durability_invariants else {
+                return NOT_APPLICABLE.to_string();
+            };
+            let broken =
+                scene.violations.iter().find(|v| durability_invariants.contains(&v.invariant));
+            broken.map_or("0".to_string(), |v| {
+                tr!("some: {invariant} is broken", invariant = keyword_label(v.invariant))
+            })
+        });
+        let means = tr!(
+            "Writes that were acknowledged to a client and then lost, as detected by the invariants. \
+            Not applicable to a lab without writes."
+        );
+        Some(text_row(tr!("Writes lost"), means, texts.collect()))
+    }
+}
+
+/// Returns the labs' own metrics, aligned by name. If `common` is true, only metrics that every run has are included.
+fn lab_metric_rows<'a>(
+    named_metrics: impl Iterator<Item = (&'a Metric, &'a str)>,
+    scenes: &[Scene],
+    common: bool,
+) -> Vec<Figure> {
+    let (mut figures, mut listed) =
+        (Vec::new(), std::collections::BTreeSet::from([WRITES_LOST_METRIC]));
+    for (metric, name) in named_metrics.filter(|(it, _)| listed.insert(it.name)) {
+        let name = tr!("Lab: {metric}", metric = translate(name));
+        let own = |scene: &Scene| {
+            let same = |other: &&Metric| (other.name, other.unit) == (metric.name, metric.unit);
+            scene.metrics.iter().find(same).map(|metric| metric.value)
+        };
+        let unit = if metric.unit == "µs" { MetricUnit::Time } else { MetricUnit::Count };
+        let values: Vec<Option<u64>> = scenes.iter().map(own).collect();
+        if !common || values.iter().all(Option::is_some) {
+            figures.push(numeric_row(&name, "", unit, values));
+        }
+    }
+    figures
+}
+
+fn numeric_row(name: &str, means: &str, unit: MetricUnit, values: Vec<Option<u64>>) -> Figure {
+    let first = values.first().copied().flatten();
+    let cell = |(index, value): (usize, &Option<u64>)| FigureCell {
+        text: value.map_or("—".to_string(), |value| format_value(value, unit)),
+        difference: match (index, first, value) {
+            (0, _, _) | (_, None, _) | (_, _, None) => None,
+            (_, Some(first), Some(value)) => Some(format_signed_difference(first, *value, unit)),
+        },
+    };
+    let cells = values.iter().enumerate().map(cell).collect();
+    let differs = values.iter().any(|value| *value != first);
+    Figure { name: name.to_string(), means: means.to_string(), cells, differs, main: false }
+}
+
+fn text_row(name: &str, means: &str, texts: Vec<String>) -> Figure {
+    let differs = texts.iter().any(|text| *text != texts[0]);
+    let cells = texts.into_iter().map(|text| FigureCell { text, difference: None }).collect();
+    Figure { name: name.to_string(), means: means.to_string(), cells, differs, main: false }
+}
+
+fn format_value(value: u64, unit: MetricUnit) -> String {
+    match unit {
+        MetricUnit::Count => value.to_string(),
+        MetricUnit::Time if value == 0 => "0 ms".to_string(),
+        MetricUnit::Time => format_span(Span(value)),
+    }
+}
+
+fn format_signed_difference(first: u64, value: u64, unit: MetricUnit) -> String {
+    if first == value {
+        return tr!("same").to_string();
+    }
+    let sign = if value > first { '+' } else { '−' };
+    format!("{sign}{}", format_value(value.abs_diff(first), unit))
+}
+
+fn describe_service(scene: &Scene) -> String {
+    let (total, users) = (scene.service.total, translate(scene.service.users));
+    match (scene.service.failed, scene.service.failing) {
+        (true, 0) => tr!("the service" => "fails").into(),
+        (false, 0) => tr!("the service" => "works").into(),
+        (true, failing) => tr!("fails: {failing} of {total} {users} fail"),
+        (false, failing) => tr!("works: {failing} of {total} {users} fail"),
+    }
+}
+
+fn describe_violations(scene: &Scene) -> String {
+    let broken = scene.violations.iter().map(|v| {
+        tr!("{invariant} broken at {time}", invariant = keyword_label(v.invariant), time = v.time)
+    });
+    let broken: Vec<String> = broken.collect();
+    if broken.is_empty() { tr!("all hold").to_string() } else { broken.join("; ") }
+}
+
+fn describe_last_fault(lab: &Lab, faults: &[FaultRecord]) -> String {
+    let Some(fault) = faults.last() else { return tr!("no fault" => "none").to_string() };
+    labelled(&fault_label(lab, &fault.what), translate(fault.stage().word()))
+}
+
+fn describe_script_problems(side: &Side) -> String {
+    let here = (side.session.position(), side.session.clock());
+    let texts = side.session.problems().filter(|problem| (problem.step, problem.time) <= here);
+    let texts: Vec<&str> = texts.map(|problem| problem.message.as_str()).collect();
+    match texts.as_slice() {
+        [] => tr!("ran as written").to_string(),
+        [only] => (*only).to_string(),
+        [first, rest @ ..] => tr!("{first}; and {count} more", count = rest.len()),
+    }
+}

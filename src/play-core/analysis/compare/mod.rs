@@ -1,0 +1,390 @@
+//! Side-by-side comparison of runs on a shared clock.
+//!
+//! A [`Comparison`] plays up to four [`SideSetup`]s together. It can compare runs that were forked from each other by
+//! acting in the past, one script under several setups (variant, parameter or seed), or one script in two labs. Each
+//! side has its own session. Time advances in all sessions together, and the learner's actions apply to all sessions.
+//! The results are computed from the runs: the first [difference](Difference), the [outcome](Outcome) over time, and
+//! the [metrics](Figure).
+
+mod actions;
+mod designs;
+mod difference;
+mod metrics;
+pub mod pairs;
+mod playback;
+mod request;
+pub mod suggestions;
+mod table;
+mod track;
+mod undo;
+
+use std::rc::Rc;
+
+use crate::analysis::compare::pairs::Pair;
+use faultline_sim::{NodeId, Span, Step, StepIndex, Time, tr};
+
+use crate::script::{Line, Script, TIME_MAX, Trigger};
+use crate::{ActionFilter, CHANGE_MAX, Halt, RunId, STEPS_MAX, Session};
+
+pub use actions::ActionResults;
+pub use designs::DesignBaseline;
+pub use difference::{Difference, Divergence};
+pub use metrics::{Figure, FigureCell, NOT_APPLICABLE};
+pub use playback::Move;
+pub use request::{Request, story_for};
+pub use table::{AspectRow, Measured, MeasuredRun, Sweep};
+pub use track::{Outcome, Tally};
+pub use undo::Reversal;
+
+use track::OutcomeHistory;
+
+/// Maximum number of runs in a comparison.
+pub const SIDES_MAX: usize = 4;
+
+/// Simulated time for which runs are precomputed beyond the end of their scripts, so that they can settle.
+const SETTLE_TIME: Span = Span::from_secs(3);
+
+/// The simulated time at which precomputing a run stops. The limit does not apply while the run's script is waiting for
+/// a later, fixed time.
+const PRECOMPUTE_TIME_MAX: Time = Time(60_000_000);
+
+/// Step limit for precomputing a run beyond [`PRECOMPUTE_TIME_MAX`].
+const PRECOMPUTE_STEPS_MAX: StepIndex = 200_000;
+
+/// The name and script of one side of a comparison.
+#[derive(Clone, PartialEq)]
+pub struct SideSetup {
+    /// Display name, such as `First run`, `as-printed` or `Bully`.
+    pub name: String,
+    /// Short description of how this side differs from the first. It is empty if the name is enough.
+    pub what: String,
+    /// The script that this side plays, including its setup.
+    pub script: Script,
+}
+
+/// How the sides of a comparison are related.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Kind {
+    /// The same setup with different actions.
+    Runs,
+    /// The same script with different setups of one lab.
+    Setups,
+    /// The same script in two labs.
+    Labs(&'static Pair),
+}
+
+/// One to four runs that share a clock.
+pub struct Comparison {
+    /// How the sides are related.
+    pub kind: Kind,
+    sides: Vec<Side>,
+    /// Number of actions applied so far. Actions are numbered from 1, so this is also the latest action's number.
+    action_count: u32,
+    /// The time up to which the runs are precomputed, once it is known.
+    precompute_target: Option<Time>,
+}
+
+/// One run in a comparison.
+pub struct Side {
+    /// Display name, from [`SideSetup::name`].
+    pub name: String,
+    /// Short description, from [`SideSetup::what`].
+    pub what: String,
+    session: Session,
+    /// The history of the current run's outcome and counters. Recording starts with the first [`Comparison::seek`], so
+    /// there is no cost if only one run is played.
+    track: OutcomeHistory,
+    /// The outcome histories of the session's other runs, to which undo and redo may return.
+    other_tracks: Vec<(RunId, OutcomeHistory)>,
+    /// Number of initial steps known to match the first side.
+    matching_steps: StepIndex,
+    first_difference: Option<Difference>,
+}
+
+impl Comparison {
+    /// Starts a run for each side. Fails if there are fewer than two sides or a setup is invalid.
+    pub fn new(kind: Kind, parts: &[SideSetup]) -> Result<Comparison, String> {
+        if parts.len() < 2 {
+            return Err(tr!("A comparison needs at least two runs").into());
+        }
+        let parts = &parts[..parts.len().min(SIDES_MAX)];
+        let sides = parts.iter().map(Side::new).collect::<Result<Vec<Side>, String>>()?;
+        Ok(Comparison { kind, sides, action_count: 0, precompute_target: None })
+    }
+
+    /// Wraps a single session as a comparison with one side.
+    pub fn of_one(session: Session) -> Comparison {
+        let sides = vec![Side::from_session(String::new(), String::new(), session)];
+        Comparison { kind: Kind::Runs, sides, action_count: 0, precompute_target: None }
+    }
+
+    /// Puts all runs into the current language, and takes their new names from `parts`.
+    pub fn retranslate(&mut self, parts: &[SideSetup]) {
+        for (side, part) in self.sides.iter_mut().zip(parts) {
+            (side.name, side.what) = (part.name.clone(), part.what.clone());
+        }
+        self.sides.iter_mut().for_each(|side| side.session.retranslate());
+        let Some((first, others)) = self.sides.split_first_mut() else { return };
+        for other in others {
+            if other.first_difference.take().is_some() {
+                difference::find_difference(first, other);
+            }
+        }
+    }
+
+    /// Returns the sides in display order.
+    pub fn sides(&self) -> &[Side] {
+        &self.sides
+    }
+
+    /// Returns a side's session for inspection. The reference is mutable because full step records are computed on
+    /// demand.
+    pub fn session(&mut self, side: usize) -> &mut Session {
+        &mut self.sides[side].session
+    }
+
+    /// Returns the current playback time, which all sides share.
+    pub fn clock(&self) -> Time {
+        self.sides.iter().map(|side| side.session.clock()).max().unwrap_or(Time::ZERO)
+    }
+
+    /// Returns the latest time that any side has computed.
+    pub fn end(&self) -> Time {
+        self.sides.iter().map(|side| side.session.end().1).max().unwrap_or(Time::ZERO)
+    }
+
+    /// Precomputes all runs until shortly after their scripts end, so that they can be shown in full. Each call runs
+    /// about `max_steps` steps. Returns true when finished, with the clock at the end.
+    pub fn prepare(&mut self, max_steps: u64) -> bool {
+        let mut left = max_steps;
+        while let Some(side) = self.sides.iter_mut().find(|side| !side.is_precomputed()) {
+            let next =
+                side.session.next_at().unwrap_or(PRECOMPUTE_TIME_MAX).min(side.precompute_limit());
+            if left == 0 || !side.advance(next, &mut left) {
+                return false;
+            }
+        }
+        let settle = match self.kind {
+            Kind::Runs => Span::ZERO,
+            Kind::Setups | Kind::Labs(_) => SETTLE_TIME,
+        };
+        let through = self.sides.iter().map(|side| side.script_end()).max().unwrap_or(Time::ZERO);
+        // Compute the target time only once. Otherwise every later call would add the settling time again.
+        let end = self.end().max(self.design_end().unwrap_or(Time::ZERO));
+        let ready_at = *self.precompute_target.get_or_insert((through + settle).max(end));
+        self.advance(ready_at, &mut left)
+    }
+
+    // ---- navigation ----
+
+    /// Seeks all runs to `time`, computing at most about `max_steps` new steps. Returns true once all runs have reached
+    /// `time`.
+    pub fn seek(&mut self, time: Time, max_steps: u64) -> bool {
+        let mut left = max_steps;
+        self.advance(time, &mut left)
+    }
+
+    /// Returns the time of the next event in any run, or `None` if no events remain.
+    pub fn next_at(&self) -> Option<Time> {
+        self.sides.iter().filter_map(|side| side.session.next_at()).min()
+    }
+
+    /// Advances to the next event in any run. Returns false if no events remain.
+    pub fn step(&mut self) -> bool {
+        let Some(next) = self.next_at() else { return false };
+        self.seek(next, u64::MAX);
+        true
+    }
+
+    /// Seeks back to the latest event before the current time.
+    pub fn back(&mut self) {
+        let now = self.clock();
+        let last = self.sides.iter().filter_map(|side| side.last_event_before(now)).max();
+        self.seek(last.unwrap_or(Time::ZERO), u64::MAX);
+    }
+
+    /// Advances to the next turning point in any run. The clock advances by at most [`CHANGE_MAX`].
+    pub fn next_change(&mut self) -> Halt {
+        let changed = self.step_until(|_, session, from| {
+            let turning = session.marks().turning_from(from);
+            turning.is_some_and(|step| step < session.position())
+        });
+        if changed { Halt::There } else { Halt::Unchanged }
+    }
+
+    /// Advances to the next delivery or loss of a message in any run. The clock advances by at most [`CHANGE_MAX`]. If
+    /// `node` is given, only two kinds of message count: messages addressed to `node`, and messages that `node` sent
+    /// and that were lost.
+    pub fn next_message(&mut self, node: Option<NodeId>) {
+        self.step_until(|_, session, from| {
+            session.last_delivery(from..session.position(), node).is_some()
+        });
+    }
+
+    /// Seeks back to the previous delivery or loss of a message, or to the start if there is none.
+    pub fn last_message(&mut self, node: Option<NodeId>) {
+        let Some(before) = self.clock().0.checked_sub(1).map(Time) else { return };
+        let last = self.sides.iter_mut().filter_map(|Side { session, .. }| {
+            let past = 0..session.marks().after(before);
+            let step = session.last_delivery(past, node)?;
+            Some(session.marks().get(step)?.time)
+        });
+        let last = last.max().unwrap_or(Time::ZERO);
+        self.seek(last, u64::MAX);
+    }
+
+    /// Advances to the next event of `node` on the given side. The clock advances by at most [`CHANGE_MAX`].
+    pub fn next_event_of(&mut self, side: usize, node: NodeId) {
+        self.step_until(|index, session, from| {
+            let mut passed = session.marks().range(from..session.position());
+            index == side && passed.any(|(_, mark)| mark.node == Some(node))
+        });
+    }
+
+    /// Steps until `is_met` returns true for some side. The closure receives the side's index, its session and its
+    /// position before the step. Returns false if no side meets the condition within [`CHANGE_MAX`].
+    fn step_until(&mut self, is_met: impl Fn(usize, &mut Session, StepIndex) -> bool) -> bool {
+        let until = self.clock() + CHANGE_MAX;
+        while self.clock() < until {
+            let from: Vec<StepIndex> =
+                self.sides.iter().map(|side| side.session.position()).collect();
+            if !self.step() {
+                return false;
+            }
+            let mut sides = self.sides.iter_mut().zip(from).enumerate();
+            if sides.any(|(index, (side, from))| is_met(index, &mut side.session, from)) {
+                return true;
+            }
+        }
+        false
+    }
+
+    fn advance(&mut self, time: Time, left: &mut u64) -> bool {
+        // Start with the side that is furthest behind, so that every side makes progress even if the step budget runs
+        // out on every call.
+        let mut order: Vec<usize> = (0..self.sides.len()).collect();
+        let clock = |side: &usize| self.sides[*side].session.clock();
+        order.sort_by_key(clock);
+        let mut has_reached = true;
+        for side in order {
+            has_reached &= self.sides[side].advance(time, left);
+        }
+        self.find_differences();
+        has_reached
+    }
+
+    /// Applies an action filter to all runs from now on.
+    pub fn forbid(&mut self, forbids: &ActionFilter) {
+        self.sides.iter_mut().for_each(|side| side.session.forbid(forbids.clone()));
+    }
+
+    // ---- internals ----
+
+    /// Compares each side's newly computed steps with those of the first side.
+    fn find_differences(&mut self) {
+        if let Kind::Labs(_) = self.kind {
+            return;
+        }
+        let [first, others @ ..] = self.sides.as_mut_slice() else { return };
+        for other in others {
+            difference::find_difference(first, other);
+        }
+    }
+}
+
+impl Side {
+    fn new(part: &SideSetup) -> Result<Side, String> {
+        let SideSetup { name, what, script } = part.clone();
+        let session = Session::play_script(&script).map_err(|why| format!("{name}: {why}"))?;
+        Ok(Side::from_session(name, what, session))
+    }
+
+    fn from_session(name: String, what: String, session: Session) -> Side {
+        let (track, other_tracks) = (OutcomeHistory::default(), Vec::new());
+        Side { name, what, session, track, other_tracks, matching_steps: 0, first_difference: None }
+    }
+
+    /// Returns this side's session.
+    pub fn session(&self) -> &Session {
+        &self.session
+    }
+
+    /// Returns the run's outcome at the current time.
+    pub fn outcome(&self) -> Outcome {
+        self.track.outcome_at(self.session.clock())
+    }
+
+    /// Returns the first step that differs from the first side, if one has been found.
+    pub fn differs(&self) -> Option<&Difference> {
+        self.first_difference.as_ref()
+    }
+
+    /// Returns whether precomputation is finished, because the script has ended or a limit was reached.
+    fn is_precomputed(&self) -> bool {
+        self.session.waits_for().is_none()
+            || self.track.computed_until() >= self.precompute_limit()
+            || self.session.position() >= STEPS_MAX
+    }
+
+    /// Returns the time limit for precomputation. If the script is waiting for a fixed time, precomputation may
+    /// continue until that time, however late it is. If the script is waiting for a condition, the normal limit
+    /// applies, because the condition may never become true.
+    fn precompute_limit(&self) -> Time {
+        let timed = |line: &Line| matches!(line.trigger, Trigger::At(_) | Trigger::After(_));
+        let is_timed_line_pending = self.session.waits_for().is_some_and(timed);
+        if is_timed_line_pending && self.session.position() < PRECOMPUTE_STEPS_MAX {
+            TIME_MAX
+        } else {
+            PRECOMPUTE_TIME_MAX
+        }
+    }
+
+    fn script_end(&self) -> Time {
+        self.session.end().1.min(PRECOMPUTE_TIME_MAX)
+    }
+
+    /// Advances the run to `time` and records new steps in the track. Returns false if the step budget `left` ran out.
+    fn advance(&mut self, time: Time, left: &mut u64) -> bool {
+        if time < self.track.computed_until() {
+            self.session.seek_time(time);
+            return true;
+        }
+        if self.session.clock() < self.track.computed_until() {
+            self.session.seek_time(self.track.computed_until());
+        }
+        // An action can schedule events for the current instant. The seek above has processed them, so record them
+        // now.
+        if self.session.position() > self.track.position() {
+            self.record_steps();
+        }
+        while let Some(due) = self.session.next_at().filter(|due| *due <= time) {
+            if *left == 0 {
+                return false;
+            }
+            let halt = self.session.seek_time(due).halt;
+            let steps = self.record_steps();
+            *left = left.saturating_sub(steps.max(1));
+            if halt == Halt::Full {
+                return true;
+            }
+        }
+        self.session.seek_time(time);
+        // A request's deadline may have passed since the last step, which changes the outcome without any step.
+        self.track.observe(&self.session, &[]);
+        true
+    }
+
+    /// Adds any missing steps to the track, up to the current position. Returns the number of steps added.
+    fn record_steps(&mut self) -> u64 {
+        let from = self.track.position().min(self.session.position());
+        let steps: Vec<Rc<Step>> = self.session.steps(from..self.session.position());
+        self.track.observe(&self.session, &steps);
+        steps.len() as u64
+    }
+
+    fn last_event_before(&self, now: Time) -> Option<Time> {
+        let before = Time(now.0.checked_sub(1)?);
+        let last = self.session.marks().after(before).checked_sub(1)?;
+        Some(self.session.marks().get(last)?.time)
+    }
+}

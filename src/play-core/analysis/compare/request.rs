@@ -1,0 +1,475 @@
+//! Comparison requests, parsed from a URL or built from a session or the learner's choices.
+//!
+//! ```text
+//! raft?a=SCRIPT&b=SCRIPT                         complete scripts of forked runs
+//! raft?script=SCRIPT&b=variant=as-printed        one script, and each side's changes to its setup;
+//!                                                `a` defaults to the script's own setup
+//! raft?scenario=leader-crash&b=seed=7            one of the lab's scenarios
+//! raft?witness=as-printed:1&b=variant=as-printed the variant's first witness script
+//! bully-raft?story=minority-cut&seed=5           one fault scenario in two labs
+//! bully-raft?a=SCRIPT&b=SCRIPT                   a complete script for each of two labs
+//! ```
+//!
+//! `at=1250` is the time to open at, in milliseconds. An unknown parameter produces a notice and stays in the URL.
+
+use crate::analysis::compare::pairs::{PAIRS, Pair, Story, find_pair};
+use crate::explain::labels::keyword_label;
+use crate::script::{change_setup, choose, no_scenario, read_with, values};
+use crate::share::embed::Embed;
+use crate::share::link::{Arrival, CUT, seal, unseal};
+use crate::{RunId, Script, Session};
+use faultline_kit::catalogue;
+use faultline_kit::{Lab, Setup, Variant, VariantKind};
+use faultline_sim::language::translate;
+use faultline_sim::{Time, tr};
+
+use super::{Comparison, Kind, SIDES_MAX, SideSetup};
+
+/// The query parameters that hold the sides.
+const SIDE_PARAMS: [&str; SIDES_MAX] = ["a", "b", "c", "d"];
+
+/// The other query parameters of a comparison, apart from the [display options](Embed::knows).
+const COMPARISON_PARAMS: [&str; 8] =
+    ["script", "scenario", "witness", "story", "seed", "at", "sum", "end"];
+
+/// Query parameters that the page accepts on every route.
+const GLOBAL_PARAMS: [&str; 5] = ["v", "view", "fuzz", "fuzzboard", "fail"];
+
+/// A description of the runs to compare.
+#[derive(Clone, PartialEq)]
+pub struct Request {
+    /// How the sides are related.
+    pub kind: Kind,
+    /// The sides, in display order.
+    pub parts: Vec<SideSetup>,
+    /// The time to open at. Defaults to where the runs diverge.
+    pub at: Option<Time>,
+    /// The id of the pair's scenario, if one is used.
+    pub story: Option<&'static str>,
+    /// One message for each invalid part of the request.
+    pub notices: Vec<String>,
+    /// Whether part of the request could not be satisfied, so that a fallback comparison is shown.
+    pub is_other: bool,
+    /// The request as a URL: the path before the `?`, and the query parameters.
+    pub address: (String, Vec<(String, String)>),
+}
+
+impl Request {
+    /// Parses a URL whose path `id` names a lab or a pair from `labs`. If the name is unknown, the error lists the
+    /// valid names.
+    pub fn read(
+        id: &str,
+        query: &[(String, String)],
+        labs: &[&'static Lab],
+    ) -> Result<Request, String> {
+        let (opened, arrival) = unseal(query);
+        let (address, query) = ((id.to_string(), query.to_vec()), &opened[..]);
+        let lab = labs.iter().copied().find(|lab| lab.id == id);
+        let mut request = match (find_pair(id), lab) {
+            (Some(pair), _) => parse_pair_request(pair, query, labs)?,
+            (None, Some(lab)) => parse_lab_request(lab, query)?,
+            (None, None) => return Err(unknown_name_error(id)),
+        };
+        if let Some(at) = query_value(query, "at") {
+            match values::time(at, "ms") {
+                Ok(at) => request.at = Some(at),
+                Err(_) => request.notices.push(format!("`at={at}` is not a time in ms")),
+            }
+        }
+        if arrival == Arrival::Cut {
+            request.notices.push(translate(CUT).to_string());
+        }
+        let is_choice = |name: &str| lab.is_some_and(|lab| is_setup_param(lab, name));
+        let unknown = query.iter().filter(|(name, _)| !is_known_param(name) && !is_choice(name));
+        request.notices.extend(unknown.map(|(name, _)| {
+            format!("a comparison has no `{name:.30}`; to change a side's setup, write for example `b=nodes=7`")
+        }));
+        request.address = address;
+        Ok(request)
+    }
+
+    /// Compares up to [`SIDES_MAX`] of a session's runs: the current run, its parent, and the newest of the remaining
+    /// runs. The runs are shown in creation order, and the comparison opens at the earliest fork. Returns `None` if the
+    /// session has only one run.
+    pub fn of_runs(session: &mut Session) -> Option<Request> {
+        let mut tabs = session.runs();
+        if tabs.len() < 2 {
+            return None;
+        }
+        let shown = tabs.iter().find(|tab| tab.id == session.run_id());
+        let left = shown.and_then(|tab| Some(tab.origin.as_ref()?.from));
+        let mut chosen: Vec<RunId> = [session.run_id()].into_iter().chain(left).collect();
+        for tab in tabs.iter().rev() {
+            if chosen.len() < SIDES_MAX && !chosen.contains(&tab.id) {
+                chosen.push(tab.id);
+            }
+        }
+        tabs.retain(|tab| chosen.contains(&tab.id));
+        let at = tabs.iter().filter_map(|tab| Some(tab.origin.as_ref()?.time)).min();
+        let ids: Vec<(RunId, String, String)> = tabs
+            .into_iter()
+            .map(|tab| {
+                let origin = tab.origin.as_ref();
+                let what = origin.map_or(tr!("as the lab was opened").to_string(), |origin| {
+                    tr!(
+                        "forked from “{run}” at {time}: {change}",
+                        run = origin.from.name(),
+                        time = origin.time,
+                        change = translate(&origin.what)
+                    )
+                });
+                (tab.id, tab.name, what)
+            })
+            .collect();
+        let mut parts = Vec::new();
+        for (id, name, what) in ids {
+            parts.push(SideSetup { name, what, script: session.script_of(id)? });
+        }
+        let query = parts
+            .iter()
+            .zip(SIDE_PARAMS)
+            .map(|(part, side)| query_pair(side, part.script.to_string()));
+        let address = (session.lab().id.to_string(), seal(query.collect()));
+        let (story, notices, is_other) = (None, Vec::new(), false);
+        Some(Request { kind: Kind::Runs, parts, at, story, notices, is_other, address })
+    }
+
+    /// Compares one script under several setups of its lab.
+    pub fn of_setups(script: &Script, setups: &[Setup]) -> Request {
+        Request::of_sides(script, setups, &|setup| Script { setup, digest: None, ..script.clone() })
+    }
+
+    /// Like [`Request::of_setups`], with a function that adapts the script to each setup.
+    pub(super) fn of_sides(
+        script: &Script,
+        setups: &[Setup],
+        adapt: &dyn Fn(Setup) -> Script,
+    ) -> Request {
+        let part = |setup: &Setup| SideSetup {
+            name: distinguishing_name(setup, setups),
+            what: translate(setup.variant().what).to_string(),
+            script: adapt(setup.clone()),
+        };
+        let mut query = vec![query_pair("script", script.to_string())];
+        let sides = setups.iter().zip(SIDE_PARAMS);
+        query.extend(
+            sides.map(|(setup, side)| query_pair(side, describe_changes(setup, &script.setup))),
+        );
+        let parts: Vec<SideSetup> = setups.iter().take(SIDES_MAX).map(part).collect();
+        // A program cannot be expressed as a `name=value` change to the setup, so each side needs its whole script in
+        // the URL.
+        if setups.iter().any(|setup| setup.program() != script.setup.program())
+            && script.setup.lab().designer.is_some()
+        {
+            query = parts
+                .iter()
+                .zip(SIDE_PARAMS)
+                .map(|(part, side)| query_pair(side, part.script.to_string()))
+                .collect();
+        }
+        let address = (script.setup.lab().id.to_string(), seal(query));
+        let (at, story, notices, is_other) = (None, None, Vec::new(), false);
+        Request { kind: Kind::Setups, parts, at, story, notices, is_other, address }
+    }
+}
+
+impl Comparison {
+    /// Returns the query parameters that reproduce the current runs. Until the learner acts, these are the shorter
+    /// parameters that the comparison was `opened` with.
+    pub fn query(&self, opened: &[(String, String)]) -> Vec<(String, String)> {
+        if !self.has_actions() {
+            return opened.to_vec();
+        }
+        // Keep the scenario or script that a pair of labs shares, and any unknown parameters.
+        let is_preserved = |(name, value): &&(String, String)| {
+            let is_own =
+                SIDE_PARAMS.contains(&name.as_str()) || COMPARISON_PARAMS.contains(&name.as_str());
+            name == "story" || name == "script" && !value.starts_with("lab ") || !is_own
+        };
+        let scripts = self.sides().iter().zip(SIDE_PARAMS).map(|(side, name)| {
+            let session = side.session();
+            let left = session.waits_for().is_some();
+            let script = if left { session.resumable() } else { session.script() };
+            query_pair(name, script.to_string())
+        });
+        let at = query_pair("at", self.clock().0.div_ceil(1_000).to_string());
+        seal(opened.iter().filter(is_preserved).cloned().chain(scripts).chain([at]).collect())
+    }
+}
+
+/// Returns the pair's scenario with this id, or its first scenario as a fallback.
+pub fn story_for(pair: &'static Pair, id: Option<&str>) -> &'static Story {
+    id.and_then(|id| pair.story(id)).unwrap_or(&pair.stories[0])
+}
+
+/// Returns whether a query parameter changes the base setup of all sides.
+fn is_setup_param(lab: &Lab, name: &str) -> bool {
+    name == "seed" || name == "variant" || lab.param(name).is_some()
+}
+
+fn is_known_param(name: &str) -> bool {
+    SIDE_PARAMS.contains(&name)
+        || COMPARISON_PARAMS.contains(&name)
+        || GLOBAL_PARAMS.contains(&name)
+        || Embed::knows(name)
+}
+
+fn unknown_name_error(id: &str) -> String {
+    let pairs = PAIRS.iter().map(|pair| pair.id);
+    let all: Vec<&str> = catalogue::listing().iter().map(|lab| lab.id).chain(pairs).collect();
+    tr!("There is nothing called “{id}” to compare. There are: {names}.", names = all.join(", "))
+}
+
+fn query_value<'a>(query: &'a [(String, String)], name: &str) -> Option<&'a str> {
+    query.iter().find(|(own, _)| own == name).map(|(_, value)| value.as_str())
+}
+
+fn query_pair(name: &str, value: String) -> (String, String) {
+    (name.to_string(), value)
+}
+
+// ---- one lab ----
+
+fn parse_lab_request(lab: &'static Lab, query: &[(String, String)]) -> Result<Request, String> {
+    let mut sides: Vec<&str> =
+        SIDE_PARAMS.iter().filter_map(|side| query_value(query, side)).collect();
+    if query_value(query, SIDE_PARAMS[0]).is_none() && !sides.is_empty() {
+        sides.insert(0, "");
+    }
+    if !sides.is_empty() && sides.iter().all(|text| text.starts_with("lab ")) {
+        return request_from_scripts(lab, &sides);
+    }
+    let mut notices = Vec::new();
+    let mut script = base_script(lab, query, &mut notices)?;
+    for (name, value) in query.iter().filter(|(name, _)| is_setup_param(lab, name)) {
+        notices.extend(choose(&mut script.setup, name, value).err());
+    }
+    let mut setups: Vec<Setup> = Vec::new();
+    for words in sides {
+        match changed_setup(&script.setup, words) {
+            Ok(setup) => setups.push(setup),
+            Err(why) => notices.push(why),
+        }
+    }
+    add_default_setups(lab, &script.setup, &mut setups);
+    let is_other = !notices.is_empty();
+    Ok(Request { notices, is_other, ..Request::of_setups(&script, &setups) })
+}
+
+/// Builds a request from one complete script per side.
+fn request_from_scripts(lab: &'static Lab, sides: &[&str]) -> Result<Request, String> {
+    let mut parts = Vec::new();
+    for (index, text) in sides.iter().enumerate() {
+        let name = RunId(index as u32).name();
+        let script = read_with(text, &[lab]).map_err(|why| format!("{name}: {why}"))?;
+        parts.push(SideSetup { name, what: String::new(), script });
+    }
+    let setups: Vec<Setup> = parts.iter().map(|part| part.script.setup.clone()).collect();
+    let mut kind = Kind::Runs;
+    if setups.iter().any(|setup| *setup != setups[0]) {
+        kind = Kind::Setups;
+        parts
+            .iter_mut()
+            .for_each(|part| part.name = distinguishing_name(&part.script.setup, &setups));
+    }
+    let (at, story, notices, address) = (None, None, Vec::new(), Default::default());
+    Ok(Request { kind, parts, at, story, notices, is_other: false, address })
+}
+
+/// Returns the script that all setups share.
+fn base_script(
+    lab: &'static Lab,
+    query: &[(String, String)],
+    notices: &mut Vec<String>,
+) -> Result<Script, String> {
+    let scenario = query_value(query, "scenario").map(|id| {
+        let scenario = lab.scenario(id).map(|scenario| scenario.script.to_string());
+        scenario.ok_or_else(|| no_scenario(lab, id))
+    });
+    let witness = query_value(query, "witness").map(|name| witness_script(lab, name));
+    let own = query_value(query, "script").map(|text| Ok(text.to_string()));
+    let mut text = match own.or(witness).or(scenario) {
+        Some(Ok(text)) => text,
+        Some(Err(why)) => {
+            notices.push(why);
+            String::new()
+        }
+        None => String::new(),
+    };
+    if text.is_empty() {
+        text = format!("lab {}\n5s stop\n", lab.id);
+    }
+    read_with(&text, &[lab]).map_err(|why| tr!("The script: {why}"))
+}
+
+/// Returns a witness script by name: `as-printed:2` is the second witness of the variant `as-printed`.
+fn witness_script(lab: &'static Lab, name: &str) -> Result<String, String> {
+    let (variant, number) = name.split_once(':').unwrap_or((name, "1"));
+    let index = number.parse::<usize>().ok().and_then(|number| number.checked_sub(1));
+    let found = lab.variant(variant).zip(index).and_then(|(v, index)| v.witnesses.get(index));
+    let found = found.map(|witness| witness.script.to_string());
+    found.ok_or_else(|| format!("{} has no witness `{name}`", lab.title))
+}
+
+/// Returns `base` with changes such as `seed=3 variant=as-printed heartbeat_ms=10` applied.
+fn changed_setup(base: &Setup, words: &str) -> Result<Setup, String> {
+    let mut setup = base.clone();
+    change_setup(&mut setup, words)?;
+    setup.start()?;
+    Ok(setup)
+}
+
+/// Extends `setups` to at least two entries. An empty list first gets `base`. A list with a single setup then gets the
+/// most instructive alternative to that setup.
+fn add_default_setups(lab: &'static Lab, base: &Setup, setups: &mut Vec<Setup>) {
+    if setups.is_empty() {
+        setups.push(base.clone());
+    }
+    if setups.len() > 1 {
+        return;
+    }
+    let mut other = setups[0].clone();
+    let printed = |variant: &&Variant| variant.kind == VariantKind::AsPrinted;
+    let best = lab.variants.iter().find(printed).or(lab.variants.get(1));
+    let own = setups[0].variant().name;
+    let wanted = best.map(|variant| variant.name).filter(|name| *name != own);
+    let chosen = other.set_variant(wanted.unwrap_or(lab.variants[0].name));
+    debug_assert!(chosen.is_ok(), "the variant belongs to this lab");
+    if other == setups[0] {
+        other.seed += 1;
+    }
+    setups.push(other);
+}
+
+/// Names a setup by what distinguishes it from the others: `as-printed`, `Heartbeat interval 10 ms`, `seed 7`.
+fn distinguishing_name(setup: &Setup, all: &[Setup]) -> String {
+    let mut words = Vec::new();
+    if setup.lab().designer.is_some() && all.iter().any(|other| other.program() != setup.program())
+    {
+        words.push(
+            match (
+                all.len(),
+                all.iter().position(|other| other.program() == setup.program()).unwrap_or(0),
+            ) {
+                (2, 0) => tr!("Previous design").to_string(),
+                (2, _) => tr!("This design").to_string(),
+                (_, index) => tr!("Design {number}", number = index + 1),
+            },
+        );
+    }
+    if all.iter().any(|other| other.variant().name != setup.variant().name) {
+        words.push(keyword_label(setup.variant().name));
+    }
+    for param in setup.lab().params {
+        let value = setup.param(param.name);
+        if all.iter().any(|other| other.param(param.name) != value) {
+            let text = format!(
+                "{} {} {}",
+                translate(param.label),
+                value_label(&param.text(value)),
+                translate(param.unit)
+            );
+            words.push(text.trim_end().to_string());
+        }
+    }
+    if words.is_empty() || all.iter().any(|other| other.seed != setup.seed) {
+        words.push(tr!("seed {seed}", seed = setup.seed));
+    }
+    words.join(", ")
+}
+
+/// Returns the label of a setting's value. Two values are words that mean something else on other pages.
+fn value_label(value: &str) -> String {
+    match value {
+        "middle" => tr!("the median" => "middle").into(),
+        "closed" => tr!("arrivals in a closed loop" => "closed").into(),
+        _ => keyword_label(value),
+    }
+}
+
+/// Returns the changes that turn `base` into `setup`, in script syntax.
+fn describe_changes(setup: &Setup, base: &Setup) -> String {
+    let mut words = Vec::new();
+    if setup.seed != base.seed {
+        words.push(format!("seed={}", setup.seed));
+    }
+    if setup.variant().name != base.variant().name {
+        words.push(format!("variant={}", setup.variant().name));
+    }
+    for param in setup.lab().params {
+        let value = setup.param(param.name);
+        if value != base.param(param.name) {
+            words.push(format!("{}={}", param.name, param.text(value)));
+        }
+    }
+    words.join(" ")
+}
+
+// ---- two labs ----
+
+fn parse_pair_request(
+    pair: &'static Pair,
+    query: &[(String, String)],
+    labs: &[&'static Lab],
+) -> Result<Request, String> {
+    let mut notices = Vec::new();
+    let wanted = query_value(query, "story");
+    if let Some(id) = wanted.filter(|id| pair.story(id).is_none()) {
+        let known: Vec<&str> = pair.stories.iter().map(|story| story.id).collect();
+        notices
+            .push(tr!("There is no scenario `{id}`; there are {names}", names = known.join(", ")));
+    }
+    let story = story_for(pair, wanted);
+    let own = query_value(query, "script");
+    let seed = match query_value(query, "seed").map(str::parse::<u64>) {
+        None => story.seed,
+        Some(Ok(seed)) => seed,
+        Some(Err(_)) => {
+            notices.push(tr!("The seed is not a number").to_string());
+            story.seed
+        }
+    };
+    let is_other = !notices.is_empty();
+    let both = pair
+        .both(labs)
+        .ok_or_else(|| tr!("“{pair}” needs a lab that is not available", pair = pair.id))?;
+    let mut parts = Vec::new();
+    for (lab, side) in both.into_iter().zip(SIDE_PARAMS) {
+        let words = query_value(query, side).unwrap_or_default();
+        let script = if words.starts_with("lab ") {
+            read_with(words, &[lab]).map_err(|why| format!("{}: {why}", lab.title))?
+        } else {
+            let setup = changed_setup(&Setup::new(lab, seed), words)?;
+            parse_leniently(&setup, own.unwrap_or(story.script), &mut notices)?
+        };
+        parts.push(SideSetup {
+            name: translate(lab.title).to_string(),
+            what: translate(lab.summary).to_string(),
+            script,
+        });
+    }
+    let (kind, story) = (Kind::Labs(pair), own.is_none().then_some(story.id));
+    Ok(Request { kind, parts, at: None, story, notices, is_other, address: Default::default() })
+}
+
+/// Parses script lines for a setup. Lines that are invalid in its lab are skipped, with a notice for each.
+fn parse_leniently(
+    setup: &Setup,
+    lines: &str,
+    notices: &mut Vec<String>,
+) -> Result<Script, String> {
+    let mut lines: Vec<&str> = lines.lines().collect();
+    loop {
+        let text = format!("{setup}\n{}\n", lines.join("\n"));
+        match read_with(&text, &[setup.lab()]) {
+            Ok(script) => return Ok(script),
+            // Line numbers start at 1, and line 1 is the setup.
+            Err(why) if why.line >= 2 && why.line - 2 < lines.len() => {
+                let line = lines.remove(why.line - 2);
+                let title = translate(setup.lab().title);
+                notices.push(tr!("“{line}” is skipped in {title}: {reason}", reason = why.message));
+            }
+            Err(why) => return Err(why.to_string()),
+        }
+    }
+}

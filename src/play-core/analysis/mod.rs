@@ -1,0 +1,9 @@
+//! Results that need several runs, or a replay: comparisons, batches of seeds, searches, causes and traces.
+
+pub mod batch;
+#[doc(hidden)]
+pub mod causes;
+pub mod compare;
+pub mod orders;
+pub mod search;
+pub mod tracing;

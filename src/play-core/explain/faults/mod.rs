@@ -1,0 +1,140 @@
+//! The faults of a run as a learner counts them: one for each press.
+
+mod description;
+mod incident;
+
+use std::collections::BTreeMap;
+
+use faultline_kit::{Lab, Setup};
+use faultline_sim::faults::FaultRecord;
+use faultline_sim::{FaultId, Input, Scene, StepIndex, Time, tr};
+
+use crate::explain::labels::note_with_names;
+use crate::explain::press::Presses;
+
+pub(crate) use description::describe;
+pub(crate) use incident::Incident;
+
+/// A time, and the step that orders the events at that time.
+pub(crate) type Instant = (Time, StepIndex);
+
+/// A press that has a ledger record or moves a setting away from the setup, or a record that no press has caused.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Fault {
+    /// The number of a press, from 1. The setup's own faults have none.
+    pub number: Option<usize>,
+    /// When it began.
+    pub time: Time,
+    /// The steps of its inputs.
+    pub steps: std::ops::Range<StepIndex>,
+    /// When the last of its parts ended.
+    pub ended: Option<Time>,
+    records: Vec<FaultId>,
+    source: Source,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+enum Source {
+    /// The inputs that make a press a fault.
+    Press(Vec<Input>),
+    /// The ledger's description.
+    Setup(String),
+}
+
+impl Fault {
+    /// Lists the faults up to a scene, in order. `presses` must belong to the scene's run.
+    pub fn all(setup: &Setup, scene: &Scene, presses: &Presses) -> Vec<Fault> {
+        let records =
+            BTreeMap::from_iter(scene.faults_from(|_| true).map(|it| (it.introduced().step, it)));
+        let changes = setting_changes(setup, scene, presses);
+        let mut faults = Vec::new();
+        for press in presses.all() {
+            let steps = press.inputs[0].step..press.inputs[press.inputs.len() - 1].step + 1;
+            let parts = press.inputs.iter().filter_map(|it| {
+                let end =
+                    records.get(&it.step).map(|record| &record.ended).or(changes.get(&it.step))?;
+                Some((it.input.clone(), *end))
+            });
+            let (inputs, ends): (Vec<Input>, Vec<Option<Time>>) = parts.unzip();
+            if !inputs.is_empty() {
+                faults.push(Fault {
+                    number: Some(faults.len() + 1),
+                    time: press.inputs[0].time,
+                    ended: ends.into_iter().try_fold(Time::ZERO, |last, end| Some(last.max(end?))),
+                    records: records.range(steps.clone()).map(|(_, it)| it.id).collect(),
+                    source: Source::Press(inputs),
+                    steps,
+                });
+            }
+        }
+        faults.extend(
+            scene
+                .faults
+                .iter()
+                .filter(|it| scene.fault_input(it.id).is_none())
+                .map(Fault::of_setup),
+        );
+        faults.sort_by_key(Fault::start);
+        faults
+    }
+
+    fn of_setup(record: &FaultRecord) -> Fault {
+        let start = record.introduced();
+        Fault {
+            number: None,
+            time: start.time,
+            steps: start.step..start.step,
+            ended: record.ended,
+            records: vec![record.id],
+            source: Source::Setup(record.what.clone()),
+        }
+    }
+
+    pub(crate) fn start(&self) -> Instant {
+        (self.time, self.steps.start)
+    }
+
+    /// Returns whether the press only changes settings, and so may be a remedy.
+    pub fn is_change(&self) -> bool {
+        matches!(&self.source, Source::Press(inputs) if inputs.iter().all(|it| matches!(it, Input::Set(..))))
+    }
+
+    /// Says what happened: "n4 crashed".
+    pub fn description(&self, lab: &Lab) -> String {
+        match &self.source {
+            Source::Press(inputs) => describe(lab, &Vec::from_iter(inputs)),
+            Source::Setup(text) => note_with_names(lab, text),
+        }
+    }
+
+    /// Returns the text of the fault's chip: "n4 crashed (ended)".
+    pub fn label(&self, lab: &Lab) -> String {
+        let label = self.description(lab);
+        if self.ended.is_some() { tr!("{label} (ended)") } else { label }
+    }
+}
+
+/// Maps each step that moves a setting away from the setup to the time at which the setting changes again.
+fn setting_changes(
+    setup: &Setup,
+    scene: &Scene,
+    presses: &Presses,
+) -> BTreeMap<StepIndex, Option<Time>> {
+    let (mut changes, mut latest) = (BTreeMap::new(), BTreeMap::new());
+    let inputs = presses.all().iter().flat_map(|press| &press.inputs);
+    for recorded in inputs.take_while(|it| it.step < scene.next_step) {
+        let Input::Set(name, value) = &recorded.input else { continue };
+        if latest.get(name).is_some_and(|(_, current)| current == value) {
+            continue;
+        }
+        if let Some((step, _)) = latest.remove(name) {
+            changes.insert(step, Some(recorded.time));
+        }
+        if *value != setup.param(name) {
+            changes.insert(recorded.step, None);
+            latest.insert(name, (recorded.step, *value));
+        }
+    }
+    changes
+}

@@ -1,0 +1,220 @@
+//! The headline above the stage: the most important fact about the current state.
+//!
+//! The headline is the true [claim](faultline_sim::Claim) of highest [`Priority`], among the lab's own and those in
+//! `general.rs`. Without a claim, it is the service sentence. Words and conditions are in
+//! [text files](faultline_kit::headline).
+
+mod actions;
+mod audience;
+mod count;
+mod general;
+mod leader;
+mod pacer;
+mod phrase;
+
+use std::rc::Rc;
+
+use faultline_kit::headline::{Entry, Facts, Harm, HeadlineFile, Sentence};
+use faultline_kit::{Lab, Run};
+use faultline_sim::language::join_sentences;
+use faultline_sim::stage::{Headline, Priority};
+use faultline_sim::{Claim, Scene, UserCount, tr};
+
+use crate::explain::narrate::capitalized;
+
+pub use crate::compat::ServedCount;
+pub use actions::suggested_actions;
+pub(crate) use audience::{audience_messages, user_noun};
+pub use count::CountText;
+pub use leader::leader;
+pub use pacer::HeadlinePacer;
+pub use phrase::key_phrase;
+
+/// The words and conditions of the headlines that every lab has. It is a `static`, because the cache of parsed files
+/// identifies a text by its address.
+pub static GENERAL_HEADLINES: &str = include_str!("headlines.txt");
+
+/// The id of a sentence that a lab wrote itself, and that has no condition.
+const UNCHECKED: &str = "unchecked";
+
+/// A headline whose claims are true.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct CheckedHeadline {
+    /// The id of the headline's claim.
+    pub id: &'static str,
+    /// The id of the service sentence, if it follows the claim.
+    pub added: Vec<&'static str>,
+    /// The headline's priority over the other candidates.
+    pub priority: Priority,
+    /// The words for a place without a count. Beside the count, use [`claim`](CheckedHeadline::claim).
+    pub sentence: Sentence,
+    /// A supporting sentence with the reason or the numbers. May be empty.
+    pub more: String,
+    /// The present faults, if the run has had several.
+    pub other_faults: String,
+    claim_length: usize,
+    is_service_sentence: bool,
+    is_from_lab: bool,
+}
+
+impl CheckedHeadline {
+    /// Returns the headline of a run in its current scene, which may be an [outline](Run::outline).
+    pub fn of(lab: &Lab, run: &dyn Run, scene: &Scene) -> CheckedHeadline {
+        most_important(&CheckedHeadline::candidates(lab, run, scene)).clone()
+    }
+
+    /// Returns all headlines that could be shown, from general to specific.
+    pub fn candidates(lab: &Lab, run: &dyn Run, scene: &Scene) -> Vec<CheckedHeadline> {
+        candidates(lab, Some(run), scene)
+    }
+
+    /// Returns the claim without the service sentence that may follow it.
+    pub fn claim(&self) -> &str {
+        self.sentence.text.get(..self.claim_length).unwrap_or(&self.sentence.text)
+    }
+
+    /// Returns a notice that takes the headline's place, and claims nothing about the run.
+    pub fn notice(id: &'static str, text: &str) -> CheckedHeadline {
+        CheckedHeadline::new(id, Priority::Calm, Sentence::plain(text), String::new())
+    }
+
+    pub(crate) fn new(
+        id: &'static str,
+        priority: Priority,
+        sentence: Sentence,
+        more: String,
+    ) -> CheckedHeadline {
+        let (added, other_faults, is_service_sentence, is_from_lab) = Default::default();
+        let claim_length = sentence.text.len();
+        CheckedHeadline {
+            id,
+            added,
+            priority,
+            sentence,
+            more,
+            other_faults,
+            claim_length,
+            is_service_sentence,
+            is_from_lab,
+        }
+    }
+
+    /// Returns whether the claim is about the lab's own mechanism, which includes its promises.
+    pub(crate) fn is_labs_own(&self) -> bool {
+        self.is_from_lab || self.priority == Priority::Point
+    }
+
+    /// Any claim ranks above the service sentence.
+    fn rank(&self) -> Option<Priority> {
+        (!self.is_service_sentence).then_some(self.priority)
+    }
+}
+
+impl From<CheckedHeadline> for Headline {
+    fn from(headline: CheckedHeadline) -> Headline {
+        Headline::new(headline.priority, headline.sentence.text, headline.more)
+    }
+}
+
+/// Returns the headline for a scene. Prefer [`CheckedHeadline::of`]: a scene alone does not show who is waiting.
+pub fn headline(lab: &Lab, scene: &Scene) -> Headline {
+    most_important(&candidates(lab, None, scene)).clone().into()
+}
+
+/// Checks every claim that the lab or the general code makes now, whether or not it is shown. Returns the id of each
+/// false claim, with the reason.
+pub fn false_claims(lab: &Lab, run: &dyn Run, scene: &Scene) -> Vec<(&'static str, String)> {
+    let facts = Facts::new(Some(run), scene);
+    let [general, own] = [GENERAL_HEADLINES, run.headlines()].map(HeadlineFile::cached);
+    let service = general::service(scene, &run.user_count());
+    let general_claims = general::claims(lab, scene).chain([service]).map(|it| (&general, it));
+    let claims = general_claims.chain(run.claims().into_iter().map(|it| (&own, it)));
+    let check = |(file, claim): (&Rc<HeadlineFile>, Claim)| {
+        let Some(entry) = file.entry(claim.id) else {
+            return Some((claim.id, "headlines.txt has no such entry".into()));
+        };
+        let why = entry.check(&claim, &facts).err()?;
+        Some((claim.id, format!("“{}” {why}, with {:?}", entry.say(&claim).text, claim.arguments)))
+    };
+    claims.filter_map(check).collect()
+}
+
+/// Returns the headline with the highest priority. On a tie the later one wins, because it is more specific.
+fn most_important(candidates: &[CheckedHeadline]) -> &CheckedHeadline {
+    candidates.iter().max_by_key(|it| it.rank()).expect("there is always a service sentence")
+}
+
+fn candidates(lab: &Lab, run: Option<&dyn Run>, scene: &Scene) -> Vec<CheckedHeadline> {
+    let general = HeadlineFile::cached(GENERAL_HEADLINES);
+    let entry_of = |claim: &Claim| general.entry(claim.id).expect("headlines.txt has it");
+    let count = run.map_or_else(|| UserCount::from(&scene.service), Run::user_count);
+    let service = general::service(scene, &count);
+    let service = CheckedHeadline {
+        is_service_sentence: true,
+        ..in_words(lab, scene, entry_of(&service), &service)
+    };
+    let completed = |entry: &Entry, claim: &Claim| {
+        let mut headline = in_words(lab, scene, entry, claim);
+        if service.priority > Priority::Calm && entry.harm != Some(Harm::Stated) {
+            headline.sentence.text = join_sentences(&[headline.claim(), service.claim()]);
+            headline.added.push(service.id);
+        }
+        headline
+    };
+    let mut all = vec![service.clone()];
+    all.extend(general::claims(lab, scene).map(|it| completed(entry_of(&it), &it)));
+    match run.filter(|run| !run.headlines().is_empty()) {
+        Some(run) => {
+            let (file, facts) =
+                (HeadlineFile::cached(run.headlines()), Facts::new(Some(run), scene));
+            all.extend(run.claims().iter().filter_map(|claim| {
+                let entry = file.entry(claim.id).filter(|it| it.may_be_shown(claim, &facts))?;
+                Some(CheckedHeadline { is_from_lab: true, ..completed(entry, claim) })
+            }));
+        }
+        None => all.extend(scene.stage.sayings.iter().map(|it| unchecked(lab, it))),
+    }
+    let other_faults = crate::compat::other_faults(lab, scene);
+    all.iter_mut().for_each(|it| it.other_faults.clone_from(&other_faults));
+    all
+}
+
+fn in_words(lab: &Lab, scene: &Scene, entry: &Entry, claim: &Claim) -> CheckedHeadline {
+    // The names in a design keep their case.
+    let sentence_case = |text: &str| match lab.designer.is_some() && starts_with_node(text, scene) {
+        true => text.into(),
+        false => capitalized(text),
+    };
+    let mut sentence = entry.say(claim).with_node_names(lab);
+    sentence.text = sentence_case(&sentence.text);
+    // A capital letter may have another length in bytes.
+    let boundary = |at: usize| sentence.text.floor_char_boundary(at);
+    sentence.emphasis = boundary(sentence.emphasis.start)..boundary(sentence.emphasis.end);
+    let more = sentence_case(&lab.with_node_names(&entry.more(claim)));
+    CheckedHeadline::new(entry.id, entry.priority, sentence, more)
+}
+
+/// Converts a sentence that is in the scene itself.
+fn unchecked(lab: &Lab, saying: &Headline) -> CheckedHeadline {
+    let [text, more] =
+        [&saying.text, &saying.more].map(|it| with_full_stop(&lab.with_node_names(it)));
+    let mut sentence = Sentence::plain(text);
+    sentence.emphasis = key_phrase(&sentence.text);
+    CheckedHeadline::new(UNCHECKED, saying.weight, sentence, more)
+}
+
+/// Returns whether the first word is the id of a node or of its group.
+fn starts_with_node(text: &str, scene: &Scene) -> bool {
+    let mut ids = scene.nodes.iter().flat_map(|it| [it.id, it.id.group()]);
+    ids.any(|id| {
+        text.strip_prefix(&id.to_string()).is_some_and(|rest| !rest.starts_with(char::is_lowercase))
+    })
+}
+
+/// Appends a full stop unless the text is empty or already ends a sentence.
+fn with_full_stop(text: &str) -> String {
+    let is_complete =
+        text.is_empty() || text.trim_end_matches('"').ends_with(['.', '!', '?', '。', '！', '？']);
+    if is_complete { text.into() } else { tr!("{clause}.", clause = text) }
+}

@@ -1,0 +1,473 @@
+//! Short plain labels for actions, messages and settings, in place of script syntax and protocol codes.
+
+use faultline_kit::words::{comma_list, format_list, kind_in_words, kind_label};
+use faultline_kit::{Lab, LabelKey, Param};
+use faultline_sim::language::{self, translate};
+use faultline_sim::view::Envelope;
+use faultline_sim::{Input, MessageLabel, Metric, MsgId, NodeId, Span, Topic, msg, tr, trn};
+
+use crate::explain::narrate::capitalized;
+use crate::explain::words::{field_name, format_percent, kind_name, timer_name};
+
+/// Returns the label of an action given in script syntax: "Kill n4" for `crash n4`. Nodes have their
+/// [display names](Lab::node_name).
+pub fn action_label(lab: &Lab, words: &str) -> String {
+    let (verb, rest) = words.split_once(' ').unwrap_or((words, ""));
+    let (first, more) = rest.split_once(' ').unwrap_or((rest, ""));
+    // The id of a message can equal that of a node, so it must not be replaced by a name.
+    match (verb, first.parse::<MsgId>()) {
+        ("drop", Ok(id)) => tr!("Drop message {number}", number = id.0),
+        ("duplicate", Ok(id)) => tr!("Duplicate message {number}", number = id.0),
+        ("corrupt", Ok(id)) => tr!("Damage message {number}", number = id.0),
+        ("hurry", Ok(id)) => tr!("Deliver message {number} now", number = id.0),
+        ("delay", Ok(id)) => {
+            tr!("Delay message {number} by {delay}", number = id.0, delay = quantity_label(more))
+        }
+        ("deliver" | "hurry", _) => {
+            tr!("Deliver {message}", message = described_message(lab, rest))
+        }
+        ("drop", _) => tr!("Drop {message}", message = described_message(lab, rest)),
+        ("duplicate", _) => tr!("Duplicate {message}", message = described_message(lab, rest)),
+        _ => lab.with_node_names(&action_label_with_ids(lab, words)),
+    }
+}
+
+/// Puts a script's description of a message into words.
+fn described_message(lab: &Lab, description: &str) -> String {
+    let description = description
+        .strip_prefix("* ")
+        .map_or(description.into(), |ends| format!("anything {ends}"));
+    let text = match description.splitn(4, ' ').collect::<Vec<_>>()[..] {
+        ["oldest"] => tr!("the oldest message").into(),
+        ["anything", from, to] => tr!("anything from {from} to {to}"),
+        [kind, from, to] => tr!("{kind} from {from} to {to}", kind = kind_name(kind)),
+        [kind, from, to, content] => {
+            let content = content.split(' ').map(field_name).collect::<Vec<_>>().join(" ");
+            tr!("{kind} ({content}) from {from} to {to}", kind = kind_name(kind))
+        }
+        _ => description.clone(),
+    };
+    lab.with_node_names(&text.replace('*', tr!("any node")))
+}
+
+/// Like [`action_label`], but with enough detail to repeat the action: the groups of a partition, or a link's settings.
+#[doc(hidden)]
+pub fn detailed_action_label(lab: &Lab, words: &str) -> String {
+    match words.split_once(' ') {
+        Some(("partition", groups)) if groups.split(' ').count() > 3 => {
+            let group =
+                |nodes: &str| format!("({})", comma_list(&nodes.split(' ').collect::<Vec<_>>()));
+            let groups =
+                groups.split(" | ").map(group).reduce(|first, last| tr!("{first} and {last}"));
+            lab.with_node_names(&tr!(
+                "Split the network into {groups}",
+                groups = groups.unwrap_or_default()
+            ))
+        }
+        Some(("link", rest)) if let Some(settings) = rest.splitn(3, ' ').nth(2) => {
+            let settings: Vec<String> = settings.split(' ').map(link_setting_label).collect();
+            labelled(&action_label(lab, words), &comma_list(&settings))
+        }
+        Some(("crash", "leader")) => tr!("Kill the leader").into(),
+        _ => action_label(lab, words),
+    }
+}
+
+/// Returns the label of inputs that were applied together: "Cut 3 links". There must be at least one input.
+pub(crate) fn inputs_label(lab: &Lab, inputs: &[&Input]) -> String {
+    let count = inputs.len();
+    let label = match inputs {
+        [Input::Cut(a, b), Input::Cut(c, d)] if (a, b) == (d, c) => cut_label(lab, *a, *b),
+        [Input::Heal(a, b), Input::Heal(c, d)] if (a, b) == (d, c) => {
+            match has_name(lab, *a) || has_name(lab, *b) {
+                true => tr!("Heal the link between {a} and {b}"),
+                false => tr!("Heal {a}–{b}"),
+            }
+        }
+        [Input::Link(a, b, _), Input::Link(c, d, _)] if (a, b) == (d, c) => {
+            tr!("Change link {a}–{b}")
+        }
+        [Input::Cut(..), _, ..] => trn!(count, "Cut {count} link", "Cut {count} links"),
+        [Input::Heal(..), _, ..] => trn!(count, "Heal {count} link", "Heal {count} links"),
+        [Input::Link(..), _, ..] => trn!(count, "Change {count} link", "Change {count} links"),
+        [Input::Partition(groups), _, ..] => {
+            trn!(
+                count,
+                "Cut {count} links of {nodes}",
+                "Cut {count} links of {nodes}",
+                nodes = format_list(&groups[0])
+            )
+        }
+        [Input::Fault(a, _), Input::Fault(b, _), ..] if a != b => {
+            let nodes = inputs
+                .iter()
+                .filter_map(|it| if let Input::Fault(node, _) = it { Some(*node) } else { None });
+            tr!("Faults in {nodes}", nodes = format_list(&nodes.collect::<Vec<_>>()))
+        }
+        _ => return action_label(lab, &inputs[0].to_string()),
+    };
+    lab.with_node_names(&label)
+}
+
+/// Labels the cut of a link in both directions.
+fn cut_label(lab: &Lab, one: NodeId, other: NodeId) -> String {
+    match has_name(lab, one) || has_name(lab, other) {
+        true => tr!("Cut the link between {one} and {other}"),
+        false => tr!("Cut {one}–{other}"),
+    }
+}
+
+/// Replaces the node ids in a phrase that does not begin a sentence: "the database is down" for "d1 is down".
+pub fn note_with_names(lab: &Lab, note: &str) -> String {
+    lab.with_node_names(&format!(" {}", translate(note))).split_off(1)
+}
+
+/// Replaces each quoted parameter id in a message with the label that the page shows for it.
+pub fn with_setting_labels(lab: &Lab, message: &str) -> String {
+    lab.params.iter().fold(message.into(), |message, param| {
+        message
+            .replace(&format!("`{}`", param.name), &tr!("“{text}”", text = translate(param.label)))
+    })
+}
+
+/// Replaces each pair of backticks in a message with quotation marks.
+pub fn with_quotation_marks(message: &str) -> String {
+    let mut is_open = false;
+    let quote = |character| {
+        is_open ^= character == '`';
+        match character {
+            '`' if is_open => '“',
+            '`' => '”',
+            other => other,
+        }
+    };
+    message.chars().map(quote).collect()
+}
+
+/// Shortens a duration or a clock skew in script syntax: "681 ms" for `681770us`. Other words are unchanged.
+fn quantity_label(word: &str) -> String {
+    match (word.parse::<Span>(), word.strip_suffix("ppm").map(str::parse::<i32>)) {
+        (Ok(Span(0)), _) => "0 ms".into(),
+        (Ok(Span(us @ 10_000..)), _) => Span::from_ms(us / 1_000).to_string(),
+        (Ok(span), _) => span.to_string(),
+        (_, Some(Ok(ppm @ -9_999..=9_999))) => format_percent(ppm),
+        (_, Some(Ok(ppm))) => format_percent(ppm - ppm % 1_000),
+        _ => word.into(),
+    }
+}
+
+/// Returns whether the lab gives this node a display name that differs from its id.
+pub fn has_name(lab: &Lab, node: NodeId) -> bool {
+    lab.node_name(node) != node.to_string()
+}
+
+fn action_label_with_ids(lab: &Lab, words: &str) -> String {
+    let (verb, rest) = words.split_once(' ').unwrap_or((words, ""));
+    let (node, more) = rest.split_once(' ').unwrap_or((rest, ""));
+    let amount = quantity_label(more);
+    let is_zero = more.contains('0') && !more.contains(|it| matches!(it, '1'..='9'));
+    match verb {
+        "slow" if is_zero => tr!("Restore the speed of {node}"),
+        "slow-disk" if is_zero => tr!("Restore the disk speed of {node}"),
+        "skew" if is_zero => tr!("Restore the clock rate of {node}"),
+        "crash" => tr!("Kill {node}", node = rest),
+        "restart" if !rest.is_empty() => tr!("Restart {node}", node = rest),
+        "pause" if !rest.is_empty() => tr!("Pause {node}", node = rest),
+        "resume" if !rest.is_empty() => tr!("Resume {node}", node = rest),
+        "partition" => match rest.split(" | ").collect::<Vec<_>>()[..] {
+            [one, other] if let (Ok(one), Ok(other)) = (one.parse(), other.parse()) => {
+                cut_label(lab, one, other)
+            }
+            // The node keeps its links to all nodes that the partition does not list.
+            [one, others] if !one.contains(' ') => {
+                let count = others.split(' ').count();
+                trn!(
+                    count,
+                    "Cut {count} links of {nodes}",
+                    "Cut {count} links of {nodes}",
+                    nodes = one
+                )
+            }
+            _ => tr!("Split the network").into(),
+        },
+        "wipe" => tr!("Wipe the disk of {node}", node = rest),
+        "slow" if !more.is_empty() => tr!("Slow {node} by {amount}"),
+        "slow-disk" if !more.is_empty() => tr!("Slow the disk of {node} by {amount}"),
+        "skew" if !more.is_empty() => tr!("Skew the clock of {node} by {amount}"),
+        "heal" if rest == "all" => tr!("Heal the network").into(),
+        "heal" => tr!("Heal the link from {node} to {to}", to = more),
+        "cut" => tr!("Cut the link from {node} to {to}", to = more),
+        "fire" => tr!("Fire the {timer} timer of {node}", timer = timer_name(more)),
+        "link" => tr!(
+            "Change the link from {node} to {to}",
+            to = more.split(' ').next().unwrap_or_default()
+        ),
+        "command" | "fault" => lab_action_label(lab, node, more, None),
+        "set" => match lab.param(node).and_then(|param| Some((param, param.read(more).ok()?))) {
+            Some((param, value)) if !param.choices.is_empty() => {
+                labelled(param.label, &choice_label(lab, param, &param.text(value)))
+            }
+            Some((param, value)) => labelled(param.label, &setting_label(param, value)),
+            None => capitalized(words),
+        },
+        _ => capitalized(words),
+    }
+}
+
+/// Labels of the commands and faults that many labs have.
+const COMMON_LABELS: &[(LabelKey, &str)] = &[
+    (LabelKey::Metric("reads that went back"), msg!("non-monotonic reads")),
+    (LabelKey::Metric("done twice or not at all"), msg!("duplicated or lost tasks")),
+    (LabelKey::Metric("most threads taken"), msg!("peak busy threads")),
+    (LabelKey::Metric("latency p50"), msg!("p50 of served requests")),
+    (LabelKey::Metric("latency p95"), msg!("p95 of served requests")),
+    (LabelKey::Metric("latency p99"), msg!("p99 of served requests")),
+    (LabelKey::Action("mend"), msg!("Repair {0}")),
+    (LabelKey::Action("slow"), msg!("Slow {0} by {1}")),
+    (LabelKey::Done("slow"), msg!("{0} slowed by {1}")),
+    (LabelKey::Done("clock-back"), msg!("clock of {0} set back")),
+    (LabelKey::Action("failing"), msg!("{0} fails {1} of calls")),
+    (LabelKey::Action("capacity"), msg!("{0} at {1} capacity")),
+    (LabelKey::Action("batch"), msg!("{1} requests at once")),
+    (LabelKey::Action("clock-back"), msg!("Set the clock of {0} back")),
+];
+
+fn find_label(lab: &Lab, key: LabelKey) -> Option<&'static str> {
+    lab.label(key).or_else(|| Some(COMMON_LABELS.iter().find(|it| it.0 == key)?.1))
+}
+
+/// Describes a lab-specific fault that has been injected. If its label is a command, the lab has a second one for this.
+pub(crate) fn lab_fault_description(lab: &Lab, node: NodeId, words: &str) -> String {
+    let keyword = words.split(' ').next().unwrap_or_default();
+    lab_action_label(lab, &node.to_string(), words, find_label(lab, LabelKey::Done(keyword)))
+}
+
+/// Returns the label of a lab-specific command or fault. `words` are its keyword and its arguments.
+fn lab_action_label(lab: &Lab, node: &str, words: &str, preferred: Option<&str>) -> String {
+    let (keyword, arguments) = words.split_once(' ').unwrap_or((words, ""));
+    let label = preferred.or_else(|| find_label(lab, LabelKey::Action(keyword))).map(|label| {
+        // Arguments are the lab's own words, such as `retreat`, unless they are a user's keys and values.
+        let is_data = matches!(keyword, "put" | "get" | "write");
+        let shown =
+            arguments.split_whitespace().map(|word| if is_data { word } else { translate(word) });
+        let values = [node].into_iter().chain(shown);
+        let fill = |label: String, (placeholder, value)| {
+            label.replace(placeholder, &language::number(quantity_label(value)))
+        };
+        ["{0}", "{1}", "{2}"].into_iter().zip(values).fold(translate(label).to_string(), fill)
+    });
+    match label {
+        // A placeholder remains if the action has too few arguments.
+        Some(label) if !label.contains('{') => label,
+        _ if keyword == "pattern" => {
+            let failures = arguments.bytes().filter(|it| it.eq_ignore_ascii_case(&b'F')).count();
+            match arguments.len() {
+                all if all == failures => tr!("{node} fails every call"),
+                all => trn!(
+                    all,
+                    "{node} fails {failures} of {all} calls",
+                    "{node} fails {failures} of {all} calls"
+                ),
+            }
+        }
+        _ => {
+            let words = format!("{} {}", keyword_in_words(keyword), keyword_in_words(arguments));
+            tr!("{label}: {value}", label = node, value = words.trim_end())
+        }
+    }
+}
+
+/// Returns the label of one of a parameter's choices: "least value per ms" for `worth-per-ms`.
+pub fn choice_label(lab: &Lab, param: &Param, word: &str) -> String {
+    match lab.label(LabelKey::Choice(param.name, word)) {
+        Some(label) => translate(label).into(),
+        None if (param.name, word) == ("arrivals", "closed") => {
+            tr!("arrivals in a closed loop" => "closed").into()
+        }
+        None => keyword_in_words(word),
+    }
+}
+
+/// Returns the label of a fault as the fault-to-failure chain displays it: "n4 crashed" for `crash n4`.
+pub fn fault_label(lab: &Lab, text: &str) -> String {
+    match text.split_once(' ') {
+        Some(("crash", node)) => note_with_names(lab, &tr!("{node} crashed")),
+        Some(("pause", node)) => note_with_names(lab, &tr!("{node} paused")),
+        Some(("partition", groups)) if groups.split(' ').count() > 3 => tr!("network split").into(),
+        Some((verb, _)) if crate::script::suggest::action_verbs().any(|known| known == verb) => {
+            action_label(lab, text)
+        }
+        _ => note_with_names(lab, text),
+    }
+}
+
+/// Returns the value of a setting with its unit: "1.5 s" for 1500 ms.
+pub fn setting_label(param: &Param, value: u64) -> String {
+    match param.unit {
+        "" => keyword_label(&param.text(value)),
+        "ms" if value >= 1_000 && value.is_multiple_of(100) => {
+            language::number(Span::from_ms(value))
+        }
+        unit => format!("{value} {}", translate(unit)),
+    }
+}
+
+/// Returns the label that the lab gave a message. If the lab gave no label, derives a label from the message's kind.
+pub fn message_label(message: &Envelope) -> MessageLabel {
+    let mut label = message.label.clone().unwrap_or_else(|| message_kind_label(message.kind));
+    if let Some((part, of)) = message.part {
+        label.text = format!("{} {part}/{of}", label.text).into();
+    }
+    label
+}
+
+/// Returns the label of a kind of message: "Not leader" for `NotLeader`, "Ping req" for `PING-REQ`.
+pub fn message_kind_label(kind: &str) -> MessageLabel {
+    let words = kind_in_words(kind);
+    let topic =
+        if matches!(&*words, "heartbeat" | "ping" | "ack") { Topic::Routine } else { Topic::Work };
+    let is_reply =
+        matches!(words.rsplit(' ').next(), Some("reply" | "answer" | "ack" | "ok" | "error"));
+    MessageLabel { text: kind_label(kind).into(), topic, is_reply }
+}
+
+/// Returns the label of a playback speed: "20× slower" for 50 ms of simulated time per second.
+pub fn speed_label(per_second: Span) -> String {
+    const SECOND: u64 = 1_000_000;
+    let us = per_second.us().max(1);
+    match ((SECOND + us / 2) / us, (us + SECOND / 2) / SECOND) {
+        (slower @ 2.., _) => tr!("{slower}× slower"),
+        (_, faster @ 2..) => tr!("{faster}× faster"),
+        _ => tr!("Real time").into(),
+    }
+}
+
+/// Returns metrics with their labels in place of their names. Labels are separate from names because scripts and
+/// exports use the names, which therefore must not change.
+pub fn metrics(lab: &Lab, metrics: &[Metric]) -> Vec<Metric> {
+    metrics.iter().map(|it| Metric { name: metric_label(lab, it), ..*it }).collect()
+}
+
+pub(crate) fn metric_label(lab: &Lab, metric: &Metric) -> &'static str {
+    find_label(lab, LabelKey::Metric(metric.name)).unwrap_or(metric.name)
+}
+
+/// Returns a keyword in translated words: `vote not saved` for `vote-not-saved`.
+pub fn keyword_in_words(keyword: &str) -> String {
+    translate(&keyword.replace('-', " ")).into()
+}
+
+/// Returns a keyword as it is in English, and [in words](keyword_in_words) in any other language.
+pub fn keyword_label(keyword: &str) -> String {
+    if language::current().is_some() { keyword_in_words(keyword) } else { keyword.into() }
+}
+
+/// Translates a label, and puts a value after it.
+pub(crate) fn labelled(label: &str, value: &str) -> String {
+    tr!("{label}: {value}", label = translate(label))
+}
+
+/// Labels one setting of a link, such as `latency=10ms..250ms`.
+fn link_setting_label(setting: &str) -> String {
+    match setting.split_once('=') {
+        Some(("latency", range)) if let Some((min, max)) = range.split_once("..") => {
+            tr!("latency {min} to {max}", min = quantity_label(min), max = quantity_label(max))
+        }
+        Some(("latency", time)) => tr!("latency {time}", time = quantity_label(time)),
+        Some(("loss", share)) => tr!("loss {share}"),
+        Some(("duplication", share)) => tr!("duplication {share}"),
+        Some(("corruption", share)) => tr!("corruption {share}"),
+        _ => setting.into(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const LAB: Lab = Lab {
+        params: &[
+            Param::of("lag_ms", "Replication lag", "ms", (0, 9_000), 5),
+            Param::words("order", "Order", &["in-turn", "per-ms"], 0),
+        ],
+        labels: &[
+            ("flip", "Flip bit {2} of record {1}"),
+            ("order=per-ms", "by cost"),
+            ("node=m1", "Monitor | the monitor"),
+        ],
+        ..Lab::EMPTY
+    };
+
+    #[test]
+    fn actions_have_plain_labels() {
+        for (words, label) in [
+            ("crash n4", "Kill n4"),
+            ("crash m1", "Kill the monitor"),
+            ("fault m1 pattern F", "The monitor fails every call"),
+            ("drop m1", "Drop message 1"),
+            ("restart n4", "Restart n4"),
+            ("fire n4 election", "Fire the election timer of n4"),
+            ("partition n1 | n2", "Cut n1–n2"),
+            ("partition n1 | n2 n3", "Cut 2 links of n1"),
+            ("slow n1 0ms", "Restore the speed of n1"),
+            ("slow n1 681770us", "Slow n1 by 681 ms"),
+            ("fault s1 slow 1500ms", "Slow s1 by 1.5 s"),
+            ("skew n1 +118408ppm", "Skew the clock of n1 by +11.8 %"),
+            ("skew n1 -1ppm", "Skew the clock of n1 by -0.0001 %"),
+            ("partition n1 n2 | n3 n4", "Split the network"),
+            ("link n1 n2 loss=30%", "Change the link from n1 to n2"),
+            ("fault s1 race-condition", "s1: race condition"),
+            ("fault s1 flip 1 5", "Flip bit 5 of record 1"),
+            ("fault s1 flip 1", "s1: flip 1"),
+            ("fault s1 pattern FFFFS", "s1 fails 4 of 5 calls"),
+            ("fault s1 pattern F", "s1 fails every call"),
+            ("command s1 mend", "Repair s1"),
+            ("set order per-ms", "Order: by cost"),
+            ("set order in-turn", "Order: in turn"),
+            ("set lag_ms 1500", "Replication lag: 1.5 s"),
+            ("set lag_ms 1234", "Replication lag: 1234 ms"),
+        ] {
+            assert_eq!(action_label(&LAB, words), label);
+        }
+        assert_eq!(fault_label(&LAB, "crash n4"), "n4 crashed");
+        assert_eq!(fault_label(&LAB, "crash m1"), "the monitor crashed");
+        assert_eq!(fault_label(&LAB, "a weakness of the setup"), "a weakness of the setup");
+    }
+
+    #[test]
+    fn solutions_have_no_script_syntax() {
+        assert_eq!(
+            detailed_action_label(&LAB, "partition n1 n2 n5 | n3 n4"),
+            "Split the network into (n1, n2, n5) and (n3, n4)"
+        );
+        assert_eq!(
+            detailed_action_label(&LAB, "link n1 n2 latency=10ms..250ms"),
+            "Change the link from n1 to n2: latency 10 ms to 250 ms"
+        );
+    }
+
+    #[test]
+    fn errors_quote_labels_and_values_without_backticks() {
+        let error = with_setting_labels(&LAB, "`lag_ms` is a number, not `x`");
+        assert_eq!(with_quotation_marks(&error), "“Replication lag” is a number, not “x”");
+    }
+
+    #[test]
+    fn message_kinds_get_readable_labels() {
+        assert_eq!(
+            message_kind_label("NotLeader"),
+            MessageLabel::request(Topic::Work, "Not leader")
+        );
+        assert_eq!(
+            message_kind_label("PRE-PREPARE"),
+            MessageLabel::request(Topic::Work, "Pre prepare")
+        );
+        assert_eq!(message_kind_label("ACK"), MessageLabel::reply(Topic::Routine, "Ack"));
+    }
+
+    #[test]
+    fn speeds_are_relative_to_real_time() {
+        let speeds = [50, 1_000, 5_000].map(|ms| speed_label(Span::from_ms(ms)));
+        assert_eq!(speeds, ["20× slower", "Real time", "5× faster"]);
+    }
+}

@@ -1,0 +1,206 @@
+//! Lists the texts for translators that no macro marks: those in a lab's declarations and files, and in shared tables.
+
+use std::collections::BTreeSet;
+
+use faultline_kit::headline::{Entry, HeadlineFile};
+use faultline_kit::{Lab, LabelKey, Run, Setup};
+use faultline_rulebook::reasons;
+use faultline_sim::language::{Message, in_english};
+
+use crate::explain::glossary::{TERM_CONTEXT, english_chapters};
+use crate::explain::headline::{GENERAL_HEADLINES, audience_messages};
+use crate::explain::narrate::moment_templates;
+use crate::explain::story::Story;
+use crate::explain::words::TIMER_CONTEXT;
+use crate::script::{Action, comments, read_with};
+
+/// Units that are the same in every language.
+const SYMBOLS: [&str; 6] = ["ms", "µs", "s", "/s", "ppm", "kB"];
+
+/// The names of the labs' timers, without ids.
+const TIMER_NAMES: &str = "\
+    again alarm answer arrival ask back backoff beat check collect coordinator deadline decide \
+    disk-write election fail fixed give-up grace greet guess heartbeat heartbeat-call indirect \
+    look message-to-itself next ok order overdue own packing page patience pause pay period ping \
+    poll primary publish ray read read-again ready rebuild recovered reply restart retry save \
+    scrub send ship ship-again shop silence silent sleep spread start step suspect sweep sync talk \
+    think tick timeout transfer up visibility visit vote-call wait wake work write write-again";
+
+/// Returns the texts of a lab that the page shows, except its lessons, challenges, outages and rules.
+pub fn of_lab(lab: &'static Lab) -> Vec<Message> {
+    let mut list = List::default();
+    list.add(lab.title, "title of the lab");
+    list.add(lab.section, "section of the course");
+    list.add(lab.tagline, "tagline on the lab's tile");
+    list.add(lab.summary, "summary of the lab");
+    list.add_labels(lab);
+    for (rule, [one, several]) in moment_templates(lab) {
+        list.0.push(Message::new(one, &format!("headline for rule {rule}")).with_plural(several));
+    }
+    in_english(|| {
+        if let Ok(run) = Setup::new(lab, 1).start() {
+            list.add_run(run.as_ref());
+        }
+        list.add_scenarios(lab);
+    });
+    list.add_settings(lab);
+    list.add_definitions(lab);
+    list.finish()
+}
+
+/// Returns the explanations in a lab's `rules.txt`.
+pub fn of_rules(lab: &Lab) -> Vec<Message> {
+    let mut list = List::default();
+    let reasons = reasons::parse(lab.rules).unwrap_or_default();
+    for rule in lab.rulebook().rules {
+        let name = &rule.name;
+        list.add(&rule.say, &format!("rule {name}: what the node does, without a subject"));
+        list.add(&rule.why, &format!("rule {name}: its purpose"));
+        for reason in
+            reasons.iter().filter(|it| it.rule == name && it.plain_placeholders().is_some())
+        {
+            list.add(reason.template, &format!("rule {name}: why it fired"));
+        }
+    }
+    list.finish()
+}
+
+/// Returns the texts that belong to no lab: the general headlines, the nouns for users, the timers and the glossary.
+pub fn shared() -> Vec<Message> {
+    let (about_users, others): (Vec<_>, Vec<_>) =
+        headlines(GENERAL_HEADLINES).into_iter().partition(|it| it.english.contains("{audience}"));
+    let mut list = List([others, audience_messages(&about_users)].concat());
+    for name in TIMER_NAMES.split(' ') {
+        list.0.push(Message::new(name, "as in “the {timer} timer”").in_context(TIMER_CONTEXT));
+    }
+    for (title, terms) in english_chapters() {
+        list.add(title, "chapter of the glossary");
+        for term in terms {
+            list.0.push(Message::new(term.name, "term").in_context(TERM_CONTEXT));
+            list.add(term.means, &format!("definition of “{}”", term.name));
+        }
+    }
+    list.finish()
+}
+
+fn headlines(file: &'static str) -> Vec<Message> {
+    HeadlineFile::cached(file).entries.iter().flat_map(Entry::messages).collect()
+}
+
+#[derive(Default)]
+struct List(Vec<Message>);
+
+impl List {
+    fn add(&mut self, english: &str, note: &str) {
+        if english.contains(char::is_alphabetic) && !SYMBOLS.contains(&english) {
+            self.0.push(Message::new(english, note));
+        }
+    }
+
+    fn add_keyword(&mut self, keyword: &str, note: &str) {
+        self.add(&keyword.replace('-', " "), note);
+    }
+
+    fn add_labels(&mut self, lab: &Lab) {
+        for (key, label) in lab.keyed_labels() {
+            let note = match key {
+                LabelKey::Node(_) => {
+                    "name of a node, as `Label | form within a sentence`; {0} is its number".into()
+                }
+                LabelKey::Done(_) => {
+                    "description of a fault; {0} is the node, and {1} and {2} are values".into()
+                }
+                LabelKey::Metric(_) => "name of a metric".into(),
+                LabelKey::Choice(setting, _) => format!("choice of the setting {setting}"),
+                _ => "label of an action; {0} is the node, and {1} and {2} are values".into(),
+            };
+            self.add(label, &note);
+        }
+    }
+
+    fn add_run(&mut self, run: &dyn Run) {
+        let story = Story::parse(run.story()).unwrap_or_default();
+        self.add(story.measure.title, "name of the story's figure");
+        for step in story.steps {
+            self.add(step.result.unwrap_or_default(), "short label of a press's result");
+            self.add(step.label, "main button");
+            self.add(&step.waiting_label().unwrap_or_default(), "main button");
+        }
+        self.0.extend(headlines(run.headlines()));
+        for metric in run.scene().metrics {
+            if !SYMBOLS.contains(&metric.unit) && !metric.name.contains(metric.unit) {
+                self.add(metric.unit.trim_end_matches('s'), "unit after the number 1");
+            }
+        }
+        for kind in run.kinds() {
+            self.add(
+                &crate::explain::labels::message_kind_label(kind).text,
+                "short label of a kind of message",
+            );
+        }
+    }
+
+    fn add_scenarios(&mut self, lab: &'static Lab) {
+        for scenario in lab.scenarios {
+            self.add(scenario.title, "title of a scenario");
+            self.add(scenario.shows, "what the scenario shows");
+            let mut captions = comments(scenario.script);
+            for line in read_with(scenario.script, &[lab]).into_iter().flat_map(|it| it.lines) {
+                if let Action::Say(text) = line.act {
+                    captions.push((line.number, text));
+                }
+            }
+            captions.sort();
+            captions.iter().for_each(|(_, text)| self.add(text, "caption in the scenario"));
+        }
+        lab.studies.iter().for_each(|it| self.add(it.title, "title of an experiment"));
+        lab.formulas.iter().for_each(|it| self.add(it.name, "label of a theoretical curve"));
+    }
+
+    fn add_settings(&mut self, lab: &Lab) {
+        for param in lab.params {
+            self.add(param.label, "label of a setting");
+            self.add(param.unit, "unit after a number");
+            self.add(param.meaning, "help for the setting");
+            for choice in param.choices {
+                self.add_keyword(choice, &format!("choice of the setting “{}”", param.label));
+            }
+        }
+        for variant in lab.variants {
+            self.add_keyword(variant.name, "name of a variant of the protocol");
+            self.add(variant.what, "how the variant differs");
+            for witness in variant.witnesses {
+                self.add_keyword(witness.flaw, "name of a flaw in the variant");
+                self.add(witness.shows, "what goes wrong in the variant");
+            }
+        }
+    }
+
+    fn add_definitions(&mut self, lab: &Lab) {
+        for property in lab.invariants.iter().chain(lab.goals) {
+            self.add_keyword(property.name, "name of a property that is checked");
+            self.add(property.means, "the property");
+        }
+        for selector in lab.all_selectors() {
+            self.add_keyword(selector.name, "word that selects a node");
+            self.add(selector.means, "the node that it selects");
+        }
+        for action in lab.commands.iter().chain(lab.faults) {
+            if lab.label(LabelKey::Action(action.keyword())).is_none() {
+                self.add_keyword(action.keyword(), "name of a command or a fault");
+            }
+            self.add(action.means, "help for a command or a fault; keep the words in capitals");
+        }
+        for promise in lab.promises {
+            self.add(promise.challenge, "what the fault search tries to do");
+            self.add(promise.failure_description, "clause: the failure that it found");
+        }
+    }
+
+    /// Returns the messages without repetitions.
+    fn finish(mut self) -> Vec<Message> {
+        let mut seen = BTreeSet::new();
+        self.0.retain(|message| seen.insert(message.fingerprint()));
+        self.0
+    }
+}

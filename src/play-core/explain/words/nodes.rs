@@ -1,0 +1,119 @@
+//! Names and descriptions of nodes.
+
+use faultline_kit::Lab;
+use faultline_kit::words::format_list;
+use faultline_sim::language::translate;
+use faultline_sim::view::SceneNode;
+use faultline_sim::{Condition, NodeId, Scene, Span, tr};
+
+use super::format::format_percent;
+use super::scene::SceneExt;
+use crate::explain::labels::has_name;
+use crate::explain::narrate::capital;
+
+/// Returns a node's spoken name: `node 3` or `client 1`.
+pub fn spoken_name(id: NodeId) -> String {
+    match id.letter() {
+        'n' => tr!("node {id}", id = id.number()),
+        'c' => tr!("client {id}", id = id.number()),
+        _ if id.is_named() => id.to_string(),
+        _ => tr!("node {id}"),
+    }
+}
+
+/// Returns a node's display name within a sentence, or its [spoken name](spoken_name) if the lab gives it none.
+pub fn spoken_name_in(lab: &Lab, id: NodeId) -> String {
+    if has_name(lab, id) { lab.node_in_sentence(id) } else { spoken_name(id) }
+}
+
+/// Returns a node's display name, or its [short name](short) if the lab gives it none.
+pub fn short_in(lab: &Lab, id: NodeId) -> String {
+    if has_name(lab, id) { lab.node_name(id) } else { short(id) }
+}
+
+/// Returns the name and value of the node's badge field: `term 4`.
+pub fn role_badge(node: &SceneNode) -> Option<String> {
+    let field = node.view.fields.iter().find(|field| field.name == node.view.badge)?;
+    Some(super::describe_field(field.name, &field.value))
+}
+
+/// Returns a short label for each abnormal state of a node: `paused`, `slow by 50 ms`.
+pub fn node_states(node: &SceneNode) -> Vec<String> {
+    let mut states = Vec::new();
+    match node.condition {
+        Condition::Up => {}
+        Condition::Paused => states.push(tr!("paused").to_string()),
+        Condition::Down => states.push(tr!("crashed").to_string()),
+    }
+    states.extend(impairments(node));
+    states
+}
+
+/// Returns the [states](node_states) of a node other than being paused or crashed.
+pub fn impairments(node: &SceneNode) -> Vec<String> {
+    let mut states = Vec::new();
+    if node.ails {
+        states.push(tr!("has a fault").to_string());
+    }
+    if node.slow > Span::ZERO {
+        states.push(tr!("slow by {delay}", delay = node.slow));
+    }
+    if node.slow_disk > Span::ZERO {
+        states.push(tr!("slow disk, {delay}", delay = node.slow_disk));
+    }
+    if node.skew_ppm != 0 {
+        states.push(tr!("clock {skew}", skew = format_percent(node.skew_ppm)));
+    }
+    states
+}
+
+/// Returns a node's accessible name: "Node 3, candidate, term 4, up, cut from n1 and n2".
+pub fn node_name(scene: &Scene, node: &SceneNode) -> String {
+    describe_node(&Lab::EMPTY, scene, node)
+}
+
+/// Like [`node_name`], with the lab's display names: "Database, store, up, cut from the gateway".
+pub fn describe_node(lab: &Lab, scene: &Scene, node: &SceneNode) -> String {
+    let list = |nodes: &[NodeId]| {
+        format_list(&nodes.iter().map(|id| lab.node_in_sentence(*id)).collect::<Vec<_>>())
+    };
+    let mut name = match has_name(lab, node.id) {
+        true => lab.node_name(node.id),
+        false => capital(&spoken_name(node.id)),
+    };
+    let mut add = |part: &str| name = tr!("{first}, {second}", first = name, second = part);
+    // A crashed node has no role.
+    if node.condition != Condition::Down {
+        add(translate(node.view.role));
+    }
+    if let Some(badge) = role_badge(node) {
+        add(&badge);
+    }
+    if let Some(standing) = node.standing {
+        add(translate(standing.word()));
+    }
+    match node.condition {
+        Condition::Up => add(tr!("up")),
+        Condition::Paused => add(tr!("paused")),
+        Condition::Down => add(tr!("crashed")),
+    }
+    for state in &impairments(node) {
+        add(state);
+    }
+    let others = scene.nodes.iter().map(|other| other.id).filter(|&id| id != node.id);
+    let cut: Vec<NodeId> =
+        others.filter(|&id| scene.is_cut(node.id, id) && scene.is_cut(id, node.id)).collect();
+    if !cut.is_empty() {
+        add(&tr!("cut from {nodes}", nodes = list(&cut)));
+    }
+    let suspecting = scene.suspected_by(node.id);
+    if !suspecting.is_empty() {
+        add(&tr!("suspected by {nodes}", nodes = list(&suspecting)));
+    }
+    name
+}
+
+/// Returns a node's short name, as in "Cut link 1 to 2": `3` for a server, `c1` for a client.
+pub fn short(id: NodeId) -> String {
+    if id.letter() == 'n' { id.number().to_string() } else { id.to_string() }
+}

@@ -1,0 +1,6 @@
+//! Runs as links, frames and files.
+
+pub mod embed;
+pub mod export;
+pub mod import;
+pub mod link;
