@@ -3,7 +3,7 @@
 use faultline_kit::Lab;
 use faultline_sim::Time;
 
-use super::random_faults::Recovery;
+use super::programs::random_faults::Recovery;
 use super::{Assignment, Variation};
 
 /// [`Assignment`] is released and cannot gain a field, so a [`Recovery`] is stored as a delay that begins after this

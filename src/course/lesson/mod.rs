@@ -59,35 +59,20 @@
 //! action), `took 1s..5s` (since `ask`), `CONDITION for 1s`, `CONDITION from 2s to 5s` and `no violation until 5s`.
 //!
 //! [`read`](read()) parses a text into a [`Lesson`], [`check`](check()) validates it against its runs, and
-//! [`LessonPlayer`] guides a learner through it.
+//! [`LessonPlayer`] guides a learner through it. `judging` decides whether an answer or a try is right, and `programs`
+//! does so for a program.
 
-mod assignment;
-mod check;
-mod check_run;
-mod checks;
 mod compat;
-mod criteria_tracker;
-mod criterion;
-mod design;
-mod examination;
-mod fairness;
-mod from_outage;
-mod from_round;
 mod guidance;
 mod homework;
-mod judge;
-mod node_names;
-mod outline;
+mod judging;
 pub mod paper;
+mod parsing;
 mod playing;
-mod random_faults;
-mod read;
-mod reason;
+mod programs;
 mod saved;
 pub mod submission;
-mod suggestions;
-mod trial;
-mod variation;
+mod validation;
 mod view;
 
 use faultline_play_core::script::{Condition, Script};
@@ -98,23 +83,23 @@ use crate::outage::Outage;
 
 pub use crate::hint::Hint;
 pub use crate::library::{earlier_texts, listed, text_of};
-pub use assignment::{Assignment, Version, learner_program};
-pub use check::{check, condition_errors, warnings};
-pub use checks::{AssignmentChecks, CheckReport, ChecksView, Failure, GoalReport};
-pub use design::DesignGoal;
-pub use examination::{CheckOutcome, LessonCheck, LessonSource, NameSeedCheck, SolutionCheckJob};
-pub use fairness::{GuessingStrategy, giveaway_warnings, shuffled_order};
 pub use faultline_kit::catalogue::Listed;
 pub use guidance::{Button, Guidance, LessonSummary, PANELS, Spotlight};
 pub use homework::without_solutions;
-pub(crate) use judge::answer_key;
-pub use outline::{Outline, outline};
+pub use judging::design::DesignGoal;
+pub use judging::jobs::{CheckOutcome, LessonCheck, LessonSource, NameSeedCheck, SolutionCheckJob};
+pub(crate) use judging::judge::answer_key;
+pub use judging::reason::GoalExplanations;
+pub use parsing::outline::{Outline, outline};
+pub use parsing::read::read_with_explanations;
+pub use parsing::read::{is_lesson, read};
 pub use playing::{LessonPlayer, Move};
-pub use read::read_with_explanations;
-pub use read::{is_lesson, read};
-pub use reason::GoalExplanations;
+pub use programs::assignment::{Assignment, Version, learner_program};
+pub use programs::checks::{AssignmentChecks, CheckReport, ChecksView, Failure, GoalReport};
+pub use programs::variation::Variation;
 pub use saved::SavedState;
-pub use variation::Variation;
+pub use validation::claims::{check, condition_errors, warnings};
+pub use validation::fairness::{GuessingStrategy, giveaway_warnings, shuffled_order};
 pub use view::{CardView, GoalView, MissedGoal, Outcome, QuestionView, SeedsView, TaskView};
 
 /// Maximum number of steps in a lesson. Longer material should be split into several lessons.

@@ -6,7 +6,7 @@ use faultline_play_core::script::{Action, Script};
 use faultline_play_core::share::link::Link;
 use faultline_sim::{Span, StepIndex, Time};
 
-use super::judge::{Attempt, answer_key, open_session, perform_all};
+use super::judging::judge::{Attempt, answer_key, open_session, perform_all};
 use super::{Card, Lesson, Prompt, Question, Task};
 
 /// How long to run after a solution's last action, unless the task has a time limit.

@@ -1,7 +1,7 @@
 //! Guides a learner through a lesson: tracks the current card and the answers.
 
-mod checks;
 mod display;
+mod jobs;
 mod pacing;
 mod review;
 mod work;
@@ -16,14 +16,14 @@ use faultline_play_core::{ActionFilter, Session};
 use faultline_sim::language::translate;
 use faultline_sim::{Input, Span, Time, tr};
 
-use super::checks::AssignmentChecks;
 use super::guidance::Spotlight;
-use super::judge::{
+use super::judging::judge::{
     AnswerKey, Attempt, action_filter, answer_key, latest_goal_deadline, longest_hold_time,
     open_session, perform_all,
 };
+use super::judging::trial::SeedTest;
+use super::programs::checks::AssignmentChecks;
 use super::submission::{CardWork, Work, WorkRecorder};
-use super::trial::SeedTest;
 use super::{Card, Lesson, Prompt, Task};
 
 /// A lesson in progress. It controls a [`Session`], which the caller owns and displays.

@@ -4,8 +4,8 @@ use faultline_play_core::share::embed::options::Action;
 use faultline_sim::StepIndex;
 use serde::{Deserialize, Serialize};
 
-use super::checks::ChecksView;
 use super::guidance::LessonSummary;
+use super::programs::checks::ChecksView;
 
 /// The current state of a card, as plain data for display.
 #[derive(Clone, Debug, PartialEq)]

@@ -9,10 +9,10 @@ use faultline_sim::{Span, tr, trn};
 
 use super::{LessonPlayer, Move, Phase};
 use crate::lesson::guidance::{Guidance, LessonSummary, Spotlight};
-use crate::lesson::judge::{AnswerKey, AnswerOption};
-use crate::lesson::node_names::displayed;
+use crate::lesson::judging::judge::{AnswerKey, AnswerOption};
+use crate::lesson::judging::trial::SeedTest;
+use crate::lesson::parsing::node_names::displayed;
 use crate::lesson::submission::CardWork;
-use crate::lesson::trial::SeedTest;
 use crate::lesson::{
     Button, CardView, GoalView, Outcome, Prompt, QuestionView, SolutionStep, Task, TaskView,
 };

@@ -4,8 +4,8 @@ use faultline_play_core::{Rhythm, Segment, Session};
 use faultline_sim::{Span, StepIndex, Time};
 
 use super::{LessonPlayer, Phase};
-use crate::lesson::judge::Attempt;
-use crate::lesson::trial::TaskTrial;
+use crate::lesson::judging::judge::Attempt;
+use crate::lesson::judging::trial::TaskTrial;
 use crate::lesson::{SolutionStep, Task};
 
 /// Maximum real microseconds of playback from the last action of a try to its verdict. The verdict is due within 5 s,

@@ -7,8 +7,8 @@ use faultline_play_core::{Halt, REPLAY_MAX, Session};
 use faultline_sim::Time;
 
 use super::LessonPlayer;
-use crate::lesson::check_run::DEFAULT_DURATION;
-use crate::lesson::judge::{answer_key, script_end};
+use crate::lesson::judging::judge::{answer_key, script_end};
+use crate::lesson::programs::check_run::DEFAULT_DURATION;
 use crate::lesson::submission::{CardWork, TaskWork, Work, WorkRecorder};
 use crate::lesson::{Card, Prompt};
 

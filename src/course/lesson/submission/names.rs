@@ -13,8 +13,8 @@ use faultline_sim::{Digest, NodeId, tr};
 use unicode_normalization::UnicodeNormalization;
 use unicode_normalization::char::is_combining_mark;
 
-use crate::lesson::check::check_parsed_lesson;
-use crate::lesson::judge::open_session;
+use crate::lesson::judging::judge::open_session;
+use crate::lesson::validation::claims::check_parsed_lesson;
 use crate::lesson::{Card, Lesson, Offers, Prompt};
 use crate::outage::{OnCallShift, Plan, ShiftEnd};
 

@@ -6,7 +6,7 @@ use faultline_sim::Span;
 
 use super::{CardWork, Fraction, Key, Replay, TaskWork, Work, normalize_name, write};
 use crate::lesson::Prompt;
-use crate::lesson::judge::{latest_goal_deadline, open_session};
+use crate::lesson::judging::judge::{latest_goal_deadline, open_session};
 
 /// How long a program runs if neither its goals nor its task have a time limit.
 const DEFAULT_RUN_TIME: Span = Span::from_secs(10);

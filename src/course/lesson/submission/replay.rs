@@ -14,11 +14,11 @@ use serde::{Deserialize, Serialize};
 
 use super::LessonRef;
 use super::work::{CardWork, TaskWork, TimedAction, Work};
-use crate::lesson::checks::AssignmentChecks;
-use crate::lesson::judge::{
+use crate::lesson::judging::judge::{
     AnswerKey, Attempt, action_filter, answer_key, latest_goal_deadline, open_session,
 };
-use crate::lesson::trial::SeedTest;
+use crate::lesson::judging::trial::SeedTest;
+use crate::lesson::programs::checks::AssignmentChecks;
 use crate::lesson::{Card, Lesson, Prompt, Task};
 use crate::outage::{OnCallShift, Outage, ShiftEnd};
 

@@ -7,7 +7,7 @@ use faultline_play_core::script::parse::{
 use faultline_play_core::script::{Action, Trigger, suggest, values};
 
 use super::LessonParser;
-use crate::lesson::criterion::parse_criterion_and_text;
+use crate::lesson::parsing::criterion::parse_criterion_and_text;
 use crate::lesson::{Goal, Prompt, SolutionStep, Task};
 
 /// Maximum value of `seeds`. Each seed costs one more run.

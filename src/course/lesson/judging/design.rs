@@ -6,7 +6,7 @@ use std::sync::Arc;
 use faultline_kit::design::{Audit, DesignError, DesignSearch};
 use faultline_kit::{Lab, Setup};
 
-use super::{Criterion, Task};
+use crate::lesson::{Criterion, Task};
 
 /// Number of events that an audit plays per slice of work.
 const EVENTS_PER_SLICE: u64 = 30_000;
@@ -25,7 +25,7 @@ pub struct DesignGoal {
 
 impl DesignGoal {
     /// Parses the words after `design`.
-    pub(super) fn parse(requirement: String, lab: &'static Lab) -> Result<DesignGoal, String> {
+    pub(crate) fn parse(requirement: String, lab: &'static Lab) -> Result<DesignGoal, String> {
         let goal = DesignGoal { requirement, original_design: None };
         goal.start_audit(&Setup::new(lab, 1)).map_err(|error| error.to_string())?;
         Ok(goal)
@@ -45,7 +45,7 @@ impl DesignGoal {
 }
 
 /// Stores the task's current design as the `original_design` of each design goal that has no original design yet.
-pub(super) fn store_original_design(task: &mut Task) {
+pub(crate) fn store_original_design(task: &mut Task) {
     for goal in &mut task.goals {
         if let Criterion::Design(DesignGoal { original_design: given @ None, .. }) = &mut goal.proof
         {
@@ -55,7 +55,7 @@ pub(super) fn store_original_design(task: &mut Task) {
 }
 
 /// The checks of a task's design goals. They run in order, and stop at the first goal that fails.
-pub(super) struct DesignAudits {
+pub(crate) struct DesignAudits {
     /// The unfinished checks, each with the index of its goal.
     pending: VecDeque<(usize, StartedAudit)>,
     /// The results so far, each with the index of its goal.

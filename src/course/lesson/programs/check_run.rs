@@ -15,12 +15,12 @@ use faultline_sim::{Cause, Input, Span, StepIndex, Time, Violation, tr};
 use serde::{Deserialize, Serialize};
 
 use super::checks::{CheckReport, Failure};
-use super::criteria_tracker::CriteriaTracker;
-use super::judge::latest_goal_deadline;
 use super::random_faults::RandomFaults;
-use super::reason::timed_event;
 use super::variation::apply_variations;
-use super::{Assignment, Card, Criterion, MissedGoal, Task};
+use crate::lesson::judging::criteria_tracker::CriteriaTracker;
+use crate::lesson::judging::judge::latest_goal_deadline;
+use crate::lesson::judging::reason::timed_event;
+use crate::lesson::{Assignment, Card, Criterion, MissedGoal, Task};
 
 /// How long a run lasts if the task has no time limit and none of its goals has a later deadline.
 pub const DEFAULT_DURATION: Span = Span::from_secs(60);
@@ -334,7 +334,7 @@ impl CheckRun {
                 });
             }
         }
-        let covers = |goal: &super::Goal| {
+        let covers = |goal: &crate::lesson::Goal| {
             run.violations()[known..].iter().any(|it| goal.proof.is_failed_by(it))
         };
         if let Some(index) = self.task.goals.iter().position(covers) {
@@ -427,7 +427,7 @@ impl CheckRun {
 
 impl Criterion {
     /// Returns whether a violation fails this criterion.
-    pub(super) fn is_failed_by(&self, violation: &Violation) -> bool {
+    pub(crate) fn is_failed_by(&self, violation: &Violation) -> bool {
         match self {
             Criterion::Unviolated(_) => true,
             Criterion::Upheld(invariants, _) => invariants.contains(&violation.invariant),

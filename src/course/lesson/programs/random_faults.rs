@@ -10,8 +10,8 @@ use faultline_play_core::script::{Action, values};
 use faultline_sim::rng::{Purpose, Rng, mix};
 use faultline_sim::{Cause, Input, NodeId, Span, Step, Time};
 
-use super::judge::latest_goal_deadline;
-use super::{Criterion, Task, Variation};
+use crate::lesson::judging::judge::latest_goal_deadline;
+use crate::lesson::{Criterion, Task, Variation};
 
 /// The lab's goals that must hold once the faults are over.
 const RECOVERY_GOALS: [&str; 7] =

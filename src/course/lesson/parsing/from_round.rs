@@ -7,7 +7,7 @@ use std::hash::Hasher;
 use faultline_play_core::script::{Action, Script};
 use faultline_sim::Digest;
 
-use super::{Card, Choice, Criterion, Lesson, Offers, Prompt, Question};
+use crate::lesson::{Card, Choice, Criterion, Lesson, Offers, Prompt, Question};
 use crate::outage::line_at;
 use crate::practice::{self, Round};
 

@@ -4,7 +4,7 @@ use faultline_kit::{Lab, Run};
 use faultline_play_core::script::Predicate;
 use faultline_sim::{Cause, NodeId, Span, Step, Time};
 
-use super::Criterion;
+use crate::lesson::Criterion;
 
 /// Observes a run step by step, and tracks how long each criterion has held.
 pub struct CriteriaTracker {
@@ -22,12 +22,12 @@ pub struct CriteriaTracker {
 pub struct CriterionStatus {
     criterion: Criterion,
     predicate: Option<Predicate>,
-    pub(super) holds: bool,
+    pub(crate) holds: bool,
     /// The time at which `holds` last changed.
-    pub(super) changed_at: Time,
+    pub(crate) changed_at: Time,
     /// The longest time for which the criterion has held without interruption since the last action. Earlier
     /// periods may precede the fault or the load that the goal is about.
-    pub(super) longest_hold: Span,
+    pub(crate) longest_hold: Span,
     pub changed_by: Option<Step>,
     /// The time at which the criterion was first satisfied.
     pub reached_at: Option<Time>,

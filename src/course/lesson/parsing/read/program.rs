@@ -5,8 +5,8 @@ use faultline_play_core::script::parse::{error_at_column, join_words};
 use faultline_play_core::script::{Line, Trigger, values};
 
 use super::{IncompleteError, LessonParser, PROGRAM_OR_ACTIONS_ERROR, ProgramPurpose};
-use crate::lesson::assignment::{Assignment, Version, parse_program};
-use crate::lesson::random_faults::Recovery;
+use crate::lesson::programs::assignment::{Assignment, Version, parse_program};
+use crate::lesson::programs::random_faults::Recovery;
 use crate::lesson::{Card, Prompt, Task, Variation};
 
 impl LessonParser<'_> {

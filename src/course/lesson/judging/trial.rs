@@ -6,7 +6,7 @@ use faultline_play_core::{Halt, Session};
 use faultline_sim::{Span, Time};
 
 use super::judge::{Attempt, action_filter, latest_goal_deadline, open_session};
-use super::{Card, MissedGoal, Prompt, SeedsView, SolutionStep, Task};
+use crate::lesson::{Card, MissedGoal, Prompt, SeedsView, SolutionStep, Task};
 
 /// How long to run after the last action, unless the task has a time limit.
 const SETTLE_TIME: Span = Span::from_secs(60);

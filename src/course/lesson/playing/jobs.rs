@@ -1,7 +1,7 @@
 //! The runs that a lesson player can hand to a job, as [`LessonCheck`](crate::lesson::LessonCheck)s.
 
 use super::{LessonPlayer, Phase};
-use crate::lesson::examination::{CardSource, CheckKind, LessonSource, OutcomeKind};
+use crate::lesson::judging::jobs::{CardSource, CheckKind, LessonSource, OutcomeKind};
 
 impl LessonPlayer {
     pub(in crate::lesson) fn upcoming_checks<'a>(

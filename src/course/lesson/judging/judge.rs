@@ -13,9 +13,9 @@ use faultline_sim::{Input, NodeId, Span, StepIndex, Time, tr};
 
 use super::criteria_tracker::{CriteriaTracker, CriterionStatus};
 use super::design::DesignAudits;
-use super::fairness::shuffled_order;
 use super::reason::{missed_goal_reason, timed_event};
-use super::{Card, Criterion, MissedGoal, Offers, Question, SolutionStep, Task};
+use crate::lesson::validation::fairness::shuffled_order;
+use crate::lesson::{Card, Criterion, MissedGoal, Offers, Question, SolutionStep, Task};
 
 /// Time after the last action at which an attempt counts as failed, unless the task has its own limit.
 const GOAL_TIMEOUT: Span = Span::from_secs(30);
@@ -81,18 +81,20 @@ pub fn answer_key(card: &Card, question: &Question) -> Result<AnswerKey, String>
         Offers::Choices(choices) => {
             let right =
                 (0..choices.len()).filter(|index| watch.is_satisfied(*index, now)).collect();
-            let offer =
-                |(choice, status): (&super::Choice, &super::criteria_tracker::CriterionStatus)| {
-                    AnswerOption {
-                        text: name(&choice.text),
-                        code: Vec::new(),
-                        feedback: choice.but.as_ref().map(name),
-                        deciding_step: status
-                            .changed_by
-                            .as_ref()
-                            .map_or(asked.1, |step| step.index.max(asked.1)),
-                    }
-                };
+            let offer = |(choice, status): (
+                &crate::lesson::Choice,
+                &super::criteria_tracker::CriterionStatus,
+            )| {
+                AnswerOption {
+                    text: name(&choice.text),
+                    code: Vec::new(),
+                    feedback: choice.but.as_ref().map(name),
+                    deciding_step: status
+                        .changed_by
+                        .as_ref()
+                        .map_or(asked.1, |step| step.index.max(asked.1)),
+                }
+            };
             (choices.iter().zip(watch.statuses()).map(offer).collect(), right)
         }
         Offers::Rule(node) => rule_options(&question.until, *node, &rules),
@@ -353,7 +355,7 @@ impl Attempt {
     }
 
     /// Returns the missed goal to report.
-    pub fn first_missed(&self) -> Option<(&super::Goal, &CriterionStatus)> {
+    pub fn first_missed(&self) -> Option<(&crate::lesson::Goal, &CriterionStatus)> {
         let goals = self.task.goals.iter().zip(self.tracker.statuses());
         let open = goals.filter(|(_, status)| status.reached_at.is_none());
         // Prefer a goal that failed through an invariant violation, such as a program error, because the violation
@@ -451,7 +453,7 @@ impl Attempt {
     }
 
     /// Returns the step of each learner action. Inputs that were applied together, by one gesture, count as one action.
-    pub(super) fn learner_steps(&self, session: &Session) -> impl Iterator<Item = StepIndex> {
+    pub(crate) fn learner_steps(&self, session: &Session) -> impl Iterator<Item = StepIndex> {
         let learner_inputs =
             session.inputs().filter(|recorded| !recorded.is_scripted() && !recorded.joined);
         learner_inputs.map(|recorded| recorded.step).collect::<Vec<_>>().into_iter()

@@ -19,12 +19,13 @@ use faultline_play_core::script::{
 use faultline_sim::Span;
 
 use super::criterion::parse_criterion_and_text;
-use super::{Card, Criterion, GoalExplanations, Lesson, STEPS_MAX, suggestions};
+use super::suggestions;
 use crate::bullet::strip_bullet;
+use crate::lesson::{Card, Criterion, GoalExplanations, Lesson, STEPS_MAX};
 use crate::practice::{self, Round};
 
 /// The keywords that begin a lesson line, as opposed to a script line.
-pub(super) const LESSON_KEYWORDS: [&str; 31] = [
+pub(crate) const LESSON_KEYWORDS: [&str; 31] = [
     "lesson",
     "challenge",
     "minutes",
@@ -61,7 +62,7 @@ pub(super) const LESSON_KEYWORDS: [&str; 31] = [
 const PROGRAM_OR_ACTIONS_ERROR: &str = "a task allows either `program` or actions, not both";
 
 /// The keywords that may be preceded by a time or a condition.
-pub(super) const TIMED_KEYWORDS: [&str; 4] = ["say", "ask", "answer", "try"];
+pub(crate) const TIMED_KEYWORDS: [&str; 4] = ["say", "ask", "answer", "try"];
 
 /// Returns whether a text is a lesson rather than a script.
 pub fn is_lesson(text: &str) -> bool {
@@ -97,7 +98,7 @@ pub fn read_with_explanations(
 
 /// Parses a lesson, and returns the first error of each step. A step's later errors are often caused by its first
 /// error.
-pub(super) fn read_with_all_errors(
+pub(crate) fn read_with_all_errors(
     text: &str,
     labs: &[&'static Lab],
 ) -> Result<(Lesson, GoalExplanations), Vec<ScriptError>> {
@@ -159,7 +160,7 @@ pub(super) fn read_with_all_errors(
     let explanations = std::mem::take(&mut parser.explanations);
     let lesson = parser.finish_program().and_then(|()| parser.finish());
     let mut lesson = lesson.map_err(|error| vec![missing(error)])?;
-    if super::compat::has_legacy_rules(text, labs) {
+    if crate::lesson::compat::has_legacy_rules(text, labs) {
         lesson.cards.iter_mut().for_each(Card::use_released_rules);
     }
     Ok((lesson, explanations))
@@ -238,7 +239,7 @@ impl LessonParser<'_> {
                 text_after_keyword(words)?,
                 first,
             ),
-            _ if super::guidance::HELP_KEYWORDS.contains(&verb) => {
+            _ if crate::lesson::guidance::HELP_KEYWORDS.contains(&verb) => {
                 self.parse_help_line(verb, words)
             }
             "but" => self.parse_feedback(words),

@@ -2,7 +2,7 @@
 
 use faultline_play_core::script::{Action, Script, Trigger};
 
-use super::{Card, Choice, Criterion, Goal, Lesson, Offers, Prompt, Question, Task};
+use crate::lesson::{Card, Choice, Criterion, Goal, Lesson, Offers, Prompt, Question, Task};
 use crate::outage::{OutageFile, Par, line_at};
 
 /// The goals of an outage, in the order of [`Par::goals_reached`]. Without a par, it has only the first.
@@ -27,7 +27,7 @@ impl Lesson {
 
     /// Returns a lesson with two cards: a task, which is judged by an [`OnCallShift`](crate::outage::OnCallShift), and
     /// the question about the cause.
-    pub(super) fn from_outage(file: OutageFile) -> Lesson {
+    pub(crate) fn from_outage(file: OutageFile) -> Lesson {
         let lines = vec![line_at(0, Action::Stop)];
         let script = Script { setup: file.outage.setup.clone(), lines, digest: None };
         let goal =

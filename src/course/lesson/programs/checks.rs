@@ -9,7 +9,7 @@ use faultline_sim::{msg, tr};
 use serde::{Deserialize, Serialize};
 
 use super::check_run::{CheckRun, RunResult};
-use super::{Card, MissedGoal, Prompt, Task};
+use crate::lesson::{Card, MissedGoal, Prompt, Task};
 
 /// Number of runs that may exceed a limit before the remaining runs are skipped. Each such run is slow.
 const RUNS_OVER_LIMIT_MAX: u64 = 3;
@@ -91,7 +91,7 @@ impl AssignmentChecks {
             return None;
         }
         let Prompt::Try(task @ Task { assignment: Some(_), .. }) = &card.then else { return None };
-        let goal = |goal: &super::Goal| GoalReport {
+        let goal = |goal: &crate::lesson::Goal| GoalReport {
             text: goal.text.clone(),
             failed_runs: 0,
             first_failure: None,
@@ -157,12 +157,12 @@ impl AssignmentChecks {
     }
 
     /// Lists the seed offsets of the runs that can be handed to workers.
-    pub(super) fn upcoming_seed_offsets(&self) -> impl Iterator<Item = u64> {
+    pub(crate) fn upcoming_seed_offsets(&self) -> impl Iterator<Item = u64> {
         self.remaining_seed_offsets.clone().filter(|_| self.current_run.is_none())
     }
 
     /// Accepts the result of the next scheduled run, which is `None` if the run could not start.
-    pub(super) fn accept_run_result(&mut self, result: Option<RunResult>) {
+    pub(crate) fn accept_run_result(&mut self, result: Option<RunResult>) {
         self.remaining_seed_offsets.next();
         match result {
             Some(result) => self.record_run(result),

@@ -4,7 +4,7 @@ use faultline_kit::{Run, Setup};
 use faultline_play_core::script::{self, Condition};
 use faultline_sim::{Span, Time, tr};
 
-use super::{Card, Criterion, Goal, Prompt, Task, Variation};
+use crate::lesson::{Card, Criterion, Goal, Prompt, Task, Variation};
 
 /// Prefix of the comment lines that carry an assignment's starting program below the learner's. The lab evaluates the
 /// invariants in these lines. As part of the program's text, they also reach scripts, links and workers.
@@ -37,7 +37,7 @@ pub struct Version {
 
 /// Returns the program described by the arguments of `solution` or `attempt`. If the argument is the keyword `program`,
 /// the result is an empty string, because the source follows on the next lines.
-pub(super) fn parse_program(
+pub(crate) fn parse_program(
     words: &str,
     setup: &Setup,
     solution: Option<&str>,
@@ -90,12 +90,12 @@ fn invariant_lines(task: &Task) -> String {
 
 impl Task {
     /// Returns whether a goal counts only if it holds in every run, instead of in the first.
-    pub(super) fn counts_every_run(&self) -> bool {
+    pub(crate) fn counts_every_run(&self) -> bool {
         self.assignment.as_ref().and_then(Assignment::recovery).is_some()
     }
 
     /// Returns the points for this many goals and passed runs. If every run counts, a wrong program earns at most two thirds.
-    pub(super) fn points(&self, goals: u64, runs: u64) -> u64 {
+    pub(crate) fn points(&self, goals: u64, runs: u64) -> u64 {
         if self.counts_every_run() {
             goals * (2 + u64::from(runs > self.seeds))
         } else {
@@ -105,7 +105,7 @@ impl Task {
 
     /// Returns whether the program has done nothing useful in `run`, and so earns no credit for doing no harm. A task
     /// that uses none of the lab's goals has its own idea of what is useful, and only requires that some node still runs.
-    pub(super) fn has_served_nobody(&self, run: &dyn Run) -> bool {
+    pub(crate) fn has_served_nobody(&self, run: &dyn Run) -> bool {
         let uses_lab_goal = self.goals.iter().any(|goal| goal.proof.lab_goal().is_some());
         let requirement = if uses_lab_goal { "has-served" } else { "still-runs" };
         self.assignment.is_some() && run.holds(requirement) == Some(false)
@@ -129,7 +129,7 @@ impl Card {
             Prompt::Try(task) if task.assignment.is_some() => task,
             _ => return Err(tr!("the program cannot be changed in this task").into()),
         };
-        super::design::store_original_design(task);
+        crate::lesson::judging::design::store_original_design(task);
         let (invariants, given) = (invariant_lines(task), task.meanwhile.setup.program());
         let mut text = learner_program(text);
         task.meanwhile.setup.set_program(&text)?;
@@ -143,7 +143,7 @@ impl Card {
 
     /// Makes an assignment from an earlier release run by the rules of that release, so that its submissions keep their
     /// marks.
-    pub(super) fn use_released_rules(&mut self) {
+    pub(crate) fn use_released_rules(&mut self) {
         let Prompt::Try(Task { assignment: Some(assignment), meanwhile, .. }) = &mut self.then
         else {
             return;
@@ -158,17 +158,17 @@ impl Card {
     }
 
     /// Returns a copy of the card that runs `program`, or an unchanged copy for `None`.
-    pub(super) fn with_optional_program(&self, program: Option<&str>) -> Result<Card, String> {
+    pub(crate) fn with_optional_program(&self, program: Option<&str>) -> Result<Card, String> {
         program.map_or_else(|| Ok(self.clone()), |text| self.with_program(text))
     }
 
     /// Returns the program that solves the assignment.
-    pub(super) fn solution(&self) -> Option<&str> {
+    pub(crate) fn solution(&self) -> Option<&str> {
         Some(&self.assignment()?.solution.as_ref()?.text)
     }
 
     /// Returns whether `text` is the solution, ignoring surrounding whitespace.
-    pub(super) fn is_solution(&self, text: &str) -> bool {
+    pub(crate) fn is_solution(&self, text: &str) -> bool {
         // In a design task, a learner may reach the exact solution by moving one slider, so a match is no evidence of
         // copying.
         if self.script.setup.lab().designer.is_some() {
@@ -180,7 +180,7 @@ impl Card {
 
 impl Criterion {
     /// Returns the name of the lab's goal that this criterion requires to hold, if any.
-    pub(super) fn lab_goal(&self) -> Option<&str> {
+    pub(crate) fn lab_goal(&self) -> Option<&str> {
         match self {
             Criterion::Holds(Condition::Goal(goal), _)
             | Criterion::During(Condition::Goal(goal), ..) => Some(goal),
@@ -189,7 +189,7 @@ impl Criterion {
     }
 
     /// Returns the simulated time by which the criterion is decided, if the criterion specifies such a time.
-    pub(super) fn deadline(&self) -> Option<Time> {
+    pub(crate) fn deadline(&self) -> Option<Time> {
         match self {
             Criterion::During(_, _, end)
             | Criterion::Unviolated(end)

@@ -3,12 +3,12 @@
 use faultline_kit::Lab;
 use faultline_play_core::script::{self, Party, ScriptError, clean};
 
-use super::checks::AssignmentChecks;
-use super::judge::{action_filter, answer_key, open_session, script_end};
-use super::read::read_with_all_errors;
-use super::submission::{LessonRef, name_seed_error};
-use super::trial::reaches_goals;
-use super::{
+use crate::lesson::judging::judge::{action_filter, answer_key, open_session, script_end};
+use crate::lesson::judging::trial::reaches_goals;
+use crate::lesson::parsing::read::read_with_all_errors;
+use crate::lesson::programs::checks::AssignmentChecks;
+use crate::lesson::submission::{LessonRef, name_seed_error};
+use crate::lesson::{
     Assignment, Card, Criterion, Lesson, Offers, Prompt, Question, Spotlight, Task, Version,
 };
 use crate::library::{listed, text_of};

@@ -8,7 +8,7 @@ use faultline_play_core::script::parse::error_at_column;
 
 use super::LessonParser;
 use crate::lesson::Prompt;
-use crate::lesson::judge::open_session;
+use crate::lesson::judging::judge::open_session;
 
 impl LessonParser<'_> {
     /// Finds the roles that a line uses in place of nodes. Returns each word's index and its replacement.

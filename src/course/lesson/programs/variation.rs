@@ -5,7 +5,7 @@ use faultline_play_core::script::{Trigger, read_condition, read_line, values};
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{NodeId, Span, Time};
 
-use super::{Criterion, Task};
+use crate::lesson::{Criterion, Task};
 
 /// A `vary` line of an assignment.
 #[derive(Clone, Debug, PartialEq)]
@@ -19,14 +19,14 @@ pub enum Variation {
 
 impl Variation {
     /// Returns each node with the node that takes its role. `below` draws a random number.
-    pub(super) fn swaps(&self, mut below: impl FnMut(u64) -> u64) -> Vec<(NodeId, NodeId)> {
+    pub(crate) fn swaps(&self, mut below: impl FnMut(u64) -> u64) -> Vec<(NodeId, NodeId)> {
         let Variation::Nodes(nodes) = self else { return Vec::new() };
         let mut left = nodes.clone();
         nodes.iter().map(|node| (*node, left.remove(below(left.len() as u64) as usize))).collect()
     }
 
     /// Parses the words after `vary`: `5s by 3s`, or `n1 n2 n3`.
-    pub(super) fn parse(words: &str) -> Result<Variation, String> {
+    pub(crate) fn parse(words: &str) -> Result<Variation, String> {
         if let Some((time, span)) = words.to_lowercase().split_once(" by ") {
             return Ok(Variation::Delay(values::time(time, "")?, values::span(span, "")?));
         }
@@ -45,7 +45,7 @@ impl Variation {
 }
 
 /// Returns the task with `variations` applied. The task's seed selects the delays and the node swaps.
-pub(super) fn apply_variations(mut task: Task, variations: &[Variation]) -> Task {
+pub(crate) fn apply_variations(mut task: Task, variations: &[Variation]) -> Task {
     let (seed, lab) = (task.meanwhile.setup.seed, task.meanwhile.setup.lab());
     let mut draws = 0;
     let mut below = |limit: u64| {

@@ -6,14 +6,14 @@ use faultline_play_core::explain::words::{format_clock, format_span};
 use faultline_sim::language::join_sentences;
 use faultline_sim::{Span, Time, tr};
 
-use super::Criterion;
 use super::criteria_tracker::CriterionStatus;
+use crate::lesson::Criterion;
 
 /// The texts of a lesson's `missed` lines, by the line number of their goal.
 pub type GoalExplanations = std::collections::BTreeMap<usize, String>;
 
 /// Returns the reason for a missed goal. `judged_at` is the time at which the try ended.
-pub(super) fn missed_goal_reason(
+pub(crate) fn missed_goal_reason(
     session: &Session,
     criterion: &Criterion,
     status: &CriterionStatus,
@@ -49,6 +49,6 @@ pub(super) fn missed_goal_reason(
 }
 
 /// Puts the time before the description of an event.
-pub(super) fn timed_event(time: Time, event: &str) -> String {
+pub(crate) fn timed_event(time: Time, event: &str) -> String {
     tr!("{label}: {value}", label = format_clock(time), value = event)
 }

@@ -8,10 +8,11 @@ use faultline_play_core::analysis::search::DesignTrial;
 use faultline_play_core::jobs::{Job, Task, pause};
 use serde::{Deserialize, Serialize};
 
-use super::check_run::{CheckRun, RunResult};
-use super::submission::{SEEDS_TRIED, name_seed_error_with};
 use super::trial::SeedTest;
-use super::{Card, Lesson, LessonPlayer, Prompt, SolutionStep, outline, read};
+use crate::lesson::programs::check_run::{CheckRun, RunResult};
+use crate::lesson::submission::{SEEDS_TRIED, name_seed_error_with};
+use crate::lesson::{Card, Lesson, LessonPlayer, Prompt, SolutionStep};
+use crate::lesson::{outline, read};
 
 /// The data from which a worker rebuilds a lesson.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
@@ -52,10 +53,10 @@ pub struct NameSeedCheck {
 
 /// One run that checks a solution or a lesson.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
-pub struct LessonCheck(pub(super) CheckKind);
+pub struct LessonCheck(pub(crate) CheckKind);
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
-pub(super) enum CheckKind {
+pub(crate) enum CheckKind {
     /// Repeats the learner's actions with the seed at this offset.
     Actions(u64, Vec<SolutionStep>, CardSource),
     /// Checks the learner's program with the seed at this offset.
@@ -65,7 +66,7 @@ pub(super) enum CheckKind {
 }
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
-pub(super) struct CardSource {
+pub(crate) struct CardSource {
     pub card_index: usize,
     pub program: Option<Arc<str>>,
     pub lesson: LessonSource,
@@ -73,10 +74,10 @@ pub(super) struct CardSource {
 
 /// The output of a [`LessonCheck`].
 #[derive(Serialize, Deserialize)]
-pub struct CheckOutcome(pub(super) OutcomeKind);
+pub struct CheckOutcome(pub(crate) OutcomeKind);
 
 #[derive(Serialize, Deserialize)]
-pub(super) enum OutcomeKind {
+pub(crate) enum OutcomeKind {
     /// Whether the actions reached the goals.
     Actions(bool),
     /// How each goal was missed, or `None` if the run could not start.

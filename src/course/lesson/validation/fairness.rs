@@ -5,8 +5,8 @@ use std::hash::Hasher;
 use faultline_play_core::script::ScriptError;
 use faultline_sim::Digest;
 
-use super::judge::answer_key;
-use super::{Card, Lesson, Offers, Prompt};
+use crate::lesson::judging::judge::answer_key;
+use crate::lesson::{Card, Lesson, Offers, Prompt};
 
 /// A right answer stands out if it is more than this many times longer or shorter than every other choice.
 const GIVEAWAY_LENGTH_RATIO: usize = 2;

@@ -5,11 +5,11 @@
 use faultline_kit::Lab;
 use faultline_sim::language::{polish, translate};
 
-use super::CardView;
-use super::paper::{PaperCard, PaperPrompt};
+use crate::lesson::CardView;
+use crate::lesson::paper::{PaperCard, PaperPrompt};
 
 impl CardView {
-    pub(super) fn with_node_names(mut self, lab: &Lab) -> CardView {
+    pub(crate) fn with_node_names(mut self, lab: &Lab) -> CardView {
         let mut texts: Vec<&mut String> = self.texts.iter_mut().collect();
         if let Some(question) = &mut self.question {
             texts.push(&mut question.text);
@@ -33,7 +33,7 @@ impl CardView {
 }
 
 impl PaperCard {
-    pub(super) fn with_node_names(mut self, lab: &Lab) -> PaperCard {
+    pub(crate) fn with_node_names(mut self, lab: &Lab) -> PaperCard {
         let mut texts: Vec<&mut String> = self.texts.iter_mut().collect();
         match &mut self.then {
             PaperPrompt::Nothing => {}
@@ -62,6 +62,6 @@ fn rename(lab: &Lab, texts: Vec<&mut String>) {
 }
 
 /// Returns a lesson's text in the reader's language, with the lab's names for its nodes.
-pub(super) fn displayed(lab: &Lab, text: &str) -> String {
+pub(crate) fn displayed(lab: &Lab, text: &str) -> String {
     polish(lab.with_node_names(translate(text)))
 }

@@ -8,10 +8,10 @@ use faultline_play_core::script::parse::{
 use faultline_play_core::script::{Condition, Predicate, suggest, values};
 use faultline_sim::{NodeId, Span};
 
-use super::{Criterion, DesignGoal};
+use crate::lesson::{Criterion, DesignGoal};
 
 /// Parses a line of the form `KEYWORD CRITERION: TEXT`.
-pub(super) fn parse_criterion_and_text(
+pub(crate) fn parse_criterion_and_text(
     words: &[Word<'_>],
     lab: &'static Lab,
 ) -> ParseResult<(Criterion, String)> {
@@ -163,7 +163,7 @@ fn parse_state_condition(
 
 impl Criterion {
     /// Returns the criterion's condition, if it has one.
-    pub(super) fn predicate(&self, lab: &'static Lab) -> Option<Predicate> {
+    pub(crate) fn predicate(&self, lab: &'static Lab) -> Option<Predicate> {
         let (Criterion::Holds(condition, _) | Criterion::During(condition, ..)) = self else {
             return None;
         };
