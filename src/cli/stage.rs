@@ -45,14 +45,15 @@ fn render(args: &StageArgs) -> Result<String, String> {
         (CheckedHeadline::of(lab, session.run(), &scene), suggested_actions(lab, &scene));
     let acts: Vec<&str> = acts.iter().map(|act| act.label.as_str()).collect();
     let sentence = (heading.sentence.text.as_str(), heading.more.as_str());
-    Ok(match scene.stage.parts.is_empty() {
-        true => svg::wrap_in_document(
+    Ok(if scene.has_picture() {
+        svg::document(&picture_with_names(lab, &scene, width, height), sentence, &acts)
+    } else {
+        svg::wrap_in_document(
             &stage_elements(&scene, width, height),
             (width, height),
             sentence,
             &acts,
-        ),
-        false => svg::document(&picture_with_names(lab, &scene, width, height), sentence, &acts),
+        )
     })
 }
 

@@ -169,7 +169,7 @@ fn question_figure(run: &mut Session, (position, asked): (u64, Time), edition: E
     let start = run.marks().between(from, until).start.min(end);
     run.seek_step(end);
     let mut scene = run.scene();
-    if !scene.stage.parts.is_empty() {
+    if scene.has_picture() {
         if edition == Edition::Sheet {
             scene.conceal();
         }

@@ -167,7 +167,7 @@ pub fn every_scenario_meets_its_expectations(suite: &Suite) {
         let outcome = run_script(&script, Limits::default()).expect("the script is valid");
         let label = format!("{}/{}", lab.id, scenario.id);
         assert!(scenario.script.contains("expect"), "{label} expects nothing");
-        let has_picture = !outcome.scene().stage.parts.is_empty();
+        let has_picture = outcome.scene().has_picture();
         assert!(!(lab.ring_only && has_picture), "{label} has a picture: remove `ring_only`");
         let problems = outcome.problems.iter();
         surprises.extend(problems.map(|problem| format!("{label}: {problem:?}")));

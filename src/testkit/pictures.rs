@@ -100,7 +100,7 @@ pub fn picture_problems(scene: &Scene, must_fit: bool) -> Vec<String> {
 
 /// Like [`picture_problems`], with the lab's display names.
 pub fn picture_problems_with_names(lab: &Lab, scene: &Scene, must_fit: bool) -> Vec<String> {
-    if scene.stage.parts.is_empty() {
+    if !scene.has_picture() {
         return Vec::new();
     }
     let mut problems = Vec::new();

@@ -124,7 +124,7 @@ fn render_static_stage(scene: &Scene, sizes: SizesPerLayout) -> Html {
 
 /// Returns the SVG elements of a stage of this size, in the colours of the page's theme.
 fn stage_svg_elements(scene: &Scene, width: f64, height: f64) -> String {
-    if scene.stage.parts.is_empty() {
+    if !scene.has_picture() {
         return with_theme_colours(&slides::stage_elements(scene, width, height));
     }
     let picture = fit_to_area(scene, None, (width, height));

@@ -56,9 +56,12 @@ fn rows_of(lab: &'static Lab) -> Result<Vec<Row>, String> {
 
 fn draw(session: &Session, press: usize, label: &str) -> Row {
     let (lab, scene) = (session.lab(), session.scene());
-    let pictures = Layout::ALL.map(Layout::size).map(|size| match scene.stage.parts.is_empty() {
-        true => svg::wrap_in_document(&stage_elements(&scene, size.0, size.1), size, ("", ""), &[]),
-        false => svg::document(&fit_to_area_with_names(lab, &scene, None, size), ("", ""), &[]),
+    let pictures = Layout::ALL.map(Layout::size).map(|size| {
+        if scene.has_picture() {
+            svg::document(&fit_to_area_with_names(lab, &scene, None, size), ("", ""), &[])
+        } else {
+            svg::wrap_in_document(&stage_elements(&scene, size.0, size.1), size, ("", ""), &[])
+        }
     });
     Row {
         file_name: format!("{}-{press}.html", lab.id),

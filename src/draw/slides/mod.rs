@@ -229,7 +229,7 @@ fn fitting_scale(slide: &Slide) -> f64 {
     let (lab, scene) = (&slide.naming_lab(), &slide.scene);
     let fits = |scale: &f64| {
         let (width, height) = stage_size(*scale);
-        if scene.stage.parts.is_empty() {
+        if !scene.has_picture() {
             return matches!(Ring::from_scene(scene, width, height, 1.0).detail, Detail::Full);
         }
         let picture = picture_with_names(lab, scene, width, height);
@@ -295,7 +295,7 @@ fn draw_stage(
     (width, height): (f64, f64),
     out: &mut SvgWriter,
 ) {
-    if scene.stage.parts.is_empty() {
+    if !scene.has_picture() {
         return ring::draw_ring(
             lab,
             scene,

@@ -233,7 +233,7 @@ impl Session {
         let has_no_answer =
             |session: &Session| session.run.outline().requests.totals().served() == 0;
         let scene = self.scene();
-        let has_picture = !scene.stage.parts.is_empty();
+        let has_picture = scene.has_picture();
         if !has_picture && scene.nodes.iter().any(|node| node.view.look == Look::Client) {
             self.play_for(CLUSTER_WARM_UP, 10_000);
         }

@@ -56,9 +56,15 @@ impl fmt::Debug for Drawing {
 }
 
 impl Scene {
+    /// Returns whether the lab has a picture of its own. Otherwise its nodes are drawn in a ring.
+    #[doc(hidden)]
+    pub fn has_picture(&self) -> bool {
+        !self.stage.parts.is_empty()
+    }
+
     /// Returns the lab's own picture, if it draws one.
     pub fn drawing(&self) -> Option<&Drawing> {
-        self.frame().drawing.as_ref().filter(|_| !self.stage.parts.is_empty())
+        if self.has_picture() { self.frame().drawing.as_ref() } else { None }
     }
 
     /// Tells the lab's own picture which node the learner has selected.

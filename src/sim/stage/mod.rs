@@ -1,41 +1,21 @@
 //! A lab's picture at one instant, as plain data.
 //!
 //! A lab draws its own picture, a [`Drawing`], with `faultline-picture`. A lab may instead list [`Part`]s of fixed kinds,
-//! as in release 0.2; the rest of this page describes those.
-//!
-//! A picture is either wide (landscape) or, on a phone, upright (portrait). [`PartKind::Along`] and
-//! [`PartKind::Across`] adapt to the orientation, and [`PartKind::Only`] shows a part in just one orientation.
-//! [`Wire`]s connect parts by their keys.
-//!
-//! The part with the key [`Key::node`] represents that node, and is automatically drawn as crashed, paused or cut off.
-//! Nodes without a part are listed below the picture.
+//! as in release 0.2. No built-in lab does, and those types are in `released`.
 
-mod cells;
-mod charts;
-mod containers;
-mod describe;
 mod drawing;
-mod figures;
 mod graph;
-mod kind;
-mod part;
-mod text;
+mod key;
+mod released;
+mod request;
 mod tone;
-mod traffic;
-mod wire;
 
-pub use cells::*;
-pub use charts::*;
-pub use containers::*;
 pub use drawing::*;
-pub use figures::*;
 pub use graph::*;
-pub use kind::*;
-pub use part::*;
-pub use text::*;
+pub use key::*;
+pub use released::*;
+pub use request::*;
 pub use tone::*;
-pub use traffic::*;
-pub use wire::*;
 
 use super::input::Input;
 
@@ -97,7 +77,7 @@ impl Stage {
 
     /// Removes the parts that could give away the answer to a lesson's open question.
     pub fn conceal(&mut self) {
-        conceal(&mut self.parts);
+        released::conceal(&mut self.parts);
     }
 
     /// Returns the individually selectable requests and their states, in reading order.
@@ -119,24 +99,5 @@ impl Headline {
     /// Creates a headline. `more` is an optional second sentence, and may be empty.
     pub fn new(weight: Priority, text: impl Into<String>, more: impl Into<String>) -> Headline {
         Headline { weight, text: text.into(), more: more.into() }
-    }
-}
-
-fn conceal(parts: &mut Vec<Part>) {
-    parts.retain(|part| !matches!(part.what, PartKind::Only(VisibilityCondition::Revealed, _)));
-    parts.iter_mut().for_each(conceal_descendants);
-}
-
-fn conceal_descendants(part: &mut Part) {
-    match &mut part.what {
-        PartKind::Row(parts)
-        | PartKind::Column(parts)
-        | PartKind::Along(parts)
-        | PartKind::Across(parts) => conceal(parts),
-        PartKind::Unit(unit) => conceal(&mut unit.children),
-        PartKind::Only(_, part) => conceal_descendants(part),
-        // The caption would reveal which requests occupy the threads.
-        PartKind::Places(places) if places.tone == Tone::Bad => places.text.clear(),
-        _ => {}
     }
 }

@@ -1,4 +1,4 @@
-//! Colours and badges, which have the same meaning in all labs.
+//! Colours, badges and emblems, which have the same meaning in all labs.
 
 /// The meaning of a part, which determines its colour. Where the distinction matters, a tone also has a visual cue
 /// other than colour.
@@ -48,4 +48,27 @@ pub enum Sign {
     Paused,
     /// Cut off from some other nodes.
     Cut,
+}
+
+/// An icon from a fixed set.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Emblem {
+    /// Head and shoulders, for a user or an operator.
+    Person,
+    /// A crown, for a leader.
+    Crown,
+    /// A mask, for a node that lies.
+    Mask,
+    /// A flag, for a checkpoint or another marker.
+    Flag,
+    /// A walled city.
+    City,
+    /// A five-pointed star.
+    Star,
+    /// A delivery truck.
+    Truck,
+    /// A payment card.
+    Card,
+    /// A pair of headphones.
+    Headphones,
 }

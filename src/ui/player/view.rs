@@ -222,7 +222,7 @@ impl RunView {
     }
 
     fn update_picture(&mut self, lab: &Lab, playing: bool, permits: &dyn Fn(&Input) -> bool) {
-        if self.scene.stage.parts.is_empty() {
+        if !self.scene.has_picture() {
             self.picture = None;
             return;
         }

@@ -163,7 +163,7 @@ fn every_lab_makes_a_figure_that_fits_a_column_and_a_phone_without_zoom() {
     let mut zoomed = Vec::new();
     for lab in ALL {
         let scene = start(&format!("# figure: ui=figure speed=1\nlab {}", lab.id)).sample();
-        for width in [358.0, 680.0].into_iter().filter(|_| !scene.stage.parts.is_empty()) {
+        for width in [358.0, 680.0].into_iter().filter(|_| scene.has_picture()) {
             let size = (width, height_range(lab, &scene, width).0.ceil());
             if fit_to_area_with_names(lab, &scene, None, size).zoom < 1.0 {
                 zoomed.push((lab.id, size));

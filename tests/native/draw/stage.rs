@@ -224,7 +224,7 @@ fn every_stage_renders_as_svg_and_as_a_table() {
     for NamedScene { name, scene } in edge_case_scenes(&[2_500]) {
         let svg = svg::document(&picture(&scene, 960.0, 326.0), ("A & B", ""), &["Do it"]);
         roxmltree::Document::parse(&svg).unwrap_or_else(|error| panic!("{name}: {error}"));
-        if !scene.stage.parts.is_empty() {
+        if scene.has_picture() {
             let table = scene.stage.table();
             assert!(
                 !table.is_empty() && table.iter().all(|(_, words)| !words.contains("  ")),

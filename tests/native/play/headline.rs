@@ -115,7 +115,7 @@ fn the_headline_is_deterministic_and_suggests_only_valid_actions() {
             let again = run.snapshot().scene();
             assert_eq!(headline(lab, &scene), headline(lab, &again), "{}", lab.id);
             let acts = suggested_actions(lab, &scene);
-            if scene.stage.parts.is_empty() && run.find("leader").is_none() {
+            if !scene.has_picture() && run.find("leader").is_none() {
                 continue;
             }
             assert!((1..=3).contains(&acts.len()), "{}: {acts:?}", lab.id);

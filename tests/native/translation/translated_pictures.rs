@@ -68,7 +68,7 @@ fn texts(lab: &Lab, scene: &Scene) -> Vec<(String, Option<usize>)> {
     let mut texts: Vec<_> =
         rows.into_iter().flat_map(|row| [(row.0, None), (row.1, None)]).collect();
     for size in tested_sizes(scene) {
-        if scene.stage.parts.is_empty() {
+        if !scene.has_picture() {
             texts.extend(ring_texts(lab, scene, size));
             continue;
         }

@@ -1,15 +1,13 @@
 //! A server's card and state.
 
 use faultline_sim::stage::{Card, Part, PartKind, Sign, Tone, Unit};
-use faultline_sim::{Condition, NodeId, Span, World};
+use faultline_sim::{Condition, NodeId, World};
 
 use crate::path::health::HEALTHY;
 use crate::path::mechanism::Mechanism;
 use crate::path::node::PathNode;
+use crate::path::stage::HANGS;
 use crate::words::capitalized;
-
-/// A server that is slowed down by at least this much is described as hanging.
-pub const HANGS: Span = Span::from_secs(5);
 
 /// Returns a server's card with these parts in it. The title gets the server's number if there are several of its kind.
 pub fn server<M: Mechanism>(

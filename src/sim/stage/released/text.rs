@@ -1,6 +1,6 @@
 //! Parts that consist of text.
 
-use super::{Sign, Tone};
+use crate::stage::{Sign, Tone};
 
 /// A short standalone text.
 #[derive(Clone, Debug, PartialEq)]

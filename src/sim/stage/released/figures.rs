@@ -1,7 +1,9 @@
 //! Parts that represent objects: processes, people, machines and money.
 
-use super::{Key, Part, PartKind, Sign, Tone};
+use super::{Part, PartKind};
 use crate::id::NodeId;
+use crate::stage::Emblem;
+use crate::stage::{Key, Sign, Tone};
 
 /// A symbol with a caption of up to two lines.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -48,29 +50,6 @@ pub enum Shape {
     Sign,
     /// A payment card that shows the figure's name.
     BankCard,
-}
-
-/// An icon from a fixed set.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Emblem {
-    /// Head and shoulders, for a user or an operator.
-    Person,
-    /// A crown, for a leader.
-    Crown,
-    /// A mask, for a node that lies.
-    Mask,
-    /// A flag, for a checkpoint or another marker.
-    Flag,
-    /// A walled city.
-    City,
-    /// A five-pointed star.
-    Star,
-    /// A delivery truck.
-    Truck,
-    /// A payment card.
-    Card,
-    /// A pair of headphones.
-    Headphones,
 }
 
 /// The position of a caption relative to its symbol.

@@ -1,11 +1,12 @@
 //! The kinds of part that a lab can choose from.
 
 use super::{
-    Barrier, Bracket, Card, Cells, Chain, Coins, Curve, Fan, Figure, Graph, Grid, Lane, Machine,
-    Part, People, Phases, Pieces, Places, Plot, Race, Ranges, ResponsiveTable, Ripples, Tank, Text,
+    Barrier, Bracket, Card, Cells, Chain, Coins, Curve, Fan, Figure, Grid, Lane, Machine, Part,
+    People, Phases, Pieces, Places, Plot, Race, Ranges, ResponsiveTable, Ripples, Tank, Text,
     Ticks, Timeline, Transmission, Unit, Wire,
 };
 use crate::panel::BreakerState;
+use crate::stage::Graph;
 
 /// The kind and content of a [`Part`].
 #[derive(Clone, Debug, PartialEq)]

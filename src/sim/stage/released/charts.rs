@@ -1,7 +1,7 @@
 //! Parts that chart quantities and events.
 
-use super::{Look, Sign, Tone};
 use crate::id::{MsgId, NodeId};
+use crate::stage::{Look, Sign, Tone};
 use crate::time::{Span, Time};
 
 /// The calls that one request causes, layer by layer. The first layer is the client and the last is a store.

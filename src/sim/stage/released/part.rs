@@ -1,10 +1,9 @@
 //! A part of the picture: its identity, its click action and its children.
 
-use super::{
-    Dot, Look, Machine, PartKind, Request, ResponsiveTable, Size, Text, Tone, VisibilityCondition,
-};
-use crate::id::{MsgId, NodeId};
-use crate::input::Input;
+use super::{Dot, Machine, PartKind, ResponsiveTable, Size, Text, VisibilityCondition};
+use crate::id::NodeId;
+use crate::stage::{ClickAction, Key};
+use crate::stage::{Look, Request, Tone};
 
 /// One element of the picture.
 #[derive(Clone, Debug, PartialEq)]
@@ -16,25 +15,6 @@ pub struct Part {
     pub what: PartKind,
     /// The effect of a click on the part, if it is clickable.
     pub touch: Option<ClickAction>,
-}
-
-/// Identifies a part within a stage: a name for its kind, and a number.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Key(pub &'static str, pub u64);
-
-/// The effect of a click on a part.
-#[derive(Clone, Debug, PartialEq)]
-pub enum ClickAction {
-    /// Applies an input.
-    Do(Input),
-    /// Selects a node.
-    Node(NodeId),
-    /// Selects the link between two nodes.
-    Link(NodeId, NodeId),
-    /// Selects a message.
-    Message(MsgId),
-    /// Selects a request that is in progress at a node.
-    Request(Request),
 }
 
 impl Part {
@@ -95,7 +75,7 @@ impl Part {
     }
 
     /// Appends the requests in this part and in its descendants, with their states.
-    pub(super) fn collect_requests(&self, requests: &mut Vec<(Request, Look)>) {
+    pub(crate) fn collect_requests(&self, requests: &mut Vec<(Request, Look)>) {
         if let PartKind::Places(places) = &self.what {
             let mut dots: Vec<&Dot> = places.dots.iter().collect();
             dots.sort_by_key(|item| item.place);
@@ -176,15 +156,5 @@ impl Part {
     /// Returns a text with this key.
     pub fn text(key: Key, text: impl Into<String>, size: Size, tone: Tone) -> Part {
         Part::new(key, PartKind::Text(Text { text: text.into(), size, tone }))
-    }
-}
-
-impl Key {
-    /// The key of parts that need no identity. Any number of parts may share it.
-    pub const NONE: Key = Key("", 0);
-
-    /// Returns the key of the part that represents a node.
-    pub fn node(node: NodeId) -> Key {
-        Key("node", node.packed())
     }
 }

@@ -1,6 +1,7 @@
 //! Parts that show stored values.
 
-use super::{ClickAction, Key, Part, PartKind, Sign, Tone};
+use super::{Part, PartKind};
+use crate::stage::{ClickAction, Key, Sign, Tone};
 
 /// A sequence of stored values, such as votes, bits, blocks or copies.
 #[derive(Clone, Debug, PartialEq)]

@@ -1,7 +1,8 @@
 //! Connections between parts.
 
-use super::{Key, Look, Part, PartKind, Sign, Tone};
+use super::{Part, PartKind};
 use crate::id::NodeId;
+use crate::stage::{Key, Look, Sign, Tone};
 
 /// A connection between two parts. It takes no space in the layout, and is omitted if either part is not in the
 /// picture.

@@ -1,34 +1,9 @@
 //! Parts that show requests: lanes, threads and queues.
 
-use super::{ClickAction, Key, Part, PartKind, Tone};
+use super::{Part, PartKind};
 use crate::id::NodeId;
-use crate::time::Time;
-
-/// A request that is in progress at a node: it is queued there, or a thread is working on it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Request {
-    /// The node that holds the request.
-    pub node: NodeId,
-    /// The number that the node has assigned to the request.
-    pub number: u64,
-    /// The request's arrival time, on the node's clock.
-    pub came: Time,
-}
-
-/// The state or outcome of a request.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Look {
-    /// The sender is waiting for the answer.
-    Waits,
-    /// The sender has given up, so any work on the request is wasted.
-    Abandoned,
-    /// Answered successfully.
-    Served,
-    /// Ended with an error.
-    Failed,
-    /// Rejected immediately.
-    Rejected,
-}
+use crate::stage::Look;
+use crate::stage::{ClickAction, Key, Tone};
 
 /// A path for requests or messages, with one track for each stream.
 #[derive(Clone, Debug, PartialEq)]

@@ -4,9 +4,10 @@ use crate::language::translate;
 use crate::{msg, tr};
 
 use super::{
-    Cell, Cells, Figure, Grid, Lane, Look, Machine, Part, PartKind, Pieces, Places, Plot,
-    ResponsiveTable, Ripples, Shape, Sign, Stage, Ticks, Timeline,
+    Cell, Cells, Figure, Grid, Lane, Machine, Part, PartKind, Pieces, Places, Plot,
+    ResponsiveTable, Ripples, Shape, Ticks, Timeline,
 };
+use crate::stage::{Look, Sign, Stage};
 
 impl Look {
     /// Returns the state's description as shown to users, such as `rejected at once`.

@@ -1,11 +1,13 @@
-//! Stage parts shared by the failure-detection labs: a node's true state, its heartbeats, and the monitor's belief.
+//! Facts, claims and suggested actions that the pictures of the failure-detection labs share.
+
+mod released;
+
+pub use released::*;
 
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use faultline_sim::stage::{
-    Figure, Key, Part, PartKind, Scale, Side, Sign, SuggestedAction, Ticks, Tone,
-};
+use faultline_sim::stage::SuggestedAction;
 use faultline_sim::view::DeliveryOutcome;
 use faultline_sim::world::StepKind;
 use faultline_sim::{Claim, Condition, Input, NodeId, Protocol, Span, Time, World, claim, tr};
@@ -63,25 +65,6 @@ impl Beats {
         let line = self.0.iter().find(|line| line.node == node)?;
         line.received.back().map(|last| now.since(*last))
     }
-
-    /// Returns the heartbeat trace of a node. `limit` is the length of silence after which the monitor suspects the
-    /// node.
-    pub fn ticks(&self, node: NodeId, now: Time, interval: Span, limit: Span) -> PartKind {
-        let span = Span(interval.us() * 12);
-        let line = self.0.iter().find(|line| line.node == node);
-        let ago = |times: &VecDeque<Time>| times.iter().map(|at| now.since(*at)).collect();
-        let silence =
-            self.silence(node, now).filter(|silence| silence.us() * 2 > interval.us() * 3);
-        PartKind::Ticks(Ticks {
-            span,
-            heard: line.map_or_else(Vec::new, |line| ago(&line.received)),
-            lost: line.map_or_else(Vec::new, |line| ago(&line.lost)),
-            limit: Some(limit),
-            silence: silence.map_or_else(String::new, |silence| {
-                tr!("{time} of silence", time = brief(silence))
-            }),
-        })
-    }
 }
 
 fn push_bounded(times: &mut VecDeque<Time>, now: Time) {
@@ -100,17 +83,6 @@ pub fn brief(span: Span) -> String {
     }
 }
 
-/// Describes a node's true state as it affects its monitor.
-pub fn truth<P: Protocol>(world: &World<P>, node: NodeId, watcher: NodeId) -> &'static str {
-    match world.condition(node) {
-        Some(Condition::Down) | None => CRASHED,
-        Some(Condition::Up) if world.is_cut(node, watcher) => WORKS_BUT_CUT,
-        Some(Condition::Up) if world.is_prompt(node) => WORKS,
-        Some(Condition::Up) => SLOW,
-        Some(Condition::Paused) => PAUSED,
-    }
-}
-
 /// Returns whether a running node is so slow that several messages older than `limit` wait for it.
 pub fn has_backlog<P: Protocol>(world: &World<P>, node: NodeId, limit: Span) -> bool {
     let old =
@@ -121,60 +93,6 @@ pub fn has_backlog<P: Protocol>(world: &World<P>, node: NodeId, limit: Span) -> 
     world.condition(node) == Some(Condition::Up)
         && !world.is_prompt(node)
         && arrivals.next().is_some_and(|first| arrivals.any(|it| it == first))
-}
-
-/// The results of [`truth`].
-const CRASHED: &str = "crashed";
-const PAUSED: &str = "paused";
-const SLOW: &str = "slow";
-const WORKS: &str = "works";
-const WORKS_BUT_CUT: &str = "works, but the link is cut";
-
-/// Returns the figure of a monitored node, with its true state as the caption.
-pub fn monitored_node_figure<P: Protocol>(
-    world: &World<P>,
-    node: NodeId,
-    watcher: NodeId,
-) -> Figure {
-    let works = faultline_sim::language::format(tr!("is healthy" => "{node} works"), &[&node]);
-    let (title, note, tone) = match truth(world, node, watcher) {
-        WORKS => (works, "", Tone::Plain),
-        WORKS_BUT_CUT => (works, tr!("link is cut"), Tone::Plain),
-        _ if matches!(world.condition(node), Some(Condition::Down) | None) => {
-            (tr!("{node} crashed"), "", Tone::Bad)
-        }
-        SLOW => (tr!("{node} is slow"), "", Tone::Bad),
-        _ => (tr!("{node} is paused"), "", Tone::Bad),
-    };
-    let scale =
-        if world.roster().all(node.letter()).len() > 3 { Scale::Small } else { Scale::Medium };
-    Figure::process(node).title(title, tone).note(note, Tone::Bad).scale(scale)
-}
-
-/// Returns the figure of a monitored node with its caption on the left, for use in the first column of a table.
-pub fn node<P: Protocol>(world: &World<P>, node: NodeId, watcher: NodeId) -> Part {
-    monitored_node_figure(world, node, watcher).caption_side(Side::Left).into_node_part(node)
-}
-
-/// Returns a label with the monitor's belief about a node, and a note if the belief is wrong.
-pub fn belief(node: NodeId, suspected: bool, truth: &str) -> Part {
-    let (title, sign, tone) = if suspected {
-        (tr!("Suspected"), Sign::Seen, Tone::Seen)
-    } else {
-        (tr!("Trusted"), Sign::Right, Tone::Good)
-    };
-    let note = match (suspected, truth) {
-        (true, WORKS | WORKS_BUT_CUT) => tr!("but it works"),
-        (true, SLOW) => tr!("but it is only slow"),
-        (true, PAUSED) => tr!("but it is only paused"),
-        (false, CRASHED) => tr!("but it has crashed"),
-        (false, PAUSED) => tr!("but it is paused"),
-        _ => "",
-    };
-    Figure::label(title, tone)
-        .note(note, Tone::Bad)
-        .sign(sign)
-        .into_part(Key("belief", Key::node(node).1))
 }
 
 /// Suggests up to two repairs: restarting or resuming these nodes, and healing their links to the monitors.

@@ -1,6 +1,7 @@
 //! Parts that contain other parts: tables, machines, chains and brackets.
 
-use super::{ClickAction, Key, Part, Sign, Tone};
+use super::Part;
+use crate::stage::{ClickAction, Key, Sign, Tone};
 
 /// A table whose columns can be grouped on cards. In an upright picture, each row becomes a paragraph without headings
 /// or cards.
