@@ -6,6 +6,7 @@ use std::rc::Rc;
 use gloo_timers::callback::Timeout;
 use yew::prelude::{Callback, Component, Context, Html, MouseEvent, Properties, html};
 
+use faultline_controller::Shared;
 use faultline_draw::timeline::TimeScale;
 use faultline_kit::words::format_list;
 use faultline_play_core::analysis::causes::{Answer, Experiment, Question, Row};
@@ -17,7 +18,6 @@ use faultline_sim::{Time, tr};
 use crate::browser;
 use crate::jobs::SLICE_MS;
 use crate::number::px;
-use crate::shared::Shared;
 use crate::state::{Edit, Msg, NewRun, StartPosition};
 use crate::timeline::render_requests;
 use crate::widgets::{Icon, render_fault_number};
@@ -153,7 +153,7 @@ impl ReplaysProps {
         let onclick = self
             .open
             .as_ref()
-            .map(|it| it.reform(move |_: MouseEvent| Msg::Edit(Edit::Open(Box::new(run.clone())))));
+            .map(|it| it.reform(move |_: MouseEvent| Msg::from(Edit::Open(Box::new(run.clone())))));
         html! {
             <button type="button" class={(row.harm.failing > 0).then_some("harmful")} disabled={onclick.is_none()} {onclick}>
                 <span>

@@ -7,6 +7,7 @@ mod marks;
 mod overlays;
 mod sequence;
 
+use faultline_controller::{Shared, window_start};
 use yew::prelude::{
     Callback, Html, MouseEvent, NodeRef, PointerEvent, Properties, component, html, use_mut_ref,
 };
@@ -16,9 +17,8 @@ use faultline_play_core::WhyLink;
 use faultline_sim::{Span, StepIndex, Time, tr};
 
 use super::browser;
-use super::shared::Shared;
 use super::stage::DiagramUpdater;
-use super::state::{Edit, Msg, PanelMsg, PlaybackMsg, Selection, ZOOM_LEVELS};
+use super::state::{MarkerMsg, Msg, PlaybackMsg, Selection, ZOOM_LEVELS};
 use super::widgets::{Icon, icon_button};
 use crate::number::px;
 
@@ -78,7 +78,7 @@ pub fn DiagramView(props: &DiagramViewProps) -> Html {
     });
     let onpointerup = props.dispatch.reform(move |_: PointerEvent| {
         is_scrubbing.replace(false);
-        Msg::Edit(Edit::EndDrag)
+        Msg::from(MarkerMsg::EndDiagramDrag)
     });
     let onpointercancel = onpointerup.clone();
     html! {
@@ -101,7 +101,7 @@ fn seek_handler(props: &DiagramViewProps) -> impl Fn(&PointerEvent) + Clone + 's
         let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
         let (x, y) = browser::relative_position(&element, x, y);
         let share = Axes::new(&diagram, size).fraction_at(x * size.0, y * size.1);
-        dispatch.emit(Msg::Playback(PlaybackMsg::ToTime(diagram.time_at(share))));
+        dispatch.emit(Msg::from(PlaybackMsg::ToTime(diagram.time_at(share))));
     }
 }
 
@@ -147,26 +147,9 @@ pub fn zoom_span(zoom: usize) -> Span {
     ZOOM_LEVELS[zoom.min(ZOOM_LEVELS.len() - 1)]
 }
 
-/// Position of the playhead during playback, as a fraction of the diagram's width.
-const PLAYHEAD_FRACTION: f64 = 0.74;
-
-/// Returns the start of a window of length `span` that contains `now`. `window` is the current start, which is kept if
-/// possible.
-pub fn window_start(now: Time, window: Time, span: Span) -> Time {
-    let part = |share: f64| Span((span.us() as f64 * share) as u64);
-    let least = now - part(PLAYHEAD_FRACTION);
-    if window < least {
-        return least;
-    }
-    if now < window + part(0.08) && window > Time::ZERO {
-        return now - part(0.3);
-    }
-    window
-}
-
 fn render_header(props: &DiagramViewProps) -> Html {
     let zoom = |by: i32, icon: Icon, name: &'static str| {
-        let onclick = props.dispatch.reform(move |_: MouseEvent| Msg::Panel(PanelMsg::Zoom(by)));
+        let onclick = props.dispatch.reform(move |_: MouseEvent| Msg::from(PlaybackMsg::Zoom(by)));
         icon_button("button small square quiet", icon, name, onclick)
     };
     html! {

@@ -15,26 +15,26 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlAnchorElement};
 use yew::prelude::{Callback, FocusEvent, Html, MouseEvent, PointerEvent, html};
 
+use faultline_controller::{
+    Environment, FrameHost, Host, HostMessage, HostMsg, HostOptions, Message, Sender,
+};
 use faultline_course::lesson::Spotlight;
 use faultline_play_core::analysis::compare::pairs::find_pair;
 use faultline_play_core::share::embed::messages::Grade;
-use faultline_play_core::share::embed::options::{Action, Control, LOCKED, Open, Part};
+use faultline_play_core::share::embed::options::{Action, Control, LOCKED, Part};
 use faultline_play_core::share::embed::{Embed, Keys, ParsedOptions, Public, Ui};
 use faultline_play_core::{ActionFilter, ExpectationResult, Recorded, Session};
 use faultline_sim::language::translate;
-use faultline_sim::{Input, StepIndex, Time, tr};
+use faultline_sim::{Input, StepIndex, tr};
 
 use super::browser::{self, VisibilityObserver};
 use super::chunk::{AnyChunk as _, chunk};
-use super::host::{Host, HostRef, set_frame_navigator};
+use super::host::{HostRef, PageHost, set_frame_navigator};
 use super::player::{self, COMPARE, PlayerUrl};
 use super::route::{Query, compare_hash, query_hash};
 use super::settings::{Settings, Theme};
 use super::share::SHARE;
-use super::state::{
-    BrowserEvent, Export, HostMessage, Msg, NotifyMsg, POSITION_AHEAD_MESSAGE, PanelMsg,
-    PlaybackMsg, SPEEDS, Tab,
-};
+use super::state::{Export, Msg, NotifyMsg, PanelMsg, PlaybackMsg};
 use super::widgets::Icon;
 
 pub use block::BLOCK;
@@ -151,6 +151,7 @@ struct FrameContent {
 /// State of an embedded page.
 struct Frame {
     options: Embed,
+    host: FrameHost,
     /// The theme from the URL, unless the host has since set another theme.
     theme: Cell<Theme>,
     content: FrameContent,
@@ -218,6 +219,7 @@ impl Frame {
         let channel = channel.filter(|channel| channel.has_config(embed.origin.as_deref(), &name));
         let channel = channel.unwrap_or_else(|| Rc::new(Channel::new(embed.origin.clone(), name)));
         let frame = Rc::new(Frame {
+            host: FrameHost::new(embed.clone(), content.is_comparison),
             options: embed,
             theme: Cell::new(theme.unwrap_or(Theme::Auto)),
             content,
@@ -288,7 +290,7 @@ impl Frame {
     /// Passes a host message to the player, or queues it until the player is ready.
     fn forward_host_message(&self, message: HostMessage) {
         match &*self.player.borrow() {
-            Some(page) => page.emit(Msg::FromHost(message)),
+            Some(page) => page.emit(Msg::Control(HostMsg::Request(message).into())),
             None => self.queued_messages.borrow_mut().push(message),
         }
     }
@@ -376,108 +378,61 @@ impl Frame {
         // A key that changes the host's slide must not also step the run.
         forwarded && key.starts_with("Page")
     }
-
-    /// Returns the messages that apply the URL's initial speed, position and autoplay options.
-    fn initial_playback_messages(&self, session: &mut Session) -> Vec<Msg> {
-        let mut msgs = Vec::new();
-        if let Some(speed) = self.options.speed {
-            let off = |index: &usize| SPEEDS[*index].us().abs_diff(speed.us());
-            msgs.extend(
-                (0..SPEEDS.len())
-                    .min_by_key(off)
-                    .map(|index| Msg::Playback(PlaybackMsg::SetSpeed(index))),
-            );
-        }
-        if !self.options.controls.contains(&Control::Step)
-            && self.options.controls.contains(&Control::Message)
-        {
-            msgs.push(Msg::Playback(PlaybackMsg::StepByMessage));
-        }
-        let is_there = match self.options.open {
-            Open::Beginning => {
-                // A lab opens after a warm-up, which may already be past the time at which playback should stop.
-                if self.options.until.is_some_and(|until| session.clock() >= until) {
-                    msgs.push(self.seek_time(session, Time::ZERO));
-                }
-                true
-            }
-            Open::Moment(time) => {
-                msgs.push(self.seek_time(session, time));
-                session.clock() >= time
-            }
-            Open::Position(step) => {
-                msgs.push(self.seek_step(session, step));
-                session.position() >= step
-            }
-        };
-        if !(is_there || self.content.is_comparison) {
-            msgs.push(Msg::Notify(NotifyMsg::ShowError(POSITION_AHEAD_MESSAGE.to_string())));
-        }
-        if self.options.play && !browser::prefers_reduced_motion() {
-            msgs.push(Msg::Playback(PlaybackMsg::SetPlaying(true)));
-        }
-        msgs
-    }
-
-    /// Simulates up to `time`, and returns the message that makes the player show that time. A comparison is not
-    /// simulated here, because its player advances all runs itself.
-    fn seek_time(&self, session: &mut Session, time: Time) -> Msg {
-        if !self.content.is_comparison {
-            session.seek_time(time);
-        }
-        Msg::Playback(PlaybackMsg::ToTime(time))
-    }
-
-    /// Like `seek_time`, but for a step index.
-    fn seek_step(&self, session: &mut Session, step: StepIndex) -> Msg {
-        if !self.content.is_comparison {
-            session.seek_step(step);
-        }
-        Msg::Playback(PlaybackMsg::ToStep(step))
-    }
 }
 
 impl Host for Frame {
-    fn on_start(&self, page: Callback<Msg>, session: &mut Session) {
+    fn options(&self) -> HostOptions {
+        self.host.options()
+    }
+
+    fn action_filter(&self) -> ActionFilter {
+        self.host.action_filter()
+    }
+
+    fn on_start(&self, sender: Sender, session: &mut Session, environment: Environment) {
         self.first_unreported_step.set(0);
         self.reported_checks.take();
         self.reported_grade.set(None);
         self.action_count.set(unscripted_actions(session).count());
-        *self.player.borrow_mut() = Some(page.clone());
         *self.visibility_observer.borrow_mut() =
             browser::document().document_element().and_then(|root| {
                 VisibilityObserver::new(&root, |is_visible| {
                     let Some(frame) = current_frame() else { return };
                     frame.is_visible.set(is_visible);
                     if !is_visible {
-                        frame.send_to_player(Msg::Browser(BrowserEvent::PageHidden(true)));
+                        frame.send_to_player(PlaybackMsg::PageHidden.into());
                     }
                 })
             });
-        for msg in self.initial_playback_messages(session) {
-            page.emit(msg);
-        }
+        self.host.on_start(sender, session, environment);
         let version = env!("CARGO_PKG_VERSION");
         self.channel.broadcast(Public::Ready { version, lab: self.content.id });
         for message in self.queued_messages.take() {
-            page.emit(Msg::FromHost(message));
+            self.forward_host_message(message);
         }
         protocol::on_start(self);
     }
 
-    fn handle_host_message(&self, message: &HostMessage, session: &mut Session) -> Vec<Msg> {
-        protocol::handle_host_message(self, message, session)
+    fn handle_request(&self, request: &HostMessage, session: &mut Session) -> Vec<Message> {
+        protocol::handle_host_message(self, request, session)
     }
 
     fn on_update(&self, session: &mut Session, playing: bool) {
         protocol::report_changes(self, session);
-        let over = self.options.until.is_some_and(|until| session.clock() >= until);
-        if playing && over {
-            self.send_to_player(Msg::Playback(PlaybackMsg::SetPlaying(false)));
-        }
+        self.host.on_update(session, playing);
         if playing && !self.is_visible.get() {
-            self.send_to_player(Msg::Browser(BrowserEvent::PageHidden(true)));
+            self.send_to_player(PlaybackMsg::PageHidden.into());
         }
+    }
+}
+
+impl PageHost for Frame {
+    fn behaviour(self: Rc<Self>) -> Rc<dyn Host> {
+        self
+    }
+
+    fn on_connect(&self, player: Callback<Msg>) {
+        *self.player.borrow_mut() = Some(player);
     }
 
     /// Returns whether the "Look inside" side panel starts open. The URL must explicitly select at least one of its
@@ -491,26 +446,6 @@ impl Host for Frame {
 
     fn spotlight(&self, session: &Session) -> Spotlight {
         self.channel.spotlight(session)
-    }
-
-    fn offers_setup(&self) -> bool {
-        self.options.ui == Ui::Full && !self.options.lock
-    }
-
-    fn has_tab(&self, tab: Tab) -> bool {
-        match tab {
-            Tab::Diagram => has_any_panel(&self.options, &[Part::Space]),
-            Tab::Inspector => has_any_panel(&self.options, &[Part::State]),
-            Tab::Charts => has_any_panel(&self.options, &[Part::Metrics]),
-            Tab::Rules => has_any_panel(&self.options, &[Part::Rules]),
-            // The "Why" and "Script" tabs have no option of their own. Like the log, they list events.
-            Tab::Log | Tab::Why | Tab::Script => has_any_panel(&self.options, &[Part::Log]),
-        }
-    }
-
-    fn action_filter(&self) -> ActionFilter {
-        let embed = self.options.clone();
-        Rc::new(move |input| embed.forbids(input))
     }
 }
 

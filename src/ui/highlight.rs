@@ -7,7 +7,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, Event};
 use yew::prelude::{Callback, FocusEvent, PointerEvent};
 
-use super::state::{Msg, SelectionMsg};
+use super::state::{DiagramMsg, Msg, SelectionMsg};
 
 /// Returns the pointer and focus handlers to attach to the page's root.
 pub fn hover_listeners(dispatch: &Callback<Msg>) -> (Callback<PointerEvent>, Callback<FocusEvent>) {
@@ -22,9 +22,9 @@ fn hover_message_for(event: &Event) -> Msg {
     let found = target.and_then(|at| at.closest("[data-step], [data-hit]").ok().flatten());
     let read = |name| found.as_ref().and_then(|element| element.get_attribute(name));
     match read("data-hit").and_then(|id| id.parse().ok()) {
-        Some(message) => Msg::Selection(SelectionMsg::HoverMessage(message)),
-        None => Msg::Selection(SelectionMsg::HoverStep(
-            read("data-step").and_then(|step| step.parse().ok()),
-        )),
+        Some(message) => Msg::Diagram(DiagramMsg::HoverMessage(message)),
+        None => {
+            Msg::from(SelectionMsg::HoverStep(read("data-step").and_then(|step| step.parse().ok())))
+        }
     }
 }

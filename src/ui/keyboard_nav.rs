@@ -1,11 +1,12 @@
 //! Keyboard navigation on the stage and keyboard actions on the selection, shared by all pages with a stage.
 
+use faultline_controller::Message;
 use faultline_draw::stage::Request;
 use faultline_draw::{Ring, Seat};
 use faultline_kit::Lab;
 use faultline_play_core::explain::words::{SceneExt, describe_link, describe_node};
 use faultline_sim::view::SceneLink;
-use faultline_sim::{Cause, Condition, Input, MsgId, NodeId, Scene, Step, msg, tr};
+use faultline_sim::{Condition, Input, NodeId, Scene, msg, tr};
 
 use super::browser;
 use super::dock::{cut_both_directions, drop_request_input, isolation_inputs};
@@ -17,7 +18,7 @@ pub type KeyAction = Result<Vec<Input>, &'static str>;
 /// Crashes or restarts the selected node. If no node is selected and all nodes are down, restarts the first node.
 pub fn kill_or_restart(scene: &Scene, selection: Selection) -> KeyAction {
     let down = |node: NodeId| node_condition(scene, node) == Some(Condition::Down);
-    match (selected_node(selection), scene.nodes.first()) {
+    match (selection.node(), scene.nodes.first()) {
         (Some(node), _) if down(node) => Ok(vec![Input::Restart(node)]),
         (Some(node), _) => Ok(vec![Input::Crash(node)]),
         (None, Some(first)) if scene.nodes.iter().all(|node| down(node.id)) => {
@@ -28,7 +29,7 @@ pub fn kill_or_restart(scene: &Scene, selection: Selection) -> KeyAction {
 }
 
 pub fn pause_or_resume(scene: &Scene, selection: Selection) -> KeyAction {
-    let node = selected_node(selection).ok_or(tr!("select the node to pause first"))?;
+    let node = selection.node().ok_or(tr!("select the node to pause first"))?;
     let paused = node_condition(scene, node) == Some(Condition::Paused);
     Ok(vec![if paused { Input::Resume(node) } else { Input::Pause(node) }])
 }
@@ -73,23 +74,11 @@ pub fn drop_message(selection: Selection) -> KeyAction {
 
 /// Returns the node to send a command to. Fails if no node is selected or the lab has no commands.
 pub fn command_target(selection: Selection, lab: &Lab) -> Result<NodeId, &'static str> {
-    let node =
-        selected_node(selection).ok_or(tr!("first select the node to send the request to"))?;
+    let node = selection.node().ok_or(tr!("first select the node to send the request to"))?;
     if lab.commands.is_empty() {
         return Err(tr!("the nodes of this lab accept no requests"));
     }
     Ok(node)
-}
-
-/// Returns the selected node, if any.
-pub fn selected_node(selection: Selection) -> Option<NodeId> {
-    match selection {
-        Selection::Node(node) => Some(node),
-        Selection::Nothing
-        | Selection::Link(..)
-        | Selection::Message(_)
-        | Selection::Request(_) => None,
-    }
 }
 
 /// Returns the selected node, or the first end of the selected link.
@@ -199,7 +188,7 @@ pub fn is_dock_focused() -> bool {
 /// Returns whether `msg` clears the selection while the keyboard focus is in the dock. The focus should then stay in
 /// the dock, because moving it to the stage would select something again.
 pub fn deselects_in_dock(msg: &Msg) -> bool {
-    matches!(msg, Msg::Selection(SelectionMsg::Select(Selection::Nothing)))
+    matches!(msg, Msg::Control(Message::Selection(SelectionMsg::Select(Selection::Nothing))))
         && browser::focus_is_in("[data-dock] :focus-visible")
 }
 
@@ -237,40 +226,4 @@ pub const TAB_STOP_SELECTOR: &str = ".spot[tabindex=\"0\"]";
 /// Returns whether a message has the keyboard focus. The focus must be moved when that message disappears.
 pub fn is_message_focused() -> bool {
     browser::focus_is_in("[data-hit]:focus-visible")
-}
-
-// ---- diagram ----
-
-/// The object that the user can act on at an event in the diagram.
-pub enum ActionTarget {
-    /// A user's action.
-    Action,
-    /// The message that was delivered or lost in this event, or a message that was sent in this event and is still in
-    /// flight.
-    Message(MsgId),
-    Node,
-}
-
-pub fn action_target(step: &Step, scene: &Scene) -> ActionTarget {
-    match &step.cause {
-        Cause::Input { .. } => ActionTarget::Action,
-        Cause::Deliver(message) | Cause::Undelivered { message, .. } => {
-            ActionTarget::Message(message.id)
-        }
-        Cause::Start | Cause::Timer(_) | Cause::Held(_) => {
-            let mut sent = step.sent.iter().map(|sent| sent.message.id);
-            sent.find(|id| is_in_flight(scene, *id))
-                .map_or(ActionTarget::Node, ActionTarget::Message)
-        }
-    }
-}
-
-/// Returns whether a request is visible at its server.
-pub fn is_at_server(scene: &Scene, request: Request) -> bool {
-    scene.stage.requests().iter().any(|(other, _)| *other == request)
-}
-
-/// Returns whether a message is in flight.
-pub fn is_in_flight(scene: &Scene, id: MsgId) -> bool {
-    scene.messages.iter().any(|flight| flight.message.id == id)
 }

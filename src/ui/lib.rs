@@ -19,7 +19,7 @@
 //! | `prerender.rs` | the front page and each lab's first view as static HTML |
 //! | `progress.rs` | the learner's stored progress |
 //! | `glossary.rs` | the glossary page |
-//! | `player/` | plays one to four runs: a lab or a comparison |
+//! | `player/` | shows one to four runs, and performs the effects of their controller |
 //! | `stage/` | the ring of nodes, links and messages |
 //! | `pictures/` | lab-specific stages, and charts |
 //! | `diagram.rs` | the message diagram, in sequence or to scale |
@@ -38,13 +38,12 @@
 //! | `share.rs` | exports a run as a link, a frame, an image or a file |
 //! | `import.rs` | opens a dropped or pasted run |
 //! | `embed.rs` | the page inside an iframe |
-//! | `host.rs` | the interface between the player and a frame or a lesson |
+//! | `host.rs` | what a frame or a lesson adds to the player's page |
 //! | `keys.rs`, `keyboard_nav.rs` | the keyboard map, and keyboard navigation on the stage |
 //! | `highlight.rs` | highlights an event in all views at once |
 //! | `state/` | the player's messages and shared view state |
 //! | `language/`, `link_language.rs` | the choice of language, its catalogue, and previews of PO files |
 //! | `settings.rs` | user preferences |
-//! | `shared.rs` | properties that are compared by pointer |
 //! | `chunk.rs`, `labs.rs` | code splitting; each lab is a chunk |
 //! | `browser.rs`, `files.rs` | wrappers for browser APIs; reading and saving files |
 //! | `crash_report.rs` | the screen shown after a panic |
@@ -52,7 +51,7 @@
 //!
 //! # Rendering
 //!
-//! `Player` owns the runs. Its children are function components whose properties hold `Shared` data and one `dispatch`
+//! `Player` holds a `Controller` from `faultline-controller`, which owns the runs. Its children are function components whose properties hold `Shared` data and one `dispatch`
 //! callback, so they render only when the simulation or the user changes something. Between two events,
 //! `stage::Painter` animates the screen by setting attributes directly.
 //!
@@ -77,7 +76,6 @@ mod fault_search;
 mod files;
 mod fuzz;
 mod glossary;
-mod groups;
 mod highlight;
 mod home;
 mod host;
@@ -107,7 +105,6 @@ mod seeds;
 mod sequence;
 mod settings;
 mod share;
-mod shared;
 mod stage;
 mod state;
 mod teach;

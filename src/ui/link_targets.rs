@@ -17,7 +17,7 @@ pub fn render_link_targets(
         let onclick = dispatch.reform(move |event: MouseEvent| {
             // The stage would take the click for one on its background, and clear the selection.
             event.stop_propagation();
-            Msg::Selection(SelectionMsg::Select(Selection::Link(a, b)))
+            Msg::from(SelectionMsg::Select(Selection::Link(a, b)))
         });
         let d = svg_polyline_path(&Vec::from_iter(path.iter().map(|at| (at.x, at.y))));
         html! { <path class={classes!(width, selection.is_link(a, b).then_some("selected"))} {d} {onclick} /> }

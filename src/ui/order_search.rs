@@ -188,7 +188,7 @@ fn render_failing_run(found: &FailingOrder, dispatch: &Callback<Msg>) -> Html {
         finding: None,
     };
     let onclick =
-        dispatch.reform(move |_: MouseEvent| Msg::Edit(Edit::Open(Box::new(run.clone()))));
+        dispatch.reform(move |_: MouseEvent| Msg::from(Edit::Open(Box::new(run.clone()))));
     html! { <>
         if let Some(harm) = &found.harm { <p>{ tr!("The result: {harm}.") }</p> }
         <div class="row"><button type="button" class="button main" {onclick}>{ Icon::Play.html() }{ tr!("Replay this run") }</button></div>

@@ -5,16 +5,11 @@ use faultline_course::lesson::outline;
 use faultline_course::outage::{pack_text, unpack_text};
 use faultline_kit::catalogue;
 use faultline_kit::{Lab, Listing, Scenario, Setup};
-use faultline_play_core::script::{Script, read_with};
-use faultline_play_core::share::link::{
-    Link, Look, Reader, Reading, other_version, pairs, read_actions,
-};
-use faultline_sim::StepIndex;
+use faultline_play_core::share::link::{Link, pairs};
 use faultline_sim::language::translate;
 
 use super::browser;
 use super::settings::Theme;
-use super::shared::Shared;
 
 /// The name-value pairs after the `?` of a hash.
 pub type Query = [(String, String)];
@@ -158,71 +153,6 @@ impl Route {
             ["bench"] => Route::Bench,
             ["selftest"] => Route::SelfTest,
             _ => Route::Unknown(hash.to_string()),
-        }
-    }
-}
-
-/// The part that a lab's story has in an address.
-#[derive(Clone, PartialEq)]
-pub enum StoryRequest {
-    /// The address describes a run of its own.
-    None,
-    /// The address names only the lab, and perhaps display options.
-    Begin,
-    /// The address has a run, and the story's progress.
-    Resume(String),
-}
-
-/// The query parameter with the story's progress.
-pub const STORY_PARAM: &str = "presses";
-
-/// The valid parts of a lab's URL, and a notice for each invalid part.
-#[derive(Clone, PartialEq)]
-pub struct LabRequest {
-    pub setup: Setup,
-    pub story: StoryRequest,
-    pub scenario: Option<&'static str>,
-    /// The script to follow: the actions in the URL, or the scenario's script if the URL has no actions.
-    pub script: Option<Shared<Script>>,
-    /// The position to open at.
-    pub position: Option<StepIndex>,
-    /// Display options.
-    pub display_options: Look,
-    /// Position at which to panic deliberately, for testing the crash screen.
-    pub panic_at: Option<StepIndex>,
-    /// Warning for a link that was created by another version of Faultline.
-    pub version_warning: Option<String>,
-    /// One message for each invalid part of the URL. Defaults replace those parts.
-    pub notices: Vec<String>,
-}
-
-impl LabRequest {
-    /// Parses the query of a lab's URL.
-    pub fn read(lab: &'static Lab, query: &Query) -> LabRequest {
-        let (own, run): (Vec<_>, Vec<_>) = query.iter().cloned().partition(|(name, _)| {
-            // These parameters do not describe the run, so they are handled separately.
-            ["fail", "theme", "v", "fuzz", "fuzzboard", STORY_PARAM].contains(&name.as_str())
-        });
-        let reader = Reader { acts: read_actions, script: read_with };
-        let Reading { link, notices } = Link::read_by(reader, lab, &run).startable();
-        let script = link.script().or_else(|| link.story(reader, &run));
-        let fail = own.iter().find(|(name, _)| name == "fail");
-        let is_bare =
-            run.iter().all(|(name, _)| ["lang", "speed", "view"].contains(&name.as_str()));
-        LabRequest {
-            story: match own.iter().find(|(name, _)| name == STORY_PARAM) {
-                Some((_, address)) => StoryRequest::Resume(address.clone()),
-                None if is_bare => StoryRequest::Begin,
-                None => StoryRequest::None,
-            },
-            script: script.map(Shared::new),
-            setup: link.setup,
-            scenario: link.scenario,
-            position: link.at,
-            display_options: link.look,
-            panic_at: fail.and_then(|(_, step)| step.parse().ok()),
-            version_warning: other_version(query),
-            notices,
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Words and text comparison that several views share.
 
 use faultline_sim::language::translate;
-use faultline_sim::{msg, tr};
+use faultline_sim::msg;
 use yew::Html;
 
 /// Returns whether two texts are equal, ignoring white space at the end of each line and at the end of the text.
@@ -20,13 +20,6 @@ pub fn with_markup(template: &str, parts: &[(&str, Html)]) -> Html {
         }
     }
     pieces.into_iter().collect()
-}
-
-/// Joins the parts of a label with commas. Empty ones are left out.
-pub fn join_phrases(phrases: &[&str]) -> String {
-    let phrases = phrases.iter().filter(|it| !it.is_empty()).map(|it| it.to_string());
-    // Translators: two parts of a label, as in "node 1, leader".
-    phrases.reduce(|first, second| tr!("{first}, {second}")).unwrap_or_default()
 }
 
 /// Returns the `lang` attribute for showing `translate(english)`: English if there is no translation.

@@ -1,6 +1,7 @@
 //! Tests that need several labs or the whole program. They share one binary, so that it is linked only once.
 
 mod cli;
+mod controller;
 mod course;
 mod draw;
 mod labs;

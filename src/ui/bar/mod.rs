@@ -5,6 +5,7 @@ mod picker;
 
 use yew::prelude::{Callback, Html, MouseEvent, Properties, component, html};
 
+use faultline_controller::{Shared, join_phrases};
 use faultline_course::course::lessons_of;
 use faultline_kit::catalogue::Listed;
 use faultline_kit::{Lab, Setup};
@@ -14,11 +15,9 @@ use faultline_sim::tr;
 
 use crate::route::{course_hash, is_framed, lab_hash, learn_hash, teach_hash};
 use crate::settings::Settings;
-use crate::shared::Shared;
 use crate::state::{
     ComparisonMsg, Dialog, Edit, Layout, Msg, NotifyMsg, PanelMsg, PlaybackMsg, Tab,
 };
-use crate::text::join_phrases;
 use crate::widgets::menu::MenuItem;
 use crate::widgets::{Icon, Menu, render_logo_link};
 
@@ -126,7 +125,7 @@ impl BarProps {
                     .map(|it| it.replace('-', " "));
                 let parts = chosen.map(|it| it.title).into_iter().chain(variant.as_deref());
                 let detail = join_phrases(&Vec::from_iter(parts.map(translate)));
-                let restart = self.dispatch_on_click(|| Msg::Playback(PlaybackMsg::Reset));
+                let restart = self.dispatch_on_click(|| Msg::from(PlaybackMsg::Reset));
                 let current_scenario = Some(scenario.unwrap_or_default());
                 (
                     label(translate(self.lab.title), &detail),
@@ -154,7 +153,7 @@ impl BarProps {
                         for (name, hash, is_chosen) in scenarios {
                             { MenuItem::new(Icon::Play, translate(name)).with_current(*is_chosen).into_link(hash) }
                         }
-                        { MenuItem::new(Icon::Reset, tr!("To the start")).into_button(self.dispatch_on_click(|| Msg::Playback(PlaybackMsg::ToTime(Default::default())))) }
+                        { MenuItem::new(Icon::Reset, tr!("To the start")).into_button(self.dispatch_on_click(|| Msg::from(PlaybackMsg::ToTime(Default::default())))) }
                     </>
                 };
                 (label(tr!("Side by side"), &detail), items)
@@ -193,7 +192,7 @@ impl BarProps {
             let item =
                 MenuItem::new(Icon::Play, run.name.clone()).with_note(origin.unwrap_or_default());
             item.with_current(run.current)
-                .into_button(self.dispatch_on_click(move || Msg::Edit(Edit::SwitchRun(id))))
+                .into_button(self.dispatch_on_click(move || Msg::from(Edit::SwitchRun(id))))
         };
         Some(html! {
             <>
@@ -222,9 +221,9 @@ impl BarProps {
                     .into_button(self.open_dialog_callback(Dialog::Share)),
             ),
             PlayerContent::Comparison { .. } => (
-                self.dispatch_on_click(|| Msg::Comparison(ComparisonMsg::CopyLink)),
+                self.dispatch_on_click(|| Msg::Notify(NotifyMsg::CopyComparisonLink)),
                 MenuItem::new(Icon::Code, tr!("Copy the embed code")).into_button(
-                    self.dispatch_on_click(|| Msg::Comparison(ComparisonMsg::CopyEmbedHtml)),
+                    self.dispatch_on_click(|| Msg::Notify(NotifyMsg::CopyComparisonFrame)),
                 ),
             ),
             PlayerContent::Lesson(..) => return None,

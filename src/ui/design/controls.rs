@@ -42,7 +42,7 @@ pub fn render_control(editor: &DesignContext, control: &Control) -> Html {
             let selection = selection_for_subject(*subject);
             let onclick = editor
                 .dispatch
-                .reform(move |_: MouseEvent| Msg::Selection(SelectionMsg::Select(selection)));
+                .reform(move |_: MouseEvent| Msg::from(SelectionMsg::Select(selection)));
             html! { <button type="button" class="design-link" {onclick}><b>{ label }</b>{ " " }<small>{ detail }</small>{ Icon::Right.html() }</button> }
         }
         Control::Action(action) => {
@@ -56,7 +56,7 @@ pub fn render_control(editor: &DesignContext, control: &Control) -> Html {
             );
             let onclick = editor
                 .dispatch
-                .reform(move |_: MouseEvent| Msg::Edit(Edit::ApplyInputs(inputs.clone())));
+                .reform(move |_: MouseEvent| Msg::from(Edit::ApplyInputs(inputs.clone())));
             html! { <button type="button" class="button small" {onclick}>{ icon.html() }{ &action.label }</button> }
         }
         Control::Note(text) => html! { <p class="soft small">{ text }</p> },

@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use faultline_controller::Shared;
 use faultline_kit::design::{Advice, GoalStatus, SearchReport};
 use faultline_kit::words::format_share;
 use faultline_kit::{Lab, Setup};
@@ -14,7 +15,6 @@ use super::DesignContext;
 use crate::browser;
 use crate::chunk::lazy_view;
 use crate::fault_search::{DesignSearchResult, FAULT_SEARCH};
-use crate::shared::Shared;
 use crate::state::{ComparisonMsg, Edit, Msg, NewRun, NotifyMsg, PlaybackMsg, StartPosition};
 use crate::widgets::Icon;
 
@@ -75,7 +75,7 @@ impl Component for Findings {
             FindingsMsg::StartSearch => {
                 (self.state, self.searched_setup) =
                     (SearchState::Searching, Some(editor.setup.clone()));
-                editor.dispatch.emit(Msg::Playback(PlaybackMsg::SetPlaying(false)));
+                editor.dispatch.emit(Msg::from(PlaybackMsg::SetPlaying(false)));
             }
             FindingsMsg::SearchFinished(result) => match *result {
                 Ok((report, advice)) => {
@@ -209,7 +209,7 @@ fn advice_callback(
         if let Some(script) = &script {
             dispatch.emit(open_finding(script, setup.lab(), StartPosition::PausedAt(0)));
         }
-        dispatch.emit(Msg::Edit(Edit::Design { text: design.clone(), selection: *selection }));
+        dispatch.emit(Msg::from(Edit::Design { text: design.clone(), selection: *selection }));
         dispatch.emit(Msg::Comparison(ComparisonMsg::CompareWith(setup.clone(), None)));
     })
 }
@@ -217,7 +217,7 @@ fn advice_callback(
 /// Returns the message that opens the script of a finding as a new run.
 fn open_finding(script: &str, lab: &'static Lab, start: StartPosition) -> Msg {
     match read_with(script, &[lab]) {
-        Ok(script) => Msg::Edit(Edit::Open(Box::new(NewRun {
+        Ok(script) => Msg::from(Edit::Open(Box::new(NewRun {
             script,
             name: tr!("found by \u{201c}Break it for me\u{201d}").into(),
             start,

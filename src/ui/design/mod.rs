@@ -14,6 +14,7 @@ mod wiring;
 
 use yew::prelude::{Callback, Html, MouseEvent, Properties, component, html};
 
+use faultline_controller::Shared;
 use faultline_kit::Setup;
 use faultline_kit::design::{Control, Designer, Form, FormSubject};
 use faultline_play_core::Recorded;
@@ -21,7 +22,6 @@ use faultline_sim::{Scene, Time, tr};
 
 use crate::chunk::chunk;
 use crate::route::{is_framed, page_me_hash};
-use crate::shared::Shared;
 use crate::state::{Dialog, Edit, Msg, NotifyMsg, PanelMsg, Selection};
 use crate::widgets::menu::MenuItem;
 use crate::widgets::{Icon, Menu};
@@ -115,7 +115,7 @@ impl DesignContext {
         let (editor, key) = (self.clone(), key.to_string());
         self.dispatch.reform(move |value: String| {
             match (editor.designer().edit)(&editor.design_text(), editor.subject(), &key, &value) {
-                Ok(edited) => Msg::Edit(Edit::Design {
+                Ok(edited) => Msg::from(Edit::Design {
                     text: edited.text,
                     selection: selection_for_subject(edited.subject),
                 }),

@@ -100,9 +100,8 @@ pub fn Panel(PanelProps { editor, previous, run }: &PanelProps) -> Html {
 }
 
 fn render_form(editor: &DesignContext, form: &Form) -> Html {
-    let back = editor
-        .dispatch
-        .reform(|_: MouseEvent| Msg::Selection(SelectionMsg::Select(Selection::Nothing)));
+    let back =
+        editor.dispatch.reform(|_: MouseEvent| Msg::from(SelectionMsg::Select(Selection::Nothing)));
     let is_shown = |section: &&Section| {
         section
             .controls

@@ -93,7 +93,7 @@ impl Component for TextEditor {
             }
             TextMsg::Apply => {
                 browser::storage_remove(DRAFT_KEY);
-                editor.dispatch.emit(Msg::Edit(Edit::Design {
+                editor.dispatch.emit(Msg::from(Edit::Design {
                     text: self.text.clone(),
                     selection: editor.selection,
                 }));

@@ -2,6 +2,7 @@
 
 use yew::prelude::{Callback, Html, PointerEvent, Properties, classes, component, html};
 
+use faultline_controller::Shared;
 use faultline_draw::{ArrowEnd, Diagram, LanePoint, MessageArrow, PointKind};
 use faultline_play_core::WhyLink;
 use faultline_play_core::explain::words::initials;
@@ -10,8 +11,7 @@ use faultline_sim::{NodeId, StepIndex, Time, tr};
 
 use crate::browser;
 use crate::number::px;
-use crate::shared::Shared;
-use crate::state::{Edit, Msg, PlaybackMsg, Selection, SelectionMsg};
+use crate::state::{DiagramMsg, MarkerMsg, Msg, PlaybackMsg, Selection};
 use crate::widgets::Icon;
 
 use super::axes::Axes;
@@ -216,7 +216,7 @@ fn select_handler(picture: &ArrowPictureProps) -> Callback<PointerEvent> {
     let id = picture.arrow.id;
     picture.dispatch.reform(move |event: PointerEvent| {
         event.stop_propagation();
-        Msg::Selection(SelectionMsg::SelectMessage(id))
+        Msg::Diagram(DiagramMsg::SelectMessage(id))
     })
 }
 
@@ -285,9 +285,9 @@ fn PointPicture(picture: &PointPictureProps) -> Html {
         browser::capture_pointer(&event);
         // A user's action can be dragged to another time.
         if is_act {
-            Msg::Edit(Edit::StartDrag(step))
+            Msg::from(MarkerMsg::StartDiagramDrag(step))
         } else {
-            Msg::Playback(PlaybackMsg::ToStep(step + 1))
+            Msg::from(PlaybackMsg::ToStep(step + 1))
         }
     });
     html! {

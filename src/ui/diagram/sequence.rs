@@ -4,6 +4,7 @@ use yew::prelude::{
     Callback, Html, KeyboardEvent, MouseEvent, Properties, classes, component, html,
 };
 
+use faultline_controller::{Shared, join_phrases};
 use faultline_draw::sequence::{EventKind, RowContent, Sequence, SequenceRow};
 use faultline_play_core::explain::words::{SceneExt, format_clock};
 use faultline_sim::{Condition, Look, NodeId, Scene, tr};
@@ -11,10 +12,8 @@ use faultline_sim::{Condition, Look, NodeId, Scene, tr};
 use crate::browser;
 use crate::number::decimal;
 use crate::panels::EventDescription;
-use crate::shared::Shared;
 use crate::stage::topic_class;
 use crate::state::{Msg, PanelMsg, PlaybackMsg};
-use crate::text::join_phrases;
 use crate::widgets::Icon;
 
 /// Properties of [`SequenceView`].
@@ -85,7 +84,7 @@ impl SequenceViewProps {
         let is_folded = matches!(row.content, RowContent::Folded { .. });
         let onclick = self.dispatch.reform(move |_: MouseEvent| match is_folded {
             true => Msg::Panel(PanelMsg::UnfoldRow(step)),
-            false => Msg::Playback(PlaybackMsg::ToStep(step + 1)),
+            false => Msg::from(PlaybackMsg::ToStep(step + 1)),
         });
         let content = match &row.content {
             RowContent::Message { from, to, label, name, travelled } => {

@@ -9,6 +9,7 @@ use yew::prelude::{
     Callback, Html, MouseEvent, PointerEvent, Properties, classes, component, html, use_mut_ref,
 };
 
+use faultline_controller::Shared;
 use faultline_draw::stage::SuggestedAction;
 use faultline_play_core::RunId;
 use faultline_play_core::explain::labels::action_label;
@@ -18,7 +19,6 @@ use faultline_sim::{Input, Scene, msg, tr};
 
 use crate::allowed::AllowedActions;
 use crate::browser;
-use crate::shared::Shared;
 use crate::state::{Edit, Layout, Msg, PartitionDraft, PartitionEdit, Selection, StoryMsg};
 use crate::widgets::menu::MenuItem;
 use crate::widgets::{Icon, Menu};
@@ -111,11 +111,11 @@ impl DockProps {
 
     fn on_action(&self, act: &SuggestedAction, is_main: bool) -> Callback<MouseEvent> {
         if self.is_story && self.suggested_actions.first() == Some(act) {
-            return self.on_click(|| Msg::Story(StoryMsg::Advance));
+            return self.on_click(|| Msg::from(StoryMsg::Advance));
         }
         let inputs = act.inputs.clone();
         let edit = if is_main { Edit::ApplyMainAction } else { Edit::ApplyInputs };
-        self.on_click(move || Msg::Edit(edit(inputs.clone())))
+        self.on_click(move || Msg::from(edit(inputs.clone())))
     }
 
     /// Returns whether the first two actions fit side by side on a phone, each on at most two lines.
@@ -152,7 +152,7 @@ impl DockProps {
             self.suggested_actions.split_at(count.min(self.suggested_actions.len()));
         let is_main = |act: &SuggestedAction| self.is_story || action_icon(act) == Icon::Bolt;
         let breaking = shown.iter().position(is_main).filter(|_| !self.is_task);
-        let split = self.on_click(|| Msg::Edit(Edit::Partition(PartitionEdit::ToggleEditor)));
+        let split = self.on_click(|| Msg::from(Edit::Partition(PartitionEdit::ToggleEditor)));
         let offers_split = self.suggested_actions.iter().any(|act| {
             matches!(act.inputs[..], [Input::Partition(ref groups)] if groups.iter().all(|it| it.len() > 1))
         });
@@ -201,7 +201,7 @@ impl DockProps {
                     </Menu>
                 }
                 if self.has_story_bar {
-                    <button type="button" class="button quiet to-story" onclick={self.on_click(|| Msg::Story(StoryMsg::Explore(false)))}>
+                    <button type="button" class="button quiet to-story" onclick={self.on_click(|| Msg::from(StoryMsg::Explore(false)))}>
                         { tr!("Back to the story") }
                     </button>
                 }

@@ -2,6 +2,7 @@
 
 use yew::prelude::{Html, MouseEvent, classes, html};
 
+use faultline_controller::join_phrases;
 use faultline_draw::stage::Request;
 use faultline_play_core::WhySubject;
 use faultline_play_core::explain::labels::has_name;
@@ -14,7 +15,6 @@ use crate::state::{
     Dialog, Edit, Msg, PanelMsg, PartitionDraft, PartitionEdit, PartitionPreset, Selection,
     SelectionMsg,
 };
-use crate::text::join_phrases;
 use crate::widgets::{Icon, short_in, spoken_name_in};
 
 use super::DockProps;
@@ -28,7 +28,7 @@ pub fn render_selection_actions(props: &DockProps) -> Html {
         (None, Selection::Message(id)) => message_actions(props, id),
         (None, Selection::Request(it)) => request_actions(props, it),
     };
-    let deselect = props.on_click(|| Msg::Selection(SelectionMsg::Select(Selection::Nothing)));
+    let deselect = props.on_click(|| Msg::from(SelectionMsg::Select(Selection::Nothing)));
     html! { <>
         { actions }
         <button type="button" class="button quiet done" onclick={deselect}>{ Icon::Cross.html() }<span class="word">{ tr!("Deselect") }</span></button>
@@ -60,7 +60,7 @@ fn inputs_button(props: &DockProps, icon: Icon, label: (&str, &str), inputs: Vec
         return html! {};
     }
     let kind = inputs.first().map_or("", |input| Action::of(input).class());
-    action_button(props, icon, label, kind, move || Msg::Edit(Edit::ApplyInputs(inputs.clone())))
+    action_button(props, icon, label, kind, move || Msg::from(Edit::ApplyInputs(inputs.clone())))
 }
 
 /// Renders the button that opens the dialog for actions with numeric parameters.
@@ -246,7 +246,7 @@ fn request_actions(props: &DockProps, request: Request) -> Html {
 
 fn partition_editor(props: &DockProps, groups: &PartitionDraft) -> Html {
     let edit = |edit: PartitionEdit| {
-        props.dispatch.reform(move |_: MouseEvent| Msg::Edit(Edit::Partition(edit)))
+        props.dispatch.reform(move |_: MouseEvent| Msg::from(Edit::Partition(edit)))
     };
     let presets = [
         (tr!("Leader alone"), PartitionPreset::IsolateLeader),

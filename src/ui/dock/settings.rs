@@ -41,26 +41,28 @@ impl DockSettings {
         let setup = self.setup.clone();
         let onchange =
             self.dispatch.reform(move |changed: Result<(&'static Param, u64), String>| {
-                let edit = changed.and_then(|(param, value)| {
+                let msg = changed.and_then(|(param, value)| {
                     match setup.clone().filter(|_| !param.live) {
                         Some(setup) if setup.lab().beside_stage.contains(&param.name) => {
-                            Ok(Edit::ReplayWith(param.name, value))
+                            Ok(Edit::ReplayWith(param.name, value).into())
                         }
                         Some(mut setup) => {
                             setup.set_param(param.name, value)?;
-                            setup.start().map(|_| Edit::LoadSetup(setup))
+                            setup.start().map(|_| Msg::Panel(PanelMsg::LoadSetup(setup)))
                         }
-                        None => Ok(Edit::ApplyInputs(vec![Input::Set(param.name.into(), value)])),
+                        None => {
+                            Ok(Edit::ApplyInputs(vec![Input::Set(param.name.into(), value)]).into())
+                        }
                     }
                 });
-                edit.map_or_else(|why| Msg::Notify(NotifyMsg::ShowError(why)), Msg::Edit)
+                msg.unwrap_or_else(|why| Msg::Notify(NotifyMsg::ShowError(why)))
             });
         let key = params[0].0.name;
         let changed =
             params.iter().find(|(param, _)| self.replayable.as_deref() == Some(param.name));
         let replay = changed.map(|&(param, value)| {
             self.dispatch
-                .reform(move |_: MouseEvent| Msg::Edit(Edit::ReplayWith(param.name, value)))
+                .reform(move |_: MouseEvent| Msg::from(Edit::ReplayWith(param.name, value)))
         });
         html! {
             <div {key} class="replayable">
@@ -77,7 +79,7 @@ impl DockSettings {
         let button = |(value, word): (u64, &&str)| {
             let onclick = self
                 .dispatch
-                .reform(move |_: MouseEvent| Msg::Edit(Edit::ReplayWith(param.name, value)));
+                .reform(move |_: MouseEvent| Msg::from(Edit::ReplayWith(param.name, value)));
             html! { <button type="button" aria-pressed={(value == chosen).to_string()} {onclick}>{ choice_label(self.lab, param, word) }</button> }
         };
         html! {
@@ -93,7 +95,7 @@ impl DockSettings {
         let is_manual = self.is_network_manual?;
         let button = |(value, word, name): (bool, &'static str, &'static str)| {
             let set = move |_: MouseEvent| {
-                Msg::Edit(Edit::ApplyMainAction(vec![Input::Set(
+                Msg::from(Edit::ApplyMainAction(vec![Input::Set(
                     NETWORK.name.into(),
                     value.into(),
                 )]))
@@ -137,7 +139,7 @@ impl DockSettings {
             match variant
                 .map(|variant| setup.set_variant(variant.name).and_then(|()| setup.start()))
             {
-                Some(Ok(_)) => Msg::Edit(Edit::LoadSetup(setup)),
+                Some(Ok(_)) => Msg::Panel(PanelMsg::LoadSetup(setup)),
                 Some(Err(why)) => Msg::Notify(NotifyMsg::ShowError(why)),
                 None => Msg::Panel(PanelMsg::SetDialog(Some(Dialog::Setup))),
             }
@@ -202,7 +204,7 @@ pub fn MenuSettings(props: &MenuSettingsProps) -> Html {
         settings.dispatch.reform(move |_: MouseEvent| {
             let mut setup = setup.clone();
             setup.seed = (js_sys::Math::random() * 10_000.0) as u64;
-            Msg::Edit(Edit::LoadSetup(setup))
+            Msg::Panel(PanelMsg::LoadSetup(setup))
         })
     };
     html! {

@@ -81,6 +81,6 @@ impl StoryBar<'_> {
     }
 
     fn on_click(&self, msg: StoryMsg) -> Callback<MouseEvent> {
-        self.dispatch.reform(move |_| Msg::Story(msg))
+        self.dispatch.reform(move |_| Msg::from(msg))
     }
 }

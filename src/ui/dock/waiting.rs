@@ -36,7 +36,7 @@ impl WaitingControls<'_> {
         let (count, oldest) = (deliveries.len(), deliveries.first().cloned());
         // The button stays enabled without a message, so that it keeps the focus.
         let deliver_oldest = self.dispatch.reform(move |_: MouseEvent| match oldest.clone() {
-            Some(input) => Msg::Edit(Edit::ApplyInputs(vec![input])),
+            Some(input) => Msg::from(Edit::ApplyInputs(vec![input])),
             None => Msg::Notify(NotifyMsg::ShowError(tr!("no message is waiting").into())),
         });
         let may_deliver = self.session.permits(&Input::Hurry(MsgId(1)));
@@ -123,7 +123,7 @@ impl WaitingControls<'_> {
             if may_vanish {
                 browser::focus(".waiting-list");
             }
-            Msg::Edit(Edit::ApplyInputs(inputs.clone()))
+            Msg::from(Edit::ApplyInputs(inputs.clone()))
         })
     }
 }

@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use yew::prelude::{Html, html};
 
+use faultline_controller::Shared;
 use faultline_course::block::{Block, Kind};
 use faultline_course::figure::Figure;
 use faultline_kit::Lab;
@@ -14,7 +15,6 @@ use faultline_play_core::explain::narrate::capital;
 use super::figure::FigurePage;
 use crate::chunk::{AnyChunk, chunk, lazy_view};
 use crate::lesson::LESSON;
-use crate::shared::Shared;
 use crate::{browser, labs};
 
 chunk! {

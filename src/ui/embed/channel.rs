@@ -6,13 +6,13 @@ use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
 use web_sys::MessageEvent;
 
+use faultline_controller::HostMessage;
 use faultline_course::lesson::Spotlight;
 use faultline_course::prose::Prose;
 use faultline_play_core::Session;
 use faultline_play_core::share::embed::messages::{NAMESPACE, Public, Topic};
 
 use crate::browser;
-use crate::state::HostMessage;
 
 /// The reason for rejecting a request before the handshake.
 pub const HELLO_FIRST: &str = "send `hello` first; the page then replies only to your origin";

@@ -10,6 +10,7 @@ use gloo_events::EventListener;
 use gloo_render::AnimationFrame;
 use yew::prelude::{Callback, Component, Context, Html, Properties};
 
+use faultline_controller::{HostMessage, PacedHeadline, Shared};
 use faultline_course::block::Block;
 use faultline_course::figure::Figure;
 use faultline_draw::stage::height_range;
@@ -17,11 +18,11 @@ use faultline_play_core::share::embed::Public;
 use faultline_sim::Span;
 
 use super::channel::{self, Channel};
+
 use crate::browser::{self, VisibilityObserver};
 use crate::player::RunView;
 use crate::settings::{Settings, Theme};
-use crate::shared::Shared;
-use crate::state::{BrowserEvent, HostMessage, Msg, SPEEDS};
+use crate::state::{BrowserEvent, Msg, SPEEDS};
 
 /// Maximum real time by which one animation frame advances the run, in milliseconds.
 const FRAME_MAX_MS: f64 = 100.0;
@@ -42,6 +43,7 @@ pub struct FigureProps {
 pub struct FigurePage {
     figure: Figure,
     view: RunView,
+    headline: PacedHeadline,
     channel: Channel,
     /// Whether playback is on. Time advances only while the figure is also visible.
     is_playing: bool,
@@ -85,6 +87,7 @@ impl Component for FigurePage {
         let on_message = ctx.link().callback(FigureMsg::FromHost);
         let mut page = FigurePage {
             view: RunView::new(&figure.session),
+            headline: PacedHeadline::new(&figure.session, &figure.session.scene()),
             figure,
             channel: Channel::new(embed.origin, embed.id.unwrap_or_default()),
             is_playing: block.option("play") != Some("0") && !browser::prefers_reduced_motion(),
@@ -183,7 +186,7 @@ impl FigurePage {
         let result = self.figure.act(actions);
         self.rejection = result.clone().err().map(|why| (why, browser::now_ms() + REJECTION_MS));
         self.is_playing |= result.is_ok();
-        self.view.allow_next_headline();
+        self.headline.allow_next();
         result
     }
 
@@ -249,11 +252,17 @@ impl FigurePage {
             self.view.show_traces(&mut self.figure.session, speed.min(SPEEDS.len() - 1));
         }
         if self.figure.has_chain {
+            self.view.panel_data.update_presses(&self.figure.session);
             self.view.panel_data.update_faults(&self.figure.session, &self.view.scene);
         }
         if self.figure.is_changed() {
-            self.view
-                .update_headline(&self.figure.session, self.is_playing && !self.figure.has_ended());
+            let is_playing = self.is_playing && !self.figure.has_ended();
+            self.headline.follow(
+                &self.figure.session,
+                &self.view.scene,
+                is_playing,
+                browser::now_ms(),
+            );
         }
         self.channel.report_values(&self.figure.session);
     }

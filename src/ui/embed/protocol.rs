@@ -1,5 +1,6 @@
 //! The frame's side of the host protocol: handles requests and sends notifications.
 
+use faultline_controller::{HostMessage, Message};
 use faultline_play_core::analysis::compare::Move;
 use faultline_play_core::share::embed::messages::{
     Grade, HostRequest, Notice, Request, RequestError, Verb, statement,
@@ -15,7 +16,7 @@ use crate::language;
 use crate::link_language;
 use crate::route::lab_hash;
 use crate::settings::Theme;
-use crate::state::{BrowserEvent, Edit, HostMessage, Msg, PlaybackMsg};
+use crate::state::{BrowserEvent, Edit, Msg, PlaybackMsg};
 
 use super::channel::{Channel, HELLO_FIRST, reply};
 use super::{Frame, navigate, unscripted_actions};
@@ -157,7 +158,7 @@ pub fn handle_host_message(
     frame: &Frame,
     message: &HostMessage,
     session: &mut Session,
-) -> Vec<Msg> {
+) -> Vec<Message> {
     if frame.channel.answer_prose(message) {
         return Vec::new();
     }
@@ -176,7 +177,7 @@ pub fn handle_host_message(
 
 /// On success, the reply to a request and the messages for the player. On failure, the reason why the request was
 /// rejected.
-type RequestOutcome = Result<(Notice, Vec<Msg>), String>;
+type RequestOutcome = Result<(Notice, Vec<Message>), String>;
 
 /// Handles a request. Rejects all requests until the host has sent `hello`.
 fn answer_request(
@@ -195,17 +196,17 @@ fn answer_request(
 }
 
 fn handle_request(frame: &Frame, request: Request, session: &mut Session) -> RequestOutcome {
-    let done = |msgs: Vec<Msg>| Ok((Notice::Done, msgs));
+    let done = |msgs: Vec<Message>| Ok((Notice::Done, msgs));
     match request {
         Request::Hello => done(Vec::new()),
-        Request::Play => done(vec![Msg::Playback(PlaybackMsg::SetPlaying(true))]),
-        Request::Pause => done(vec![Msg::Playback(PlaybackMsg::SetPlaying(false))]),
-        Request::Step => done(vec![Msg::Playback(PlaybackMsg::Navigate(Move::Step))]),
-        Request::Back => done(vec![Msg::Playback(PlaybackMsg::Navigate(Move::Back))]),
-        Request::Reset => done(vec![Msg::Playback(PlaybackMsg::Reset)]),
-        Request::Seek { step: Some(step), .. } => done(vec![frame.seek_step(session, step)]),
+        Request::Play => done(vec![PlaybackMsg::SetPlaying(true).into()]),
+        Request::Pause => done(vec![PlaybackMsg::SetPlaying(false).into()]),
+        Request::Step => done(vec![PlaybackMsg::Navigate(Move::Step).into()]),
+        Request::Back => done(vec![PlaybackMsg::Navigate(Move::Back).into()]),
+        Request::Reset => done(vec![PlaybackMsg::Reset.into()]),
+        Request::Seek { step: Some(step), .. } => done(vec![frame.host.seek_step(session, step)]),
         Request::Seek { t: Some(t), .. } => match time_from_ms(t) {
-            Some(time) => done(vec![frame.seek_time(session, time)]),
+            Some(time) => done(vec![frame.host.seek_time(session, time)]),
             None => Err("`t` must be a number of simulated milliseconds".into()),
         },
         Request::Seek { .. } => Err("`seek` takes `t` in milliseconds, or `step`".into()),
@@ -216,7 +217,7 @@ fn handle_request(frame: &Frame, request: Request, session: &mut Session) -> Req
                 session.check_input(&act).map_err(|refused| refused.to_string())?;
             }
             *frame.last_injected_input.borrow_mut() = Some(act.clone());
-            done(vec![Msg::Edit(Edit::ApplyInputs(vec![act]))])
+            done(vec![Edit::ApplyInputs(vec![act]).into()])
         }
         Request::GetState | Request::SetState { .. } | Request::GetGrade
             if frame.content.is_comparison =>
@@ -240,7 +241,8 @@ fn handle_request(frame: &Frame, request: Request, session: &mut Session) -> Req
                 theme.apply();
                 frame.theme.set(theme);
                 // The new theme may have a different font size.
-                done(vec![Msg::Browser(BrowserEvent::Resized)])
+                frame.send_to_player(Msg::Browser(BrowserEvent::Resized));
+                done(Vec::new())
             }
             None => Err(format!("there is no theme `{theme}`")),
         },

@@ -119,7 +119,7 @@ impl Component for FaultSearch {
             && !browser::prefers_reduced_motion()
             && let Some(run) = found_run(search)
         {
-            ctx.props().dispatch.emit(Msg::Edit(Edit::Open(Box::new(run))));
+            ctx.props().dispatch.emit(Msg::from(Edit::Open(Box::new(run))));
         }
         !(was_running && self.is_running) || now - self.rendered_at > PROGRESS_INTERVAL_MS
     }
@@ -180,7 +180,7 @@ fn render_result(ctx: &Context<FaultSearch>, search: &Search) -> Html {
     let open = |run: NewRun| {
         ctx.props()
             .dispatch
-            .reform(move |_: MouseEvent| Msg::Edit(Edit::Open(Box::new(run.clone()))))
+            .reform(move |_: MouseEvent| Msg::from(Edit::Open(Box::new(run.clone()))))
     };
     let replay = open(run.clone());
     let inspect = open(NewRun { start: StartPosition::PausedAt(found.step + 1), ..run.clone() });

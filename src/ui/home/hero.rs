@@ -3,6 +3,7 @@
 use gloo_render::AnimationFrame;
 use yew::prelude::*;
 
+use faultline_controller::{Message, PacedHeadline};
 use faultline_kit::{Lab, Setup};
 use faultline_play_core::{Halt, Session};
 use faultline_sim::{Condition, Input, Span, Time, tr};
@@ -35,6 +36,7 @@ const IDLE_RENDER_INTERVAL_MS: f64 = 125.0;
 
 pub struct Hero {
     run: Option<(Session, RunView)>,
+    headline: Option<PacedHeadline>,
     /// Whether playback is on. Time advances only while the demo is also visible.
     is_playing: bool,
     is_visible: bool,
@@ -70,6 +72,7 @@ impl Component for Hero {
         }
         Hero {
             run: None,
+            headline: None,
             is_playing: browser::IS_BROWSER && !browser::prefers_reduced_motion(),
             is_visible: true,
             animation_frame: None,
@@ -103,10 +106,13 @@ impl Component for Hero {
             ) => {
                 has_changed = view.resize_stage((width, height));
             }
-            (HeroMsg::Stage(Msg::Edit(Edit::ApplyInputs(inputs))), Some((session, view))) => {
+            (
+                HeroMsg::Stage(Msg::Control(Message::Edit(Edit::ApplyInputs(inputs)))),
+                Some((session, _)),
+            ) => {
                 // Ignore errors: a double click may repeat an action, which the session rejects.
                 inputs.into_iter().for_each(|input| drop(session.act(input)));
-                view.allow_next_headline();
+                self.headline = None;
                 self.is_playing = true;
             }
             (HeroMsg::Stage(_), _) => has_changed = false,
@@ -118,18 +124,20 @@ impl Component for Hero {
             gloo_render::request_animation_frame(move |now| link.send_message(HeroMsg::Frame(now)))
         });
         if has_changed {
+            view.scene.update(session.scene());
+            let headline =
+                self.headline.get_or_insert_with(|| PacedHeadline::new(session, &view.scene));
+            headline.follow(session, &view.scene, true, browser::now_ms());
+
             let playing = Some((SPEED_INDEX, 0));
             view.update(
                 session,
                 ViewOptions {
-                    is_in_step: false,
                     keeps_logs: false,
-                    selection: Selection::Nothing,
                     playing,
                     hovered_step: None,
                     is_only_run: true,
                     shows_nodes: true,
-                    hides_answer: false,
                     window: None,
                     shows_protocol_names: false,
                     time_markers: Vec::new(),
@@ -162,7 +170,7 @@ impl Component for Hero {
                             <button type="button" class="tag is-good" onclick={toggle} aria-label={if self.is_playing { tr!("Live. Pause") } else { tr!("Paused. Play") }}>
                                 { if self.is_playing { tr!("Live") } else { tr!("Paused") } }
                             </button>
-                            <span role="status">{ if session.is_untouched() { tr!("Five Raft servers. Pick one to kill it.") } else { view.headline.sentence.text.as_str() } }</span>
+                            <span role="status">{ if session.is_untouched() { tr!("Five Raft servers. Pick one to kill it.") } else { self.headline.as_ref().map_or("", |it| &it.get().sentence.text) } }</span>
                         </p>
                     }
                 </div>
@@ -247,7 +255,7 @@ impl Hero {
         };
         let is_disabled = input.is_none().to_string();
         let onclick = filter_map_callback(&self.dispatch, move |_: MouseEvent| {
-            Some(Msg::Edit(Edit::ApplyInputs(vec![input.clone()?])))
+            Some(Msg::from(Edit::ApplyInputs(vec![input.clone()?])))
         });
         html! { <button type="button" class={classes!("button", "large", class)} aria-disabled={is_disabled} {onclick}>{ icon.html() }{ label }</button> }
     }

@@ -3,6 +3,7 @@
 use yew::html::Scope;
 use yew::prelude::{Callback, Event, Html, MouseEvent, SubmitEvent, classes, html};
 
+use faultline_controller::TryStage;
 use faultline_course::course::Item;
 use faultline_course::lesson::{
     CardView, Listed, MissedGoal, Move, Outcome, QuestionView, SeedsView, TaskView,
@@ -18,7 +19,6 @@ use crate::text::with_markup;
 use crate::widgets::{Icon, render_choice_options, render_prose};
 
 use super::classroom;
-use super::guide::TryStage;
 use super::{Lesson, LessonMsg, LessonProps, assignment, ending, hints, name_prompt, store};
 
 type Link = Scope<Lesson>;
@@ -64,7 +64,7 @@ pub fn render_card(
     let footer = html! {
         <>
             if let Some(ending) = ending {
-                { ending::render_summary(ending, *steps == 1, lesson.shows_ending, lesson.guide.has_missed_questions().then(|| link.callback(|_| LessonMsg::Review))) }
+                { ending::render_summary(ending, *steps == 1, lesson.shows_ending, lesson.guide.host.has_missed_questions().then(|| link.callback(|_| LessonMsg::Review))) }
             } else if lesson.shows_ending {
                 { classroom::render_recap(&lesson.recap) }
             }
@@ -216,7 +216,7 @@ fn outcome_view(question: &QuestionView, outcome: &Outcome, link: &Link) -> Html
 // ---- tasks ----
 
 fn task_view(task: &TaskView, lab: &'static Lab, lesson: &Lesson, link: &Link) -> Html {
-    let (done, stage) = (lesson.card.is_done, lesson.guide.try_stage());
+    let (done, stage) = (lesson.card.is_done, lesson.guide.host.try_stage());
     let go = |to: Move| link.callback(move |_: MouseEvent| LessonMsg::Navigate(to));
     let goals = task.goals.iter().map(|goal| {
         let (icon, word) = match goal.is_reached {

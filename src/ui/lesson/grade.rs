@@ -6,6 +6,7 @@ use web_sys::{DragEvent, File};
 use yew::html::Scope;
 use yew::prelude::{Callback, Component, Context, Event, Html, MouseEvent, SubmitEvent, html};
 
+use faultline_controller::Shared;
 use faultline_course::lesson::submission::{
     ClassList, ClassListError, FILE_MAX, FILE_TOO_LARGE, Grading, GradingTask, Row, csv,
     is_hidden_path,
@@ -15,7 +16,6 @@ use faultline_play_core::jobs::run_serialized;
 use crate::chunk::{AnyChunk, LOAD_ERROR_MESSAGE, chunk};
 use crate::files::{download_text, dropped_items, list_files, read_bytes, selected_files};
 use crate::jobs::{JobRunner, TaskFn, TaskKind};
-use crate::shared::Shared;
 use crate::{browser, labs};
 
 use super::assign::AssignForm;

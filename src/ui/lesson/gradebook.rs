@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use faultline_controller::Shared;
 use faultline_course::lesson::submission::{
     AttemptPolicy, ClassList, GradebookOptions, Row, gradebook_with,
 };
@@ -12,7 +13,6 @@ use yew::prelude::{
 
 use crate::browser::{is_checked, target_value};
 use crate::files::download_text;
-use crate::shared::Shared;
 use crate::widgets::menu::segmented_control;
 
 #[derive(Properties, PartialEq)]

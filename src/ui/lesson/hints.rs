@@ -16,7 +16,7 @@ pub fn hint_list(task: &TaskView, lesson: &Lesson, link: &Scope<Lesson>) -> Html
     }
     let next = task.hints.len();
     let hint_item = |index: usize| {
-        let is_pointer = index > 0 && lesson.guide.is_pointing_hint(index);
+        let is_pointer = index > 0 && lesson.guide.host.lesson().is_pointing_hint(index);
         let label = if is_pointer { tr!("Show me where to look") } else { tr!("Give me a hint") };
         match task.hints.get(index) {
             Some(text) => html! { <li class="revealed"><p>{ render_prose(text) }</p></li> },

@@ -33,6 +33,7 @@ use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use yew::prelude::{Callback, Component, Context, Html, Properties, classes, html};
 
+use faultline_controller::LessonCommand;
 use faultline_course::course::Item;
 use faultline_course::lesson::submission::LessonRef;
 use faultline_course::lesson::{
@@ -47,7 +48,7 @@ use faultline_sim::{Input, StepIndex, tr};
 
 use super::browser;
 use super::chunk::{chunk, lazy_render};
-use super::host::{Host, HostRef};
+use super::host::HostRef;
 use super::jobs::{JobRunner, TaskFn, TaskKind};
 use super::player::{self, PlayerUrl};
 use super::program;
@@ -60,7 +61,7 @@ use super::widgets::menu::MenuItem;
 use classroom::{Classroom, ClassroomMsg, PresenterAction};
 use custom::lesson_text;
 pub use grade::GRADE;
-use guide::LessonHost;
+use guide::Guide;
 use name_prompt::{Learner, NamePrompt};
 use report::ScoreReport;
 pub use shift::SHIFT;
@@ -137,7 +138,7 @@ pub struct LessonProps {
 }
 
 pub struct Lesson {
-    guide: Rc<LessonHost>,
+    guide: Rc<Guide>,
     work_store: Rc<WorkStore>,
     /// Whether the submission dialog is open.
     is_submitting: bool,
@@ -205,7 +206,7 @@ pub enum LessonMsg {
 impl Lesson {
     /// Returns the lesson's explanation of the goal with this index, or else of the missed goal.
     fn explanation(&self, goal: Option<usize>) -> Option<String> {
-        let text = self.explanations.get(&self.guide.goal_line(goal)?)?;
+        let text = self.explanations.get(&self.guide.host.lesson().goal_line(goal)?)?;
         Some(self.lab.with_node_names(faultline_sim::language::translate(text)))
     }
 }
@@ -252,13 +253,12 @@ impl Component for Lesson {
         let on_change =
             Callback::from(move |view| link.send_message(LessonMsg::CardChanged(Box::new(view))));
         let items = menu_items(ctx);
-        let guide =
-            Rc::new(LessonHost::new(exercise, programs_id, items, playing, session, on_change));
+        let guide = Rc::new(Guide::new(exercise, programs_id, items, playing, session, on_change));
         let class = classroom::is_enabled().then(Classroom::default);
         let clicks = class.is_some().then(|| {
             let guide = guide.clone();
             classroom::listen_for_presenter_keys(
-                move || guide.has_open_question(),
+                move || guide.host.has_open_question(),
                 ctx.link().callback(LessonMsg::Classroom),
             )
         });
@@ -306,15 +306,15 @@ impl Component for Lesson {
             LessonMsg::SelectAnswer(choice) => self.selected_answer = Some(choice),
             LessonMsg::CommitAnswer => {
                 if let Some(choice) = self.selected_answer {
-                    self.guide.commit_prediction(choice);
+                    self.guide.host.send(LessonCommand::Predict(choice));
                 }
             }
-            LessonMsg::SkipToOutcome => self.guide.skip_to_outcome(),
+            LessonMsg::SkipToOutcome => self.guide.host.send(LessonCommand::SkipToAnswer),
             LessonMsg::Navigate(to) => {
                 self.selected_answer = None;
-                self.guide.go_to_card(to);
+                self.guide.host.go_to_card(to);
                 if to == Move::ShowHow && !browser::prefers_reduced_motion() {
-                    self.guide.send(Msg::Playback(PlaybackMsg::SetPlaying(true)));
+                    self.guide.host.send(PlaybackMsg::SetPlaying(true));
                 }
             }
             LessonMsg::ShowEnding(shows) => {
@@ -323,19 +323,17 @@ impl Component for Lesson {
             LessonMsg::Review => {
                 (self.selected_answer, self.shows_ending) = (None, false);
                 self.pending_focus = Some(HEADING_SELECTOR);
-                self.guide.navigate(LessonPlayer::review);
+                self.guide.host.navigate(LessonPlayer::review);
             }
-            LessonMsg::RunToVerdict => self.guide.run_to_verdict(),
+            LessonMsg::RunToVerdict => self.guide.host.run_to_verdict(),
             LessonMsg::RevealHint => {
-                self.guide.reveal_hint();
+                self.guide.host.reveal_hint();
                 self.pending_focus = Some(HINT_BUTTON_SELECTOR);
             }
             LessonMsg::SetParam(name, typed) => {
                 self.guide.send(set_param_message(ctx.props().lab, name, &typed))
             }
-            LessonMsg::SeekToStep(step) => {
-                self.guide.send(Msg::Playback(PlaybackMsg::ToStep(step + 1)))
-            }
+            LessonMsg::SeekToStep(step) => self.guide.host.send(PlaybackMsg::ToStep(step + 1)),
             LessonMsg::ClearStoredWork => {
                 self.work_store.clear();
                 self.guide.delete_stored_programs();
@@ -424,7 +422,7 @@ impl Lesson {
         }
         // Pause when an attempt fails, so that the failure stays on screen.
         if has_failed(&self.card) && !has_failed(&was) {
-            self.guide.send(Msg::Playback(PlaybackMsg::SetPlaying(false)));
+            self.guide.host.send(PlaybackMsg::SetPlaying(false));
             // Focus the missed goal to scroll it into view, because on a phone it is off screen. In a
             // programming assignment, the focus stays in the editor.
             self.pending_focus = (!self.guide.offers_editor()).then_some("#lesson-missed");
@@ -448,7 +446,7 @@ impl Lesson {
             counts_as_done(&self.card),
             item.has_questions()
                 && self.card.ending.as_ref().is_some_and(|it| it.solved_tasks == it.task_count)
-                && !self.guide.has_missed_questions(),
+                && !self.guide.host.has_missed_questions(),
         );
     }
 
@@ -459,23 +457,25 @@ impl Lesson {
         let open = question.filter(|question| question.chosen.is_none());
         match msg {
             ClassroomMsg::Back if self.shows_ending => self.shows_ending = false,
-            ClassroomMsg::Back => self.guide.go_to_card(Move::Back),
+            ClassroomMsg::Back => self.guide.host.go_to_card(Move::Back),
             ClassroomMsg::Next => {
                 match classroom::next_action(&self.card, class, self.shows_ending) {
                     Some(PresenterAction::Discuss) => class.has_discussed = true,
                     Some(PresenterAction::Reveal) => {
-                        self.guide.commit_prediction(class.most_voted())
+                        self.guide.host.send(LessonCommand::Predict(class.most_voted()))
                     }
-                    Some(PresenterAction::SkipToOutcome) => self.guide.skip_to_outcome(),
+                    Some(PresenterAction::SkipToOutcome) => {
+                        self.guide.host.send(LessonCommand::SkipToAnswer)
+                    }
                     Some(PresenterAction::ShowSolution) => {
                         class.has_seen_solution = true;
-                        self.guide.go_to_card(Move::ShowHow);
-                        self.guide.send(Msg::Playback(PlaybackMsg::SetPlaying(true)));
+                        self.guide.host.go_to_card(Move::ShowHow);
+                        self.guide.host.send(PlaybackMsg::SetPlaying(true));
                     }
                     Some(PresenterAction::NextCard) if self.card.is_last => {
                         self.shows_ending = true
                     }
-                    Some(PresenterAction::NextCard) => self.guide.go_to_card(Move::Next),
+                    Some(PresenterAction::NextCard) => self.guide.host.go_to_card(Move::Next),
                     None => {}
                 }
             }
@@ -539,7 +539,7 @@ fn schedule_slice(ctx: &Context<Lesson>) -> Timeout {
 fn set_param_message(lab: &'static Lab, name: &str, typed: &str) -> Msg {
     let param = lab.param(name).ok_or_else(|| format!("{} has no `{name}`", lab.title));
     match param.and_then(|param| values::param(param, typed)) {
-        Ok(value) => Msg::Edit(Edit::ApplyInputs(vec![Input::Set(name.to_string(), value)])),
+        Ok(value) => Msg::from(Edit::ApplyInputs(vec![Input::Set(name.to_string(), value)])),
         Err(why) => Msg::Notify(NotifyMsg::ShowError(why)),
     }
 }

@@ -7,6 +7,7 @@ use yew::prelude::{
     Callback, Component, Context, Event, Html, MouseEvent, Properties, SubmitEvent, html,
 };
 
+use faultline_controller::Shared;
 use faultline_course::lesson::Lesson;
 use faultline_course::lesson::submission::{
     Key, LessonRef, Replay, Submission, Work, find_in_plain, normalize_name, saved_work, with_time,
@@ -17,7 +18,6 @@ use faultline_sim::tr;
 use crate::browser;
 use crate::files::download_text;
 use crate::program;
-use crate::shared::Shared;
 use crate::state::Msg;
 use crate::widgets::{Icon, render_dialog};
 

@@ -2,6 +2,7 @@
 
 use yew::prelude::{Html, Properties, component, html};
 
+use faultline_controller::Shared;
 use faultline_draw::spark_line;
 use faultline_play_core::METRICS_MAX;
 use faultline_play_core::explain::words::format_metric;
@@ -11,7 +12,6 @@ use faultline_sim::{Metric, Panel, tr};
 use crate::collapsible::Collapsible;
 use crate::number::svg_polyline_path;
 use crate::pictures::node_panels;
-use crate::shared::Shared;
 
 /// Properties of [`Charts`].
 #[derive(PartialEq, Properties)]

@@ -2,6 +2,7 @@
 
 use yew::prelude::{Html, html};
 
+use faultline_controller::Shared;
 use faultline_kit::Lab;
 use faultline_picture::history::{HistoryPanel, explanation, scope};
 use faultline_picture::svg;
@@ -13,7 +14,6 @@ use faultline_sim::{Scene, tr};
 
 use crate::chunk::{chunk, lazy_view};
 use crate::collapsible::Collapsible;
-use crate::shared::Shared;
 
 /// The width of the drawing in CSS pixels, which fits the side panel and a phone.
 const WIDTH: f64 = 330.0;

@@ -2,6 +2,7 @@
 
 use yew::prelude::{Callback, Html, MouseEvent, Properties, component, html};
 
+use faultline_controller::Shared;
 use faultline_kit::Lab;
 use faultline_play_core::WhySubject;
 use faultline_play_core::explain::labels::has_name;
@@ -11,7 +12,6 @@ use faultline_sim::view::{DeliveryOutcome, Flight, SceneNode, SceneTimer};
 use faultline_sim::{Belief, Condition, Input, MsgId, NodeId, Scene, Time, tr};
 
 use crate::pictures::node_panels;
-use crate::shared::Shared;
 use crate::state::{Edit, Msg, PanelMsg, Selection, SelectionMsg};
 use crate::widgets::{Icon, LinkForm, NodeForm, spoken_name_in};
 
@@ -184,9 +184,9 @@ fn render_incoming_messages(props: &SelectionDetailsProps, node: &SceneNode) -> 
     let line = |flight: &&Flight| {
         let message = &flight.message;
         let id = message.id;
-        let select = props.dispatch.reform(move |_: MouseEvent| {
-            Msg::Selection(SelectionMsg::Select(Selection::Message(id)))
-        });
+        let select = props
+            .dispatch
+            .reform(move |_: MouseEvent| Msg::from(SelectionMsg::Select(Selection::Message(id))));
         let when = match flight.fate {
             DeliveryOutcome::Waiting => tr!("waits").to_string(),
             DeliveryOutcome::Travelling
@@ -228,7 +228,7 @@ fn timer_line(props: &SelectionDetailsProps, node: &SceneNode, timer: &SceneTime
     let input = Input::FireTimer(node.id, timer.name.clone());
     let fire = props
         .dispatch
-        .reform(move |_: MouseEvent| Msg::Edit(Edit::ApplyInputs(vec![input.clone()])));
+        .reform(move |_: MouseEvent| Msg::from(Edit::ApplyInputs(vec![input.clone()])));
     let (least, greatest) = timer.range;
     // Show a range of at most one microsecond as a fixed delay.
     let range = if greatest.us() <= least.us() + 1 {

@@ -2,10 +2,10 @@
 
 use yew::prelude::{Callback, Html, MouseEvent, Properties, component, html};
 
+use faultline_controller::Shared;
 use faultline_kit::{Lab, Rulebook};
 use faultline_sim::tr;
 
-use crate::shared::Shared;
 use crate::state::{Msg, PanelMsg};
 use crate::widgets::Icon;
 

@@ -4,6 +4,7 @@ use yew::prelude::{
     Callback, Event, Html, InputEvent, MouseEvent, Properties, classes, component, html,
 };
 
+use faultline_controller::Shared;
 use faultline_kit::Lab;
 use faultline_play_core::explain::words::format_clock;
 use faultline_play_core::{LogFilter, MarkKind};
@@ -11,7 +12,6 @@ use faultline_sim::language::translate;
 use faultline_sim::{NodeId, StepIndex, Time, msg, tr};
 
 use crate::browser;
-use crate::shared::Shared;
 use crate::state::{LogRow, Msg, PanelMsg, PlaybackMsg};
 
 /// Properties of [`Log`].
@@ -124,8 +124,7 @@ fn render_filters(props: &LogProps) -> Html {
 fn render_log_row(props: &LogProps, row: &LogRow, here: bool) -> Html {
     let step = row.step;
     let is_highlighted = props.highlighted_step == Some(step);
-    let seek =
-        props.dispatch.reform(move |_: MouseEvent| Msg::Playback(PlaybackMsg::ToStep(step + 1)));
+    let seek = props.dispatch.reform(move |_: MouseEvent| Msg::from(PlaybackMsg::ToStep(step + 1)));
     let class = classes!(
         "log-row",
         row.is_turning_point.then_some("turning"),

@@ -2,6 +2,7 @@
 
 use yew::prelude::{Callback, Html, MouseEvent, Properties, component, html};
 
+use faultline_controller::Shared;
 use faultline_kit::Lab;
 use faultline_play_core::WhySubject;
 use faultline_play_core::explain::labels::note_with_names;
@@ -12,7 +13,6 @@ use faultline_sim::{Condition, Scene, msg, tr};
 
 use super::history::history_figure;
 use crate::pictures::node_panels;
-use crate::shared::Shared;
 use crate::state::{Msg, PanelMsg, Selection, SelectionMsg};
 use crate::text::with_markup;
 use crate::widgets::{Icon, render_prose};
@@ -84,7 +84,7 @@ fn node_line(props: &OverviewProps, node: &SceneNode) -> Html {
     let id = node.id;
     let onclick = props
         .dispatch
-        .reform(move |_: MouseEvent| Msg::Selection(SelectionMsg::Select(Selection::Node(id))));
+        .reform(move |_: MouseEvent| Msg::from(SelectionMsg::Select(Selection::Node(id))));
     let condition = match node.condition {
         Condition::Up => translate(node.view.role),
         Condition::Paused => tr!("paused"),

@@ -2,6 +2,7 @@
 
 use yew::prelude::{Callback, Html, MouseEvent, Properties, classes, component, html};
 
+use faultline_controller::Shared;
 use faultline_kit::{Lab, RuleText, Rulebook};
 use faultline_play_core::WhySubject;
 use faultline_play_core::explain::words::{format_clock, format_span};
@@ -9,7 +10,6 @@ use faultline_play_core::listing::SourceFile;
 use faultline_sim::language::translate;
 use faultline_sim::{NodeId, StepIndex, Time, msg, tr};
 
-use crate::shared::Shared;
 use crate::state::{Msg, PanelMsg, PlaybackMsg, RulesFormat};
 use crate::text::{language_of, with_markup};
 use crate::widgets::{Icon, render_prose};
@@ -173,8 +173,7 @@ fn firing_details(props: &RulesProps, fired: &RuleFiring) -> Html {
         false => tr!("last fired {ago} ago by {who}"),
     };
     let step = fired.step;
-    let seek =
-        props.dispatch.reform(move |_: MouseEvent| Msg::Playback(PlaybackMsg::ToStep(step + 1)));
+    let seek = props.dispatch.reform(move |_: MouseEvent| Msg::from(PlaybackMsg::ToStep(step + 1)));
     let why = props.dispatch.reform(move |_: MouseEvent| {
         Msg::Panel(PanelMsg::ShowCausalChain(Some(WhySubject::Step(step))))
     });

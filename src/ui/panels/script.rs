@@ -2,14 +2,14 @@
 
 use yew::prelude::{Callback, Html, MouseEvent, Properties, component, html};
 
+use faultline_controller::Shared;
 use faultline_kit::Lab;
 use faultline_play_core::Chip;
 use faultline_play_core::explain::labels;
 use faultline_play_core::explain::words::format_clock;
 use faultline_sim::tr;
 
-use crate::shared::Shared;
-use crate::state::{ChipMsg, Dialog, Edit, Msg, NotifyMsg, PanelMsg};
+use crate::state::{Dialog, MarkerMsg, Msg, NotifyMsg, PanelMsg};
 use crate::widgets::Icon;
 
 /// Properties of [`Script`].
@@ -56,8 +56,7 @@ pub fn Script(props: &ScriptProps) -> Html {
 
 /// Renders a row that opens an action's form. This is the only way to pick among timeline markers that overlap.
 fn render_action_row(props: &ScriptProps, index: usize, chip: &Chip) -> Html {
-    let onclick =
-        props.dispatch.reform(move |_: MouseEvent| Msg::Edit(Edit::Chip(ChipMsg::Click(index))));
+    let onclick = props.dispatch.reform(move |_: MouseEvent| Msg::from(MarkerMsg::Click(index)));
     html! {
         <li><button type="button" class="node-line" {onclick}>
             <span class="unseen">{ tr!("Edit:") }{ " " }</span>{ labels::action_label(props.lab, &chip.words) }

@@ -7,11 +7,11 @@ use yew::prelude::{
     Callback, Component, Context, Event, Html, MouseEvent, NodeRef, Properties, html,
 };
 
+use faultline_controller::Shared;
 use faultline_play_core::listing::{SourceFile, SourceLine};
 use faultline_sim::tr;
 
-use crate::shared::Shared;
-use crate::state::{Msg, PlaybackMsg};
+use crate::state::{Msg, PanelMsg};
 use crate::widgets::Icon;
 
 /// A rule that fired in the current step.
@@ -112,8 +112,8 @@ impl Component for SourceView {
             SourceMsg::Show(place) => (self.place, self.needs_scroll) = (place, true),
             SourceMsg::GoToFiring(rule, line) => {
                 self.awaited_rule = Some(rule);
-                let go = PlaybackMsg::ToFiring { file: self.place.0, line };
-                cx.props().dispatch.emit(Msg::Playback(go));
+                let go = PanelMsg::GoToFiring { file: self.place.0, line };
+                cx.props().dispatch.emit(Msg::Panel(go));
             }
         }
         self.needs_scroll

@@ -2,11 +2,11 @@
 
 use yew::prelude::{Callback, Html, MouseEvent, Properties, component, html};
 
+use faultline_controller::Shared;
 use faultline_play_core::WhyLink;
 use faultline_play_core::explain::words::format_clock;
 use faultline_sim::{StepIndex, tr};
 
-use crate::shared::Shared;
 use crate::state::{Msg, PanelMsg};
 
 /// Properties of [`Why`].

@@ -10,6 +10,7 @@ use yew::prelude::{
     AttrValue, Callback, Html, MouseEvent, NodeRef, Properties, classes, component, html,
 };
 
+use faultline_controller::Shared;
 use faultline_course::lesson::Spotlight;
 use faultline_draw::stage::{ClickAction, Picture, Target};
 use faultline_draw::{Point, Rect};
@@ -22,7 +23,6 @@ use faultline_sim::{Input, Scene, tr};
 use crate::browser;
 use crate::link_targets::render_link_targets;
 use crate::number::decimal;
-use crate::shared::Shared;
 use crate::state::{Edit, Msg, Selection, SelectionMsg, with_run_name};
 use crate::text::DELIVERY_TIP;
 
@@ -65,7 +65,7 @@ pub fn CustomStage(props: &CustomStageProps) -> Html {
     let dispatch = props.dispatch.clone();
     let onclick = Callback::from(move |event: MouseEvent| {
         if !browser::is_on_button(&event) {
-            dispatch.emit(Msg::Selection(SelectionMsg::Select(Selection::Nothing)));
+            dispatch.emit(Msg::from(SelectionMsg::Select(Selection::Nothing)));
         }
     });
     html! {
@@ -196,16 +196,14 @@ fn position_style(area: &Rect) -> String {
 /// Returns the message for a click on an element.
 fn click_message(touch: &ClickAction) -> Msg {
     match touch {
-        ClickAction::Do(input) => Msg::Edit(Edit::ApplyInputs(vec![input.clone()])),
-        ClickAction::Node(node) => Msg::Selection(SelectionMsg::Select(Selection::Node(*node))),
-        ClickAction::Link(from, to) => {
-            Msg::Selection(SelectionMsg::Select(Selection::Link(*from, *to)))
-        }
+        ClickAction::Do(input) => Msg::from(Edit::ApplyInputs(vec![input.clone()])),
+        ClickAction::Node(node) => Msg::from(SelectionMsg::Select(Selection::Node(*node))),
+        ClickAction::Link(from, to) => Msg::from(SelectionMsg::Select(Selection::Link(*from, *to))),
         ClickAction::Message(message) => {
-            Msg::Selection(SelectionMsg::Select(Selection::Message(*message)))
+            Msg::from(SelectionMsg::Select(Selection::Message(*message)))
         }
         ClickAction::Request(request) => {
-            Msg::Selection(SelectionMsg::Select(Selection::Request(*request)))
+            Msg::from(SelectionMsg::Select(Selection::Request(*request)))
         }
     }
 }

@@ -2,6 +2,7 @@
 
 use yew::prelude::{Context, Html, html};
 
+use faultline_controller::ComparisonState;
 use faultline_play_core::analysis::compare::Kind;
 use faultline_sim::language::translate;
 
@@ -9,7 +10,6 @@ use crate::bar::{Bar, PlayerContent};
 use crate::route::compare_hash;
 
 use super::Player;
-use super::comparison::ComparisonState;
 
 impl Player {
     pub fn render_top_bar(&self, ctx: &Context<Player>, subject: PlayerContent) -> Html {
@@ -31,7 +31,7 @@ impl Player {
             Some((lesson, items)) => PlayerContent::Lesson(lesson, items),
             None => PlayerContent::Lab {
                 setup: self.session(0).setup().clone(),
-                scenario: self.scenario_id,
+                scenario: self.controller.scenario_id(),
                 runs: self.views[0].panel_data.runs.clone(),
                 offers_fault_search: self.host.is_none(),
                 has_order_search: self.session(0).run().order_search().is_some(),
@@ -40,7 +40,7 @@ impl Player {
     }
 
     pub fn comparison_bar_content(&self, comparison_state: &ComparisonState) -> PlayerContent {
-        let scenarios = match self.runs.kind {
+        let scenarios = match self.controller.runs().kind {
             Kind::Labs(pair) => {
                 let hash =
                     |id: &str| compare_hash(pair.id, &[("story".to_string(), id.to_string())]);
@@ -55,7 +55,7 @@ impl Player {
         PlayerContent::Comparison {
             title: self.comparison_title(),
             scenarios,
-            is_opened_from_lab: self.suspended_lab.is_some(),
+            is_opened_from_lab: self.controller.has_suspended_lab(),
         }
     }
 }

@@ -2,6 +2,7 @@
 
 use yew::prelude::{Context, Html, MouseEvent, html};
 
+use faultline_controller::ComparisonState;
 use faultline_play_core::analysis::compare::{Kind, NOT_APPLICABLE, story_for};
 use faultline_play_core::explain::words::format_clock;
 use faultline_sim::language::translate;
@@ -12,15 +13,14 @@ use crate::state::{ComparisonMsg, Layout, Msg, PlaybackMsg};
 use crate::widgets::{Icon, render_prose};
 
 use super::Player;
-use super::comparison::ComparisonState;
 
 impl Player {
     pub fn comparison_page(&self, ctx: &Context<Player>) -> Html {
-        let Some(comparison_state) = &self.comparison_state else { return html! {} };
+        let Some(comparison_state) = self.controller.comparison() else { return html! {} };
         let count = self.views.len();
         html! {
             <div key={format!("runs {}", ctx.props().settings.language_changes)} class={yew::classes!("compare", "lab", (self.window_state.layout == crate::state::Layout::Phone).then_some("is-phone"))} data-layout={self.window_state.layout.id()} data-count={count.to_string()} data-inside={self.panels.is_side_panel_open.to_string()}
-                data-playing={self.playback.is_playing().to_string()}>
+                data-playing={self.controller.playback().is_playing().to_string()}>
                 { self.render_top_bar(ctx, self.comparison_bar_content(comparison_state)) }
                 <main class="compare-main">
                     <h1 class="unseen">{ self.comparison_title() }</h1>
@@ -42,14 +42,18 @@ impl Player {
 
     /// Renders the comparison's description, and buttons that seek to where the runs diverge.
     fn comparison_header(&self, comparison_state: &ComparisonState) -> Html {
-        let result = if self.is_preparing() { None } else { self.runs.design_result() };
-        let about = match self.runs.kind {
+        let result = if self.controller.is_preparing() {
+            None
+        } else {
+            self.controller.runs().design_result()
+        };
+        let about = match self.controller.runs().kind {
             Kind::Labs(pair) => match comparison_state.request.story {
                 // A story's result may not hold once the user has changed the runs.
-                Some(id) if !self.runs.can_undo() => story_for(pair, Some(id)).shows,
+                Some(id) if !self.controller.runs().can_undo() => story_for(pair, Some(id)).shows,
                 _ => pair.summary,
             },
-            Kind::Setups if self.runs.designs().is_some() => match &result {
+            Kind::Setups if self.controller.runs().designs().is_some() => match &result {
                 Some(result) => result,
                 None => tr!("Your actions are replayed with both designs."),
             },
@@ -70,19 +74,19 @@ impl Player {
                 <p class="compare-about">{ translate(about) }</p>
                 <div class="row partings">
                     // The bar of a phone has no room for this button, and a designer needs it after every change.
-                    if result.is_some() && self.suspended_lab.is_some() && self.window_state.layout == Layout::Phone {
+                    if result.is_some() && self.controller.has_suspended_lab() && self.window_state.layout == Layout::Phone {
                         <button type="button" class="button small" onclick={self.dispatch(0).reform(|_: MouseEvent| Msg::Comparison(ComparisonMsg::Close))}>
                             { Icon::Back.html() }{ tr!("Back to my design") }
                         </button>
                     }
-                    if matches!(self.runs.kind, Kind::Labs(pair) if !pair.table.is_empty()) {
+                    if matches!(self.controller.runs().kind, Kind::Labs(pair) if !pair.table.is_empty()) {
                         <button type="button" class="button small" onclick={self.dispatch(0).reform(|_: MouseEvent| Msg::Comparison(ComparisonMsg::MeasureLabPair))}>
                             { Icon::Table.html() }{ tr!("Measure the course’s table") }
                         </button>
                     }
                     <>{ for first.into_iter().map(|time| self.seek_button(time, tr!("First difference"))) }</>
                     <>{ for divergence.into_iter().map(|time| self.seek_button(time, tr!("First different outcome"))) }</>
-                    if self.host.is_none() && !self.has_designer() { { self.render_nodes_button() } }
+                    if self.host.is_none() && !self.controller.has_designer() { { self.render_nodes_button() } }
                 </div>
                 { self.render_live_region() }
             </section>
@@ -92,7 +96,7 @@ impl Player {
     /// Renders a button that seeks to a named time.
     fn seek_button(&self, time: Time, name: &'static str) -> Html {
         let onclick =
-            self.dispatch(0).reform(move |_: MouseEvent| Msg::Playback(PlaybackMsg::ToTime(time)));
+            self.dispatch(0).reform(move |_: MouseEvent| Msg::from(PlaybackMsg::ToTime(time)));
         html! {
             <button type="button" class="button small" {onclick} title={tr!("Go there")}>
                 { Icon::Flag.html() }<span>{ name }</span>{ " " }<span class="number">{ format_clock(time) }</span>
@@ -101,7 +105,7 @@ impl Player {
     }
 
     fn run_column(&self, comparison_state: &ComparisonState, side: usize) -> Html {
-        let run = &self.runs.sides()[side];
+        let run = &self.controller.runs().sides()[side];
         let view = &self.views[side];
         let outcome = run.outcome();
         let (onpointerover, onfocusin) = highlight::hover_listeners(&self.dispatch(side));
@@ -113,14 +117,14 @@ impl Player {
             <section class="compare-side" aria-label={run.name.clone()} tabindex="-1" data-side={side.to_string()} {onpointerover} {onfocusin}>
                 <header class="compare-side-head">
                     <h2>{ &run.name }</h2>
-                    if self.runs.designs().is_none() {
+                    if self.controller.runs().designs().is_none() {
                         <p class="small soft">{ render_prose(translate(&run.what)) }</p>
                     }
-                    <p class="compare-outcome" data-fate={fate}>{ outcome.words(self.runs.has_leaders()) }</p>
+                    <p class="compare-outcome" data-fate={fate}>{ outcome.words(self.controller.runs().has_leaders()) }</p>
                 </header>
-                if self.runs.designs().is_some() {
+                if self.controller.runs().designs().is_some() {
                     <ul class="compare-lines" tabindex="0" aria-label={tr!("Lines that only this design has")}>
-                        { for self.runs.changed_design_lines(side).into_iter().map(|line| html! { <li lang="en">{ line }</li> }) }
+                        { for self.controller.runs().changed_design_lines(side).into_iter().map(|line| html! { <li lang="en">{ line }</li> }) }
                     </ul>
                 }
                 <p class="compare-parted">

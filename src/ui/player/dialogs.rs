@@ -46,7 +46,7 @@ impl Player {
     }
 
     fn dialog_title(&self, dialog: Dialog) -> &'static str {
-        let alone = self.runs.has_single_side();
+        let alone = self.controller.runs().has_single_side();
         match dialog {
             Dialog::Help => tr!("Keyboard, motion and screen reader"),
             Dialog::Share => tr!("Share"),
@@ -70,11 +70,11 @@ impl Player {
     }
 
     fn marker_at(&self, index: Option<usize>) -> Option<&Chip> {
-        self.views[self.selection_state.selected_run].panel_data.markers.get(index?)
+        self.views[self.controller.selection().selected_run].panel_data.markers.get(index?)
     }
 
     pub fn dialog_body(&self, ctx: &Context<Player>, dialog: Dialog) -> Html {
-        let side = self.selection_state.selected_run;
+        let side = self.controller.selection().selected_run;
         let (dispatch, session) = (self.dispatch(side), self.session(side));
         let (scene, lab, setup) =
             (self.views[side].scene.clone(), session.lab(), session.setup().clone());
@@ -82,7 +82,7 @@ impl Player {
             Dialog::Help => {
                 let props = ctx.props();
                 let (settings, set_settings) = (props.settings.clone(), props.set_settings.clone());
-                html! { <Help {settings} {set_settings} is_comparison={!self.runs.has_single_side()} /> }
+                html! { <Help {settings} {set_settings} is_comparison={!self.controller.runs().has_single_side()} /> }
             }
             Dialog::Share => lazy_render(&SHARE, |share| share.draw, self.share_data(ctx, side)),
             Dialog::Setup => html! { <SetupDialog {setup} {dispatch} /> },
@@ -131,17 +131,17 @@ impl Player {
                 </>
             },
             Dialog::Causes(question) => {
-                let may_open = self.runs.has_single_side()
-                    && self.host.as_ref().is_none_or(|host| host.0.offers_setup());
+                let may_open = self.controller.runs().has_single_side()
+                    && self.controller.options().offers_setup;
                 crate::causes::render(session, question, may_open.then_some(dispatch))
             }
             Dialog::MoreActions => {
-                html! { <MoreActions allowed={self.allowed_actions()} {scene} selection={self.selection_state.selection} {lab} {dispatch} /> }
+                html! { <MoreActions allowed={self.allowed_actions()} {scene} selection={self.controller.selection().selection} {lab} {dispatch} /> }
             }
             Dialog::EditAction(index) => {
                 let nodes: Vec<_> = scene.nodes.iter().map(|node| node.id.to_string()).collect();
                 let chip = index.zip(self.marker_at(index).cloned());
-                html! { <ChipForm {chip} {nodes} now={self.runs.clock()} {lab} {dispatch} /> }
+                html! { <ChipForm {chip} {nodes} now={self.controller.runs().clock()} {lab} {dispatch} /> }
             }
         }
     }
@@ -153,12 +153,12 @@ impl Player {
 
     /// Renders the same view for each run, side by side if there is space.
     fn render_for_each_run(&self, draw: fn(&Player, usize) -> Html) -> Html {
-        if self.runs.has_single_side() {
+        if self.controller.runs().has_single_side() {
             return draw(self, 0);
         }
         html! {
             <div class="compare-each">
-                { for self.runs.sides().iter().enumerate().map(|(side, run)| html! {
+                { for self.controller.runs().sides().iter().enumerate().map(|(side, run)| html! {
                     <section class="stack" aria-label={run.name.clone()}>
                         <h2>{ &run.name }</h2>
                         { draw(self, side) }
@@ -184,7 +184,7 @@ impl Player {
     fn share_data(&self, ctx: &Context<Player>, side: usize) -> ShareData {
         let session = self.session(side);
         let lab = session.lab();
-        let scenario = self.scenario_id.and_then(|id| lab.scenario(id));
+        let scenario = self.controller.scenario_id().and_then(|id| lab.scenario(id));
         // A link to the scenario is enough only if the run still uses the scenario's setup.
         let is_own = |scenario: &&Scenario| {
             let own = read_with(scenario.script, &[lab]);
@@ -196,17 +196,17 @@ impl Player {
             (None, None) => Link::new(session.setup().clone()),
         };
         let theme = ctx.props().settings.theme;
-        let window = self.playback.window_start;
+        let window = self.controller.playback().pace.window_start;
         ShareData {
             full_link: Link::of_script(&session.shared(), None),
             display_options: Look {
                 theme: (theme != Theme::Auto).then(|| theme.id().to_string()),
-                speed: (self.has_automatic_speed() != Some(true))
-                    .then(|| SPEEDS[self.playback.speed]),
+                speed: (self.controller.has_automatic_speed() != Some(true))
+                    .then(|| SPEEDS[self.controller.playback().pace.speed]),
                 view: self.is_side_panel_visible().then(|| self.panels.tab.id().to_string()),
             },
             position: session.position(),
-            window: (window, window + self.playback.diagram_span()),
+            window: (window, window + self.controller.playback().pace.diagram_span()),
             initial_link: begun,
             title: match scenario {
                 Some(scenario) => tr!(

@@ -2,16 +2,21 @@
 
 use web_sys::KeyboardEvent;
 
+use faultline_controller::Message;
 use faultline_play_core::ChipEdit;
 use faultline_play_core::WhySubject;
 use faultline_play_core::analysis::compare::Move;
-use faultline_sim::Input;
+use faultline_sim::{Input, Scene};
 
+use crate::diagram::is_vertical;
 use crate::keys::{self, Command, FocusRegion, KeyPress};
-use crate::state::{ChipMsg, ComparisonMsg, Dialog, Direction, PartitionEdit, Selection, Tab};
+use crate::state::{
+    ComparisonMsg, Dialog, Direction, Edit, MarkerMsg, PartitionEdit, PlaybackMsg, Selection,
+    SelectionMsg, Tab,
+};
 use crate::{browser, keyboard_nav};
 
-use super::Player;
+use super::{Player, Redraw};
 
 /// Selectors of the regions that F6 cycles through in a lab, in order.
 const LAB_REGIONS: [&str; 6] = [
@@ -100,46 +105,55 @@ fn applies_to_selected_node(command: Command) -> bool {
 
 impl Player {
     pub fn handle_key(&mut self, command: Command) {
+        self.redraw = Redraw::All;
         let side = self.current_run_index();
         if applies_to_selected_node(command) {
             self.select_focused_node(side);
         }
+
+        let speed = self.controller.playback().pace.speed;
+        let marker = self.controller.markers().focused;
+        let selection = self.controller.selection().selection;
+        let own_selection = self.controller.selection().selection_in(side);
         match command {
-            Command::PlayPause => self.toggle_play(),
-            Command::Reset => {
-                self.handle_playback_msg(side, crate::state::PlaybackMsg::Reset);
-            }
-            Command::Undo => drop(self.handle_edit(side, crate::state::Edit::Undo)),
-            Command::Redo => drop(self.handle_edit(side, crate::state::Edit::Redo)),
+            Command::PlayPause => self.send(side, PlaybackMsg::Toggle),
+            Command::Reset => self.send(side, PlaybackMsg::Reset),
+            Command::Undo => self.send(side, Edit::Undo),
+            Command::Redo => self.send(side, Edit::Redo),
             Command::Help => self.open_dialog(Dialog::Help),
             Command::Leave => self.handle_escape(),
             Command::NextRegion => keyboard_nav::focus_next_region(self.regions(), 1),
             Command::PreviousRegion => keyboard_nav::focus_next_region(self.regions(), -1),
-            Command::Step => self.apply_move(Move::Step),
-            Command::StepBack => self.apply_move(Move::Back),
-            Command::NextMessage => self.apply_move(Move::NextMessage),
-            Command::PreviousMessage => self.apply_move(Move::LastMessage),
-            Command::NextChange => self.apply_move(Move::NextChange),
-            Command::PreviousChange => self.apply_move(Move::LastChange),
-            Command::NextPage => self.turn_page(Direction::Forward),
-            Command::PreviousPage => self.turn_page(Direction::Back),
-            Command::Slower => self.set_speed(self.playback.speed.saturating_sub(1)),
-            Command::Faster => self.set_speed(self.playback.speed + 1),
+            Command::Step => self.send(side, PlaybackMsg::Navigate(Move::Step)),
+            Command::StepBack => self.send(side, PlaybackMsg::Navigate(Move::Back)),
+            Command::NextMessage => self.send(side, PlaybackMsg::Navigate(Move::NextMessage)),
+            Command::PreviousMessage => self.send(side, PlaybackMsg::Navigate(Move::LastMessage)),
+            Command::NextChange => self.send(side, PlaybackMsg::Navigate(Move::NextChange)),
+            Command::PreviousChange => self.send(side, PlaybackMsg::Navigate(Move::LastChange)),
+            Command::NextPage => self.send(side, PlaybackMsg::TurnPage(Direction::Forward)),
+            Command::PreviousPage => self.send(side, PlaybackMsg::TurnPage(Direction::Back)),
+            Command::Slower => self.send(side, PlaybackMsg::SetSpeed(speed.saturating_sub(1))),
+            Command::Faster => self.send(side, PlaybackMsg::SetSpeed(speed + 1)),
             Command::Kill => self.act_on_selection(keyboard_nav::kill_or_restart),
             Command::PauseNode => self.act_on_selection(keyboard_nav::pause_or_resume),
             Command::CutLink => self.act_on_selection(keyboard_nav::cut_or_heal),
             Command::DropMessage => {
                 self.act_on_selection(|_, selection| keyboard_nav::drop_message(selection));
             }
-            Command::MoveToNextGroup => {
-                match keyboard_nav::selected_node(self.selection_state.selection) {
-                    Some(node) => self.edit_groups(side, PartitionEdit::MoveToNextGroup(node)),
-                    None => self.notifier.show_error(keyboard_nav::NO_NODE_FOR_GROUP_ERROR),
+            Command::MoveToNextGroup => match selection.node() {
+                Some(node) => {
+                    self.send(side, Edit::Partition(PartitionEdit::MoveToNextGroup(node)))
+                }
+                None => self.show_error(keyboard_nav::NO_NODE_FOR_GROUP_ERROR),
+            },
+            Command::ApplyPartition => self.send(side, Edit::Partition(PartitionEdit::Apply)),
+            Command::HealAll => self.send(side, Edit::ApplyInputs(vec![Input::HealAll])),
+            Command::SendRequest => {
+                match keyboard_nav::command_target(selection, self.session(side).lab()) {
+                    Ok(node) => self.open_dialog(Dialog::SendCommand(node)),
+                    Err(why) => self.show_error(why),
                 }
             }
-            Command::ApplyPartition => self.edit_groups(side, PartitionEdit::Apply),
-            Command::HealAll => self.apply_inputs(side, &[Input::HealAll]),
-            Command::SendRequest => self.open_command_dialog(side),
             Command::OpenInspector => self.show_and_focus_tab(Tab::Inspector),
             Command::Why => self.explain_selection(side),
             Command::AnnouncePosition => self.announce_selection(side),
@@ -148,41 +162,42 @@ impl Player {
                 let node = keyboard_nav::node_by_number(&self.views[side].scene, number);
                 node.into_iter().for_each(|node| self.select_and_focus(side, node));
             }
-            Command::Compare => {
-                self.handle_comparison(ComparisonMsg::CompareSavedRuns);
-            }
+            Command::Compare => self.handle_comparison(ComparisonMsg::CompareSavedRuns),
             Command::CycleLinks => {
-                let (selection, around) =
-                    (self.selection_state.selection, self.selection_state.last_selected_node);
+                let around = self.controller.selection().last_selected_node;
                 let next = keyboard_nav::next_link(&self.views[side].ring, selection, around);
                 self.select_or_show_error(side, next, keyboard_nav::NO_LINK_ERROR);
             }
             Command::CycleMessages => {
-                let selection = self.selection_state.selection_in(side);
-                let next = keyboard_nav::next_message(&self.views[side].scene, selection);
+                let next = keyboard_nav::next_message(&self.views[side].scene, own_selection);
                 self.select_or_show_error(side, next, keyboard_nav::NO_MESSAGE_ERROR);
             }
             Command::MoveSelection(x, y) => {
-                let selection = self.selection_state.selection_in(side);
                 let ring = &self.views[side].ring;
-                let next = keyboard_nav::nearest_node(ring, selection, (x.into(), y.into()));
+                let next = keyboard_nav::nearest_node(ring, own_selection, (x.into(), y.into()));
                 next.into_iter().for_each(|node| self.select_and_focus(side, node));
             }
             Command::FocusActions => {
                 self.pending_focus = Some(keyboard_nav::FIRST_ACTION_SELECTOR.into());
             }
-            Command::MoveCursor(toward) => self.move_cursor(side, toward),
-            Command::FocusCursorActions => self.select_at_cursor(side),
-            Command::FocusMarker(by) => self.focus_adjacent_marker(by),
-            Command::MoveMarker(by) => {
-                self.handle_marker_msg(side, ChipMsg::Move(self.editing.focused_marker, by))
+            Command::MoveCursor(direction) => {
+                let is_turned = is_vertical(self.views[side].diagram_size);
+                let direction = if is_turned { direction.turned() } else { direction };
+                self.send(side, SelectionMsg::MoveCursor(direction));
             }
-            Command::DeleteMarker => {
-                self.handle_marker_msg(
-                    side,
-                    ChipMsg::Change(self.editing.focused_marker, ChipEdit::Delete),
-                );
-            }
+            Command::FocusCursorActions => self.send(side, SelectionMsg::SelectAtCursor),
+            Command::FocusMarker(by) => self.focus_marker(by),
+            Command::MoveMarker(by) => self.send(side, MarkerMsg::Move(marker, by)),
+            Command::DeleteMarker => self.send(side, MarkerMsg::Change(marker, ChipEdit::Delete)),
+        }
+    }
+
+    /// Applies a shortcut's action to the selection, or shows why it does not apply.
+    fn act_on_selection(&mut self, inputs_for: fn(&Scene, Selection) -> keyboard_nav::KeyAction) {
+        let side = self.controller.selection().selected_run;
+        match inputs_for(&self.views[side].scene, self.controller.selection().selection) {
+            Ok(inputs) => self.send(side, Edit::ApplyInputs(inputs)),
+            Err(why) => self.show_error(why),
         }
     }
 
@@ -190,13 +205,13 @@ impl Player {
     fn select_focused_node(&mut self, side: usize) {
         let node =
             browser::focused_element().and_then(|it| it.get_attribute("data-node")?.parse().ok());
-        if let (Selection::Nothing, Some(node)) = (self.selection_state.selection, node) {
-            self.select(side, Selection::Node(node));
+        if let (Selection::Nothing, Some(node)) = (self.controller.selection().selection, node) {
+            self.send(side, SelectionMsg::Select(Selection::Node(node)));
         }
     }
 
     fn regions(&self) -> &'static [&'static str] {
-        if self.runs.has_single_side() { &LAB_REGIONS } else { &COMPARISON_REGIONS }
+        if self.controller.runs().has_single_side() { &LAB_REGIONS } else { &COMPARISON_REGIONS }
     }
 
     /// Returns the index of the run that has the focus, or, if no run has the focus, the index of the run in which
@@ -205,20 +220,21 @@ impl Player {
         let here =
             browser::focused_element().and_then(|focused| focused.closest("[data-side]").ok()?);
         let side = here.and_then(|side| side.get_attribute("data-side")?.parse().ok());
-        side.filter(|side| *side < self.views.len()).unwrap_or(self.selection_state.selected_run)
+        side.filter(|side| *side < self.views.len())
+            .unwrap_or(self.controller.selection().selected_run)
     }
 
     /// Selects and focuses `to`. If `to` is `None`, shows the text in `nothing` as an error.
     fn select_or_show_error(&mut self, side: usize, to: Option<Selection>, nothing: &str) {
         match to {
             Some(to) => self.select_and_focus(side, to),
-            None => self.notifier.show_error(nothing),
+            None => self.show_error(nothing),
         }
     }
 
     /// Shows the causal chain of the selected message or request, or else of the last event.
     fn explain_selection(&mut self, side: usize) {
-        let about = match self.selection_state.selection_in(side) {
+        let about = match self.controller.selection().selection_in(side) {
             Selection::Message(id) => Some(WhySubject::Message(id)),
             Selection::Request(request) => Some(WhySubject::Arrival(request.node, request.came)),
             Selection::Nothing | Selection::Node(_) | Selection::Link(..) => None,
@@ -229,7 +245,7 @@ impl Player {
 
     fn show_and_focus_tab(&mut self, tab: Tab) {
         self.show_tab(tab);
-        if self.runs.has_single_side() {
+        if self.controller.runs().has_single_side() {
             self.pending_focus = Some(format!("#tab-{}", tab.id()));
         }
     }
@@ -237,11 +253,8 @@ impl Player {
     /// Handles Escape by doing the first of these that applies: cancel a drag, dismiss the toast, discard the draft
     /// partition, leave the focused region, or close the comparison.
     fn handle_escape(&mut self) {
-        if self.editing.drag.take().is_some()
-            || self.notifier.toast.take().is_some()
-            || self.editing.draft_partition.take().is_some()
-        {
-            return;
+        if self.controller.can_cancel() {
+            return self.send(0, Message::Cancel);
         }
         if browser::focus_is_in("[data-dock]")
             && let Some(spot) = self.selected_button_selector()
@@ -250,7 +263,10 @@ impl Player {
             return;
         }
         if browser::focus_is_in("[data-stage], [data-plot], [data-chip]") {
-            self.select(self.selection_state.selected_run, Selection::Nothing);
+            self.send(
+                self.controller.selection().selected_run,
+                SelectionMsg::Select(Selection::Nothing),
+            );
             browser::focus("#region-transport");
             return;
         }

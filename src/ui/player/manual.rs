@@ -1,52 +1,20 @@
-//! The manual network: playback by move, and the views that only this mode has.
+//! The manual network: the views that only this mode has.
 
 use yew::prelude::{Html, html};
 
-use faultline_play_core::Halt;
 use faultline_sim::{Input, MsgId, tr, trn};
 
 use crate::chunk::AnyChunk;
 use crate::dock::WaitingControls;
 use crate::timeline::MoveTrack;
 
+use super::Player;
 use super::lazy::{INSIDE, LazyViews};
-use super::{Player, Redraw};
-
-/// How long playback shows each move, in milliseconds.
-const MOVE_MS: f64 = 650.0;
-/// The additional time for each character of a new caption, in milliseconds.
-const CHARACTER_MS: f64 = 30.0;
 
 impl Player {
-    /// Returns whether playback and the timeline count moves. Compared runs share only their clock.
-    pub fn plays_by_move(&self) -> bool {
-        self.runs.has_single_side() && self.session(0).is_network_manual()
-    }
-
-    /// Plays the next move, if it is due in the frame with timestamp `now`.
-    pub fn play_move_frame(&mut self, now: f64) -> Redraw {
-        self.request_frame();
-        if now < self.playback.next_move_at {
-            return Redraw::Nothing;
-        }
-        let session = self.runs.session(0);
-        let before = session.caption(&self.captions).map(str::to_string);
-        let halt = session.step_move();
-        let caption = session.caption(&self.captions).filter(|it| Some(*it) != before.as_deref());
-        self.playback.next_move_at =
-            now + MOVE_MS + CHARACTER_MS * caption.map_or(0, str::len) as f64;
-        if halt != Halt::There || session.next_at().is_none() {
-            self.playback.pause();
-            self.report_halt(halt);
-        }
-        self.views[0].allow_next_headline();
-        self.announce_current_events();
-        Redraw::All
-    }
-
     /// Renders a view if the selected run's network is manual, and the view has loaded.
     pub fn manual_view(&self, view: fn(LazyViews) -> fn(&Player) -> Html) -> Option<Html> {
-        let is_manual = self.session(self.selection_state.selected_run).is_network_manual();
+        let is_manual = self.session(self.controller.selection().selected_run).is_network_manual();
         (is_manual && INSIDE.is_loaded()).then(|| view(INSIDE.get())(self))
     }
 
@@ -60,7 +28,7 @@ impl Player {
     }
 
     pub fn render_move_controls(&self) -> Html {
-        let side = self.selection_state.selected_run;
+        let side = self.controller.selection().selected_run;
         let (session, scene) = (self.session(side), &*self.views[side].scene);
         WaitingControls { session, scene, dispatch: self.dispatch(side) }.render()
     }
@@ -72,7 +40,7 @@ impl Player {
         let [may_deliver, may_drop] =
             [Input::Hurry, Input::Drop].map(|input| session.permits(&input(MsgId(1))));
         let state = match (scene.waiting_messages().count(), may_deliver, may_drop) {
-            (0, true, _) if session.next_at().is_some() && self.guidance().is_none() => {
+            (0, true, _) if session.next_at().is_some() && self.controller.guidance().is_none() => {
                 tr!("No message is waiting: press Play or Step to see the next move.").into()
             }
             (0, ..) if may_fire => {

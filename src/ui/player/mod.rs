@@ -1,47 +1,37 @@
-//! The player, which plays one to four runs on one clock. A lab is a comparison with a single run.
+//! The player's page, which shows one to four runs. Its behaviour is that of a [`Controller`].
 //!
 //! ```text
-//! click ─▶ Msg ─▶ Comparison (applies it) ─▶ View of each run (plain data) ─▶ DOM
+//! click ─▶ Msg ─▶ Controller::update ─▶ Effects ─▶ view of each run (plain data) ─▶ DOM
 //! ```
 //!
-//! Each concern has its own file, state and message type:
+//! | file | concern |
+//! |---|---|
+//! | `effects.rs` | sends messages to the controller, and performs its effects |
+//! | `panels.rs` | panels and dialogs |
+//! | `keys.rs`, `selection.rs`, `screen.rs` | turn keys, pointers in a diagram, and browser events into messages |
+//! | `notifier.rs` | errors in forms, and the clipboard |
+//! | `comparison.rs`, `hosting.rs`, `open.rs` | the comparison chunk; lessons and embedding pages; the URL's request |
+//! | `view.rs`, `panel_data.rs`, `render.rs` | derive the view data from a session, and decide when |
+//! | `url_sync.rs` | updates the URL |
 //!
-//! | file | state | message | concern |
-//! |---|---|---|---|
-//! | `playback.rs` | `Playback` | `PlaybackMsg` | playing and seeking |
-//! | `travel.rs` | `Travel` | | moves to a moment |
-//! | `story.rs` | `StoryState` | `StoryMsg` | the lab's story |
-//! | `selection.rs` | `SelectionState` | `SelectionMsg` | selection and hover |
-//! | `editing.rs` | `EditState` | `Edit` | actions, undo, markers |
-//! | `panels.rs` | `Panels` | `PanelMsg` | panels and dialogs |
-//! | `comparison.rs` | `ComparisonState` | `ComparisonMsg` | opening and closing comparisons |
-//! | `notifier.rs` | `Notifier` | `NotifyMsg` | screen reader announcements and toasts |
-//! | `screen.rs` | `WindowState` | `BrowserEvent` | browser events |
-//! | `hosting.rs` | | `LessonCommand`, `HostMessage` | lessons and embedding pages |
-//!
-//! `view.rs` and `panel_data.rs` derive the view data from a session, `render.rs` decides when to render, and
-//! `url_sync.rs` updates the URL. The other files render: `page.rs` a lab, `comparison_page.rs` a comparison,
-//! `print.rs` the print layout, and `bar.rs`, `side.rs`, `timeline.rs`, `dialogs.rs` and `tables.rs` their sections.
-//! `design.rs` places the design editor, `manual.rs` the manual network, and `new_run.rs` opens a script as another run.
+//! The other files render: `page.rs` a lab, `comparison_page.rs` a comparison, `print.rs` the print layout, and the
+//! rest their sections.
 
 mod bar;
 mod comparison;
 mod comparison_page;
 mod design;
 mod dialogs;
-mod editing;
+mod effects;
 mod hosting;
 mod keys;
-mod language;
 mod lazy;
 mod manual;
-mod new_run;
 mod notifier;
 mod open;
 mod page;
 mod panel_data;
 mod panels;
-mod playback;
 mod print;
 mod render;
 mod screen;
@@ -51,51 +41,50 @@ mod story;
 mod tables;
 mod tabs;
 mod timeline;
-mod travel;
 mod url_sync;
 mod view;
 
+use gloo_render::AnimationFrame;
+use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
+use faultline_controller::{Controller, Message};
 use faultline_play_core::Session;
-use faultline_play_core::analysis::compare::Comparison;
+use faultline_play_core::explain::announce::Level;
 use faultline_sim::StepIndex;
 
 use super::host::HostRef;
 use super::settings::Settings;
 use super::share::SHARE;
-use super::state::{Edit, Msg, SelectionMsg};
+use super::state::{Edit, Msg, PlaybackMsg, SelectionMsg};
 use super::timeline::TimelineState;
 use super::{browser, crash_report, keyboard_nav};
 
-use comparison::{ComparisonState, SuspendedLab};
-use editing::EditState;
-use notifier::Notifier;
 use panels::Panels;
-use playback::Playback;
 use render::{Redraw, RenderThrottle};
 use screen::WindowState;
-use selection::SelectionState;
 use url_sync::UrlState;
 pub use view::{RunView, ViewOptions};
 
 pub use open::{COMPARE, OpenRequest, PlayerUrl, render_lab, render_player};
 
 pub struct Player {
-    runs: Comparison,
-    /// View data for each run, in the order of `runs`.
+    controller: Controller,
+    /// View data for each of the controller's runs.
     views: Vec<RunView>,
-    playback: Playback,
-    selection_state: SelectionState,
-    editing: EditState,
-    story: story::StoryState,
-    design_state: design::DesignState,
     panels: Panels,
-    /// Comparison state; `None` for a lab.
-    comparison_state: Option<ComparisonState>,
-    /// The suspended lab, if the comparison was opened from a lab.
-    suspended_lab: Option<SuspendedLab>,
-    notifier: Notifier,
+    /// The views and panels of the lab, while a comparison is open in its place.
+    suspended_lab: Option<(Vec<RunView>, Panels)>,
+    /// The number of searches that the design editor has been asked for.
+    design_searches: u32,
+    /// The last announcement, with a counter, so that a repeated text is announced again.
+    announcement: (u64, AttrValue),
+    announcement_level: Level,
+    /// The requests for a frame and for a comparison's next time slice. Dropping one cancels it.
+    animation_frame: Option<AnimationFrame>,
+    slice_timer: Option<Timeout>,
+    /// How much the current message has changed so far.
+    redraw: Redraw,
     window_state: WindowState,
     url_state: UrlState,
     /// The screen layout to restore, while the page is laid out for printing.
@@ -108,10 +97,6 @@ pub struct Player {
     is_host_connected: bool,
     /// Whether messages are labelled with their protocol names. Copied from [`Settings::protocol_names`].
     shows_protocol_names: bool,
-    /// Id of the scenario named in the URL.
-    scenario_id: Option<&'static str>,
-    /// The scenario's captions, which are the comments in its script.
-    captions: Vec<(usize, String)>,
     /// Position at which to panic deliberately, for testing the crash screen.
     panic_at_step: Option<StepIndex>,
     /// Selector of the element to focus after the next render.
@@ -141,22 +126,14 @@ impl Component for Player {
     }
 
     fn update(&mut self, _ctx: &Context<Player>, (side, msg): (usize, Msg)) -> bool {
-        let acts = matches!(
-            msg,
-            Msg::Edit(Edit::ApplyInputs(_) | Edit::ApplyMainAction(_) | Edit::Partition(_))
-                | Msg::Story(_)
-                | Msg::Selection(SelectionMsg::Select(_))
-        );
-        self.acted_from_dock |= acts && keyboard_nav::is_dock_focused();
-        // A delivered message loses its button in the same way.
-        self.acted_from_dock |=
-            matches!(msg, Msg::Edit(_)) && browser::focus_is_in("[data-tip]:focus-visible");
-        if keyboard_nav::deselects_in_dock(&msg) {
-            self.pending_focus = Some(keyboard_nav::FIRST_ACTION_SELECTOR.to_string());
+        self.note_focus(&msg);
+        // A late message may come from a run of a comparison that has closed.
+        if side < self.views.len() {
+            self.handle(side, msg);
         }
-        let redraw = self.handle(side, msg);
+
+        let redraw = std::mem::replace(&mut self.redraw, Redraw::Nothing);
         self.update_view_data(redraw);
-        self.notify_host();
         redraw != Redraw::Nothing
     }
 
@@ -166,7 +143,7 @@ impl Component for Player {
             self.connect_host();
         }
         self.shows_protocol_names = ctx.props().settings.shows_protocol_names;
-        self.notifier.level = ctx.props().settings.announcement_level;
+        self.announcement_level = ctx.props().settings.announcement_level;
         self.url_state.on_theme_change(ctx.props().settings.theme);
         self.window_state.apply_settings(&ctx.props().settings, self.dispatch(0));
         if ctx.props().settings.language_changes != old.settings.language_changes {
@@ -183,7 +160,7 @@ impl Component for Player {
     }
 
     fn rendered(&mut self, _ctx: &Context<Player>, _first: bool) {
-        if !self.is_host_connected && !self.is_preparing() {
+        if !self.is_host_connected && !self.controller.is_preparing() {
             self.connect_host();
         }
         self.after_rendering();
@@ -195,54 +172,64 @@ impl Component for Player {
 }
 
 impl Player {
-    /// Handles a message and returns how much to render.
-    fn handle(&mut self, side: usize, msg: Msg) -> Redraw {
-        // Ignore late messages from the runs of a closed comparison.
-        if side >= self.views.len() {
-            return Redraw::Nothing;
-        }
+    fn handle(&mut self, side: usize, msg: Msg) {
         match msg {
-            Msg::Playback(msg) => self.handle_playback_msg(side, msg),
-            Msg::Selection(msg) => self.handle_selection_msg(side, msg),
-            Msg::Edit(msg) => self.handle_edit(side, msg),
-            Msg::Story(msg) => {
-                self.handle_story_msg(msg);
-                Redraw::All
-            }
-            Msg::Panel(msg) => self.handle_panel_msg(side, msg),
+            Msg::Control(message) => self.send(side, message),
+            Msg::Frame(now_ms) => self.send_at(side, PlaybackMsg::Frame.into(), now_ms),
             Msg::Comparison(msg) => self.handle_comparison(msg),
+            Msg::Diagram(msg) => self.handle_diagram_msg(side, msg),
+            Msg::Panel(msg) => self.handle_panel_msg(side, msg),
             Msg::Notify(msg) => self.handle_notify(msg),
-            Msg::Browser(msg) => self.handle_browser_event(side, msg),
-            Msg::Key(command) => {
-                self.handle_key(command);
-                Redraw::All
-            }
-            Msg::FromHost(message) => self.handle_host_message(&message),
-            Msg::Lesson(command) => self.handle_lesson(command),
+            Msg::Browser(event) => self.handle_browser_event(side, event),
+            Msg::Key(command) => self.handle_key(command),
             Msg::Export(request) => {
-                (SHARE.get().export)(self.runs.session(side), request);
-                Redraw::Nothing
+                (SHARE.get().export)(self.controller.session_for_reading(side), request)
             }
         }
     }
 
+    /// Notes whether a message may remove the button that has the focus.
+    fn note_focus(&mut self, msg: &Msg) {
+        let Msg::Control(message) = msg else { return };
+        let acts = matches!(
+            message,
+            Message::Edit(Edit::ApplyInputs(_) | Edit::ApplyMainAction(_) | Edit::Partition(_))
+                | Message::Story(_)
+                | Message::Selection(SelectionMsg::Select(_))
+        );
+        self.acted_from_dock |= acts && keyboard_nav::is_dock_focused();
+        // A delivered message loses its button in the same way.
+        self.acted_from_dock |=
+            matches!(message, Message::Edit(_)) && browser::focus_is_in("[data-tip]:focus-visible");
+
+        if keyboard_nav::deselects_in_dock(msg) {
+            self.pending_focus = Some(keyboard_nav::FIRST_ACTION_SELECTOR.to_string());
+        }
+    }
+
+    /// Follows a change of language. `opened` is the page's request, read in the new language.
+    fn retranslate(&mut self, opened: &OpenRequest) {
+        let comparison = match opened {
+            OpenRequest::Comparison(request) => Some(request.clone()),
+            OpenRequest::Lab(_) => None,
+        };
+        self.send(0, Message::Retranslate(comparison));
+
+        self.views = RunView::of_each(&self.controller);
+        if let Some((views, _)) = &mut self.suspended_lab {
+            views.clear();
+        }
+        self.redraw = Redraw::Nothing;
+        self.update_view_data(Redraw::All);
+    }
+
     fn session(&self, side: usize) -> &Session {
-        self.runs.sides()[side].session()
+        self.controller.runs().sides()[side].session()
     }
 
     /// Returns the callback for messages about a run.
     fn dispatch(&self, side: usize) -> Callback<Msg> {
         self.dispatch[side].clone()
-    }
-
-    /// Discards the selection and any unfinished edit, which belong to the previous run.
-    fn reset_interaction(&mut self) {
-        self.editing = EditState::new();
-        // Keep the selection in the design editor: every change in its form starts a new run, and the form must stay
-        // open.
-        if !self.has_designer() {
-            self.selection_state = SelectionState::default();
-        }
     }
 
     // ---- after rendering ----
@@ -251,7 +238,7 @@ impl Player {
     fn after_rendering(&mut self) {
         self.restore_focus();
         if std::mem::take(&mut self.acted_from_dock) {
-            keyboard_nav::restore_focus(self.selection_state.selection);
+            keyboard_nav::restore_focus(self.controller.selection().selection);
         }
         if let Some(next) = self.pending_focus.take() {
             browser::focus(&next);
@@ -262,13 +249,13 @@ impl Player {
             browser::open_dialog(&dialog);
         }
         for (view, dispatch) in self.views.iter_mut().zip(&self.dispatch) {
-            view.attach_to_dom(self.playback.zoom, dispatch.clone());
+            view.attach_to_dom(self.controller.playback().pace.zoom, dispatch.clone());
         }
         if let Some(view) = self.views.first() {
             view.attach_clocks();
         }
         self.paint();
         self.window_state
-            .scroll_to_current(self.panels.tab, self.selection_state.hovered_step.is_some());
+            .scroll_to_current(self.panels.tab, self.controller.selection().hovered_step.is_some());
     }
 }

@@ -1,5 +1,6 @@
 //! The lab page: lays out the views and builds their properties.
 
+use faultline_controller::Shared;
 use faultline_sim::language::markup::AuthorText;
 use yew::prelude::{Context, Html, MouseEvent, NodeRef, Properties, classes, component, html};
 
@@ -17,7 +18,6 @@ use crate::diagram::DiagramView;
 use crate::dock::{Dock, DockSettings};
 use crate::fault_search::render_finding;
 use crate::pictures::CustomStage;
-use crate::shared::Shared;
 use crate::stage::RingStage;
 use crate::state::{Layout, Msg, PanelMsg};
 use crate::widgets::{Toasts, render_count, render_prose};
@@ -49,7 +49,7 @@ impl Player {
         let is_printed = self.saved_screen_layout.is_some();
         html! {
             <div key={ctx.props().settings.language_changes} class={classes!("lab", (self.window_state.layout == Layout::Phone).then_some("is-phone"))} data-side="0" {onpointerover} {onfocusin} data-layout={self.window_state.layout.id()}
-                data-playing={self.playback.is_playing().to_string()}>
+                data-playing={self.controller.playback().is_playing().to_string()}>
                 { self.render_top_bar(ctx, self.lab_bar_content()) }
                 { self.render_workbench() }
                 <main class="work">
@@ -76,21 +76,25 @@ impl Player {
 
     /// Renders the editor and the console, if the nodes run Python that the learner may change.
     fn render_workbench(&self) -> Option<Html> {
-        let is_offered = self.host.as_ref().is_none_or(|host| host.0.offers_editor());
-        let session = Some(self.session(0)).filter(|_| is_offered)?;
+        if !self.offers_editor() {
+            return None;
+        }
+        let session = self.session(0);
         let state = session.program()?;
         Some(program::workbench(session.setup_now(), state, self.dispatch(0)))
     }
 
     /// Renders the toast area, either on the page or inside the open dialog.
     pub fn render_toasts(&self) -> Html {
-        html! { <Toasts toast={self.notifier.toast.clone()} dispatch={self.dispatch(0)} /> }
+        html! { <Toasts toast={self.controller.toast().cloned()} dispatch={self.dispatch(0)} /> }
     }
 
     fn stage_region(&self) -> Html {
         let stage = |side: usize| html! { <><p class="unseen">{ self.views[side].panel_data.summary.as_str() }</p>{ self.render_stage(side) }</> };
-        if let Some(stages) =
-            self.host.as_ref().and_then(|it| it.0.render_stages(&stage, self.runs.clock()))
+        if let Some(stages) = self
+            .host
+            .as_ref()
+            .and_then(|it| it.0.render_stages(&stage, self.controller.runs().clock()))
         {
             return html! {
                 <section class="stage-region" id="region-stage" tabindex="-1" aria-label={tr!("Stage and actions")}>
@@ -135,14 +139,16 @@ impl Player {
 
     fn render_headline(&self) -> Html {
         let view = &self.views[0];
-        let (text, mut phrase) = (view.headline.claim(), view.headline.sentence.emphasis.clone());
+        let headline = self.controller.display(0).headline.get();
+        let text = headline.claim();
+        let mut phrase = headline.sentence.emphasis.clone();
         phrase.end += text[phrase.end..]
             .chars()
             .next()
             .filter(|it| ".,:。，：".contains(*it))
             .map_or(0, char::len_utf8);
-        let is_good_news = || Story::of(self.session(0)).is_good_news(view.headline.id);
-        let tone = match view.headline.priority {
+        let is_good_news = || Story::of(self.session(0)).is_good_news(headline.id);
+        let tone = match headline.priority {
             Priority::Point if !view.scene.service.failed && is_good_news() => "is-good",
             priority if priority < Priority::Point && view.scene.service.failed => "is-fault",
             Priority::Calm => "is-work",
@@ -152,7 +158,7 @@ impl Player {
             > view.stage_size.0 * HEADLINE_SHARE;
         html! {
             <div class="headline">
-                <p class={classes!("say", is_long.then_some("long"), self.playback.is_in_step().then_some("passing"))} title={text.to_string()}>
+                <p class={classes!("say", is_long.then_some("long"), self.controller.playback().is_in_step().then_some("passing"))} title={text.to_string()}>
                     { render_unbroken(&text[..phrase.start]) }
                     <span class={tone}>{ render_unbroken(&text[phrase.clone()]) }</span>
                     { render_unbroken(&text[phrase.end..]) }
@@ -164,19 +170,20 @@ impl Player {
 
     /// Renders the line below the headline: the steps that a search has found, or the scenario's caption.
     fn render_subtitle(&self) -> Html {
-        if let Some(finding) = self.shown_finding() {
+        if let Some(finding) = self.controller.shown_finding() {
             return html! {
                 <div class="subtitle told">
-                    { render_finding(finding, Some(self.runs.clock())) }
+                    { render_finding(finding, Some(self.controller.runs().clock())) }
                     <div class="unseen">{ self.render_live_region() }</div>
                 </div>
             };
         }
-        let host_shows_captions = self.host.as_ref().is_some_and(|host| host.0.shows_captions());
+        let host_shows_captions = self.controller.options().shows_captions;
         let session = self.session(0);
-        let scenario = self.scenario_id.and_then(|id| session.lab().scenario(id));
-        let caption = session
-            .caption(&self.captions)
+        let scenario = self.controller.scenario_id().and_then(|id| session.lab().scenario(id));
+        let caption = self
+            .controller
+            .caption()
             .or(scenario.map(|it| translate(it.shows)))
             .filter(|_| !host_shows_captions);
         let network = self.manual_view(|views| views.network_line);
@@ -184,7 +191,7 @@ impl Player {
         let is_told = caption.is_some() || network.is_some();
         html! {
             <div class={classes!("subtitle", is_told.then_some("told"))}>
-                if let Some(text) = caption.filter(|_| !self.views[0].headline.claim().ends_with(&plain)) {
+                if let Some(text) = caption.filter(|_| !self.controller.display(0).headline.get().claim().ends_with(&plain)) {
                     <p role="status" title={plain}>{ render_prose(text) }</p>
                 }
                 { network }
@@ -195,8 +202,8 @@ impl Player {
 
     /// Renders the latest announcement as a live region for screen readers.
     pub fn render_live_region(&self) -> Html {
-        let (number, text) = &self.notifier.last_announcement;
-        let live = if self.notifier.level == Level::Off { "off" } else { "polite" };
+        let (number, text) = &self.announcement;
+        let live = if self.announcement_level == Level::Off { "off" } else { "polite" };
         html! {
             <p class="caption" role="status" aria-live={live}><span key={*number}>{ render_prose(text) }</span></p>
         }
@@ -207,7 +214,7 @@ impl Player {
     pub fn shows_nodes(&self, side: usize) -> bool {
         self.views[side].picture.is_none()
             || self.panels.shows_ring
-            || self.editing.draft_partition.is_some()
+            || self.controller.draft_partition().is_some()
     }
 
     pub fn render_stage(&self, side: usize) -> Html {
@@ -218,31 +225,31 @@ impl Player {
             return html! {
                 <CustomStage
                     lab={self.session(side).lab()}
-                    run_name={self.runs.sides()[side].name.clone()}
+                    run_name={self.controller.runs().sides()[side].name.clone()}
                     scene={view.scene.clone()}
                     picture={picture.clone()}
                     marks={view.marks.root.clone()}
                     {spotlight}
-                    selection={self.selection_state.selection_in(side)}
+                    selection={self.controller.selection().selection_in(side)}
                     node_ref={view.node_refs.0.clone()}
                     dispatch={self.dispatch(side)}
                 />
             };
         }
-        let hovered_step = self.selection_state.hovered_step_in(side);
+        let hovered_step = self.controller.selection().hovered_step_in(side);
         html! {
             <RingStage
                 lab={self.session(side).lab()}
-                run_name={self.runs.sides()[side].name.clone()}
+                run_name={self.controller.runs().sides()[side].name.clone()}
                 scene={view.scene.clone()}
                 recent={view.traced_steps.clone()}
                 streams={view.flows.clone()}
                 ring={view.ring.clone()}
-                selection={self.selection_state.selection_in(side)}
-                groups={self.editing.draft_partition.clone()}
+                selection={self.controller.selection().selection_in(side)}
+                groups={self.controller.draft_partition().cloned()}
                 highlighted_node={view.highlighted_node(self.session(side), hovered_step)}
                 is_step_hovered={hovered_step.is_some()}
-                is_playing={self.playback.is_playing()}
+                is_playing={self.controller.playback().is_playing()}
                 {spotlight}
                 is_demo={false}
                 is_measured={view.measured.0}
@@ -255,10 +262,12 @@ impl Player {
     /// Renders the dock. In a comparison, the dock acts on the run in which something was last selected, and
     /// suggests only what the other lab accepts too.
     pub fn render_dock(&self) -> Html {
-        let side = self.selection_state.selected_run;
+        let side = self.controller.selection().selected_run;
         let (view, session) = (&self.views[side], self.session(side));
         let layout = match view.stage_size.0 / browser::text_scale() {
-            _ if self.comparison_state.is_some() => self.window_state.layout.min(Layout::Medium),
+            _ if self.controller.comparison().is_some() => {
+                self.window_state.layout.min(Layout::Medium)
+            }
             ..600.0 => Layout::Phone,
             ..1_130.0 => Layout::Medium,
             _ => Layout::Wide,
@@ -270,9 +279,12 @@ impl Player {
                 self.window_state.layout != Layout::Phone,
             );
         }
-        let (mut actions, is_story) = self.offered_actions(side);
-        if let Some(node) =
-            view.scene.nodes.first().filter(|_| actions.is_empty() && self.all_nodes_down())
+        let (mut actions, is_story) = self.controller.offered_actions(side);
+        if let Some(node) = view
+            .scene
+            .nodes
+            .first()
+            .filter(|_| actions.is_empty() && self.controller.are_all_nodes_down())
         {
             actions.push(SuggestedAction::new(
                 tr!("Restart {name}", name = session.lab().node_in_sentence(node.id)),
@@ -281,7 +293,7 @@ impl Player {
         }
         let moves = self.manual_view(|views| views.move_controls);
         // In a lesson, replace the lab's suggestions, which could mislead or give away the solution.
-        let guidance = self.guidance();
+        let guidance = self.controller.guidance();
         if let Some(guidance) = &guidance {
             let offered = |button: &Button| {
                 Some(SuggestedAction::new(
@@ -295,7 +307,8 @@ impl Player {
         }
         actions.retain(|action| action.inputs.iter().all(|input| session.permits(input)));
         for other in self
-            .runs
+            .controller
+            .runs()
             .sides()
             .iter()
             .map(|it| it.session())
@@ -309,16 +322,16 @@ impl Player {
         html! {
             <Dock
                 scene={view.scene.clone()}
-                selection={self.selection_state.selection}
-                groups={self.editing.draft_partition.clone()}
+                selection={self.controller.selection().selection}
+                groups={self.controller.draft_partition().cloned()}
                 tools={self.design_tools()}
                 suggested_actions={actions}
                 {is_story}
-                has_story_bar={self.story.has_bar && self.runs.has_single_side()}
-                past_actions={self.past_actions()}
+                has_story_bar={self.controller.story_with_bar().is_some()}
+                past_actions={self.controller.past_actions()}
                 is_task={guidance.is_some()}
                 allowed={self.allowed_actions()}
-                is_playing={self.playback.is_playing()}
+                is_playing={self.controller.playback().is_playing()}
                 {moves}
                 settings={self.dock_settings(side)}
                 {layout}
@@ -329,10 +342,10 @@ impl Player {
 
     fn dock_settings(&self, side: usize) -> DockSettings {
         let session = self.session(side);
-        let (host, is_compared) = (self.host.as_ref(), self.comparison_state.is_some());
+        let is_compared = self.controller.comparison().is_some();
         // A lesson shows the permitted settings on its card instead.
-        let is_lesson = host.is_some_and(|host| host.0.lesson().is_some());
-        let offers_setup = !is_compared && host.is_none_or(|host| host.0.offers_setup());
+        let is_lesson = self.controller.options().is_exercise;
+        let offers_setup = !is_compared && self.controller.options().offers_setup;
         let live = session
             .lab()
             .tunable_params()
@@ -365,9 +378,9 @@ impl Player {
     /// the diagram's DOM element, which the per-frame animation needs.
     pub fn render_diagram(&self, side: usize, is_measured: bool, node_ref: NodeRef) -> Html {
         let view = &self.views[side];
-        let run = &self.runs.sides()[side];
+        let run = &self.controller.runs().sides()[side];
         let differs = run.differs().map(|difference| difference.step);
-        let drag = self.editing.drag.filter(|_| side == 0).map(|(index, time)| {
+        let drag = self.controller.markers().drag.filter(|_| side == 0).map(|(index, time)| {
             let chip = view.panel_data.markers.get(index);
             let words = chip.map_or("", |chip| chip.words.as_str());
             (format!("{words} @ {}", format_clock(time)), time)
@@ -381,11 +394,11 @@ impl Player {
                 diagram={view.diagram.clone()}
                 size={view.diagram_size}
                 {is_measured}
-                zoom={self.playback.zoom}
-                selection={self.selection_state.selection_in(side)}
-                highlighted_step={self.selection_state.hovered_step_in(side).or(differs)}
+                zoom={self.controller.playback().pace.zoom}
+                selection={self.controller.selection().selection_in(side)}
+                highlighted_step={self.controller.selection().hovered_step_in(side).or(differs)}
                 chain={view.panel_data.causal_chain.clone()}
-                cursor={self.selection_state.cursor_in(side)}
+                cursor={self.controller.selection().cursor_in(side)}
                 {drag}
                 {description}
                 {node_ref}

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use faultline_controller::Shared;
 use faultline_draw::sequence::{Sequence, SequenceOptions};
 use faultline_play_core::explain::faults::Fault;
 use faultline_play_core::explain::labels;
@@ -12,7 +13,6 @@ use faultline_sim::linearizability::ClientHistory;
 use faultline_sim::{Metric, Panel, Scene, Step, StepIndex};
 
 use crate::panels::{Decision, EventDescription, RuleFiring};
-use crate::shared::Shared;
 use crate::state::{LogRow, Tab};
 
 /// Maximum number of past events that are searched when the rules panel opens, to find the last firing of each rule.
@@ -122,10 +122,14 @@ impl PanelData {
         self.runs.update(session.runs());
     }
 
-    pub fn update_faults(&mut self, session: &Session, scene: &Scene) {
+    /// Updates the presses of a run that has no controller.
+    pub fn update_presses(&mut self, session: &Session) {
         if let Some(presses) = self.presses.updated(session) {
             self.presses = Shared::new(presses);
         }
+    }
+
+    pub fn update_faults(&mut self, session: &Session, scene: &Scene) {
         self.faults.update(Fault::all(session.setup(), scene, &self.presses));
     }
 

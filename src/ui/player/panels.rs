@@ -3,17 +3,22 @@
 use gloo_timers::callback::Timeout;
 use web_sys::Element;
 
+use faultline_controller::Shared;
 use faultline_kit::VariantKind;
 use faultline_play_core::explain::words::format_clock;
 use faultline_play_core::listing::{self, SourceFile};
-use faultline_play_core::{Halt, LogFilter, Session, WhySubject};
+use faultline_play_core::{LogFilter, Session, WhySubject};
 use faultline_sim::{StepIndex, tr};
 
 use crate::browser;
 use crate::chunk::LOAD_ERROR_MESSAGE;
+use crate::host::navigate;
 use crate::keyboard_nav::selection_selector;
-use crate::shared::Shared;
-use crate::state::{Dialog, Msg, NotifyMsg, PanelMsg, PlaybackMsg, RulesFormat, Selection, Tab};
+use crate::route::setup_hash;
+use crate::state::{
+    Dialog, MarkerMsg, Msg, NoticeMsg, NotifyMsg, PanelMsg, PlaybackMsg, RulesFormat, Selection,
+    SelectionMsg, Tab,
+};
 
 use super::{Player, Redraw};
 
@@ -77,19 +82,20 @@ impl Panels {
 }
 
 impl Player {
-    pub fn handle_panel_msg(&mut self, side: usize, msg: PanelMsg) -> Redraw {
+    pub fn handle_panel_msg(&mut self, side: usize, msg: PanelMsg) {
+        self.redraw = Redraw::All;
         match msg {
             PanelMsg::SelectTab(tab) => self.show_tab(tab),
             PanelMsg::ToggleSidePanel => self.set_side_panel_open(!self.panels.is_side_panel_open),
             PanelMsg::ShowCausalChain(about) => self.show_causal_chain(side, about),
             PanelMsg::SeekInChain(first, step) => {
                 self.panels.explained_step = Some(first);
-                self.go_to_step(side, step + 1);
+                self.send(side, PlaybackMsg::ToStep(step + 1));
             }
             PanelMsg::SetDialog(Some(dialog)) => {
                 // These are about the run whose panel sent the message.
                 if matches!(dialog, Dialog::Share | Dialog::Causes(_)) {
-                    self.selection_state.selected_run = side;
+                    self.send(side, SelectionMsg::SelectRun);
                 }
                 self.open_dialog(dialog);
             }
@@ -97,7 +103,7 @@ impl Player {
                 let resumes = self.panels.resume_on_close && self.panels.dialog.is_some();
                 self.close_dialog();
                 if resumes {
-                    self.handle_playback_msg(side, PlaybackMsg::SetPlaying(true));
+                    self.send(side, PlaybackMsg::SetPlaying(true));
                 }
             }
             PanelMsg::ShowNodeRing(nodes) => self.panels.shows_ring = nodes,
@@ -106,29 +112,32 @@ impl Player {
             }
             PanelMsg::UnfoldRow(step) => self.panels.unfolded_step = Some(step),
             PanelMsg::DrawToScale(is_to_scale) => self.panels.is_to_scale = is_to_scale,
-            PanelMsg::Zoom(by) => self.playback.zoom_by(by),
             PanelMsg::SetLogFilter(filter) => self.panels.log_filter = filter,
             PanelMsg::ContinueSearch => self.panels.log_search_timer = None,
             PanelMsg::SetRulesForm(form) => self.show_rules(side, form),
             PanelMsg::SourceLoaded(text) => {
                 self.panels.rule_sources = Shared::new(listing::parse(&text))
             }
+            PanelMsg::GoToFiring { file, line } => self.go_to_firing(side, file, line),
+            PanelMsg::LoadSetup(setup) => {
+                self.panels.dialog = None;
+                navigate(&setup_hash(&setup));
+            }
         }
-        Redraw::All
     }
 
     /// Returns whether a tab is available. An embedding page may disable some tabs.
     pub fn has_tab(&self, tab: Tab) -> bool {
-        self.host.as_ref().is_none_or(|host| host.0.has_tab(tab))
+        self.controller.options().has_tab(tab)
     }
 
     /// Shows a panel next to the stage or, in a comparison, in a dialog with one panel per run.
     pub fn show_tab(&mut self, tab: Tab) {
         if !self.has_tab(tab) {
-            return self.notifier.show_error(tr!("this frame does not have that panel"));
+            return self.show_error(tr!("this frame does not have that panel"));
         }
         self.panels.tab = tab;
-        match self.runs.has_single_side() {
+        match self.controller.runs().has_single_side() {
             true => self.set_side_panel_open(true),
             false => self.open_dialog(Dialog::ComparisonPanels),
         }
@@ -137,7 +146,7 @@ impl Player {
     /// Opens or closes "Look inside". A standalone lab stores this state and the current tab.
     pub fn set_side_panel_open(&mut self, is_open: bool) {
         self.panels.is_side_panel_open = is_open;
-        if self.host.is_none() && self.comparison_state.is_none() {
+        if self.host.is_none() && self.controller.comparison().is_none() {
             browser::storage_set(SIDE_PANEL_OPEN_KEY, if is_open { "open" } else { "closed" });
             browser::storage_set(SIDE_PANEL_TAB_KEY, self.panels.tab.id());
         }
@@ -165,20 +174,36 @@ impl Player {
         self.panels.is_side_panel_open && self.has_tab(self.panels.tab)
     }
 
+    /// Shows the state of a newly selected node, unless the open panel is one that the user keeps in view.
+    pub fn follow_selection(&mut self, selection: Selection) {
+        let is_passing = matches!(self.panels.tab, Tab::Why | Tab::Script);
+        if selection.node().is_some() && is_passing && self.has_tab(Tab::Inspector) {
+            self.panels.tab = Tab::Inspector;
+        }
+        // The causal chain belongs to the previous selection.
+        if self.panels.tab != Tab::Why {
+            self.clear_causal_chains();
+        }
+    }
+
+    pub fn clear_causal_chains(&mut self) {
+        self.panels.explained_step = None;
+        self.views.iter_mut().for_each(|view| view.panel_data.clear_causal_chain());
+    }
+
     /// Shows the causal chain of `about`, or of the current event if `about` is `None`.
     pub fn show_causal_chain(&mut self, side: usize, about: Option<WhySubject>) {
         self.panels.explained_step = match about {
-            Some(about) => match self.runs.session(side).origin_of(about) {
+            Some(about) => match self.controller.session_for_reading(side).origin_of(about) {
                 Some(step) => Some(step),
                 None => {
                     return self
-                        .notifier
                         .show_error(tr!("the cause is too far back in the run to be shown"));
                 }
             },
             None => None,
         };
-        self.selection_state.selected_run = side;
+        self.send(side, SelectionMsg::SelectRun);
         self.views.iter_mut().for_each(|view| view.panel_data.clear_causal_chain());
         self.show_tab(Tab::Why);
     }
@@ -203,23 +228,20 @@ impl Player {
     }
 
     /// Goes to the next step in which a line of the source fires its rule.
-    pub fn go_to_firing(&mut self, side: usize, file: usize, line: u32) {
+    fn go_to_firing(&mut self, side: usize, file: usize, line: u32) {
         let Some(file) = self.panels.rule_sources.get(file) else { return };
         let session = self.session(side);
         let found = session.next_firing(&|_, at| at.line() == line && file.is_at(at.file()));
         let now = format_clock(session.clock());
         match found {
-            Ok((step, time)) => self.seek_with(|player| match player.runs.single_session() {
-                Some(session) => {
-                    session.seek_far(step + 1);
-                    Halt::There
-                }
-                None => player.runs.seek_extending_run(time),
-            }),
-            Err(until) => self.notifier.notify(tr!(
-                "Without a further action, line {line} does not fire between {now} and {until}.",
-                until = format_clock(until)
-            )),
+            Ok((step, time)) => self.send(side, PlaybackMsg::PastStep(step, time)),
+            Err(until) => {
+                let until = format_clock(until);
+                let text = tr!(
+                    "Without a further action, line {line} does not fire between {now} and {until}."
+                );
+                self.send(side, NoticeMsg::Confirm(text));
+            }
         }
     }
 
@@ -229,8 +251,8 @@ impl Player {
         if self.redirect_search_dialog(dialog) {
             return;
         }
-        let was_playing = self.playback.is_playing();
-        self.playback.pause();
+        let was_playing = self.controller.playback().is_playing();
+        self.send(0, PlaybackMsg::Interrupt);
         if self.panels.dialog.replace(dialog).is_none() {
             self.panels.resume_on_close = was_playing;
             self.panels.previously_focused = browser::focused_element();
@@ -240,7 +262,7 @@ impl Player {
     /// Closes the dialog, and arranges for the focus to be restored.
     pub fn close_dialog(&mut self) {
         match self.panels.dialog.take() {
-            Some(Dialog::EditAction(_)) => self.focus_marker(),
+            Some(Dialog::EditAction(_)) => self.focus_marker(0),
             Some(_) => self.panels.needs_focus_restore = true,
             None => {}
         }
@@ -260,6 +282,30 @@ impl Player {
 
     // ---- selectors and focus ----
 
+    /// Keeps the form or the focus on an edited marker, whose index is `None` if it was deleted.
+    pub fn follow_edited_marker(&mut self, index: Option<usize>) {
+        match (self.panels.dialog, index) {
+            (Some(Dialog::EditAction(_)), Some(_)) => {
+                self.panels.dialog = Some(Dialog::EditAction(index))
+            }
+            (Some(Dialog::EditAction(_)), None) => self.close_dialog(),
+            _ if browser::focus_is_in("#region-script") => self.focus_marker(0),
+            _ => {}
+        }
+    }
+
+    /// Focuses the marker that is `by` places from the current one after the next render, or else the empty track.
+    pub fn focus_marker(&mut self, by: i8) {
+        let index = self.controller.markers().focused.saturating_add_signed(by.into());
+        self.send(0, MarkerMsg::Focus(index));
+
+        self.pending_focus = Some(if self.session(0).chips().is_empty() {
+            "#region-script".to_string()
+        } else {
+            format!("[data-chip=\"{}\"]", self.controller.markers().focused)
+        });
+    }
+
     /// Restricts a CSS selector to the view of one run.
     pub fn scoped_selector(&self, side: usize, selector: &str) -> String {
         format!("[data-side=\"{side}\"] {selector}")
@@ -268,14 +314,14 @@ impl Player {
     /// Returns the CSS selector of the selection's button, within its run.
     pub fn selected_button_selector(&self) -> Option<String> {
         Some(self.scoped_selector(
-            self.selection_state.selected_run,
-            &selection_selector(self.selection_state.selection)?,
+            self.controller.selection().selected_run,
+            &selection_selector(self.controller.selection().selection)?,
         ))
     }
 
     /// Selects an item in one of the runs and focuses it.
     pub fn select_and_focus(&mut self, side: usize, to: Selection) {
-        self.select(side, to);
+        self.send(side, SelectionMsg::Select(to));
         // A request gets its own button only after it is selected, so focus that button after the next render.
         if let Some(spot) = self.selected_button_selector().filter(|spot| !browser::focus(spot)) {
             self.pending_focus = Some(spot);

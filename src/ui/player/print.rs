@@ -14,9 +14,9 @@ use crate::chunk::AnyChunk;
 use crate::route::is_framed;
 use crate::settings::Theme;
 use crate::share::SHARE;
-use crate::state::{self, Dialog, Layout};
+use crate::state::{self, Dialog, Layout, PlaybackMsg};
 
-use super::{Player, Redraw};
+use super::Player;
 
 /// Printed width and height of the stage, in CSS pixels. The whole printout must fit into 700 by 960, which suits both
 /// A4 and Letter. The sizes of the stage and the diagram must match the style sheet.
@@ -35,23 +35,24 @@ pub struct MediaLayout {
 }
 
 impl Player {
-    /// Switches to the print layout (`true`) or back. An open dialog is printed unchanged.
-    pub fn set_printing(&mut self, begins: bool) -> Redraw {
+    /// Switches to the print layout (`true`) or back. An open dialog is printed unchanged. Returns whether the page
+    /// has changed.
+    pub fn set_printing(&mut self, begins: bool) -> bool {
         if !begins {
             let screen = self.saved_screen_layout.take().map(|screen| self.swap_layout(screen));
             let tables = std::mem::take(&mut self.panels.is_dialog_open_for_print);
             if tables {
                 self.panels.dialog = None;
             }
-            return if screen.is_some() || tables { Redraw::All } else { Redraw::Nothing };
+            return screen.is_some() || tables;
         }
         // A frame is printed as a part of its host page, in the room that it has there.
         let is_inset = is_framed() && browser::query_selector(".frame-full").is_none();
         if is_inset || self.panels.dialog.is_some() || self.saved_screen_layout.is_some() {
-            return Redraw::Nothing;
+            return false;
         }
-        if self.runs.has_single_side() {
-            self.playback.pause();
+        if self.controller.runs().has_single_side() {
+            self.send(0, PlaybackMsg::Interrupt);
             let paper = MediaLayout {
                 stage_size: PRINTED_STAGE_SIZE,
                 diagram_size: PRINTED_DIAGRAM_SIZE,
@@ -63,7 +64,7 @@ impl Player {
             self.open_dialog(Dialog::Table);
             self.panels.is_dialog_open_for_print = true;
         }
-        Redraw::All
+        true
     }
 
     /// Defers a resize that arrives during printing until the screen layout is restored. Returns whether it consumed
@@ -76,8 +77,7 @@ impl Player {
                 screen.diagram_size = (width, height)
             }
             state::BrowserEvent::Resized => {}
-            state::BrowserEvent::PageHidden(_)
-            | state::BrowserEvent::PanelsLoaded
+            state::BrowserEvent::PanelsLoaded
             | state::BrowserEvent::Print(_)
             | state::BrowserEvent::UpdateUrl => {
                 return false;
@@ -109,7 +109,7 @@ impl Player {
             return html! {};
         }
         let session = self.session(0);
-        let scenario = self.scenario_id.and_then(|id| session.lab().scenario(id));
+        let scenario = self.controller.scenario_id().and_then(|id| session.lab().scenario(id));
         html! {
             <header class="paper-head">
                 <h2>

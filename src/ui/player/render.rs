@@ -2,21 +2,21 @@
 
 use gloo_timers::callback::Timeout;
 
+use faultline_controller::Message;
 use faultline_draw::sequence::SequenceOptions;
 use faultline_sim::{Time, tr};
 
 use crate::chunk::AnyChunk;
-use crate::diagram::window_start;
 use crate::keyboard_nav::anchor_node;
 use crate::route::script_hash;
 use crate::state::{Dialog, Msg, PanelMsg, Selection, Tab};
 use crate::timeline::TimelineState;
 use crate::{browser, crash_report};
 
+use super::Player;
 use super::lazy::INSIDE;
 use super::panel_data::PanelNeeds;
 use super::view::ViewOptions;
-use super::{COMPARE, Player};
 
 /// How much of the page to render after a message.
 #[derive(Clone, Copy, PartialEq)]
@@ -57,8 +57,8 @@ impl Player {
             !browser::prefers_reduced_motion(),
         );
         // A selection or an open question changes the picture, and the controls on it.
-        let is_plain = self.selection_state.selection == Selection::Nothing
-            && self.guidance().is_none_or(|it| !it.conceals_outcome);
+        let is_plain = self.controller.selection().selection == Selection::Nothing
+            && self.controller.guidance().is_none_or(|it| !it.conceals_outcome);
         let interval = match () {
             () if !is_plain && is_moving && !self.shows_nodes(0) => 0.0,
             () if has_ring && self.throttle.is_stale && !flows => RING_RENDER_INTERVAL_MS,
@@ -67,7 +67,7 @@ impl Player {
         if now - self.throttle.animation_rendered_at < interval {
             for side in 0..self.views.len() {
                 if is_plain && is_moving && !self.shows_nodes(side) {
-                    self.views[side].animate(self.runs.sides()[side].session());
+                    self.views[side].animate(self.controller.runs().sides()[side].session());
                 }
             }
             self.paint();
@@ -89,26 +89,27 @@ impl Player {
         if draw == Redraw::Nothing {
             return;
         }
-        if let (Some(progress), Some(session)) =
-            (&mut self.story.progress, self.runs.single_session())
-        {
-            progress.follow(session);
-        }
+        self.send(0, Message::Refresh { is_whole_page: draw == Redraw::All });
         self.update_views();
         if draw == Redraw::All {
             self.update_panels();
         }
-        self.clear_stale_selection();
         self.update_crash_report();
         self.sync_url();
     }
 
     fn update_views(&mut self) {
-        let (alone, span) = (self.runs.has_single_side(), self.playback.diagram_span());
-        self.playback.window_start =
-            window_start(self.runs.clock(), self.playback.window_start, span);
-        let playing = self.playback.is_playing().then_some(self.playback.effective_speed);
-        let differs = |side: usize| self.runs.sides()[side].differs().map(|it| it.time);
+        let (alone, span) = (
+            self.controller.runs().has_single_side(),
+            self.controller.playback().pace.diagram_span(),
+        );
+        let playing = self
+            .controller
+            .playback()
+            .is_playing()
+            .then_some(self.controller.playback().pace.effective_speed);
+        let differs =
+            |side: usize| self.controller.runs().sides()[side].differs().map(|it| it.time);
         let first = (0..self.views.len()).find_map(differs);
         let moments: Vec<Option<Time>> =
             (0..self.views.len()).map(|side| differs(side).or(first)).collect();
@@ -119,29 +120,31 @@ impl Player {
             is_on_paper || self.panels.is_side_panel_open && (is_to_scale || !alone);
         let shows_nodes: Vec<bool> =
             (0..self.views.len()).map(|side| self.shows_nodes(side)).collect();
-        let is_concealed = self.guidance().is_some_and(|guidance| guidance.conceals_outcome);
         let keeps_logs =
-            self.has_lab_page() && self.host.as_ref().is_none_or(|host| host.0.lesson().is_some());
-        let reached_from = anchor_node(self.selection_state.selection);
+            self.has_lab_page() && (self.host.is_none() || self.controller.options().is_exercise);
+        let reached_from = anchor_node(self.controller.selection().selection);
         for ((side, view), differs) in self.views.iter_mut().enumerate().zip(moments) {
-            let from = self.playback.start_positions.get(side).copied().unwrap_or_default();
+            let from =
+                self.controller.playback().start_positions.get(side).copied().unwrap_or_default();
             let moment = ViewOptions {
                 playing: playing.map(|speed| (speed, from)),
-                hovered_step: self.selection_state.hovered_step_in(side),
-                selection: self.selection_state.selection_in(side),
-                is_in_step: self.playback.is_in_step(),
+                hovered_step: self.controller.selection().hovered_step_in(side),
                 keeps_logs,
                 is_only_run: alone,
                 shows_nodes: shows_nodes[side],
-                hides_answer: is_concealed,
-                window: shows_diagram.then_some((self.playback.window_start, span)),
+                window: shows_diagram
+                    .then_some((self.controller.playback().pace.window_start, span)),
                 shows_protocol_names: self.shows_protocol_names,
                 time_markers: differs
                     .map(|time| (time, tr!("first difference").to_string()))
                     .into_iter()
                     .collect(),
             };
-            let session = self.runs.session(side);
+            let display = self.controller.display(side);
+            view.scene = display.scene.clone();
+            view.panel_data.presses = display.presses.clone();
+
+            let session = self.controller.session_for_reading(side);
             view.update(session, moment);
             view.panel_data.sample_metrics(session, &view.scene);
             view.ring.update(view.ring.reaching(reached_from));
@@ -160,75 +163,73 @@ impl Player {
                 sequence: (!self.panels.is_to_scale).then_some(SequenceOptions {
                     folds_routine_rounds: self.panels.folds_routine_rounds,
                     unfolded_step: self.panels.unfolded_step,
-                    selected_node: anchor_node(self.selection_state.selection),
+                    selected_node: anchor_node(self.controller.selection().selection),
                 }),
                 explained_step: self
                     .panels
                     .explained_step
-                    .filter(|_| side == self.selection_state.selected_run),
-                hovered_step: self.selection_state.hovered_step_in(side),
-                is_playing: self.playback.is_playing(),
+                    .filter(|_| side == self.controller.selection().selected_run),
+                hovered_step: self.controller.selection().hovered_step_in(side),
+                is_playing: self.controller.playback().is_playing(),
             };
-            view.panel_data.update(self.runs.session(side), &view.scene);
+            view.panel_data.update(self.controller.session_for_reading(side), &view.scene);
             if INSIDE.is_loaded() {
                 (INSIDE.get().update_open_panels)(
                     &mut view.panel_data,
-                    self.runs.session(side),
+                    self.controller.session_for_reading(side),
                     &wanted,
                 );
             }
         }
-        if !self.playback.is_playing() && self.views.iter().any(|view| view.panel_data.is_searching)
+        if !self.controller.playback().is_playing()
+            && self.views.iter().any(|view| view.panel_data.is_searching)
         {
             let dispatch = self.dispatch(0);
             let continue_search = move || dispatch.emit(Msg::Panel(PanelMsg::ContinueSearch));
             self.panels.log_search_timer = Some(Timeout::new(0, continue_search));
         }
-        if let Some(comparison_state) = &mut self.comparison_state {
-            (COMPARE.get().update_results)(comparison_state, &self.runs);
-        }
-        let last = self.views[0].panel_data.markers.len().saturating_sub(1);
-        self.editing.focused_marker = self.editing.focused_marker.min(last);
         self.clock = self.timeline_clock();
     }
 
     pub fn timeline_clock(&mut self) -> TimelineState {
-        let (can_undo, can_redo) = (self.runs.can_undo(), self.runs.can_redo());
-        let playing = self.playback.is_playing();
+        let (can_undo, can_redo) =
+            (self.controller.runs().can_undo(), self.controller.runs().can_redo());
+        let playing = self.controller.playback().is_playing();
+        let session = self.session(0);
         let events =
-            self.runs.single_session().map(|session| (session.position(), session.end().0));
+            self.controller.runs().has_single_side().then(|| (session.position(), session.end().0));
         let last = events.filter(|_| !playing).and_then(|(position, _)| {
-            let session = self.runs.session(0);
+            let session = self.controller.session_for_reading(0);
             let step = session.step_at(position.checked_sub(1)?)?;
             Some(session.sentence(&step))
         });
         TimelineState {
-            time: self.runs.clock(),
-            simulated_until: self.runs.end(),
+            time: self.controller.runs().clock(),
+            simulated_until: self.controller.runs().end(),
             position_and_step_count: events,
             last_event: last.unwrap_or_default().into(),
             can_undo,
             can_redo,
-            has_user_faults: self.can_edit_past() && self.session(0).has_own_faults(),
+            has_user_faults: self.controller.can_edit_past() && self.session(0).has_own_faults(),
         }
     }
 
     /// Updates the animations between two events.
     pub fn paint(&self) {
         for view in &self.views {
-            view.paint(self.runs.clock(), self.playback.is_playing());
+            view.paint(self.controller.runs().clock(), self.controller.playback().is_playing());
         }
     }
 
     /// Updates the crash report: the scripts of all runs, and a link to the selected run.
     fn update_crash_report(&mut self) {
-        let sides = self.runs.sides();
+        let sides = self.controller.runs().sides();
         let written: Vec<_> = sides
             .iter()
             .map(|side| (side.session().run_id().0, side.session().inputs().len()))
-            .chain([(self.selection_state.selected_run as u32, 0)])
+            .chain([(self.controller.selection().selected_run as u32, 0)])
             .collect();
-        let shown = sides[self.selection_state.selected_run].session();
+        let shown = sides[self.controller.selection().selected_run].session();
         if self.throttle.reported_runs != written {
             self.throttle.reported_runs = written;
             let scripts: Vec<String> =
@@ -236,7 +237,10 @@ impl Player {
             crash_report::record_report(Some(crash_report::CrashReport {
                 event_index: shown.position(),
                 seed: shown.setup().seed,
-                url_hash: script_hash(shown.lab(), &scripts[self.selection_state.selected_run]),
+                url_hash: script_hash(
+                    shown.lab(),
+                    &scripts[self.controller.selection().selected_run],
+                ),
                 script: scripts.join("\n"),
             }));
         }

@@ -11,7 +11,7 @@ use yew::prelude::Callback;
 use crate::chunk::{AUTOFOCUS_SELECTOR, AnyChunk};
 use crate::settings::Settings;
 use crate::share::SHARE;
-use crate::state::{BrowserEvent, Layout, Msg, NotifyMsg, Tab};
+use crate::state::{BrowserEvent, Layout, Msg, NotifyMsg, PlaybackMsg, Tab};
 use crate::{browser, import};
 
 use super::lazy::INSIDE;
@@ -73,9 +73,9 @@ impl WindowState {
 }
 
 impl Player {
-    pub fn handle_browser_event(&mut self, side: usize, msg: BrowserEvent) -> Redraw {
+    pub fn handle_browser_event(&mut self, side: usize, msg: BrowserEvent) {
         if self.defer_resize_while_printing(&msg) {
-            return Redraw::Nothing;
+            return;
         }
         let changed = match msg {
             BrowserEvent::StageResized(width, height) => {
@@ -92,15 +92,15 @@ impl Player {
                 self.pending_focus = self.panels.dialog.map(|_| AUTOFOCUS_SELECTOR.to_string());
                 true
             }
-            BrowserEvent::PageHidden(true) => return self.pause_for_hidden_page(),
-            BrowserEvent::PageHidden(false) => false,
-            BrowserEvent::Print(begins) => return self.set_printing(begins),
+            BrowserEvent::Print(begins) => self.set_printing(begins),
             BrowserEvent::UpdateUrl => {
                 self.write_url();
                 false
             }
         };
-        if changed { Redraw::All } else { Redraw::Nothing }
+        if changed {
+            self.redraw = Redraw::All;
+        }
     }
 }
 
@@ -124,8 +124,10 @@ fn create_listeners(
     let printed = dispatch.clone();
     let character_keys = character_keys.clone();
     let listeners = [
-        browser::on_visibility_change(move |is| {
-            hidden.emit(Msg::Browser(BrowserEvent::PageHidden(is)))
+        browser::on_visibility_change(move |is_hidden| {
+            if is_hidden {
+                hidden.emit(PlaybackMsg::PageHidden.into());
+            }
         }),
         browser::on_resize(move || resized.emit(Msg::Browser(BrowserEvent::Resized))),
         browser::on_keydown(move |event| {

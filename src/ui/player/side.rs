@@ -22,8 +22,7 @@ impl Player {
         let tab = self.panels.tab;
         let tabs: Vec<_> = Tab::ALL.into_iter().filter(|tab| self.has_tab(*tab)).collect();
         let event_button = |to: Move, class: &'static str, icon: Icon, label: &str| {
-            let onclick =
-                self.dispatch(0).reform(move |_| Msg::Playback(PlaybackMsg::Navigate(to)));
+            let onclick = self.dispatch(0).reform(move |_| Msg::from(PlaybackMsg::Navigate(to)));
             html! { <button type="button" class={classes!("button", "small", "quiet", class)} {onclick}>{ icon.html() }{ label }</button> }
         };
         html! {
@@ -75,8 +74,11 @@ impl Player {
     /// Renders the open panel for one run.
     pub fn render_open_panel(&self, side: usize) -> Html {
         let (dispatch, session) = (self.dispatch(side), self.session(side));
-        let (data, selection, lab) =
-            (&self.views[side].panel_data, self.selection_state.selection_in(side), session.lab());
+        let (data, selection, lab) = (
+            &self.views[side].panel_data,
+            self.controller.selection().selection_in(side),
+            session.lab(),
+        );
         let scene = data.scene.clone();
         match self.panels.tab {
             Tab::Diagram => self.messages_panel(),
@@ -86,7 +88,7 @@ impl Player {
             Tab::Inspector => html! {
                 <Overview
                     {scene}
-                    details={self.views[side].headline.more.clone()}
+                    details={self.controller.display(side).headline.get().more.clone()}
                     history={data.client_history.clone()}
                     {lab}
                     {dispatch}
@@ -115,7 +117,7 @@ impl Player {
                     filter={self.panels.log_filter.clone()}
                     searching={data.is_searching}
                     nodes={scene.nodes.iter().map(|node| node.id).collect::<Vec<_>>()}
-                    highlighted_step={self.selection_state.hovered_step_in(side)}
+                    highlighted_step={self.controller.selection().hovered_step_in(side)}
                     event={data.event.clone()}
                     {dispatch}
                 />

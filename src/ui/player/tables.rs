@@ -2,6 +2,7 @@
 
 use yew::prelude::{Html, MouseEvent, classes, html};
 
+use faultline_controller::ComparisonState;
 use faultline_play_core::Chip;
 use faultline_play_core::analysis::compare::{AspectRow, Figure, Kind, Measured, MeasuredRun};
 use faultline_play_core::explain::words::format_clock;
@@ -13,14 +14,13 @@ use crate::state::{ComparisonMsg, Msg, PlaybackMsg};
 use crate::widgets::render_prose;
 
 use super::Player;
-use super::comparison::ComparisonState;
 
 /// Maximum number of actions shown per run.
 const MAX_ACTIONS_PER_RUN: usize = 40;
 
 impl Player {
     pub fn render_comparison_tables(&self, comparison_state: &ComparisonState) -> Html {
-        let until = tr!("Up to {time}", time = format_clock(self.runs.clock()));
+        let until = tr!("Up to {time}", time = format_clock(self.controller.runs().clock()));
         html! {
             <div class="compare-tables" id="region-tables" tabindex="-1">
                 { self.metrics_table(tr!("Metrics"), &until, &comparison_state.metrics) }
@@ -38,7 +38,7 @@ impl Player {
                 <div class="scroll" tabindex="0" role="region" aria-label={title}><table class="table">
                     <thead><tr>
                         <th scope="col">{ "" }<span class="unseen">{ tr!("Name") }</span></th>
-                        <>{ for self.runs.sides().iter().map(|side| html! { <th scope="col">{ &side.name }</th> }) }</>
+                        <>{ for self.controller.runs().sides().iter().map(|side| html! { <th scope="col">{ &side.name }</th> }) }</>
                     </tr></thead>
                     <tbody>{ for figures.iter().map(metric_row) }</tbody>
                 </table></div>
@@ -48,7 +48,7 @@ impl Player {
 
     /// Renders each run's actions. The actions can be edited only on the lab page.
     fn render_scripts(&self) -> Html {
-        let sides = self.runs.sides().iter().zip(&self.views);
+        let sides = self.controller.runs().sides().iter().zip(&self.views);
         html! {
             <section class="stack compare-table" aria-label={tr!("Script")}>
                 <h2>{ tr!("Script") }<span class="soft small">{ " " }{ tr!("The actions in each run, with their times") }</span></h2>
@@ -67,7 +67,7 @@ impl Player {
     fn render_action_button(&self, chip: &Chip) -> Html {
         let time = chip.time;
         let onclick =
-            self.dispatch(0).reform(move |_: MouseEvent| Msg::Playback(PlaybackMsg::ToTime(time)));
+            self.dispatch(0).reform(move |_: MouseEvent| Msg::from(PlaybackMsg::ToTime(time)));
         let class = classes!(
             "act-chip",
             chip.ahead.then_some("ahead"),
@@ -87,7 +87,7 @@ impl Player {
     // ---- the measured table ----
 
     fn measured_table(&self, comparison_state: &ComparisonState) -> Html {
-        let Kind::Labs(pair) = self.runs.kind else { return html! {} };
+        let Kind::Labs(pair) = self.controller.runs().kind else { return html! {} };
         if pair.table.is_empty() {
             return html! {};
         }
@@ -106,7 +106,7 @@ impl Player {
                     }
                 </div>
                 if let Some(sweep) = &comparison_state.sweep {
-                    { render_aspect_table(self.runs.sides().iter().map(|side| side.name.as_str()), &sweep.table()) }
+                    { render_aspect_table(self.controller.runs().sides().iter().map(|side| side.name.as_str()), &sweep.table()) }
                 }
             </section>
         }

@@ -14,7 +14,7 @@ use super::Player;
 
 impl Player {
     pub fn render_timeline(&self) -> Html {
-        let runs = || self.runs.sides().iter().zip(&self.views).enumerate();
+        let runs = || self.controller.runs().sides().iter().zip(&self.views).enumerate();
         let chains = runs().map(|(side, (run, view))| {
             let (lab, scene) = (run.session().lab(), &view.scene);
             let props = ChainProps::new(
@@ -39,25 +39,25 @@ impl Player {
                 </section>
                 <section class="playback" id="region-transport" tabindex="-1" aria-label={tr!("Timeline")}>
                     <Transport
-                        is_playing={self.playback.is_playing() && !self.playback.is_in_step()}
-                        is_over={self.excerpt().is_some_and(|[.., end]| self.runs.clock() >= end)}
-                        is_preparing={self.is_preparing()}
+                        is_playing={self.controller.playback().is_playing() && !self.controller.playback().is_in_step()}
+                        is_over={self.controller.options().excerpt.is_some_and(|[.., end]| self.controller.runs().clock() >= end)}
+                        is_preparing={self.controller.is_preparing()}
                         is_at_start={self.clock.position_and_step_count.is_some_and(|(position, _)| position == 0)}
                         dispatch={self.dispatch(0)}
                     />
-                    if self.plays_by_move() {
+                    if self.controller.plays_by_move() {
                         { self.with_lazy_views(|views| (views.move_track)(self)) }
                     } else {
                         <Track scale={self.timeline_scale()} clock={self.clock.clone()} bands={bands.collect::<Vec<_>>()}
-                            moments={self.ticks().map(|it| it.1.clone()).unwrap_or_default()} markers={self.timeline_markers()} dispatch={self.dispatch(0)} />
+                            moments={self.controller.ticks().map(|it| it.1.clone()).unwrap_or_default()} markers={self.timeline_markers()} dispatch={self.dispatch(0)} />
                         if let Some(button) = self.render_story_button() {
                             { button }
                         } else {
                             <SpeedMenu
-                                speed={self.playback.speed}
-                                pace={self.pace()}
-                                is_automatic={self.has_automatic_speed()}
-                                zooms_to_playhead={self.playback.zooms_to_playhead}
+                                speed={self.controller.playback().pace.speed}
+                                pace={self.controller.pace()}
+                                is_automatic={self.controller.has_automatic_speed()}
+                                zooms_to_playhead={self.controller.playback().zooms_to_playhead}
                                 dispatch={self.dispatch(0)}
                             />
                         }
@@ -67,32 +67,24 @@ impl Player {
         }
     }
 
-    /// Returns the current moment and those around it, while the user is stepping.
-    fn ticks(&self) -> Option<&(Time, Vec<Time>)> {
-        self.playback
-            .ticks
-            .as_ref()
-            .filter(|_| self.playback.is_in_step() || self.views[0].is_at_moment())
-    }
-
     /// Returns the time range that the timeline shows.
     pub fn timeline_scale(&self) -> TimeScale {
-        let (now, span) = (self.clock.time, self.playback.diagram_span());
-        if self.playback.zooms_to_playhead {
+        let (now, span) = (self.clock.time, self.controller.playback().pace.diagram_span());
+        if self.controller.playback().zooms_to_playhead {
             // Advance a full page at a time: a continuously scrolling scale would be unreadable.
             let from = Time(now.0 / span.us() * span.us());
             return TimeScale { from, to: from + span };
         }
-        let compared = self
-            .comparison_state
-            .as_ref()
-            .map(|_| self.clock.simulated_until)
-            .or(self.excerpt().map(|[.., end]| end));
+        let compared = self.controller.comparison().map(|_| self.clock.simulated_until).or(self
+            .controller
+            .options()
+            .excerpt
+            .map(|[.., end]| end));
         let whole = TimeScale::for_run(
             self.clock.simulated_until,
-            compared.or(self.playback.scenario_rhythm.as_ref().map(Rhythm::end)),
+            compared.or(self.controller.playback().pace.scenario_rhythm.as_ref().map(Rhythm::end)),
         );
-        self.ticks().map_or(whole, |(moment, others)| whole.separating(*moment, others))
+        self.controller.ticks().map_or(whole, |(moment, others)| whole.separating(*moment, others))
     }
 
     pub fn timeline_markers(&self) -> Markers {
@@ -100,7 +92,9 @@ impl Player {
         // Hide the scenario's upcoming actions once the user has performed an action, because the run may then deviate
         // from the scenario.
         let planned = self
-            .playback
+            .controller
+            .playback()
+            .pace
             .scenario_rhythm
             .iter()
             .filter(|_| session.is_untouched())
@@ -115,15 +109,15 @@ impl Player {
             chips: if marks.is_empty() {
                 self.views[0].panel_data.markers.clone()
             } else {
-                crate::shared::Shared::new(Vec::new())
+                faultline_controller::Shared::new(Vec::new())
             },
             presses: self.views[0].panel_data.presses.clone(),
             faults: self.views[0].panel_data.faults.clone(),
             upcoming: if marks.is_empty() { upcoming.collect() } else { marks },
-            focused_index: self.editing.focused_marker,
-            is_focus_chosen: self.editing.is_marker_chosen,
-            drag: self.editing.drag,
-            can_drag: self.can_edit_past(),
+            focused_index: self.controller.markers().focused,
+            is_focus_chosen: self.controller.markers().is_focus_chosen,
+            drag: self.controller.markers().drag,
+            can_drag: self.controller.can_edit_past(),
             dispatch: self.dispatch(0),
         }
     }

@@ -5,6 +5,7 @@
 use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 
+use faultline_controller::STORY_PARAM;
 use faultline_play_core::Session;
 use faultline_play_core::analysis::compare::Side;
 use faultline_play_core::share::link::{Link, Look, opened_at};
@@ -12,7 +13,6 @@ use faultline_sim::StepIndex;
 
 use crate::browser;
 use crate::chunk::AnyChunk;
-use crate::route::STORY_PARAM;
 use crate::settings::Theme;
 use crate::share::SHARE;
 use crate::state::{BrowserEvent, Msg};
@@ -87,11 +87,11 @@ impl UrlState {
 impl Player {
     /// Schedules a URL update if the runs have changed. Does nothing if a host controls the player.
     pub fn sync_url(&mut self) {
-        if self.host.is_some() || self.is_preparing() {
+        if self.host.is_some() || self.controller.is_preparing() {
             return;
         }
         let encoded: Vec<RunSummary> =
-            self.runs.sides().iter().map(RunSummary::from_side).collect();
+            self.controller.runs().sides().iter().map(RunSummary::from_side).collect();
         if encoded == self.url_state.encoded_runs {
             return;
         }
@@ -102,13 +102,13 @@ impl Player {
                 .any(|(new, old)| (new.run, new.action_count) != (old.run, old.action_count));
         // During playback, keep the initial URL as long as the user has performed no action, so that a copy of the URL
         // also starts playing when it is opened.
-        if self.playback.is_playing()
+        if self.controller.playback().is_playing()
             && self.url_state.initial_hash.is_some()
             && self.session(0).is_untouched()
         {
             return;
         }
-        let wait = match (acted, self.playback.is_playing()) {
+        let wait = match (acted, self.controller.playback().is_playing()) {
             (true, false) => DELAY_AFTER_ACTION_MS,
             (true, true) | (false, false) => DELAY_AFTER_SEEK_MS,
             (false, true) => DELAY_WHILE_PLAYING_MS,
@@ -133,18 +133,20 @@ impl Player {
             browser::replace_hash(&hash);
             self.url_state.own_hash = browser::hash();
             self.url_state.encoded_runs =
-                self.runs.sides().iter().map(RunSummary::from_side).collect();
+                self.controller.runs().sides().iter().map(RunSummary::from_side).collect();
             self.url_state.last_update_ms = browser::now_ms() - begun;
         }
     }
 
     /// Returns the hash that reproduces the current state, or `None` while the share chunk is still loading.
     fn current_url_hash(&self) -> Option<String> {
-        let [side] = self.runs.sides() else { return Some((COMPARE.get().route)(self)) };
+        let [side] = self.controller.runs().sides() else {
+            return Some((COMPARE.get().route)(self));
+        };
         let session = side.session();
-        let story = self.story.progress.as_ref().filter(|_| self.story.has_bar);
+        let story = self.controller.story_with_bar();
         if let (Some(opened), true) = (&self.url_state.initial_hash, session.is_untouched()) {
-            if session.position() == self.playback.initial_position.0 {
+            if session.position() == self.controller.playback().initial_position.0 {
                 return Some(opened.clone());
             } else if story.is_none() {
                 return Some(opened_at(opened, session.position()));

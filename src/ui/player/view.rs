@@ -6,20 +6,19 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::{Callback, NodeRef};
 
+use faultline_controller::{Controller, Shared};
 use faultline_draw::stage::{ClickAction, Picture, fit_to_area_with_names};
 use faultline_draw::{Diagram, DiagramReader, Flow, Ring, streams};
 use faultline_kit::Lab;
-use faultline_play_core::explain::headline::{CheckedHeadline, HeadlinePacer, leader};
-use faultline_play_core::explain::moments::{Moment, Moments};
-use faultline_play_core::{RunId, Session};
-use faultline_sim::{Cause, Input, NodeId, Scene, Span, Step, StepIndex, Time, tr};
+use faultline_play_core::Session;
+use faultline_play_core::explain::headline::leader;
+use faultline_sim::{Cause, Input, NodeId, Scene, Span, Step, StepIndex, Time};
 
 use crate::browser::{self, SizeObserver};
 use crate::diagram::frame_updater;
 use crate::pictures::{MarkLayer, move_message_buttons};
-use crate::shared::Shared;
 use crate::stage::Painter;
-use crate::state::{BrowserEvent, Msg, SPEEDS, Selection};
+use crate::state::{BrowserEvent, Msg, SPEEDS};
 
 use super::panel_data::PanelData;
 
@@ -42,12 +41,6 @@ pub struct RunView {
     /// The lab-specific stage, if there is one.
     pub picture: Option<Shared<Picture>>,
     pub marks: MarkLayer,
-    /// The sentence above the stage.
-    pub headline: Shared<CheckedHeadline>,
-    headline_pacer: HeadlinePacer,
-    pub moments: Moments,
-    /// The moment at which the latest move has stopped, with its run and position.
-    moment: Option<(RunId, StepIndex, Moment)>,
     pub count: faultline_sim::UserCount,
     /// The steps whose traces are still visible.
     pub traced_steps: Shared<Vec<Rc<Step>>>,
@@ -72,19 +65,14 @@ pub struct RunView {
 pub struct ViewOptions {
     /// The speed, as an index into [`SPEEDS`], and the position at which playback started. `None` while paused.
     pub playing: Option<(usize, StepIndex)>,
-    /// Whether a step is being animated. The headline then waits for its end.
-    pub is_in_step: bool,
     /// Whether a narrow ring shows the logs too.
     pub keeps_logs: bool,
     /// The step under the pointer.
     pub hovered_step: Option<StepIndex>,
-    pub selection: Selection,
     /// Whether this is the only run, and not part of a comparison.
     pub is_only_run: bool,
     /// Whether the stage shows the ring of nodes instead of the lab-specific picture. The ring needs the recent steps.
     pub shows_nodes: bool,
-    /// Whether a lesson's question is open. If so, the headline and the stage must not reveal the answer.
-    pub hides_answer: bool,
     /// Start and length of the to-scale diagram's time window, if that diagram is visible.
     pub window: Option<(Time, Span)>,
     /// Whether messages are labelled with their protocol names.
@@ -94,6 +82,10 @@ pub struct ViewOptions {
 }
 
 impl RunView {
+    pub fn of_each(controller: &Controller) -> Vec<RunView> {
+        controller.runs().sides().iter().map(|side| RunView::new(side.session())).collect()
+    }
+
     pub fn new(session: &Session) -> RunView {
         let scene = Shared::new(session.scene());
         let empty = Diagram::new(Time::ZERO, Time(1), &scene, &[], &BTreeMap::new());
@@ -105,7 +97,6 @@ impl RunView {
             picture: None,
             marks: MarkLayer::new(),
             count: session.run().user_count(),
-            headline: Shared::new(CheckedHeadline::of(session.lab(), session.run(), &scene)),
             scene,
             traced_steps: Shared::new(Vec::new()),
             flows: None,
@@ -117,42 +108,16 @@ impl RunView {
             measured: (false, false),
             painter: Painter::default(),
             size_observers: [None, None],
-            headline_pacer: HeadlinePacer::default(),
-            moments: Moments::default(),
-            moment: None,
         }
     }
 
-    /// Rebuilds the stage and the diagram. Unchanged values keep their `Shared` pointer, so they do not re-render.
+    /// Rebuilds the stage and the diagram from `scene`, which must be current. Unchanged values keep their `Shared`
+    /// pointer, so they do not re-render.
     pub fn update(&mut self, session: &mut Session, options: ViewOptions) {
-        let mut scene = session.scene();
-        if options.hides_answer {
-            scene.conceal();
-        }
-        if let Selection::Link(from, to) = options.selection {
-            scene.stage.add_edge_labels(from, to, session.run().edge_labels(from, to));
-        }
-        if let Selection::Node(node) = options.selection {
-            scene.select_in_drawing(node);
-        }
-        self.scene.update(scene);
         // The fault chain and the served count follow every render, so that they never contradict the stage.
         self.count = session.run().user_count();
         self.panel_data.update_faults(session, &self.scene);
         self.update_ring(options.shows_protocol_names, options.keeps_logs);
-        let here = (session.run_id(), session.position(), session.clock());
-        self.moment.take_if(|(run, position, it)| (*run, *position, it.time) != here);
-        match options.hides_answer {
-            true => self.headline.update(CheckedHeadline::notice(
-                "predict",
-                tr!("The run is paused, so make your prediction."),
-            )),
-            false if options.is_in_step => {}
-            false if let Some((.., moment)) = &self.moment => {
-                self.headline.update(moment.headline.clone())
-            }
-            false => self.update_headline(session, options.playing.is_some()),
-        }
         self.update_picture(session.lab(), options.playing.is_some(), &|input| {
             session.permits(input)
         });
@@ -187,28 +152,6 @@ impl RunView {
     /// Updates the traces on a figure's ring. `speed` is an index into [`SPEEDS`].
     pub fn show_traces(&mut self, session: &mut Session, speed: usize) {
         self.traced_steps.update(playback_traces(session, speed, &mut self.flows));
-    }
-
-    pub fn update_headline(&mut self, session: &Session, is_playing: bool) {
-        if !is_playing {
-            self.headline_pacer.reset();
-        }
-        let candidates = CheckedHeadline::candidates(session.lab(), session.run(), &self.scene);
-        self.headline.update(self.headline_pacer.choose(&candidates, browser::now_ms()).clone());
-    }
-
-    /// Makes a moment's sentence the headline for as long as the session stays where it is.
-    pub fn show_moment(&mut self, session: &Session, moment: Option<Moment>) {
-        self.moment = moment.map(|it| (session.run_id(), session.position(), it));
-    }
-
-    pub fn is_at_moment(&self) -> bool {
-        self.moment.is_some()
-    }
-
-    /// Lets the next headline appear immediately, in response to an action.
-    pub fn allow_next_headline(&mut self) {
-        self.headline_pacer.reset();
     }
 
     fn update_ring(&mut self, protocol_names: bool, keeps_logs: bool) {

@@ -160,7 +160,7 @@ impl Component for Editor {
                 watchdog::set_running(Some(&self.text));
                 self.codemirror.iter().for_each(CodeMirror::save_view_state);
                 (self.tab, self.has_crashed, self.shown_marks) = (Tab::Code, false, None);
-                dispatch.emit(Msg::Edit(Edit::SetProgram(self.text.clone())));
+                dispatch.emit(Msg::from(Edit::SetProgram(self.text.clone())));
             }
             EditorMsg::Revert => {
                 self.replace_text(setup, setup.program().unwrap_or_default().to_string())

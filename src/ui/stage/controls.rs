@@ -8,6 +8,7 @@ use yew::prelude::{
     AttrValue, Callback, FocusEvent, Html, MouseEvent, Properties, classes, component, html,
 };
 
+use faultline_controller::Shared;
 use faultline_draw::{Point, Ring, RingLink, Traffic};
 use faultline_kit::Lab;
 use faultline_play_core::explain::words::{describe_link, flight_name};
@@ -17,7 +18,6 @@ use faultline_sim::{Condition, Input, MsgId, NodeId, Scene, tr};
 
 use crate::keys::Command;
 use crate::number::decimal;
-use crate::shared::Shared;
 use crate::state::{Edit, Msg, PartitionEdit, Selection, SelectionMsg};
 use crate::text::DELIVERY_TIP;
 
@@ -160,7 +160,7 @@ fn kill_or_restart_button(context: &ButtonContext, view: &NodeViewData) -> Html 
     };
     let onclick = context
         .dispatch
-        .reform(move |_: MouseEvent| Msg::Edit(Edit::ApplyInputs(vec![input.clone()])));
+        .reform(move |_: MouseEvent| Msg::from(Edit::ApplyInputs(vec![input.clone()])));
     let style = format!(
         "{};--size:{}px",
         position_style(view.position),
@@ -208,7 +208,7 @@ fn StageButton(props: &StageButtonProps) -> Html {
     let target = props.target;
     // Tabbing through the stage must not select anything, because a selection replaces the dock's buttons.
     let onfocus = (!props.is_tab_stop && props.delivery.is_none() || props.selected).then(|| {
-        props.dispatch.reform(move |_: FocusEvent| Msg::Selection(SelectionMsg::Select(target)))
+        props.dispatch.reform(move |_: FocusEvent| Msg::from(SelectionMsg::Select(target)))
     });
     html! {
         <button type="button" class={classes!("spot", kind)} ~style={props.style()}
@@ -232,12 +232,12 @@ impl StageButtonProps {
         let (target, already, node_to_regroup) = (self.target, self.selected, self.node_to_regroup);
         let delivery = self.delivery;
         self.dispatch.reform(move |event: MouseEvent| match node_to_regroup {
-            Some(node) => Msg::Edit(Edit::Partition(PartitionEdit::MoveToNextGroup(node))),
+            Some(node) => Msg::from(Edit::Partition(PartitionEdit::MoveToNextGroup(node))),
             // A click event triggered by the keyboard has a `detail` of 0. Pressing Enter on an item that is already
             // selected moves the focus to the item's actions.
             None if already && event.detail() == 0 => Msg::Key(Command::FocusActions),
-            None if let Some(id) = delivery => Msg::Edit(Edit::ApplyInputs(vec![Input::Hurry(id)])),
-            None => Msg::Selection(SelectionMsg::Select(target)),
+            None if let Some(id) = delivery => Msg::from(Edit::ApplyInputs(vec![Input::Hurry(id)])),
+            None => Msg::from(SelectionMsg::Select(target)),
         })
     }
 }

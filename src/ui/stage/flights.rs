@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::{Html, Properties, classes, component, html};
 
+use faultline_controller::Shared;
 use faultline_draw::{
     Amount, Flow, LABEL_FONT_SIZE, Label, Pill, Point, Ring, SingleMessage, Traffic, arrival_label,
     label_at, label_rect, loss_label_and_fraction, loss_position, message_path, stage_label,
@@ -13,7 +14,6 @@ use faultline_sim::view::Envelope;
 use faultline_sim::{MsgId, Step, Topic};
 
 use crate::number::px;
-use crate::shared::Shared;
 use crate::widgets::Icon;
 
 use super::nodes::icon_badge;

@@ -2,12 +2,12 @@
 
 use yew::prelude::{Html, Properties, classes, component, html};
 
+use faultline_controller::Shared;
 use faultline_draw::{LOG_COLUMNS, LogCell, LogRow, Rect, log_rows};
 use faultline_play_core::explain::words::SceneExt;
 use faultline_sim::{Scene, tr};
 
 use crate::number::px;
-use crate::shared::Shared;
 
 /// Height of the heading, in pixels at the default text size.
 const HEADING_HEIGHT: f64 = 54.0;

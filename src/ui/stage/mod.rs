@@ -17,6 +17,7 @@ use yew::prelude::{AttrValue, Callback, Html, MouseEvent, NodeRef, Properties, c
 
 use crate::browser;
 
+use faultline_controller::Shared;
 use faultline_course::lesson::Spotlight;
 use faultline_draw::{
     Detail, Flow, NodeCard, Ring, Traffic, caption_with_names, label_of_node, traffic,
@@ -27,7 +28,6 @@ use faultline_sim::view::SceneNode;
 use faultline_sim::{Condition, Look, NodeId, Scene, Step, tr};
 
 use super::number::{decimal, px};
-use super::shared::Shared;
 use super::state::{Msg, PartitionDraft, Selection, SelectionMsg, with_run_name};
 
 use controls::{ButtonContext, LinkButtons, MessageButtons, NodeButtons};
@@ -108,7 +108,7 @@ pub fn RingStage(props: &RingStageProps) -> Html {
     let player = dispatch.clone();
     let onclick = Callback::from(move |event: MouseEvent| {
         if !browser::is_on_button(&event) {
-            player.emit(Msg::Selection(SelectionMsg::Select(Selection::Nothing)));
+            player.emit(Msg::from(SelectionMsg::Select(Selection::Nothing)));
         }
     });
     html! {

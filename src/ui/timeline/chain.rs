@@ -68,7 +68,7 @@ impl ChainProps {
         &Occurrence { time, step, ref text, .. }: &Occurrence,
     ) -> Html {
         let seek = self.dispatch.reform(move |_: MouseEvent| {
-            Msg::Playback(step.map_or(PlaybackMsg::ToTime(time), |it| PlaybackMsg::ToStep(it + 1)))
+            Msg::from(step.map_or(PlaybackMsg::ToTime(time), |it| PlaybackMsg::ToStep(it + 1)))
         });
         let event = if text.is_empty() { translate(stage.word()) } else { text };
         MenuItem::new(Icon::Arrow, tr!("At {time}: {event}", time = format_clock(time)))

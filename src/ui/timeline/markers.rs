@@ -3,6 +3,7 @@
 
 use yew::prelude::{Callback, FocusEvent, Html, MouseEvent, PointerEvent, classes, html};
 
+use faultline_controller::{Shared, join_phrases};
 use faultline_draw::stage::text_metrics;
 use faultline_draw::timeline::{ActionEffect, TimeScale, group_overlapping};
 use faultline_kit::Lab;
@@ -16,9 +17,7 @@ use faultline_sim::{Scene, Time, tr};
 
 use crate::browser;
 use crate::number::px;
-use crate::shared::Shared;
-use crate::state::{ChipMsg, Edit, Msg};
-use crate::text::join_phrases;
+use crate::state::{MarkerMsg, Msg};
 use crate::widgets::Icon;
 use crate::widgets::{filter_map_callback, render_fault_number};
 
@@ -196,24 +195,24 @@ impl Markers {
             number.map(|it| text.as_ref().map_or(it.to_string(), |text| format!("{it} {text}")));
         let name = accessible_name(&placed.label(self.lab), chip, placed.time);
         let name = join_phrases(&[&name, &visible.unwrap_or_default()]);
-        let edit = self.dispatch.reform(|msg| Msg::Edit(Edit::Chip(msg)));
+        let edit = self.dispatch.reform(Msg::from);
         let onpointerdown = edit.reform(move |event: PointerEvent| {
             browser::capture_pointer(&event);
-            ChipMsg::Press(index, event.client_x())
+            MarkerMsg::Press(index, event.client_x())
         });
         let (per_pixel, can_drag) =
             (scale.to.since(scale.from).us() as f64 / width.max(1.0), self.can_drag);
         let onpointermove = filter_map_callback(&edit, move |event: PointerEvent| {
             (can_drag && event.buttons() & 1 == 1)
-                .then(|| ChipMsg::Drag(event.client_x(), per_pixel))
+                .then(|| MarkerMsg::Drag(event.client_x(), per_pixel))
         });
-        let drop = edit.reform(|_: PointerEvent| ChipMsg::Release);
+        let drop = edit.reform(|_: PointerEvent| MarkerMsg::Release);
         html! {
             <button type="button" class={classes!(class, chip.ahead.then_some("ahead"), chip.refused.as_ref().map(|_| "refused"))}
                 data-chip={index.to_string()} data-step={chip.step.map(|step| step.to_string())}
                 aria-label={name.clone()} title={fault.map_or(name, |it| it.label(self.lab))} tabindex={if is_tab_stop { "0" } else { "-1" }}
-                onclick={edit.reform(move |_: MouseEvent| ChipMsg::Click(index))}
-                onfocus={edit.reform(move |_: FocusEvent| ChipMsg::Focus(index))}
+                onclick={edit.reform(move |_: MouseEvent| MarkerMsg::Click(index))}
+                onfocus={edit.reform(move |_: FocusEvent| MarkerMsg::Focus(index))}
                 {onpointerdown} {onpointermove} onpointerup={drop.clone()} onpointercancel={drop}>
                 { fault.map_or_else(|| icon.html(), render_fault_number) }{ " " }{ text }
                 if is_wide && self.can_drag {

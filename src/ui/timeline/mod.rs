@@ -53,9 +53,9 @@ pub struct TransportProps {
 /// The "Play", "Back" and "Step" buttons.
 #[component]
 pub fn Transport(props: &TransportProps) -> Html {
-    let toggle = props.dispatch.reform(|_: MouseEvent| Msg::Playback(PlaybackMsg::Toggle));
+    let toggle = props.dispatch.reform(|_: MouseEvent| Msg::from(PlaybackMsg::Toggle));
     let go = |to: Direction| {
-        props.dispatch.reform(move |_: MouseEvent| Msg::Playback(PlaybackMsg::Step(to)))
+        props.dispatch.reform(move |_: MouseEvent| Msg::from(PlaybackMsg::Step(to)))
     };
     let (icon, word) = if props.is_playing {
         (Icon::Pause, tr!("Pause"))
@@ -81,7 +81,7 @@ pub fn Transport(props: &TransportProps) -> Html {
 
 /// Returns the Undo button.
 pub fn undo_button(can_undo: bool, dispatch: &Callback<Msg>) -> Html {
-    let onclick = dispatch.reform(|_: MouseEvent| Msg::Edit(Edit::Undo));
+    let onclick = dispatch.reform(|_: MouseEvent| Msg::from(Edit::Undo));
     html! {
         <button type="button" class="button quiet small undo" disabled={!can_undo} {onclick}>
             { Icon::Undo.html() }{ tr!("Undo") }

@@ -51,7 +51,7 @@ pub fn MoveTrack(props: &MoveTrackProps) -> Html {
             let number = browser::target_value(&event).parse().unwrap_or_default();
             // The slider spans the whole scale. Rendering puts it back if it has passed the last move.
             render.force_update();
-            Msg::Playback(PlaybackMsg::Seek(scale.time_of(number)))
+            Msg::from(PlaybackMsg::Seek(scale.time_of(number)))
         }
     });
     html! {

@@ -18,11 +18,11 @@ pub fn render_playhead(clock: &TimelineState, label: Html, dispatch: &Callback<M
     let on = |is_possible: bool, msg: fn() -> Msg| {
         is_possible.then(|| dispatch.reform(move |_: MouseEvent| msg()))
     };
-    let onopen = dispatch.reform(|()| Msg::Playback(PlaybackMsg::SetPlaying(false)));
+    let onopen = dispatch.reform(|()| Msg::from(PlaybackMsg::SetPlaying(false)));
     let onsubmit = dispatch.reform(|event: SubmitEvent| {
         event.prevent_default();
         parse_seek_target(&browser::field_value(&event, "moment"))
-            .map_or_else(|why| Msg::Notify(NotifyMsg::ShowError(why)), Msg::Playback)
+            .map_or_else(|why| Msg::Notify(NotifyMsg::ShowError(why)), Msg::from)
     });
     let add =
         MenuItem::new(Icon::Bolt, tr!("Add an action at {time}", time = format_clock(clock.time)));
@@ -39,9 +39,9 @@ pub fn render_playhead(clock: &TimelineState, label: Html, dispatch: &Callback<M
                 if clock.position_and_step_count.is_some() {
                     { add.into_button(on(true, || Msg::Panel(PanelMsg::SetDialog(Some(Dialog::EditAction(None)))))) }
                 }
-                { MenuItem::new(Icon::Undo, tr!("Undo the last action")).into_button(on(clock.can_undo, || Msg::Edit(Edit::Undo))) }
-                { MenuItem::new(Icon::Redo, tr!("Redo")).into_button(on(clock.can_redo, || Msg::Edit(Edit::Redo))) }
-                { MenuItem::new(Icon::Broom, tr!("Clear my faults")).into_button(on(clock.has_user_faults, || Msg::Edit(Edit::ClearFaults))) }
+                { MenuItem::new(Icon::Undo, tr!("Undo the last action")).into_button(on(clock.can_undo, || Msg::from(Edit::Undo))) }
+                { MenuItem::new(Icon::Redo, tr!("Redo")).into_button(on(clock.can_redo, || Msg::from(Edit::Redo))) }
+                { MenuItem::new(Icon::Broom, tr!("Clear my faults")).into_button(on(clock.has_user_faults, || Msg::from(Edit::ClearFaults))) }
             </div>
             if let Some((position, end)) = clock.position_and_step_count {
                 <p class="eyebrow">{ tr!("Event {position} of {end}") }</p>

@@ -6,6 +6,7 @@ use std::fmt::Write;
 use web_sys::Element;
 use yew::prelude::*;
 
+use faultline_controller::Shared;
 use faultline_draw::timeline::{RequestBar, TimeScale, silent_outages};
 use faultline_play_core::analysis::compare::Move;
 use faultline_play_core::explain::words::format_clock;
@@ -13,7 +14,6 @@ use faultline_sim::{Scene, Time, tr};
 
 use crate::browser::{self, SizeObserver};
 use crate::number::px;
-use crate::shared::Shared;
 use crate::state::{Msg, PlaybackMsg};
 use crate::widgets::filter_map_callback;
 
@@ -64,7 +64,7 @@ pub fn Track(props: &TrackProps) -> Html {
             let _ = track.set_pointer_capture(event.pointer_id());
             let (share, _) = browser::relative_position(&track, event.client_x().into(), 0.0);
             let time = scale.from.0 + (scale.to.since(scale.from).us() as f64 * share) as u64;
-            dispatch.emit(Msg::Playback(PlaybackMsg::Seek(Time(time / 1_000 * 1_000))));
+            dispatch.emit(Msg::from(PlaybackMsg::Seek(Time(time / 1_000 * 1_000))));
         }
     };
     let onpointerdown = {
@@ -231,7 +231,7 @@ fn render_scrubber(props: &TrackProps) -> Html {
         ..
     } = &props.clock;
     let oninput = props.dispatch.reform(|event: InputEvent| {
-        Msg::Playback(PlaybackMsg::Seek(Time(
+        Msg::from(PlaybackMsg::Seek(Time(
             browser::target_value(&event).parse().unwrap_or_default(),
         )))
     });
@@ -248,7 +248,7 @@ fn render_scrubber(props: &TrackProps) -> Html {
             _ => return None,
         };
         event.prevent_default();
-        Some(Msg::Playback(msg))
+        Some(Msg::from(msg))
     });
     let (name, value_text) = match events {
         Some((position, end)) => (

@@ -10,7 +10,7 @@ use faultline_play_core::{Chip, ChipEdit};
 use faultline_sim::{Time, tr};
 
 use crate::browser;
-use crate::state::{ChipMsg, Edit, Msg, NotifyMsg};
+use crate::state::{MarkerMsg, Msg, NotifyMsg};
 
 use super::Icon;
 
@@ -72,11 +72,11 @@ enum ChipAction {
 
 impl ChipAction {
     fn to_msg(self, index: usize) -> Msg {
-        Msg::Edit(Edit::Chip(match self {
-            ChipAction::Move(by) => ChipMsg::Move(index, by),
-            ChipAction::GoTo => ChipMsg::GoTo(index),
-            ChipAction::Delete => ChipMsg::Change(index, ChipEdit::Delete),
-        }))
+        Msg::from(match self {
+            ChipAction::Move(by) => MarkerMsg::Move(index, by),
+            ChipAction::GoTo => MarkerMsg::GoTo(index),
+            ChipAction::Delete => MarkerMsg::Change(index, ChipEdit::Delete),
+        })
     }
 }
 
@@ -98,9 +98,7 @@ fn render_fields_form(props: &ChipFormProps, index: usize, chip: &Chip) -> Html 
         }
         let words = action_text(&all, &values);
         match parse_time(&browser::field_value(&event, "time")) {
-            Ok(time) => {
-                Msg::Edit(Edit::Chip(ChipMsg::Change(index, ChipEdit::Change { time, words })))
-            }
+            Ok(time) => Msg::from(MarkerMsg::Change(index, ChipEdit::Change { time, words })),
             Err(why) => Msg::Notify(NotifyMsg::ShowError(why)),
         }
     });
@@ -161,7 +159,7 @@ fn render_text_form(props: &ChipFormProps, index: usize, chip: &Chip) -> Html {
         let line = browser::field_value(&event, "line");
         match parse_line(&line, lab) {
             Ok((time, words)) => {
-                Msg::Edit(Edit::Chip(ChipMsg::Change(index, ChipEdit::Change { time, words })))
+                Msg::from(MarkerMsg::Change(index, ChipEdit::Change { time, words }))
             }
             Err(why) => Msg::Notify(NotifyMsg::ShowError(why)),
         }
@@ -192,7 +190,7 @@ fn render_add_form(props: &ChipFormProps) -> Html {
         event.prevent_default();
         let words = browser::field_value(&event, "words").trim().to_string();
         match parse_time(&browser::field_value(&event, "time")) {
-            Ok(time) => Msg::Edit(Edit::Chip(ChipMsg::Add(time, words))),
+            Ok(time) => Msg::from(MarkerMsg::Add(time, words)),
             Err(why) => Msg::Notify(NotifyMsg::ShowError(why)),
         }
     });

@@ -154,7 +154,7 @@ pub fn CommandDialog(props: &CommandDialogProps) -> Html {
     let example = commands.first().map_or(String::new(), |command| command.example());
     let onsubmit = props.dispatch.reform(move |event: SubmitEvent| {
         event.prevent_default();
-        Msg::Edit(Edit::SendCommand(node, browser::field_value(&event, "words")))
+        Msg::from(Edit::SendCommand(node, browser::field_value(&event, "words")))
     });
     html! {
         <form class="stack" {onsubmit}>

@@ -2,6 +2,7 @@
 
 use yew::prelude::{Callback, Html, MouseEvent, Properties, SubmitEvent, component, html};
 
+use faultline_controller::Shared;
 use faultline_kit::{Definition, Lab};
 use faultline_play_core::explain::labels;
 use faultline_play_core::script::values;
@@ -10,7 +11,6 @@ use faultline_sim::{Input, LinkSettings, NodeId, Scene, tr};
 
 use crate::allowed::AllowedActions;
 use crate::browser;
-use crate::shared::Shared;
 use crate::state::{Edit, Msg, NotifyMsg};
 
 use super::{render_prose, short_in, spoken_name_in};
@@ -100,7 +100,7 @@ fn render_action_form(
     let onsubmit = props.dispatch.reform(move |event: SubmitEvent| {
         event.prevent_default();
         match read(id, &browser::field_value(&event, "number")) {
-            Ok(input) => Msg::Edit(Edit::ApplyInputs(vec![input])),
+            Ok(input) => Msg::from(Edit::ApplyInputs(vec![input])),
             Err(why) => Msg::Notify(NotifyMsg::ShowError(why)),
         }
     });
@@ -123,7 +123,7 @@ fn render_lab_fault_form(props: &NodeFormProps, fault: &'static Definition) -> H
     }
     let onsubmit = props.dispatch.reform(move |event: SubmitEvent| {
         event.prevent_default();
-        Msg::Edit(Edit::ApplyInputs(vec![Input::Fault(
+        Msg::from(Edit::ApplyInputs(vec![Input::Fault(
             id,
             browser::field_value(&event, "words").trim().to_string(),
         )]))
@@ -167,7 +167,7 @@ pub fn LinkForm(props: &LinkFormProps) -> Html {
             settings.set(&values::link_setting(name, &browser::field_value(&event, name)))
         };
         match ["latency", "loss", "duplication", "corruption"].into_iter().try_for_each(set) {
-            Ok(()) => Msg::Edit(Edit::ApplyInputs(link_inputs(
+            Ok(()) => Msg::from(Edit::ApplyInputs(link_inputs(
                 &browser::field_value(&event, "way"),
                 a,
                 b,

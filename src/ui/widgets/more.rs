@@ -2,6 +2,7 @@
 
 use yew::prelude::{Callback, Html, MouseEvent, Properties, SubmitEvent, component, html};
 
+use faultline_controller::Shared;
 use faultline_kit::Lab;
 use faultline_play_core::explain::words::{SceneExt, format_span};
 use faultline_play_core::script::values;
@@ -10,7 +11,6 @@ use faultline_sim::{Condition, Input, MsgId, Scene, tr};
 
 use crate::allowed::AllowedActions;
 use crate::browser;
-use crate::shared::Shared;
 use crate::state::{Edit, Msg, NotifyMsg, Selection};
 
 use super::forms::render_preset_buttons;
@@ -50,7 +50,7 @@ fn render_node_actions(props: &MoreActionsProps, node: &SceneNode) -> Html {
         let input = Input::FireTimer(node.id, timer.name.clone());
         let fire = props
             .dispatch
-            .reform(move |_: MouseEvent| Msg::Edit(Edit::ApplyInputs(vec![input.clone()])));
+            .reform(move |_: MouseEvent| Msg::from(Edit::ApplyInputs(vec![input.clone()])));
         html! {
             <li class="row">
                 <button type="button" class="button small" onclick={fire}>
@@ -92,14 +92,14 @@ fn render_message_actions(props: &MoreActionsProps, id: MsgId) -> Html {
         }
         let onclick = props
             .dispatch
-            .reform(move |_: MouseEvent| Msg::Edit(Edit::ApplyInputs(vec![input.clone()])));
+            .reform(move |_: MouseEvent| Msg::from(Edit::ApplyInputs(vec![input.clone()])));
         html! { <button type="button" class="button small" {onclick}>{ words }</button> }
     };
     let onsubmit = props.dispatch.reform(move |event: SubmitEvent| {
         event.prevent_default();
         let text = browser::field_value(&event, "number");
         match values::span(&text, "") {
-            Ok(span) => Msg::Edit(Edit::ApplyInputs(vec![Input::Delay(id, span)])),
+            Ok(span) => Msg::from(Edit::ApplyInputs(vec![Input::Delay(id, span)])),
             Err(why) => Msg::Notify(NotifyMsg::ShowError(why)),
         }
     });

@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use faultline_controller::join_phrases;
 use faultline_kit::{Lab, Param};
 use faultline_play_core::explain::labels;
 use faultline_play_core::explain::narrate::capital;
@@ -10,7 +11,6 @@ use faultline_sim::language::translate;
 use faultline_sim::tr;
 
 use crate::browser;
-use crate::text::join_phrases;
 
 /// A parameter and its current value.
 pub type ParamSetting = (&'static Param, u64);

@@ -8,7 +8,7 @@ use faultline_sim::language::translate;
 use faultline_sim::{Input, msg, tr, trn};
 
 use crate::browser;
-use crate::state::{Edit, Msg, NotifyMsg};
+use crate::state::{Edit, Msg, NotifyMsg, PanelMsg};
 use crate::text::with_markup;
 
 use super::{render_choice_options, render_prose};
@@ -27,7 +27,7 @@ pub fn SetupDialog(props: &SetupDialogProps) -> Html {
     let onsubmit = props.dispatch.reform(move |event: SubmitEvent| {
         event.prevent_default();
         match setup_from_form(&setup, &event) {
-            Ok(setup) => Msg::Edit(Edit::LoadSetup(setup)),
+            Ok(setup) => Msg::Panel(PanelMsg::LoadSetup(setup)),
             Err(why) => Msg::Notify(NotifyMsg::ShowError(why)),
         }
     });
@@ -112,7 +112,7 @@ fn render_param_field(props: &SetupDialogProps, param: &'static Param) -> Html {
         let onclick = props.dispatch.reform(move |event: MouseEvent| {
             match values::param(param, &browser::field_value(&event, param.name)) {
                 Ok(value) => {
-                    Msg::Edit(Edit::ApplyInputs(vec![Input::Set(param.name.to_string(), value)]))
+                    Msg::from(Edit::ApplyInputs(vec![Input::Set(param.name.to_string(), value)]))
                 }
                 Err(why) => Msg::Notify(NotifyMsg::ShowError(why)),
             }

@@ -2,6 +2,7 @@
 
 use yew::prelude::{Callback, Html, MouseEvent, Properties, component, html};
 
+use faultline_controller::Shared;
 use faultline_kit::Lab;
 use faultline_play_core::explain::faults::Fault;
 use faultline_play_core::explain::words::{
@@ -13,7 +14,6 @@ use faultline_sim::{Condition, Input, Metric, NodeId, Panel, Scene, msg, tr};
 
 use crate::browser;
 use crate::pictures::table;
-use crate::shared::Shared;
 use crate::state::{Edit, LogRow, Msg, PlaybackMsg};
 use crate::text::{language_of, with_markup};
 
@@ -69,7 +69,7 @@ pub fn TableDialog(props: &TableDialogProps) -> Html {
 fn action_button(props: &TableDialogProps, words: String, input: Input) -> Html {
     let onclick = props
         .dispatch
-        .reform(move |_: MouseEvent| Msg::Edit(Edit::ApplyInputs(vec![input.clone()])));
+        .reform(move |_: MouseEvent| Msg::from(Edit::ApplyInputs(vec![input.clone()])));
     html! { <button type="button" class="button small" {onclick}>{ words }</button> }
 }
 
@@ -199,7 +199,7 @@ fn render_link_cell(props: &TableDialogProps, from: NodeId, to: NodeId) -> Html 
     let input = if cut { Input::Heal(from, to) } else { Input::Cut(from, to) };
     let onclick = props
         .dispatch
-        .reform(move |_: MouseEvent| Msg::Edit(Edit::ApplyInputs(vec![input.clone()])));
+        .reform(move |_: MouseEvent| Msg::from(Edit::ApplyInputs(vec![input.clone()])));
     html! {
         <button type="button" class="button small" aria-pressed={cut.to_string()} {onclick}>
             <span class="unseen">{ props.lab.with_node_names(&tr!("From {from} to {to}:")) }{ " " }</span>
@@ -230,9 +230,8 @@ fn render_messages_table(props: &TableDialogProps) -> Html {
 fn render_recent_events(props: &TableDialogProps) -> Html {
     let row = |row: &LogRow| {
         let position = row.step + 1;
-        let go = props
-            .dispatch
-            .reform(move |_: MouseEvent| Msg::Playback(PlaybackMsg::ToStep(position)));
+        let go =
+            props.dispatch.reform(move |_: MouseEvent| Msg::from(PlaybackMsg::ToStep(position)));
         html! {
             <tr>
                 <td class="number">{ format_clock(row.time) }</td>

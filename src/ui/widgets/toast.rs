@@ -4,7 +4,7 @@ use yew::prelude::{Callback, Html, MouseEvent, Properties, classes, component, h
 
 use faultline_sim::tr;
 
-use crate::state::{Edit, Msg, NotifyMsg, Toast};
+use crate::state::{Edit, Msg, NoticeMsg, Toast};
 
 use super::{Icon, icon_button};
 
@@ -26,9 +26,9 @@ pub fn Toasts(props: &ToastsProps) -> Html {
 }
 
 fn render_toast(props: &ToastsProps, toast: &Toast) -> Html {
-    let close = props.dispatch.reform(|_: MouseEvent| Msg::Notify(NotifyMsg::Dismiss));
+    let close = props.dispatch.reform(|_: MouseEvent| Msg::from(NoticeMsg::Dismiss));
     let back = toast.return_to_run.map(|run| {
-        let onclick = props.dispatch.reform(move |_: MouseEvent| Msg::Edit(Edit::SwitchRun(run)));
+        let onclick = props.dispatch.reform(move |_: MouseEvent| Msg::from(Edit::SwitchRun(run)));
         html! {
             <button type="button" class="button small" {onclick}>{ tr!("Back to the earlier run") }</button>
         }

@@ -84,8 +84,8 @@ fn a_protocol_imports_nothing_about_checking_or_drawing() {
 }
 
 /// The folders whose code must behave identically natively and in wasm.
-const PORTABLE_FOLDERS: [&str; 8] =
-    ["sim", "rulebook", "kit", "picture", "labs", "play-core", "course", "draw"];
+const PORTABLE_FOLDERS: [&str; 9] =
+    ["sim", "rulebook", "kit", "picture", "labs", "play-core", "course", "draw", "controller"];
 
 #[test]
 fn portable_code_reads_no_wall_clock() {

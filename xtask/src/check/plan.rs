@@ -47,6 +47,7 @@ fn checks_for_file(file: &str) -> Vec<Check> {
         ["src", "translation", ..] | ["translations", ..] => {
             (vec![own("translation")], &["translated_runs::", "translated_pictures::"])
         }
+        ["src", "controller", ..] => (vec![Check::Journey], &["controller::", "tidy::"]),
         ["src", "ui", ..] => (vec![own("ui"), Check::Journey], &["tidy::"]),
         ["assets" | "styles" | "index.html", ..] => {
             (vec![Check::JavaScript, Check::Journey], &["tidy::"])

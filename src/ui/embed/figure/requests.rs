@@ -1,5 +1,6 @@
 //! A figure's side of the host protocol.
 
+use faultline_controller::HostMessage;
 use faultline_play_core::share::embed::messages::{HostRequest, Notice, Request, RequestError};
 
 use super::FigurePage;
@@ -7,7 +8,6 @@ use crate::browser;
 use crate::embed::channel::{HELLO_FIRST, reply};
 use crate::embed::protocol::time_from_ms;
 use crate::settings::Theme;
-use crate::state::HostMessage;
 
 impl FigurePage {
     pub(super) fn handle_host_message(&mut self, message: &HostMessage) {

@@ -140,7 +140,7 @@ impl FigurePage {
                 let clause = capital(&why);
                 if why.ends_with(['.', '?', '。', '？']) { clause } else { tr!("{clause}.") }
             }
-            None if self.figure.is_changed() => self.view.headline.sentence.text.clone(),
+            None if self.figure.is_changed() => self.headline.get().sentence.text.clone(),
             None => translate(session.caption(&[]).unwrap_or_default()).to_string(),
         };
         // A figure that plays by itself must not interrupt a screen reader.

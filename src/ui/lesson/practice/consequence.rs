@@ -4,20 +4,21 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use faultline_controller::{Environment, Host, HostOptions, Sender};
 use faultline_course::lesson::{Listed, Spotlight};
 use faultline_course::practice::{Harm, Question, Trap};
 use faultline_kit::words::capitalized;
+use faultline_play_core::Session;
 use faultline_play_core::analysis::compare::{Kind, Request};
-use faultline_play_core::{ActionFilter, Session};
 use faultline_sim::language::translate;
-use faultline_sim::{Input, Time, tr};
+use faultline_sim::{Time, tr};
 
 use crate::allowed::AllowedActions;
 use crate::chunk::lazy_view;
-use crate::host::{Host, HostRef};
+use crate::host::{HostRef, PageHost};
 use crate::lesson::LessonProps;
 use crate::player::{self, COMPARE, OpenRequest, PlayerUrl};
-use crate::state::{HostMessage, Msg, PlaybackMsg, Tab};
+use crate::state::PlaybackMsg;
 use crate::widgets::Icon;
 
 #[derive(Clone, Properties, PartialEq)]
@@ -80,22 +81,21 @@ impl ConsequenceProps {
 }
 
 impl Host for ConsequenceProps {
-    fn on_start(&self, player: Callback<Msg>, _: &mut Session) {
-        player.emit(Msg::Playback(PlaybackMsg::SetPlaying(true)));
+    fn options(&self) -> HostOptions {
+        let start = self.question.time;
+        let soon = Time((3 * start.0 + self.end.0) / 4);
+        let middle = self.harm_time().filter(|it| *it > start).unwrap_or(soon);
+        HostOptions { excerpt: Some([start, middle, self.end]), ..HostOptions::for_replay() }
     }
 
-    fn handle_host_message(&self, _: &HostMessage, _: &mut Session) -> Vec<Msg> {
-        Vec::new()
+    fn on_start(&self, send: Sender, _: &mut Session, _: Environment) {
+        send(PlaybackMsg::SetPlaying(true).into());
     }
+}
 
-    fn on_update(&self, _: &mut Session, _: bool) {}
-
-    fn has_tab(&self, tab: Tab) -> bool {
-        tab != Tab::Script
-    }
-
-    fn action_filter(&self) -> ActionFilter {
-        Rc::new(|_: &Input| Some(tr!("a replay cannot be changed").into()))
+impl PageHost for ConsequenceProps {
+    fn behaviour(self: Rc<Self>) -> Rc<dyn Host> {
+        self
     }
 
     fn allowed_actions(&self) -> AllowedActions {
@@ -108,12 +108,6 @@ impl Host for ConsequenceProps {
 
     fn lesson(&self) -> Option<(&'static Listed, Html)> {
         Some((self.page.exercise, self.menu.clone()))
-    }
-
-    fn excerpt(&self) -> Option<[Time; 3]> {
-        let start = self.question.time;
-        let soon = Time((3 * start.0 + self.end.0) / 4);
-        Some([start, self.harm_time().filter(|it| *it > start).unwrap_or(soon), self.end])
     }
 
     fn marks(&self) -> Vec<(Time, String)> {

@@ -11,6 +11,7 @@ use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
+use faultline_controller::Shared;
 use faultline_course::course::Item;
 use faultline_course::lesson::Lesson;
 use faultline_course::lesson::submission::{CardWork, LessonRef, Work};
@@ -24,7 +25,6 @@ use super::submission::{WorkStore, submit_dialog};
 use super::{HEADING_SELECTOR, LessonMsg, LessonProps, assign_hash, store};
 use crate::chunk::chunk;
 use crate::route::practice_hash;
-use crate::shared::Shared;
 use crate::widgets::Icon;
 use crate::widgets::menu::MenuItem;
 use crate::{browser, progress};

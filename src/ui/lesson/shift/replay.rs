@@ -5,19 +5,20 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use faultline_controller::{Environment, Host, HostOptions, Sender};
 use faultline_course::outage::{Dashboard, RunSummary, Traffic};
 use faultline_kit::catalogue::Listed;
-use faultline_play_core::{ActionFilter, REPLAY_MAX, Session};
-use faultline_sim::{Input, Span, Time, tr};
+use faultline_play_core::{REPLAY_MAX, Session};
+use faultline_sim::{Span, Time, tr};
 
 use super::timeline::{render_traffic_track, track_minutes};
 use crate::allowed::AllowedActions;
 use crate::browser;
-use crate::host::{Host, HostRef};
+use crate::host::{HostRef, PageHost};
 use crate::lesson::LessonProps;
 use crate::player::{self, PlayerUrl};
 use crate::route::script_hash;
-use crate::state::{HostMessage, Msg, PlaybackMsg, Tab};
+use crate::state::{Msg, PlaybackMsg};
 use crate::widgets::Icon;
 
 /// The player's host. It allows no action, so that the run stays the one that the timeline shows.
@@ -30,28 +31,29 @@ struct ReplayHost {
 }
 
 impl Host for ReplayHost {
-    fn on_start(&self, player: Callback<Msg>, session: &mut Session) {
-        *self.player.borrow_mut() = player;
+    fn options(&self) -> HostOptions {
+        HostOptions::for_replay()
+    }
+
+    fn on_start(&self, _: Sender, session: &mut Session, _: Environment) {
         // Run the script to its end once and seek back, so that every minute can be chosen.
         let opening = (session.position(), session.clock());
         session.follow_script(REPLAY_MAX);
         session.back_to(opening);
     }
 
-    fn handle_host_message(&self, _message: &HostMessage, _session: &mut Session) -> Vec<Msg> {
-        Vec::new()
-    }
-
     fn on_update(&self, session: &mut Session, is_playing: bool) {
         self.playback.set((session.clock().0.div_ceil(1_000_000), is_playing));
     }
+}
 
-    fn has_tab(&self, tab: Tab) -> bool {
-        tab != Tab::Script
+impl PageHost for ReplayHost {
+    fn behaviour(self: Rc<Self>) -> Rc<dyn Host> {
+        self
     }
 
-    fn action_filter(&self) -> ActionFilter {
-        Rc::new(|_: &Input| Some(tr!("a replay cannot be changed").into()))
+    fn on_connect(&self, player: Callback<Msg>) {
+        *self.player.borrow_mut() = player;
     }
 
     fn allowed_actions(&self) -> AllowedActions {
@@ -103,7 +105,7 @@ pub fn RunReplay(props: &RunReplayProps) -> Html {
         page.set_settings.clone(),
         Some(HostRef(host.clone())),
     );
-    let control = Callback::from(move |msg| host.player.borrow().emit(Msg::Playback(msg)));
+    let control = Callback::from(move |msg| host.player.borrow().emit(Msg::from(msg)));
     let ((minute, is_playing), end) = (*playback, run.failed_percent.len() as u64);
     let oninput = control.reform(move |event: InputEvent| {
         let minute = browser::target_value(&event).parse().unwrap_or(0);

@@ -8,6 +8,7 @@ use std::rc::Rc;
 pub struct Shared<T>(Rc<T>);
 
 impl<T> Shared<T> {
+    /// Wraps a value.
     pub fn new(value: T) -> Shared<T> {
         Shared(Rc::new(value))
     }

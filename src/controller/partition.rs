@@ -1,8 +1,11 @@
-//! The draft partition that the partition editor works on.
+//! The partition editor, which assigns nodes to groups before the partition is applied.
 
 use std::collections::BTreeMap;
 
-use faultline_sim::{Input, NodeId, tr};
+use faultline_sim::view::SceneNode;
+use faultline_sim::{Condition, Input, Look, NodeId, Scene, tr};
+
+use crate::{Controller, Shared};
 
 /// A draft partition: each node's group, shown as a letter.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
@@ -19,7 +22,7 @@ impl PartitionDraft {
     /// Special group number for a node that stays connected to all groups.
     pub const BRIDGE_GROUP: u8 = PartitionDraft::MAX_GROUPS;
 
-    pub fn new(members: impl Iterator<Item = (NodeId, u8)>) -> PartitionDraft {
+    fn new(members: impl Iterator<Item = (NodeId, u8)>) -> PartitionDraft {
         let mut groups = PartitionDraft::default();
         // Insert one at a time: `collect` would add a sorting routine to the binary.
         for (node, group) in members {
@@ -28,6 +31,7 @@ impl PartitionDraft {
         groups
     }
 
+    /// Returns the letter of a node's group, or a dash for a node in no group.
     pub fn group_letter(&self, node: NodeId) -> Option<char> {
         self.group_by_node.get(&node).map(|&group| match group {
             PartitionDraft::BRIDGE_GROUP => '–',
@@ -52,7 +56,7 @@ impl PartitionDraft {
     }
 
     /// Moves a node to the next group. A node that is not in the draft yet, such as a client, joins the first group.
-    pub fn move_to_next_group(&mut self, node: NodeId) {
+    fn move_to_next_group(&mut self, node: NodeId) {
         let next = self
             .group_by_node
             .get(&node)
@@ -89,10 +93,13 @@ impl PartitionDraft {
 pub enum PartitionEdit {
     /// Opens or closes the partition editor.
     ToggleEditor,
+    /// Moves a node to the next group.
     MoveToNextGroup(NodeId),
+    /// Replaces the groups.
     ApplyPreset(PartitionPreset),
     /// Toggles between cutting both directions and cutting only messages to the first group.
     ToggleOneWay,
+    /// Cuts the links, and closes the editor.
     Apply,
 }
 
@@ -109,4 +116,82 @@ pub enum PartitionPreset {
     Bridge,
     /// The leader can send but not receive.
     LeaderCannotReceive,
+}
+
+impl Controller {
+    /// Returns the draft partition, while the partition editor is open.
+    pub fn draft_partition(&self) -> Option<&Shared<PartitionDraft>> {
+        self.draft_partition.as_ref()
+    }
+
+    pub(crate) fn edit_partition(&mut self, side: usize, edit: PartitionEdit) {
+        let scene = &self.displays[side].scene;
+        let open_draft = self.draft_partition.as_deref().cloned();
+        let mut draft = open_draft.unwrap_or_else(|| single_group_draft(scene));
+
+        match edit {
+            PartitionEdit::ToggleEditor if self.draft_partition.take().is_some() => return,
+            PartitionEdit::ToggleEditor => {}
+            PartitionEdit::MoveToNextGroup(node) => {
+                draft.move_to_next_group(node);
+                let words = draft.describe_group(node).unwrap_or_default();
+                self.notifier.announce(&self.session(side).lab().with_node_names(&words));
+            }
+            PartitionEdit::ApplyPreset(preset) => draft = groups_for_preset(scene, preset),
+            PartitionEdit::ToggleOneWay => draft.one_way = !draft.one_way,
+            PartitionEdit::Apply => return self.apply_partition(side, &draft.to_inputs()),
+        }
+        self.draft_partition = Some(Shared::new(draft));
+    }
+
+    fn apply_partition(&mut self, side: usize, inputs: &[Input]) {
+        if inputs.is_empty() {
+            return self
+                .notifier
+                .show_error(tr!("all nodes are in one group; put some into another"));
+        }
+        self.draft_partition = None;
+        self.apply_inputs(side, inputs);
+    }
+}
+
+fn server_ids(scene: &Scene) -> Vec<NodeId> {
+    let member = |node: &&SceneNode| node.view.look != Look::Client;
+    scene.nodes.iter().filter(member).map(|node| node.id).collect()
+}
+
+/// Returns a draft with all servers in one group.
+fn single_group_draft(scene: &Scene) -> PartitionDraft {
+    PartitionDraft::new(server_ids(scene).into_iter().map(|id| (id, 0)))
+}
+
+/// Returns the groups of a preset partition.
+fn groups_for_preset(scene: &Scene, preset: PartitionPreset) -> PartitionDraft {
+    let members = server_ids(scene);
+    let leader = scene
+        .nodes
+        .iter()
+        .find(|node| node.view.look == Look::Leader && node.condition != Condition::Down);
+    let half = members.len() / 2;
+    let apart: Vec<NodeId> = match preset {
+        PartitionPreset::IsolateLeader | PartitionPreset::LeaderCannotReceive => {
+            leader.map(|node| node.id).into_iter().collect()
+        }
+        PartitionPreset::LeaderInMinority => {
+            // Put the leader in the minority, which is the most instructive case.
+            let count = members.len().saturating_sub(1) / 2;
+            let first = leader.map(|node| node.id);
+            let others = members.iter().copied().filter(|&id| Some(id) != first);
+            first.into_iter().chain(others).take(count.max(1)).collect()
+        }
+        PartitionPreset::Halves | PartitionPreset::Bridge => members[..half].to_vec(),
+    };
+    let bridge = (preset == PartitionPreset::Bridge).then(|| members.get(half).copied()).flatten();
+    let group = |id: NodeId| match bridge {
+        Some(bridge) if bridge == id => PartitionDraft::BRIDGE_GROUP,
+        Some(_) | None => u8::from(!apart.contains(&id)),
+    };
+    let mut groups = PartitionDraft::new(members.iter().map(|&id| (id, group(id))));
+    groups.one_way = preset == PartitionPreset::LeaderCannotReceive;
+    groups
 }

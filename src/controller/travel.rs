@@ -6,10 +6,8 @@ use faultline_play_core::explain::headline::CheckedHeadline;
 use faultline_play_core::explain::moments::Moment;
 use faultline_sim::{Span, Time};
 
-use crate::browser;
-use crate::state::Direction;
-
-use super::{Player, Redraw};
+use crate::playback::Driver;
+use crate::{Controller, Redraw};
 
 /// The real time of a step, and the longest real time of any other move.
 const STEP_DURATION: Span = Span::from_secs(1);
@@ -17,6 +15,22 @@ const MOVE_DURATION: Span = Span::from_ms(4_500);
 
 /// The simulated time beyond a step for which the timeline shows the moments.
 const TICKS_AHEAD: Span = Span::from_ms(500);
+
+/// The direction of a move through time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Direction {
+    /// To a later time.
+    Forward,
+    /// To an earlier time.
+    Back,
+}
+
+impl Direction {
+    /// Returns the value for this direction.
+    pub fn pick<T>(self, forward: T, back: T) -> T {
+        if self == Direction::Forward { forward } else { back }
+    }
+}
 
 /// A move that is being animated.
 pub struct Travel {
@@ -30,43 +44,54 @@ pub struct Travel {
     arrivals: Vec<Option<Moment>>,
 }
 
-impl Player {
+impl Controller {
+    /// Returns the current moment's time and the times of those around it, while the user is stepping.
+    pub fn ticks(&self) -> Option<&(Time, Vec<Time>)> {
+        let is_stepping = self.playback.is_in_step() || self.displays[0].is_at_moment();
+        if is_stepping { self.playback.ticks.as_ref() } else { None }
+    }
+
     /// Plays to the nearest moment of any run.
-    pub fn step(&mut self, direction: Direction) {
+    pub(crate) fn step(&mut self, direction: Direction) {
         if self.plays_by_move() || self.playback.steps_by_message {
             return self.apply_move(direction.pick(Move::NextMessage, Move::LastMessage));
         }
         if self.skip_travel(Some(direction)) {
             return;
         }
-        let (now, point) = (self.runs.clock(), self.story_point());
-        let runs = self.views.iter_mut().zip(self.runs.sides());
-        let mut arrivals = Vec::from_iter(runs.map(|(view, side)| match direction {
-            Direction::Forward => Some(view.moments.next(side.session())),
-            Direction::Back => view.moments.previous(side.session()),
+
+        let now = self.runs.clock();
+        let point = self.story_point().filter(|it| direction.pick(*it > now, *it < now));
+        let runs = self.displays.iter_mut().zip(self.runs.sides());
+        let mut arrivals = Vec::from_iter(runs.map(|(display, side)| match direction {
+            Direction::Forward => Some(display.moments.next(side.session())),
+            Direction::Back => display.moments.previous(side.session()),
         }));
-        let point = point.filter(|it| direction.pick(*it > now, *it < now));
+
         let times = arrivals.iter().flatten().map(|it| it.time).chain(point);
         let time = times.min_by_key(|it| it.0.abs_diff(now.0)).unwrap_or(Time::ZERO);
         for arrival in &mut arrivals {
             arrival.take_if(|it| it.time != time || point == Some(time));
         }
+
         self.playback.ticks = self.moment_times(time + TICKS_AHEAD).map(|it| (time, it));
         self.travel(vec![now, time], Some(direction), arrivals);
     }
 
-    /// Plays to the next or previous caption; without one, to a point of the story; and without that, to a moment.
-    pub fn turn_page(&mut self, direction: Direction) {
+    pub(crate) fn turn_page(&mut self, direction: Direction) {
         if direction == Direction::Forward && self.skip_travel(None) {
             return;
         }
-        let (session, now) = (self.session(0), self.runs.clock());
+
+        let session = self.session(0);
+        let now = self.runs.clock();
         let caption = match direction {
             Direction::Forward => session.next_caption_time(),
             Direction::Back => {
                 session.captions().iter().map(|((_, time), _)| *time).rfind(|it| *it < now)
             }
         };
+
         if let Some(time) = caption {
             self.play_to(time);
         } else if !self.turn_story(direction) {
@@ -75,77 +100,91 @@ impl Player {
     }
 
     /// Plays to a later time by way of its moments, or jumps to an earlier one.
-    pub fn play_to(&mut self, time: Time) {
-        let (now, mut stops) = (self.runs.clock(), Vec::new());
-        if now < time && !browser::prefers_reduced_motion() {
-            let between = self.moment_times(time).into_iter().flatten();
-            stops.extend([now].into_iter().chain(between.filter(|it| now < *it && *it < time)));
+    pub(crate) fn play_to(&mut self, time: Time) {
+        let now = self.runs.clock();
+        let mut stops = Vec::new();
+        if now < time && !self.environment.reduces_motion {
+            let moments = self.moment_times(time).into_iter().flatten();
+            stops.push(now);
+            stops.extend(moments.filter(|it| now < *it && *it < time));
         }
         stops.push(time);
+
         self.playback.ticks = None;
         self.travel(stops, None, Vec::new());
     }
 
     /// Plays the rest of an excerpt, or all of it again if it is over.
-    pub fn play_excerpt(&mut self, stops @ [start, _, end]: [Time; 3]) {
-        let now = Some(self.runs.clock()).filter(|it| *it < end).unwrap_or(start);
+    pub(crate) fn play_excerpt(&mut self, stops @ [start, _, end]: [Time; 3]) {
+        let now = if self.runs.clock() < end { self.runs.clock() } else { start };
+        let later = stops.into_iter().filter(|it| *it > now);
+
         self.playback.ticks = None;
-        self.travel(
-            [now].into_iter().chain(stops.into_iter().filter(|it| *it > now)).collect(),
-            None,
-            Vec::new(),
-        );
+        self.travel([now].into_iter().chain(later).collect(), None, Vec::new());
     }
 
-    /// Ends the animation of this kind of move, if there is one.
-    pub fn skip_travel(&mut self, step: Option<Direction>) -> bool {
-        self.playback.travel.take_if(|it| it.step == step).map(|it| self.arrive(it)).is_some()
+    /// Ends the animation of this kind of move. Returns whether there was one.
+    pub(crate) fn skip_travel(&mut self, step: Option<Direction>) -> bool {
+        match std::mem::take(&mut self.playback.driver) {
+            Driver::Travel(travel) if travel.step == step => {
+                self.arrive(travel);
+                true
+            }
+            other => {
+                self.playback.driver = other;
+                false
+            }
+        }
     }
 
-    /// Advances a move by one animation frame, which has taken `elapsed` and has the timestamp `now`.
-    pub fn travel_frame(&mut self, mut travel: Travel, elapsed: Span, now: f64) -> Redraw {
+    /// Advances a move by one animation frame, which has taken `elapsed`.
+    pub(crate) fn travel_frame(&mut self, mut travel: Travel, elapsed: Span) -> Redraw {
         travel.elapsed += elapsed;
         let legs = travel.elapsed.us() as f64 / travel.leg_duration.us() as f64;
         let Some(&[from, to, ..]) = travel.stops.get(legs as usize..) else {
             self.arrive(travel);
-            return Redraw::All;
+            return Redraw::Page;
         };
-        self.playback.show_pace(Span(from.0.abs_diff(to.0) * 1_000_000 / travel.leg_duration.us()));
+
         let before = self.positions();
+        self.playback.pace.show(Span(from.0.abs_diff(to.0) * 1_000_000 / travel.leg_duration.us()));
         self.move_clock(Time(
             (from.0 as f64 + (to.0 as f64 - from.0 as f64) * legs.fract()) as u64,
         ));
-        self.playback.travel = Some(travel);
-        self.request_frame();
-        self.redraw_for_frame(now, before != self.positions())
+        self.playback.driver = Driver::Travel(travel);
+        Redraw::Frame { has_stepped: before != self.positions() }
     }
 
     fn travel(&mut self, stops: Vec<Time>, step: Option<Direction>, arrivals: Vec<Option<Moment>>) {
         let legs = stops.len() as u64 - 1;
-        let leg_duration = step.map_or(Span(MOVE_DURATION.us() / legs.max(2)), |_| STEP_DURATION);
+        let leg_duration =
+            if step.is_some() { STEP_DURATION } else { Span(MOVE_DURATION.us() / legs.max(2)) };
         let travel = Travel { stops, leg_duration, elapsed: Span::ZERO, step, arrivals };
-        if legs == 0 || browser::prefers_reduced_motion() {
-            return self.arrive(travel);
+
+        if legs == 0 || self.environment.reduces_motion {
+            self.arrive(travel);
+        } else {
+            self.start(Driver::Travel(travel));
         }
-        self.start_frames();
-        self.playback.travel = Some(travel);
     }
 
     fn arrive(&mut self, travel: Travel) {
         self.playback.pause();
-        self.selection_state.hovered_step = None;
+        self.selection.hovered_step = None;
         self.move_clock(travel.stops[travel.stops.len() - 1]);
         // The move may have passed the end of a link's recording.
         self.report_halt(Halt::Stop);
-        let (mut arrivals, mut sentences) = (travel.arrivals.into_iter(), Vec::new());
-        for (view, session) in
-            self.views.iter_mut().zip(self.runs.sides().iter().map(|it| it.session()))
-        {
+
+        let mut arrivals = travel.arrivals.into_iter();
+        let mut sentences = Vec::new();
+        for (display, side) in self.displays.iter_mut().zip(self.runs.sides()) {
+            let session = side.session();
             let moment = arrivals.next().flatten().or_else(|| Moment::caption(session));
             let claim = || CheckedHeadline::of(session.lab(), session.run(), &session.scene());
             sentences.push(Some(moment.clone().map_or_else(claim, |it| it.headline).sentence.text));
-            view.show_moment(session, moment);
+            display.show_moment(session, moment);
         }
+
         let text = self.merge_descriptions(sentences);
         self.notifier.announce_in_full(text);
     }
@@ -159,7 +198,7 @@ impl Player {
     }
 
     fn moment_times(&mut self, until: Time) -> Option<Vec<Time>> {
-        let moments = self.views[0].moments.up_to(self.runs.single_session()?, until);
+        let moments = self.displays[0].moments.up_to(self.runs.single_session()?, until);
         Some(moments.iter().map(|it| it.time).collect())
     }
 }

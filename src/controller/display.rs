@@ -1,0 +1,168 @@
+//! The scene and the headline of each run, as they were last rendered.
+
+use faultline_play_core::analysis::compare::{Comparison, Request};
+use faultline_play_core::explain::headline::{CheckedHeadline, HeadlinePacer};
+use faultline_play_core::explain::moments::{Moment, Moments};
+use faultline_play_core::explain::press::Presses;
+use faultline_play_core::{RunId, Session};
+use faultline_sim::{Condition, Scene, StepIndex, tr};
+
+use crate::{Controller, Selection, Shared, window_start};
+
+/// The sentence above a picture. During playback, it stays long enough to be read.
+pub struct PacedHeadline {
+    shown: Shared<CheckedHeadline>,
+    pacer: HeadlinePacer,
+}
+
+impl PacedHeadline {
+    /// Returns the headline of a session's present scene.
+    pub fn new(session: &Session, scene: &Scene) -> PacedHeadline {
+        PacedHeadline {
+            shown: Shared::new(CheckedHeadline::of(session.lab(), session.run(), scene)),
+            pacer: HeadlinePacer::default(),
+        }
+    }
+
+    /// Returns the headline to show.
+    pub fn get(&self) -> &Shared<CheckedHeadline> {
+        &self.shown
+    }
+
+    /// Chooses a headline that is true in the session's present scene.
+    pub fn follow(&mut self, session: &Session, scene: &Scene, is_playing: bool, now_ms: f64) {
+        if !is_playing {
+            self.allow_next();
+        }
+        let candidates = CheckedHeadline::candidates(session.lab(), session.run(), scene);
+        self.shown.update(self.pacer.choose(&candidates, now_ms).clone());
+    }
+
+    /// Lets the next headline appear immediately, in response to an action.
+    pub fn allow_next(&mut self) {
+        self.pacer.reset();
+    }
+}
+
+/// What the page shows of one run, as of the last [`Message::Refresh`](crate::Message::Refresh).
+pub struct RunDisplay {
+    /// The scene, with the selection, and without what would answer a lesson's open question.
+    pub scene: Shared<Scene>,
+    /// The sentence above the stage.
+    pub headline: PacedHeadline,
+    /// The run's inputs, grouped by the press of a button that applied them.
+    pub presses: Shared<Presses>,
+    pub(crate) moments: Moments,
+    /// The moment at which the latest move has stopped, with its run and position.
+    moment: Option<(RunId, StepIndex, Moment)>,
+}
+
+impl RunDisplay {
+    pub(crate) fn of_each(runs: &Comparison) -> Vec<RunDisplay> {
+        runs.sides().iter().map(|side| RunDisplay::new(side.session())).collect()
+    }
+
+    fn new(session: &Session) -> RunDisplay {
+        let scene = session.scene();
+        RunDisplay {
+            headline: PacedHeadline::new(session, &scene),
+            scene: Shared::new(scene),
+            presses: Shared::new(Presses::default()),
+            moments: Moments::default(),
+            moment: None,
+        }
+    }
+
+    /// Makes a moment's sentence the headline for as long as the session stays where it is.
+    pub(crate) fn show_moment(&mut self, session: &Session, moment: Option<Moment>) {
+        self.moment = moment.map(|it| (session.run_id(), session.position(), it));
+    }
+
+    pub(crate) fn is_at_moment(&self) -> bool {
+        self.moment.is_some()
+    }
+
+    pub(crate) fn update_presses(&mut self, session: &Session) {
+        if let Some(presses) = self.presses.updated(session) {
+            self.presses = Shared::new(presses);
+        }
+    }
+
+    fn update_scene(&mut self, session: &Session, selection: Selection, hides_answer: bool) {
+        let mut scene = session.scene();
+        if hides_answer {
+            scene.conceal();
+        }
+        match selection {
+            Selection::Link(from, to) => {
+                scene.stage.add_edge_labels(from, to, session.run().edge_labels(from, to));
+            }
+            Selection::Node(node) => scene.select_in_drawing(node),
+            Selection::Nothing | Selection::Message(_) | Selection::Request(_) => {}
+        }
+        self.scene.update(scene);
+    }
+}
+
+impl Controller {
+    /// Returns what the page shows of a run.
+    pub fn display(&self, side: usize) -> &RunDisplay {
+        &self.displays[side]
+    }
+
+    /// Returns whether every node is down, so that nothing can happen.
+    pub fn are_all_nodes_down(&self) -> bool {
+        let mut nodes = self.displays.iter().flat_map(|display| &display.scene.nodes);
+        nodes.all(|node| node.condition == Condition::Down)
+    }
+
+    pub(crate) fn refresh(&mut self, is_whole_page: bool) {
+        self.follow_story();
+        let pace = &mut self.playback.pace;
+        pace.window_start = window_start(self.runs.clock(), pace.window_start, pace.diagram_span());
+
+        let hides_answer = self.guidance().is_some_and(|guidance| guidance.conceals_outcome);
+        for side in 0..self.displays.len() {
+            self.refresh_display(side, hides_answer);
+        }
+        self.clear_stale_selection();
+
+        if is_whole_page {
+            self.update_comparison_results();
+            self.keep_marker_focus_in_range();
+        }
+    }
+
+    fn refresh_display(&mut self, side: usize, hides_answer: bool) {
+        let session = self.runs.sides()[side].session();
+        let display = &mut self.displays[side];
+        display.update_scene(session, self.selection.selection_in(side), hides_answer);
+        display.update_presses(session);
+
+        let here = (session.run_id(), session.position(), session.clock());
+        display.moment.take_if(|(run, position, it)| (*run, *position, it.time) != here);
+
+        if hides_answer {
+            let prompt = tr!("The run is paused, so make your prediction.");
+            display.headline.shown.update(CheckedHeadline::notice("predict", prompt));
+        } else if self.playback.is_in_step() {
+            // The headline waits for the end of the step.
+        } else if let Some((.., moment)) = &display.moment {
+            display.headline.shown.update(moment.headline.clone());
+        } else {
+            let is_playing = self.playback.is_playing();
+            display.headline.follow(session, &display.scene, is_playing, self.environment.now_ms);
+        }
+    }
+
+    /// Follows a change of language. The runs, the undo history and the selection stay as they are.
+    pub(crate) fn retranslate(&mut self, opened: Option<&Request>) {
+        match self.runs.single_session() {
+            Some(session) => session.retranslate(),
+            None => self.retranslate_comparison(opened),
+        }
+        self.displays = RunDisplay::of_each(&self.runs);
+        self.notifier.toast = None;
+        self.notifier.clear_announcement();
+    }
+}

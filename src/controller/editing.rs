@@ -1,0 +1,214 @@
+//! Actions, undo and redo.
+
+use faultline_play_core::explain::labels::{with_quotation_marks, with_setting_labels};
+use faultline_play_core::explain::press::Press;
+use faultline_play_core::explain::words::format_clock;
+use faultline_play_core::{RunEdit, RunId};
+use faultline_sim::language::join_sentences;
+use faultline_sim::{Input, tr};
+
+use crate::descriptions::describe_invalid_actions;
+use crate::{Controller, Edit, Effect, Redraw, to_sentence};
+
+impl Controller {
+    /// Returns whether past actions can be added, moved or edited. This is not possible in a comparison, since such an
+    /// edit would replay only one of the runs.
+    pub fn can_edit_past(&self) -> bool {
+        self.runs.has_single_side()
+    }
+
+    pub(crate) fn handle_edit(&mut self, side: usize, edit: Edit) -> Option<Redraw> {
+        match edit {
+            Edit::ApplyInputs(inputs) => self.apply_inputs(side, &inputs),
+            Edit::ApplyMainAction(inputs) => {
+                self.act_and_show_result(|controller| controller.apply_inputs(side, &inputs));
+            }
+            Edit::SendCommand(node, words) => {
+                self.effects.push(Effect::CloseDialog);
+                self.apply_inputs(side, &[Input::Command(node, words)]);
+            }
+            Edit::Undo => self.undo(),
+            Edit::Redo => self.redo(),
+            Edit::ClearFaults => self.clear_faults(side),
+            Edit::Partition(edit) => self.edit_partition(side, edit),
+            Edit::Marker(message) => return self.handle_marker(side, message),
+            Edit::SwitchRun(run) => self.switch_run(side, run),
+            Edit::ReplayWith(name, value) => self.replay_with(name, value),
+            Edit::SetProgram(text) => self.run_program(side, &text),
+            Edit::Design { text, selection } => self.run_design(&text, selection),
+            Edit::NoteDesignSearch => self.design_baseline.note_search(),
+            Edit::Open(run) => self.open_run(*run),
+        }
+        Some(Redraw::Page)
+    }
+
+    /// Applies inputs now, as a single user action. Skips inputs that have no effect, and shows an error if all are
+    /// rejected.
+    pub(crate) fn apply_inputs(&mut self, side: usize, inputs: &[Input]) {
+        let clock = format_clock(self.runs.clock());
+        let earlier_run = self.session(0).run_id();
+        let lab = self.session(side).lab();
+        let acted = self.runs.act(side, inputs);
+        self.markers.is_focus_chosen = false;
+        self.notifier.toast = None;
+
+        let what = RunEdit::of(inputs).label(lab);
+        if let (true, Err(why)) = (acted.is_refused(), &acted.told[side]) {
+            let why = with_setting_labels(lab, &why.to_string());
+            return self.notifier.show_error(&if self.runs.has_single_side() {
+                lab.with_node_names(&why)
+            } else {
+                tr!("no run accepts {what}: {why}")
+            });
+        }
+
+        let refusals = self.runs.sides().iter().zip(&acted.told).filter_map(|(side, told)| {
+            let why = told.as_ref().err()?;
+            Some(tr!("{run} refuses {what}: {why}.", run = side.name))
+        });
+        let refusals = with_quotation_marks(&join_sentences(&Vec::from_iter(refusals)));
+        let results = self.merge_descriptions(acted.told.into_iter().map(Result::ok).collect());
+        let mut announcement = join_sentences(&[&*results, &refusals]);
+
+        let changed = tr!("You changed what happened at {clock}.");
+        if acted.changed_past && self.can_edit_past() {
+            let text = join_sentences(&[&*changed, tr!("The earlier run is saved.")]);
+            // Announce first that the past has changed, which is the surprising part, since a long announcement may be
+            // truncated.
+            announcement = join_sentences(&[&*text, &announcement]);
+            self.notifier.show_toast(text, Some(earlier_run));
+        } else if acted.changed_past {
+            // Compared runs are simulated in advance, so most actions rewrite steps that were already simulated. That
+            // is routine, so no toast is shown.
+            announcement =
+                join_sentences(&[&*announcement, &changed, tr!("Undo restores the earlier runs.")]);
+        }
+        if !refusals.is_empty() {
+            self.notifier.show_toast(refusals, None);
+        }
+
+        self.note_edit();
+        self.play_or_pause_after_action();
+
+        // During playback the headline follows, so the action's name is enough.
+        if self.playback.is_playing() && self.runs.has_single_side() && !acted.changed_past {
+            self.displays[0].update_presses(self.runs.session(0));
+            if let Some(press) = self.displays[0].presses.all().last() {
+                announcement = to_sentence(&press.label(lab));
+            }
+        }
+        self.notifier.announce(announcement.trim());
+    }
+
+    fn play_or_pause_after_action(&mut self) {
+        if self.plays_by_move() {
+            self.playback.pause();
+        }
+
+        let starts = self.runs.has_single_side()
+            && self.host.as_ref().is_some_and(|host| host.plays_after_action(self.session(0)));
+        if starts && !self.playback.is_playing() && !self.environment.reduces_motion {
+            self.toggle_play();
+        }
+    }
+
+    /// Discards what belongs to the runs as they were before an edit: the highlight, the moments, and a move to one.
+    pub(crate) fn note_edit(&mut self) {
+        self.selection.hovered_step = None;
+        if self.playback.is_travelling() {
+            self.playback.pause();
+        }
+        for display in &mut self.displays {
+            display.headline.allow_next();
+            display.moments = Default::default();
+        }
+        self.effects.push(Effect::RunEdited);
+    }
+
+    /// Returns the quoted label of an action or edit.
+    fn action_in_words(&self, action: &RunEdit) -> String {
+        let lab = self.session(0).lab();
+        let is_action =
+            |press: &&Press| RunEdit::of(press.inputs.iter().map(|it| &it.input)) == *action;
+        match self.displays[0].presses.all().iter().rfind(is_action) {
+            Some(press) => tr!("“{text}”", text = press.label(lab)),
+            None => action.label(lab),
+        }
+    }
+
+    fn undo(&mut self) {
+        let undone = match self.runs.undo_edit() {
+            Ok(undone) => undone,
+            Err(refused) => return self.notifier.show_error(&refused.to_string()),
+        };
+
+        let action = self.action_in_words(&undone.what);
+        match undone.kept {
+            Some(run) => {
+                let text = tr!("Undone: {action}. The earlier run still has it.");
+                self.report_change(text, &undone.refused, run);
+            }
+            None => self.report_undo_or_redo(&tr!("Undone in all runs: {action}.")),
+        }
+    }
+
+    fn redo(&mut self) {
+        match self.runs.redo_edit() {
+            Ok(redone) if redone.kept.is_some() => self.report_undo_or_redo(tr!("Redone.")),
+            Ok(redone) => {
+                let action = self.action_in_words(&redone.what);
+                self.report_undo_or_redo(&tr!("Redone in all runs: {action}."));
+            }
+            Err(refused) => self.notifier.show_error(&refused.to_string()),
+        }
+    }
+
+    fn report_undo_or_redo(&mut self, text: &str) {
+        self.notifier.toast = None;
+        self.note_edit();
+        self.notifier.announce(text);
+    }
+
+    fn clear_faults(&mut self, side: usize) {
+        match self.runs.session(side).clear_faults() {
+            Ok(changed) => {
+                let text = tr!(
+                    "Your faults are cleared: this is the same run without them. The earlier run still has them."
+                );
+                self.report_change(text.into(), &changed.refused, changed.kept);
+            }
+            Err(refused) => self.notifier.show_error(&refused.to_string()),
+        }
+    }
+
+    /// Reports that an edit has caused the run to be replayed. `kept` identifies the saved copy of the run before the
+    /// edit.
+    pub(crate) fn report_change(
+        &mut self,
+        text: String,
+        refused: &[(String, String)],
+        kept: RunId,
+    ) {
+        let mut sentences = vec![text, describe_invalid_actions(self.session(0).lab(), refused)];
+        if self.runs.clock() < self.displays[0].scene.time {
+            let reached = format_clock(self.runs.clock());
+            sentences.push(tr!("It has been replayed up to {reached}: press Play to continue."));
+        }
+        let text = join_sentences(&sentences);
+
+        self.note_edit();
+        self.notifier.announce(&text);
+        self.notifier.show_toast(text, Some(kept));
+    }
+
+    fn switch_run(&mut self, side: usize, run: RunId) {
+        let exists = self.runs.session(side).switch_run(run);
+        self.playback.pause();
+        self.notifier.toast = None;
+
+        if exists {
+            self.note_edit();
+            self.notifier.announce(&tr!("“{run}” is shown.", run = run.name()));
+        }
+    }
+}

@@ -1,0 +1,191 @@
+//! Starts another run: from a script, or with another setting, program or design.
+
+use faultline_kit::Setup;
+use faultline_play_core::analysis::search::Walkthrough;
+use faultline_play_core::script::Action;
+use faultline_play_core::share::link::Link;
+use faultline_play_core::{REPLAY_MAX, Script};
+use faultline_sim::{Span, StepIndex, Time, tr};
+
+use crate::{Controller, Effect, Markers, Selection, SelectionState};
+
+/// After an edit of a design, the run is replayed for at most this long beyond its last action, so that editing stays
+/// quick.
+const MAX_REPLAY_AFTER_LAST_ACTION: Span = Span::from_secs(20);
+const MAX_REPLAY_WITHOUT_ACTIONS: Span = Span::from_secs(6);
+
+/// A script to open as a new run. The script is simulated to its end, so that the timeline covers the whole run.
+#[derive(Clone)]
+pub struct NewRun {
+    /// The script, which must be for the player's lab.
+    pub script: Script,
+    /// The run's description in the list of runs, such as `seed 17`.
+    pub name: String,
+    /// Where it opens.
+    pub start: StartPosition,
+    /// The search's result, if the run is its replay.
+    pub finding: Option<Finding>,
+}
+
+/// The result of a search, for display.
+#[derive(Clone)]
+pub struct Finding {
+    /// The steps to the failure, and their pacing.
+    pub walkthrough: Walkthrough,
+    /// Sentences on what the search has assumed or skipped.
+    pub remarks: Vec<String>,
+}
+
+/// The state in which a [`NewRun`] opens.
+#[derive(Clone, Copy)]
+pub enum StartPosition {
+    /// Paused at this position: step `n` has just happened at position `n + 1`.
+    PausedAt(StepIndex),
+    /// Paused at this time.
+    PausedAtTime(Time),
+    /// Playing from this time.
+    PlayingFrom(Time),
+}
+
+impl Controller {
+    /// Returns the search's result that the current run replays, unless the user has changed that run.
+    pub fn shown_finding(&self) -> Option<&Finding> {
+        let (run, finding) = self.playback.finding.as_ref()?;
+        let session = self.session(0);
+        (*run == session.run_id() && session.inputs().all(|it| it.is_scripted())).then_some(finding)
+    }
+
+    /// Returns whether the lab's program is a design.
+    pub fn has_designer(&self) -> bool {
+        self.session(0).lab().designer.is_some()
+    }
+
+    /// Returns the design that the current one is compared with, if any.
+    pub fn previous_design(&self) -> Option<&Setup> {
+        self.design_baseline.previous()
+    }
+
+    /// Opens a script as a new run, simulates it to its end, and seeks to the requested moment.
+    pub(crate) fn open_run(&mut self, NewRun { script, name, start, finding }: NewRun) {
+        self.effects.push(Effect::CloseDialog);
+        let session = self.return_to_paused_lab();
+        let own_run = (!session.is_untouched()).then(|| session.run_id());
+        if !self.open_script(&script, name) {
+            return;
+        }
+
+        self.reset_interaction();
+        self.playback.finding = finding.map(|it| (self.session(0).run_id(), it));
+        if own_run.is_some() {
+            self.notifier.show_toast(tr!("The run with your actions is saved.").into(), own_run);
+        }
+
+        let session = self.runs.session(0);
+        session.follow_script(REPLAY_MAX);
+        match start {
+            StartPosition::PausedAt(position) => {
+                session.seek_far(position);
+                self.announce_current_events();
+            }
+            StartPosition::PausedAtTime(time) => {
+                if let Err(why) = session.seek_time_fully(time) {
+                    self.notifier.show_error(&why);
+                }
+                self.announce_current_events();
+            }
+            StartPosition::PlayingFrom(time) => {
+                session.seek_time(time);
+                self.toggle_play();
+            }
+        }
+    }
+
+    /// Replays the run's actions with another setting, up to the current time. The earlier run is kept.
+    pub(crate) fn replay_with(&mut self, name: &str, value: u64) {
+        if let Err(why) = self.runs.session(0).replay_with(name, value) {
+            return self.notifier.show_error(&why);
+        }
+        self.note_new_run();
+        self.notifier.announce(tr!("The same actions were replayed with the new setting."));
+    }
+
+    /// Restarts the run with a new program. Drops the script's expectations, which applied to the old program.
+    pub(crate) fn run_program(&mut self, side: usize, text: &str) {
+        if self.host.as_ref().is_some_and(|host| host.handles_program(text)) {
+            return;
+        }
+
+        let mut script = self.session(side).timed_story();
+        if let Err(why) = script.setup.set_program(text) {
+            return self.notifier.show_error(&why);
+        }
+        script.lines.retain(|line| !matches!(line.act, Action::Expect(_)));
+        self.effects.push(Effect::Navigate(Link::of_script(&script, None).hash()));
+    }
+
+    /// Runs an edited design with the current run's actions, and seeks to the current time, subject to a limit on the
+    /// replay's length. Undo restores the previous design.
+    pub(crate) fn run_design(&mut self, text: &str, selection: Selection) {
+        let story = self.session(0).story();
+        let mut setup = story.setup.clone();
+        if let Err(why) = setup.set_program(text) {
+            return self.notifier.show_error(&why);
+        }
+
+        self.selection.selection = selection;
+        if setup == story.setup || self.host.as_ref().is_some_and(|host| host.handles_program(text))
+        {
+            return;
+        }
+
+        self.design_baseline.before_edit(self.runs.session(0));
+        let script = story.for_design(setup);
+        let last_action = self.session(0).inputs().last().map_or(Time::ZERO, |action| action.time);
+        let replayed = if script.lines.is_empty() {
+            MAX_REPLAY_WITHOUT_ACTIONS
+        } else {
+            MAX_REPLAY_AFTER_LAST_ACTION
+        };
+        let time = self.runs.clock().min(last_action + replayed);
+
+        if self.open_script(&script, tr!("with an edited design").into()) {
+            self.design_baseline.after_edit(self.runs.session(0));
+            self.runs.session(0).seek_time(time);
+            self.notifier.announce(tr!("The edited design is running."));
+        }
+    }
+
+    /// Adds a run that follows `script`, and switches to its start. Shows an error and returns `false` if the script
+    /// does not start.
+    fn open_script(&mut self, script: &Script, name: String) -> bool {
+        if let Err(why) = self.runs.session(0).open_run(script, name) {
+            self.notifier.show_error(&why.message);
+            return false;
+        }
+        self.note_new_run();
+        true
+    }
+
+    /// Forgets the scenario or the link that the page was opened with.
+    pub(crate) fn note_new_run(&mut self) {
+        self.scenario_id = None;
+        self.captions.clear();
+        self.playback.pace.scenario_rhythm = None;
+        self.playback.initial_position = (0, Time::ZERO);
+        self.playback.start_positions = vec![0];
+        self.notifier.toast = None;
+
+        self.effects.push(Effect::RunOpened);
+        self.note_edit();
+    }
+
+    /// Discards the selection and any unfinished edit, which belong to the previous run.
+    pub(crate) fn reset_interaction(&mut self) {
+        self.markers = Markers::default();
+        self.draft_partition = None;
+        // Every change in the design editor's form starts a new run, and the form must stay open.
+        if !self.has_designer() {
+            self.selection = SelectionState::default();
+        }
+    }
+}

@@ -1,0 +1,227 @@
+//! Creates a controller for a lab's URL.
+
+use std::rc::Rc;
+
+use faultline_play_core::analysis::compare::Comparison;
+use faultline_play_core::explain::headline::leader;
+use faultline_play_core::explain::labels::with_quotation_marks;
+use faultline_play_core::explain::narrate::capital;
+use faultline_play_core::explain::story::{NextMove, Story};
+use faultline_play_core::explain::words::SceneExt;
+use faultline_play_core::script::{comments, condition_errors};
+use faultline_play_core::share::link::CUT;
+use faultline_play_core::{Script, Session};
+use faultline_sim::language::{join_sentences, translate};
+use faultline_sim::{Latency, Span, Time, msg, tr, trn};
+
+use crate::playback::DIGEST_MISMATCH_MESSAGE;
+use crate::story::StoryState;
+use crate::{
+    Controller, Effect, Environment, Host, HostOptions, LabRequest, Pace, Playback, Preferences,
+    RunDisplay, StoryRequest, Toast,
+};
+
+/// Notice shown when a link points to a position beyond the part of the run that is simulated when the lab opens.
+pub const POSITION_AHEAD_MESSAGE: &str = msg!("The link points to a later moment: press Play.");
+
+impl Controller {
+    /// Opens a lab. It plays by itself unless it has a host, a position in its link, or a notice to read first.
+    pub fn open_lab(
+        request: &LabRequest,
+        host: Option<Rc<dyn Host>>,
+        preferences: Preferences,
+        environment: Environment,
+    ) -> (Controller, Vec<Effect>) {
+        let is_mismatch = request.script.as_deref().is_some_and(has_digest_mismatch);
+        let mut session = start_session(request, is_mismatch);
+        let may_restart = host.as_ref().is_none_or(|host| host.options().offers_setup);
+        let story = StoryState::new(&request.story, &mut session, may_restart, preferences);
+        let notices = notices_for(request, &session, is_mismatch);
+        let scenario = request.scenario.and_then(|id| session.lab().scenario(id));
+
+        let mut playback =
+            Playback::new(initial_pace(request, &session), (session.position(), session.clock()));
+        playback.has_warned_of_mismatch = is_mismatch;
+
+        let mut controller =
+            Controller::new(Comparison::of_one(session), playback, host, environment);
+        controller.story = story;
+        controller.scenario_id = request.scenario;
+        controller.captions = scenario.map_or_else(Vec::new, |scenario| comments(scenario.script));
+        controller.show_notices(&notices);
+        controller.refresh(true);
+        controller.announce_suggestion();
+
+        if request.position.is_none()
+            && controller.host.is_none()
+            && notices.is_empty()
+            && !environment.reduces_motion
+        {
+            controller.toggle_play();
+        }
+        let effects = controller.take_effects();
+        (controller, effects)
+    }
+
+    /// Creates a paused controller without a story.
+    pub(crate) fn new(
+        runs: Comparison,
+        playback: Playback,
+        host: Option<Rc<dyn Host>>,
+        environment: Environment,
+    ) -> Controller {
+        let mut controller = Controller {
+            displays: RunDisplay::of_each(&runs),
+            runs,
+            playback,
+            selection: Default::default(),
+            markers: Default::default(),
+            draft_partition: None,
+            story: Default::default(),
+            design_baseline: Default::default(),
+            comparison: None,
+            suspended_lab: None,
+            notifier: Default::default(),
+            options: HostOptions::of(host.as_deref()),
+            host,
+            scenario_id: None,
+            captions: Vec::new(),
+            environment,
+            effects: Vec::new(),
+            has_requested_frame: false,
+        };
+        controller.set_environment(environment);
+        controller
+    }
+
+    /// Shows the problems of the URL in a toast.
+    pub(crate) fn show_notices(&mut self, notices: &[String]) {
+        if !notices.is_empty() {
+            let text = with_quotation_marks(&join_sentences(notices));
+            self.notifier.toast = Some(Toast { text, is_error: true, return_to_run: None });
+        }
+    }
+
+    /// Announces a suggested first action.
+    fn announce_suggestion(&mut self) {
+        let scene = &self.displays[0].scene;
+        let invitation = if self.session(0).waits_for().is_some() {
+            tr!("A scenario is ready. Press Play, or step through it.").to_string()
+        } else if let Some(node) = leader(scene)
+            && scene.stage.acts.is_empty()
+        {
+            let role = scene.node(node).map_or("", |node| translate(node.view.role));
+            tr!("Kill the {role}, {node}, and see what happens.")
+        } else {
+            let first = match self.story_bar().map(|bar| bar.next) {
+                Some(NextMove::Press(button)) => Some(button),
+                _ => self.offered_actions(0).0.into_iter().next(),
+            };
+            match first {
+                Some(first) => tr!("Press Play. Then try this: “{action}”.", action = first.label),
+                None => tr!("Press Play. Then kill a node and see what happens.").to_string(),
+            }
+        };
+        self.notifier.announce(&invitation);
+    }
+}
+
+/// Returns a sentence for each problem of a URL.
+fn notices_for(request: &LabRequest, session: &Session, is_mismatch: bool) -> Vec<String> {
+    let mut notices = Vec::new();
+    if !request.notices.is_empty() {
+        notices.push(summarize_notices(&request.notices));
+    }
+    if let Some(error) = request.script.as_deref().map(condition_errors).unwrap_or_default().first()
+    {
+        notices.push(tr!("A condition is invalid: {reason}.", reason = error.message));
+    }
+    if is_mismatch {
+        notices.push(translate(DIGEST_MISMATCH_MESSAGE).to_string());
+    } else {
+        notices.extend(request.version_warning.clone());
+    }
+    if request.position > Some(session.position()) {
+        notices.push(translate(POSITION_AHEAD_MESSAGE).to_string());
+    }
+    notices
+}
+
+fn initial_pace(request: &LabRequest, session: &Session) -> Pace {
+    let latency = typical_delay(session.scene().default_link.latency);
+    let rhythm = request.scenario.and_then(|_| session.rhythm());
+    let tempo = session.tempo().unwrap_or(Span(latency.us() * 4));
+    let tempo = rhythm.as_ref().map_or(tempo, |rhythm| tempo.min(rhythm.mean()));
+
+    let mut pace = Pace::new(request.display_options.speed.unwrap_or(tempo));
+    pace.scenario_rhythm = rhythm;
+    pace.is_fixed = request.display_options.speed.is_some();
+    pace
+}
+
+/// Summarizes a URL's errors: shows the first two errors, and says how many more there are.
+fn summarize_notices(notices: &[String]) -> String {
+    let sentence = |notice: &String| tr!("{clause}.", clause = capital(translate(notice)));
+    let mut sentences: Vec<String> = notices.iter().take(2).map(sentence).collect();
+    let count = notices.len() - sentences.len();
+    if count > 0 {
+        sentences.push(trn!(
+            count,
+            "{count} more could not be read.",
+            "{count} more could not be read."
+        ));
+    }
+    if !notices.iter().any(|notice| notice == CUT) {
+        sentences.push(tr!("The invalid parts are ignored.").into());
+    }
+    join_sentences(&sentences)
+}
+
+/// Creates the requested session and seeks to its initial position. If `is_mismatch` is true, the link's digest no
+/// longer matches the run. The digest is then dropped, so that new links describe the current run.
+fn start_session(request: &LabRequest, is_mismatch: bool) -> Session {
+    if request.story == StoryRequest::Begin
+        && let Ok(session) = Story::opening(request.setup.lab(), request.setup.seed)
+    {
+        return session;
+    }
+    let session = match request.script.as_deref() {
+        Some(script) if is_mismatch => {
+            let today = Script { digest: None, ..script.clone() };
+            Session::play_script(&today).map_err(|why| why.message)
+        }
+        Some(script) => Session::play_script(script).map_err(|why| why.message),
+        None => Session::new(request.setup.clone()),
+    };
+    let mut session = session.unwrap_or_else(|why| panic!("a validated URL does not start: {why}"));
+    match request.position {
+        Some(at) => session.seek_far(at),
+        None if request.script.is_some() => drop(session.seek_time(Time::ZERO)),
+        None => session.run_until_healthy(),
+    }
+    session
+}
+
+/// Maximum number of steps replayed to check a link's digest on opening. A longer run is checked when playback reaches
+/// its end.
+const DIGEST_CHECK_STEPS_MAX: u64 = 20_000;
+
+/// Returns whether replaying a script gives a different digest from the digest recorded in the script. Returns `false`
+/// if the script has no digest.
+fn has_digest_mismatch(script: &Script) -> bool {
+    let again = script.digest.as_ref().and_then(|_| Session::play_script(script).ok());
+    again.is_some_and(|mut again| {
+        again.follow_script(DIGEST_CHECK_STEPS_MAX);
+        again.has_digest_mismatch()
+    })
+}
+
+/// Returns a typical message delay for a latency distribution.
+fn typical_delay(latency: Latency) -> Span {
+    match latency {
+        Latency::Constant(span) => span,
+        Latency::Uniform { min, max } => Span((min.us() + max.us()) / 2),
+        Latency::LogNormal { median, .. } => median,
+        Latency::Pareto { min, .. } => min,
+    }
+}

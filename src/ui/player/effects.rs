@@ -1,0 +1,120 @@
+//! Sends messages to the controller, and performs its effects.
+
+use std::mem::replace;
+
+use gloo_timers::callback::Timeout;
+
+use faultline_controller::{
+    self as controller, Effect, Environment, FocusTarget, Message, Preferences,
+};
+use faultline_play_core::explain::announce::Level;
+
+use crate::browser;
+use crate::host::navigate;
+use crate::keyboard_nav::{self, FIRST_ACTION_SELECTOR, TAB_STOP_SELECTOR, selection_selector};
+use crate::state::{ComparisonMsg, Dialog, Msg};
+
+use super::panels::Panels;
+use super::{Player, Redraw, RunView};
+
+/// Storage keys: whether the learner last chose *Explore*, and whether the hint about selecting has been shown.
+const EXPLORES_KEY: &str = "explores";
+const HINT_KEY: &str = "selection-hint";
+
+pub fn stored_preferences() -> Preferences {
+    Preferences {
+        explores: browser::storage_get(EXPLORES_KEY).is_some_and(|it| it == "on"),
+        has_seen_hint: browser::storage_get(HINT_KEY).is_some(),
+    }
+}
+
+fn store_preferences(preferences: Preferences) {
+    browser::storage_set(EXPLORES_KEY, if preferences.explores { "on" } else { "off" });
+    if preferences.has_seen_hint {
+        browser::storage_set(HINT_KEY, "seen");
+    }
+}
+
+pub fn environment(now_ms: f64, announcement_level: Level) -> Environment {
+    Environment { now_ms, reduces_motion: browser::prefers_reduced_motion(), announcement_level }
+}
+
+impl Player {
+    pub fn send(&mut self, side: usize, message: impl Into<Message>) {
+        self.send_at(side, message.into(), browser::now_ms());
+    }
+
+    pub fn send_at(&mut self, side: usize, message: Message, now_ms: f64) {
+        let environment = environment(now_ms, self.announcement_level);
+        for effect in self.controller.update(side, message, environment) {
+            self.perform(effect, now_ms);
+        }
+    }
+
+    pub fn perform(&mut self, effect: Effect, now_ms: f64) {
+        match effect {
+            Effect::Redraw(controller::Redraw::Page) => self.redraw = Redraw::All,
+            Effect::Redraw(controller::Redraw::Frame { has_stepped }) => {
+                self.redraw = self.redraw_for_frame(now_ms, has_stepped);
+            }
+            Effect::RequestFrame => {
+                let dispatch = self.dispatch(0);
+                let on_frame = move |now_ms| dispatch.emit(Msg::Frame(now_ms));
+                self.animation_frame = Some(gloo_render::request_animation_frame(on_frame));
+            }
+            Effect::CancelFrame => self.animation_frame = None,
+            Effect::RequestTimeSlice => {
+                let dispatch = self.dispatch(0);
+                let on_time = move || dispatch.emit(Msg::Comparison(ComparisonMsg::RunTimeSlice));
+                self.slice_timer = Some(Timeout::new(0, on_time));
+            }
+            Effect::Announce(text) => self.announcement = (self.announcement.0 + 1, text.into()),
+            Effect::Focus(target) => {
+                self.pending_focus = self.selector_of(target).or(self.pending_focus.take());
+            }
+            Effect::Navigate(route) => navigate(&route),
+            Effect::Remember(preferences) => store_preferences(preferences),
+            Effect::CloseDialog => self.close_dialog(),
+            Effect::OpenMarkerForm(index) => self.open_dialog(Dialog::EditAction(Some(index))),
+            Effect::MarkerEdited(index) => self.follow_edited_marker(index),
+            Effect::Selected(selection) => self.follow_selection(selection),
+            Effect::RunEdited => self.clear_causal_chains(),
+            Effect::RunOpened => self.url_state.initial_hash = None,
+            Effect::SessionReplaced => {
+                self.views = RunView::of_each(&self.controller);
+                self.panels.rules_form = Panels::new(self.session(0)).rules_form;
+            }
+            Effect::ComparisonOpened => self.suspend_lab(),
+            Effect::ComparisonClosed => self.resume_lab(),
+        }
+    }
+
+    /// Returns the selector of the element to focus, or `None` if the focus stays.
+    fn selector_of(&self, target: FocusTarget) -> Option<String> {
+        match target {
+            FocusTarget::FirstAction => Some(FIRST_ACTION_SELECTOR.into()),
+            FocusTarget::Stage => selection_selector(self.controller.selection().selection)
+                .or(Some("#region-stage".into())),
+            FocusTarget::StageInsteadOfMessage(side) => keyboard_nav::is_message_focused()
+                .then(|| self.scoped_selector(side, TAB_STOP_SELECTOR)),
+            FocusTarget::Comparison => Some("#region-head".into()),
+            FocusTarget::MeasuredTable => Some("#measured".into()),
+        }
+    }
+
+    fn suspend_lab(&mut self) {
+        self.panels.dialog = None;
+        let panels = Panels::new(self.session(0));
+        let views = RunView::of_each(&self.controller);
+        self.suspended_lab =
+            Some((replace(&mut self.views, views), replace(&mut self.panels, panels)));
+    }
+
+    fn resume_lab(&mut self) {
+        self.slice_timer = None;
+        let Some((views, panels)) = self.suspended_lab.take() else { return };
+        // A change of language discards the lab's views.
+        self.views = if views.is_empty() { RunView::of_each(&self.controller) } else { views };
+        self.panels = panels;
+    }
+}

@@ -1,0 +1,186 @@
+//! A stand-in for the page: it performs a controller's effects, with a clock that only the test advances.
+
+use std::cell::RefCell;
+use std::collections::VecDeque;
+use std::rc::Rc;
+
+use faultline::labs::{ALL, find};
+use faultline_controller::{
+    ComparisonMsg, Controller, Direction, Edit, Effect, Environment, FrameHost, Host, HostMsg,
+    LabRequest, LessonHost, Message, PlaybackMsg, Preferences, StoryRequest,
+};
+use faultline_course::lesson::{self, LessonPlayer};
+use faultline_play_core::Session;
+use faultline_play_core::analysis::compare::Request;
+use faultline_play_core::explain::announce::Level;
+use faultline_play_core::share::embed::Embed;
+use faultline_play_core::share::link::{pairs, unpack};
+
+/// The time between two animation frames.
+pub const FRAME_MS: f64 = 50.0;
+
+/// A user who prefers reduced motion: labs open paused, and moves end at once.
+pub const STILL: Environment =
+    Environment { now_ms: 0.0, reduces_motion: true, announcement_level: Level::KeyEvents };
+pub const MOVING: Environment = Environment { reduces_motion: false, ..STILL };
+
+pub struct Player {
+    pub controller: Controller,
+    pub environment: Environment,
+    /// The messages that the host has sent, and the time slices that are due.
+    queue: Rc<RefCell<VecDeque<Message>>>,
+    pub has_frame_request: bool,
+    pub announcement: String,
+    /// The effects that only a page can perform.
+    pub effects: Vec<Effect>,
+}
+
+impl Player {
+    /// Opens a route such as `/lab/raft?seed=1`, `/compare/bully-raft` or `/embed/lab/raft?lock=1`.
+    pub fn open(route: &str, environment: Environment) -> Player {
+        let (path, query) = route.split_once('?').unwrap_or((route, ""));
+        let (query, _) = unpack(&pairs(query));
+        match path.strip_prefix("/embed") {
+            Some(path) => {
+                let options = Embed::read(&query);
+                let host = FrameHost::new(options.embed, path.starts_with("/compare/"));
+                Player::hosted(path, &options.rest, Some(Rc::new(host)), environment)
+            }
+            None => Player::hosted(path, &query, None, environment),
+        }
+    }
+
+    /// Opens a built-in lesson or challenge at the step with this index.
+    pub fn open_lesson(
+        id: &str,
+        step: usize,
+        environment: Environment,
+    ) -> (Player, Rc<LessonHost>) {
+        let lesson = lesson::read(lesson::text_of(id).unwrap(), ALL).unwrap();
+        let (lesson, session) = LessonPlayer::begin(lesson, step).unwrap();
+        let path = format!("/lab/{}", session.lab().id);
+        let host = Rc::new(LessonHost::new(lesson, session, |_| {}, |_| {}));
+        (Player::hosted(&path, &[], Some(host.clone()), environment), host)
+    }
+
+    fn hosted(
+        path: &str,
+        query: &[(String, String)],
+        host: Option<Rc<dyn Host>>,
+        environment: Environment,
+    ) -> Player {
+        let (controller, effects) = if let Some(id) = path.strip_prefix("/compare/") {
+            let request = Request::read(id, query, ALL).unwrap();
+            Controller::open_comparison(&request, host.clone(), environment).unwrap()
+        } else {
+            let lab = find(path.strip_prefix("/lab/").unwrap()).unwrap();
+            let mut request = LabRequest::read(lab, query);
+            if host.is_some() {
+                request.story = StoryRequest::None;
+            }
+            Controller::open_lab(&request, host.clone(), Preferences::default(), environment)
+        };
+
+        let mut player = Player {
+            controller,
+            environment,
+            queue: Rc::default(),
+            has_frame_request: false,
+            announcement: String::new(),
+            effects: Vec::new(),
+        };
+        player.perform(effects);
+        player.settle();
+
+        let queue = player.queue.clone();
+        player.send(HostMsg::Connect(
+            host,
+            Rc::new(move |message| queue.borrow_mut().push_back(message)),
+        ));
+        player
+    }
+
+    /// Sends a message about the first run, and handles all that follows from it before the next frame.
+    pub fn send(&mut self, message: impl Into<Message>) {
+        self.send_about(0, message.into());
+    }
+
+    pub fn send_about(&mut self, side: usize, message: Message) {
+        self.send_alone(side, message);
+        self.settle();
+    }
+
+    /// Sends a message, and leaves the host's answers and any time slice waiting.
+    pub fn send_alone(&mut self, side: usize, message: Message) {
+        let effects = self.controller.update(side, message, self.environment);
+        self.perform(effects);
+    }
+
+    /// Handles the waiting messages.
+    pub fn settle(&mut self) {
+        for _ in 0..10_000 {
+            let Some(message) = self.queue.borrow_mut().pop_front() else { return };
+            self.send_alone(0, message);
+        }
+        panic!("the messages do not end");
+    }
+
+    fn perform(&mut self, effects: Vec<Effect>) {
+        for effect in effects {
+            match effect {
+                Effect::Redraw(_) => self.send_alone(0, Message::Refresh { is_whole_page: true }),
+                Effect::RequestFrame => self.has_frame_request = true,
+                Effect::CancelFrame => self.has_frame_request = false,
+                Effect::RequestTimeSlice => {
+                    self.queue.borrow_mut().push_back(ComparisonMsg::RunTimeSlice.into());
+                }
+                Effect::Announce(text) => self.announcement = text,
+                other => self.effects.push(other),
+            }
+        }
+    }
+
+    /// Lets time pass, and then delivers the animation frame, if one is requested.
+    pub fn frame_after(&mut self, ms: f64) {
+        self.environment.now_ms += ms;
+        if std::mem::take(&mut self.has_frame_request) {
+            self.send(PlaybackMsg::Frame);
+        }
+    }
+
+    /// Delivers frames until playback stops, for at most a minute.
+    pub fn play_to_end(&mut self) {
+        let deadline = self.environment.now_ms + 60_000.0;
+        while self.has_frame_request {
+            assert!(self.environment.now_ms < deadline, "playback does not stop");
+            self.frame_after(FRAME_MS);
+        }
+    }
+
+    /// Presses *Step* or *Back*, and waits for the end of the move.
+    pub fn step(&mut self, direction: Direction) {
+        self.send(PlaybackMsg::Step(direction));
+        self.frame_after(0.0);
+        self.frame_after(1_000.0);
+    }
+
+    /// Performs an action in script syntax, such as `crash leader`.
+    pub fn act(&mut self, action: &str) {
+        let input = self.session().input_of(action).unwrap_or_else(|why| panic!("{action}: {why}"));
+        self.send(Edit::ApplyInputs(vec![input]));
+    }
+
+    /// Returns the session of the first run.
+    pub fn session(&self) -> &Session {
+        self.controller.session(0)
+    }
+
+    pub fn is_playing(&self) -> bool {
+        self.controller.playback().is_playing()
+    }
+
+    /// Returns the id of the first run's headline.
+    pub fn headline(&self) -> &'static str {
+        self.controller.display(0).headline.get().id
+    }
+}
