@@ -200,8 +200,8 @@ fn draw_tile(sheet: &mut Sheet, tile: Rect, digest: Option<Digest>, tone: Tone, 
         None => return,
     };
     let text = boxes::label(text, tone).paint(paint);
-    // The amount alone decides, so that the longer label of an older request shrinks instead of vanishing.
+    // The amount alone decides, so that the longer label of an older request wraps instead of vanishing.
     if sheet.width_of(&boxes::label("+0", tone)) + sheet.gap() / 2.0 < tile.width() {
-        sheet.write(tile, Place::Centre, &[text]);
+        sheet.write(tile.inset(sheet.gap() / 4.0), Place::Centre, &[text]);
     }
 }
