@@ -10,17 +10,20 @@ use faultline_controller::{
 };
 use faultline_course::lesson;
 use faultline_play_core::analysis::compare::Move;
-use faultline_play_core::{ChipEdit, RunId};
+use faultline_play_core::{ChipEdit, RunId, Session};
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{Input, MsgId, NodeId, StepIndex, Time};
 use faultline_testkit::effort;
 
 use super::player::{MOVING, Player, STILL};
 
+const TURNS: usize = 40;
+
 /// A user who presses anything.
 struct Monkey {
     player: Player,
     lesson: Option<Rc<LessonHost>>,
+    nodes: Vec<NodeId>,
     rng: Rng,
     /// What it has done, for the message of a failure.
     log: Vec<String>,
@@ -36,9 +39,7 @@ impl Monkey {
     }
 
     fn node(&mut self) -> NodeId {
-        let nodes =
-            Vec::from_iter(self.player.controller.display(0).scene.nodes.iter().map(|it| it.id));
-        self.pick(&nodes)
+        self.pick(&self.nodes.clone())
     }
 
     /// Returns a time from the start until shortly after the playhead.
@@ -205,10 +206,15 @@ impl Monkey {
         self.player.settle();
     }
 
-    /// Returns the position, the time and the digest of each run.
-    fn runs(&self) -> Vec<(StepIndex, Time, String)> {
+    /// Returns the position and the digest of each run.
+    fn runs(&self) -> Vec<(StepIndex, String)> {
         let sessions = self.player.controller.runs().sides().iter().map(|side| side.session());
-        sessions.map(|it| (it.position(), it.clock(), it.digest())).collect()
+        sessions.map(|it| (it.position(), it.digest())).collect()
+    }
+
+    /// Returns the runs and the playhead's time.
+    fn moment(&self) -> (Vec<(StepIndex, String)>, Time) {
+        (self.runs(), self.player.controller.runs().clock())
     }
 
     fn check_action_and_undo(&mut self) {
@@ -230,8 +236,8 @@ impl Monkey {
         self.log.push("step, step and back".into());
         self.player.send(PlaybackMsg::Interrupt);
         self.player.step(Direction::Forward);
-        let first = self.runs();
-        let displays = (0..first.len()).map(|side| self.player.controller.display(side));
+        let first = self.moment();
+        let displays = (0..first.0.len()).map(|side| self.player.controller.display(side));
         // This stop only reports that time has passed.
         let is_moment = displays.into_iter().all(|it| it.headline.get().id != "nothing_new");
 
@@ -240,9 +246,9 @@ impl Monkey {
         // A lesson returns to the moment at which its task was solved.
         let is_same_stage =
             stage == self.lesson.as_ref().map(|host| host.lesson().solved_position());
-        if is_moment && is_same_stage && self.runs() != first {
+        if is_moment && is_same_stage && self.moment() != first {
             self.player.step(Direction::Back);
-            assert_eq!(self.runs(), first, "Back retraces Step");
+            assert_eq!(self.moment(), first, "Back retraces Step");
         }
     }
 
@@ -251,9 +257,9 @@ impl Monkey {
         self.player.send(PlaybackMsg::SetPlaying(false));
         assert!(!self.player.is_playing(), "pausing stops playback");
 
-        let before = self.runs();
+        let before = self.moment();
         self.player.send(PlaybackMsg::Frame);
-        assert_eq!(self.runs(), before, "a late frame does not move a paused run");
+        assert_eq!(self.moment(), before, "a late frame does not move a paused run");
     }
 
     fn take_turn(&mut self) {
@@ -278,30 +284,34 @@ impl Monkey {
     }
 }
 
-/// Runs a monkey on a lesson's id or a route, with several seeds.
-fn assert_survives(target: &str, first_seed: u64) {
-    for seed in first_seed..first_seed + effort(1, 20) {
-        let environment = if seed % 3 == 0 { STILL } else { MOVING };
-        let (player, lesson) = if target.starts_with('/') {
-            (Player::open(target, environment), None)
-        } else {
-            let (player, host) = Player::open_lesson(target, 0, environment);
-            (player, Some(host))
-        };
+/// Sends random messages to a route, or to the lesson with this id. Returns the messages, if anything failed.
+fn find_failure(target: &str, seed: u64) -> Option<String> {
+    let environment = if seed.is_multiple_of(3) { STILL } else { MOVING };
+    let (player, lesson) = if target.starts_with('/') {
+        (Player::open(target, environment), None)
+    } else {
+        let (player, host) = Player::open_lesson(target, 0, environment);
+        (player, Some(host))
+    };
 
-        let mut monkey =
-            Monkey { player, lesson, rng: Rng::new(seed, Purpose::Outside(1), 0), log: Vec::new() };
-        let result = catch_unwind(AssertUnwindSafe(|| (0..40).for_each(|_| monkey.take_turn())));
-        assert!(result.is_ok(), "{target}, seed {seed}:\n{}", monkey.log.join("\n"));
-    }
+    // A scene lists only the nodes that have started.
+    let mut started = Session::new(player.session().setup().clone()).unwrap();
+    started.seek_time(Time(1_000));
+    let nodes = Vec::from_iter(started.scene().nodes.iter().map(|node| node.id));
+
+    let rng = Rng::new(seed, Purpose::Outside(1), 0);
+    let mut monkey = Monkey { player, lesson, nodes, rng, log: Vec::new() };
+    let result = catch_unwind(AssertUnwindSafe(|| (0..TURNS).for_each(|_| monkey.take_turn())));
+    result.err().map(|_| format!("{target}, seed {seed}: {}", monkey.log.join("; ")))
 }
 
 fn assert_all_survive(targets: impl IntoIterator<Item = impl AsRef<str>>) {
-    let failures = targets.into_iter().zip(0..).filter(|(target, index)| {
-        let target = target.as_ref();
-        catch_unwind(|| assert_survives(target, 100 * index)).is_err()
-    });
-    assert_eq!(failures.count(), 0);
+    let mut failures = Vec::new();
+    for (target, first_seed) in targets.into_iter().zip((0..).step_by(100)) {
+        let seeds = first_seed..first_seed + effort(1, 20);
+        failures.extend(seeds.filter_map(|seed| find_failure(target.as_ref(), seed)));
+    }
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
 #[test]
