@@ -1,4 +1,11 @@
 //! The player's behaviour, without a browser.
 
+mod comparison;
+mod editing;
+mod frames;
+mod links;
+mod markers;
+mod playback;
 mod player;
 mod random_messages;
+mod story;

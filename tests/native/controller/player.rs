@@ -7,14 +7,18 @@ use std::rc::Rc;
 use faultline::labs::{ALL, find};
 use faultline_controller::{
     ComparisonMsg, Controller, Direction, Edit, Effect, Environment, FrameHost, Host, HostMsg,
-    LabRequest, LessonHost, Message, PlaybackMsg, Preferences, StoryRequest,
+    LabRequest, LessonHost, Message, PlaybackMsg, Preferences, StoryRequest, Toast,
 };
 use faultline_course::lesson::{self, LessonPlayer};
 use faultline_play_core::Session;
-use faultline_play_core::analysis::compare::Request;
+use faultline_play_core::analysis::compare::{Move, Request};
 use faultline_play_core::explain::announce::Level;
 use faultline_play_core::share::embed::Embed;
 use faultline_play_core::share::link::{pairs, unpack};
+use faultline_sim::{Condition, Time};
+
+/// Raft at 0.214 s: n4 has just been elected, and four replies are in flight.
+pub const RAFT_AFTER_ELECTION: &str = "/lab/raft?seed=1&at=20";
 
 /// The time between two animation frames.
 pub const FRAME_MS: f64 = 50.0;
@@ -170,6 +174,18 @@ impl Player {
         self.send(Edit::ApplyInputs(vec![input]));
     }
 
+    /// Jumps by an event, a message or a change.
+    pub fn go(&mut self, to: Move) {
+        self.send(PlaybackMsg::Navigate(to));
+    }
+
+    /// Crashes a node, and moves on by two changes.
+    pub fn crash_and_advance(&mut self, node: &str) {
+        self.act(&format!("crash {node}"));
+        self.go(Move::NextChange);
+        self.go(Move::NextChange);
+    }
+
     /// Returns the session of the first run.
     pub fn session(&self) -> &Session {
         self.controller.session(0)
@@ -177,6 +193,29 @@ impl Player {
 
     pub fn is_playing(&self) -> bool {
         self.controller.playback().is_playing()
+    }
+
+    pub fn clock(&self) -> Time {
+        self.controller.runs().clock()
+    }
+
+    /// Returns the actions on the first run's timeline, in script syntax.
+    pub fn actions(&self) -> Vec<String> {
+        self.session().chips().into_iter().map(|chip| chip.words).collect()
+    }
+
+    /// Returns the nodes that a run shows as crashed.
+    pub fn crashed_nodes(&self, side: usize) -> Vec<String> {
+        let nodes = self.controller.display(side).scene.nodes.iter();
+        nodes.filter(|it| it.condition == Condition::Down).map(|it| it.id.to_string()).collect()
+    }
+
+    /// Returns the toast, which must contain `fragment`.
+    #[track_caller]
+    pub fn expect_toast(&self, fragment: &str) -> &Toast {
+        let toast = self.controller.toast().expect("a toast is shown");
+        assert!(toast.text.contains(fragment), "{toast:?}");
+        toast
     }
 
     /// Returns the id of the first run's headline.

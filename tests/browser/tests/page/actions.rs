@@ -1,7 +1,6 @@
 //! Basic use of a lab with the pointer.
 
 use browser::Page;
-use faultline::play::REPLAY_MAX;
 
 /// Returns the number of the current leader.
 fn leader_number(page: &Page) -> String {
@@ -56,7 +55,6 @@ fn step_buttons_move_playback_forward_and_backward(page: &Page) {
 #[test]
 fn faults_are_injected_by_pointer() {
     let page = Page::open("#/lab/raft?seed=1");
-    the_last_fault_can_be_undone(&page);
     a_partition_is_built_by_clicking_nodes(&page);
     network_link_supports_one_way_cuts_two_way_cuts_and_healing(&page);
 }
@@ -114,45 +112,6 @@ fn a_partition_is_built_by_clicking_nodes(page: &Page) {
 }
 
 #[test]
-fn a_selected_message_can_be_dropped() {
-    let page = Page::open(crate::RAFT_AFTER_ELECTION);
-    page.step_to_next_message();
-    let controls = page.controls();
-    let message = controls.iter().find(|control| control.name.starts_with("Message "));
-    let name = message.expect("a message is in flight").name.clone();
-    let number = name.trim_start_matches("Message ").split(',').next().unwrap();
-    // Messages may overlap, so select this one by focus, as a keyboard user would.
-    page.eval(&format!("document.querySelector('[data-hit=m{number}]').focus()"));
-    page.click(&format!("Drop message {number}"));
-    assert!(page.wait_for_control(&format!("Message {number},…")).name.ends_with("dropped"));
-}
-
-#[test]
-fn an_action_after_a_rewind_saves_the_earlier_run() {
-    let page = Page::open(crate::RAFT_AFTER_ELECTION);
-    let (first, second) = (leader_number(&page), follower_number(&page));
-    page.kill(&first);
-    page.step_to_next_change();
-    page.step_to_next_change();
-    page.step_to_previous_event();
-    page.kill(&second);
-    page.wait_for_text("The earlier run is saved");
-    assert_eq!(crate::run_count_and_current_name(&page).1, "Second run");
-    page.choose_menu_item("Experiments", "First run…");
-    page.wait_for_control(&format!("Fault n{first} crashed…"));
-    page.choose_menu_item("Experiments", "Second run…");
-    page.wait_for_action(&format!("crash n{second}"));
-}
-
-fn the_last_fault_can_be_undone(page: &Page) {
-    let node = follower_number(page);
-    page.kill(&node);
-    page.click("Undo");
-    page.wait_for_text("The earlier run still has it");
-    assert!(page.wait_for_control(&format!("Node {node},…")).name.contains(", up"));
-}
-
-#[test]
 fn the_dialog_of_a_crashed_node_survives_its_return() {
     let page = Page::open("#/lab/raft?seed=1");
     let node = follower_number(&page);
@@ -184,31 +143,6 @@ fn rules_tab_highlights_the_fired_rule_and_why_tab_shows_the_fault() {
     page.wait_until(
         "the script",
         &format!("document.querySelector('textarea.script').value.includes('crash n{killed}')"),
-    );
-}
-
-#[test]
-fn a_script_in_a_url_reproduces_the_run() {
-    let page = Page::open("#/lab/raft?seed=1");
-    page.kill(leader_number(&page));
-    page.open_tab("Script");
-    page.wait_until("the script", "!!document.querySelector('textarea.script')");
-    let script = page.eval("document.querySelector('textarea.script').value");
-    let script = script.as_str().unwrap().to_string();
-    let at = page.position();
-    let hash = page.eval(&format!(
-        "'#/lab/raft?at={at}&script=' + encodeURIComponent({})",
-        serde_json::json!(script)
-    ));
-    let other = Page::open(hash.as_str().unwrap());
-    assert_eq!(other.position(), at);
-    other.open_tab("Script");
-    other.wait_until(
-        "the same script",
-        &format!(
-            "document.querySelector('textarea.script').value.startsWith({})",
-            serde_json::json!(script.lines().take(2).collect::<Vec<_>>().join("\n"))
-        ),
     );
 }
 
@@ -292,13 +226,6 @@ fn assert_wasm_trap_is_reported(page: &Page, expected: &str) {
     page.wait_for_text("Faultline stopped");
     let text = page.text();
     assert!(text.contains("no memory") && text.contains(expected), "{text}");
-}
-
-#[test]
-fn url_position_is_clamped_to_the_replay_limit() {
-    let page = Page::open("#/lab/raft?seed=1&at=900000");
-    page.wait_for_text("The link points to a later moment");
-    assert_eq!(page.position(), REPLAY_MAX);
 }
 
 #[test]

@@ -29,7 +29,7 @@ fn clock_text(page: &Page) -> String {
 }
 
 #[test]
-fn user_can_switch_between_and_compare_four_forked_runs() {
+fn four_forked_runs_are_shown_with_their_first_differences() {
     let page = Page::open("#/lab/raft?seed=5&at=20");
     let place = page.eval("document.querySelector('.scrubber').value");
     let place = place.as_str().unwrap().to_string();
@@ -43,28 +43,16 @@ fn user_can_switch_between_and_compare_four_forked_runs() {
         page.step_to_next_change();
         page.step_to_next_change();
     }
-    for (run, node) in [("First run", 5), ("Third run", 3), ("Fourth run", 2)] {
-        // A run reopens at the position where the user left it, just before its crash action.
-        page.choose_menu_item("Experiments", &format!("{run}…"));
-        page.step_to_next_event();
-        wait_for_crash(&page, "Node", node);
-    }
     page.choose_menu_item("Experiments", "Show my runs side by side");
     wait_until_ready(&page);
     for (run, node) in [("First run", 5), ("Second run", 4), ("Third run", 3), ("Fourth run", 2)] {
         wait_for_crash(&page, &format!("{run}, node"), node);
     }
-    assert!(page.wait_for_control("Second run, node 5,…").name.contains(", up"));
     page.click("Look inside");
     page.wait_until("the first events", "!!document.querySelector('.compare-parted')");
     let text = page.text();
     let told = |node: u8| text.contains(&format!("n{node} crashes."));
     assert!((2..=5).all(told), "each run says what it did at the first difference: {text}");
-    page.click("Back to the lab");
-    assert_eq!(crate::run_count_and_current_name(&page).1, "Fourth run");
-    page.choose_menu_item("Experiments", "Second run…");
-    page.step_to_next_event();
-    wait_for_crash(&page, "Node", 4);
 }
 
 #[test]
@@ -101,6 +89,8 @@ fn playback_controls_apply_to_all_runs() {
         "the keys of the stage to work",
         &format!("document.querySelector('.compare .clock').textContent === '{next}'"),
     );
+    page.choose_menu_item("Side by side…", "To the start");
+    assert_eq!(clock_text(&page), "0.000 s");
 }
 
 #[test]
@@ -111,6 +101,10 @@ fn actions_in_a_comparison_carry_over_to_the_lab() {
     page.choose_menu_item("Experiments", "Compare The same…");
     page.click("Compare with as-printed");
     wait_until_ready(&page);
+    page.wait_for_control("First difference…");
+    page.wait_for_control("as-printed, node 1,…");
+    let text = page.text();
+    assert!(text.contains("Verdicts") && text.contains("Invariants"), "{text}");
     page.click("corrected, node 2,…");
     page.click("Kill node 2");
     wait_for_crash(&page, "corrected, node", 2);
@@ -121,24 +115,6 @@ fn actions_in_a_comparison_carry_over_to_the_lab() {
     assert_eq!(page.timeline_actions(), ["crash n5", "crash n2"]);
     page.click("Undo");
     assert_eq!(crate::run_count_and_current_name(&page).1, "First run");
-}
-
-#[test]
-fn leaving_a_comparison_reports_actions_that_became_invalid() {
-    let page = Page::open("#/lab/raft?seed=5&at=20");
-    page.kill(5);
-    page.step_to_next_change();
-    page.choose_menu_item("Experiments", "Compare The same…");
-    page.click("Compare with as-printed");
-    wait_until_ready(&page);
-    // The test has already killed n5 in the lab. Killing n5 again at the start of the run makes that first action
-    // invalid, because n5 is already down when the action is due.
-    page.choose_menu_item("Side by side…", "To the start");
-    page.click("corrected, node 5,…");
-    page.click("Kill node 5");
-    wait_for_crash(&page, "corrected, node", 5);
-    page.click("Back to the lab");
-    page.wait_for_text("“Kill n5” no longer applies: n5 is already down");
 }
 
 #[test]
@@ -164,7 +140,7 @@ fn truncated_script_shows_the_number_of_hidden_lines() {
 }
 
 #[test]
-fn actions_in_a_counterexample_comparison_do_not_affect_the_lab() {
+fn the_compare_dialog_opens_a_counterexample() {
     let page = Page::open("#/lab/bully?seed=1");
     page.choose_menu_item("Experiments", "Compare The same…");
     page.wait_until("the stories", "document.querySelector('.compare-witness')");
@@ -173,12 +149,7 @@ fn actions_in_a_counterexample_comparison_do_not_affect_the_lab() {
             .find(story => story.textContent.trim().startsWith('adopts-lower')).click()",
     );
     page.wait_until("the runs", "document.querySelector('.compare .play')?.disabled === false");
-    page.click("corrected, node 3,…");
-    page.click("Kill node 3");
-    wait_for_crash(&page, "corrected, node", 3);
-    page.click("Back to the lab");
-    page.wait_for_control("Play");
-    assert!(!page.has_control("Kill n3 at…"));
+    page.wait_for_control("corrected, node 3,…");
 }
 
 /// Waits until both runs have a link with this name and state.
@@ -329,14 +300,11 @@ fn pointer_actions_in_dialogs_and_the_diagram_apply_to_all_runs() {
 }
 
 #[test]
-fn partition_causes_split_brain_in_bully_but_not_in_raft() {
+fn each_run_shows_its_outcome_and_the_menu_opens_another_scenario() {
     let page = Page::open("#/compare/bully-raft?story=minority-cut&at=4900");
     wait_until_ready(&page);
-    assert_eq!((leader_count(&page, "Bully"), leader_count(&page, "Raft")), (2, 1));
     page.wait_for_text("two leaders, service fails");
     page.wait_for_text("one leader, service works");
-    let counters = page.text();
-    assert!(counters.contains("not applicable"), "nobody writes in Bully: {counters}");
     page.click("Side by side…");
     page.eval("document.querySelector('.menu [href$=flapping-top-node]').click()");
     page.wait_for_text("Raft keeps the leader it has");
@@ -353,24 +321,6 @@ fn action_applies_to_both_runs_and_rejections_are_reported_per_run(page: &Page) 
     page.click("Kill client 1");
     page.wait_for_text("Bully refuses “Kill c1”");
     assert!(page.wait_for_control("Raft, client 1,…").name.contains("crashed"));
-}
-
-#[test]
-fn lab_menu_opens_a_comparison_of_published_and_corrected_variants() {
-    let page = Page::open("#/lab/raft?seed=5&at=20");
-    page.kill(5);
-    page.step_to_next_change();
-    page.choose_menu_item("Experiments", "Compare The same…");
-    page.click("Compare with as-printed");
-    wait_until_ready(&page);
-    page.wait_for_control("First difference…");
-    page.wait_for_control("corrected, node 1,…");
-    page.wait_for_control("as-printed, node 1,…");
-    let text = page.text();
-    assert!(text.contains("Verdicts") && text.contains("Invariants"), "{text}");
-    page.click("Back to the lab");
-    page.wait_for_control("Play");
-    page.step_to_next_event();
 }
 
 #[test]

@@ -211,13 +211,6 @@ fn arrow_keys_move_the_scrubber_by_one_event(page: &Page) {
 }
 
 #[test]
-fn shared_run_shows_action_markers_before_playback() {
-    let page = Page::open("#/lab/raft?seed=1&f=k4@100&at=300");
-    page.send_mouse_event("mouseMoved", (5.0, 5.0));
-    page.wait_until("the mark of the act", "!!document.querySelector('[data-chip]')");
-}
-
-#[test]
 fn the_scrubber_and_the_diagram_show_the_same_time() {
     let page = Page::open(crate::RAFT_AFTER_ELECTION);
     page.kill(4);
@@ -353,7 +346,7 @@ fn shortcuts_work_when_no_element_is_focused() {
 }
 
 #[test]
-fn a_clicker_goes_to_captions_or_else_to_moments() {
+fn a_clicker_goes_from_moment_to_moment() {
     let page = Page::open(crate::RAFT_AFTER_ELECTION);
     page.kill(4);
     let mut changes = Vec::new();
@@ -368,28 +361,5 @@ fn a_clicker_goes_to_captions_or_else_to_moments() {
     assert_eq!(page.position(), changes[0]);
     assert!(
         page.eval("document.querySelectorAll('.track .moment.ahead').length").as_u64() > Some(1)
-    );
-
-    page.goto(
-        "#/lab/raft?script=lab%20raft%0A1s%20crash%20leader%0A%2B0ms%20say%20One%0A20s%20say%20Two",
-    );
-    for (key, caption) in [("PageDown", "One"), ("PageDown", "Two"), ("PageUp", "One")] {
-        page.press_key(key);
-        page.wait_until(
-            caption,
-            &format!("document.querySelector('.say').textContent === '{caption}'"),
-        );
-    }
-}
-
-#[test]
-fn play_button_continues_past_the_scripted_stop_time() {
-    let page = Page::open("#/lab/raft?script=lab%20raft%20seed%3D1%0A300ms%20stop&at=40");
-    page.press_key("End");
-    page.set_value("Position in the run", "300000");
-    page.click("Play");
-    page.wait_until(
-        "time to pass the stop",
-        "parseFloat(document.querySelector('.clock').textContent) > 0.35",
     );
 }

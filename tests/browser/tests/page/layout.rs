@@ -41,17 +41,6 @@ fn lab_autoplays_and_keeps_playing_after_a_fault() {
 }
 
 #[test]
-fn autoplay_is_disabled_for_reduced_motion_embeds_and_deep_links() {
-    Page::open("#/lab/raft?seed=1").wait_for_control("Play");
-    for route in ["#/embed/lab/raft?seed=1", "#/lab/raft?seed=1&at=60"] {
-        let page = Page::open_with_motion(route);
-        page.wait_for_control("Step");
-        page.wait_for_next_frame();
-        assert!(page.has_control("Play"), "{route}");
-    }
-}
-
-#[test]
 fn front_page_demo_replaces_a_killed_leader() {
     let page = Page::open_with_motion("#/");
     let leader = "document.querySelector('.live .node.leader.up')?.dataset.id";

@@ -1,4 +1,4 @@
-//! The licence notices in the site and in the single-file build.
+//! The version and the licence notices in the site and in the single-file build.
 
 use browser::Page;
 use faultline_build::{editor, notices, output};
@@ -38,4 +38,9 @@ fn the_editor_script_begins_with_the_copyright_lines_of_its_libraries() {
     for years in ["2018-2021", "2018", "2020", "2016", "2024"] {
         assert!(banner.contains(&format!("Copyright (C) {years} by")), "{years}: {banner}");
     }
+}
+
+#[test]
+fn the_about_page_shows_the_version() {
+    Page::open("#/about").wait_for_text(concat!("Version ", env!("CARGO_PKG_VERSION"), "."));
 }

@@ -132,13 +132,6 @@ fn no_table_in_the_side_panel_is_clipped() {
 }
 
 #[test]
-fn next_change_button_shows_a_notice_in_a_steady_state() {
-    let page = Page::open("#/lab/raft?seed=1&clients=0");
-    (0..3).for_each(|_| page.step_to_next_change());
-    page.wait_for_text("Nothing changed for 10 s, and it may stay like this. Choose an action");
-}
-
-#[test]
 fn the_search_finds_an_event_thousands_of_steps_back() {
     let page = Page::open("#/lab/raft?seed=1&at=12000");
     page.open_tab("Events");

@@ -261,40 +261,6 @@ fn importing_an_invalid_file_shows_an_error_message(page: &Page) {
 }
 
 #[test]
-fn a_digest_mismatch_shows_a_notice_and_the_run_plays() {
-    let acts = "f=k1@1000~2s_stop";
-    let page = Page::open(&format!("#/lab/raft?seed=42&{acts}&d=0123456789abcdef"));
-    page.wait_for_text("made by another version of Faultline");
-    page.step_to_next_event();
-    page.click("Play");
-    page.click("Pause");
-    // A link shared now has the current digest, so opening it shows no notice about another version.
-    page.open_share();
-    page.wait_until("the link", "!!document.querySelector('.share textarea')");
-    let url = share_text(&page);
-    page.goto_url("about:blank");
-    page.goto_url(&url);
-    page.wait_until("the lab", "!!document.querySelector('[data-clock]')?.textContent");
-    assert!(!url.contains("&d=0123") && !page.text().contains("another version"), "{url}");
-}
-
-#[test]
-fn long_run_reports_a_digest_mismatch_when_playback_ends() {
-    let page = Page::blank();
-    page.set_timeout(std::time::Duration::from_secs(60));
-    // On opening, the page verifies the digest only for short runs. This run is longer, so its digest is verified when
-    // playback reaches the end of the run.
-    page.goto("#/lab/breaker?seed=1&rate=1000&threads=100&f=e@15000&d=0123456789abcdef");
-    page.set_speed(MAX_SPEED_SLIDER_POSITION);
-    assert!(!page.text().contains("another version"), "it is not known yet");
-    page.click("Play");
-    page.wait_for_text("made by another version of Faultline");
-}
-
-/// The slider position of the highest speed.
-const MAX_SPEED_SLIDER_POSITION: &str = "11";
-
-#[test]
 fn the_exported_diagram_has_the_displayed_zoom_level() {
     let page = Page::open("#/lab/bully?seed=1&f=k5@1000~9s_stop&at=90");
     page.open_diagram();

@@ -113,17 +113,6 @@ fn the_main_button_does_not_change_under_a_resting_pointer() {
 }
 
 #[test]
-fn a_press_shows_its_result_although_the_run_is_paused() {
-    let page = Page::open("#/lab/raft?seed=1");
-    page.click("Kill n4, the leader");
-    page.wait_for_text("(term 2)");
-    assert!(page.has_control("Play"), "with reduced motion, the run jumps to the result");
-    page.emulate_media("prefers-reduced-motion", "no-preference");
-    page.eval(&format!("{MAIN_BUTTON}.click()"));
-    page.wait_for_control("Pause");
-}
-
-#[test]
 fn a_choice_in_the_dock_replays_the_actions_under_that_choice() {
     let page = Page::open("#/lab/conflicts?seed=1");
     page.set_viewport_size(1440, 900);

@@ -60,19 +60,6 @@ fn a_marker_is_dragged_by_touch() {
 }
 
 #[test]
-fn dragging_a_marker_stops_at_time_zero() {
-    let page = Page::open(crate::RAFT_AFTER_ELECTION);
-    crash_leader_and_advance(&page);
-    let (x, y) = first_marker_centre(&page);
-    page.send_mouse_event("mousePressed", (x, y));
-    page.send_mouse_event("mouseMoved", (0.0, y));
-    page.send_mouse_event("mouseMoved", (-4_000.0, y));
-    page.send_mouse_event("mouseReleased", (-4_000.0, y));
-    assert_eq!(crate::run_count_and_current_name(&page).0, 2, "the earlier run is kept");
-    assert_eq!(page.first_action_ms(), 0.0);
-}
-
-#[test]
 fn form_fields_accept_the_same_lenient_syntax_as_scripts() {
     let page = Page::open(crate::RAFT_AFTER_ELECTION);
     crash_leader_and_advance(&page);

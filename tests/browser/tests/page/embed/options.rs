@@ -62,41 +62,11 @@ fn locked_frame_rejects_all_edits_to_the_run() {
 }
 
 #[test]
-fn disabled_action_types_cannot_be_added_edited_or_deleted() {
-    const DISABLED_NOTICE: &str = "ctions of the kind “cut” are switched off";
-    let page = Page::open("#/embed/lab/raft?seed=42&f=x12@1000~e@1100&ui=full&actions=kill&t=1001");
-    let before = page.timeline_actions();
-    drag_first_action(&page);
-    page.wait_for_text(DISABLED_NOTICE);
-    page.click("Dismiss");
-    page.eval("document.querySelector('[data-chip]').focus()");
-    page.press_key("Delete");
-    page.wait_for_text(DISABLED_NOTICE);
-    page.click("Dismiss");
-    page.choose_menu_item("Playhead…", "Add an action at…");
-    page.set_value("Do", "cut n1 n3");
-    page.click("Add");
-    page.wait_for_text(DISABLED_NOTICE);
-    assert_eq!(page.timeline_actions(), before);
-    page.set_value("Do", "crash n3");
-    page.click("Add");
-    page.wait_for_action("crash n3");
-}
-
-#[test]
 fn the_url_sets_the_speed_and_stop_time() {
     let page = Page::open_with_motion("#/embed/lab/bully?seed=1&play=1&speed=500&until=1500");
     page.wait_until("it plays", "document.querySelector('.play').textContent.includes('Pause')");
     page.wait_until("it stops", "document.querySelector('.play').textContent.includes('Play')");
-    let clock = page.text_of("[data-clock]");
-    assert!(clock.starts_with("1.5") || clock.starts_with("1.6"), "{clock}");
     assert!(page.has_control("Speed: 2× slower"));
-}
-
-#[test]
-fn a_time_beyond_the_replay_limit_shows_a_notice() {
-    let page = Page::open("#/embed/lab/raft?seed=1&t=36000000");
-    page.wait_for_text("The link points to a later moment: press Play.");
 }
 
 #[test]
@@ -134,19 +104,6 @@ fn the_motion_option_applies_to_css_transitions() {
         page.goto(&format!("#/embed/lab/bully?seed=1&motion={asked}"));
         assert_eq!(page.eval(moves), duration, "{system}, motion={asked}");
     }
-}
-
-#[test]
-fn url_from_another_app_version_shows_a_notice() {
-    let page = Page::open("#/embed/lab/raft?seed=1&v=0.0.1");
-    page.wait_for_text("made with Faultline 0.0.1");
-    page.goto("#/about");
-    page.wait_for_text("Version ");
-    let about = page.text();
-    let own = about.split("Version ").nth(1).and_then(|rest| rest.split_whitespace().next());
-    page.goto(&format!("#/embed/lab/raft?seed=2&v={}", own.expect("it is told")));
-    page.wait_for_control("Step");
-    assert!(!page.text().contains("made with Faultline"));
 }
 
 #[test]
