@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::script;
-use faultline_sim::{Input, InputError};
+use faultline_sim::{Input, InputError, StepIndex, tr};
 
 use super::Session;
 
@@ -15,6 +15,23 @@ impl Session {
     /// run follows.
     pub fn forbid(&mut self, filter: ActionFilter) {
         self.action_filter = Some(filter);
+    }
+
+    /// Forbids any change to the steps so far, because a lesson's task is judged from here.
+    #[doc(hidden)]
+    pub fn fix_past(&mut self) {
+        self.fixed_until = self.current_position();
+    }
+
+    /// Fails if the run cannot be changed at this position.
+    pub(super) fn check_changeable(&self, position: StepIndex) -> Result<(), InputError> {
+        let (first, time) = self.fixed_until;
+        if position < first {
+            return Err(InputError(tr!(
+                "the task begins at {time}, so choose that time or a later one"
+            )));
+        }
+        Ok(())
     }
 
     /// Returns whether the filter allows an input.

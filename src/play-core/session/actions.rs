@@ -118,6 +118,7 @@ impl Session {
     ) -> Result<ActionResult, InputError> {
         let input = self.resolve_permitted_input(action_template)?;
         let at = self.current_position();
+        self.check_changeable(at.0)?;
         let recorded = self.new_input_record(input.clone());
         let past = (at.0 < self.end().0).then(|| self.fork_at(at));
         let step = self.run.apply(&input)?;

@@ -308,6 +308,7 @@ impl Session {
         let clock = here.1;
         let again = self.run_before_repeated_edit(dropped);
         let from = self.earliest_affected_position(dropped, &added);
+        self.check_changeable(from.0)?;
         let mut actions = self.actions_after(from.0, from.1, dropped);
         let mut own = None;
         for (action, at) in added {

@@ -76,6 +76,8 @@ pub struct Session {
     action_filter: Option<ActionFilter>,
     /// Whether playback may not continue past the script's `stop`.
     ends_at_stop: bool,
+    /// The position and time before which the run cannot be changed.
+    fixed_until: (StepIndex, Time),
     pub(crate) narrator: Narrator,
 }
 
@@ -170,6 +172,7 @@ impl Session {
             redo_stack: redo,
             action_filter: forbids,
             ends_at_stop: false,
+            fixed_until: (0, Time::ZERO),
             narrator,
         }
     }

@@ -3,6 +3,7 @@
 mod comparison;
 mod editing;
 mod frames;
+mod lessons;
 mod links;
 mod markers;
 mod playback;

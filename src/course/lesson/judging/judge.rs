@@ -226,6 +226,7 @@ impl Attempt {
     /// Starts an attempt where the card's run stopped. The session continues with the task's script.
     pub fn begin(task: &Task, session: &mut Session) -> Attempt {
         session.continue_with(task.meanwhile.clone());
+        session.fix_past();
         let begin = session.snapshot();
         let mut watch = CriteriaTracker::new(
             task.goals.iter().map(|goal| &goal.proof),
