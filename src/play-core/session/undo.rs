@@ -32,6 +32,7 @@ impl Session {
 
     pub(crate) fn undo_edit(&mut self) -> Result<UndoResult<RunEdit>, InputError> {
         let (here, clock) = self.current_position();
+        let just_made = self.last_action().filter(|it| (it.end, it.start.1) == (here, clock));
         let undone = match self.undo_target_run() {
             Some(run) => self.switch_at_time(run, clock),
             None => {
@@ -58,6 +59,11 @@ impl Session {
                 UndoResult { what, kept, refused }
             }
         };
+
+        // Seeking by time alone would skip the events that were still due at the instant of the action.
+        if let Some(action) = just_made.filter(|action| action.edit == undone.what) {
+            self.back_to(action.start);
+        }
         self.redo_stack.push(undone.kept);
         Ok(undone)
     }

@@ -54,3 +54,12 @@ fn a_selected_message_can_be_dropped() {
     assert_eq!(Vec::from_iter(dropped), [id]);
     assert_eq!(player.controller.selection().selection, Selection::Message(id));
 }
+
+#[test]
+fn undo_returns_to_the_step_of_the_action_among_simultaneous_events() {
+    // All five nodes start at the same instant.
+    let mut player = Player::open("/lab/raft?seed=1&at=2", STILL);
+    player.act("crash n1");
+    player.send(Edit::Undo);
+    assert_eq!(player.session().position(), 2);
+}

@@ -20,10 +20,17 @@ pub struct Reversal<Change = String> {
 impl Comparison {
     /// Undoes the learner's last action in all runs and returns its description. Scripted actions are unaffected.
     pub(crate) fn undo_in_all(&mut self) -> Option<RunEdit> {
-        let clock = self.clock();
         let mut actions = self.actions_by_side(Session::last_action);
         let latest = actions.iter().map(|(_, action)| action.number).max()?;
         actions.retain(|(_, action)| action.number == latest);
+
+        // In a manual network, the time since a move has passed only because of that move.
+        let clock = match actions.first() {
+            Some((_, action)) if self.sides[0].session.is_network_manual() => {
+                action.start.1.min(self.clock())
+            }
+            _ => self.clock(),
+        };
         let words = self.undo_or_redo_in_sides(actions, |session, action| {
             session.seek_step(action.end);
             let is_undone = session.undo().is_ok();
