@@ -123,6 +123,7 @@ impl Controller {
         // A late message may come from a run of a comparison that has closed.
         if side < self.displays.len() {
             let redraw = self.handle(side, message);
+            let redraw = self.pause_at_stop_time().or(redraw);
             self.effects.extend(redraw.map(Effect::Redraw));
         }
         if !is_refresh {

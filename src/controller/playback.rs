@@ -13,7 +13,7 @@ use faultline_sim::{Span, StepIndex, Time, msg, tr};
 
 use crate::pace::Pace;
 use crate::travel::Travel;
-use crate::{Controller, Effect, Finding, PlaybackMsg, Redraw, StoryMsg};
+use crate::{Controller, Direction, Effect, Finding, PlaybackMsg, Redraw, StoryMsg};
 
 /// Maximum elapsed time per frame in milliseconds, so that a tab does not jump ahead after being in the background.
 const MAX_FRAME_DURATION_MS: f64 = 100.0;
@@ -194,6 +194,21 @@ impl Controller {
     fn pause_and_say_so(&mut self) {
         self.playback.pause();
         self.notifier.announce(tr!("Paused."));
+    }
+
+    /// Pauses playback that would go on beyond the host's stop time.
+    pub(crate) fn pause_at_stop_time(&mut self) -> Option<Redraw> {
+        let is_advancing = match &self.playback.driver {
+            Driver::Paused => false,
+            Driver::Clock | Driver::Moves { .. } => true,
+            Driver::Travel(travel) => travel.step != Some(Direction::Back),
+        };
+        if !is_advancing || self.runs.clock() < self.options.stop_time? {
+            return None;
+        }
+
+        self.pause_and_say_so();
+        Some(Redraw::Page)
     }
 
     pub(crate) fn start(&mut self, driver: Driver) {

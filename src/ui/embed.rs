@@ -419,7 +419,6 @@ impl Host for Frame {
 
     fn on_update(&self, session: &mut Session, playing: bool) {
         protocol::report_changes(self, session);
-        self.host.on_update(session, playing);
         if playing && !self.is_visible.get() {
             self.send_to_player(PlaybackMsg::PageHidden.into());
         }

@@ -1,6 +1,5 @@
 //! The effect of a frame's options on its player.
 
-use std::cell::RefCell;
 use std::rc::Rc;
 
 use faultline_play_core::share::embed::options::{Control, Open, Part};
@@ -16,13 +15,12 @@ use crate::{Environment, Host, HostOptions, Message, NoticeMsg, PlaybackMsg, Sen
 pub struct FrameHost {
     embed: Embed,
     is_comparison: bool,
-    sender: RefCell<Option<Sender>>,
 }
 
 impl FrameHost {
     /// Creates the host of a frame with these options.
     pub fn new(embed: Embed, is_comparison: bool) -> FrameHost {
-        FrameHost { embed, is_comparison, sender: RefCell::new(None) }
+        FrameHost { embed, is_comparison }
     }
 
     /// Simulates up to `time`, and returns the message that makes the player show that time. A comparison is not
@@ -42,16 +40,12 @@ impl FrameHost {
         PlaybackMsg::ToStep(step).into()
     }
 
-    fn has_ended(&self, session: &Session) -> bool {
-        self.embed.until.is_some_and(|until| session.clock() >= until)
-    }
-
     /// Seeks to the position in the URL. Returns whether the run has reached it.
     fn seek_opening(&self, session: &mut Session, send: &Sender) -> bool {
         match self.embed.open {
             Open::Beginning => {
                 // A lab opens after a warm-up, which may already be past the time at which playback should stop.
-                if self.has_ended(session) {
+                if self.embed.until.is_some_and(|until| session.clock() >= until) {
                     send(self.seek_time(session, Time::ZERO));
                 }
                 true
@@ -74,6 +68,7 @@ impl Host for FrameHost {
         HostOptions {
             offers_setup: self.embed.ui == Ui::Full && !self.embed.lock,
             hidden_tabs: Tab::ALL.into_iter().filter(is_hidden).collect(),
+            stop_time: self.embed.until,
             ..HostOptions::default()
         }
     }
@@ -98,16 +93,6 @@ impl Host for FrameHost {
         }
         if self.embed.play && !environment.reduces_motion {
             send(PlaybackMsg::SetPlaying(true).into());
-        }
-        self.sender.replace(Some(send));
-    }
-
-    fn on_update(&self, session: &mut Session, is_playing: bool) {
-        if let Some(send) = &*self.sender.borrow()
-            && is_playing
-            && self.has_ended(session)
-        {
-            send(PlaybackMsg::SetPlaying(false).into());
         }
     }
 }

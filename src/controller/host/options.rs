@@ -15,6 +15,8 @@ pub struct HostOptions {
     pub is_exercise: bool,
     /// The tabs that "Look inside" omits.
     pub hidden_tabs: Vec<Tab>,
+    /// The time at which playback pauses.
+    pub stop_time: Option<Time>,
     /// The only part of the runs that plays: its start, a moment on the way, and its end.
     pub excerpt: Option<[Time; 3]>,
 }

@@ -1,6 +1,6 @@
 //! The options in a frame's URL that direct playback or restrict the learner.
 
-use faultline_controller::{MarkerMsg, NoticeMsg, PlaybackMsg};
+use faultline_controller::{Direction, MarkerMsg, NoticeMsg, PlaybackMsg};
 use faultline_play_core::ChipEdit;
 use faultline_play_core::share::link::Link;
 use faultline_sim::{Span, Time};
@@ -15,6 +15,15 @@ fn the_url_sets_the_speed_and_the_stop_time() {
 
     player.play_to_end();
     assert!((Time(1_500_000)..Time(1_550_000)).contains(&player.clock()), "{}", player.clock());
+}
+
+#[test]
+fn back_works_at_the_stop_time() {
+    let mut player = Player::open("/embed/lab/raft?seed=1&play=1&until=2s", MOVING);
+    player.play_to_end();
+
+    player.step(Direction::Back);
+    assert_eq!(player.clock(), Time(214_258));
 }
 
 #[test]
