@@ -72,3 +72,13 @@ fn announcements_of_all_events_are_two_seconds_apart() {
     assert!(times_ms.len() >= 3, "{times_ms:?}");
     assert!(times_ms.is_sorted_by(|earlier, later| later - earlier >= 2_000.0), "{times_ms:?}");
 }
+
+#[test]
+fn a_request_to_pause_ends_a_step() {
+    let mut player = Player::open("/lab/raft?seed=1&at=50", MOVING);
+    player.send(PlaybackMsg::Step(Direction::Forward));
+    assert!(player.is_playing());
+
+    player.send(PlaybackMsg::SetPlaying(false));
+    assert!(!player.is_playing() && !player.has_frame_request);
+}

@@ -74,7 +74,6 @@ impl Monkey {
             PlaybackMsg::SetPlaying(true),
             PlaybackMsg::Interrupt,
             PlaybackMsg::PageHidden,
-            PlaybackMsg::Frame,
             PlaybackMsg::Step(direction),
             PlaybackMsg::Step(direction),
             PlaybackMsg::TurnPage(direction),
@@ -150,7 +149,8 @@ impl Monkey {
                 ("edit a partition", Edit::Partition(self.pick(&edits)).into())
             }
             7 => ("apply the partition", Edit::Partition(PartitionEdit::Apply).into()),
-            8 => {
+            // An exercise offers no other runs.
+            8 if self.lesson.is_none() => {
                 let start = StartPosition::PlayingFrom(self.time());
                 let run = NewRun { script, name: "another".into(), start, finding: None };
                 ("open a run", Edit::Open(Box::new(run)).into())
@@ -220,6 +220,10 @@ impl Monkey {
     fn check_action_and_undo(&mut self) {
         let inputs = self.inputs();
         self.log.push(format!("act and undo: {inputs:?}"));
+        // In a manual network, an action waits for the consequences of the move before it.
+        if self.player.controller.plays_by_move() {
+            self.player.step(Direction::Forward);
+        }
         let before = self.runs();
 
         // A lesson's answer may move the run, so it waits until the end.
@@ -235,13 +239,13 @@ impl Monkey {
     fn check_step_and_back(&mut self) {
         self.log.push("step, step and back".into());
         self.player.send(PlaybackMsg::Interrupt);
+        let stage = self.lesson.as_ref().map(|host| host.lesson().solved_position());
         self.player.step(Direction::Forward);
         let first = self.moment();
         let displays = (0..first.0.len()).map(|side| self.player.controller.display(side));
         // This stop only reports that time has passed.
         let is_moment = displays.into_iter().all(|it| it.headline.get().id != "nothing_new");
 
-        let stage = self.lesson.as_ref().map(|host| host.lesson().solved_position());
         self.player.step(Direction::Forward);
         // A lesson returns to the moment at which its task was solved.
         let is_same_stage =
