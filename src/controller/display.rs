@@ -44,7 +44,7 @@ impl PacedHeadline {
     }
 }
 
-/// What the page shows of one run, as of the last [`Message::Refresh`](crate::Message::Refresh).
+/// The displayed state of one run, as of the last [`Message::Refresh`](crate::Message::Refresh).
 pub struct RunDisplay {
     /// The scene, with the selection, and without what would answer a lesson's open question.
     pub scene: Shared<Scene>,

@@ -104,7 +104,7 @@ pub struct Environment {
     pub now_ms: f64,
     /// Whether moves jump to their end, and nothing starts to play by itself.
     pub reduces_motion: bool,
-    /// What to announce during playback.
+    /// The kinds of event to announce during playback.
     pub announcement_level: Level,
 }
 

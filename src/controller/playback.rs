@@ -43,7 +43,7 @@ pub const DIGEST_MISMATCH_MESSAGE: &str = msg!(
     a different run."
 );
 
-/// What moves the playhead from one frame to the next.
+/// The source that moves the playhead from one frame to the next.
 #[derive(Default)]
 pub enum Driver {
     /// Nothing.

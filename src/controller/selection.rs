@@ -35,7 +35,7 @@ impl Selection {
     }
 }
 
-/// What is selected and hovered, and in which run.
+/// The selected and the hovered item, and the run that they belong to.
 #[derive(Default)]
 pub struct SelectionState {
     /// The selected item. A node or link is selected in all runs. A message or request is selected only in the run in

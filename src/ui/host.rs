@@ -1,4 +1,4 @@
-//! What a host adds to the player's page. Its behaviour is a [`Host`] of the controller.
+//! The parts that a host adds to the player's page. Its behaviour is a [`Host`] of the controller.
 
 use std::cell::Cell;
 use std::rc::Rc;

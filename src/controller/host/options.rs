@@ -4,7 +4,7 @@ use faultline_sim::{Time, tr};
 
 use super::Host;
 
-/// What a host offers and hides. The default is a host with all tabs and nothing else.
+/// The features that a host offers or hides. The default is a host with all tabs and nothing else.
 #[derive(Clone, Default)]
 pub struct HostOptions {
     /// Whether the learner may restart the run with other settings.

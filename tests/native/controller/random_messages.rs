@@ -25,7 +25,7 @@ struct Monkey {
     lesson: Option<Rc<LessonHost>>,
     nodes: Vec<NodeId>,
     rng: Rng,
-    /// What it has done, for the message of a failure.
+    /// Its actions so far, for the message of a failure.
     log: Vec<String>,
 }
 
