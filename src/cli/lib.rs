@@ -36,6 +36,7 @@ mod slides;
 mod stage;
 mod submit;
 mod vocabulary;
+mod walk;
 mod worksheet;
 
 use std::fs;
@@ -137,6 +138,9 @@ struct RunArgs {
     /// Print only the turning points
     #[arg(long, conflicts_with_all = ["json", "export"])]
     changes: bool,
+    /// Print the walk: the moments at which Step stops, each with its sentence
+    #[arg(long, conflicts_with_all = ["changes", "export", "seeds", "submit"])]
+    moments: bool,
     /// Run another variant of the lab
     #[arg(long, value_name = "NAME")]
     variant: Option<String>,

@@ -50,6 +50,7 @@ pub(super) fn run(args: &RunArgs, out: &mut impl Write) -> io::Result<ExitStatus
     };
     match args.seeds {
         Some(seeds) => super::seeds::run_with_seeds(script, seeds, args, out),
+        None if args.moments => super::walk::print_walk(&script, args, out),
         None => run_once(&script, &warned, args, out),
     }
 }
@@ -212,7 +213,7 @@ fn apply_overrides(script: Script, args: &RunArgs) -> Result<Script, String> {
     Ok(script)
 }
 
-fn exit_status(outcome: &Outcome, lab: &Lab) -> ExitStatus {
+pub(super) fn exit_status(outcome: &Outcome, lab: &Lab) -> ExitStatus {
     let failed = |problem: &Problem| match problem.kind {
         ProblemKind::Expectation
         | ProblemKind::NeverReached

@@ -78,8 +78,9 @@ impl RunDisplay {
         self.moment = moment.map(|it| (session.run_id(), session.position(), it));
     }
 
-    pub(crate) fn is_at_moment(&self) -> bool {
-        self.moment.is_some()
+    /// Returns the moment whose sentence is the headline, if a move has stopped at one.
+    pub fn moment(&self) -> Option<&Moment> {
+        self.moment.as_ref().map(|(.., moment)| moment)
     }
 
     pub(crate) fn update_presses(&mut self, session: &Session) {
@@ -134,6 +135,9 @@ impl Controller {
     }
 
     fn refresh_display(&mut self, side: usize, hides_answer: bool) {
+        // In a manual network, every move is a step.
+        let is_silent =
+            self.host.as_ref().is_some_and(|host| host.is_narrating()) && !self.plays_by_move();
         let session = self.runs.sides()[side].session();
         let display = &mut self.displays[side];
         display.update_scene(session, self.selection.selection_in(side), hides_answer);
@@ -145,10 +149,12 @@ impl Controller {
         if hides_answer {
             let prompt = tr!("The run is paused, so make your prediction.");
             display.headline.shown.update(CheckedHeadline::notice("predict", prompt));
-        } else if self.playback.is_in_step() {
-            // The headline waits for the end of the step.
+        } else if self.playback.is_between_moments() {
+            // The headline waits for the end of the move.
         } else if let Some((.., moment)) = &display.moment {
             display.headline.shown.update(moment.headline.clone());
+        } else if is_silent {
+            display.headline.shown.update(CheckedHeadline::notice("lesson", ""));
         } else {
             let is_playing = self.playback.is_playing();
             display.headline.follow(session, &display.scene, is_playing, self.environment.now_ms);
@@ -162,6 +168,7 @@ impl Controller {
             None => self.retranslate_comparison(opened),
         }
         self.displays = RunDisplay::of_each(&self.runs);
+        self.story.forget_moments();
         self.notifier.toast = None;
         self.notifier.clear_announcement();
     }

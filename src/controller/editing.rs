@@ -202,7 +202,13 @@ impl Controller {
     }
 
     fn switch_run(&mut self, side: usize, run: RunId) {
+        let clock = self.runs.clock();
         let exists = self.runs.session(side).switch_run(run);
+        // Compared runs share one playhead.
+        if !self.runs.has_single_side() {
+            self.runs.seek(clock, u64::MAX);
+        }
+
         self.playback.pause();
         self.notifier.toast = None;
 

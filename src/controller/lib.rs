@@ -59,7 +59,7 @@ pub use playback::Playback;
 pub use request::{LabRequest, STORY_PARAM, StoryRequest};
 pub use selection::{Selection, SelectionState};
 pub use shared::Shared;
-pub use story::{Preferences, StoryBar};
+pub use story::{PartProgress, Preferences, StoryBar};
 pub use travel::Direction;
 
 use comparison::SuspendedLab;
@@ -104,6 +104,8 @@ pub struct Environment {
     pub now_ms: f64,
     /// Whether moves jump to their end, and nothing starts to play by itself.
     pub reduces_motion: bool,
+    /// Whether a speaker is presenting, so that a story waits for each press.
+    pub is_presenting: bool,
     /// The kinds of event to announce during playback.
     pub announcement_level: Level,
 }

@@ -120,7 +120,7 @@ pub enum PlaybackMsg {
     Frame,
     /// Plays to the next or previous moment.
     Step(Direction),
-    /// Plays to the next or previous caption; without one, to a point of the story; and without that, to a moment.
+    /// Plays to the next or previous caption; without one, to the story's next stop; and without that, to a moment.
     TurnPage(Direction),
     /// Jumps by an event, a message or a change.
     Navigate(Move),
@@ -232,7 +232,7 @@ pub enum MarkerMsg {
 /// Moves within the lab's story.
 #[derive(Clone, Copy, Debug)]
 pub enum StoryMsg {
-    /// Makes the next press if one is due, and plays to its point.
+    /// Makes the next press if one is due, and otherwise goes to the next moment.
     Advance,
     /// Shows the point of the press with this number.
     ReturnTo(usize),

@@ -12,7 +12,7 @@ use faultline_sim::language::{join_sentences, translate};
 use faultline_sim::{Span, StepIndex, Time, msg, tr};
 
 use crate::pace::Pace;
-use crate::travel::Travel;
+use crate::travel::{Purpose, Travel};
 use crate::{Controller, Direction, Effect, Finding, PlaybackMsg, Redraw, StoryMsg};
 
 /// Maximum elapsed time per frame in milliseconds, so that a tab does not jump ahead after being in the background.
@@ -55,6 +55,8 @@ pub enum Driver {
     Moves { next_at_ms: f64 },
     /// A move to a moment.
     Travel(Travel),
+    /// Nothing yet: a moment of the story is being read.
+    Hold { duration_ms: f64, until_ms: f64 },
 }
 
 /// The state of playback.
@@ -100,14 +102,24 @@ impl Playback {
         !matches!(self.driver, Driver::Paused)
     }
 
-    /// Returns whether a move to a moment, a caption or a story's point is being animated.
-    pub fn is_travelling(&self) -> bool {
-        matches!(self.driver, Driver::Travel(_))
+    /// Returns whether the picture is in motion. It stands still while a moment of the story is being read.
+    pub fn is_moving(&self) -> bool {
+        !matches!(self.driver, Driver::Paused | Driver::Hold { .. })
     }
 
-    /// Returns whether that move is one of *Step* or *Back*.
+    /// Returns whether playback is on its way to a moment, a caption or a story's point.
+    pub fn is_travelling(&self) -> bool {
+        matches!(self.driver, Driver::Travel(_) | Driver::Hold { .. })
+    }
+
+    /// Returns whether the headline waits for the end of a move.
+    pub fn is_between_moments(&self) -> bool {
+        matches!(&self.driver, Driver::Travel(travel) if travel.purpose != Purpose::Passage)
+    }
+
+    /// Returns whether a move of *Step* or *Back* is being animated.
     pub fn is_in_step(&self) -> bool {
-        matches!(&self.driver, Driver::Travel(travel) if travel.step.is_some())
+        matches!(&self.driver, Driver::Travel(travel) if matches!(travel.purpose, Purpose::Step(_)))
     }
 
     pub(crate) fn pause(&mut self) {
@@ -186,6 +198,9 @@ impl Controller {
         if let Some(excerpt) = self.options.excerpt {
             return self.play_excerpt(excerpt);
         }
+        if self.resume_story() {
+            return;
+        }
 
         self.start(Driver::Clock);
         self.notifier.announce(tr!("Playing."));
@@ -200,8 +215,8 @@ impl Controller {
     pub(crate) fn pause_at_stop_time(&mut self) -> Option<Redraw> {
         let is_advancing = match &self.playback.driver {
             Driver::Paused => false,
-            Driver::Clock | Driver::Moves { .. } => true,
-            Driver::Travel(travel) => travel.step != Some(Direction::Back),
+            Driver::Clock | Driver::Moves { .. } | Driver::Hold { .. } => true,
+            Driver::Travel(travel) => travel.purpose != Purpose::Step(Direction::Back),
         };
         if !is_advancing || self.runs.clock() < self.options.stop_time? {
             return None;
@@ -221,7 +236,7 @@ impl Controller {
     /// Performs the main button's action. A paused run then plays or, with reduced motion, jumps to the result. It stays
     /// paused for a user who is stepping through it.
     pub(crate) fn act_and_show_result(&mut self, act: impl FnOnce(&mut Controller)) {
-        let is_idle = !self.playback.is_playing() && !self.displays[0].is_at_moment();
+        let is_idle = !self.playback.is_playing() && self.displays[0].moment().is_none();
         let before = self.past_actions();
         act(self);
         if !is_idle
@@ -251,6 +266,14 @@ impl Controller {
                 let now_ms = self.environment.now_ms;
                 let elapsed = self.playback.advance_frame_clock(now_ms, f64::INFINITY);
                 Some(self.travel_frame(travel, elapsed))
+            }
+            (hold @ Driver::Hold { until_ms, .. }, _) if self.environment.now_ms < until_ms => {
+                self.playback.driver = hold;
+                None
+            }
+            (Driver::Hold { .. }, _) => {
+                self.play_part(false);
+                Some(Redraw::Page)
             }
             (Driver::Moves { next_at_ms }, true) if self.environment.now_ms < next_at_ms => {
                 self.playback.driver = Driver::Moves { next_at_ms };

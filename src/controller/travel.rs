@@ -32,14 +32,24 @@ impl Direction {
     }
 }
 
+/// The reason for a move.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Purpose {
+    /// *Step* or *Back*.
+    Step(Direction),
+    /// The next moment of a story's part.
+    Story,
+    /// A caption, or the end of an excerpt. Headlines are shown on the way.
+    Passage,
+}
+
 /// A move that is being animated.
 pub struct Travel {
     /// The start, the moments on the way, and the destination. Each leg takes the same real time.
     stops: Vec<Time>,
     leg_duration: Span,
     elapsed: Span,
-    /// The direction of a step, or `None` for a longer move.
-    pub step: Option<Direction>,
+    pub purpose: Purpose,
     /// The moment of each run at the destination. A run without one shows its claim.
     arrivals: Vec<Option<Moment>>,
 }
@@ -47,7 +57,7 @@ pub struct Travel {
 impl Controller {
     /// Returns the current moment's time and the times of those around it, while the user is stepping.
     pub fn ticks(&self) -> Option<&(Time, Vec<Time>)> {
-        let is_stepping = self.playback.is_in_step() || self.displays[0].is_at_moment();
+        let is_stepping = self.playback.is_in_step() || self.displays[0].moment().is_some();
         if is_stepping { self.playback.ticks.as_ref() } else { None }
     }
 
@@ -56,7 +66,7 @@ impl Controller {
         if self.plays_by_move() || self.playback.steps_by_message {
             return self.apply_move(direction.pick(Move::NextMessage, Move::LastMessage));
         }
-        if self.skip_travel(Some(direction)) {
+        if self.skip_travel(Purpose::Step(direction)) {
             return;
         }
 
@@ -75,11 +85,11 @@ impl Controller {
         }
 
         self.playback.ticks = self.moment_times(time + TICKS_AHEAD).map(|it| (time, it));
-        self.travel(vec![now, time], Some(direction), arrivals);
+        self.travel(vec![now, time], Purpose::Step(direction), arrivals);
     }
 
     pub(crate) fn turn_page(&mut self, direction: Direction) {
-        if direction == Direction::Forward && self.skip_travel(None) {
+        if direction == Direction::Forward && self.skip_travel(Purpose::Passage) {
             return;
         }
 
@@ -111,7 +121,7 @@ impl Controller {
         stops.push(time);
 
         self.playback.ticks = None;
-        self.travel(stops, None, Vec::new());
+        self.travel(stops, Purpose::Passage, Vec::new());
     }
 
     /// Plays the rest of an excerpt, or all of it again if it is over.
@@ -120,13 +130,13 @@ impl Controller {
         let later = stops.into_iter().filter(|it| *it > now);
 
         self.playback.ticks = None;
-        self.travel([now].into_iter().chain(later).collect(), None, Vec::new());
+        self.travel([now].into_iter().chain(later).collect(), Purpose::Passage, Vec::new());
     }
 
     /// Ends the animation of this kind of move. Returns whether there was one.
-    pub(crate) fn skip_travel(&mut self, step: Option<Direction>) -> bool {
+    pub(crate) fn skip_travel(&mut self, purpose: Purpose) -> bool {
         match std::mem::take(&mut self.playback.driver) {
-            Driver::Travel(travel) if travel.step == step => {
+            Driver::Travel(travel) if travel.purpose == purpose => {
                 self.arrive(travel);
                 true
             }
@@ -155,11 +165,19 @@ impl Controller {
         Redraw::Frame { has_stepped: before != self.positions() }
     }
 
-    fn travel(&mut self, stops: Vec<Time>, step: Option<Direction>, arrivals: Vec<Option<Moment>>) {
+    pub(crate) fn travel(
+        &mut self,
+        stops: Vec<Time>,
+        purpose: Purpose,
+        arrivals: Vec<Option<Moment>>,
+    ) {
         let legs = stops.len() as u64 - 1;
-        let leg_duration =
-            if step.is_some() { STEP_DURATION } else { Span(MOVE_DURATION.us() / legs.max(2)) };
-        let travel = Travel { stops, leg_duration, elapsed: Span::ZERO, step, arrivals };
+        let leg_duration = if purpose == Purpose::Passage {
+            Span(MOVE_DURATION.us() / legs.max(2))
+        } else {
+            STEP_DURATION
+        };
+        let travel = Travel { stops, leg_duration, elapsed: Span::ZERO, purpose, arrivals };
 
         if legs == 0 || self.environment.reduces_motion {
             self.arrive(travel);
@@ -187,6 +205,9 @@ impl Controller {
 
         let text = self.merge_descriptions(sentences);
         self.notifier.announce_in_full(text);
+        if travel.purpose == Purpose::Story {
+            self.hold_moment();
+        }
     }
 
     fn move_clock(&mut self, time: Time) {

@@ -31,14 +31,14 @@
 mod action_form;
 mod caption;
 mod card;
-pub mod chain;
 mod chart;
 mod cursor;
 mod density;
 mod diagram;
 mod legend;
 mod link_labels;
-mod logs;
+#[doc(hidden)]
+pub mod logs;
 pub mod moves;
 mod panel_summary;
 mod pills;
@@ -68,7 +68,7 @@ pub use diagram::{
 };
 pub use legend::{Sign, legend};
 pub use link_labels::{LinkNote, link_notes};
-pub use logs::{LOG_COLUMNS, LogCell, LogRow, log_rows};
+pub use logs::released::{LOG_COLUMNS, LogCell, LogRow, log_rows};
 pub use panel_summary::{Tank, count_call_results, describe_panel};
 pub use pills::{Pill, pill_half, place_pills};
 pub use reader::DiagramReader;

@@ -15,12 +15,16 @@ macro_rules! fire {
     (@value $name:ident) => { $name };
     (@value $name:ident $value:expr) => { $value };
     ($cx:ident, $rule:ident::$case:ident $(, $name:ident $(= $value:expr)?)* $(,)?) => {{
-        if $cx.record_rule(reasons::$rule::RULE) {
+        let needs_text = $cx.record_rule(reasons::$rule::RULE);
+        if reasons::$rule::HAS_SENTENCE {
+            $cx.record_reason_name(stringify!($case));
+        }
+        if needs_text {
             let reason = reasons::$rule::$case {
                 me: &$cx.me(),
                 $($name: &$crate::fire!(@value $name $($value)?)),*
             }
-            .text();
+            .explain();
             $cx.record_reason(reason);
         }
     }};

@@ -160,6 +160,12 @@ pub trait Run {
         false
     }
 
+    /// Returns the rules that the last step fired, in order.
+    #[doc(hidden)]
+    fn decisions(&self) -> Vec<faultline_sim::decision::Decision> {
+        Vec::new()
+    }
+
     /// Returns the clients' requests, and why they are or are not linearizable. Each call checks all of them.
     fn client_history(&self) -> Option<faultline_sim::linearizability::ClientHistory> {
         None

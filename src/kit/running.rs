@@ -304,6 +304,10 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
         self.world.fired().any(|it| it.into() == rule)
     }
 
+    fn decisions(&self) -> Vec<faultline_sim::decision::Decision> {
+        self.world.decisions()
+    }
+
     fn client_history(&self) -> Option<faultline_sim::linearizability::ClientHistory> {
         self.spec.client_history()
     }

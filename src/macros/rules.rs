@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use faultline_rulebook::{RuleText, Rulebook, reasons, variant_name};
+use faultline_rulebook::{RuleText, Rulebook, reasons, sentences, variant_name};
 use proc_macro2::TokenStream;
 use quote::{format_ident, quote};
 use syn::parse::{Parse, ParseStream};
@@ -53,6 +53,8 @@ pub fn expand(
         let in_file = |message: String| format!("{}: {message}", path.display());
         let text = read_file(path)?;
         let reasons = reasons::parse(&text).map_err(in_file)?;
+        let sentences = sentences::parse(&text);
+        sentences::check(&sentences, &reasons).map_err(in_file)?;
         for rule in Rulebook::parse(&text).map_err(in_file)?.rules {
             let (word, doc) = (&rule.name, variant_documentation(&rule));
             let variant = variant_name(&text, word).map_err(|error| in_file(error.to_string()))?;
@@ -60,7 +62,7 @@ pub fn expand(
             arms.push(quote!(#name::#variant => #word));
             let own: Vec<_> = reasons.iter().filter(|reason| reason.rule == word).collect();
             if !own.is_empty() {
-                reason_enums.push(crate::reasons::expand(name, &variant, &own));
+                reason_enums.push(crate::reasons::expand(name, &variant, &own, &sentences));
             }
             let index = |order: &String| order.split_whitespace().position(|known| known == word);
             match order.as_ref().map_or(Some(0), index) {

@@ -50,6 +50,8 @@ pub mod graph;
 pub mod heartbeats;
 pub mod history;
 mod layout;
+#[doc(hidden)]
+pub mod logs;
 mod mark;
 mod messages;
 mod outlines;

@@ -21,6 +21,8 @@
 
 pub mod listing;
 pub mod reasons;
+#[doc(hidden)]
+pub mod sentences;
 pub mod sources;
 
 /// The parsed rules of one lab.
@@ -129,7 +131,9 @@ impl Rulebook {
             } else if let Some(say) = line.strip_prefix("say: ") {
                 rule.say = say.to_string();
                 in_code = false;
-            } else if line.starts_with("moment: ") || reasons::split_line(line).is_some() {
+            } else if sentences::SentenceLine::read("", line).is_some()
+                || reasons::split_line(line).is_some()
+            {
                 in_code = false;
             } else if line == "code:" {
                 in_code = true;
@@ -137,7 +141,7 @@ impl Rulebook {
                 rule.code.push(code.to_string());
             } else {
                 return Err(error(
-                    "expected `[rule]`, `cite: `, `code:`, `why: `, `say: `, `moment: `, `because: ` or indented code",
+                    "expected `[rule]`, `cite: `, `code:`, `why: `, `say: `, `moment: `, `routine: `, `because: ` or indented code",
                 ));
             }
         }

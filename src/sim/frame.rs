@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use crate::Scene;
 use crate::faults::FaultInputs;
+use crate::faults::incident::Incident;
 use crate::manual::Waiting;
 use crate::stage::{Drawing, Key};
 
@@ -13,6 +14,7 @@ pub(crate) struct Frame {
     /// The messages and timers that wait, if the network is manual.
     pub waiting: Option<Rc<Waiting>>,
     pub fault_inputs: FaultInputs,
+    pub incident: Option<Rc<Incident>>,
     is_concealed: bool,
     shown_parts: Option<Vec<Key>>,
 }

@@ -89,6 +89,8 @@
 mod claim;
 mod compat;
 mod content;
+#[doc(hidden)]
+pub mod decision;
 pub mod faults;
 mod field_type;
 #[doc(hidden)]

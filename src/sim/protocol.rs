@@ -9,6 +9,7 @@ use std::ops::Range;
 use std::panic::Location;
 use std::str::FromStr;
 
+use super::decision::{Detail, Explanation};
 use super::id::{NodeId, StepIndex};
 use super::network::LinkSettings;
 use super::panel::Panel;
@@ -415,10 +416,23 @@ impl<P: Protocol> Cx<'_, P> {
         self.is_recording && self.effects.reasons.len() < RULE_REASONS_PER_STEP_MAX
     }
 
+    /// Records which reason the last rule had. Only a rule with a sentence needs that.
     #[doc(hidden)]
     #[inline(never)]
-    pub fn record_reason(&mut self, because: String) {
-        self.effects.reasons.push(because);
+    pub fn record_reason_name(&mut self, reason: &'static str) {
+        let firing = self.effects.fired_rules.len() - 1;
+        self.effects.details.push(Detail { firing, reason, arguments: Vec::new() });
+    }
+
+    #[doc(hidden)]
+    #[inline(never)]
+    pub fn record_reason(&mut self, because: impl Explanation) {
+        let text = because.into_text(|arguments| {
+            if let Some(detail) = self.effects.details.last_mut() {
+                detail.arguments = arguments;
+            }
+        });
+        self.effects.reasons.push(text);
     }
 
     /// Attributes the rule that has just fired to another line. Use it to report the decision of a state machine that
@@ -533,6 +547,7 @@ pub(super) struct Effects<P: Protocol> {
     pub fired_rules: Vec<P::Rule>,
     /// The explanations of the first rules in `fired_rules`. Empty unless the step is being recorded.
     pub reasons: Vec<String>,
+    pub details: Vec<Detail>,
     /// The line of source code that decided each rule. Empty unless the step is being recorded.
     pub deciding_lines: Vec<&'static Location<'static>>,
     /// The line that fired each rule. It differs from the deciding line after [`Cx::decided_at`].
@@ -551,6 +566,7 @@ impl<P: Protocol> Effects<P> {
             reports: None,
             fired_rules: Vec::new(),
             reasons: Vec::new(),
+            details: Vec::new(),
             deciding_lines: Vec::new(),
             firing_lines: Vec::new(),
             random_picks: Vec::new(),
@@ -566,6 +582,7 @@ impl<P: Protocol> Effects<P> {
         self.reports = None;
         self.fired_rules.clear();
         self.reasons.clear();
+        self.details.clear();
         self.deciding_lines.clear();
         self.firing_lines.clear();
         self.random_picks.clear();

@@ -3,14 +3,14 @@
 use std::rc::Rc;
 
 use faultline_play_core::analysis::causes::{Experiment, Harm, Question};
-use faultline_play_core::explain::chain::incident_chain;
+use faultline_play_core::explain::chain::{IncidentStep, incident_chain};
 use faultline_play_core::explain::faults::Fault;
 use faultline_play_core::explain::headline::{CheckedHeadline, false_claims};
 use faultline_play_core::explain::press::Presses;
 use faultline_play_core::jobs::RunningTask;
 use faultline_play_core::{Limits, REPLAY_MAX, Script, Session, watch_script};
+use faultline_sim::Span;
 use faultline_sim::faults::FaultStage;
-use faultline_sim::{Scene, Span};
 
 /// Returns a session at the end of a script.
 pub fn session_after(script: &Script) -> Session {
@@ -48,47 +48,17 @@ pub fn check_observations(session: &Session) {
     assert_eq!(false_claims(lab, run, &scene), [], "{script}");
 
     let faults = Fault::all(session.setup(), &scene, &Presses::of(session));
-    let chain = |scene: &Scene| {
-        incident_chain(lab, scene, &faults).map(|it| (it.stage, it.time, it.captions))
-    };
-    let steps = chain(&scene);
-    let entries = scene.faults.iter().flat_map(|it| &it.history).map(|it| it.time);
-    let observed = Vec::from_iter(
-        entries
-            .chain(session.inputs().map(|it| it.time))
-            .chain(scene.failures.iter().map(|it| it.0)),
-    );
-    let times = Vec::from_iter(steps.iter().filter_map(|it| it.1));
-    assert!(
-        times.is_sorted() && times.iter().all(|it| observed.contains(it)),
-        "{steps:?}\n{script}"
-    );
-    let has = |stage| steps.iter().any(|it| it.0 == stage && it.1.is_some());
-    assert!(
-        !scene.service.failed || has(FaultStage::Failure) && !has(FaultStage::Recovered),
-        "{steps:?}\n{script}"
-    );
-    for stage in [FaultStage::Error, FaultStage::Detected, FaultStage::FalseAlarm] {
-        let moved = chain(&with_entries_moved(&scene, stage, &faults));
-        assert_eq!(
-            moved.iter().find(|it| it.0 == stage),
-            steps.iter().find(|it| it.0 == stage),
-            "{script}"
-        );
-    }
-}
+    let steps = incident_chain(lab, &scene, &faults);
+    let times = Vec::from_iter(steps.iter().filter_map(IncidentStep::time));
+    assert!(times.is_sorted() && times.iter().all(|it| *it <= scene.time), "{steps:?}\n{script}");
 
-/// Gives the first record all entries of a stage since the last fault. Earlier ones decide where incidents begin.
-fn with_entries_moved(scene: &Scene, stage: FaultStage, faults: &[Fault]) -> Scene {
-    let (mut scene, since) = (scene.clone(), faults.last().map(|it| it.time));
-    if let [first, others @ ..] = &mut scene.faults[..] {
-        for other in others.iter_mut().rev() {
-            first.history.extend(
-                other.history.extract_if(.., |it| it.stage == stage && Some(it.time) > since),
-            );
-        }
-    }
-    scene
+    let has = |stage| steps.iter().any(|it| it.stage == stage && it.reached.is_some());
+    let has_ended = has(FaultStage::Recovered) || has(FaultStage::Masked);
+    assert!(!scene.service.failed || has(FaultStage::Failure) && !has_ended, "{steps:?}\n{script}");
+    assert!(
+        !has_ended || has(FaultStage::Recovered) == has(FaultStage::Failure),
+        "{steps:?}\n{script}"
+    );
 }
 
 /// Checks that each row's script has the harm that the row shows, and that the full set repeats the run.

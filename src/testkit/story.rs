@@ -3,10 +3,10 @@
 use std::path::Path;
 
 use faultline_kit::headline::Facts;
-use faultline_play_core::Session;
 use faultline_play_core::explain::headline::CheckedHeadline;
 use faultline_play_core::explain::moments::Moments;
 use faultline_play_core::explain::story::{NextMove, Story, StoryProgress};
+use faultline_play_core::{CHANGE_MAX, Session};
 use faultline_sim::{Fact, Span, Time};
 
 use crate::cases::{SECTION_MARK, recording};
@@ -84,12 +84,15 @@ pub fn story_pictures_are_as_recorded(Suite { lab, .. }: &Suite) {
 
 /// Steps to `end`, and checks that a new search finds the same moments on the way back.
 fn check_moments(session: &mut Session, end: Time) {
-    let (mut forward, mut backward, mut visited) =
-        (Moments::default(), Moments::default(), Vec::new());
+    let mut forward = Moments::default();
+    let mut backward = Moments::default();
+    let mut visited = Vec::new();
     while session.clock() < end {
+        // A step of the greatest length has found no moment.
+        let start = session.clock();
         let moment = forward.next(session);
         session.play_through(moment.time.min(end));
-        visited.extend(Some(moment).filter(|it| it.time < end && it.headline.id != "nothing_new"));
+        visited.extend(Some(moment).filter(|it| it.time < end && it.time < start + CHANGE_MAX));
     }
     for moment in visited.iter().rev() {
         assert_eq!(

@@ -278,4 +278,8 @@ impl Host for LessonHost {
     fn guidance(&self) -> Option<Guidance> {
         Some(self.lesson().guidance())
     }
+
+    fn is_narrating(&self) -> bool {
+        self.lesson().is_narrating()
+    }
 }

@@ -76,6 +76,11 @@ pub trait Host {
     fn guidance(&self) -> Option<Guidance> {
         None
     }
+
+    /// Returns whether the host has its own words for the run, with which a headline would compete.
+    fn is_narrating(&self) -> bool {
+        false
+    }
 }
 
 /// The simulated time after which any try in a manual network is overdue.

@@ -35,6 +35,8 @@ const LINKS_PER_ALLOWED_CROSSING: usize = 8;
 enum Arrangement {
     /// All members on an ellipse.
     Ring(CaptionPlacement, RingShape),
+    /// Like `Ring`, with the clients in the two lower corners instead of a row of their own.
+    RingBetweenClients,
     /// One column for each tier, from left to right.
     Columns,
     /// Like `Columns`, with long columns split into several.
@@ -88,18 +90,31 @@ pub fn best_layout(structure: &LayoutStructure, size: (f64, f64), unit: f64) -> 
         .then(|| fitting_layout(structure, size, unit))
         .flatten();
     let ring = apart.or_else(|| fitting_layout(&whole, size, unit)).unwrap_or_else(|| {
-        let style = *candidate_arrangements(structure).last().expect("there are styles");
+        let style = candidate_arrangements(structure, size, unit).pop().expect("there are styles");
         layout_with_radius(&whole, style, Detail::Dots, size, unit, FALLBACK_RADIUS * unit)
     });
     Ring { structure: structure.clone(), ..ring.with_links().with_captions_moved() }
 }
 
-fn candidate_arrangements(structure: &LayoutStructure) -> &'static [Arrangement] {
-    if structure.columns.is_empty() {
-        &RING_ARRANGEMENTS
-    } else {
-        &[Arrangement::Columns, Arrangement::FoldedColumns, Arrangement::Rows]
+fn candidate_arrangements(
+    structure: &LayoutStructure,
+    size: (f64, f64),
+    unit: f64,
+) -> Vec<Arrangement> {
+    if !structure.columns.is_empty() {
+        return vec![Arrangement::Columns, Arrangement::FoldedColumns, Arrangement::Rows];
     }
+
+    // Logs below the ring leave little height for a row of clients.
+    let has_logs_below = placement::log_area(structure, size, unit).is_some_and(|it| it.top > 0.0);
+    let uses_corners = has_logs_below
+        && structure.partition_sides.is_empty()
+        && (1..=2).contains(&structure.clients.len());
+    uses_corners
+        .then_some(Arrangement::RingBetweenClients)
+        .into_iter()
+        .chain(RING_ARRANGEMENTS)
+        .collect()
 }
 
 fn fitting_layout(structure: &LayoutStructure, size: (f64, f64), unit: f64) -> Option<Ring> {
@@ -110,9 +125,9 @@ fn fitting_layout(structure: &LayoutStructure, size: (f64, f64), unit: f64) -> O
         if members > SMALL_CLUSTER_NODES_MAX { pairs / LINKS_PER_ALLOWED_CROSSING } else { 0 };
     let mut found = Vec::new();
     for detail in [Detail::Full, Detail::Belief, Detail::Words, Detail::Bare, Detail::Dots] {
-        let fitting = candidate_arrangements(structure)
-            .iter()
-            .map(|&style| largest_layout(structure, style, detail, size, unit));
+        let fitting = candidate_arrangements(structure, size, unit)
+            .into_iter()
+            .map(|style| largest_layout(structure, style, detail, size, unit));
         found.push(fitting.flatten().collect::<Vec<_>>());
         if let Some(ring) = choose_layout(&found, few) {
             return Some(ring);
@@ -159,7 +174,8 @@ fn largest_layout(
     let mut best: Option<(Ring, usize)> = None;
     // Limit the radius according to the stage's size: on a small stage, large nodes would hide the messages between
     // them.
-    let height = size.1 - 2.0 * placement::log_height_below(structure, size, unit);
+    let logs_below = placement::log_area(structure, size, unit).filter(|it| it.top > 0.0);
+    let height = logs_below.map_or(size.1, |logs| logs.top);
     let mut radius =
         (size.0.min(height) / unit * 0.097).clamp(least, RADIUS_RANGE_WITH_CAPTION.1).floor();
     while radius >= least {
@@ -191,6 +207,7 @@ fn layout_with_radius(
         Arrangement::Columns => ring.place_in_columns(&structure.columns),
         Arrangement::FoldedColumns => ring.place_in_columns(&fold_columns(&structure.columns)),
         Arrangement::Rows => ring.place_in_rows(&structure.columns),
+        Arrangement::RingBetweenClients => ring.place_between_clients(structure),
         Arrangement::Ring(placement, spacing) => ring.place_on_ring(structure, placement, spacing),
     }
     ring

@@ -29,8 +29,8 @@ pub struct Region {
 }
 
 /// Returns the groups of members that are completely cut off from each other. Returns an empty list if there is only
-/// one group, or if there are too many groups to draw. A client is added to the group to which it is best
-/// connected, if there is only one such group.
+/// one group, or if there are too many groups to draw. A client belongs to a group only if no other
+/// group can serve it.
 pub(super) fn partition_sides(
     scene: &Scene,
     members: &[NodeId],
@@ -50,19 +50,29 @@ pub(super) fn partition_sides(
     sides.iter_mut().for_each(|side| side.sort());
     sides.sort_by_key(|side| (side.len(), side[0]));
     for &client in clients {
-        let open_directions = |side: &[NodeId]| {
-            let open = |id: &NodeId| {
-                u8::from(!scene.is_cut(client, *id)) + u8::from(!scene.is_cut(*id, client))
-            };
-            side.iter().filter(|id| members.contains(id)).map(open).max()
-        };
-        let best = sides.iter().map(|side| open_directions(side)).max().flatten();
-        let is_best = |side: &&mut Vec<NodeId>| open_directions(side) == best;
-        if let [side] = &mut sides.iter_mut().filter(is_best).collect::<Vec<_>>()[..] {
+        let can_answer = |id: &NodeId| !scene.is_cut(client, *id) && !scene.is_cut(*id, client);
+        let can_serve =
+            |side: &&mut Vec<NodeId>| side.iter().any(|id| members.contains(id) && can_answer(id));
+        if let [side] = &mut sides.iter_mut().filter(can_serve).collect::<Vec<_>>()[..] {
             side.push(client);
         }
     }
     sides
+}
+
+/// Returns whether the sides are above each other in this area, instead of side by side.
+pub(super) fn are_sides_stacked(room: Rect) -> bool {
+    room.height() > 1.4 * room.width()
+}
+
+/// Returns the share of the space that lies before the first wall, or `None` without a partition.
+pub(super) fn wall_share(sides: &[Vec<NodeId>]) -> Option<f64> {
+    Some(weight(sides.first()?) / sides.iter().map(|side| weight(side)).sum::<f64>())
+}
+
+/// A side with one or two nodes needs only one column or row, so it gets the minimum share of the space.
+fn weight(side: &[NodeId]) -> f64 {
+    if side.len() <= 2 { 1.0 } else { (side.len() as f64).sqrt() }
 }
 
 /// Returns the size of a side, and names the split if `width` allows it.
@@ -77,11 +87,8 @@ fn region_label(members: usize, total: usize, width: f64) -> String {
 impl Ring {
     /// Divides the space among the sides, adds the borders, and returns the area for each side's nodes.
     pub(super) fn divide_into_regions(&mut self, room: Rect, sides: &[Vec<NodeId>]) -> Vec<Rect> {
-        let is_stacked = room.height() > 1.4 * room.width();
-        // A side with one or two nodes needs only one column or row, so it gets the minimum share of the space.
-        let weight =
-            |side: &Vec<NodeId>| if side.len() <= 2 { 1.0 } else { (side.len() as f64).sqrt() };
-        let total: f64 = sides.iter().map(weight).sum();
+        let is_stacked = are_sides_stacked(room);
+        let total: f64 = sides.iter().map(|side| weight(side)).sum();
         let mut done = 0.0;
         for side in sides {
             let (from, to) = (done / total, (done + weight(side)) / total);

@@ -3,13 +3,15 @@
 use std::rc::Rc;
 
 use super::shapes::{Stroke, SvgWriter, TextStyle, literal_colour};
+use crate::logs::{self, Logs, Shape};
 use crate::stage::{Anchor, Paint};
 use crate::{
-    Detail, FlightPath, LABEL_FONT_SIZE, LOG_COLUMNS, Point, Rect, Ring, Seat, SingleMessage,
-    caption_with_names, label_at, label_of_node, label_rect, line, link_notes, log_rows,
+    Detail, FlightPath, LABEL_FONT_SIZE, Point, Rect, Ring, Seat, SingleMessage,
+    caption_with_names, label_at, label_of_node, label_rect, line, link_notes,
     loss_label_and_fraction, loss_position, message_path, stage_label, traffic, zigzag,
 };
 use faultline_kit::Lab;
+use faultline_picture::xywh;
 use faultline_play_core::explain::words::SceneExt;
 use faultline_sim::view::{Flight, SceneNode};
 use faultline_sim::{Cause, Condition, Look, NodeId, Scene, Step, Time, Topic};
@@ -265,44 +267,29 @@ fn draw_caption(
     }
 }
 
-/// Draws the latest writes in each log. Committed entries are filled.
 fn draw_logs(scene: &Scene, area: Rect, out: &mut SvgWriter) {
-    let (rows, wide) = (log_rows(scene), (area.width() - 32.0) / LOG_COLUMNS as f64);
-    let title = Point { x: area.left, y: area.centre().y - 18.0 * rows.len() as f64 - 10.0 };
-    out.draw_plain_text(
-        title,
-        TextStyle { anchor: Anchor::Start, ..text_style(14.0, true, Paint::Ink) },
-        "Latest writes in each log",
-    );
-    for (index, row) in rows.iter().enumerate() {
-        let top = area.top + area.height() / 2.0 + 36.0 * (index as f64 - rows.len() as f64 / 2.0);
-        out.draw_plain_text(
-            Point { x: area.left + 12.0, y: top + 20.0 },
-            text_style(14.0, false, Paint::Soft),
-            &row.node.to_string(),
-        );
-        if row.cells.is_empty() && rows.iter().any(|other| !other.cells.is_empty()) {
-            out.draw_plain_text(
-                Point { x: area.left + 32.0, y: top + 20.0 },
-                TextStyle { anchor: Anchor::Start, ..text_style(14.0, false, Paint::Soft) },
-                "is behind",
-            );
-        }
-        for cell in &row.cells {
-            let left = area.left + 32.0 + wide * cell.column as f64;
-            let edge = (!cell.is_committed).then_some((literal_colour(Paint::Line), 1.2, "3 3"));
-            let fill = if cell.is_committed { literal_colour(Paint::PaleBlue) } else { WHITE };
-            out.draw_rect(
-                Rect { left, top, right: left + wide - 4.0, bottom: top + 30.0 },
-                8.0,
-                fill,
-                edge,
-            );
-            out.draw_plain_text(
-                Point { x: left + wide / 2.0 - 2.0, y: top + 20.0 },
-                text_style(13.0, true, Paint::Ink),
-                &cell.text,
-            );
+    let place = |at: Point| at.moved(area.left, area.top);
+    for shape in logs::shapes(&Logs::of(scene), (area.width(), area.height()), &[]) {
+        match shape {
+            Shape::Cell { area: cell, fill, edge } => {
+                let cell =
+                    xywh(area.left + cell.left, area.top + cell.top, cell.width(), cell.height());
+                let edge = edge.map(|it| (literal_colour(it), 1.5, "3 3"));
+                out.draw_rect(cell, 7.0, literal_colour(fill), edge);
+            }
+            Shape::Command { at, size, paint, text } => {
+                out.draw_plain_text(place(at), text_style(size, false, paint), &text);
+            }
+            Shape::Text { at, size, is_bold, anchor, paint, text } => {
+                let style = TextStyle { anchor, ..text_style(size, is_bold, paint) };
+                out.draw_plain_text(place(at), style, &text);
+            }
+            Shape::Line { from, to, paint } => {
+                out.draw_line(&[place(from), place(to)], (literal_colour(paint), 1.5, ""));
+            }
+            Shape::Crown { centre } => {
+                draw_crown(place(centre), 7.0, literal_colour(Paint::Blue), out)
+            }
         }
     }
 }

@@ -223,6 +223,9 @@ const COMMON_LABELS: &[(LabelKey, &str)] = &[
     (LabelKey::Metric("latency p95"), msg!("p95 of served requests")),
     (LabelKey::Metric("latency p99"), msg!("p99 of served requests")),
     (LabelKey::Action("mend"), msg!("Repair {0}")),
+    (LabelKey::Done("mend"), msg!("{0} is repaired")),
+    (LabelKey::Done("request"), msg!("a user sends a request")),
+    (LabelKey::Done("batch"), msg!("{1} users send a request at once")),
     (LabelKey::Action("slow"), msg!("Slow {0} by {1}")),
     (LabelKey::Done("slow"), msg!("{0} slowed by {1}")),
     (LabelKey::Done("clock-back"), msg!("clock of {0} set back")),
@@ -240,6 +243,15 @@ fn find_label(lab: &Lab, key: LabelKey) -> Option<&'static str> {
 pub(crate) fn lab_fault_description(lab: &Lab, node: NodeId, words: &str) -> String {
     let keyword = words.split(' ').next().unwrap_or_default();
     lab_action_label(lab, &node.to_string(), words, find_label(lab, LabelKey::Done(keyword)))
+}
+
+/// Describes a command that a node has been given, as a clause.
+pub(crate) fn command_description(lab: &Lab, node: NodeId, words: &str) -> String {
+    let keyword = words.split(' ').next().unwrap_or_default();
+    match find_label(lab, LabelKey::Done(keyword)) {
+        Some(label) => lab_action_label(lab, &node.to_string(), words, Some(label)),
+        None => tr!("{node} gets the command “{command}”", command = words),
+    }
 }
 
 /// Returns the label of a lab-specific command or fault. `words` are its keyword and its arguments.

@@ -9,7 +9,7 @@ use faultline_sim::language::{Message, in_english};
 
 use crate::explain::glossary::{TERM_CONTEXT, english_chapters};
 use crate::explain::headline::{GENERAL_HEADLINES, audience_messages};
-use crate::explain::narrate::moment_templates;
+use crate::explain::moments::{USER_SENTENCES, sentence_lines};
 use crate::explain::story::Story;
 use crate::explain::words::TIMER_CONTEXT;
 use crate::script::{Action, comments, read_with};
@@ -34,8 +34,11 @@ pub fn of_lab(lab: &'static Lab) -> Vec<Message> {
     list.add(lab.tagline, "tagline on the lab's tile");
     list.add(lab.summary, "summary of the lab");
     list.add_labels(lab);
-    for (rule, [one, several]) in moment_templates(lab) {
-        list.0.push(Message::new(one, &format!("headline for rule {rule}")).with_plural(several));
+    for line in sentence_lines(lab) {
+        let Some([one, several]) = line.forms else { continue };
+        let note = format!("headline for rule {rule}", rule = line.rule);
+        let message = Message::new(one, &note);
+        list.0.push(if one == several { message } else { message.with_plural(several) });
     }
     in_english(|| {
         if let Ok(run) = Setup::new(lab, 1).start() {
@@ -67,8 +70,9 @@ pub fn of_rules(lab: &Lab) -> Vec<Message> {
 
 /// Returns the texts that belong to no lab: the general headlines, the nouns for users, the timers and the glossary.
 pub fn shared() -> Vec<Message> {
-    let (about_users, others): (Vec<_>, Vec<_>) =
+    let (mut about_users, others): (Vec<_>, Vec<_>) =
         headlines(GENERAL_HEADLINES).into_iter().partition(|it| it.english.contains("{audience}"));
+    about_users.extend(USER_SENTENCES.map(|it| Message::new(it, "headline of a moment")));
     let mut list = List([others, audience_messages(&about_users)].concat());
     for name in TIMER_NAMES.split(' ') {
         list.0.push(Message::new(name, "as in “the {timer} timer”").in_context(TIMER_CONTEXT));
@@ -121,6 +125,11 @@ impl List {
     fn add_run(&mut self, run: &dyn Run) {
         let story = Story::parse(run.story()).unwrap_or_default();
         self.add(story.measure.title, "name of the story's figure");
+        self.add(story.problem, "opening of the story: the problem");
+        self.add(story.mechanism, "opening of the story: the mechanism");
+        if let Some([one, several]) = story.measure.noun() {
+            self.0.push(Message::new(one, "follows the story's figure").with_plural(several));
+        }
         for step in story.steps {
             self.add(step.result.unwrap_or_default(), "short label of a press's result");
             self.add(step.label, "main button");

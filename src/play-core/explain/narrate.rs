@@ -27,9 +27,6 @@ const REACTION_WORDS_MAX: usize = 10;
 /// The rule that fires for each line that a learner's program prints.
 pub const PRINT_RULE: &str = "print";
 
-/// The `moment:` line of a rule whose changes are routine.
-const ROUTINE: &str = "never";
-
 /// Describes the steps of one lab.
 #[derive(Clone)]
 pub struct Narrator {
@@ -100,12 +97,17 @@ impl Narrator {
         let Some(param) = self.params.iter().find(|param| param.name == name) else {
             return tr!("{name} is now {value}");
         };
-        let shown = if param.choices.is_empty() {
-            setting_label(param, value)
-        } else {
-            choice_label(&Lab { labels: self.labels, ..Lab::EMPTY }, param, &param.text(value))
-        };
-        tr!("the setting “{label}” is now {shown}", label = translate(param.label))
+        let label = translate(param.label);
+        if param.choices.is_empty() {
+            return tr!(
+                "the setting “{label}” is now {shown}",
+                shown = setting_label(param, value)
+            );
+        }
+
+        let lab = Lab { labels: self.labels, ..Lab::EMPTY };
+        let choice = choice_label(&lab, param, &param.text(value));
+        tr!("the setting “{label}” is now “{choice}”")
     }
 
     /// Adds the node's reaction to the clause about an event.
@@ -169,20 +171,6 @@ fn rule_lines(
         rule = line.strip_prefix('[').map_or(rule, |name| name.trim_end_matches(']'));
         Some((rule, line.strip_prefix(key)?))
     })
-}
-
-/// Returns the rules that have a `moment:` line, each with its sentence for one node and for several.
-pub(crate) fn moment_templates(lab: &Lab) -> Vec<(&'static str, [&'static str; 2])> {
-    let forms = |text: &'static str| text.split_once(" | ").unwrap_or((text, text)).into();
-    rule_lines(lab, "moment: ")
-        .filter(|(_, text)| *text != ROUTINE)
-        .map(|(rule, text)| (rule, forms(text)))
-        .collect()
-}
-
-/// Returns the rules whose changes are never a moment.
-pub(crate) fn routine_rules(lab: &Lab) -> Vec<&'static str> {
-    rule_lines(lab, "moment: ").filter(|(_, text)| *text == ROUTINE).map(|(rule, _)| rule).collect()
 }
 
 /// Describes the step's cause, without the node's reaction.

@@ -389,6 +389,17 @@ impl Session {
         run
     }
 
+    /// Plays a computed step again with its text, and returns it with the run just after it.
+    pub(crate) fn replayed_step(&self, step: StepIndex) -> (Box<Step>, Box<dyn Run>) {
+        let mut run = self.history().run_at(step, self.marks().time_at(step + 1));
+        (self.history().replay(run.as_mut()), run)
+    }
+
+    /// Returns the input that a step applied, if any.
+    pub(crate) fn input_at(&self, step: StepIndex) -> Option<&Recorded> {
+        self.history().input_at(step)
+    }
+
     // ---- internals ----
 
     /// Returns the time and metrics of each keyframe, in order.

@@ -168,6 +168,18 @@ impl Session {
         }
     }
 
+    /// Takes the next step if it is due by `time`, like [`play_through`](Session::play_through). Otherwise moves the
+    /// clock there, and returns false.
+    pub(crate) fn step_if_due(&mut self, time: Time) -> bool {
+        let position = self.position();
+        loop {
+            let halt = self.step_forward_until(time, 1, |_| SeekControl::Stop).halt;
+            if halt != Halt::Stop || self.is_over() || self.position() > position {
+                return self.position() > position;
+            }
+        }
+    }
+
     /// Restores a saved position and clock. The clock may be later than the last step.
     pub fn back_to(&mut self, (position, clock): (StepIndex, Time)) {
         self.seek_step(position);

@@ -80,12 +80,21 @@ impl Ledger {
         step: StepIndex,
     ) {
         let reported = std::mem::take(&mut self.step_changes);
-        self.assess(findings, RunPoint { time, step, node: None });
+        let requests = findings.requests;
+        let at = RunPoint { time, step, node: None };
+        self.assess_faults(findings, at);
+        self.track_incident(requests, at, None);
         let mut changes = std::mem::replace(&mut self.step_changes, reported);
         self.pending_changes.append(&mut changes);
     }
 
     pub(crate) fn assess(&mut self, findings: Findings<'_, Phrase>, at: RunPoint) {
+        let requests = findings.requests;
+        self.assess_faults(findings, at);
+        self.track_incident(requests, at, Some(at.step));
+    }
+
+    fn assess_faults(&mut self, findings: Findings<'_, Phrase>, at: RunPoint) {
         let Findings { error, violated, requests, is_repairing, settle } = findings;
 
         self.is_repairing = is_repairing;

@@ -56,6 +56,8 @@
 mod assess;
 mod blame;
 mod evidence;
+#[doc(hidden)]
+pub mod incident;
 mod inputs;
 mod interventions;
 mod pending;
@@ -182,6 +184,9 @@ pub struct Ledger {
     step_changes: Vec<StageChange>,
     /// Stage changes since the last step, which the next step will report.
     pending_changes: Vec<StageChange>,
+    pub(crate) incident: Option<Rc<incident::Incident>>,
+    /// The stages that faults have reached since `incident` was last updated, each with its note.
+    untracked_stages: Vec<(FaultStage, String)>,
 }
 
 /// A point in a run: the time, the step, and the node involved.
@@ -483,6 +488,7 @@ impl Ledger {
         self.open_fault_count = self.open_fault_count.max(1);
         let fault = Some(self.faults[index].id);
         self.step_changes.push(StageChange { fault, stage, by, note: note.clone() });
+        self.untracked_stages.push((stage, note.clone()));
         let fault = self.record_mut(index);
         if fault.history.len() == HISTORY_MAX {
             fault.evict_history_entry();

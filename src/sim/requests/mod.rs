@@ -159,6 +159,8 @@ pub struct RequestLog {
     crowd_counts: OutcomeCounts,
     /// The latest harm: its time, the time at which the request was sent, and the outcome.
     last_harm: Option<(Time, Time, Outcome)>,
+    /// The client or item of the latest harm, unless that was damage.
+    last_harmed_unit: Option<usize>,
     /// The obstacles of the latest harmed request.
     last_harm_obstacles: Obstacles,
     /// Number of requests that have been served since then.
@@ -205,6 +207,7 @@ impl RequestLog {
             crowd_outcomes: VecDeque::new(),
             crowd_counts: OutcomeCounts::default(),
             last_harm: None,
+            last_harmed_unit: None,
             last_harm_obstacles: Obstacles::default(),
             served_since_harm: 0,
             last_served_at: None,
@@ -335,6 +338,7 @@ impl RequestLog {
         self.history.add(self.now, Outcome::Wrong, count);
         self.damaged_at = Some(self.now);
         self.last_harm = Some((self.now, self.now, Outcome::Wrong));
+        self.last_harmed_unit = None;
     }
 
     /// Reports how many clients are still owed a repair, such as a refund. They count as failing even if their other
@@ -486,6 +490,7 @@ impl RequestLog {
         } else {
             (self.last_harm_obstacles, self.served_since_harm) = (request.obstacles, 0);
             self.last_harm = Some((now, request.sent_at, outcome));
+            self.last_harmed_unit = Some(request.client);
         }
     }
 }

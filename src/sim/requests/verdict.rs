@@ -256,6 +256,11 @@ impl RequestLog {
         (at == self.now).then_some((sent, outcome))
     }
 
+    /// Returns the index of the client that was harmed last, in a lab with individual clients.
+    pub(crate) fn last_harmed_client(&self) -> Option<usize> {
+        self.last_harmed_unit.filter(|_| matches!(self.audience, Audience::Clients(..)))
+    }
+
     /// Returns whether a request sent before `time` is still open, and so could still be harmed.
     pub(crate) fn has_open_request_before(&self, time: Time) -> bool {
         self.open_requests.front().is_some_and(|open| open.sent_at < time)

@@ -67,6 +67,12 @@ impl Scene {
         if self.has_picture() { self.frame().drawing.as_ref() } else { None }
     }
 
+    /// Returns the facts that a lab without a picture of its own draws beside its ring.
+    #[doc(hidden)]
+    pub fn ring_drawing(&self) -> Option<&Drawing> {
+        if self.has_picture() { None } else { self.frame().drawing.as_ref() }
+    }
+
     /// Tells the lab's own picture which node the learner has selected.
     pub fn select_in_drawing(&mut self, node: NodeId) {
         if let Some(drawing) = &mut self.frame_mut().drawing {

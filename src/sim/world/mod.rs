@@ -35,6 +35,7 @@ mod tracing;
 pub(crate) use self::core::LinkOverride;
 use std::borrow::Cow;
 
+use super::decision::Decision;
 use super::faults::{Findings, Ledger};
 use super::id::{MsgId, NodeId, StepIndex};
 use super::input::{Input, InputError};
@@ -219,6 +220,19 @@ impl<P: Protocol> World<P> {
     /// Returns the rules that fired in the last step, in order.
     pub fn fired(&self) -> impl Iterator<Item = P::Rule> {
         self.nodes.effects.fired_rules.iter().copied()
+    }
+
+    /// Like [`fired`](Self::fired), with the reasons and their arguments.
+    #[doc(hidden)]
+    pub fn decisions(&self) -> Vec<Decision> {
+        let decision =
+            |rule: P::Rule| Decision { rule: rule.into(), reason: "", arguments: Vec::new() };
+        let mut decisions: Vec<Decision> = self.fired().map(decision).collect();
+        for detail in &self.nodes.effects.details {
+            decisions[detail.firing].reason = detail.reason;
+            decisions[detail.firing].arguments.clone_from(&detail.arguments);
+        }
+        decisions
     }
 
     /// Returns the line of source code that decided each rule of the last step, if that step was recorded with its text.

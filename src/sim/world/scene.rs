@@ -39,6 +39,7 @@ impl Core {
         };
         let frame = scene.frame_mut();
         (frame.waiting, frame.fault_inputs) = (self.waiting(nodes), self.ledger.inputs.clone());
+        frame.incident.clone_from(&self.ledger.incident);
         scene
     }
 

@@ -22,7 +22,7 @@ const MOVING_PARTS: [&str; 2] = ["message", "stream"];
 
 /// Returns whether a line starts like an assertion.
 pub fn has_keyword(line: &str) -> bool {
-    matches!(line.split_whitespace().next(), Some("shows" | "never"))
+    matches!(line.split_whitespace().next(), Some("shows" | "never" | "tells"))
 }
 
 pub struct Assertion {

@@ -17,6 +17,7 @@ mod assertion;
 mod elements;
 mod played;
 pub(crate) mod recording;
+mod telling;
 mod vocabulary;
 
 use std::path::Path;
@@ -28,6 +29,8 @@ use faultline_play_core::script::Action;
 use crate::Suite;
 use assertion::Assertion;
 use played::PlayedCase;
+use telling::Telling;
+pub use telling::describe_moment;
 pub use vocabulary::Vocabulary;
 
 pub(crate) const SECTION_MARK: &str = "--- ";
@@ -74,6 +77,7 @@ pub struct CaseRun<'a> {
     head: Vec<&'a str>,
     script: Script,
     assertions: Vec<Assertion>,
+    tellings: Vec<Telling>,
     /// The names of the recorded sections.
     pub sections: Vec<&'a str>,
 }
@@ -95,7 +99,10 @@ impl<'a> CaseRun<'a> {
     fn read(lines: &[&'a str]) -> Result<CaseRun<'a>, String> {
         let head_length = lines.iter().take_while(|line| !line.starts_with(SECTION_MARK)).count();
         let (head, recorded) = lines.split_at(head_length);
-        if let Some(line) = recorded.iter().find(|line| line.parse::<Assertion>().is_ok()) {
+        if let Some(line) = recorded
+            .iter()
+            .find(|line| line.parse::<Assertion>().is_ok() || Telling::read(line).is_some())
+        {
             return Err(format!(
                 "Move `{line}` above the first section, or an update would delete it."
             ));
@@ -108,34 +115,42 @@ impl<'a> CaseRun<'a> {
         };
         let script_length = head.iter().rposition(is_script).map_or(0, |last| last + 1);
         let (script, rest) = head.split_at(script_length);
-        let assertions = rest.iter().filter(|line| assertion::has_keyword(line));
+        let assertions = rest
+            .iter()
+            .filter(|line| assertion::has_keyword(line) && Telling::read(line).is_none());
         let sections = recorded.iter().filter_map(|line| line.strip_prefix(SECTION_MARK));
 
         Ok(CaseRun {
             head: head.to_vec(),
             script: script.join("\n").parse::<Script>().map_err(|error| error.to_string())?,
             assertions: assertions.map(|line| line.parse()).collect::<Result<_, _>>()?,
+            tellings: rest.iter().filter_map(|line| Telling::read(line)).collect(),
             sections: sections.map(str::trim).collect(),
         })
     }
 
-    /// Returns whether the run has an `expect`, `shows` or `never` line.
+    /// Returns whether the run has an `expect`, `shows`, `tells` or `never` line.
     pub fn has_assertion(&self) -> bool {
         let mut actions = self.script.lines.iter().map(|line| &line.act);
-        !self.assertions.is_empty() || actions.any(|action| matches!(action, Action::Expect(..)))
+        !self.assertions.is_empty()
+            || !self.tellings.is_empty()
+            || actions.any(|action| matches!(action, Action::Expect(..)))
     }
 
     fn with_results(&self, vocabulary: &Vocabulary) -> Result<String, String> {
         let played = PlayedCase::new(&self.script)?;
         let failures = self.assertions.iter().filter_map(|it| it.check(&played, vocabulary).err());
-        let failures = Vec::from_iter(failures);
+        let failures = Vec::from_iter(
+            failures.chain(self.tellings.iter().filter_map(|it| it.check(&played).err())),
+        );
         if !failures.is_empty() {
             return Err(failures.join("\n"));
         }
 
         // A violation never passes unseen, and a case with only a script states that it has none.
         let mut sections = self.sections.clone();
-        let is_only_script = sections.is_empty() && self.assertions.is_empty();
+        let is_only_script =
+            sections.is_empty() && self.assertions.is_empty() && self.tellings.is_empty();
         if !sections.contains(&"violations") && (is_only_script || played.has_violation()) {
             sections.push("violations");
         }

@@ -6,8 +6,9 @@ use std::collections::BTreeMap;
 use faultline_kit::Lab;
 use faultline_picture::{Mark, MarkShape, Paint};
 use faultline_play_core::explain::headline::{CheckedHeadline, ServedCount};
+use faultline_play_core::explain::moments::{self, Moment};
 use faultline_play_core::explain::narrate::Narrator;
-use faultline_play_core::{Limits, Outcome, Script, watch_script};
+use faultline_play_core::{Limits, Outcome, Script, Session, watch_script};
 use faultline_sim::faults::FaultRecord;
 
 use super::recording::wrap;
@@ -17,11 +18,13 @@ use crate::drawn::Drawn;
 const WORDS_MAX: usize = 30;
 
 pub struct PlayedCase {
-    lab: &'static Lab,
-    outcome: Outcome,
+    pub lab: &'static Lab,
+    pub outcome: Outcome,
+    script: Script,
     /// The time and the sentence of each turning point.
     narration: Vec<(String, String)>,
     drawn: OnceCell<Drawn>,
+    walk: OnceCell<Vec<Moment>>,
 }
 
 impl PlayedCase {
@@ -43,7 +46,14 @@ impl PlayedCase {
 
         match outcome.problems.first() {
             Some(problem) => Err(format!("line {}: {}", problem.line, problem.message)),
-            None => Ok(PlayedCase { lab, outcome, narration, drawn: OnceCell::new() }),
+            None => Ok(PlayedCase {
+                lab,
+                outcome,
+                script: script.clone(),
+                narration,
+                drawn: OnceCell::new(),
+                walk: OnceCell::new(),
+            }),
         }
     }
 
@@ -53,6 +63,14 @@ impl PlayedCase {
 
     pub fn drawn(&self) -> &Drawn {
         self.drawn.get_or_init(|| Drawn::of_scene(self.lab, self.outcome.scene()))
+    }
+
+    pub fn walk(&self) -> &[Moment] {
+        self.walk.get_or_init(|| {
+            let session =
+                Session::play_script(&self.script).expect("the script has started before");
+            moments::walk(&session, self.outcome.time)
+        })
     }
 
     /// Returns the lines of a section.
@@ -70,10 +88,11 @@ impl PlayedCase {
             "picture" => wrap(self.drawn().texts()),
             "error" => scene.error.into_iter().collect(),
             "shapes" => count_shapes(self.drawn().marks()),
+            "moments" => self.walk().iter().map(|it| it.headline.claim().into()).collect(),
             "narration" => return self.narration.iter().map(narration_line).collect(),
             _ => {
                 return Err(format!(
-                    "There is no section `{name}`. Use violations, faults, error, headline, users, picture, shapes or narration."
+                    "There is no section `{name}`. Use violations, faults, error, headline, users, picture, shapes, moments or narration."
                 ));
             }
         })

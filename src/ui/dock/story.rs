@@ -2,10 +2,11 @@
 
 use yew::prelude::{Callback, Html, MouseEvent, classes, html};
 
+use faultline_controller::PartProgress;
 use faultline_play_core::Session;
 use faultline_play_core::explain::story::{NextMove, StoryProgress, StoryStep};
 use faultline_sim::language::translate;
-use faultline_sim::{Scene, tr};
+use faultline_sim::{tr, trn};
 
 use crate::sequence::StoryEnd;
 use crate::state::{Layout, Msg, StoryMsg};
@@ -14,11 +15,8 @@ use crate::widgets::Icon;
 pub struct StoryBar<'a> {
     pub progress: &'a StoryProgress,
     pub next: NextMove,
+    pub part: Option<PartProgress>,
     pub session: &'a Session,
-    pub scene: &'a Scene,
-    /// Whether the run is playing to the point.
-    pub is_travelling: bool,
-    pub shows_hint: bool,
     pub dispatch: Callback<Msg>,
 }
 
@@ -26,17 +24,14 @@ impl StoryBar<'_> {
     /// Renders the bar for the width of the stage, with or without its button.
     pub fn render(&self, room: Layout, has_button: bool) -> Html {
         let story = self.progress.story();
-        let position = match self.progress.position() {
-            0 => tr!("Story").into(),
-            number => tr!("Part {number} of {total}", total = story.steps.len()),
-        };
+        let is_opening = self.progress.position() == 0 && !story.problem.is_empty();
         html! {
             <div class="dock idle story-bar" data-room={room.id()} data-dock="" data-stage="" role="group" aria-label={tr!("Story")}>
-                <p class="position"><b>{ position }</b>{ " " }<span>{ translate(story.measure.title) }</span></p>
-                if self.shows_hint {
-                    <p class="figures invitation">{ tr!("Select any node or link in the picture to break it.") }</p>
+                { self.render_position() }
+                if is_opening {
+                    <p class="figures opening"><b>{ translate(story.problem) }</b>{ " " }<span>{ translate(story.mechanism) }</span></p>
                 } else {
-                    <div class="figures"><ol>{ for (1..).zip(&story.steps).map(|(number, step)| self.render_figure(number, step)) }</ol></div>
+                    <div class="figures"><ol>{ for (1..).zip(&story.steps).map(|(number, step)| self.render_part(number, step)) }</ol></div>
                 }
                 if has_button { { self.render_button() } }
                 <button type="button" class="button quiet explore" onclick={self.on_click(StoryMsg::Explore(true))}>
@@ -46,34 +41,49 @@ impl StoryBar<'_> {
         }
     }
 
+    fn render_position(&self) -> Html {
+        let story = self.progress.story();
+        let total = story.steps.len();
+        let title = match self.progress.position() {
+            0 => tr!("Story").into(),
+            number => tr!("Part {number} of {total}"),
+        };
+        let detail = match self.part {
+            // A story without an opening relies on the name of its measure.
+            _ if story.problem.is_empty() => translate(story.measure.title).into(),
+            Some(PartProgress { reached, total, .. }) => {
+                tr!("Moment {number} of {total}", number = reached.max(1))
+            }
+            None => trn!(total, "{total} part", "{total} parts"),
+        };
+        html! { <p class="position"><b>{ title }</b>{ " " }<span>{ detail }</span></p> }
+    }
+
     pub fn render_button(&self) -> Html {
         let label = match &self.next {
             NextMove::Press(button) => button.label.as_str(),
-            NextMove::Continue if self.is_travelling => tr!("Skip ahead"),
-            NextMove::Continue => tr!("Continue"),
+            NextMove::Continue => tr!("Next"),
             _ => return html! { <StoryEnd lab={self.session.lab().id} /> },
         };
         html! { <button type="button" class="button break story-button" onclick={self.on_click(StoryMsg::Advance)}>{ label }</button> }
     }
 
-    fn render_figure(&self, number: usize, step: &StoryStep) -> Html {
-        let (is_current, is_reached) =
-            (number == self.progress.position(), number <= self.progress.reached());
-        let figure = match is_reached {
-            true => self.progress.figure(number).cloned(),
-            false if is_current => {
-                self.progress.story().measure.read(self.session.run(), self.scene).ok()
-            }
-            false => return html! { <li class="to-come" aria-hidden="true" /> },
-        };
+    fn render_part(&self, number: usize, step: &StoryStep) -> Html {
+        let is_current = number == self.progress.position();
+        if !is_current && number > self.progress.reached() {
+            return html! { <li class="to-come" aria-hidden="true" /> };
+        }
+
+        let under_way = self.part.filter(|it| is_current && it.reached < it.total);
         html! {
             <li>
                 <button type="button" aria-current={is_current.then_some("step")} title={step.result_label()} onclick={self.on_click(StoryMsg::ReturnTo(number))}>
                     <span class="label">{ step.result_label() }</span>
-                    if let Some(figure) = figure {
+                    if let Some(part) = under_way {
+                        { render_segments(part) }
+                    } else if let Some(figure) = self.progress.figure(number) {
                         { " " }<b>{ figure.number() }</b>{ " " }
                         <span class={classes!("unit", figure.is_failing.then_some("failing"))}>{ figure.unit() }</span>
-                        if !is_reached { { " " }{ tr!("so far") } }
                     }
                 </button>
             </li>
@@ -83,4 +93,15 @@ impl StoryBar<'_> {
     fn on_click(&self, msg: StoryMsg) -> Callback<MouseEvent> {
         self.dispatch.reform(move |_| Msg::from(msg))
     }
+}
+
+/// Renders one segment for each moment. That of a moment which is being held fills in the same time.
+fn render_segments(PartProgress { reached, total, hold_ms }: PartProgress) -> Html {
+    let segment = |number: usize| match hold_ms {
+        Some(ms) if number == reached => {
+            html! { <i class="held" ~style={format!("--hold:{ms}ms")} /> }
+        }
+        _ => html! { <i class={classes!((number <= reached).then_some("told"))} /> },
+    };
+    html! { <span class="part-moments" aria-hidden="true">{ for (1..=total).map(segment) }</span> }
 }

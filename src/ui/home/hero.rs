@@ -274,6 +274,7 @@ impl Hero {
             is_step_hovered: false,
             is_playing: true,
             spotlight: Default::default(),
+            named: Vec::new(),
             is_demo: true,
             is_measured: view.measured.0,
             node_ref: view.node_refs.0.clone(),

@@ -40,6 +40,9 @@ pub struct CustomStageProps {
     /// The root of the [`MarkLayer`](super::MarkLayer) that shows the picture.
     pub marks: Element,
     pub spotlight: Spotlight,
+    /// The nodes that the sentence of a moment names.
+    #[prop_or_default]
+    pub named: Vec<faultline_sim::NodeId>,
     pub selection: Selection,
     /// The stage's element, used to measure its size.
     pub node_ref: NodeRef,
@@ -77,6 +80,9 @@ pub fn CustomStage(props: &CustomStageProps) -> Html {
                 { Html::VRef(props.marks.clone().into()) }
             </svg>
             <div class="controls">
+                    for (_, area) in props.picture.areas.iter().filter(|(key, _)| props.named.iter().any(|it| faultline_draw::stage::Key::node(*it) == *key)) {
+                        <i class="named" ~style={position_style(&area.inset(-2.0))} />
+                    }
                     for (_, area) in props.picture.areas.iter().filter(|(key, _)| props.spotlight.is_highlighted(*key)) {
                         <i class="spotlight" ~style={position_style(&area.inset(-2.0))} />
                     }

@@ -36,7 +36,13 @@ fn store_preferences(preferences: Preferences) {
 }
 
 pub fn environment(now_ms: f64, announcement_level: Level) -> Environment {
-    Environment { now_ms, reduces_motion: browser::prefers_reduced_motion(), announcement_level }
+    let theme = browser::root_attribute("data-theme");
+    Environment {
+        now_ms,
+        reduces_motion: browser::prefers_reduced_motion(),
+        is_presenting: theme.as_deref() == Some(crate::settings::Theme::Projector.id()),
+        announcement_level,
+    }
 }
 
 impl Player {

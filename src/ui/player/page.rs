@@ -49,7 +49,7 @@ impl Player {
         let is_printed = self.saved_screen_layout.is_some();
         html! {
             <div key={ctx.props().settings.language_changes} class={classes!("lab", (self.window_state.layout == Layout::Phone).then_some("is-phone"))} data-side="0" {onpointerover} {onfocusin} data-layout={self.window_state.layout.id()}
-                data-playing={self.controller.playback().is_playing().to_string()}>
+                data-playing={self.controller.playback().is_moving().to_string()}>
                 { self.render_top_bar(ctx, self.lab_bar_content()) }
                 { self.render_workbench() }
                 <main class="work">
@@ -109,6 +109,7 @@ impl Player {
                 { self.render_subtitle() }
                 { self.render_stage(0) }
                 <>{ for self.design_findings() }</>
+                { self.render_invitation() }
                 { self.render_dock() }
             </section>
         }
@@ -158,7 +159,7 @@ impl Player {
             > view.stage_size.0 * HEADLINE_SHARE;
         html! {
             <div class="headline">
-                <p class={classes!("say", is_long.then_some("long"), self.controller.playback().is_in_step().then_some("passing"))} title={text.to_string()}>
+                <p class={classes!("say", is_long.then_some("long"), self.controller.playback().is_between_moments().then_some("passing"))} title={text.to_string()}>
                     { render_unbroken(&text[..phrase.start]) }
                     <span class={tone}>{ render_unbroken(&text[phrase.clone()]) }</span>
                     { render_unbroken(&text[phrase.end..]) }
@@ -221,6 +222,8 @@ impl Player {
         let view = &self.views[side];
         let spotlight =
             self.host.as_ref().map(|host| host.0.spotlight(self.session(side))).unwrap_or_default();
+        let moment = self.controller.display(side).moment();
+        let named = moment.map(|it| it.headline.nodes().to_vec()).unwrap_or_default();
         if let Some(picture) = view.picture.as_ref().filter(|_| !self.shows_nodes(side)) {
             return html! {
                 <CustomStage
@@ -230,6 +233,7 @@ impl Player {
                     picture={picture.clone()}
                     marks={view.marks.root.clone()}
                     {spotlight}
+                    {named}
                     selection={self.controller.selection().selection_in(side)}
                     node_ref={view.node_refs.0.clone()}
                     dispatch={self.dispatch(side)}
@@ -249,7 +253,8 @@ impl Player {
                 groups={self.controller.draft_partition().cloned()}
                 highlighted_node={view.highlighted_node(self.session(side), hovered_step)}
                 is_step_hovered={hovered_step.is_some()}
-                is_playing={self.controller.playback().is_playing()}
+                is_playing={self.controller.playback().is_moving()}
+                {named}
                 {spotlight}
                 is_demo={false}
                 is_measured={view.measured.0}

@@ -106,7 +106,7 @@ impl Player {
         let playing = self
             .controller
             .playback()
-            .is_playing()
+            .is_moving()
             .then_some(self.controller.playback().pace.effective_speed);
         let differs =
             |side: usize| self.controller.runs().sides()[side].differs().map(|it| it.time);
@@ -217,7 +217,7 @@ impl Player {
     /// Updates the animations between two events.
     pub fn paint(&self) {
         for view in &self.views {
-            view.paint(self.controller.runs().clock(), self.controller.playback().is_playing());
+            view.paint(self.controller.runs().clock(), self.controller.playback().is_moving());
         }
     }
 

@@ -3,6 +3,7 @@
 use yew::prelude::{Html, html};
 
 use faultline_play_core::explain::story::NextMove;
+use faultline_sim::tr;
 
 use crate::dock::StoryBar;
 use crate::state::Layout;
@@ -17,9 +18,7 @@ impl Player {
             progress: bar.progress,
             next: bar.next,
             session: self.session(0),
-            scene: &self.views[0].scene,
-            is_travelling: bar.is_travelling,
-            shows_hint: bar.shows_hint,
+            part: bar.part,
             dispatch: self.dispatch(0),
         })
     }
@@ -30,6 +29,15 @@ impl Player {
             bar.progress.position() > 0
                 && matches!(bar.next, NextMove::Press(_) | NextMove::Continue)
         })
+    }
+
+    /// Renders the invitation to select something, until the learner has done so once.
+    pub fn render_invitation(&self) -> Html {
+        html! {
+            if self.controller.story_bar().is_some_and(|bar| bar.shows_hint) {
+                <div class="invitation"><p>{ tr!("Select any node or link in the picture to break it.") }</p></div>
+            }
+        }
     }
 
     /// Renders the story's button for a phone, where it takes the place of the speed.

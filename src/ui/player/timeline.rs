@@ -6,6 +6,7 @@ use faultline_draw::timeline::TimeScale;
 use faultline_play_core::Rhythm;
 use faultline_sim::{Time, tr};
 
+use crate::state::Layout;
 use crate::timeline::{
     Chain, ChainProps, Markers, RunBand, SpeedMenu, Track, Transport, undo_button,
 };
@@ -31,11 +32,16 @@ impl Player {
             name: run.name.clone().into(),
             scene: view.panel_data.scene.clone(),
         });
+
+        // On a phone, the chain has no room for Undo. It joins the playback buttons while there is something to undo.
+        let is_phone = self.window_state.layout == Layout::Phone;
+        let has_undo = self.story_bar().is_none() && (self.clock.can_undo || !is_phone);
+        let undo = has_undo.then(|| undo_button(self.clock.can_undo, &self.dispatch(0)));
         html! {
             <footer class="timeline">
                 <section class="stories" id="region-strip" tabindex="-1" aria-label={tr!("From fault to recovery")}>
                     <div>{ for chains }</div>
-                    if self.story_bar().is_none() { { undo_button(self.clock.can_undo, &self.dispatch(0)) } }
+                    { undo.clone().filter(|_| !is_phone) }
                 </section>
                 <section class="playback" id="region-transport" tabindex="-1" aria-label={tr!("Timeline")}>
                     <Transport
@@ -45,6 +51,7 @@ impl Player {
                         is_at_start={self.clock.position_and_step_count.is_some_and(|(position, _)| position == 0)}
                         dispatch={self.dispatch(0)}
                     />
+                    { undo.filter(|_| is_phone) }
                     if self.controller.plays_by_move() {
                         { self.with_lazy_views(|views| (views.move_track)(self)) }
                     } else {

@@ -13,6 +13,8 @@ use crate::link_targets::render_link_targets;
 use crate::state::{Msg, PartitionDraft, Selection};
 use crate::widgets::Icon;
 
+const WIDTH_FOR_CLIENT_LINKS: f64 = 880.0;
+
 /// Properties of [`Links`].
 #[derive(PartialEq, Properties)]
 pub struct LinksProps {
@@ -55,8 +57,11 @@ pub fn Links(props: &LinksProps) -> Html {
     }
 }
 
-/// Returns the link from a client to the node that the client is communicating with.
+/// Returns the link from a client to the node that the client is communicating with. A small ring has no room for it.
 fn client_link(props: &LinksProps, node: &SceneNode) -> Option<(NodeId, NodeId)> {
+    if props.ring.logs.is_some() && props.ring.width < WIDTH_FOR_CLIENT_LINKS * props.ring.unit {
+        return None;
+    }
     let peer = node
         .caption
         .as_ref()?

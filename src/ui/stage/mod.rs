@@ -19,6 +19,7 @@ use crate::browser;
 
 use faultline_controller::Shared;
 use faultline_course::lesson::Spotlight;
+use faultline_draw::logs::Logs;
 use faultline_draw::{
     Detail, Flow, NodeCard, Ring, Traffic, caption_with_names, label_of_node, traffic,
 };
@@ -58,6 +59,9 @@ pub struct RingStageProps {
     pub is_step_hovered: bool,
     /// The elements that a lesson highlights.
     pub spotlight: Spotlight,
+    /// The nodes that the sentence of a moment names.
+    #[prop_or_default]
+    pub named: Vec<NodeId>,
     /// Whether playback is running.
     pub is_playing: bool,
     /// Whether a click kills or restarts a node instead of selecting it, as on the front page.
@@ -84,9 +88,12 @@ pub fn RingStage(props: &RingStageProps) -> Html {
     let view = format!("0 0 {width} {height}");
     let node = |view: &NodeViewData| html! { <NodePicture key={view.id.to_string()} view={view.clone()} /> };
     let nodes: Html = views.iter().map(node).collect();
-    let logs = ring
-        .logs
-        .map(|area| html! { <logs::Logs scene={scene.clone()} {area} unit={ring.unit} /> });
+    let logs = ring.logs.map(|area| (area, Logs::of(scene)));
+    let log_descriptions =
+        logs.as_ref().filter(|_| !props.is_playing).map(|(_, logs)| logs::describe(scene, logs));
+    let logs = logs.map(|(area, logs)| {
+        html! { <logs::LogPicture {logs} {area} unit={ring.unit} named={props.named.clone()} /> }
+    });
     let selected_message = match *selection {
         Selection::Message(id) => Some(id),
         Selection::Nothing | Selection::Node(_) | Selection::Link(..) | Selection::Request(_) => {
@@ -139,6 +146,7 @@ pub fn RingStage(props: &RingStageProps) -> Html {
                 { before }
             </svg>
             { render_controls(props, views, traffic) }
+            { log_descriptions }
             { all_down_notice(props) }
         </div>
     }
@@ -208,7 +216,8 @@ fn node_views(props: &RingStageProps) -> Vec<NodeViewData> {
                 && node.view.look != Look::Client,
             is_selected: props.selection == Selection::Node(node.id),
             is_highlighted: props.highlighted_node == Some(node.id) && props.is_step_hovered
-                || props.spotlight.nodes.contains(&node.id),
+                || props.spotlight.nodes.contains(&node.id)
+                || props.named.contains(&node.id),
             partition_letter: match &props.groups {
                 Some(groups) => groups.group_letter(node.id),
                 None => {

@@ -1,13 +1,9 @@
 //! One run's fault chain: the stages that its current incident has reached.
 
-use web_sys::Element;
 use yew::prelude::{
     AttrValue, Callback, Classes, Html, MouseEvent, Properties, classes, component, html,
-    use_effect_with, use_node_ref, use_state_eq,
 };
 
-use faultline_draw::chain::{FONT_SIZE, fit_captions};
-use faultline_draw::stage::text_metrics;
 use faultline_kit::Lab;
 use faultline_play_core::analysis::causes::Question;
 use faultline_play_core::explain::chain::{IncidentStep, Occurrence, incident_chain};
@@ -16,16 +12,11 @@ use faultline_play_core::explain::labels::note_with_names;
 use faultline_play_core::explain::strip::stage_meaning;
 use faultline_play_core::explain::words::format_clock;
 use faultline_sim::faults::FaultStage;
-use faultline_sim::language::translate;
 use faultline_sim::{Scene, UserCount, tr};
 
-use crate::browser::{self, SizeObserver};
 use crate::state::{Dialog, Msg, PanelMsg, PlaybackMsg, with_run_name};
 use crate::widgets::menu::MenuItem;
 use crate::widgets::{Icon, Menu, render_count};
-
-/// The width of the button "What caused this?" without its text, in pixels.
-const BUTTON_PADDING: f64 = 26.0;
 
 /// Properties of [`Chain`].
 #[derive(PartialEq, Properties)]
@@ -62,22 +53,16 @@ impl ChainProps {
             .reform(move |_| Msg::Panel(PanelMsg::SetDialog(Some(Dialog::Causes(question)))))
     }
 
-    fn render_occurrence(
-        &self,
-        stage: FaultStage,
-        &Occurrence { time, step, ref text, .. }: &Occurrence,
-    ) -> Html {
+    fn render_link(&self, &Occurrence { time, step, .. }: &Occurrence) -> Html {
         let seek = self.dispatch.reform(move |_: MouseEvent| {
             Msg::from(step.map_or(PlaybackMsg::ToTime(time), |it| PlaybackMsg::ToStep(it + 1)))
         });
-        let event = if text.is_empty() { translate(stage.word()) } else { text };
-        MenuItem::new(Icon::Arrow, tr!("At {time}: {event}", time = format_clock(time)))
-            .into_button(seek)
+        MenuItem::new(Icon::Arrow, tr!("Go to {time}", time = format_clock(time))).into_button(seek)
     }
 
-    fn render_step(&self, step: &IncidentStep, caption: &str) -> Html {
+    fn render_step(&self, step: &IncidentStep) -> Html {
         let tone = match step.stage {
-            _ if !step.is_reached => "pending",
+            _ if step.reached.is_none() => "pending",
             FaultStage::Introduced
             | FaultStage::Activated
             | FaultStage::Latent
@@ -90,28 +75,23 @@ impl ChainProps {
         let content = html! {
             <>
                 <span class={classes!("sign", tone)}>{ icon.html() }</span>
-                <b>{ step.title() }</b>{ " " }<small>{ caption.to_string() }</small>
+                <b>{ step.title() }</b>{ " " }<small>{ step.when().to_string() }</small>
             </>
         };
         let (stage, meaning) = (step.stage.word().replace(' ', "-"), stage_meaning(step.stage));
-        if !step.is_reached {
+        let Some(occurrence) = &step.reached else {
             return html! { <li key={step.title()} data-stage-name={stage}><span title={meaning}>{ content }<span class="unseen">{ ": " }{ tr!("not reached") }</span></span></li> };
-        }
-        // Voice control needs the visible words in the name, also when the caption is shortened.
-        let spoken = if caption.is_empty() { step.caption() } else { caption };
-        let name = with_run_name(&self.run_name, &format!("{} {spoken}", step.title()));
-        let event = step
-            .occurrences
-            .iter()
-            .find(|it| Some(it.time) == step.time && self.run_name.is_empty());
+        };
+        let name = with_run_name(&self.run_name, &format!("{} {}", step.title(), step.when()));
+        let event = occurrence.step.filter(|_| self.run_name.is_empty());
         let ask = (step.stage == FaultStage::Failure).then(|| self.ask(Question::Failure));
         html! {
-            <li key={step.title()} class="reached" data-stage-name={stage} data-step={event.and_then(|it| it.step).map(|it| it.to_string())}>
+            <li key={step.title()} class="reached" data-stage-name={stage} data-step={event.map(|it| it.to_string())}>
                 <Menu class="up" button={Classes::new()} name={AttrValue::from(name)} label={content}>
-                    <p><strong>{ step.title() }</strong>{ " " }{ step.caption() }</p>
+                    <p><strong>{ &occurrence.text }</strong></p>
                     <p class="soft">{ tr!("Definition: {meaning}") }</p>
+                    { self.render_link(occurrence) }
                     { ask.clone().map(|it| MenuItem::new(Icon::Question, tr!("What caused this?")).into_button(it)) }
-                    <>{ for step.occurrences.iter().map(|it| self.render_occurrence(step.stage, it)) }</>
                 </Menu>
                 if let Some(onclick) = ask.filter(|_| self.run_name.is_empty()) {
                     <button type="button" class="ask-causes" {onclick}>{ tr!("What caused this?") }</button>
@@ -124,32 +104,13 @@ impl ChainProps {
 /// Shows the stages that the current incident has reached, and any lasting damage.
 #[component]
 pub fn Chain(props: &ChainProps) -> Html {
-    // The list's width does not depend on its content. It is stored in pixels at the font size that `fit_captions` assumes.
-    let (list, width) = (use_node_ref(), use_state_eq(|| 0.0));
-    use_effect_with((), {
-        let (list, width) = (list.clone(), width.setter());
-        move |_| {
-            let observer = list.cast::<Element>().map(|list| {
-                let measured = list.clone();
-                SizeObserver::new(&list, move |pixels, _| {
-                    let size = browser::style_number(&measured, "font-size").unwrap_or(FONT_SIZE);
-                    width.set(pixels * FONT_SIZE / size);
-                })
-            });
-            move || drop(observer)
-        }
-    });
-    let has_button = props.run_name.is_empty()
-        && props.steps.iter().any(|it| it.stage == FaultStage::Failure && it.is_reached);
-    let button = text_metrics::width(tr!("What caused this?"), FONT_SIZE, true) + BUTTON_PADDING;
-    let captions = fit_captions(&props.steps, *width - if has_button { button } else { 0.0 });
     html! {
         <div class="story">
             if !props.run_name.is_empty() {
                 <b class="who" title={props.run_name.clone()}>{ props.run_name.clone() }</b>
             }
-            <ol class="chain" ref={list} aria-label={with_run_name(&props.run_name, tr!("From fault to recovery"))}>
-                { for props.steps.iter().zip(captions).map(|(step, caption)| props.render_step(step, caption)) }
+            <ol class="chain" aria-label={with_run_name(&props.run_name, tr!("From fault to recovery"))}>
+                { for props.steps.iter().map(|step| props.render_step(step)) }
             </ol>
             if let Some(damage) = &props.damage {
                 <Menu class="damage up end" button={classes!("tag", "is-fault")} name={AttrValue::from(with_run_name(&props.run_name, &tr!("Lasting damage: {damage}")))}

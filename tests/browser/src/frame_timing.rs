@@ -96,16 +96,49 @@ pub fn measure_heavy_traffic() -> Vec<(String, f64)> {
     all
 }
 
-/// Measures the core labs after the first press of their stories, a comparison and a chapter.
+/// Presses *Step* twenty times in each core lab, through a crash and its outcome. Returns the longest time from a press
+/// to the next paint.
+pub fn measure_slowest_step() -> Vec<(String, f64)> {
+    let crashes = [
+        ("bully", "n5"),
+        ("raft", "n4"),
+        ("breaker", "s1"),
+        ("retry", "d1"),
+        ("shed", "s1"),
+        ("detectors", "n3"),
+    ];
+    let measure = |(lab, node)| {
+        let page = Page::open(&format!("#/lab/{lab}?seed=1&f=1s_crash_{node}&at=0"));
+        page.wait_for_control("Step");
+        let times = page.eval_async(
+            "const times = [];
+             const press = () => {
+               const begin = performance.now();
+               document.querySelector('.transport .step').click();
+               requestAnimationFrame(() => setTimeout(() => {
+                 times.push(performance.now() - begin);
+                 if (times.length < 20) setTimeout(press, 50); else done(times);
+               }));
+             };
+             setTimeout(press, 500);",
+        );
+        let slowest = to_f64_vec(&times).into_iter().fold(0.0, f64::max);
+        (format!("page/slowest-step/{lab}"), slowest * 1e6)
+    };
+    crashes.map(measure).to_vec()
+}
+
+/// Measures the core labs after their first suggested fault, a comparison and a chapter.
 pub fn measure_main_pages() -> Vec<(String, f64)> {
     let mut results = Vec::new();
     for lab in ["bully", "raft", "breaker", "retry", "shed", "detectors"] {
         for slowdown in [1, 2] {
             let page = Page::open_with_motion(&format!("#/lab/{lab}"));
             page.set_viewport_size(1440, 900);
-            page.wait_until("the story", "document.querySelector('button.break')");
+            page.click("Explore");
+            page.wait_until("the dock", "document.querySelector('.dock .offered')");
             page.throttle_cpu(f64::from(slowdown));
-            page.press_key("PageDown");
+            page.eval("document.querySelector('.dock .offered').click()");
             results.extend(measure_work(&page, &format!("{slowdown}x-slower/{lab}")));
         }
     }

@@ -93,6 +93,7 @@ fn main() {
                 })
                 .chain(frame_timing::measure_main_pages())
                 .chain(frame_timing::measure_heavy_traffic())
+                .chain(frame_timing::measure_slowest_step())
                 .chain(loading::measure_load_times())
             {
                 results.push(json!({ "id": id, "ns": ns }));

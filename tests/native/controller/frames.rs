@@ -23,7 +23,7 @@ fn back_works_at_the_stop_time() {
     player.play_to_end();
 
     player.step(Direction::Back);
-    assert_eq!(player.clock(), Time(214_258));
+    assert_eq!(player.clock(), Time(1_517_280), "the outcome of the start");
 }
 
 #[test]

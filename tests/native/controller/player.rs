@@ -24,8 +24,12 @@ pub const RAFT_AFTER_ELECTION: &str = "/lab/raft?seed=1&at=20";
 pub const FRAME_MS: f64 = 50.0;
 
 /// A user who prefers reduced motion: labs open paused, and moves end at once.
-pub const STILL: Environment =
-    Environment { now_ms: 0.0, reduces_motion: true, announcement_level: Level::KeyEvents };
+pub const STILL: Environment = Environment {
+    now_ms: 0.0,
+    reduces_motion: true,
+    is_presenting: false,
+    announcement_level: Level::KeyEvents,
+};
 pub const MOVING: Environment = Environment { reduces_motion: false, ..STILL };
 
 pub struct Player {

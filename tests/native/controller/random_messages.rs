@@ -240,11 +240,11 @@ impl Monkey {
         self.log.push("step, step and back".into());
         self.player.send(PlaybackMsg::Interrupt);
         let stage = self.lesson.as_ref().map(|host| host.lesson().solved_position());
+        let start = self.player.clock();
         self.player.step(Direction::Forward);
         let first = self.moment();
-        let displays = (0..first.0.len()).map(|side| self.player.controller.display(side));
-        // This stop only reports that time has passed.
-        let is_moment = displays.into_iter().all(|it| it.headline.get().id != "nothing_new");
+        // A step of the greatest length has found no moment.
+        let is_moment = self.player.clock() < start + faultline_play_core::CHANGE_MAX;
 
         self.player.step(Direction::Forward);
         // A lesson returns to the moment at which its task was solved.

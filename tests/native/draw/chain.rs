@@ -1,17 +1,13 @@
-//! The fault chain: one press is one fault, its steps are in order and fit on one line, and nodes have their names.
+//! The fault chain: one press is one fault, its steps are in order, and nodes have their names.
 
-use faultline::labs::{ALL, Lab, Setup, heartbeat, phi};
+use faultline::labs::{ALL, Lab, Setup, heartbeat};
 use faultline::sim::faults::FaultStage;
 use faultline::sim::stage::SuggestedAction;
 use faultline::sim::{Input, Span, Time};
-use faultline_draw::chain::{chain_width, fit_captions};
 use faultline_play_core::explain::chain::{IncidentStep, incident_chain};
 use faultline_play_core::explain::faults::Fault;
 use faultline_play_core::explain::press::Presses;
 use faultline_play_core::{Script, Session};
-
-/// The room for the chain in a window of 1440 pixels, beside its buttons.
-const DESKTOP_WIDTH: f64 = 980.0;
 
 fn session_at(script: &str, ms: u64) -> Session {
     let mut session = Session::play_script(&script.parse().unwrap()).unwrap();
@@ -91,18 +87,17 @@ fn separate_actions_at_one_instant_stay_separate_faults() {
 }
 
 #[test]
-fn the_chain_of_every_button_is_in_order_and_fits_on_one_line() {
+fn the_chain_of_every_button_is_in_order_and_names_its_nodes() {
     for (action, mut session) in ALL.iter().flat_map(|lab| pressed(lab)) {
         for ms in [50, 450, 1_500] {
             session.play_for(Span::from_ms(ms), 1_500);
-            let (steps, lab) = (last_chain(&session), session.lab());
-            let captions = fit_captions(&steps, DESKTOP_WIDTH);
-            let context = format!("{}, {}: {captions:?}", lab.id, action.label);
-            println!("{context}");
-            assert!(steps.iter().filter_map(|it| it.time).is_sorted(), "{context}");
-            assert!(chain_width(&steps, &captions) <= DESKTOP_WIDTH, "{context}");
-            for timed in &steps {
-                let text = format!(" {}", timed.caption());
+            let steps = last_chain(&session);
+            let lab = session.lab();
+
+            let context = format!("{}, {}: {steps:?}", lab.id, action.label);
+            assert!(steps.iter().filter_map(IncidentStep::time).is_sorted(), "{context}");
+            for reached in steps.iter().flat_map(|it| &it.reached) {
+                let text = format!(" {}", reached.text);
                 assert_eq!(lab.with_node_names(&text), text, "an id remains: {context}");
             }
         }
@@ -110,23 +105,10 @@ fn the_chain_of_every_button_is_in_order_and_fits_on_one_line() {
 }
 
 #[test]
-fn a_narrow_chain_drops_whole_captions() {
-    let steps = last_chain(&session_at(&format!("lab {} seed=1\n5s crash n1", phi::LAB.id), 8_000));
-    for width in (600..1_300).step_by(25).map(f64::from) {
-        let captions = fit_captions(&steps, width);
-        assert!(chain_width(&steps, &captions) <= width, "{width}: {captions:?}");
-        let is_whole = |(it, caption): (&IncidentStep, &str)| {
-            caption.is_empty() || it.captions.iter().any(|it| it == caption)
-        };
-        assert!(steps.iter().zip(captions).all(is_whole), "{width}: {captions:?}");
-    }
-}
-
-#[test]
 fn a_recovery_follows_the_detection_that_led_to_it() {
     let script = "lab prevention seed=1\n1s fault r1 bug\n+0ms command r1 release";
     let last = &last_chain(&session_at(script, 16_000))[4];
-    assert_eq!((last.stage, last.time.is_some()), (FaultStage::Recovered, true));
+    assert_eq!((last.stage, last.reached.is_some()), (FaultStage::Recovered, true));
 }
 
 #[test]

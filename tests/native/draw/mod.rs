@@ -8,6 +8,7 @@ mod flow_labels;
 mod lab_page;
 mod legend;
 mod link_labels;
+mod logs;
 mod marks;
 mod preview;
 mod reader;

@@ -55,24 +55,49 @@ fn the_properties_hold_at_moments_with_overlapping_faults() {
     }
 }
 
-/// Returns the reached stages in order, each with the number of its occurrences.
-fn reached(run: &str, ms: u64) -> Vec<(FaultStage, usize)> {
+/// Returns the reached stages in order, each with its time in words.
+fn reached(run: &str, ms: u64) -> Vec<(FaultStage, String)> {
     let session = session_at(run, ms);
     let faults = Fault::all(session.setup(), &session.scene(), &Presses::of(&session));
     let steps = incident_chain(session.lab(), &session.scene(), &faults);
-    steps.iter().filter(|it| it.is_reached).map(|it| (it.stage, it.occurrences.len())).collect()
+    steps.into_iter().filter_map(|it| Some((it.stage, it.reached?.when))).collect()
+}
+
+fn stages(run: &str, ms: u64) -> Vec<FaultStage> {
+    reached(run, ms).into_iter().map(|(stage, _)| stage).collect()
 }
 
 #[test]
-fn a_new_incident_keeps_only_the_faults_that_are_still_present() {
-    let first = [(Introduced, 1), (Error, 1), (Detected, 1), (Failure, 2), (Recovered, 1)];
-    assert_eq!(reached("raft; 1s crash n4", 4_000), first);
-    assert_eq!(reached("raft; 1s crash n4; 5s crash follower", 5_001), [(Introduced, 2)]);
+fn a_fault_after_a_recovery_begins_a_new_incident() {
     assert_eq!(
-        reached("raft; 1s crash n4; 3s restart n4; 5s crash follower", 5_001),
-        [(Introduced, 1)]
+        stages("raft; 1s crash n4", 4_000),
+        [Introduced, Error, Detected, Failure, Recovered]
     );
-    assert_eq!(reached("raft; 1s crash n1", 9_000).last(), Some(&(Masked, 1)));
+    assert_eq!(
+        reached("raft; 1s crash n4; 5s crash follower", 5_001),
+        [(Introduced, "at 5.000 s".into())]
+    );
+}
+
+#[test]
+fn the_last_stage_is_about_users() {
+    assert_eq!(stages("raft; 1s crash n1", 9_000).last(), Some(&Masked));
+
+    // Retries hide the errors.
+    let hidden =
+        stages("retry; 1s fault d1 pattern FSSSSSSSSSSSSSSSSSSS; 3s command d1 mend", 15_000);
+    assert!(hidden.contains(&Error) && !hidden.contains(&Failure), "{hidden:?}");
+    assert_eq!(hidden.last(), Some(&Masked));
+}
+
+#[test]
+fn trouble_after_a_recovery_does_not_move_that_recovery() {
+    let run = "bully; 1500ms crash n5; 12s restart n5";
+    assert_eq!(stages(run, 11_000).last(), Some(&Recovered));
+
+    // The restart causes an election of its own, whose times do not count from the crash.
+    let later = reached(run, 15_000);
+    assert!(later.len() > 1 && later.iter().all(|(_, when)| when.starts_with("at ")), "{later:?}");
 }
 
 #[test]

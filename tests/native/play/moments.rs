@@ -1,78 +1,296 @@
-//! Stepping from moment to moment, and from caption to caption.
+//! The walk of a run. Each core lab also has text cases for the facts that its walks must tell.
 
-use faultline::sim::{Span, Time};
-use faultline_play_core::Session;
-use faultline_play_core::explain::moments::{Moment, Moments};
+use faultline::labs;
+use faultline::sim::faults::FaultStage;
+use faultline::sim::rng::{Purpose, Rng};
+use faultline::sim::{Input, Span, Time};
+use faultline_play_core::explain::chain::{IncidentStep, incident_chain};
+use faultline_play_core::explain::faults::Fault;
+use faultline_play_core::explain::headline::suggested_actions;
+use faultline_play_core::explain::moments::{Moment, Moments, Source, WORDS_MAX, walk};
+use faultline_play_core::explain::press::Presses;
+use faultline_play_core::explain::story::{Story, StoryProgress};
+use faultline_play_core::{Script, Session};
+use faultline_testkit::cases::describe_moment;
+use faultline_testkit::effort;
+use serde_json::{Value, json};
+
+use crate::cli::{run_faultline, stdout_of};
+
+const CORE_LABS: [&str; 6] = ["bully", "raft", "breaker", "retry", "shed", "detectors"];
 
 fn open(script: &str) -> Session {
     Session::play_script(&script.replace("; ", "\n").parse().unwrap()).unwrap()
 }
 
-/// Returns the moments from the crash at 1.5 s until nothing new happens, and the session after them.
-fn moments_after_crash(lab: &str, seed: u64, victim: &str) -> (Vec<Moment>, Session) {
-    let repair = if victim == "leader" { "" } else { "; +4s restart down" };
-    let mut session = open(&format!("lab {lab} seed={seed}; 1.5s crash {victim}{repair}"));
-    session.seek_time(Time(1_499_999));
-    let mut moments = Moments::default();
-    let steps = std::iter::from_fn(|| {
-        let moment = moments.next(&session);
-        session.play_through(moment.time);
-        Some(moment).filter(|it| it.headline.id != "nothing_new")
-    });
-    (steps.take(100).collect(), session)
+fn walk_of(script: &Script, end: Time) -> Vec<Moment> {
+    walk(&Session::play_script(script).unwrap(), end)
+}
+
+fn listed(moments: &[Moment]) -> String {
+    Vec::from_iter(moments.iter().map(describe_moment)).join("\n")
+}
+
+fn chain_of(session: &Session, presses: &Presses) -> [IncidentStep; 5] {
+    let scene = session.run().outline();
+    incident_chain(session.lab(), &scene, &Fault::all(session.setup(), &scene, presses))
+}
+
+/// Returns a random fault of one node, and its repair.
+fn random_fault(lab: &str, rng: &mut Rng) -> (String, String) {
+    let scene = Story::opening(labs::find(lab).unwrap(), 1).unwrap().scene();
+    let mut nodes = Vec::from_iter(scene.nodes.iter().map(|it| it.id.to_string()));
+    let node = nodes.remove(rng.below(nodes.len() as u64) as usize);
+    let other = nodes.remove(rng.below(nodes.len() as u64) as usize);
+
+    match rng.below(6) {
+        0 | 1 => (format!("crash {node}"), format!("restart {node}")),
+        2 => (format!("pause {node}"), format!("resume {node}")),
+        3 => (format!("slow {node} 400ms"), format!("slow {node} 0s")),
+        4 if nodes.len() > 1 => {
+            (format!("partition {node} {other} | {}", nodes.join(" ")), "heal all".into())
+        }
+        _ => (format!("partition {node} | {other} {}", nodes.join(" ")), "heal all".into()),
+    }
+}
+
+/// Returns scripts with `count` random faults and their repairs, each with its end. Different faults may overlap.
+fn random_runs(count: usize) -> impl Iterator<Item = (Script, Time)> {
+    let runs =
+        CORE_LABS.into_iter().flat_map(|lab| (1..=effort(4, 40)).map(move |seed| (lab, seed)));
+    runs.map(move |(lab, seed)| {
+        let mut rng = Rng::new(seed, Purpose::Outside(count as u64), 0);
+        let mut lines = Vec::new();
+        for _ in 0..count {
+            let (fault, repair) = random_fault(lab, &mut rng);
+            let start = 1_500 + rng.below(3_000);
+            lines.extend([(start, fault), (start + 1 + rng.below(8_000), repair)]);
+        }
+        lines.sort();
+
+        let end = lines[lines.len() - 1].0 + 25_000;
+        let lines =
+            String::from_iter(lines.iter().map(|(ms, action)| format!("{ms}ms {action}\n")));
+        let script = format!("lab {lab} seed={seed}\n{lines}{end}ms stop\n");
+        (script.parse().unwrap(), Time(end * 1_000))
+    })
+}
+
+/// Splits a walk into the moments after each action, without those of the start-up.
+fn by_action(moments: &[Moment]) -> Vec<&[Moment]> {
+    let parts = moments.chunk_by(|_, next| next.source != Source::Action);
+    parts.filter(|part| part[0].source == Source::Action).collect()
 }
 
 #[test]
-fn a_crash_and_its_recovery_take_few_steps_in_both_directions() {
-    let crashes = [
-        ("bully", "leader"),
-        ("raft", "leader"),
-        ("breaker", "s1"),
-        ("retry", "d1"),
-        ("shed", "s1"),
-        ("detectors", "n2"),
-    ];
-    for ((lab, victim), seed) in
-        crashes.into_iter().flat_map(|it| (1..=3).map(move |seed| (it, seed)))
-    {
-        let (visited, mut session) = moments_after_crash(lab, seed, victim);
-        assert!((4..=15).contains(&visited.len()), "{lab} {seed}: {visited:#?}");
-        for moment in visited.iter().rev() {
-            assert_eq!(
-                Moments::default().previous(&session).as_ref(),
-                Some(moment),
-                "{lab} {seed}"
+fn every_walk_has_written_sentences_causes_and_outcomes() {
+    for (script, end) in random_runs(1).chain(random_runs(2)) {
+        let moments = walk_of(&script, end);
+        let context = format!("{script}\n{}", listed(&moments));
+        assert!(moments.is_sorted_by(|one, next| one.time < next.time), "{context}");
+
+        for moment in &moments {
+            assert_ne!(moment.source, Source::Trace, "{context}");
+            assert!(
+                moment.source != Source::Decision || moment.word_count() <= WORDS_MAX,
+                "{context}"
             );
+            assert!(!moment.headline.claim().contains(['{', '*']), "{context}");
+        }
+
+        let parts = by_action(&moments);
+        for (index, part) in parts.iter().enumerate() {
+            let last = &part[part.len() - 1];
+            let next_action = parts.get(index + 1).map_or(end, |it| it[0].time);
+            let is_interrupted = next_action <= last.time + Span::from_secs(1);
+            assert!(last.source == Source::Outcome || is_interrupted, "{context}");
+            check_candidacies(part, &context);
+        }
+    }
+}
+
+/// Checks that a node is said to stand for election before it is said to win.
+fn check_candidacies(part: &[Moment], context: &str) {
+    const CANDIDACIES: [&str; 7] = [
+        "start_election",
+        "start_with_election",
+        "suspect_leader",
+        "join_election",
+        "retry_in_new_epoch",
+        "meet_rival",
+        "refuse_lower_coordinator",
+    ];
+    let tells = |moment: &Moment, ids: &[&str]| moment.topics.iter().any(|it| ids.contains(&it.id));
+
+    for (index, won) in part.iter().enumerate().filter(|(_, it)| tells(it, &["become_leader"])) {
+        let winner = won.headline.nodes()[0];
+        let mut candidacies = part[..=index].iter().filter(|it| tells(it, &CANDIDACIES));
+        // A walk does not look back beyond its action, which may have come during the election.
+        let is_early =
+            won.time < part[0].time + Span::from_ms(500) && candidacies.clone().count() == 0;
+        assert!(
+            is_early || candidacies.any(|it| it.headline.nodes().contains(&winner)),
+            "{context}"
+        );
+    }
+}
+
+#[test]
+fn a_fault_and_its_repair_take_few_steps_in_both_directions() {
+    for (script, end) in random_runs(1) {
+        let moments = walk_of(&script, end);
+        let context = format!("{script}\n{}", listed(&moments));
+        let parts = by_action(&moments);
+        assert!(parts.iter().all(|part| part.len() <= 17), "{context}");
+
+        let mut session = Session::play_script(&script).unwrap();
+        let mut forward = Moments::default();
+        let told = parts.concat();
+        let told = &told[..told
+            .iter()
+            .position(|it| it.time + Span::from_secs(10) > end)
+            .unwrap_or(told.len())];
+        session.play_through(told[0].time);
+        for moment in &told[1..] {
+            let stops = std::iter::repeat_with(|| {
+                let next = forward.next(&session);
+                session.play_through(next.time);
+                next
+            });
+            assert_eq!(
+                stops.take(3).find(|it| it.time >= moment.time).as_ref(),
+                Some(moment),
+                "{context}"
+            );
+        }
+
+        let mut backward = Moments::default();
+        for moment in told.iter().rev().skip(1) {
+            assert_eq!(backward.previous(&session).as_ref(), Some(moment), "{context}");
             session.play_through(moment.time);
         }
     }
 }
 
 #[test]
-fn the_moments_of_an_election_follow_its_mechanism() {
-    let ids =
-        Vec::from_iter(moments_after_crash("raft", 1, "leader").0.iter().map(|it| it.headline.id));
-    assert_eq!(
-        ids,
-        [
-            "leader_down_unnoticed",
-            "start_election",
-            "grant_vote",
-            "become_leader",
-            "follow_leader",
-            "failure",
-            "recovered"
-        ]
-    );
+fn a_reached_stage_keeps_its_time_until_a_new_incident_begins() {
+    for (script, end) in random_runs(2) {
+        let mut session = Session::play_script(&script).unwrap();
+        session.play_through(end);
+        let presses = Presses::of(&session);
+        session.play_through(Time::ZERO);
+
+        let mut earlier = chain_of(&session, &presses);
+        let mut incident = None;
+        while session.clock() < end {
+            session.play_through(session.clock() + Span::from_ms(50));
+            let chain = chain_of(&session, &presses);
+            let previous = std::mem::replace(
+                &mut incident,
+                session.run().outline().incident().map(|it| it.start),
+            );
+
+            // A detection takes the place of a false alarm.
+            let kept = earlier
+                .iter()
+                .filter(|it| it.reached.is_some() && it.stage != FaultStage::FalseAlarm);
+            let context = format!("{script}\nat {}: {earlier:#?}\n{chain:#?}", session.clock());
+            assert!(previous != incident || kept.clone().all(|it| chain.contains(it)), "{context}");
+            earlier = chain;
+        }
+    }
+}
+
+#[test]
+fn the_first_suggested_action_repairs_a_fault() {
+    for (script, _) in random_runs(1) {
+        let mut session = Session::play_script(&script).unwrap();
+        while session.inputs().len() == 0 {
+            session.step();
+        }
+
+        let mut run = session.run().snapshot();
+        let repair = suggested_actions(session.lab(), &session.scene()).remove(0);
+        for input in &repair.inputs {
+            run.apply(input).unwrap();
+        }
+        assert!(!repair.inputs.iter().any(Input::is_fault), "{script}");
+        assert!(run.outline().faults_from(Input::is_fault).all(|it| !it.present), "{script}");
+    }
+}
+
+#[test]
+fn an_untouched_core_lab_has_no_incident() {
+    for (lab, seed) in CORE_LABS.into_iter().flat_map(|lab| [(lab, 1), (lab, 2)]) {
+        let mut session = Story::opening(labs::find(lab).unwrap(), seed).unwrap();
+        session.play_through(Time(60_000_000));
+
+        let chain = chain_of(&session, &Presses::default());
+        assert!(chain.iter().all(|it| it.reached.is_none()), "{lab} {seed}: {chain:#?}");
+    }
+}
+
+#[test]
+fn a_core_story_has_an_opening_units_and_short_parts() {
+    let mut long_parts = Vec::new();
+    for lab in CORE_LABS {
+        let mut session = Story::opening(labs::find(lab).unwrap(), 1).unwrap();
+        let story = Story::of(&session);
+        let opening = story.problem.chars().count() + 1 + story.mechanism.chars().count();
+        assert!(!story.problem.is_empty() && opening <= 130, "{lab}: {opening}");
+
+        let mut progress = StoryProgress::begin(story.clone(), &session).unwrap();
+        for (number, step) in (1..).zip(&story.steps) {
+            let point = progress.advance(&mut session).unwrap();
+            let moments = progress.moments(&session, &mut Moments::default());
+            println!("{lab}: {}\n{}", step.label, listed(&moments));
+            if !(1..=15).contains(&moments.len()) {
+                long_parts.push((lab, step.label, moments.len()));
+            }
+
+            session.play_through(point);
+            progress.follow(&session);
+            assert_ne!(progress.figure(number).unwrap().unit(), "", "{lab}");
+        }
+    }
+    assert_eq!(long_parts, []);
+}
+
+#[test]
+fn a_lab_without_sentences_keeps_its_trace() {
+    let session = open("lab swim; 1s crash n1; 5s stop");
+    assert!(walk(&session, Time(5_000_000)).iter().any(|it| it.source == Source::Trace));
 }
 
 #[test]
 fn looking_ahead_leaves_the_future_open_and_an_action_changes_it() {
-    let (mut session, mut moments) = (open("lab raft"), Moments::default());
+    let mut session = open("lab raft");
+    let mut moments = Moments::default();
     session.seek_time(Time(2_000_000));
-    assert_eq!(moments.next(&session).time, session.clock() + Span::from_secs(10));
+
+    let idle = moments.next(&session);
+    assert_eq!(
+        (idle.time, idle.source, idle.headline.id),
+        (Time(12_000_000), Source::Outcome, "leader")
+    );
+
     assert_eq!(session.act_from_text("crash leader").unwrap().kept, None);
-    assert_eq!(moments.next(&session).headline.id, "start_election");
+    assert_eq!(moments.next(&session).headline.id, "leader_down_unnoticed");
+}
+
+#[test]
+fn the_command_line_prints_a_walk_as_json() {
+    let script = "lab raft seed=1 load=0\n1500ms command c1 put x 1\n3s stop";
+    let output = stdout_of(&run_faultline(&["run", "-", "--moments", "--json"], script));
+    let moments = Vec::from_iter(output.lines().map(|line| line.parse::<Value>().unwrap()));
+
+    let commit = moments.iter().find(|it| it["id"] == "commit").unwrap();
+    assert_eq!([&commit["source"], &commit["nodes"]], [&json!("decision"), &json!(["n4"])]);
+    assert_eq!(commit["text"], "3 of 5 servers have entry 2, so n4 commits it.");
+
+    let [.., answer, outcome] = &moments[..] else { panic!("{output}") };
+    assert_eq!(outcome["source"], "outcome");
+    assert_eq!(outcome["time_us"], answer["time_us"].as_u64().unwrap() + 1_000_000);
 }
 
 #[test]
@@ -85,4 +303,22 @@ fn each_press_of_a_clicker_shows_a_caption_with_its_event() {
         shown.push((number, session.inputs().len()));
     }
     assert_eq!(shown, Vec::from_iter((1..).zip([0, 0, 1, 1, 2, 2, 4, 5])));
+}
+
+#[test]
+fn a_write_is_followed_back_to_its_own_client_if_one_commit_answers_two() {
+    let session = open("lab raft seed=1 reads_percent=0; 500ms command c1 put x 1; 1s stop");
+    let moments = walk(&session, Time::ZERO + Span::from_secs(1));
+
+    let answer = moments.iter().find(|it| it.headline.id == "client_answered").unwrap();
+    assert_eq!(answer.headline.nodes()[0].to_string(), "c1", "{}", listed(&moments));
+}
+
+#[test]
+fn a_cause_is_not_repeated_word_for_word() {
+    let session = open("lab retry seed=1 attempts=4 budget=none; 1s command c1 batch 200; 3s stop");
+    let moments = walk(&session, Time::ZERO + Span::from_secs(3));
+
+    let topics = moments.iter().flat_map(|it| &it.topics);
+    assert_eq!(topics.filter(|it| it.id == "back_off").count(), 1, "{}", listed(&moments));
 }

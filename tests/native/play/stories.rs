@@ -60,7 +60,7 @@ fn the_points_survive_any_exploring_and_a_reload() {
 
 #[test]
 fn an_interrupted_press_continues_and_keeps_its_figure_until_the_point() {
-    let (mut progress, mut session) = begin("raft");
+    let (mut progress, mut session) = begin("bully");
     progress.advance(&mut session).unwrap();
     session.play_for(Span::from_secs(1), u64::MAX);
     progress.follow(&session);
@@ -69,7 +69,7 @@ fn an_interrupted_press_continues_and_keeps_its_figure_until_the_point() {
         (Some(NextMove::Continue), None)
     );
     press(&mut progress, &mut session);
-    assert_eq!((session.inputs().len(), progress.figure(1).unwrap().value.number()), (1, Some(4)));
+    assert_eq!((session.inputs().len(), progress.figure(1).unwrap().value.number()), (1, Some(1)));
 }
 
 #[test]
@@ -80,8 +80,10 @@ fn a_story_is_not_offered_with_other_settings() {
 
 #[test]
 fn a_press_during_an_election_waits_for_the_leader() {
-    let (mut progress, mut session) = begin("raft");
-    session.seek_time(Time::ZERO);
+    let story = Story::parse("press: Kill it\ndo: crash {leader}\npoint: new_leader").unwrap();
+    let mut session = Session::new(Setup::new(labs::find("raft").unwrap(), 1)).unwrap();
+    let mut progress = StoryProgress::begin(story, &session).unwrap();
+
     progress.advance(&mut session).unwrap();
     assert_eq!(session.inputs().next().unwrap().input.to_string(), "crash n4");
 }

@@ -101,9 +101,9 @@ impl Observations {
             self.texts.extend([headline.sentence.text, headline.more]);
         }
         for step in incident_chain(lab, &scene, &faults) {
-            self.facts.push(format!("{:?} at {:?}", step.stage, step.time));
+            self.facts.push(format!("{:?} at {:?}", step.stage, step.time()));
             self.texts.insert(step.title().into());
-            self.texts.extend(step.occurrences.into_iter().map(|it| it.text).chain(step.captions));
+            self.texts.extend(step.reached.into_iter().flat_map(|it| [it.text, it.when]));
         }
         let count = ServedCount::new(run, &scene);
         self.facts.push(format!("served: {:?}", (count.served, count.waiting, count.total)));
@@ -142,7 +142,9 @@ fn headlines_chains_counts_actions_and_announcements_are_translated() {
         for text in &texts {
             let mut words = languages::unmarked_words(text);
             // Report each word once for each lab.
-            words.retain(|word| data.insert(word.to_string()));
+            words.retain(|word| {
+                !data.contains(&word.to_lowercase()) && data.insert(word.to_string())
+            });
             if !words.is_empty() {
                 findings.push(format!("{}: {words:?} in “{text}”", lab.id));
             }

@@ -63,6 +63,12 @@ impl LessonPlayer {
         }
     }
 
+    /// Returns whether the current card tells or asks something, instead of setting a task.
+    #[doc(hidden)]
+    pub fn is_narrating(&self) -> bool {
+        self.task().is_none()
+    }
+
     /// Returns the line number of the current task's goal with this index, or else of the goal that its view reports as
     /// missed.
     pub fn goal_line(&self, index: Option<usize>) -> Option<usize> {

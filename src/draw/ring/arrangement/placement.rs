@@ -9,35 +9,51 @@ use super::{
     SMALL_CLUSTER_NODES_MAX,
 };
 use crate::ring::boxes::{self, Rect, Side};
+use crate::ring::regions::{are_sides_stacked, wall_share};
 use crate::ring::structure::LayoutStructure;
 use crate::ring::{Detail, Point, Ring, Seat};
 
 /// On a stage narrower than this, the clients are at the bottom.
 const NARROW_STAGE_WIDTH: f64 = 560.0;
 
-/// The width of the table of logs, at the default text size.
-const LOG_TABLE_WIDTH: f64 = 270.0;
-const MIN_STAGE_WIDTH_FOR_LOGS: f64 = 880.0;
-const SMALL_LOG_ROW_HEIGHT: f64 = 17.0;
-const SMALL_LOG_GAP: f64 = 6.0;
+/// The space between the clients and the ring, or the end of a wall.
+const CLIENT_GAP: f64 = 6.0;
+const WALL_GAP: f64 = 10.0;
 
-fn has_log_table(structure: &LayoutStructure) -> bool {
-    structure.has_logs && structure.members.len() <= SMALL_CLUSTER_NODES_MAX
-}
+/// From this width on, every stage has the logs beside the ring. They take a share of it, within limits.
+const WIDE_STAGE_WIDTH: f64 = 880.0;
+const LOG_SHARE: f64 = 0.42;
+const LOG_WIDTH_RANGE: (f64, f64) = (290.0, 590.0);
+/// From this width on, a flat stage that keeps its logs has them beside the ring too.
+const COMPACT_STAGE_WIDTH: f64 = 600.0;
 
-/// Returns the height that the logs take below the ring. It is zero if they would need more than a third of the stage.
-pub(super) fn log_height_below(
+/// The heights of logs below the ring: the gap above them, their heading, and the least and the usual row.
+const LOG_GAP: f64 = 6.0;
+const LOG_HEADING_HEIGHT: f64 = 36.0;
+const LOG_ROW_HEIGHTS: (f64, f64) = (16.0, 23.0);
+
+/// Returns the area of the logs, if the nodes have logs and there is room for them.
+pub(super) fn log_area(
     structure: &LayoutStructure,
     (width, height): (f64, f64),
     unit: f64,
-) -> f64 {
-    let needed = (SMALL_LOG_GAP + SMALL_LOG_ROW_HEIGHT * structure.members.len() as f64) * unit;
-    let is_narrow = width < MIN_STAGE_WIDTH_FOR_LOGS * unit;
-    if structure.keeps_logs && has_log_table(structure) && is_narrow && 3.0 * needed <= height {
-        needed.max(0.18 * height)
-    } else {
-        0.0
+) -> Option<Rect> {
+    let is_wide = width >= WIDE_STAGE_WIDTH * unit;
+    let rows = structure.members.len();
+    if !structure.has_logs || rows > SMALL_CLUSTER_NODES_MAX || !(is_wide || structure.keeps_logs) {
+        return None;
     }
+
+    let stage = Rect { left: 0.0, top: 0.0, right: width, bottom: height };
+    if is_wide || width >= COMPACT_STAGE_WIDTH * unit && height < 0.8 * width {
+        let taken = (LOG_SHARE * width).clamp(LOG_WIDTH_RANGE.0 * unit, LOG_WIDTH_RANGE.1 * unit);
+        return Some(Rect { left: width - taken + 12.0 * unit, ..stage });
+    }
+
+    let least = (LOG_HEADING_HEIGHT + LOG_ROW_HEIGHTS.0 * rows as f64) * unit;
+    let usual = (LOG_HEADING_HEIGHT + LOG_ROW_HEIGHTS.1 * (rows + 1) as f64) * unit;
+    let taken = usual.max(0.3 * height).min(0.4 * height);
+    (taken >= least).then_some(Rect { top: height - taken, ..stage })
 }
 
 impl Ring {
@@ -84,27 +100,47 @@ impl Ring {
         {
             self.place_peers(side, room, placement, spacing);
         }
-        // Restore the scene's order, which keyboard navigation follows.
+        self.restore_order(structure);
+    }
+
+    /// Places peers on an ellipse, and at most two clients in the corners below it.
+    pub(super) fn place_between_clients(&mut self, structure: &LayoutStructure) {
+        let room = self.place_logs(structure);
+        let own = self.client_radius() + boxes::RIM_SPACE * self.unit;
+        let caption = self.caption_rect(Side::Below, true);
+        let margin = caption.right.max(own) + 0.5;
+        let y = room.bottom - caption.bottom.max(own) - 0.5;
+        for (&id, x) in structure.clients.iter().zip([margin, room.right - margin]) {
+            self.place_node(id, Point { x, y }, Side::Below);
+        }
+
+        // The lowest nodes are nearer to the middle than the widest ones, so they need only half a client's width.
+        let inset = margin + 2.0 * self.unit;
+        let room = Rect { left: inset, right: room.right - inset, ..room };
+        self.place_peers(&structure.members, room, CaptionPlacement::AboveOrBelow, RingShape::Flat);
+        self.restore_order(structure);
+    }
+
+    /// Restores the scene's order, which keyboard navigation follows.
+    fn restore_order(&mut self, structure: &LayoutStructure) {
         let order: Vec<&NodeId> = structure.members.iter().chain(&structure.clients).collect();
         self.seats.sort_by_key(|seat| order.iter().position(|id| **id == seat.id));
     }
 
-    /// Places the logs at the right of a wide stage or at the bottom of a narrow one, and returns the remaining area.
+    /// Places the logs, and returns the remaining area.
     fn place_logs(&mut self, structure: &LayoutStructure) -> Rect {
-        let (mut room, below) =
-            (self.bounds(), log_height_below(structure, (self.width, self.height), self.unit));
-        if below > 0.0 {
-            room.bottom -= below;
-            self.logs =
-                Some(Rect { top: room.bottom + SMALL_LOG_GAP * self.unit, ..self.bounds() });
-        } else if has_log_table(structure) && self.width >= MIN_STAGE_WIDTH_FOR_LOGS * self.unit {
-            room.right -= LOG_TABLE_WIDTH * self.unit;
-            self.logs = Some(Rect { left: room.right + 20.0 * self.unit, ..self.bounds() });
+        self.logs = log_area(structure, (self.width, self.height), self.unit);
+        match self.logs {
+            Some(logs) if logs.left > 0.0 => {
+                Rect { right: logs.left - 12.0 * self.unit, ..self.bounds() }
+            }
+            Some(logs) => Rect { bottom: logs.top - LOG_GAP * self.unit, ..self.bounds() },
+            None => self.bounds(),
         }
-        room
     }
 
     /// Places the clients at the left of a wide stage or at the bottom of a narrow one, and returns the remaining area.
+    /// During a partition, they are beyond the end of the wall instead, because they belong to no side.
     fn place_clients(&mut self, clients: &[NodeId], room: Rect) -> Rect {
         if clients.is_empty() {
             return room;
@@ -113,11 +149,14 @@ impl Ring {
             (clients.len() as f64, self.client_radius() + boxes::RIM_SPACE * self.unit);
         let (below, beside) =
             (self.caption_rect(Side::Below, true), self.caption_rect(Side::Right, true));
-        if self.width >= NARROW_STAGE_WIDTH * self.unit {
-            let half = below.right.max(own) + 4.0 * self.unit;
-            // If the logs are on the right, widen the gutter to keep the ring centred.
-            let gutter =
-                (2.0 * half).max(if room.right < self.width { 220.0 * self.unit } else { 0.0 });
+        let wall = wall_share(&self.structure.partition_sides);
+        let gap = self.unit * if wall.is_some() { WALL_GAP } else { CLIENT_GAP };
+        let is_at_left = match wall {
+            Some(_) => are_sides_stacked(room),
+            None => room.width() >= NARROW_STAGE_WIDTH * self.unit || room.right < self.width,
+        };
+        if is_at_left {
+            let gutter = 2.0 * (below.right.max(own) + gap);
             let (high, reach) = (own + below.bottom.max(own), below.bottom.max(own));
             let pitch = (high + 36.0 * self.unit).min(room.height() / count);
             for (index, &id) in clients.iter().enumerate() {
@@ -130,17 +169,24 @@ impl Ring {
             }
             return Rect { left: gutter, ..room };
         }
-        let pitch = room.width() / count;
+        let mut pitch = room.width() / count;
+        if wall.is_some() {
+            pitch = pitch.min(own + beside.right + 12.0 * self.unit);
+        }
+        let left = wall.map_or(0.0, |share| share * room.width() - pitch * count / 2.0);
+        let left = left.min(room.width() - pitch * count).max(0.0);
         let (side, card) =
             if own + beside.right < pitch { (Side::Right, beside) } else { (Side::Below, below) };
         let (reach, middle) =
             (card.bottom.max(own), (card.left.min(-own) + card.right.max(own)) / 2.0);
         for (index, &id) in clients.iter().enumerate() {
-            let at =
-                Point { x: pitch * (index as f64 + 0.5) - middle, y: room.bottom - reach - 0.5 };
+            let at = Point {
+                x: left + pitch * (index as f64 + 0.5) - middle,
+                y: room.bottom - reach - 0.5,
+            };
             self.place_node(id, at, side);
         }
-        Rect { bottom: room.bottom - reach - own - 6.0 * self.unit, ..room }
+        Rect { bottom: room.bottom - reach - own - gap, ..room }
     }
 
     fn place_peers(

@@ -301,7 +301,11 @@ impl Member {
             Role::Follower { leader, .. } if from < leader && their_epoch <= own_epoch => {
                 fire!(cx, RefuseOutrankedCoordinator, leader, from, their_epoch);
             }
-            Role::Follower { .. } | Role::Candidate { .. } | Role::Leader { .. } => {
+            Role::Leader { .. } => {
+                fire!(cx, FollowCoordinator::StepDown, from);
+                self.become_follower(from, cx);
+            }
+            Role::Follower { .. } | Role::Candidate { .. } => {
                 fire!(cx, FollowCoordinator, from);
                 self.become_follower(from, cx);
             }

@@ -7,7 +7,8 @@ use faultline_kit::Setup;
 use faultline_kit::config::ParamValue;
 use faultline_kit::detection::phi::{Settings, Shape};
 use faultline_kit::detection::watch::{Detector, Thresholds, Watch};
-use faultline_sim::{Span, Time};
+use faultline_sim::language::translate;
+use faultline_sim::{Span, Time, msg, tr};
 
 use super::config::Config;
 
@@ -77,6 +78,37 @@ impl DetectorKind {
 
     pub fn script_name(self) -> &'static str {
         DETECTOR_NAMES[self as usize]
+    }
+
+    pub fn english_name(self) -> &'static str {
+        match self {
+            DetectorKind::CountingLoop => msg!("Counting loop"),
+            DetectorKind::Timeout => msg!("Fixed timeout"),
+            DetectorKind::ExpectedArrival => msg!("Expected arrival"),
+            DetectorKind::PhiLogistic => msg!("Phi, logistic"),
+            DetectorKind::PhiNormal => msg!("Phi, normal"),
+            DetectorKind::PhiExponential => msg!("Phi, exponential"),
+            DetectorKind::Probe => msg!("Ping and ask others"),
+        }
+    }
+
+    /// Returns the name that the picture shows.
+    pub fn name(self) -> &'static str {
+        translate(self.english_name())
+    }
+
+    /// Returns a sentence that says what the detector waits for.
+    pub fn why_patient(self) -> &'static str {
+        match self {
+            DetectorKind::CountingLoop => tr!("It counts several missed intervals first."),
+            DetectorKind::Timeout => tr!("It always waits for its whole timeout."),
+            DetectorKind::ExpectedArrival => tr!("It adds a margin to the usual interval."),
+            DetectorKind::PhiLogistic | DetectorKind::PhiNormal => {
+                tr!("It allows for the irregularity it has seen.")
+            }
+            DetectorKind::PhiExponential => tr!("It expects long gaps to be common."),
+            DetectorKind::Probe => tr!("It waits for several rounds of pings."),
+        }
     }
 
     /// Returns the corresponding deadline-based detector, or `None` for the loop and the probe.
@@ -225,6 +257,12 @@ impl DetectorEnsemble {
                 .timeout(detector, &thresholds(kind, setting, interval, longest)),
             None => max_timeout(kind, setting, interval, longest),
         }
+    }
+
+    /// Returns the time since the last heartbeat, in whole milliseconds.
+    pub fn silence(&self, now: Time) -> Span {
+        let silence = now.since(self.heartbeat_history.last().unwrap_or(now));
+        Span::from_ms(silence.us() / 1_000)
     }
 
     /// Returns the earliest pending deadline, if any.

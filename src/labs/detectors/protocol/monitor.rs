@@ -5,7 +5,7 @@ use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
 use super::config::Config;
-use super::ensemble::{DetectorEnsemble, InstanceSet};
+use super::ensemble::{DetectorEnsemble, DetectorKind, InstanceSet};
 use super::message::{Command, Msg, Timer};
 use super::node::Node;
 use super::rules::reasons;
@@ -39,6 +39,32 @@ pub struct MonitoredNode {
     pub last_answered_period: Option<u64>,
     /// Whether the probe of this period was answered.
     probe_answered: bool,
+}
+
+/// A detector that is the first or the last of the seven to suspect a node.
+#[derive(Clone, Copy)]
+enum Rank {
+    First(DetectorKind),
+    Last(DetectorKind),
+}
+
+impl MonitoredNode {
+    /// Returns whether the `new` suspicions include the first or the last one at this setting.
+    fn rank_of(&self, new: InstanceSet, setting: usize) -> Option<Rank> {
+        let kinds = |set: InstanceSet| {
+            DetectorKind::ALL.into_iter().filter(move |kind| set.contains(*kind, setting))
+        };
+        let detector = kinds(new).next()?;
+
+        let suspecting = kinds(self.ensemble.suspecting_instances()).count();
+        if suspecting == kinds(new).count() {
+            Some(Rank::First(detector))
+        } else if suspecting == DetectorKind::ALL.len() {
+            Some(Rank::Last(detector))
+        } else {
+            None
+        }
+    }
 }
 
 impl NodeRole<Node> for Monitor {
@@ -286,13 +312,43 @@ impl Monitor {
         if !new.is_empty() {
             self.new_suspicions.push((node, new));
             let own = new.contains(kind, setting);
+            let others = new.count() - u32::from(own);
+
+            // The rule that fires last names the first or the last detector.
+            let rank = self.monitored[index].rank_of(new, setting);
+            let silence = self.monitored[index].ensemble.silence(cx.now());
             if own {
                 cx.suspect(node);
-                fire!(cx, Suspect::Timeout, node, detector = kind.script_name());
+                match rank.filter(|_| others == 0) {
+                    Some(Rank::First(it)) => {
+                        fire!(cx, Suspect::First, node, silence, detector = it.name())
+                    }
+                    Some(Rank::Last(it)) => fire!(
+                        cx,
+                        Suspect::Last,
+                        node,
+                        silence,
+                        detector = it.name(),
+                        explanation = it.why_patient()
+                    ),
+                    None => fire!(cx, Suspect::Timeout, node, detector = kind.script_name()),
+                }
             }
-            let others = new.count() - u32::from(own);
             if others > 0 {
-                fire!(cx, OthersSuspect, others, node);
+                match rank {
+                    Some(Rank::First(it)) => {
+                        fire!(cx, OthersSuspect::First, node, silence, detector = it.name())
+                    }
+                    Some(Rank::Last(it)) => fire!(
+                        cx,
+                        OthersSuspect::Last,
+                        node,
+                        silence,
+                        detector = it.name(),
+                        explanation = it.why_patient()
+                    ),
+                    None => fire!(cx, OthersSuspect, others, node),
+                }
             }
         }
         if trust.contains(kind, setting) {

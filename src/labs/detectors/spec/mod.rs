@@ -170,7 +170,7 @@ impl Spec<Node> for DetectorsSpec {
 
     fn current_error(&self, world: &World<Node>) -> Option<Phrase> {
         // The other detectors may disagree with the selected one.
-        let detector = Phrase::key(view::english_name(world.config().kind));
+        let detector = Phrase::key(world.config().kind.english_name());
         let Some(opinion) = self.opinions.first_wrong_opinion(world) else {
             return has_backlog(world, MONITOR, world.config().interval)
                 .then(|| phrase!("{node} has fallen behind", node = MONITOR));

@@ -6,7 +6,7 @@ use faultline_picture::{Paint, Point, Rect, Sheet, Sign, Tone, fill, palette, st
 use faultline_sim::{tr, trn};
 
 use super::areas::Areas;
-use super::{Facts, Watched, display_name, milliseconds};
+use super::{Facts, Watched, milliseconds};
 use crate::LAB;
 use crate::protocol::ensemble::DetectorKind;
 use crate::protocol::node::MONITOR;
@@ -125,7 +125,7 @@ pub fn draw_detectors(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     );
     for (index, result) in facts.results.iter().enumerate() {
         let ([line, _], count) = (areas.lines(sheet, index), result.false_alarms);
-        sheet.write(line, Place::Left, &[boxes::label(display_name(result.kind), Tone::Plain)]);
+        sheet.write(line, Place::Left, &[boxes::label(result.kind.name(), Tone::Plain)]);
         let tone = if count > 0 { Tone::Bad } else { Tone::Good };
         let number = Rect { right: left + sheet.pick(24.0, 54.0, 64.0), ..line };
         sheet.write(number, Place::Right, &[boxes::title(count, tone)]);

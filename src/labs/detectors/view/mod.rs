@@ -12,7 +12,7 @@ use std::rc::Rc;
 
 use faultline_picture::heartbeats::{NodeState, draw_users};
 use faultline_picture::{Sheet, Subject};
-use faultline_sim::{NodeId, Service, Span, Time, World, msg, tr};
+use faultline_sim::{NodeId, Service, Span, Time, World, tr};
 
 use crate::LAB;
 use crate::protocol::ensemble::DetectorKind;
@@ -212,7 +212,7 @@ impl Subject for Facts {
                 Some(time) => tr!("False alarms: {count}. Mean time to detect: {time}"),
                 None => tr!("False alarms: {count}"),
             };
-            (display_name(it.kind).into(), text)
+            (it.kind.name().into(), text)
         };
         self.nodes.iter().map(node).chain(self.results.iter().map(detector)).collect()
     }
@@ -244,21 +244,5 @@ fn milliseconds(time: Span) -> String {
     match time < Span::from_secs(10) {
         true => format!("{} ms", time.us() / 1_000),
         false => faultline_kit::detection::stage::brief(time),
-    }
-}
-
-pub fn display_name(kind: DetectorKind) -> &'static str {
-    faultline_sim::language::translate(english_name(kind))
-}
-
-pub fn english_name(kind: DetectorKind) -> &'static str {
-    match kind {
-        DetectorKind::CountingLoop => msg!("Counting loop"),
-        DetectorKind::Timeout => msg!("Fixed timeout"),
-        DetectorKind::ExpectedArrival => msg!("Expected arrival"),
-        DetectorKind::PhiLogistic => msg!("Phi, logistic"),
-        DetectorKind::PhiNormal => msg!("Phi, normal"),
-        DetectorKind::PhiExponential => msg!("Phi, exponential"),
-        DetectorKind::Probe => msg!("Ping and ask others"),
     }
 }

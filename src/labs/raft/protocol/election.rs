@@ -27,10 +27,13 @@ impl Server {
     /// all servers). The vote is cleared for the new term.
     pub(crate) fn adopt_term(&mut self, term: Term, from: NodeId, cx: &mut Cx<'_, Node>) {
         let old = self.disk.term;
-        if self.role == Role::Follower {
-            fire!(cx, AdoptTerm, from, term, old);
-        } else {
-            fire!(cx, AdoptTerm::StepDown, from, term, old, role = self.role.name());
+        let role = self.role.name();
+        match self.role {
+            Role::Follower => fire!(cx, AdoptTerm, from, term, old),
+            Role::Leader { .. } => fire!(cx, AdoptTerm::StepDown, from, term, old, role),
+            Role::Candidate { .. } | Role::PreCandidate { .. } => {
+                fire!(cx, AdoptTerm::Candidate, from, term, old, role)
+            }
         }
         self.disk.term = term;
         self.disk.voted_for.take_if(|_| !cx.config().has(Flaw::KeepsOldVote));

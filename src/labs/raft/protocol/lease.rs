@@ -58,8 +58,7 @@ impl Server {
         if !cx.config().check_quorum || cx.config().has(Flaw::NeverResigns) {
             return false;
         }
-        let heard = self.quorum_value(cx, cx.now(), |follower| follower.last_reply_at);
-        let silent = cx.now().since(heard);
+        let silent = self.majority_silence(cx);
         let timeout = cx.config().election_max;
         if silent <= timeout {
             return false;
@@ -68,6 +67,12 @@ impl Server {
         self.leader = None;
         self.step_down(cx);
         true
+    }
+
+    /// Returns how long ago a majority last replied to this leader.
+    pub(crate) fn majority_silence(&self, cx: &Cx<'_, Node>) -> Span {
+        let heard = self.quorum_value(cx, cx.now(), |follower| follower.last_reply_at);
+        cx.now().since(heard)
     }
 
     /// Records that a follower has acknowledged the round of messages that the leader sent at `stamp`.

@@ -391,7 +391,11 @@ impl Server {
             }
         }
         if self.leader != Some(from) {
-            fire!(cx, FollowLeader, from, own);
+            if self.disk.voted_for == Some(from) {
+                fire!(cx, FollowLeader::Elected, from, own);
+            } else {
+                fire!(cx, FollowLeader, from, own);
+            }
             self.leader = Some(from);
             self.heartbeat_watch = Watch::default();
         }
@@ -467,18 +471,31 @@ impl Server {
         let mut first_new = None;
         let mut pushed_members = false;
         let base = log.compacted_index();
+        let old_last = log.last_index();
         for (index, entry) in request.entries.iter().filter(|(index, _)| *index > base) {
             match log.term(index) {
                 Some(term) if term == entry.term => continue,
                 Some(term) => {
-                    fire!(
-                        cx,
-                        TruncateConflict,
-                        lost = describe_entries(log, index),
-                        index,
-                        their_term = entry.term,
-                        term
-                    );
+                    let their_term = entry.term;
+                    if index <= self.commit_index {
+                        fire!(
+                            cx,
+                            TruncateConflict::Committed,
+                            lost = describe_entries(log, index),
+                            index,
+                            their_term,
+                            term
+                        );
+                    } else {
+                        fire!(
+                            cx,
+                            TruncateConflict,
+                            lost = describe_entries(log, index),
+                            index,
+                            their_term,
+                            term
+                        );
+                    }
                     log.truncate(index.prev());
                 }
                 None => {}
@@ -496,9 +513,13 @@ impl Server {
         }
         match first_new {
             Some(first) => {
-                match first == last {
-                    true => fire!(cx, AppendEntries::One, first),
-                    false => fire!(cx, AppendEntries::Several, first, last),
+                if old_last < first && first <= request.commit {
+                    let entries = EntryRange(first, last.min(request.commit));
+                    fire!(cx, AppendEntries::Missed, entries);
+                } else if first == last {
+                    fire!(cx, AppendEntries::One, first);
+                } else {
+                    fire!(cx, AppendEntries::Several, first, last);
                 }
                 self.save(cx);
             }

@@ -112,7 +112,13 @@ impl Server {
         cx: &mut Cx<'_, Node>,
     ) {
         let term = self.disk.term;
-        fire!(cx, AcceptCommand, command, index = self.disk.log.last_index().next(), term);
+        let index = self.disk.log.last_index().next();
+        if self.majority_silence(cx) > cx.config().election_max {
+            fire!(cx, AcceptCommand::Unheard, command, index, term);
+        } else {
+            fire!(cx, AcceptCommand, command, index, term);
+        }
+
         self.replicate(Entry { term, payload: Payload::Command { command, request } }, cx);
     }
 

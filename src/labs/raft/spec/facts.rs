@@ -24,22 +24,28 @@ impl RaftSpec {
             ("latest-leader", []) => self.latest_leader().into(),
             ("highest-term", []) => self.servers.iter().map(|it| it.term.0).max()?.into(),
             ("highest-running-term", []) => running().map(|it| it.term.0).max()?.into(),
-            ("complete-logs", []) => {
-                let last = self.committed_log.last_index();
-                let servers = world.nodes().filter_map(|(_, _, node)| node.server());
-                servers
-                    .filter(|it| it.log().fingerprint(last) == self.committed_log.fingerprint(last))
-                    .count()
-                    .into()
-            }
+            ("complete-logs", []) => self.complete_log_count(world).into(),
             ("voters", [id, ..]) => {
                 Fact::Nodes(self.servers.get(node_index(*id))?.members.voters.iter().collect())
+            }
+            ("connected-voters", [id]) => {
+                let voters = self.servers.get(node_index(*id))?.members.voters.iter();
+                let is_cut = |peer: NodeId| world.is_cut(*id, peer) || world.is_cut(peer, *id);
+                Fact::Nodes(voters.filter(|it| is_up(world, *it) && !is_cut(*it)).collect())
             }
             ("detected", [id]) => world.ledger().is_stop_detected(*id).into(),
             ("with-majority-among", _) => those(&|it| has_open_links_to_majority(world, it)),
             ("possible-winners-among", _) => those(&|it| self.is_possible_winner(world, it)),
             _ => return None,
         })
+    }
+
+    /// Returns the number of servers that have every committed entry.
+    pub(crate) fn complete_log_count(&self, world: &World<Node>) -> usize {
+        let last = self.committed_log.last_index();
+        let committed = self.committed_log.fingerprint(last);
+        let servers = world.nodes().filter_map(|(_, _, node)| node.server());
+        servers.filter(|it| it.log().fingerprint(last) == committed).count()
     }
 
     /// Returns whether a majority has voted for the candidate or is undecided, judging by the replies in flight.

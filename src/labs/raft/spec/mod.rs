@@ -19,6 +19,7 @@ use std::rc::Rc;
 use faultline_kit::jobs::JobMonitor;
 use faultline_sim::linearizability::{self, OpId, RequestRecord};
 use faultline_sim::practice::{Facts, Viewpoint};
+use faultline_sim::stage::Drawing;
 use faultline_sim::view::SceneNode;
 use faultline_sim::world::StepKind;
 use faultline_sim::{
@@ -88,6 +89,17 @@ pub struct ObservedServer {
     lease_read_count: u64,
     /// Time at which the server last started an election.
     campaigned_at: Option<Time>,
+    pub last_discard: Option<Discard>,
+}
+
+/// The removal of conflicting entries from a log.
+#[derive(Clone)]
+pub struct Discard {
+    pub time: Time,
+    /// The log just before.
+    pub log: Log,
+    /// The first entry that was removed.
+    pub first: Index,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -145,6 +157,7 @@ impl Spec<Node> for RaftSpec {
             members: Membership::from_voters(world.config().initial_voters()),
             lease_read_count: 0,
             campaigned_at: None,
+            last_discard: None,
         };
         RaftSpec {
             servers: ids.all('n').iter().map(seen).collect(),
@@ -298,6 +311,10 @@ impl Spec<Node> for RaftSpec {
         let has_log = node.letter() == 'n' && !world.config().is_printed();
         let disk = world.durable(node).filter(|_| has_log && world.node(node).is_none());
         disk.map(|disk| crate::protocol::fields::disk_panel(&disk.log)).into_iter().collect()
+    }
+
+    fn drawing(&self, world: &World<Node>, _: &RequestLog) -> Option<Drawing> {
+        Some(crate::view::logs::log_table(self, world).into_drawing())
     }
 
     fn caption(&self, world: &World<Node>, node: &SceneNode) -> Option<NodeCaption> {

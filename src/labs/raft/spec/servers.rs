@@ -10,10 +10,10 @@ use faultline_sim::world::StepKind;
 use faultline_sim::{NodeId, World, tr, trn};
 
 use super::{
-    APPLIED_IS_IMMUTABLE, COMMITTED_ON_MAJORITY, CheckResult, EXACTLY_ONCE, LEADER_APPEND_ONLY,
-    LEADER_COMPLETENESS, LOG_MATCHING, MAJORITIES_OVERLAP, MONOTONIC_TERM_AND_COMMIT,
-    ONE_LEADER_PER_TERM, ObservedServer, RaftSpec, RoleKind, STATE_MACHINE_SAFETY,
-    apply_payload_once, node_index, violation,
+    APPLIED_IS_IMMUTABLE, COMMITTED_ON_MAJORITY, CheckResult, Discard, EXACTLY_ONCE,
+    LEADER_APPEND_ONLY, LEADER_COMPLETENESS, LOG_MATCHING, MAJORITIES_OVERLAP,
+    MONOTONIC_TERM_AND_COMMIT, ONE_LEADER_PER_TERM, ObservedServer, RaftSpec, RoleKind,
+    STATE_MACHINE_SAFETY, apply_payload_once, node_index, violation,
 };
 
 impl RaftSpec {
@@ -78,12 +78,30 @@ impl RaftSpec {
         if server.log().compacted_index() > self.servers[node_index(id)].log.compacted_index() {
             verdict = verdict.and(self.check_snapshot(id, server));
         }
+        if !same_log && !started {
+            self.record_discard(id, server, world);
+        }
         self.record_election(id, server, role, world);
         self.record_server_state(id, server, role, same_log);
         if !same_role_state || started {
             self.update_leadership(world);
         }
         verdict
+    }
+
+    fn record_discard(&mut self, id: NodeId, server: &Server, world: &World<Node>) {
+        let seen = &mut self.servers[node_index(id)];
+        if server.log().starts_with(&seen.log) {
+            return;
+        }
+
+        // An entry that a snapshot has replaced is not discarded.
+        let oldest = seen.log.compacted_index().max(server.log().compacted_index()).next();
+        let newest_first = (oldest.0..=seen.log.last_index().0).rev().map(Index);
+        let lost = newest_first.take_while(|it| seen.log.get(*it) != server.log().get(*it));
+        if let Some(first) = lost.last() {
+            seen.last_discard = Some(Discard { time: world.now(), log: seen.log.clone(), first });
+        }
     }
 
     fn record_election(

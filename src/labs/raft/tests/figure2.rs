@@ -392,7 +392,7 @@ fn a_follower_is_sent_all_missing_entries() {
         .into_iter()
         .find(|(step, _)| step.time.since(played.steps_from("heal all")[0].time) > Span::ZERO)
         .unwrap();
-    assert_eq!(because, "entries 2 to 3 are new to its log");
+    assert_eq!(because, "entries 2 to 3 had been committed without it");
 }
 
 /// "If successful: update nextIndex and matchIndex for follower. If AppendEntries fails because of log

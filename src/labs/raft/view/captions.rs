@@ -69,7 +69,6 @@ fn client_caption(client: &Client, is_trouble: bool) -> NodeCaption {
         return match client.last_completed {
             // A late answer does not count as served.
             Some(_) => NodeCaption {
-                peer: Some(client.leader),
                 short: tr!("answered").into(),
                 ..NodeCaption::new(tr!("got an answer"))
             },

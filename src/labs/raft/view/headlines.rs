@@ -68,7 +68,33 @@ fn leader_claims(
         None => (claim!(leader, leader, term), claim!(leader_elected, leader, term)),
     };
     // The picture shows the crown before the followers know, so the headline has to outrank the spec's error.
-    if is_agreed { vec![settled] } else { vec![settled, elected] }
+    if !is_agreed {
+        return vec![settled, elected];
+    }
+
+    let outcome = outcome_claim(spec, world, leader, server).filter(|_| predecessor.is_none());
+    [settled].into_iter().chain(outcome).collect()
+}
+
+/// Says why a leader can go on despite the present faults or, once all faults have ended, that the logs are repaired.
+fn outcome_claim(
+    spec: &RaftSpec,
+    world: &World<Node>,
+    leader: NodeId,
+    server: &Server,
+) -> Option<Claim> {
+    let voters = server.members.voters.len() as usize;
+    let is_connected = |peer: &NodeId| world.reaches(leader, *peer) && world.reaches(*peer, leader);
+    let reached = server.members.voters.iter().filter(is_connected).count();
+    if reached < voters {
+        return Some(claim!(leader_keeps_majority, leader, reached, voters));
+    }
+
+    let faults = || world.ledger().faults_from(|input| input.is_fault());
+    let is_repaired = faults().next().is_some() && faults().all(|fault| !fault.present);
+    let count = spec.servers.len();
+    let is_complete = is_repaired && spec.complete_log_count(world) == count;
+    is_complete.then(|| claim!(logs_complete, leader, count))
 }
 
 fn leaderless_claim(spec: &RaftSpec, world: &World<Node>) -> Claim {

@@ -1,5 +1,6 @@
-//! The lab's headlines, captions and panels.
+//! The lab's headlines, captions, logs and panels.
 
 pub mod captions;
 pub mod headlines;
+pub mod logs;
 pub mod panels;

@@ -290,7 +290,7 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
     }
 
     fn fact(&self, name: &str, _: &[Fact], world: &RetryWorld) -> Option<Fact> {
-        headlines::fact(name, world, &self.flow)
+        headlines::fact(name, world, &self.flow, &self.traffic)
     }
 
     fn panels(&self, world: &RetryWorld) -> Vec<Panel> {

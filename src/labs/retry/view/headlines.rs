@@ -1,9 +1,10 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
+use faultline_kit::budget::BudgetKind;
 use faultline_kit::path::flow::{self, Flow};
 use faultline_kit::path::{Job, PathNode, carries_answers, carries_calls, stage};
 use faultline_picture::requests::Traffic;
-use faultline_sim::{Claim, Fact, NodeId, RequestLog, Span, World, claim};
+use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, Span, World, claim};
 
 use super::past_pause;
 use crate::protocol::config::DATABASE;
@@ -44,11 +45,12 @@ pub fn claims(world: &RetryWorld, requests: &RequestLog, history: &History) -> V
         let usage = stage::pool_usage(world, DATABASE, 0);
         if 2 * service.failing > service.total && 2 * usage.busy_for_nobody > usage.threads {
             let calls = history.traffic.passage(world, &nodes_in_call_order(world));
-            let capacity = usage.threads * 1_000_000 / world.config().work_time.us().max(1);
+            let capacity = database_capacity(world);
             let is_storm =
                 history.retries_often && (calls.first_tries..calls.flow()).contains(&capacity);
             claims.push(match past_pause(world) {
                 Some(_) if is_storm => claim!(storm_after_pause),
+                _ if has_budget(world) && calls.flow() < capacity => claim!(backlog_shrinks),
                 _ => claim!(wasted_work),
             });
         } else if service.failed && history.retries_often && usage.waiting == 0 {
@@ -64,6 +66,12 @@ pub fn claims(world: &RetryWorld, requests: &RequestLog, history: &History) -> V
     {
         claims.push(claim!(no_retries));
     }
+    if service.failed
+        && !world.config().replica
+        && world.condition(DATABASE) == Some(Condition::Down)
+    {
+        claims.push(claim!(database_down));
+    }
     if has_overdue_request(world) {
         claims.push(claim!(overdue, deadline = world.config().deadline));
     }
@@ -73,6 +81,16 @@ pub fn claims(world: &RetryWorld, requests: &RequestLog, history: &History) -> V
         claims.push(claim!(multiplied, calls));
     }
     claims
+}
+
+/// Returns the number of calls that the database can serve in a second.
+fn database_capacity(world: &RetryWorld) -> u64 {
+    let threads = stage::pool_usage(world, DATABASE, 0).threads;
+    threads * 1_000_000 / world.config().work_time.us().max(1)
+}
+
+fn has_budget(world: &RetryWorld) -> bool {
+    world.config().budget_kind != BudgetKind::None
 }
 
 /// Returns whether the course's code (the as-printed variant) keeps a user waiting past the deadline.
@@ -89,7 +107,7 @@ fn has_overdue_request(world: &RetryWorld) -> bool {
 }
 
 /// Returns a fact that a condition in `headlines.txt` asks for.
-pub fn fact(name: &str, world: &RetryWorld, flow: &Flow) -> Option<Fact> {
+pub fn fact(name: &str, world: &RetryWorld, flow: &Flow, traffic: &Traffic) -> Option<Fact> {
     Some(match name {
         "as-printed" => world.config().is_printed().into(),
         "pause-is-over" => past_pause(world).is_some().into(),
@@ -105,6 +123,9 @@ pub fn fact(name: &str, world: &RetryWorld, flow: &Flow) -> Option<Fact> {
             let running = world.node(DATABASE)?.jobs.values().filter(|job| job.began.is_some());
             running.filter(|job| !stage::is_awaited(world, job)).count().into()
         }
+        "has-budget" => has_budget(world).into(),
+        "database-load" => traffic.passage(world, &nodes_in_call_order(world)).flow().into(),
+        "database-capacity" => database_capacity(world).into(),
         "database-threads" => world.node(DATABASE)?.pools[0].room.threads.into(),
         _ => return None,
     })

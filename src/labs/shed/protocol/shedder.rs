@@ -156,6 +156,9 @@ impl Mechanism for Shedder {
         let full = cx.config().policy.is_bounded() && in_service >= cx.config().bound;
         match reason {
             None if full => fire!(cx, OneTooMany, in_service, limit = cx.config().bound),
+            None if load.waiting >= load.room.threads.max(LONG_QUEUE_MIN) => {
+                fire!(cx, Admit::LongQueue, in_service, class)
+            }
             None => fire!(cx, Admit, in_service, class),
             Some(Refusal::Bound(limit)) => fire!(cx, RefuseBound, in_service, limit),
             Some(Refusal::Class(limit)) => fire!(cx, RefuseClass, in_service, class, limit),
@@ -271,6 +274,9 @@ impl Mechanism for Shedder {
         if effective_priority(class.0) >= LOWEST_IMPORTANT_CLASS { "important" } else { "low" }
     }
 }
+
+/// The shortest queue that the walk tells.
+const LONG_QUEUE_MIN: u32 = 3;
 
 const OVERLOAD_REJECTION: Rejection = Rejection { outcome: Outcome::Refused, pushback: None };
 

@@ -12,8 +12,14 @@ use crate::protocol::config::SheddingPolicy;
 pub fn suggested_actions(world: &ShedWorld, last: Counts) -> Vec<SuggestedAction> {
     let config = world.config();
     let mut acts = stage::repair_actions(world, &LAB);
+    let repair_count = acts.len();
     let twice = 2 * config.capacity();
     let overloaded = last.offered > config.capacity();
+    if overloaded && config.rate > config.capacity() {
+        let rate = (config.capacity() * 6 / 10).max(1);
+        let label = tr!("Send {rate} calls/s", rate = stage::format_with_separators(rate));
+        acts.push(stage::set(label, "rate", rate));
+    }
     match config.policy {
         SheddingPolicy::None => acts.push(stage::set(tr!("Bound the queue"), "policy", 1)),
         _ if overloaded => acts.push(stage::set(tr!("Accept every request"), "policy", 0)),
@@ -21,15 +27,7 @@ pub fn suggested_actions(world: &ShedWorld, last: Counts) -> Vec<SuggestedAction
     }
     if !overloaded && config.rate != twice {
         let label = tr!("Send {rate} calls/s", rate = stage::format_with_separators(twice));
-        acts.insert(0, stage::set(label, "rate", twice.clamp(1, 5_000)));
-    }
-    if overloaded && config.policy == SheddingPolicy::None && config.rate > config.capacity() {
-        let rate = (config.capacity() * 6 / 10).max(1);
-        acts.push(stage::set(
-            tr!("Send {rate} calls/s", rate = stage::format_with_separators(rate)),
-            "rate",
-            rate,
-        ));
+        acts.insert(repair_count, stage::set(label, "rate", twice.clamp(1, 5_000)));
     }
     acts
 }

@@ -1,6 +1,7 @@
 //! "What caused this?": replays an incident with every subset of its faults, and says which subsets are enough.
 
 mod replay;
+mod suspects;
 mod verdict;
 
 use std::rc::Rc;
@@ -9,7 +10,7 @@ use faultline_kit::{Run, Setup};
 use faultline_sim::requests::WINDOW;
 use faultline_sim::{Scene, StepIndex, Time, tr};
 
-use crate::explain::faults::{Fault, Incident};
+use crate::explain::faults::Fault;
 use crate::explain::press::Presses;
 use crate::{Recorded, Session};
 
@@ -66,7 +67,7 @@ impl Experiment {
         faults.retain(|it| it.time <= ended);
         let mut period = (ended, ended);
         if question == Question::Failure {
-            faults = Incident::latest(&scene, &faults).faults.into_iter().cloned().collect();
+            faults = suspects::suspects(&scene, &faults);
             let end = ended.max(began + WINDOW);
             period = (Time(end.0 - WINDOW.0), end);
         }

@@ -1,22 +1,18 @@
 //! The faults of a run as a learner counts them: one for each press.
 
 mod description;
-mod incident;
 
 use std::collections::BTreeMap;
 
 use faultline_kit::{Lab, Setup};
 use faultline_sim::faults::FaultRecord;
+use faultline_sim::faults::incident::Instant;
 use faultline_sim::{FaultId, Input, Scene, StepIndex, Time, tr};
 
 use crate::explain::labels::note_with_names;
 use crate::explain::press::Presses;
 
 pub(crate) use description::describe;
-pub(crate) use incident::Incident;
-
-/// A time, and the step that orders the events at that time.
-pub(crate) type Instant = (Time, StepIndex);
 
 /// A press that has a ledger record or moves a setting away from the setup, or a record that no press has caused.
 #[derive(Clone, Debug, PartialEq)]
@@ -30,7 +26,7 @@ pub struct Fault {
     pub steps: std::ops::Range<StepIndex>,
     /// When the last of its parts ended.
     pub ended: Option<Time>,
-    records: Vec<FaultId>,
+    pub(crate) records: Vec<FaultId>,
     source: Source,
 }
 

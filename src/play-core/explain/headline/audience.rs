@@ -3,11 +3,23 @@
 use faultline_sim::Service;
 use faultline_sim::language::Message;
 
+use crate::explain::narrate::capitalized;
+
 /// The noun for a lab's users.
 #[derive(Clone, Copy)]
 pub(crate) struct UserNoun {
     pub singular: &'static str,
     pub plural: &'static str,
+}
+
+impl UserNoun {
+    /// Replaces `{audience}`, `{audiences}` and `{Audiences}` in an English template.
+    pub fn put_into(self, template: &str) -> String {
+        template
+            .replace("{audience}", self.singular)
+            .replace("{audiences}", self.plural)
+            .replace("{Audiences}", &capitalized(self.plural))
+    }
 }
 
 /// The singular and the plural for each value of [`Service::users`].
@@ -57,13 +69,11 @@ pub(crate) fn user_noun(service: &Service) -> UserNoun {
 /// Returns the `headlines` for each noun, and the names of the audiences.
 pub(crate) fn audience_messages(headlines: &[Message]) -> Vec<Message> {
     let mut messages = Vec::new();
-    for (users, singular, _) in USER_NOUNS {
+    for &(users, singular, plural) in USER_NOUNS {
+        let noun = UserNoun { singular, plural };
         messages.push(Message::new(users, "those whom a system serves, as a label before a count"));
-        messages.extend(
-            headlines
-                .iter()
-                .map(|it| Message::new(&it.english.replace("{audience}", singular), &it.note)),
-        );
+        messages
+            .extend(headlines.iter().map(|it| Message::new(&noun.put_into(&it.english), &it.note)));
     }
     messages
 }

@@ -18,7 +18,7 @@ use faultline_kit::headline::{Entry, Facts, Harm, HeadlineFile, Sentence};
 use faultline_kit::{Lab, Run};
 use faultline_sim::language::join_sentences;
 use faultline_sim::stage::{Headline, Priority};
-use faultline_sim::{Claim, Scene, UserCount, tr};
+use faultline_sim::{Claim, NodeId, Scene, UserCount, tr};
 
 use crate::explain::narrate::capitalized;
 
@@ -53,6 +53,7 @@ pub struct CheckedHeadline {
     pub more: String,
     /// The present faults, if the run has had several.
     pub other_faults: String,
+    nodes: Vec<NodeId>,
     claim_length: usize,
     is_service_sentence: bool,
     is_from_lab: bool,
@@ -94,10 +95,64 @@ impl CheckedHeadline {
             sentence,
             more,
             other_faults,
+            nodes: Vec::new(),
             claim_length,
             is_service_sentence,
             is_from_lab,
         }
+    }
+
+    /// Returns the nodes that the sentence is about.
+    #[doc(hidden)]
+    pub fn nodes(&self) -> &[NodeId] {
+        &self.nodes
+    }
+
+    /// Returns the ordinary headline. A general one gains the service sentence, so that it says whether the system works.
+    pub(crate) fn outcome(lab: &Lab, run: &dyn Run) -> CheckedHeadline {
+        let all = CheckedHeadline::candidates(lab, run, &run.scene());
+        let headline = most_important(&all);
+        if headline.is_labs_own() || headline.is_service_sentence {
+            return headline.clone();
+        }
+        headline.among(&[headline, &all[0]])
+    }
+
+    /// Fills a translated template with a claim's arguments.
+    pub(crate) fn filled(
+        lab: &Lab,
+        priority: Priority,
+        template: &str,
+        claim: &Claim,
+    ) -> CheckedHeadline {
+        let sentence = Sentence::fill(template, claim).with_node_names(lab);
+        CheckedHeadline::new(claim.id, priority, sentence, String::new()).about(nodes_of(claim))
+    }
+
+    /// Adds nodes that the sentence is about.
+    pub(crate) fn about(mut self, nodes: impl IntoIterator<Item = NodeId>) -> CheckedHeadline {
+        for node in nodes {
+            if !self.nodes.contains(&node) {
+                self.nodes.push(node);
+            }
+        }
+        self
+    }
+
+    /// Joins the claims of some headlines, of which this is one. The result keeps its id and its emphasis.
+    pub(crate) fn among(&self, parts: &[&CheckedHeadline]) -> CheckedHeadline {
+        if parts.len() == 1 {
+            return self.clone();
+        }
+
+        let text = join_sentences(&Vec::from_iter(parts.iter().map(|it| it.claim())));
+        let offset = text.find(self.claim());
+        let emphasis = &self.sentence.emphasis;
+        let mut sentence = Sentence::plain(text);
+        sentence.emphasis = offset.map_or(0..0, |at| at + emphasis.start..at + emphasis.end);
+
+        let nodes = [self].into_iter().chain(parts.iter().copied()).flat_map(|it| it.nodes.clone());
+        CheckedHeadline::new(self.id, self.priority, sentence, self.more.clone()).about(nodes)
     }
 
     /// Returns whether the claim is about the lab's own mechanism, which includes its promises.
@@ -192,7 +247,11 @@ fn in_words(lab: &Lab, scene: &Scene, entry: &Entry, claim: &Claim) -> CheckedHe
     let boundary = |at: usize| sentence.text.floor_char_boundary(at);
     sentence.emphasis = boundary(sentence.emphasis.start)..boundary(sentence.emphasis.end);
     let more = sentence_case(&lab.with_node_names(&entry.more(claim)));
-    CheckedHeadline::new(entry.id, entry.priority, sentence, more)
+    CheckedHeadline::new(entry.id, entry.priority, sentence, more).about(nodes_of(claim))
+}
+
+fn nodes_of(claim: &Claim) -> impl Iterator<Item = NodeId> {
+    claim.arguments.iter().flat_map(|(_, fact)| fact.nodes()).copied()
 }
 
 /// Converts a sentence that is in the scene itself.

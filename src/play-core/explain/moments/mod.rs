@@ -1,21 +1,82 @@
-//! The moments of a run: the instants at which *Step*, *Back* and a clicker stop, each with one sentence.
+//! The walk of a run: the moments at which *Step*, *Back*, the story and a clicker stop, each with its sentence.
 //!
-//! A moment is an action, a caption, a newly reached step of the chain, or a turning point or claim whose kind is new
-//! since the last action. Moments depend only on the run, so both directions visit the same ones.
+//! | module | job |
+//! |---|---|
+//! | `scanner` | plays a copy of the run, and collects the news after each action |
+//! | `decisions` | chooses the rules to tell, adds their causes, and merges like ones |
+//! | `news` | makes one moment of the news of each instant |
+//! | `sentences` | words actions, captions and the facts about users |
+//!
+//! Moments depend only on the run, so both directions visit the same ones. `docs/stage.md` has the rules.
 
+mod decisions;
+mod news;
 mod scanner;
 mod sentences;
-mod turns;
 
-use faultline_sim::{Span, Time, tr};
+use faultline_sim::{Span, Time};
+use serde::Serialize;
 
 use crate::explain::headline::CheckedHeadline;
-use crate::explain::words::format_span;
 use crate::{CHANGE_MAX, RunId, Session};
 use scanner::Scanner;
 
-/// The time between two checks of the claim, and the longest gap between turning points that merge.
+pub(crate) use decisions::sentence_lines;
+pub use news::WORDS_MAX;
+pub(crate) use sentences::{USER_SENTENCES, harm_sentence};
+
+/// The time between two checks of the claim, and the longest gap between decisions that merge.
 const INTERVAL: Span = Span::from_ms(100);
+
+/// The time from the last news to the outcome.
+const OUTCOME_DELAY: Span = Span::from_secs(1);
+
+/// The reason why something is told. Within one instant, this is also the order of the sentences.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Source {
+    /// A `say` line of the script.
+    Caption,
+    /// An input of the learner or of the script.
+    Action,
+    /// A rule that has a sentence.
+    Decision,
+    /// The first harm to users, or their recovery.
+    Users,
+    /// A claim of the lab that has begun to hold.
+    Claim,
+    /// A notable change, in a lab whose rules have no sentences.
+    Trace,
+    /// The state once nothing more happens.
+    Outcome,
+}
+
+impl Source {
+    /// Returns the name in the output of `faultline run --moments`.
+    pub fn word(self) -> &'static str {
+        match self {
+            Source::Caption => "caption",
+            Source::Action => "action",
+            Source::Decision => "decision",
+            Source::Users => "users",
+            Source::Claim => "claim",
+            Source::Trace => "trace",
+            Source::Outcome => "outcome",
+        }
+    }
+}
+
+/// The subject of one sentence.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Topic {
+    /// Why the sentence is told.
+    pub source: Source,
+    /// The name of the rule or the claim, or `say`, `action`, `harmed` or `served_again`.
+    pub id: &'static str,
+    /// The rule's reason, if the sentence belongs only to some reasons.
+    pub reason: Option<&'static str>,
+}
 
 /// An instant at which a move stops. The run is shown after all events of that instant.
 #[derive(Clone, Debug, PartialEq)]
@@ -23,8 +84,12 @@ const INTERVAL: Span = Span::from_ms(100);
 pub struct Moment {
     /// The simulated time.
     pub time: Time,
-    /// The sentence. Its id names a claim, a rule or a stage of the chain, or is `say`, `action` or `nothing_new`.
+    /// The source of the main sentence.
+    pub source: Source,
+    /// The words, with the id of the main sentence.
     pub headline: CheckedHeadline,
+    /// The subject of each sentence, in order.
+    pub topics: Vec<Topic>,
 }
 
 /// Finds the moments around a session's playhead. It plays a copy, so the session's future stays open.
@@ -35,34 +100,27 @@ pub struct Moments {
 }
 
 impl Moments {
-    /// Returns the next moment. If there is none within [`CHANGE_MAX`], the result says that nothing new happened.
+    /// Returns the next moment. If there is none within [`CHANGE_MAX`], returns the state at that time as an outcome.
     pub fn next(&mut self, session: &Session) -> Moment {
-        let (now, limit) = (session.clock(), session.clock() + CHANGE_MAX);
+        let now = session.clock();
+        let limit = now + CHANGE_MAX;
         let scanner = self.scanner(session, now);
-        scanner.scan(limit, |it| it.time > now);
+        scanner.scan(limit, |latest| latest.time > now);
+
         let next = scanner.found.iter().find(|it| now < it.time && it.time <= limit);
-        next.cloned().unwrap_or_else(|| {
-            let time = limit.min(scanner.clock()).max(now);
-            let text = tr!(
-                "Nothing new happened for {duration}.",
-                duration = format_span(time.since(now))
-            );
-            Moment { time, headline: CheckedHeadline::notice("nothing_new", &text) }
-        })
+        next.cloned().unwrap_or_else(|| scanner.outcome_at(limit.min(scanner.clock()).max(now)))
     }
 
     /// Returns the latest moment before the playhead.
     pub fn previous(&mut self, session: &Session) -> Option<Moment> {
         let before = Time(session.clock().0.checked_sub(1)?);
-        let scanner = self.scanner(session, before);
-        scanner.scan(before, |_| false);
-        scanner.found.iter().rfind(|it| it.time <= before).cloned()
+        self.up_to(session, before).last().cloned()
     }
 
     /// Returns the moments from the last action up to `until`. Earlier ones are included if they are already known.
     pub fn up_to(&mut self, session: &Session, until: Time) -> &[Moment] {
         let scanner = self.scanner(session, until.min(session.clock()));
-        scanner.scan(until, |_| false);
+        scanner.scan(until, |latest| latest.time >= until);
         &scanner.found[..scanner.found.partition_point(|it| it.time <= until)]
     }
 
@@ -71,25 +129,39 @@ impl Moments {
         let run = (session.run_id(), session.inputs().filter(|it| !it.is_scripted()).count());
         let actions = session.inputs().map(|it| it.time).take_while(|it| *it <= time);
         let start = actions.last().unwrap_or(Time::ZERO);
+
         self.scan.take_if(|(known, scanner)| {
             *known != run || !(scanner.start..=scanner.clock()).contains(&start)
         });
-        &mut self.scan.get_or_insert_with(|| (run, Scanner::new(session, start))).1
+        &mut self.scan.get_or_insert_with(|| (run, Scanner::new(session, start, None))).1
     }
+}
+
+/// Returns all moments of a run whose script ends at `end`. Unless the script stops there, the last outcome follows.
+pub fn walk(session: &Session, end: Time) -> Vec<Moment> {
+    let mut lines = session.followed().into_iter().flat_map(|script| &script.lines);
+    let stops = lines.any(|line| line.act == crate::script::Action::Stop);
+
+    let mut scanner = Scanner::new(session, Time::ZERO, stops.then_some(end));
+    scanner.scan(end, |_| false);
+    scanner.found
 }
 
 impl Moment {
     /// Returns the moment of the script's captions at the playhead, if there are any.
     pub fn caption(session: &Session) -> Option<Moment> {
-        Some(Moment { time: session.clock(), headline: sentences::caption(session)? })
+        Some(Moment::new(session.clock(), Source::Caption, sentences::caption(session)?))
     }
 
     /// Returns the single event before the playhead as a moment.
     pub fn last_event(session: &mut Session) -> Option<Moment> {
         let step = session.step_at(session.position().checked_sub(1)?)?;
-        Some(Moment {
-            time: session.clock(),
-            headline: CheckedHeadline::notice("event", &session.sentence(&step)),
-        })
+        let headline = CheckedHeadline::notice("event", &session.sentence(&step));
+        Some(Moment::new(session.clock(), Source::Trace, headline))
+    }
+
+    fn new(time: Time, source: Source, headline: CheckedHeadline) -> Moment {
+        let topics = vec![Topic { source, id: headline.id, reason: None }];
+        Moment { time, source, headline, topics }
     }
 }

@@ -1,28 +1,28 @@
-//! The sentence of each kind of moment.
+//! The sentences of the moments that no rule and no claim words.
 
-use faultline_kit::headline::Sentence;
-use faultline_sim::faults::FaultStage;
+use std::rc::Rc;
+
+use faultline_kit::Lab;
+use faultline_sim::faults::incident::Harm;
 use faultline_sim::language::markup::AuthorText;
-use faultline_sim::language::{join_sentences, translate, translate_plural};
+use faultline_sim::language::{join_sentences, translate};
 use faultline_sim::stage::Priority;
-use faultline_sim::{Claim, Scene, Step, tr};
+use faultline_sim::{Cause, Input, NodeId, Outcome, Scene, Step, claim, msg, tr};
 
-use super::turns::Turn;
-use crate::explain::chain::IncidentStep;
+use crate::Session;
 use crate::explain::faults::describe;
-use crate::explain::headline::CheckedHeadline;
+use crate::explain::headline::{CheckedHeadline, user_noun};
+use crate::explain::labels::command_description;
 use crate::explain::narrate::capitalized;
-use crate::{Recorded, Session};
 
-/// Returns a headline from a text in which asterisks enclose the emphasis.
-fn marked(id: &'static str, priority: Priority, text: &str) -> CheckedHeadline {
-    CheckedHeadline::new(
-        id,
-        priority,
-        Sentence::fill(text, &Claim::new(id, Vec::new())),
-        String::new(),
-    )
-}
+const NOT_SERVED: &str = "*Not every {audience} was served.*";
+const SERVED_AGAIN: &str = "*{Audiences} are served again.*";
+
+/// The sentences that are translated once for each noun for users.
+pub(crate) const USER_SENTENCES: [&str; 2] = [NOT_SERVED, SERVED_AGAIN];
+
+/// Maximum number of simultaneous inputs that get a sentence each.
+const LISTED_INPUTS_MAX: usize = 2;
 
 pub(super) fn caption(session: &Session) -> Option<CheckedHeadline> {
     let captions = session.captions();
@@ -33,55 +33,69 @@ pub(super) fn caption(session: &Session) -> Option<CheckedHeadline> {
     (!texts.is_empty()).then(|| CheckedHeadline::notice("say", &join_sentences(&texts)))
 }
 
-fn event(id: &'static str, session: &Session, step: &Step) -> CheckedHeadline {
-    CheckedHeadline::notice(id, &session.lab().with_node_names(&session.narrator.brief(step)))
+pub(super) fn trace(session: &Session, step: &Step) -> CheckedHeadline {
+    let id = step.fired.last().map_or("event", |it| it.rule);
+    let text = session.lab().with_node_names(&session.narrator.brief(step));
+    CheckedHeadline::notice(id, &text).about(step.node)
 }
 
-pub(super) fn action(session: &Session, step: &Step, inputs: &[Recorded]) -> CheckedHeadline {
-    let faults = Vec::from_iter(inputs.iter().map(|it| &it.input).filter(|it| it.is_fault()));
-    if faults.is_empty() {
-        return event("action", session, step);
+/// Describes the inputs of one instant.
+pub(super) fn action(session: &Session, steps: &[Rc<Step>]) -> CheckedHeadline {
+    let lab = session.lab();
+    let mut inputs: Vec<(&Step, &Input)> = Vec::new();
+    for step in steps {
+        let Cause::Input { input, .. } = &step.cause else { continue };
+        // Restarting a running node begins with a crash.
+        inputs.pop_if(
+            |(_, last)| matches!((*last, input), (Input::Crash(a), Input::Restart(b)) if a == b),
+        );
+        inputs.push((step, input));
     }
-    let clause = capitalized(&describe(session.lab(), &faults));
-    CheckedHeadline::notice("action", &tr!("{clause}."))
-}
 
-pub(super) fn turning_point(
-    session: &Session,
-    Turn { step, kind, nodes, own_sentence }: &Turn,
-) -> CheckedHeadline {
-    let id = kind.last().unwrap_or(&"event");
-    let Some(([one, several], arguments)) = own_sentence.clone() else {
-        return event(id, session, step);
+    let sentence = |clause: &str| tr!("{clause}.", clause = capitalized(clause));
+    let own_sentence = |(step, input): &(&Step, &Input)| match input {
+        Input::Fault(..) => sentence(&describe(lab, &[input])),
+        Input::Command(node, words) => sentence(&command_description(lab, *node, words)),
+        _ => session.narrator.brief(step),
     };
-    let mut claim = Claim::new(id, arguments);
-    claim.arguments.push(("nodes", Vec::from_iter(nodes.iter().copied()).into()));
-    let sentence = Sentence::fill(translate_plural(one, several, nodes.len() as u64), &claim);
-    CheckedHeadline::new(
-        id,
-        Priority::Notable,
-        sentence.with_node_names(session.lab()),
-        String::new(),
-    )
+    let (faults, others): (Vec<_>, Vec<_>) = inputs.iter().partition(|(_, input)| input.is_fault());
+    let mut sentences: Vec<String> = match faults[..] {
+        [] => Vec::new(),
+        [only] => vec![own_sentence(only)],
+        _ => vec![sentence(&describe(lab, &Vec::from_iter(faults.iter().map(|it| it.1))))],
+    };
+    sentences.extend(others.into_iter().take(LISTED_INPUTS_MAX).map(own_sentence));
+
+    let text = lab.with_node_names(&join_sentences(&sentences));
+    CheckedHeadline::notice("action", &text).about(inputs.iter().filter_map(|(_, it)| it.node()))
 }
 
-pub(super) fn stage(step: &IncidentStep, scene: &Scene) -> CheckedHeadline {
-    let (id, stage) = (step.stage.word(), step.title());
-    match step.stage {
-        FaultStage::Failure => marked(
-            id,
-            Priority::Failing,
-            tr!("*The service has failed*: not everybody was served correctly and in time."),
-        ),
-        FaultStage::Masked => marked(
-            id,
-            Priority::Calm,
-            tr!("*The latest fault is masked*: users have not noticed it."),
-        ),
-        FaultStage::Recovered if scene.error.is_some() => {
-            marked(id, Priority::Calm, tr!("*The service has recovered*, but an error remains."))
+/// Describes the first harm of an incident, in the past tense.
+pub(crate) fn harm_sentence(lab: &Lab, scene: &Scene, harm: &Harm) -> CheckedHeadline {
+    // A client has a name only if each user is a node.
+    let clients: Vec<NodeId> =
+        scene.nodes.iter().map(|it| it.id).filter(|it| it.letter() == 'c').collect();
+    let has_names = clients.len() == harm.service.total as usize;
+    let client = harm.client.filter(|_| has_names).and_then(|index| clients.get(index).copied());
+
+    let template = match (harm.outcome, client.is_some()) {
+        (Some(Outcome::Unanswered | Outcome::Late), true) => {
+            msg!("{client} *got no answer in time*.")
         }
-        FaultStage::Recovered => marked(id, Priority::Calm, tr!("*The system has recovered.*")),
-        _ => CheckedHeadline::notice(id, &tr!("{stage}: {note}.", note = step.caption())),
-    }
+        (Some(Outcome::Unanswered | Outcome::Late), false) => {
+            msg!("A user *got no answer in time*.")
+        }
+        (Some(Outcome::Refused), true) => msg!("{client} *got an error* instead of an answer."),
+        (Some(Outcome::Refused), false) => msg!("A user *got an error* instead of an answer."),
+        (Some(Outcome::Wrong), true) => msg!("{client} *got a wrong result*."),
+        (Some(Outcome::Wrong), false) => msg!("A user *got a wrong result*."),
+        (Some(Outcome::Correct | Outcome::Degraded) | None, _) => NOT_SERVED,
+    };
+    let template = user_noun(&harm.service).put_into(template);
+    CheckedHeadline::filled(lab, Priority::Failing, translate(&template), &claim!(harmed, client))
+}
+
+pub(super) fn served_again(lab: &Lab, scene: &Scene) -> CheckedHeadline {
+    let template = user_noun(&scene.service).put_into(SERVED_AGAIN);
+    CheckedHeadline::filled(lab, Priority::Calm, translate(&template), &claim!(served_again))
 }

@@ -2,6 +2,7 @@
 
 use faultline_kit::Run;
 use faultline_kit::headline::{Facts, Sentence};
+use faultline_sim::language::translate_plural;
 use faultline_sim::{Claim, Fact, Scene, tr};
 
 /// The definition of a story's figure. All fields but the title are expressions, as in `headlines.txt`.
@@ -25,9 +26,15 @@ pub struct Figure {
     pub is_failing: bool,
     total: Option<Fact>,
     unit: Option<Fact>,
+    noun: Option<[&'static str; 2]>,
 }
 
 impl Measure {
+    /// Returns the singular and the plural of the unit, if it is written as `leader | leaders` instead of an expression.
+    pub fn noun(&self) -> Option<[&'static str; 2]> {
+        Some(self.unit?.split_once(" | ")?.into())
+    }
+
     /// Measures a run in its complete scene. Fails if there is nothing to measure, such as a share of no requests.
     pub fn read(&self, run: &dyn Run, scene: &Scene) -> Result<Figure, String> {
         let evaluate = |text| Facts::new(Some(run), scene).evaluate(text, Vec::new());
@@ -35,7 +42,8 @@ impl Measure {
             value: evaluate(self.value)?,
             is_failing: scene.service.failed,
             total: self.total.map(evaluate).transpose()?,
-            unit: self.unit.map(evaluate).transpose()?,
+            unit: self.unit.filter(|_| self.noun().is_none()).map(evaluate).transpose()?,
+            noun: self.noun(),
         })
     }
 }
@@ -52,7 +60,11 @@ impl Figure {
 
     /// Returns the words that follow the number, which may be empty.
     pub fn unit(&self) -> String {
-        self.unit.as_ref().map(in_words).unwrap_or_default()
+        let Some([one, several]) = self.noun else {
+            return self.unit.as_ref().map(in_words).unwrap_or_default();
+        };
+        let count = self.total.as_ref().unwrap_or(&self.value).number().unwrap_or_default();
+        translate_plural(one, several, count.unsigned_abs()).into()
     }
 }
 

@@ -19,6 +19,10 @@ pub use progress::{NextMove, StoryProgress};
 pub struct Story {
     /// The settings of the whole story that differ from the lab's defaults.
     pub settings: &'static str,
+    /// The first sentence of the opening, in English. It is empty in a story without an opening.
+    pub problem: &'static str,
+    /// The second sentence, which says how the mechanism solves the problem.
+    pub mechanism: &'static str,
     /// The measure by which the presses are compared.
     pub measure: Measure,
     /// One step for each press.
@@ -73,11 +77,13 @@ impl Story {
         match (key, self.steps.last_mut()) {
             ("press", _) => self.steps.push(StoryStep { label: value, from: count, ..StoryStep::default() }),
             ("setup", None) => self.settings = value,
+            ("problem", None) => self.problem = value,
+            ("mechanism", None) => self.mechanism = value,
             ("figure", None) => self.measure.title = value,
             ("value", None) => self.measure.value = value,
             ("of", None) => self.measure.total = Some(value),
             ("unit", None) => self.measure.unit = Some(value),
-            (_, None) => return Err("expected `setup:`, `figure:`, `value:`, `of:`, `unit:` or `press:`".into()),
+            (_, None) => return Err("expected `setup:`, `problem:`, `mechanism:`, `figure:`, `value:`, `of:`, `unit:` or `press:`".into()),
             ("with", Some(step)) => step.settings = Some(value),
             ("from", Some(step)) => {
                 let earlier = value.parse().ok().filter(|it| (1..count).contains(it));

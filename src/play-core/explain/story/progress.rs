@@ -8,6 +8,7 @@ use faultline_sim::Time;
 use faultline_sim::stage::SuggestedAction;
 
 use super::{Figure, Story, StoryStep};
+use crate::explain::moments::{Moment, Moments, Source};
 use crate::script::change_setup;
 use crate::{Recorded, Session};
 
@@ -118,6 +119,23 @@ impl StoryProgress {
     /// Returns the time of the current press's point, if the session shows its run.
     pub fn point(&self, session: &Session) -> Option<Time> {
         (self.current > 0 && self.is_shown(session)).then_some(self.points[self.current].time)
+    }
+
+    /// Returns the moments from the current press to just before its point, which is their outcome.
+    pub fn moments(&self, session: &Session, moments: &mut Moments) -> Vec<Moment> {
+        let Some(point) = self.point(session) else { return Vec::new() };
+        let pressed = self.points[self.current].inputs.last().map_or(point, |it| it.time);
+
+        let is_told = |it: &&Moment| {
+            (pressed..point).contains(&it.time)
+                && !matches!(it.source, Source::Trace | Source::Outcome)
+        };
+        let mut told: Vec<Moment> =
+            moments.up_to(session, point).iter().filter(is_told).cloned().collect();
+
+        let claims = &self.story.steps[self.current - 1].point;
+        told.pop_if(|it| it.source == Source::Claim && claims.contains(&it.headline.id));
+        told
     }
 
     /// Returns what the story's button does now, or `None` if the session has left the story.

@@ -94,7 +94,13 @@ impl StoryStep {
             }
             session.step();
         }
-        for (index, input) in self.inputs(setup, session.run())?.into_iter().enumerate() {
+        // A story also runs with the lab's defaults, so a press may repeat a setting of the story's own setup.
+        let mut inputs = self.inputs(setup, session.run())?;
+        let is_repetition = |input: &Input| matches!(input, Input::Set(name, value) if session.param(name) == *value);
+        if !inputs.iter().all(is_repetition) {
+            inputs.retain(|input| !is_repetition(input));
+        }
+        for (index, input) in inputs.into_iter().enumerate() {
             let acted = if index == 0 { session.act(input) } else { session.act_too(input) };
             acted.map_err(|why| why.0)?;
         }

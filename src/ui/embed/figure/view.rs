@@ -4,7 +4,7 @@ use yew::prelude::{AttrValue, Context, Html, InputEvent, MouseEvent, classes, ht
 
 use faultline_course::figure::{Chart, Slider};
 use faultline_course::lesson::Button;
-use faultline_draw::{LOG_COLUMNS, LogRow, log_rows};
+use faultline_draw::logs::{COLUMNS_MAX, Cell, Logs, Row, ServerState, column_label};
 use faultline_play_core::explain::chain::incident_chain;
 use faultline_play_core::explain::labels;
 use faultline_play_core::explain::narrate::capital;
@@ -42,7 +42,7 @@ impl FigurePage {
                 <h1 class="unseen">{ figure.session.lab().title }</h1>
                 if figure.has_picture() { { self.render_picture() } }
                 // A wide ring has the logs beside it already.
-                if figure.has_logs && self.view.ring.logs.is_none() { { render_logs(&log_rows(&self.view.scene)) } }
+                if figure.has_logs && self.view.ring.logs.is_none() { { render_logs(&Logs::of(&self.view.scene)) } }
                 if figure.has_chain { { self.render_chain() } }
                 { figure.chart.as_ref().map(render_chart).unwrap_or_default() }
                 if has_controls {
@@ -83,6 +83,7 @@ impl FigurePage {
                     is_step_hovered: false,
                     is_playing: true,
                     spotlight,
+                    named: Vec::new(),
                     is_demo: true,
                     is_measured: view.measured.0,
                     node_ref,
@@ -102,12 +103,12 @@ impl FigurePage {
     fn render_chain(&self) -> Html {
         let (lab, scene) = (self.figure.session.lab(), &*self.view.scene);
         let steps = incident_chain(lab, scene, &self.view.panel_data.faults).into_iter().map(|step| {
-            let (is_reached, icon) = (step.is_reached, Icon::for_fault_stage(step.stage));
+            let (is_reached, icon) = (step.reached.is_some(), Icon::for_fault_stage(step.stage));
             html! {
                 <li class={is_reached.then_some("reached")} data-stage-name={step.stage.word().replace(' ', "-")}>
                     <span class="sign">{ icon.html() }</span>
                     <b>{ step.title() }</b>
-                    <small>{ step.caption() }</small>
+                    <small>{ step.when() }</small>
                     if !is_reached { <span class="unseen">{ tr!("not reached") }</span> }
                 </li>
             }
@@ -186,26 +187,30 @@ fn render_offer(ctx: &Context<FigurePage>, offer: &Button) -> Html {
     html! { <button type="button" class="button figure-offer" {onclick}>{ offer.label.clone() }</button> }
 }
 
-fn render_logs(rows: &[LogRow]) -> Html {
-    let render_row = |row: &LogRow| {
-        let cells = (0..LOG_COLUMNS).map(|column| {
-            let Some(cell) = row.cells.iter().find(|cell| cell.column == column) else {
-                return html! { <td></td> };
-            };
-            let state = if cell.is_committed { msg!("committed") } else { msg!("uncommitted") };
-            html! { <td class={state}>{ cell.text.clone() }<span class="unseen">{ format!(", {}", translate(state)) }</span></td> }
-        });
-        let is_behind = row.cells.is_empty() && rows.iter().any(|other| !other.cells.is_empty());
-        let cells: Html = match is_behind {
-            true => html! { <td colspan={LOG_COLUMNS.to_string()}>{ tr!("is behind") }</td> },
-            false => cells.collect(),
-        };
-        html! { <tr class={row.is_down.then_some("down")}><th scope="row">{ row.node.to_string() }</th>{ cells }</tr> }
+fn render_logs(logs: &Logs) -> Html {
+    let render_cell = |cell: &Cell| {
+        let state = if cell.is_committed { msg!("committed") } else { msg!("uncommitted") };
+        let term =
+            cell.term.filter(|_| cell.text.is_some()).map_or("…".into(), |it| it.to_string());
+        html! { <td class={state}>{ term }<span class="unseen">{ format!(", {}", translate(state)) }</span></td> }
+    };
+    let render_row = |(row, state): (&Row, &ServerState)| {
+        html! {
+            <tr class={(*state == ServerState::Down).then_some("down")}>
+                <th scope="row">{ row.node.to_string() }</th>
+                <>{ for row.cells.iter().map(render_cell) }</>
+            </tr>
+        }
+    };
+    let render_heading = |column: usize| match logs.table.columns.get(column) {
+        Some(indices) => html! { <th scope="col">{ column_label(indices) }</th> },
+        None => html! { <td></td> },
     };
     html! {
         <table class="figure-logs">
-            <caption>{ tr!("Latest writes in each log. Dashed: not known to be committed.") }</caption>
-            <tbody>{ for rows.iter().map(render_row) }</tbody>
+            <caption>{ tr!("Number: term. Dashed: not known to be committed.") }</caption>
+            <thead><tr><th scope="col">{ tr!("position in a log" => "Index") }</th><>{ for (0..COLUMNS_MAX).map(render_heading) }</></tr></thead>
+            <tbody>{ for logs.table.rows.iter().zip(&logs.states).map(render_row) }</tbody>
         </table>
     }
 }

@@ -25,7 +25,7 @@ fn raft_is_stepped_broken_and_repaired() {
 fn raft_cluster_recovers_after_the_user_kills_the_leader(page: &Page) {
     let killed = leader_number(page);
     page.kill(&killed);
-    page.wait_for_control(&format!("Fault n{killed} crashed…"));
+    page.wait_for_control("Fault at…");
     let name = page.wait_for_control(&format!("Node {killed},…")).name;
     assert!(name.contains("crashed") && !name.contains("leader"), "{name}");
     page.step_to_next_change();
@@ -232,7 +232,8 @@ fn assert_wasm_trap_is_reported(page: &Page, expected: &str) {
 fn deselect_button_or_background_click_clears_the_selection() {
     let page = Page::blank();
     page.set_viewport_size(390, 844);
-    page.goto("#/lab/raft?seed=1");
+    // A setting of its own keeps the story's button out of the dock.
+    page.goto("#/lab/raft?seed=1&reads_percent=10");
     page.touch_tap("Node 2…");
     assert!(!page.has_control("Split the network"), "only the node's actions are offered");
     page.touch_tap("Deselect");

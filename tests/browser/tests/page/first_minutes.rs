@@ -176,7 +176,9 @@ impl Student {
         self.activate_control("Play");
         self.wait_for_text("is the new leader (term 2)");
         self.pause();
-        let detected = self.page.wait_for_control("Detected…").name;
+        self.activate_control("Detected…");
+        let detected = self.page.text_of("[data-stage-name=detected] strong");
+        self.page.press_key("Escape");
         assert!(detected.contains(&format!("n{killed}")), "{detected}");
         assert_ne!(self.leader_number(), killed);
     }

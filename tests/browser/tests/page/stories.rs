@@ -3,6 +3,20 @@
 use browser::Page;
 
 const MAIN_BUTTON: &str = "document.querySelector('.dock .break')";
+const AT_REST: &str = "document.querySelector('[data-playing=false]')";
+
+/// Presses *Next* until the story's part has reached its point. Each move is played to its end.
+fn finish_part(page: &Page) {
+    loop {
+        page.wait_for_next_frame();
+        page.wait_until("the moment", AT_REST);
+        let press_next =
+            format!("(it => it?.textContent === 'Next' && !it.click())({MAIN_BUTTON})");
+        if page.eval(&press_next) == false {
+            return;
+        }
+    }
+}
 
 #[test]
 fn a_story_keeps_its_figures_through_exploring_and_a_reload() {
@@ -12,7 +26,10 @@ fn a_story_keeps_its_figures_through_exploring_and_a_reload() {
     };
     page.wait_until("the hint", "document.querySelector('.invitation')");
     page.click("Make the service hang");
+    page.wait_for_text("Moment 1 of");
+    finish_part(&page);
     page.press_key("PageDown");
+    finish_part(&page);
     page.wait_for_control("Repair the service");
     assert_eq!(figures(), "4,504");
 
@@ -28,9 +45,10 @@ fn a_story_keeps_its_figures_through_exploring_and_a_reload() {
     page.click("Back to the story");
     assert_eq!((figures(), page.timeline_actions().len()), ("4,504".into(), 1));
 
-    page.emulate_media("prefers-reduced-motion", "no-preference");
-    page.click("Repair the service");
-    page.click("Repair it, with the breaker");
+    for part in ["Repair the service", "Go back, and repair it with the breaker"] {
+        page.click(part);
+        finish_part(&page);
+    }
     page.wait_for_control("Take the lesson…");
     assert!(page.has_control("Play") && page.has_control("Recovered…"));
     page.click("Explore");
@@ -63,7 +81,7 @@ fn tabbing_through_the_stage_keeps_the_main_button() {
     page.tab_to("Node 1…");
     page.press_key("Tab");
     page.press_key("Enter");
-    assert_eq!(page.timeline_actions(), ["crash n4"]);
+    assert_eq!(page.timeline_actions(), ["command c1 put x 1"]);
 }
 
 #[test]
@@ -101,13 +119,15 @@ fn a_small_projector_gives_most_of_its_height_to_the_picture() {
 
 #[test]
 fn the_main_button_does_not_change_under_a_resting_pointer() {
-    let page = Page::open("#/lab/raft?seed=1&at=7");
-    page.wait_for_control("Kill the leader");
+    let page = Page::open("#/lab/raft?seed=1&reads_percent=10&at=8");
+    page.wait_until("the main button", MAIN_BUTTON);
+    let label = page.text_of(".dock .break");
+    assert_ne!(label, "Kill n4, the leader");
     page.send_mouse_event("mouseMoved", page.centre_of(MAIN_BUTTON));
     page.eval("document.querySelector('.transport .play').click()");
     page.wait_until("a leader", "document.querySelector('.stage-picture .node.leader')");
     page.wait_until("an answer", "document.querySelector('.track .served').getAttribute('d')");
-    assert!(page.has_control("Kill the leader"));
+    assert_eq!(page.text_of(".dock .break"), label);
     page.send_mouse_event("mouseMoved", (1.0, 1.0));
     page.wait_for_control("Kill n4, the leader");
 }
@@ -130,7 +150,7 @@ fn a_choice_in_the_dock_replays_the_actions_under_that_choice() {
 
 #[test]
 fn a_picture_that_has_played_equals_one_that_is_drawn_at_once() {
-    const AT_REST: &str = "document.querySelector('[data-playing=false] [data-chip]') && !document.getAnimations().length";
+    const IS_STILL: &str = "document.querySelector('[data-playing=false] [data-chip]') && !document.getAnimations().length";
     const SHAPES: &str = "[...document.querySelectorAll('.parts-picture > g > g')]
         .map(it => [it.textContent, it.getBoundingClientRect().x, it.getBoundingClientRect().y])";
     let [played, direct] = [Page::open_with_motion, Page::open].map(|open| {
@@ -138,7 +158,8 @@ fn a_picture_that_has_played_equals_one_that_is_drawn_at_once() {
         let page = open("#/lab/shed?seed=1&at=1000");
         page.wait_until("the main button", MAIN_BUTTON);
         page.eval(&format!("{MAIN_BUTTON}.click()"));
-        page.wait_until("the result", AT_REST);
+        finish_part(&page);
+        page.wait_until("the result", IS_STILL);
         page.wait_for_next_frame();
         serde_json::from_value::<Vec<(String, f64, f64)>>(page.eval(SHAPES)).unwrap()
     });

@@ -1,4 +1,4 @@
-//! The table next to the ring, which shows the latest writes in each node's log, aligned by index.
+//! The latest writes in each node's log. Only programs written against a release use this table.
 
 use faultline_play_core::explain::words::cropped;
 use faultline_sim::panel::LogEntry;
@@ -67,7 +67,7 @@ fn is_write(entry: &LogEntry) -> bool {
 }
 
 /// Returns the index of a node's first listed entry, the entries, and the commit index.
-fn log_panel(node: &SceneNode) -> Option<(u64, &[LogEntry], u64)> {
+pub(super) fn log_panel(node: &SceneNode) -> Option<(u64, &[LogEntry], u64)> {
     node.panels.iter().find_map(|panel| match panel {
         Panel::Log { first, entries, committed, .. } => Some((*first, &entries[..], *committed)),
         _ => None,
@@ -82,7 +82,7 @@ fn log_entries(node: &SceneNode) -> impl Iterator<Item = (u64, &LogEntry, bool)>
 }
 
 /// Abbreviates an entry to what distinguishes it from its neighbours.
-fn abbreviate_entry(text: &str) -> String {
+pub(super) fn abbreviate_entry(text: &str) -> String {
     match text.split(' ').collect::<Vec<_>>()[..] {
         ["put", key, value] => cropped(&format!("{key}={value}"), 6),
         // The remaining patterns match configuration changes and the entries that the leader's jobs write, such as
