@@ -16,9 +16,9 @@ use crate::ring::{Detail, Point, Ring, Seat};
 /// On a stage narrower than this, the clients are at the bottom.
 const NARROW_STAGE_WIDTH: f64 = 560.0;
 
-/// The space between the clients and the ring, or the end of a wall.
-const CLIENT_GAP: f64 = 6.0;
-const WALL_GAP: f64 = 10.0;
+/// The space beside and above the clients, without and with a wall that ends there.
+const CLIENT_GAPS: (f64, f64) = (4.0, 6.0);
+const WALL_GAPS: (f64, f64) = (10.0, 10.0);
 
 /// From this width on, every stage has the logs beside the ring. They take a share of it, within limits.
 const WIDE_STAGE_WIDTH: f64 = 880.0;
@@ -150,13 +150,13 @@ impl Ring {
         let (below, beside) =
             (self.caption_rect(Side::Below, true), self.caption_rect(Side::Right, true));
         let wall = wall_share(&self.structure.partition_sides);
-        let gap = self.unit * if wall.is_some() { WALL_GAP } else { CLIENT_GAP };
+        let gaps = if wall.is_some() { WALL_GAPS } else { CLIENT_GAPS };
         let is_at_left = match wall {
             Some(_) => are_sides_stacked(room),
             None => room.width() >= NARROW_STAGE_WIDTH * self.unit || room.right < self.width,
         };
         if is_at_left {
-            let gutter = 2.0 * (below.right.max(own) + gap);
+            let gutter = 2.0 * (below.right.max(own) + gaps.0 * self.unit);
             let (high, reach) = (own + below.bottom.max(own), below.bottom.max(own));
             let pitch = (high + 36.0 * self.unit).min(room.height() / count);
             for (index, &id) in clients.iter().enumerate() {
@@ -186,7 +186,7 @@ impl Ring {
             };
             self.place_node(id, at, side);
         }
-        Rect { bottom: room.bottom - reach - own - gap, ..room }
+        Rect { bottom: room.bottom - reach - own - gaps.1 * self.unit, ..room }
     }
 
     fn place_peers(
