@@ -32,7 +32,8 @@ fn raft_cluster_recovers_after_the_user_kills_the_leader(page: &Page) {
     page.step_to_next_change();
     page.set_speed("8");
     page.click("Play");
-    page.wait_for_control("Recovered…");
+    // No client has sent a request yet, so the election harms nobody.
+    page.wait_for_control("Masked…");
     page.click("Pause");
     assert_ne!(leader_number(page), killed);
     page.restart(&killed);

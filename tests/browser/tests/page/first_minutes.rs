@@ -204,7 +204,7 @@ impl Student {
         let clock = "parseFloat(document.querySelector('[data-clock]').textContent)";
         let healed = self.page.eval(clock);
         let is_repaired =
-            format!("{clock} > {healed} + 0.3 && {}", has_text_js("is the leader (term 2)"));
+            format!("{clock} > {healed} + 0.3 && {}", has_text_js("all 5 logs are complete"));
         self.play_until("the repair", &is_repaired);
         self.open_tab("Events");
         self.fill_in("Find an event", "deletes");
