@@ -11,7 +11,7 @@ fn finish_part(page: &Page) {
         page.wait_for_next_frame();
         page.wait_until("the moment", AT_REST);
         let press_next =
-            format!("(it => it?.textContent === 'Next' && !it.click())({MAIN_BUTTON})");
+            format!("(it => it?.textContent.trim() === 'Next' && !it.click())({MAIN_BUTTON})");
         if page.eval(&press_next) == false {
             return;
         }
@@ -50,7 +50,10 @@ fn a_story_keeps_its_figures_through_exploring_and_a_reload() {
         finish_part(&page);
     }
     page.wait_for_control("Take the lesson…");
-    assert!(page.has_control("Play") && page.has_control("Recovered…"));
+    assert!(page.has_control("Play"));
+    page.click("Step");
+    page.click("Step");
+    page.wait_for_control("Recovered…");
     page.click("Explore");
     page.goto("#/lab/raft");
     page.click("Back to the story");

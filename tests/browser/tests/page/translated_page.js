@@ -110,7 +110,9 @@
       ".goals-row button",
     ];
     for (let presses = 0; presses < 100 && !find(".ending"); presses++) {
-      await look(controls.join());
+      // On a busy machine, the ending may appear only now.
+      await look([...controls, ".ending"].join());
+      if (find(".ending")) break;
       const control = find(controls.find(find));
       const startsRun = control.matches(".goals-row *");
       control.click();

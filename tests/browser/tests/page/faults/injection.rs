@@ -229,6 +229,10 @@ fn perform_all_by_tapping(page: &Page, input_method: &str, tap: impl Fn(&Page, &
     for case in ACTION_CASES {
         reopen_lab(page);
         for name in case.taps {
+            // On a phone, the story's button leaves no room for it in the dock.
+            if *name == "Split the network" && !page.has_control(name) {
+                tap(page, "Options");
+            }
             match *name {
                 "MESSAGE" => tap(page, &unobscured_control_name(page, "[data-hit]")),
                 "LINK" => tap(page, &unobscured_control_name(page, "[data-link^=c1]")),
