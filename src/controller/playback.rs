@@ -211,7 +211,7 @@ impl Controller {
         self.notifier.announce(tr!("Paused."));
     }
 
-    /// Pauses playback that would go on beyond the host's stop time.
+    /// Pauses playback that would continue beyond the host's stop time.
     pub(crate) fn pause_at_stop_time(&mut self) -> Option<Redraw> {
         let is_advancing = match &self.playback.driver {
             Driver::Paused => false,

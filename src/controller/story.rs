@@ -76,7 +76,7 @@ pub struct PartProgress {
     pub reached: usize,
     /// The number of all moments.
     pub total: usize,
-    /// How long the current moment stays, in milliseconds, if the story then goes on by itself.
+    /// How long the current moment stays, in milliseconds, if the story then continues by itself.
     pub hold_ms: Option<f64>,
 }
 
@@ -225,7 +225,7 @@ impl Controller {
         self.travel(stops, Purpose::Story, vec![moment]);
     }
 
-    /// Keeps the moment that the story has just reached for long enough to read it, and then goes on.
+    /// Keeps the moment that the story has just reached for long enough to read it, and then continues.
     pub(crate) fn hold_moment(&mut self) {
         let is_before_point = self.story_point() > Some(self.runs.clock());
         let Some(moment) = self.displays[0].moment() else { return };

@@ -76,7 +76,7 @@ fn leader_claims(
     [settled].into_iter().chain(outcome).collect()
 }
 
-/// Says why a leader can go on despite the present faults or, once all faults have ended, that the logs are repaired.
+/// Says why a leader can continue despite the present faults or, once all faults have ended, that the logs are repaired.
 fn outcome_claim(
     spec: &RaftSpec,
     world: &World<Node>,

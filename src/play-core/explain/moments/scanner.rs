@@ -30,7 +30,7 @@ pub(super) struct Scanner {
     since_action: SinceAction,
 }
 
-/// What has been told since the last action.
+/// The state of the walk since the last action.
 #[derive(Default)]
 struct SinceAction {
     time: Time,
