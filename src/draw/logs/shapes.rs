@@ -1,5 +1,6 @@
 //! Lays out the table of logs in an area.
 
+use std::mem::take;
 use std::ops::RangeInclusive;
 
 use faultline_picture::xywh;
@@ -36,9 +37,15 @@ pub enum Shape {
 }
 
 /// Returns the shapes of the logs in an area of this size. The gap in the log of a `named` server is emphasized.
-pub fn shapes(logs: &Logs, (width, height): (f64, f64), named: &[NodeId]) -> Vec<Shape> {
+pub fn shapes(logs: &Logs, size: (f64, f64), named: &[NodeId]) -> Vec<Shape> {
+    shapes_by_row(logs, size, named).concat()
+}
+
+/// Returns the [`shapes`] of the heading, of each server, and of the line at the first difference.
+pub fn shapes_by_row(logs: &Logs, (width, height): (f64, f64), named: &[NodeId]) -> Vec<Vec<Shape>> {
     let mut painter = Painter::new(logs, width, height);
     painter.draw_heading();
+    let mut rows = vec![take(&mut painter.shapes)];
 
     let mut top = painter.rows_top;
     for (row, state) in logs.table.rows.iter().zip(&logs.states) {
@@ -50,10 +57,12 @@ pub fn shapes(logs: &Logs, (width, height): (f64, f64), named: &[NodeId]) -> Vec
             painter.draw_discarded(row, top);
             top += painter.row_pitch;
         }
+        rows.push(take(&mut painter.shapes));
     }
 
     painter.draw_first_difference(top);
-    painter.shapes
+    rows.push(painter.shapes);
+    rows
 }
 
 /// Returns the index of a column, or the range of a fold.

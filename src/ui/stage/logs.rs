@@ -3,7 +3,7 @@
 use yew::prelude::{Html, Properties, component, html};
 
 use faultline_draw::Rect;
-use faultline_draw::logs::{Logs, Shape, describe_row, shapes};
+use faultline_draw::logs::{Logs, Shape, describe_row, shapes_by_row};
 use faultline_draw::stage::{Anchor, Paint};
 use faultline_sim::{NodeId, Scene, tr};
 
@@ -23,12 +23,23 @@ pub struct LogPictureProps {
 /// The replicated logs, by index and term.
 #[component]
 pub fn LogPicture(LogPictureProps { logs, area, unit, named }: &LogPictureProps) -> Html {
-    let shapes = shapes(logs, (area.width() / unit, area.height() / unit), named);
+    let rows = shapes_by_row(logs, (area.width() / unit, area.height() / unit), named);
     html! {
         <g class="logs" transform={format!("translate({} {}) scale({unit})", px(area.left), px(area.top))}>
-            { for shapes.into_iter().map(render_shape) }
+            { for rows.into_iter().map(|shapes| html! { <LogRow {shapes} /> }) }
         </g>
     }
+}
+
+#[derive(PartialEq, Properties)]
+struct LogRowProps {
+    shapes: Vec<Shape>,
+}
+
+/// One row. In a single list, a new entry would move the text of all later rows to other elements.
+#[component]
+fn LogRow(LogRowProps { shapes }: &LogRowProps) -> Html {
+    html! { <g>{ for shapes.iter().cloned().map(render_shape) }</g> }
 }
 
 fn render_shape(shape: Shape) -> Html {
