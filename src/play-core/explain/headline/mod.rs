@@ -70,6 +70,14 @@ impl CheckedHeadline {
         candidates(lab, Some(run), scene)
     }
 
+    /// Like [`of`](Self::of), but without any words, which take most of the time.
+    pub(crate) fn wordless(lab: &Lab, run: &dyn Run, scene: &Scene) -> CheckedHeadline {
+        let without_words = |entry: &Entry, _: &Claim| {
+            CheckedHeadline::new(entry.id, entry.priority, Sentence::plain(""), String::new())
+        };
+        most_important(&true_claims(lab, Some(run), scene, &without_words)).clone()
+    }
+
     /// Returns the claim without the service sentence that may follow it.
     pub fn claim(&self) -> &str {
         self.sentence.text.get(..self.claim_length).unwrap_or(&self.sentence.text)
@@ -201,16 +209,28 @@ fn most_important(candidates: &[CheckedHeadline]) -> &CheckedHeadline {
 }
 
 fn candidates(lab: &Lab, run: Option<&dyn Run>, scene: &Scene) -> Vec<CheckedHeadline> {
+    let mut all = true_claims(lab, run, scene, &|entry, claim| in_words(lab, scene, entry, claim));
+    let other_faults = crate::compat::other_faults(lab, scene);
+    all.iter_mut().for_each(|it| it.other_faults.clone_from(&other_faults));
+    all
+}
+
+fn true_claims(
+    lab: &Lab,
+    run: Option<&dyn Run>,
+    scene: &Scene,
+    say: &dyn Fn(&Entry, &Claim) -> CheckedHeadline,
+) -> Vec<CheckedHeadline> {
     let general = HeadlineFile::cached(GENERAL_HEADLINES);
     let entry_of = |claim: &Claim| general.entry(claim.id).expect("headlines.txt has it");
     let count = run.map_or_else(|| UserCount::from(&scene.service), Run::user_count);
     let service = general::service(scene, &count);
     let service = CheckedHeadline {
         is_service_sentence: true,
-        ..in_words(lab, scene, entry_of(&service), &service)
+        ..say(entry_of(&service), &service)
     };
     let completed = |entry: &Entry, claim: &Claim| {
-        let mut headline = in_words(lab, scene, entry, claim);
+        let mut headline = say(entry, claim);
         if service.priority > Priority::Calm && entry.harm != Some(Harm::Stated) {
             headline.sentence.text = join_sentences(&[headline.claim(), service.claim()]);
             headline.added.push(service.id);
@@ -230,8 +250,6 @@ fn candidates(lab: &Lab, run: Option<&dyn Run>, scene: &Scene) -> Vec<CheckedHea
         }
         None => all.extend(scene.stage.sayings.iter().map(|it| unchecked(lab, it))),
     }
-    let other_faults = crate::compat::other_faults(lab, scene);
-    all.iter_mut().for_each(|it| it.other_faults.clone_from(&other_faults));
     all
 }
 

@@ -164,7 +164,7 @@ impl Scanner {
         self.check_users(&scene, Some(time));
         self.finish(Some(time));
 
-        let headline = CheckedHeadline::of(self.copy.lab(), &*before, &scene).id;
+        let headline = CheckedHeadline::wordless(self.copy.lab(), &*before, &scene).id;
         let addressee = match inputs {
             [Recorded { input: Input::Restart(node) | Input::Command(node, _), .. }] => Some(*node),
             _ => None,
@@ -215,13 +215,14 @@ impl Scanner {
 
     /// Tells a claim of the lab when it first holds, unless a decision has just brought it about.
     fn check_claim(&mut self, scene: &Scene, has_decision: bool) {
-        let headline = CheckedHeadline::of(self.copy.lab(), self.copy.run(), scene);
+        let headline = CheckedHeadline::wordless(self.copy.lab(), self.copy.run(), scene);
         let previous = std::mem::replace(&mut self.since_action.headline, headline.id);
 
         let is_new = previous != headline.id
             && headline.is_labs_own()
             && self.since_action.ids.insert(headline.id);
         if is_new && !has_decision {
+            let headline = CheckedHeadline::of(self.copy.lab(), self.copy.run(), scene);
             self.add(News::new(scene.time, Source::Claim, headline));
         }
     }
