@@ -244,7 +244,7 @@ fn a_core_story_has_an_opening_units_and_short_parts() {
             let point = progress.advance(&mut session).unwrap();
             let moments = progress.moments(&session, &mut Moments::default());
             println!("{lab}: {}\n{}", step.label, listed(&moments));
-            if !(1..=15).contains(&moments.len()) {
+            if !(1..=11).contains(&moments.len()) {
                 long_parts.push((lab, step.label, moments.len()));
             }
 

@@ -4,11 +4,11 @@
 //! therefore determines the whole story.
 
 use faultline_kit::Setup;
-use faultline_sim::Time;
 use faultline_sim::stage::SuggestedAction;
+use faultline_sim::{Input, Time};
 
 use super::{Figure, Story, StoryStep};
-use crate::explain::moments::{Moment, Moments, Source};
+use crate::explain::moments::{Moment, Moments, Source, Topic};
 use crate::script::change_setup;
 use crate::{Recorded, Session};
 
@@ -126,9 +126,12 @@ impl StoryProgress {
         let Some(point) = self.point(session) else { return Vec::new() };
         let pressed = self.points[self.current].inputs.last().map_or(point, |it| it.time);
 
+        let known = self.known_topics(session, moments);
         let is_told = |it: &&Moment| {
+            let is_known = it.topics.iter().all(|topic| known.contains(topic));
             (pressed..point).contains(&it.time)
                 && !matches!(it.source, Source::Trace | Source::Outcome)
+                && !is_known
         };
         let mut told: Vec<Moment> =
             moments.up_to(session, point).iter().filter(is_told).cloned().collect();
@@ -136,6 +139,22 @@ impl StoryProgress {
         let claims = &self.story.steps[self.current - 1].point;
         told.pop_if(|it| it.source == Source::Claim && claims.contains(&it.headline.id));
         told
+    }
+
+    /// A press that only changes settings lets the trouble go on. Returns the decisions that the story has told of it.
+    fn known_topics(&self, session: &Session, moments: &mut Moments) -> Vec<Topic> {
+        let inputs = &self.points[self.current].inputs;
+        let mut presses = inputs.chunk_by(|one, next| one.time == next.time).rev();
+        let (Some(press), Some(previous)) = (presses.next(), presses.next()) else {
+            return Vec::new();
+        };
+        if !press.iter().all(|it| matches!(it.input, Input::Set(..))) {
+            return Vec::new();
+        }
+
+        let earlier = moments.up_to(session, Time(press[0].time.0 - 1));
+        let told = earlier.iter().filter(|it| it.time >= previous[0].time);
+        told.flat_map(|it| it.topics.clone()).filter(|it| it.source == Source::Decision).collect()
     }
 
     /// Returns what the story's button does now, or `None` if the session has left the story.

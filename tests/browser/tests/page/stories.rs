@@ -50,10 +50,7 @@ fn a_story_keeps_its_figures_through_exploring_and_a_reload() {
         finish_part(&page);
     }
     page.wait_for_control("Take the lesson…");
-    assert!(page.has_control("Play"));
-    page.click("Step");
-    page.click("Step");
-    page.wait_for_control("Recovered…");
+    assert!(page.has_control("Play") && page.has_control("Recovered…"));
     page.click("Explore");
     page.goto("#/lab/raft");
     page.click("Back to the story");
