@@ -256,6 +256,33 @@ fn a_core_story_has_an_opening_units_and_short_parts() {
     assert_eq!(long_parts, []);
 }
 
+/// Returns the ids of the moments in one part of a lab's story.
+fn ids_of_part(lab: &str, label: &str) -> Vec<&'static str> {
+    let mut session = Story::opening(labs::find(lab).unwrap(), 1).unwrap();
+    let story = Story::of(&session);
+    let mut progress = StoryProgress::begin(story.clone(), &session).unwrap();
+    for step in &story.steps {
+        let point = progress.advance(&mut session).unwrap();
+        if step.label == label {
+            let moments = progress.moments(&session, &mut Moments::default());
+            return moments.iter().map(|it| it.headline.id).collect();
+        }
+        session.play_through(point);
+        progress.follow(&session);
+    }
+    panic!("{lab} has no press “{label}”");
+}
+
+#[test]
+fn a_change_of_settings_tells_only_what_is_new() {
+    assert_eq!(ids_of_part("retry", "Give retries a budget")[..2], ["action", "give_up_budget"]);
+    // The previous part told the same rule, of another node.
+    assert_eq!(
+        ids_of_part("detectors", "Make every detector faster"),
+        ["action", "suspect", "trust_again"]
+    );
+}
+
 #[test]
 fn a_lab_without_sentences_keeps_its_trace() {
     let session = open("lab swim; 1s crash n1; 5s stop");

@@ -225,10 +225,8 @@ fn true_claims(
     let entry_of = |claim: &Claim| general.entry(claim.id).expect("headlines.txt has it");
     let count = run.map_or_else(|| UserCount::from(&scene.service), Run::user_count);
     let service = general::service(scene, &count);
-    let service = CheckedHeadline {
-        is_service_sentence: true,
-        ..say(entry_of(&service), &service)
-    };
+    let service =
+        CheckedHeadline { is_service_sentence: true, ..say(entry_of(&service), &service) };
     let completed = |entry: &Entry, claim: &Claim| {
         let mut headline = say(entry, claim);
         if service.priority > Priority::Calm && entry.harm != Some(Harm::Stated) {

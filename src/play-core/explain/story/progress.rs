@@ -8,7 +8,7 @@ use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Input, Time};
 
 use super::{Figure, Story, StoryStep};
-use crate::explain::moments::{Moment, Moments, Source, Topic};
+use crate::explain::moments::{Moment, Moments, Source};
 use crate::script::change_setup;
 use crate::{Recorded, Session};
 
@@ -126,12 +126,18 @@ impl StoryProgress {
         let Some(point) = self.point(session) else { return Vec::new() };
         let pressed = self.points[self.current].inputs.last().map_or(point, |it| it.time);
 
-        let known = self.known_topics(session, moments);
+        let known = self.known_moments(session, moments);
+        let is_known = |moment: &Moment| {
+            let has_topic = |topic| known.iter().any(|it| it.topics.contains(topic));
+            let has_node = |node| known.iter().any(|it| it.headline.nodes().contains(node));
+            moment.source == Source::Decision
+                && moment.topics.iter().all(has_topic)
+                && moment.headline.nodes().iter().all(has_node)
+        };
         let is_told = |it: &&Moment| {
-            let is_known = it.topics.iter().all(|topic| known.contains(topic));
             (pressed..point).contains(&it.time)
                 && !matches!(it.source, Source::Trace | Source::Outcome)
-                && !is_known
+                && !is_known(it)
         };
         let mut told: Vec<Moment> =
             moments.up_to(session, point).iter().filter(is_told).cloned().collect();
@@ -141,8 +147,8 @@ impl StoryProgress {
         told
     }
 
-    /// A press that only changes settings lets the trouble go on. Returns the decisions that the story has told of it.
-    fn known_topics(&self, session: &Session, moments: &mut Moments) -> Vec<Topic> {
+    /// A press that only changes settings lets the trouble go on. Returns what the story has told of it.
+    fn known_moments(&self, session: &Session, moments: &mut Moments) -> Vec<Moment> {
         let inputs = &self.points[self.current].inputs;
         let mut presses = inputs.chunk_by(|one, next| one.time == next.time).rev();
         let (Some(press), Some(previous)) = (presses.next(), presses.next()) else {
@@ -153,8 +159,7 @@ impl StoryProgress {
         }
 
         let earlier = moments.up_to(session, Time(press[0].time.0 - 1));
-        let told = earlier.iter().filter(|it| it.time >= previous[0].time);
-        told.flat_map(|it| it.topics.clone()).filter(|it| it.source == Source::Decision).collect()
+        earlier.iter().filter(|it| it.time >= previous[0].time).cloned().collect()
     }
 
     /// Returns what the story's button does now, or `None` if the session has left the story.
