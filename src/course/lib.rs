@@ -6,6 +6,7 @@
 //! | [`outage`] | on-call exercises |
 //! | `practice` | the generated rounds of *Be the node* |
 //! | [`course`] | the order of the labs, the plan of a term and a learner's progress |
+//! | `store` | a learner's stored work, shared by tabs and kept apart by name |
 //! | [`messages`] | the texts of lessons and outages, for translators |
 //! | [`package`] | packages for learning management systems |
 //! | [`block`], [`figure`], [`prose`] | the code blocks of course pages, their figures and the text that refers to them |
@@ -26,3 +27,5 @@ pub mod package;
 pub mod practice;
 pub mod prose;
 mod shuffle;
+#[doc(hidden)]
+pub mod store;

@@ -15,4 +15,5 @@ mod progress;
 mod properties;
 mod reasons;
 mod regrading;
+mod store;
 mod submit;

@@ -1,0 +1,176 @@
+//! The keys of stored work. They are part of the released format, as are the values under them.
+
+use std::hash::Hasher;
+
+use faultline_sim::Digest;
+
+/// The beginnings of the keys that are not about one task.
+const NOTES: [&str; 4] = ["done-", "mastered-", "practice-", "last setup "];
+const TEXTS: [&str; 2] = ["draft ", "last text "];
+const VERSIONS: &str = "versions of ";
+
+/// Names one stored value on a desk.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Key {
+    name: String,
+    kind: Kind,
+}
+
+/// Decides what happens when two tabs have changed a value.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Kind {
+    /// A mark or a position. The later one counts.
+    Note,
+    /// An unfinished submission. The first answers stand.
+    Answers,
+    /// Something that was typed. Both texts are kept.
+    Text,
+    /// The other versions of a text.
+    Versions,
+}
+
+/// How a task was opened. Each way has its own answers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Assignment {
+    /// The task needs no name.
+    Free,
+    /// It needs a name.
+    Homework,
+    /// Its seed comes from the name.
+    Seeded,
+}
+
+impl Assignment {
+    const ALL: [Assignment; 3] = [Assignment::Free, Assignment::Homework, Assignment::Seeded];
+
+    fn suffix(self) -> &'static str {
+        match self {
+            Assignment::Free => "-work",
+            Assignment::Homework => "-homework",
+            Assignment::Seeded => "-named",
+        }
+    }
+}
+
+impl Key {
+    /// The path that the learner follows.
+    pub fn path() -> Key {
+        Key::new(Kind::Note, "path".into())
+    }
+
+    /// The item on which the learner worked last.
+    pub fn latest() -> Key {
+        Key::new(Kind::Note, "latest".into())
+    }
+
+    /// The mark of a finished item.
+    pub fn done(item: &str) -> Key {
+        Key::new(Kind::Note, format!("done-{item}"))
+    }
+
+    /// The mark of a mastered item.
+    pub fn mastered(item: &str) -> Key {
+        Key::new(Kind::Note, format!("mastered-{item}"))
+    }
+
+    /// Whether the learner avoided a mistake in the last round that asked about it.
+    pub fn practice(lab: &str, mistake: &str) -> Key {
+        Key::new(Kind::Note, format!("practice-{lab}-{mistake}"))
+    }
+
+    /// The name that a frame's last submission had.
+    pub fn submitted_name() -> Key {
+        Key::new(Kind::Note, "name".into())
+    }
+
+    /// The learner's answers and actions in a task.
+    pub fn answers(task: &str, assignment: Assignment) -> Key {
+        Key::new(Kind::Answers, format!("lesson-{task}{}", assignment.suffix()))
+    }
+
+    /// The place at which a task resumes.
+    pub fn position(task: &str, assignment: Assignment) -> Key {
+        if assignment == Assignment::Free {
+            Key::new(Kind::Note, format!("lesson-{task}"))
+        } else {
+            Key::new(Kind::Note, format!("lesson-{task}{}-step", assignment.suffix()))
+        }
+    }
+
+    /// The program or design that last ran on a card. An assigned task has its own, under the learner's name.
+    pub fn program(task: &str, learner: Option<&str>, card: usize) -> Key {
+        let learner = learner.map(|name| format!("@{}", name.to_lowercase())).unwrap_or_default();
+        Key::new(Kind::Text, format!("lesson-{task}{learner}-program-{card}"))
+    }
+
+    /// The edits of the text `base`. `subject` is the id of its lab, or another word for its kind.
+    pub fn draft(subject: &str, base: &str) -> Key {
+        Key::new(Kind::Text, format!("draft {subject} {}", checksum(base)))
+    }
+
+    /// The program or design that last ran in a lab, in place of the text `initial`.
+    pub fn last_text(lab: &str, initial: &str) -> Key {
+        Key::new(Kind::Text, format!("last text {lab} {}", checksum(initial)))
+    }
+
+    /// The settings with which a lab's last text ran.
+    pub fn last_setup(lab: &str) -> Key {
+        Key::new(Kind::Note, format!("last setup {lab}"))
+    }
+
+    fn new(kind: Kind, name: String) -> Key {
+        Key { name, kind }
+    }
+
+    /// Recognizes a key of work. The browser's storage also has preferences, and the keys of other applications.
+    pub(super) fn parse(name: &str) -> Option<Key> {
+        let starts_with_any = |prefixes: &[&str]| prefixes.iter().any(|it| name.starts_with(it));
+        let kind = if let Some(text) = name.strip_prefix(VERSIONS) {
+            is_text(text).then_some(Kind::Versions)?
+        } else if is_text(name) {
+            Kind::Text
+        } else if name.starts_with("lesson-") {
+            let is_answers = Assignment::ALL.iter().any(|it| name.ends_with(it.suffix()));
+            if is_answers { Kind::Answers } else { Kind::Note }
+        } else if starts_with_any(&NOTES) || ["path", "latest"].contains(&name) {
+            Kind::Note
+        } else {
+            return None;
+        };
+        Some(Key::new(kind, name.into()))
+    }
+
+    pub(super) fn name(&self) -> &str {
+        &self.name
+    }
+
+    pub(super) fn kind(&self) -> Kind {
+        self.kind
+    }
+
+    pub(super) fn versions(&self) -> Key {
+        Key::new(Kind::Versions, format!("{VERSIONS}{}", self.name))
+    }
+
+    pub(super) fn text_of_versions(&self) -> Key {
+        Key::new(Kind::Text, self.name[VERSIONS.len()..].into())
+    }
+}
+
+fn is_text(name: &str) -> bool {
+    TEXTS.iter().any(|it| name.starts_with(it)) || before_program(name).is_some()
+}
+
+/// Returns the part of a program's key that names the task and the learner.
+pub(super) fn before_program(name: &str) -> Option<&str> {
+    let (task, card) = name.strip_prefix("lesson-")?.rsplit_once("-program-")?;
+    // The checksum that ends the id of a teacher's lesson may consist of eight digits.
+    card.parse::<u16>().ok().filter(|_| card.len() < 8).map(|_| task)
+}
+
+/// Returns a checksum that ignores trailing white space.
+pub(super) fn checksum(text: &str) -> String {
+    let mut digest = Digest::default();
+    digest.write(text.trim_end().as_bytes());
+    digest.text()
+}

@@ -1,0 +1,198 @@
+//! The one place that stores a learner's work. Several tabs, and several learners, may share its [`Storage`].
+//!
+//! | module | job |
+//! |---|---|
+//! | `key` | names each thing that is stored |
+//! | `learners` | gives each name a [`Desk`] of its own |
+//! | `answers` | merges two tabs' answers |
+//! | `memory` | holds what the storage has refused |
+//! | `released` | moves what earlier releases stored |
+//! | `transfer` | writes a desk as text, and reads it on another computer |
+//!
+//! A tab changes work through the [`Entry`] with which it read that work. If the stored value has changed since, the
+//! first answers stand, and the other text is kept as a version.
+
+mod answers;
+mod key;
+mod learners;
+mod memory;
+mod released;
+mod transfer;
+
+pub use key::{Assignment, Key};
+pub use learners::Desk;
+pub use memory::Storage;
+pub use transfer::Transfer;
+
+use key::Kind;
+use memory::Memory;
+
+/// Separates the versions of a text.
+const VERSION_SEPARATOR: &str = "\u{1e}";
+
+/// One tab's access to the stored work.
+pub struct Store {
+    memory: Memory,
+}
+
+/// A piece of work, as one tab last read or wrote it.
+#[derive(Clone, Debug)]
+pub struct Entry {
+    desk: Desk,
+    key: Key,
+    known: Option<String>,
+}
+
+impl Entry {
+    /// Returns an entry for a page that got its value from elsewhere, such as a link.
+    pub fn assumed(desk: Desk, key: Key, value: Option<&str>) -> Entry {
+        Entry { desk, key, known: value.map(String::from) }
+    }
+
+    /// Returns the value, if there is one.
+    pub fn value(&self) -> Option<&str> {
+        self.known.as_deref()
+    }
+
+    /// Returns the key.
+    pub fn key(&self) -> &Key {
+        &self.key
+    }
+}
+
+impl Store {
+    /// Opens a browser's storage, and moves any work of an earlier release to its learner's desk.
+    pub fn open(storage: Box<dyn Storage>) -> Store {
+        let mut store = Store::for_one_learner(storage);
+        store.move_released_work();
+        store
+    }
+
+    /// Opens a storage that has only the first desk, such as the state of a frame.
+    pub fn for_one_learner(storage: Box<dyn Storage>) -> Store {
+        Store { memory: Memory::new(storage) }
+    }
+
+    /// Returns whether new work would outlast the page.
+    pub fn can_store(&mut self) -> bool {
+        self.memory.has_room()
+    }
+
+    /// Returns whether any work exists only in this tab.
+    pub fn has_unsaved_work(&self) -> bool {
+        self.memory.has_unsaved()
+    }
+
+    /// Returns a stored value.
+    pub fn get(&self, desk: Desk, key: &Key) -> Option<String> {
+        self.memory.get(&desk.place(key))
+    }
+
+    /// Stores a mark or a position, of which the latest counts. Returns false if the storage has refused it.
+    pub fn note(&mut self, desk: Desk, key: &Key, value: &str) -> bool {
+        debug_assert_eq!(key.kind(), Kind::Note);
+        self.memory.set(&desk.place(key), value)
+    }
+
+    /// Reads answers or a text, in order to change them.
+    pub fn read(&self, desk: Desk, key: Key) -> Entry {
+        Entry { desk, known: self.get(desk, &key), key }
+    }
+
+    /// Returns whether another tab has changed the entry's work or the browser's learner.
+    pub fn is_outdated(&self, entry: &Entry) -> bool {
+        let stored = self.get(entry.desk, &entry.key);
+        let is_same = if entry.key.kind() == Kind::Answers {
+            answers::are_same(stored.as_deref(), entry.value())
+        } else {
+            stored == entry.known
+        };
+        !is_same || entry.desk != self.desk()
+    }
+
+    /// Stores answers or a text. Returns false if the storage has refused them.
+    pub fn write(&mut self, entry: &mut Entry, value: &str) -> bool {
+        let unread = self.get(entry.desk, &entry.key).filter(|it| Some(&**it) != entry.value());
+        let merged = match (unread, entry.key.kind()) {
+            (Some(stored), Kind::Answers) => answers::merge(entry.value(), &stored, value),
+            (Some(stored), _) if stored != value => {
+                self.keep_version(entry.desk, &entry.key, &stored);
+                value.into()
+            }
+            _ => value.into(),
+        };
+
+        entry.known = Some(value.into());
+        self.memory.set(&entry.desk.place(&entry.key), &merged)
+    }
+
+    /// Removes a text, unless another tab has changed it.
+    pub fn clear(&mut self, entry: &mut Entry) {
+        if self.get(entry.desk, &entry.key) == entry.known.take() {
+            self.memory.remove(&entry.desk.place(&entry.key));
+        }
+    }
+
+    /// Deletes work, unless its desk has a name.
+    pub fn start_over(&mut self, desk: Desk, keys: &[Key]) {
+        if self.name_of(desk).is_some() {
+            return;
+        }
+        for key in keys {
+            self.memory.remove(&desk.place(key));
+            self.memory.remove(&desk.place(&key.versions()));
+        }
+    }
+
+    /// Returns the texts that the text under this key has replaced without being made from them, oldest first.
+    pub fn versions(&self, desk: Desk, key: &Key) -> Vec<String> {
+        let list = self.get(desk, &key.versions()).unwrap_or_default();
+        list.split_terminator(VERSION_SEPARATOR).map(String::from).collect()
+    }
+
+    /// Adds a text to the [versions](Store::versions) of a key.
+    pub fn keep_version(&mut self, desk: Desk, key: &Key, text: &str) {
+        let mut versions = self.versions(desk, key);
+        let text = text.replace(VERSION_SEPARATOR, "");
+        if !text.trim().is_empty() && !versions.contains(&text) {
+            versions.push(text);
+            self.memory.set(&desk.place(&key.versions()), &versions.join(VERSION_SEPARATOR));
+        }
+    }
+
+    /// Removes a text from the [versions](Store::versions) of a key.
+    pub fn discard_version(&mut self, desk: Desk, key: &Key, text: &str) {
+        let mut versions = self.versions(desk, key);
+        versions.retain(|it| it != text);
+
+        let place = desk.place(&key.versions());
+        if versions.is_empty() {
+            self.memory.remove(&place);
+        } else {
+            self.memory.set(&place, &versions.join(VERSION_SEPARATOR));
+        }
+    }
+
+    /// Adds work from elsewhere to a desk, and loses nothing that the desk has. Returns false if the storage is full.
+    pub fn add(&mut self, desk: Desk, key: &Key, value: &str) -> bool {
+        match key.kind() {
+            Kind::Note => self.get(desk, key).is_some() || self.note(desk, key, value),
+            Kind::Answers | Kind::Text => {
+                self.write(&mut Entry::assumed(desk, key.clone(), None), value)
+            }
+            Kind::Versions => {
+                for text in value.split(VERSION_SEPARATOR) {
+                    self.keep_version(desk, &key.text_of_versions(), text);
+                }
+                !self.has_unsaved_work()
+            }
+        }
+    }
+
+    /// Returns everything on a desk.
+    fn contents(&self, desk: Desk) -> Vec<(Key, String)> {
+        let places = self.memory.places();
+        let keys = places.iter().filter_map(|place| desk.key_at(place));
+        keys.filter_map(|key| self.get(desk, &key).map(|value| (key, value))).collect()
+    }
+}

@@ -1,0 +1,118 @@
+//! Moves what releases up to 0.4.0 stored. They kept a name for each task, and several formats of drafts.
+//!
+//! If all their work has one name, that name gets the first desk, with everything on it. Otherwise each name gets its
+//! own work, and a copy of the marks and texts that all could see.
+
+use super::key::{Kind, before_program};
+use super::learners::LEARNERS;
+use super::{Desk, Key, Store, answers};
+
+/// A value that is in the wrong place, or may be.
+struct Move {
+    from: String,
+    /// The learner's name, which is in lower case unless it comes from answers. It is empty for work without one.
+    name: String,
+    key: Key,
+    value: String,
+}
+
+impl Store {
+    pub(super) fn move_released_work(&mut self) {
+        let places = self.memory.places();
+        let drafts: Vec<Move> = places.iter().filter_map(|it| self.old_draft(it)).collect();
+        for draft in drafts {
+            self.carry_out(&draft, Desk(0));
+        }
+
+        let mut moves: Vec<Move> = places.iter().filter_map(|it| self.named_work(it)).collect();
+        // Answers have the name's spelling. An open task's keys must be free before other work arrives there.
+        moves.sort_by_key(|it| (it.from.contains('@'), it.key.kind() != Kind::Answers));
+
+        let is_first_time = self.memory.get(LEARNERS).is_none();
+        let mut learners = self.learners();
+        let mut spellings: Vec<&Move> = moves.iter().collect();
+        spellings.sort_by_key(|it| it.key.kind() != Kind::Answers);
+        for Move { name, .. } in spellings {
+            learners.find_or_add(name);
+        }
+        if is_first_time {
+            if let Some(name) = self.get(Desk(0), &Key::submitted_name()) {
+                learners.find_or_add(&name);
+            }
+            if learners.names.len() == 2 {
+                learners.names.remove(0);
+            }
+        }
+        self.set_learners(&learners);
+
+        for work in &moves {
+            self.carry_out(work, learners.find_or_add(&work.name));
+        }
+        if is_first_time {
+            self.share_nameless_work(learners.names.len());
+        }
+    }
+
+    fn carry_out(&mut self, Move { from, key, value, .. }: &Move, desk: Desk) {
+        if *from != desk.place(key) && self.add(desk, key, value) {
+            self.memory.remove(from);
+        }
+    }
+
+    fn share_nameless_work(&mut self, desk_count: usize) {
+        let is_shared = |key: &Key| {
+            let is_mark = ["done-", "mastered-"].iter().any(|it| key.name().starts_with(it));
+            is_mark || key.kind() == Kind::Text && !key.name().contains('@')
+        };
+        for desk in (1..desk_count).map(Desk) {
+            for (key, value) in self.contents(Desk(0)) {
+                if is_shared(&key) && self.get(desk, &key).is_none() {
+                    self.add(desk, &key, &value);
+                }
+            }
+        }
+    }
+
+    /// Recognizes `design draft`, whose value begins with its base, and `program LAB …`, whose first line is a checksum.
+    fn old_draft(&self, place: &str) -> Option<Move> {
+        let lab = place.strip_prefix("program ").and_then(|rest| rest.split(' ').next());
+        if lab != Some("workbench") && place != "design draft" {
+            return None;
+        }
+
+        let stored = self.memory.get(place)?;
+        let (key, draft) = if let Some(lab) = lab {
+            let (checksum, draft) = stored.split_once('\n')?;
+            (Key::parse(&format!("draft {lab} {checksum}"))?, draft)
+        } else {
+            let (base, draft) = stored.split_once('\0')?;
+            (Key::draft("system", base), draft)
+        };
+        Some(Move { from: place.into(), name: String::new(), key, value: draft.into() })
+    }
+
+    /// Recognizes the keys of the open learner, whose name is in the answers, and those with `@` and a name.
+    fn named_work(&self, place: &str) -> Option<Move> {
+        let (head, suffix) = place.split_once('@').unzip();
+        let head = head.unwrap_or(place);
+        let answers_place = head.strip_suffix("-step").unwrap_or(head);
+        let is_assigned = head.starts_with("lesson-")
+            && (answers_place.ends_with("-named") || answers_place.ends_with("-homework"));
+
+        let (key, name) = if is_assigned {
+            let suffix = suffix.map(|name| format!("@{name}")).unwrap_or_default();
+            let saved = self.memory.get(&format!("{answers_place}{suffix}"))?;
+            (head, answers::name(&saved)?.to_string())
+        } else if head.starts_with("draft ") {
+            (head, suffix?.into())
+        } else {
+            (place, before_program(place)?.split_once('@')?.1.into())
+        };
+        Some(Move {
+            from: place.into(),
+            name,
+            key: Key::parse(key)?,
+            value: self.memory.get(place)?,
+        })
+    }
+}

@@ -1,0 +1,113 @@
+//! Writes a learner's desk as text, and reads it on another computer.
+//!
+//! ```text
+//! [work: 1.q1YqzkgsSlWyUsrNT0lVslJKzs9LV6oFAA]
+//! ```
+//!
+//! Only the lines in brackets are read. Together they are one [`SavedState`], with each key, the learner's name
+//! and a checksum.
+
+use faultline_play_core::script::{TEXT_MAX, TEXT_MAX_LABEL};
+use faultline_sim::tr;
+
+use super::key::checksum;
+use super::{Key, Store};
+use crate::lesson::SavedState;
+
+/// Email clients do not wrap lines of this length.
+const LINE_LENGTH: usize = 60;
+
+/// The key of the checksum. The compression has none, and may not notice a missing line.
+const CHECKSUM: &str = "checksum";
+
+/// The contents of a desk, on their way to another browser.
+#[derive(Debug)]
+pub struct Transfer {
+    name: Option<String>,
+    contents: Vec<(Key, String)>,
+}
+
+impl Transfer {
+    /// Returns the text, or an error if no browser could read it.
+    pub fn write(&self) -> Result<String, String> {
+        let mut state = SavedState::default();
+        for (key, value) in &self.contents {
+            state.0.insert(key.name().into(), value.clone());
+        }
+        state.0.extend(self.name.clone().map(|name| (Key::submitted_name().name().into(), name)));
+
+        state.0.insert(CHECKSUM.into(), checksum_of(&state));
+
+        let size: usize = state.0.iter().map(|(key, value)| key.len() + value.len() + 2).sum();
+        if size > TEXT_MAX {
+            return Err(too_large());
+        }
+
+        // Editors turn `-` and `_` into dashes and italics.
+        let packed = state.encode().replace('-', "+").replace('_', "/");
+        let line = |bytes| format!("[work: {}]\n", String::from_utf8_lossy(bytes));
+        Ok(packed.as_bytes().chunks(LINE_LENGTH).map(line).collect())
+    }
+
+    /// Finds the work in a text, which may have been quoted or wrapped. Returns `None` if it has none.
+    pub fn read(text: &str) -> Result<Option<Transfer>, String> {
+        if text.len() > 2 * TEXT_MAX {
+            return Err(too_large());
+        }
+
+        let mut packed = String::new();
+        for field in text.split('[').skip(1) {
+            let field = field.split(']').next().unwrap_or_default().trim_start();
+            if let Some((word, data)) = field.split_once(':')
+                && word.eq_ignore_ascii_case("work")
+            {
+                packed.extend(
+                    data.chars().filter(|it| it.is_ascii_alphanumeric() || "+/.".contains(*it)),
+                );
+            }
+        }
+        if packed.is_empty() {
+            return Ok(None);
+        }
+
+        let state = SavedState::decode(&packed.replace('+', "-").replace('/', "_"));
+        let state = state.filter(|it| it.0.get(CHECKSUM) == Some(&checksum_of(it)));
+        let SavedState(mut values) = state.ok_or_else(|| {
+            tr!("the lines that begin with “[work” are incomplete: copy the whole text again")
+        })?;
+        let name = values.remove(Key::submitted_name().name());
+        let contents =
+            values.into_iter().filter_map(|(key, value)| Some((Key::parse(&key)?, value)));
+        Ok(Some(Transfer { name, contents: contents.collect() }))
+    }
+}
+
+fn checksum_of(SavedState(values): &SavedState) -> String {
+    let values = values.iter().filter(|(key, _)| *key != CHECKSUM);
+    let text: String = values.flat_map(|(key, value)| [key.as_str(), value]).collect();
+    // A saved state drops these characters.
+    checksum(&text.replace('\0', ""))
+}
+
+fn too_large() -> String {
+    tr!("the work is too large to move: the limit is {limit}", limit = TEXT_MAX_LABEL)
+}
+
+impl Store {
+    /// Returns the current learner's work.
+    pub fn export(&self) -> Transfer {
+        Transfer { name: self.name(), contents: self.contents(self.desk()) }
+    }
+
+    /// Changes to the work's name, if it has one, and adds the work. Returns false if the storage has refused any.
+    pub fn import(&mut self, work: &Transfer) -> bool {
+        let desk = match &work.name {
+            Some(name) => self.set_name(name),
+            None => self.desk(),
+        };
+        for (key, value) in &work.contents {
+            self.add(desk, key, value);
+        }
+        !self.has_unsaved_work()
+    }
+}
