@@ -118,11 +118,11 @@ async function watch(callback) {
 
 /**
  * Offers the offline copy to `src/ui/home/offline.rs`, and returns the function to call once the program has started.
- * Only the complete site, which has a manifest, can be kept. A frame keeps nothing.
+ * Only the complete site can be kept, unless `faultline serve` has removed the mark. A frame keeps nothing.
  * @param {string} folder The URL of the program's folder.
  */
 export function prepareOfflineCopy(folder) {
-  if (!document.querySelector("link[rel=manifest]")) return;
+  if (!document.querySelector("link[data-keeps-copy]")) return;
   if (self !== top || route().isEmbedded || !("serviceWorker" in navigator)) return;
   const { href, pathname } = new URL(".", location.href);
   [site, program, cacheName] = [href, folder, `faultline ${pathname}`];

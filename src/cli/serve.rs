@@ -27,7 +27,7 @@ pub(super) fn serve(page: Files, args: &ServeArgs, out: &mut impl Write) -> io::
         eprintln!("{NO_PAGE_MESSAGE}");
         return Ok(ExitStatus::InvalidInput);
     }
-    if let Err(error) = open(Site::Files(page), args, out) {
+    if let Err(error) = open(Site::Files(faultline_server::without_offline_copy(page)), args, out) {
         eprintln!("{error}");
         return Ok(ExitStatus::InvalidInput);
     }

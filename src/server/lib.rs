@@ -45,6 +45,20 @@ pub enum Site {
     Files(Files),
 }
 
+/// Returns a site that keeps no offline copy, because its service worker would outlast the server on this port.
+#[doc(hidden)]
+pub fn without_offline_copy(files: Files) -> Files {
+    let replace = |&(name, body): &(&'static str, &'static [u8])| match name {
+        "sw.js" => (name, include_bytes!("remove_worker.js").as_slice()),
+        INDEX_FILE => {
+            let page = String::from_utf8_lossy(body).replace(" data-keeps-copy", "");
+            (name, page.leak().as_bytes())
+        }
+        _ => (name, body),
+    };
+    files.iter().map(replace).collect::<Vec<_>>().leak()
+}
+
 /// A running server. It serves until the process exits.
 ///
 /// Each connection gets its own thread and one response. There is no thread pool, because idle connections that a

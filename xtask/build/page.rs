@@ -124,8 +124,8 @@ pub fn assemble(
     fs::write(unnamed.join(FRAME_SCRIPT), esbuild::bundle_module("assets/frame/main.js")?)?;
     fs::write(folder.join("embed.js"), esbuild::bundle_module("assets/embed/main.js")?)?;
     fs::write(unnamed.join(JOB_WORKER_SCRIPT), read_asset(JOB_WORKER_SCRIPT)?)?;
-    // The development page registers no worker, but this file replaces one that a release left in the browser.
-    fs::write(folder.join(SERVICE_WORKER_SCRIPT), read_asset(SERVICE_WORKER_SCRIPT)?)?;
+    // The development page registers no worker, and this file removes one that a release left in the browser.
+    fs::copy(repo_root().join("src/server/remove_worker.js"), folder.join(SERVICE_WORKER_SCRIPT))?;
     sources::write_source_files(labs, &unnamed)?;
     crate::font::write_font(&unnamed)?;
     crate::editor::write_script(&unnamed)?;

@@ -104,7 +104,8 @@ fn build(
         BuildProfile::Quick => wasm.clone(),
     };
     let new = staging_dir()?;
-    let manifest = format!("<link rel=\"manifest\" href=\"{}\">", offline::MANIFEST_FILE_NAME);
+    let manifest =
+        format!("<link rel=\"manifest\" href=\"{}\" data-keeps-copy>", offline::MANIFEST_FILE_NAME);
     let mut parts = Vec::new();
     let program = page::assemble(&new, &sources::lab_ids()?, &manifest, |out| {
         match profile {
@@ -134,6 +135,7 @@ fn build(
         }
     }
     offline::write_file_list(&new, &program)?;
+    offline::write_service_worker(&new)?;
     output::replace_site(&new, dist)?;
     eprintln!("built {} in {:.1} s", dist.display(), started.elapsed().as_secs_f64());
     Ok(())

@@ -1,13 +1,13 @@
 //! Makes the site installable and usable offline.
 
-use anyhow::{Context, Result, anyhow};
+use anyhow::{Context, Result, anyhow, ensure};
 use resvg::{tiny_skia, usvg};
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
 use crate::single_file::HTML_FILE_NAME;
-use faultline_build::page::SERVICE_WORKER_SCRIPT;
+use faultline_build::page::{self, PROGRAM_DIR, SERVICE_WORKER_SCRIPT};
 use faultline_build::{languages, output, shell};
 
 /// The web app manifest.
@@ -21,12 +21,10 @@ pub fn icon_names() -> impl Iterator<Item = String> {
     ICON_SIZES.into_iter().map(|size| format!("icon-{size}.png"))
 }
 
-/// Writes the service worker, the manifest and its icons.
+/// Writes the manifest and its icons.
 pub fn write_offline_support(dist: &Path) -> Result<()> {
     let assets = shell::repo_root().join("assets");
-    for file in [MANIFEST_FILE_NAME, SERVICE_WORKER_SCRIPT] {
-        fs::copy(assets.join(file), dist.join(file))?;
-    }
+    fs::copy(assets.join(MANIFEST_FILE_NAME), dist.join(MANIFEST_FILE_NAME))?;
     let icon = fs::read_to_string(assets.join("favicon.svg"))?;
     for (name, size) in icon_names().zip(ICON_SIZES) {
         fs::write(dist.join(name), render_png(&icon, size)?)?;
@@ -38,10 +36,22 @@ pub fn write_offline_support(dist: &Path) -> Result<()> {
 pub fn write_file_list(dist: &Path, program: &str) -> Result<()> {
     let pseudo_language = languages::file_name(faultline_translation::PSEUDO_TAG);
     // Some hosts convert Markdown files or hide `package.json`.
-    let unneeded = [".br", ".gz", ".md", ".png", "package.json", &pseudo_language, HTML_FILE_NAME];
+    let unneeded = [
+        ".br",
+        ".gz",
+        ".md",
+        "package.json",
+        SERVICE_WORKER_SCRIPT,
+        &pseudo_language,
+        HTML_FILE_NAME,
+    ];
     let mut sizes = BTreeMap::new();
     for file in output::relative_files(dist)? {
-        if file != "index.html" && !unneeded.iter().any(|end| file.ends_with(end)) {
+        let is_link_preview = file.starts_with("lab/") && file.ends_with(".png");
+        if file != "index.html"
+            && !is_link_preview
+            && !unneeded.iter().any(|end| file.ends_with(end))
+        {
             let path = dist.join(&file);
             sizes.insert(
                 file,
@@ -50,6 +60,31 @@ pub fn write_file_list(dist: &Path, program: &str) -> Result<()> {
         }
     }
     Ok(fs::write(dist.join(program).join("files.json"), serde_json::to_string(&sizes)?)?)
+}
+
+/// Writes the service worker, with the list of the files that it may answer for.
+pub fn write_service_worker(dist: &Path) -> Result<()> {
+    const EMPTY_LIST: &str = "const FILES = [];";
+
+    let mut files = output::relative_files(dist)?;
+    let copies = [".br", ".gz"];
+    files.retain(|file| {
+        !file.starts_with(PROGRAM_DIR) && !copies.iter().any(|it| file.ends_with(it))
+    });
+    files.remove(SERVICE_WORKER_SCRIPT);
+
+    let script = page::read_asset(SERVICE_WORKER_SCRIPT)?;
+    ensure!(script.contains(EMPTY_LIST), "{SERVICE_WORKER_SCRIPT} lacks the line `{EMPTY_LIST}`");
+    let list = format!("const FILES = {};", serde_json::to_string(&files)?);
+    fs::write(dist.join(SERVICE_WORKER_SCRIPT), script.replace(EMPTY_LIST, &list))?;
+
+    // A host would prefer a compressed copy of the script that this one replaces.
+    for copy in copies.map(|it| dist.join(format!("{SERVICE_WORKER_SCRIPT}{it}"))) {
+        if copy.exists() {
+            fs::remove_file(copy)?;
+        }
+    }
+    Ok(())
 }
 
 /// Renders a square SVG as a PNG.

@@ -12,6 +12,8 @@ use std::thread;
 /// A proxy between the browser and the host. A test can disconnect the proxy to simulate a network outage.
 pub struct Proxy {
     is_up: Arc<AtomicBool>,
+    /// The host and port to which new connections go. Without one, they get no answer.
+    host: Arc<Mutex<Option<String>>>,
     /// All connections so far, including idle ones that the browser opened in advance.
     connections: Arc<Mutex<Vec<TcpStream>>>,
     /// The page's URL through the proxy.
@@ -26,18 +28,21 @@ impl Proxy {
         let own = listener.local_addr().expect("it has an address");
         let up = Arc::new(AtomicBool::new(true));
         let open = Arc::new(Mutex::new(Vec::new()));
-        let (is_up, opened, host) = (up.clone(), open.clone(), host.to_owned());
+        let host = Arc::new(Mutex::new(Some(host.to_owned())));
+        let (is_up, opened, target) = (up.clone(), open.clone(), host.clone());
         thread::spawn(move || {
             for browser in listener.incoming().flatten() {
                 if is_up.load(Ordering::SeqCst) {
-                    let server = TcpStream::connect(&host).expect("the host is there");
-                    spawn_forwarder(&browser, &server);
-                    spawn_forwarder(&server, &browser);
+                    if let Some(host) = &*target.lock().expect("the lock is not poisoned") {
+                        let server = TcpStream::connect(host).expect("the host is there");
+                        spawn_forwarder(&browser, &server);
+                        spawn_forwarder(&server, &browser);
+                    }
                     opened.lock().expect("the lock is not poisoned").push(browser);
                 }
             }
         });
-        Proxy { is_up: up, connections: open, url: format!("http://{own}/{path}") }
+        Proxy { is_up: up, host, connections: open, url: format!("http://{own}/{path}") }
     }
 
     pub fn disconnect(&self) {
@@ -46,6 +51,22 @@ impl Proxy {
             // The connection may already be closed.
             let _ = stream.shutdown(Shutdown::Both);
         }
+    }
+
+    /// Accepts connections from now on, and never answers them.
+    pub fn stall(&self) {
+        self.replace_host(None);
+    }
+
+    /// Gives the proxy's address to the server with this URL.
+    pub fn switch_to(&self, url: &str) {
+        self.replace_host(url.split('/').nth(2).map(String::from));
+    }
+
+    fn replace_host(&self, host: Option<String>) {
+        self.disconnect();
+        *self.host.lock().expect("the lock is not poisoned") = host;
+        self.reconnect();
     }
 
     pub fn reconnect(&self) {
