@@ -1,5 +1,7 @@
 // Translates an element's attributes, and the options in its text, into the URL of its frame.
 
+import { canSaveProgress } from "./progress.js";
+
 /** The frame options. */
 const OPTIONS = [
   "ui", "panels", "controls", "actions", "theme", "motion", "lock", "play", "keys", "t", "until",
@@ -89,7 +91,8 @@ export class Source {
     const query = Object.fromEntries(names.map((name) => [name, this.attributes[name]]));
     if (this.isLesson) {
       const origin = self.origin.startsWith("http") ? self.origin : "*";
-      query.run = `${this.options.run ?? ""}&${encodeQuery({ state, origin })}`;
+      const remember = canSaveProgress(this) ? undefined : "off";
+      query.run = `${this.options.run ?? ""}&${encodeQuery({ state, origin, remember })}`;
     }
     return `/block?${encodeQuery({ text: this.text, ...query, keys: this.options.keys, lang: this.options.lang, id })}`;
   }

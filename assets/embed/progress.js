@@ -8,6 +8,22 @@ function keyOf({ options, statement }) {
   return `faultline:${page}:${options.id ?? options.learn ?? statement}:${options.run ?? ""}`;
 }
 
+/**
+ * Returns whether progress would be saved.
+ * @param {Source} source
+ */
+export function canSaveProgress(source) {
+  const probe = "faultline:";
+  try {
+    if (source.options.remember === "off") return false;
+    localStorage.setItem(probe, " ".repeat(9999));
+    localStorage.removeItem(probe);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
 /** @param {Source} source */
 export function loadProgress(source) {
   try {

@@ -27,6 +27,7 @@ use super::player::{self, COMPARE, PlayerUrl};
 use super::route::{Query, Route, find_listing, lab_titles};
 use super::scroll_memory::ScrollMemory;
 use super::settings::Settings;
+use super::store;
 use super::teach;
 use super::widgets::{Icon, icon_button};
 
@@ -123,7 +124,7 @@ impl Component for App {
         App {
             route,
             shows_save_warning: None,
-            _save_listener: browser::on_save_failure(move || save_failed.emit(())),
+            _save_listener: store::on_save_failure(move || save_failed.emit(())),
             scroll_memory: ScrollMemory::new(),
             is_page_shown: false,
             import_error: language::take_error(),
@@ -155,7 +156,12 @@ impl Component for App {
                 return false;
             }
             AppMsg::Navigated => {
-                self.route = Route::parse(&browser::hash());
+                let route = Route::parse(&browser::hash());
+                // A lab changes its address as it runs, so Back may lead to the one with which it was opened.
+                if route == self.route && matches!(route, Route::Lab { .. }) {
+                    self.page_key += 1;
+                }
+                self.route = route;
                 language::apply(&self.route);
                 self.is_page_shown = false;
                 (self.import_error, self.shows_save_warning) = (None, None);

@@ -9,8 +9,6 @@ use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::{JsCast, JsValue, closure::Closure};
 use web_sys::{Document, Element, Event, HtmlDialogElement, HtmlElement, KeyboardEvent, Window};
 
-use faultline_sim::tr;
-
 use crate::link_language;
 
 /// Whether the code runs in a browser. This is false while the build renders the front page as static HTML.
@@ -52,6 +50,14 @@ pub fn replace_hash(hash: &str) {
     if let Ok(history) = window().history() {
         // Fails if the URL is too long or updates are too frequent. A later call can still succeed.
         let _ = history.replace_state_with_url(&JsValue::NULL, "", Some(&format!("#{hash}")));
+    }
+}
+
+/// Like [`replace_hash`], but the browser's Back returns to the previous hash.
+pub fn push_hash(hash: &str) {
+    let hash = link_language::keep_language(hash);
+    if let Ok(history) = window().history() {
+        let _ = history.push_state_with_url(&JsValue::NULL, "", Some(&format!("#{hash}")));
     }
 }
 
@@ -444,43 +450,14 @@ pub fn storage_set(name: &str, value: &str) {
 
 /// Writes a value to local storage. Returns false if storage is full or unavailable.
 pub fn try_storage_set(name: &str, value: &str) -> bool {
-    let is_stored = storage().is_some_and(|storage| storage.set_item(name, value).is_ok());
-    HAS_WRITE_FAILED.set(HAS_WRITE_FAILED.get() || !is_stored);
-    is_stored
+    storage().is_some_and(|storage| storage.set_item(name, value).is_ok())
 }
 
-thread_local! {
-    /// Whether local storage has refused a write since the page was loaded.
-    static HAS_WRITE_FAILED: std::cell::Cell<bool> = const { std::cell::Cell::new(false) };
+/// Returns the keys in local storage.
+pub fn storage_keys() -> Vec<String> {
+    let Some(storage) = storage() else { return Vec::new() };
+    (0..storage.length().unwrap_or(0)).filter_map(|index| storage.key(index).ok()?).collect()
 }
-
-/// Returns whether the work on screen may be closed. If some of it may not have been stored, the user decides.
-pub fn may_close_work() -> bool {
-    let question = tr!(
-        "This browser could not store all of your work. What you have not submitted or copied may be lost. Continue?"
-    );
-    !HAS_WRITE_FAILED.get() || window().confirm_with_message(question).unwrap_or(true)
-}
-
-/// Writes a learner's work or progress to local storage, and returns whether it was stored. A failure is also
-/// reported to [`on_save_failure`].
-pub fn save_work(name: &str, value: &str) -> bool {
-    let is_saved = try_storage_set(name, value);
-    if !is_saved
-        && !is_in_frame()
-        && let Ok(event) = Event::new(SAVE_FAILED_EVENT)
-    {
-        let _ = window().dispatch_event(&event);
-    }
-    is_saved
-}
-
-/// Calls back whenever [`save_work`] fails.
-pub fn on_save_failure(handler: impl Fn() + 'static) -> EventListener {
-    EventListener::new(&window(), SAVE_FAILED_EVENT, move |_| handler())
-}
-
-const SAVE_FAILED_EVENT: &str = "faultline-save-failed";
 
 /// Removes a value from local storage.
 pub fn storage_remove(name: &str) {
@@ -494,7 +471,7 @@ fn storage() -> Option<web_sys::Storage> {
     if is_in_frame() { None } else { window().local_storage().ok().flatten() }
 }
 
-fn is_in_frame() -> bool {
+pub fn is_in_frame() -> bool {
     window().parent().ok().flatten().is_none_or(|parent| parent != window())
 }
 

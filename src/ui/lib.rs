@@ -17,7 +17,7 @@
 //! | `app.rs`, `route.rs` | the root component and routing |
 //! | `home/` | the front page: a live cluster and the course |
 //! | `prerender.rs` | the front page and each lab's first view as static HTML |
-//! | `progress.rs` | the learner's stored progress |
+//! | `store/`, `progress.rs`, `last_text.rs` | the learner's stored work: drafts, progress, and each lab's last text |
 //! | `glossary.rs` | the glossary page |
 //! | `player/` | shows one to four runs, and performs the effects of their controller |
 //! | `stage/` | the ring of nodes, links and messages |
@@ -86,6 +86,7 @@ mod keys;
 #[doc(hidden)]
 pub mod labs;
 mod language;
+mod last_text;
 mod lesson;
 mod link_language;
 mod link_targets;
@@ -107,6 +108,7 @@ mod settings;
 mod share;
 mod stage;
 mod state;
+mod store;
 mod teach;
 mod text;
 mod timeline;

@@ -3,7 +3,6 @@
 mod codemirror;
 mod console;
 mod divider;
-pub mod drafts;
 mod editor;
 mod pages;
 pub mod watchdog;

@@ -123,11 +123,3 @@ pub fn parse_motion(word: &str) -> Motion {
     let named = Motion::ALL.iter().find(|(_, known)| *known == word);
     named.map_or(Motion::Auto, |(motion, _)| *motion)
 }
-
-/// Returns the storage key of a lesson's progress. Its value is a step number or [`LESSON_DONE_VALUE`].
-pub fn lesson_key(id: &str) -> String {
-    format!("lesson-{id}")
-}
-
-/// The stored value for a completed lesson.
-pub const LESSON_DONE_VALUE: &str = "done";

@@ -3,6 +3,7 @@
 mod dialog;
 mod file;
 mod png;
+mod progress;
 mod slides;
 mod widgets;
 
@@ -21,7 +22,7 @@ use dialog::draw;
 use widgets::qr_code_or_text;
 
 chunk! {
-    pub SHARE: ShareChunk = ShareChunk { draw, export, import: file::open_imported, route: Link::share_route, share_url, print_view, qr_code: qr_code_or_text, save_lessons: file::save_lessons }, in share
+    pub SHARE: ShareChunk = ShareChunk { draw, export, import: file::open_imported, route: Link::share_route, share_url, print_view, qr_code: qr_code_or_text, save_lessons: file::save_lessons, move_progress: |()| html! { <progress::ProgressTransfer /> } }, in share
 }
 
 /// Entry points of the chunk that exports and imports runs.
@@ -43,6 +44,8 @@ pub struct ShareChunk {
     pub qr_code: fn(&str) -> Html,
     /// Saves a package of lessons. On failure, passes an error message to the callback.
     pub save_lessons: fn(Lessons, Callback<String>),
+    /// Renders the form that moves a learner's progress and work.
+    pub move_progress: fn(()) -> Html,
 }
 
 /// Data that the user has dropped, pasted or chosen: a script, a run as JSON lines, or a link.

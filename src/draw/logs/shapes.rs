@@ -42,7 +42,11 @@ pub fn shapes(logs: &Logs, size: (f64, f64), named: &[NodeId]) -> Vec<Shape> {
 }
 
 /// Returns the [`shapes`] of the heading, of each server, and of the line at the first difference.
-pub fn shapes_by_row(logs: &Logs, (width, height): (f64, f64), named: &[NodeId]) -> Vec<Vec<Shape>> {
+pub fn shapes_by_row(
+    logs: &Logs,
+    (width, height): (f64, f64),
+    named: &[NodeId],
+) -> Vec<Vec<Shape>> {
     let mut painter = Painter::new(logs, width, height);
     painter.draw_heading();
     let mut rows = vec![take(&mut painter.shapes)];

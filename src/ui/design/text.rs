@@ -1,5 +1,6 @@
 //! The text editor for a design. Valid text runs as soon as typing pauses; invalid text shows its error inline.
 
+use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
@@ -7,20 +8,17 @@ use faultline_kit::design::TextError;
 use faultline_sim::tr;
 
 use super::DesignContext;
-use crate::browser;
 use crate::state::{Edit, Msg, NotifyMsg};
+use crate::store::{self, Draft, OtherVersion};
 use crate::text::is_same_text;
 use crate::widgets::render_prose;
+use crate::{browser, last_text};
 
 /// How long typing must pause before the edited design is run, if it is valid, in milliseconds.
 const TYPING_DEBOUNCE_MS: u32 = 600;
 
 /// Maximum length of the text, in UTF-16 units. This limit keeps every design below the size limit of a setup.
 const MAX_TEXT_LENGTH: &str = "20000";
-
-/// Storage key of the draft, the edited text that has not been applied yet. The value is the running design's text, a
-/// NUL character, and the draft.
-const DRAFT_KEY: &str = "design draft";
 
 /// The properties of a [`TextEditor`].
 #[derive(Properties, PartialEq)]
@@ -34,7 +32,10 @@ pub struct TextProps {
 /// The editor for a design's source text.
 pub struct TextEditor {
     text: String,
+    draft: Draft,
+    can_store: bool,
     debounce_timer: Option<Timeout>,
+    _listeners: [EventListener; 4],
 }
 
 /// A message of a [`TextEditor`].
@@ -43,18 +44,10 @@ pub enum TextMsg {
     Edited(String),
     /// The typing has paused, or the field has lost the focus.
     Apply,
-    /// Discards the draft.
+    /// Sets the draft aside.
     Revert,
-}
-
-/// Returns the stored draft if it was made by editing `running`, the text of the running design. Otherwise returns
-/// `running`.
-fn load_draft(running: String) -> String {
-    let stored = browser::storage_get(DRAFT_KEY).unwrap_or_default();
-    stored
-        .split_once('\0')
-        .filter(|(base, _)| *base == running)
-        .map_or(running.clone(), |(_, draft)| draft.into())
+    /// Another tab may have changed the draft.
+    StoreChanged,
 }
 
 impl Component for TextEditor {
@@ -62,23 +55,42 @@ impl Component for TextEditor {
     type Properties = TextProps;
 
     fn create(ctx: &Context<TextEditor>) -> TextEditor {
-        TextEditor { text: load_draft(ctx.props().editor.design_text()), debounce_timer: None }
+        let draft = Draft::of(&ctx.props().editor.setup);
+        let link = ctx.link().clone();
+        TextEditor {
+            text: draft.text().into(),
+            draft,
+            can_store: store::with(|store| store.can_store()),
+            debounce_timer: None,
+            _listeners: store::on_change(move || link.send_message(TextMsg::StoreChanged)),
+        }
     }
 
     fn changed(&mut self, ctx: &Context<TextEditor>, old: &TextProps) -> bool {
         let running = ctx.props().editor.design_text();
-        if running != old.editor.design_text() && !is_same_text(&running, &self.text) {
-            self.text = load_draft(running);
+        if running != old.editor.design_text() {
+            self.draft = Draft::of(&ctx.props().editor.setup);
+            if !is_same_text(&running, &self.text) {
+                self.text = self.draft.text().into();
+            } else if !is_same_text(&running, self.draft.text()) {
+                // The learner has typed their way back to a design that has older edits.
+                self.draft.set_aside();
+            }
         }
         true
     }
 
     fn update(&mut self, ctx: &Context<TextEditor>, msg: TextMsg) -> bool {
         let editor = &ctx.props().editor;
+        if matches!(msg, TextMsg::StoreChanged) && !self.draft.take_up() {
+            return false;
+        }
+
         self.debounce_timer = None;
         match msg {
+            TextMsg::StoreChanged => self.text = self.draft.text().into(),
             TextMsg::Edited(text) => {
-                browser::save_work(DRAFT_KEY, &format!("{}\0{text}", editor.design_text()));
+                self.can_store &= self.draft.save(&text);
                 self.text = text;
                 let link = ctx.link().clone();
                 self.debounce_timer = Some(Timeout::new(TYPING_DEBOUNCE_MS, move || {
@@ -92,14 +104,14 @@ impl Component for TextEditor {
                 return false;
             }
             TextMsg::Apply => {
-                browser::storage_remove(DRAFT_KEY);
+                self.draft.remove();
                 editor.dispatch.emit(Msg::from(Edit::Design {
                     text: self.text.clone(),
                     selection: editor.selection,
                 }));
             }
             TextMsg::Revert => {
-                browser::storage_remove(DRAFT_KEY);
+                self.draft.set_aside();
                 self.text = editor.design_text();
             }
         }
@@ -121,6 +133,9 @@ impl Component for TextEditor {
             .reform(move |_: MouseEvent| Msg::Notify(NotifyMsg::Copy(text.clone(), "text")));
         html! {
             <div class="design-text">
+                if !self.can_store {
+                    <p class="notice" role="alert">{ tr!("This browser cannot store your edits here. Copy the text to keep it.") }</p>
+                }
                 <div class="design-source">
                     <div aria-hidden="true">{ for (1..).zip(self.text.split('\n')).map(line) }</div>
                     <textarea aria-label={tr!("Design as text")} aria-invalid={error.is_some().to_string()} aria-describedby="design-error"
@@ -134,6 +149,8 @@ impl Component for TextEditor {
                         <p class="soft">{ tr!("The picture still shows the last valid design.") }</p>
                     }
                 </div>
+                <OtherVersion keys={last_text::keys_of_editor(&self.draft, &editor.setup)} text={self.text.clone()}
+                    on_switch={ctx.link().callback(TextMsg::Edited)} class="notice plain" />
                 <p class="soft">{ tr!("The text and the picture are the same system. Change one, and the other follows.") }</p>
                 <div class="row">
                     <button type="button" class="button raised" onclick={copy}>{ tr!("Copy as text") }</button>

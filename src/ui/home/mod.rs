@@ -2,12 +2,11 @@
 
 mod course;
 mod hero;
+mod learner;
 mod licences;
 mod offline;
 mod outages;
 mod pages;
-mod progress_transfer;
-
 mod search;
 
 use faultline_sim::language::markup::escape_html;
@@ -19,21 +18,21 @@ use faultline_sim::language::translate;
 use faultline_sim::tr;
 
 use crate::bar::main_menu;
-use crate::chunk::chunk;
+use crate::chunk::{chunk, lazy_render};
 use crate::glossary::glossary;
 use crate::language::language_menu;
 use crate::route::find_listing;
 use crate::settings::Settings;
+use crate::share::SHARE;
 use crate::widgets::menu::MenuItem;
 use crate::widgets::{Icon, Menu, render_logo_link};
-use crate::{browser, manual, progress, sequence};
+use crate::{browser, manual, progress, sequence, store};
 
 use course::Course;
 use hero::Hero;
 #[cfg(feature = "prerender")]
 pub use hero::{LAB as DEMO_LAB, start as start_demo};
 use pages::{about, keys, not_found};
-use progress_transfer::ProgressTransfer;
 
 /// Render functions for the front page and the reference pages.
 #[derive(Clone, Copy)]
@@ -83,10 +82,13 @@ fn Home(HomeProps { settings, set_settings, target }: &HomeProps) -> Html {
             browser::focus(&format!("#course-{lab} a"));
         }
     });
-    let on_change = {
-        let progress = progress.clone();
-        Callback::from(move |more| progress.set(more))
-    };
+    use_effect_with((), {
+        let set_progress = progress.setter();
+        move |()| {
+            let listeners = store::on_change(move || set_progress.set(progress::load()));
+            move || drop(listeners)
+        }
+    });
 
     let reference = html! {
         <>
@@ -114,13 +116,14 @@ fn Home(HomeProps { settings, set_settings, target }: &HomeProps) -> Html {
             <main>
                 <div class="top night"><Hero /></div>
                 { render_entry_points(path, &progress) }
+                { learner::render_learner() }
                 <Course {path} progress={(*progress).clone()} />
                 { outages::render_outage_row(&progress) }
             </main>
             <footer class="wrap foot">
                 <span>{ tr!("Runs in your browser. No account needed.") }</span>
                 <span class="spread" />
-                <Menu class="up" label={html! { tr!("Move my progress") }}><ProgressTransfer progress={(*progress).clone()} {on_change} /></Menu>
+                <Menu class="up" label={html! { tr!("Move my progress") }}>{ lazy_render(&SHARE, |share| share.move_progress, ()) }</Menu>
                 <a href="#/teach">{ tr!("For teachers") }</a>
                 <a href="#/glossary">{ tr!("Glossary") }</a>
                 <a href="#/keys">{ tr!("Keyboard") }</a>

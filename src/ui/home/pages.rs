@@ -54,7 +54,7 @@ pub fn about((): ()) -> Html {
             <p>{ tr!("Learners can submit their work on a lesson or a challenge, and you can grade a whole class at once.") }</p>
             <p><a class="button" href="#/grade">{ tr!("Assign and grade tasks") }</a></p>
             <h2>{ tr!("Privacy") }</h2>
-            <p>{ tr!("Nothing leaves your browser: no accounts, no cookies, no trackers, no third-party requests. If it allows storage, this browser keeps your preferences (language, theme, keys, motion, announcements), your work in lessons with the name that you submitted it under, and, if the site uses HTTPS, a copy of the site for offline use. An embedded lab stores nothing, but a course page may keep your progress in its lessons.") }</p>
+            <p>{ tr!("Nothing leaves your browser: no accounts, no cookies, no trackers, no third-party requests. If it allows storage, this browser keeps your preferences (language, theme, keys, motion, announcements), your progress, answers, programs and designs with the name that you entered, and, if the site uses HTTPS, a copy of the site for offline use. An embedded lab stores nothing, but a course page may keep your progress in its lessons.") }</p>
             <h2>{ tr!("Access") }</h2>
             <p>{ tr!("Everything can be done by mouse, by touch and by keyboard. Every state has a word and a shape besides its colour. “Everything as tables” in the menu shows all that is on the stage as tables. Reduced motion, high contrast and forced colours are respected.") }</p>
             <p class="soft">{ tr!("Version {version}. Set in Inter (SIL Open Font License), with Lucide icons (ISC License).", version = env!("CARGO_PKG_VERSION")) }</p>

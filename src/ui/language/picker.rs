@@ -48,7 +48,7 @@ pub fn LanguagePicker() -> Html {
 
 fn render_choice((tag, name): (&'static str, &'static str)) -> Html {
     let onclick = move |_: MouseEvent| {
-        if browser::may_close_work() {
+        if crate::store::may_close_work() {
             spawn_local(async move {
                 choose(tag).await;
                 // The button is gone once the page has been translated.

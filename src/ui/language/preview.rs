@@ -12,10 +12,10 @@ use faultline_translation::{FILE_SIZE_MAX, Translation, find_language, pack, rea
 use super::{
     CHOSEN, ENGLISH, LanguageChange, Loaded, WANTED, download, downloaded, notify, switch_to,
 };
-use crate::browser;
 use crate::chunk::{AnyChunk, LOAD_ERROR_MESSAGE, chunk};
 use crate::files::read_bytes;
 use crate::route::is_framed;
+use crate::store;
 
 /// Maximum number of files in a preview.
 const FILES_MAX: usize = 200;
@@ -37,7 +37,7 @@ pub fn preview_files(files: &FileList) -> bool {
     let files: Vec<File> =
         files.filter(|file| file.name().to_ascii_lowercase().ends_with(".po")).collect();
     let has_any = !files.is_empty() && !is_framed();
-    if has_any && browser::may_close_work() {
+    if has_any && store::may_close_work() {
         spawn_local(async move {
             match PREVIEW.fetch().await {
                 true => PREVIEW.get()(files),

@@ -17,6 +17,7 @@ use crate::chunk::{AnyChunk, LOAD_ERROR_MESSAGE};
 use crate::jobs::{JobRunner, TaskKind};
 use crate::labs;
 use crate::route::{custom_lesson_hash, learn_hash, query_param};
+use crate::store::StoredTextArea;
 use crate::widgets::Icon;
 
 use super::packages::SavePackageButton;
@@ -31,6 +32,8 @@ pub struct AssignForm {
     task: &'static Listed,
     /// Text of the teacher's own lesson, which replaces `task` if present.
     custom_text: Option<String>,
+    /// That text before the teacher's edits.
+    given_text: String,
     is_homework: bool,
     name_seeds: NameSeedState,
     status: &'static str,
@@ -72,6 +75,7 @@ impl Component for AssignForm {
         custom_text.iter().for_each(|text| check_requested_name_seeds(text, ctx));
         AssignForm {
             task,
+            given_text: custom_text.clone().unwrap_or_default(),
             custom_text,
             is_homework: false,
             name_seeds: NameSeedState::Off,
@@ -92,6 +96,7 @@ impl Component for AssignForm {
                     (listed(&id).unwrap_or(self.task), NameSeedState::Off);
                 self.custom_text =
                     practice::line_of(&id).or((id == CUSTOM_LESSON_VALUE).then(String::new));
+                self.given_text = self.custom_text.clone().unwrap_or_default();
             }
             AssignMsg::EditCustomText(text) => {
                 check_requested_name_seeds(&text, ctx);
@@ -154,9 +159,7 @@ impl Component for AssignForm {
             ctx.link().callback(|event: Event| AssignMsg::SelectTask(target_value(&event)));
         let name_seeds =
             ctx.link().callback(|event: Event| AssignMsg::SetNameSeeds(is_checked(&event)));
-        let write = ctx
-            .link()
-            .callback(|event: yew::InputEvent| AssignMsg::EditCustomText(target_value(&event)));
+        let write = ctx.link().callback(AssignMsg::EditCustomText);
         let homework =
             ctx.link().callback(|event: Event| AssignMsg::SetHomework(is_checked(&event)));
         let copy = ctx.link().callback(|_: MouseEvent| AssignMsg::Copy);
@@ -181,10 +184,8 @@ impl Component for AssignForm {
                         <option value={CUSTOM_LESSON_VALUE} selected={self.custom_text.is_some() && !is_round}>{ "A lesson or challenge that I wrote" }</option>
                     </select>
                 </label>
-                if let Some(text) = &self.custom_text {
-                    <label class="field"><span>{ "Lesson or challenge text" }</span>
-                        <textarea rows="8" spellcheck="false" value={text.clone()} oninput={write} />
-                    </label>
+                if self.custom_text.is_some() {
+                    <StoredTextArea key={self.given_text.as_str()} label="Lesson or challenge text" rows=8 given={self.given_text.clone()} on_change={write} />
                 }
                 if self.lab_id().is_none() {
                     <p class="soft">{ "Paste a text that begins with “lesson”, “challenge” or “outage” and has a “lab” line." }</p>

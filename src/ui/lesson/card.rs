@@ -14,12 +14,11 @@ use faultline_sim::language::translate;
 use faultline_sim::{StepIndex, msg, tr};
 
 use crate::browser::{self, target_value};
-use crate::route::lab_hash;
-use crate::text::with_markup;
+use crate::route::{is_framed, lab_hash};
 use crate::widgets::{Icon, render_choice_options, render_prose};
 
 use super::classroom;
-use super::{Lesson, LessonMsg, LessonProps, assignment, ending, hints, name_prompt, store};
+use super::{Lesson, LessonMsg, LessonProps, assignment, ending, hints, task_page};
 
 type Link = Scope<Lesson>;
 
@@ -58,7 +57,8 @@ pub fn render_card(
             if class.is_some() {
                 <header class="lesson-head"><b>{ translate(exercise.title) }</b>{ classroom::header_buttons(&link.callback(LessonMsg::Classroom)) }</header>
             }
-            { render_learner(page) }
+            { task_page::render_learner(page) }
+            { lesson.guide.render_other_version() }
         </>
     };
     let footer = html! {
@@ -107,19 +107,6 @@ pub fn render_card(
             }
             { footer }
         </section>
-    }
-}
-
-pub fn render_learner(LessonProps { learner, on_leave, .. }: &LessonProps) -> Html {
-    html! {
-        if let Some(learner) = learner {
-            <p class="learner soft small">
-                { with_markup(msg!("Working as {name}"), &[("name", html! { <b>{ &learner.name }</b> })]) }{ " " }
-                if !store::is_framed() {
-                    <button type="button" class="button small quiet" onclick={on_leave.reform(|_: MouseEvent| ())}>{ tr!("Not you?") }</button>
-                }
-            </p>
-        }
     }
 }
 
@@ -329,7 +316,7 @@ fn render_navigation(
     let next = if view.is_last { show_ending(true) } else { go(Move::Next) };
     let submit = link.callback(|_: MouseEvent| LessonMsg::SetSubmitDialogOpen(true));
     let is_assigned =
-        name_prompt::is_homework(exercise) || name_prompt::requires_learner_name(exercise);
+        task_page::is_homework(exercise) || task_page::requires_learner_name(exercise);
     html! {
         <nav class="lesson-ways" aria-label={tr!("Lesson navigation")}>
             if !view.is_first {
@@ -339,7 +326,7 @@ fn render_navigation(
             if view.is_done && !has_ended {
                 <button type="button" class="button main" onclick={next}>{ tr!("Next") }{ Icon::Arrow.html() }</button>
             }
-            if has_ended && !store::is_framed() {
+            if has_ended && !is_framed() {
                 <a class="button quiet" href={format!("#{}", lab_hash(exercise.lab))}>{ tr!("Open the lab") }</a>
                 if !is_assigned { { crate::sequence::next_link(Item::Task(exercise), "button main") } }
             }

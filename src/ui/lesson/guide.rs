@@ -1,32 +1,30 @@
 //! The page's side of a lesson's host: its menu, its stored programs, and the checks that run in the background.
 
 use std::cell::RefCell;
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use yew::prelude::{Callback, Html};
+use yew::prelude::{Callback, Html, html};
 
-use faultline_controller::{Host, LessonCommand, LessonHost};
+use faultline_controller::{Host, LessonCommand, LessonHost, Shared};
 use faultline_course::lesson::submission::{CardWork, Work};
 use faultline_course::lesson::{
     CardView, LessonCheck, LessonPlayer, LessonSource, Listed, SolutionCheckJob, Spotlight,
 };
 use faultline_play_core::Session;
 
-use super::store;
+use super::task_store::TaskStore;
 use crate::allowed::AllowedActions;
 use crate::browser;
 use crate::host::PageHost;
 use crate::jobs::{JobRunner, SLICE_MS};
 use crate::program;
-use crate::settings::lesson_key;
-use crate::state::Msg;
+use crate::state::{Edit, Msg};
+use crate::store::OtherVersion;
 
 pub struct Guide {
     pub host: Rc<LessonHost>,
     lesson: &'static Listed,
-    /// The id under which the learner's programs are stored.
-    program_storage_id: String,
+    store: Shared<TaskStore>,
     menu_items: RefCell<Html>,
     player: RefCell<Callback<Msg>>,
 }
@@ -34,24 +32,22 @@ pub struct Guide {
 impl Guide {
     pub fn new(
         lesson: &'static Listed,
-        program_storage_id: String,
+        store: Shared<TaskStore>,
         menu_items: Html,
         playing: LessonPlayer,
         session: Session,
         on_change: Callback<CardView>,
     ) -> Guide {
-        let id = program_storage_id.clone();
-        let store_programs = move |playing: &LessonPlayer| {
-            for (card, text) in playing.programs() {
-                store::set(&program_key(&id, *card), text);
-            }
+        let store_programs = {
+            let store = store.clone();
+            move |playing: &LessonPlayer| store.save_programs(playing.programs())
         };
         let host =
             LessonHost::new(playing, session, move |card| on_change.emit(card), store_programs);
         Guide {
             host: Rc::new(host),
             lesson,
-            program_storage_id,
+            store,
             menu_items: RefCell::new(menu_items),
             player: RefCell::default(),
         }
@@ -129,32 +125,16 @@ impl Guide {
         (work, replaces_success.then_some(recorded))
     }
 
-    pub fn delete_stored_programs(&self) {
-        for card in self.host.lesson().programs().keys() {
-            // An empty entry keeps `adopt_programs` from filling the gap.
-            store::set(&program_key(&self.program_storage_id, *card), "");
-        }
+    /// Offers another version of the current card's program or design, if one is kept.
+    pub fn render_other_version(self: &Rc<Guide>) -> Html {
+        let lesson = self.host.lesson();
+        let Some(text) = lesson.programs().get(&lesson.card_index()) else { return html! {} };
+
+        let keys = vec![self.store.program_key(lesson.card_index())];
+        let guide = self.clone();
+        let on_switch = move |text| guide.send(Edit::SetProgram(text).into());
+        html! { <OtherVersion {keys} text={text.clone()} {on_switch} class="notice plain small" /> }
     }
-}
-
-/// Returns the storage key of the program that the learner most recently ran in a programming assignment.
-fn program_key(lesson: &str, card: usize) -> String {
-    format!("{}-program-{card}", lesson_key(lesson))
-}
-
-/// Copies the programs that earlier versions stored under a `shared` id to a learner who has none.
-pub fn adopt_programs(shared: &str, own: &str, cards: usize) {
-    for (card, text) in stored_programs(shared, cards) {
-        if store::get(&program_key(own, card)).is_none() {
-            store::set(&program_key(own, card), &text);
-        }
-    }
-}
-
-/// Loads the stored programs of a lesson with `cards` cards, by card index.
-pub fn stored_programs(lesson: &str, cards: usize) -> BTreeMap<usize, String> {
-    let kept = |card| Some((card, store::get(&program_key(lesson, card))?));
-    (0..cards).filter_map(kept).filter(|(_, text)| !text.is_empty()).collect()
 }
 
 impl PageHost for Guide {

@@ -17,13 +17,13 @@ mod grade_tables;
 mod gradebook;
 mod guide;
 mod hints;
-mod name_prompt;
 mod packages;
 mod practice;
 mod report;
 mod shift;
-mod store;
 mod submission;
+mod task_page;
+mod task_store;
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -33,7 +33,7 @@ use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use yew::prelude::{Callback, Component, Context, Html, Properties, classes, html};
 
-use faultline_controller::LessonCommand;
+use faultline_controller::{LessonCommand, Shared};
 use faultline_course::course::Item;
 use faultline_course::lesson::submission::LessonRef;
 use faultline_course::lesson::{
@@ -53,19 +53,21 @@ use super::jobs::{JobRunner, TaskFn, TaskKind};
 use super::player::{self, PlayerUrl};
 use super::program;
 use super::progress;
-use super::settings::{LESSON_DONE_VALUE, Settings};
+use super::settings::Settings;
 use super::state::{Edit, Msg, NotifyMsg, PanelMsg, PlaybackMsg, Tab};
 use super::widgets::Icon;
 use super::widgets::menu::MenuItem;
+use crate::route::is_framed;
 
 use classroom::{Classroom, ClassroomMsg, PresenterAction};
 use custom::lesson_text;
 pub use grade::GRADE;
 use guide::Guide;
-use name_prompt::{Learner, NamePrompt};
 use report::ScoreReport;
 pub use shift::SHIFT;
 use submission::WorkStore;
+use task_page::{Learner, TaskPage};
+use task_store::TaskStore;
 
 chunk! {
     /// The chunk with the lesson player and the lessons' texts.
@@ -101,20 +103,11 @@ fn page(
 ) -> Html {
     // Keying on the URL restarts the lesson when an option such as classroom mode changes.
     let (key, _) = classroom::split_address();
-    match name_prompt::requires_learner_name(exercise) {
-        true => html! { <NamePrompt {key} {exercise} {lab} {settings} {set_settings} /> },
-        false => {
-            let (learner, on_leave) = (None, Callback::noop());
-            render_exercise(
-                key,
-                LessonProps { exercise, lab, settings, set_settings, learner, on_leave },
-            )
-        }
-    }
+    html! { <TaskPage {key} {exercise} {lab} {settings} {set_settings} render={render_exercise} /> }
 }
 
 /// Renders a lesson, a challenge, an outage or a round of *Be the node*.
-fn render_exercise(key: String, props: LessonProps) -> Html {
+fn render_exercise((key, props): (String, LessonProps)) -> Html {
     match lesson::outline(lesson_text(props.exercise)).is_outage {
         true => lazy_render(&SHIFT, |chunk| chunk.outage, (key, props)),
         false if is_request(lesson_text(props.exercise)) => {
@@ -130,10 +123,14 @@ pub struct LessonProps {
     lab: &'static Lab,
     settings: Settings,
     set_settings: Callback<Settings>,
-    #[prop_or_default]
+    /// The learner's name, if there is one.
+    name: Option<String>,
+    /// The learner, if the task requires a name.
     learner: Option<Learner>,
+    store: Shared<TaskStore>,
+    /// Whether the work outlasts the page.
+    can_store: bool,
     /// Called when the user switches to another learner.
-    #[prop_or_default]
     on_leave: Callback<()>,
 }
 
@@ -199,7 +196,7 @@ pub enum LessonMsg {
     /// Opens or closes the submission dialog.
     SetSubmitDialogOpen(bool),
     Classroom(ClassroomMsg),
-    /// Deletes the stored work, which belongs to another learner, and restarts the lesson.
+    /// Deletes stored work that has no name, and restarts the lesson.
     ClearStoredWork,
 }
 
@@ -216,7 +213,7 @@ impl Component for Lesson {
     type Properties = LessonProps;
 
     fn create(ctx: &Context<Lesson>) -> Lesson {
-        let LessonProps { exercise, lab, learner, .. } = ctx.props();
+        let LessonProps { exercise, lab, learner, store, .. } = ctx.props();
         let text = lesson_text(exercise);
         let lesson = lesson::read_with_explanations(text, &[lab]);
         let (mut lesson, explanations) =
@@ -227,7 +224,7 @@ impl Component for Lesson {
         if let Some(seed) = about.seed {
             lesson = lesson.with_seed(seed);
         }
-        if name_prompt::is_homework(exercise) {
+        if task_page::is_homework(exercise) {
             lesson = lesson.without_solutions();
         }
         let recap = lesson.recap.clone();
@@ -235,13 +232,11 @@ impl Component for Lesson {
             lesson.cards.iter().filter(|_| id.is_none()).flat_map(lesson::condition_errors).next();
 
         let source = LessonSource { text: text.into(), seed: about.seed };
-        let work_store = WorkStore::new(exercise.id, about, lesson.clone(), learner.as_ref());
-        let programs_id = program_storage_id(ctx.props());
-        let programs = load_programs(ctx.props(), &programs_id, lesson.cards.len());
+        let work_store = WorkStore::new(ctx.props(), about, lesson.clone());
+        let programs = load_programs(ctx.props(), lesson.cards.len());
         let in_class = classroom::is_enabled()
             .then(|| classroom::stored_position(lesson.cards.last().map_or(0, |it| it.step)));
-        let step =
-            in_class.map(|(step, _)| step).or_else(|| stored_step(&step_storage_key(ctx.props())));
+        let step = in_class.map(|(step, _)| step).or_else(|| store.position()?.parse().ok());
         let (mut playing, mut session) = LessonPlayer::resume(lesson, step.unwrap_or(0), programs)
             .unwrap_or_else(|why| panic!("{}: {why}", exercise.id));
         playing.restore(work_store.load());
@@ -253,7 +248,8 @@ impl Component for Lesson {
         let on_change =
             Callback::from(move |view| link.send_message(LessonMsg::CardChanged(Box::new(view))));
         let items = menu_items(ctx);
-        let guide = Rc::new(Guide::new(exercise, programs_id, items, playing, session, on_change));
+        let guide =
+            Rc::new(Guide::new(exercise, store.clone(), items, playing, session, on_change));
         let class = classroom::is_enabled().then(Classroom::default);
         let clicks = class.is_some().then(|| {
             let guide = guide.clone();
@@ -335,9 +331,7 @@ impl Component for Lesson {
             }
             LessonMsg::SeekToStep(step) => self.guide.host.send(PlaybackMsg::ToStep(step + 1)),
             LessonMsg::ClearStoredWork => {
-                self.work_store.clear();
-                self.guide.delete_stored_programs();
-                store::set(&step_storage_key(ctx.props()), "0");
+                self.work_store.start_over();
                 browser::reload();
                 return false;
             }
@@ -365,7 +359,7 @@ impl Component for Lesson {
         let host = Some(HostRef(self.guide.clone()));
         let player = player::render_lab(at, settings.clone(), set_settings.clone(), host);
         html! {
-            <div class={classes!("lesson", self.classroom.as_ref().map(Classroom::css_classes), store::is_framed().then_some("framed"))}>
+            <div class={classes!("lesson", self.classroom.as_ref().map(Classroom::css_classes), is_framed().then_some("framed"))}>
                 { card::render_card(ctx.props(), self, ctx.link()) }
                 <div class={card::player_classes(&self.card)}>{ player }</div>
                 if self.is_submitting {
@@ -376,10 +370,6 @@ impl Component for Lesson {
                 }
             </div>
         }
-    }
-
-    fn destroy(&mut self, _: &Context<Lesson>) {
-        program::drafts::set_owner(None);
     }
 
     fn rendered(&mut self, ctx: &Context<Lesson>, _first: bool) {
@@ -432,8 +422,7 @@ impl Lesson {
 
     /// Stores the step and the work, and starts to report the score.
     fn save_progress(&mut self, props: &LessonProps) {
-        store_step(&step_storage_key(props), &self.card);
-        self.work_store.save(&self.guide.learner_work());
+        self.work_store.save(&self.guide.learner_work(), &position_of(&self.card));
         let task = self.card.task.as_ref().filter(|_| self.card.steps == 1);
         self.score_report = ScoreReport::start(
             || self.work_store.replay(self.guide.learner_work()),
@@ -504,17 +493,9 @@ fn has_failed(view: &CardView) -> bool {
 }
 
 /// Returns the learner's stored programs that are safe to start, by card index.
-fn load_programs(
-    props: &LessonProps,
-    programs_id: &str,
-    card_count: usize,
-) -> BTreeMap<usize, String> {
-    let LessonProps { exercise, lab, learner, .. } = props;
-    program::drafts::set_owner(learner.as_ref().map(|it| it.name.as_str()));
-    if programs_id != exercise.id && !name_prompt::is_homework(exercise) {
-        guide::adopt_programs(exercise.id, programs_id, card_count);
-    }
-    let mut programs = guide::stored_programs(programs_id, card_count);
+fn load_programs(props: &LessonProps, card_count: usize) -> BTreeMap<usize, String> {
+    let LessonProps { exercise, lab, store, .. } = props;
+    let mut programs = store.read_programs(card_count, !task_page::is_homework(exercise));
     programs.retain(|_, text| lab.id != program::LAB || program::watchdog::try_start_program(text));
     programs
 }
@@ -526,7 +507,7 @@ fn menu_items(ctx: &Context<Lesson>) -> Html {
         .into_button(ctx.link().callback(|_| LessonMsg::SetSubmitDialogOpen(true)));
     let share = MenuItem::new(Icon::Share, tr!("Share, embed or package"))
         .into_link(&assign_hash(exercise));
-    let is_teacher = !store::is_framed() && !name_prompt::is_homework(exercise);
+    let is_teacher = !is_framed() && !task_page::is_homework(exercise);
 
     html! { <>{ hand_in } if is_teacher { { share }{ classroom::menu_item() } }</> }
 }
@@ -562,31 +543,12 @@ fn focus_target_after_change(was: &CardView, is: &CardView) -> Option<&'static s
     }
 }
 
-/// Returns the storage key of the learner's current step.
-fn step_storage_key(LessonProps { exercise, learner, .. }: &LessonProps) -> String {
-    name_prompt::step_key(exercise.id, learner.as_ref().map(|it| it.seed.is_some()))
-}
-
-/// Returns the id under which programs are stored. Each named learner has a separate id, except in a frame without
-/// homework.
-fn program_storage_id(LessonProps { exercise, learner, .. }: &LessonProps) -> String {
-    match learner.as_ref().filter(|_| name_prompt::is_homework(exercise) || !store::is_framed()) {
-        Some(learner) => format!("{}@{}", exercise.id, learner.name.to_lowercase()),
-        None => exercise.id.into(),
-    }
-}
-
 /// Returns the route of the form with which a teacher assigns this lesson.
 fn assign_hash(exercise: &Listed) -> String {
     match custom::is_custom(exercise) {
         true => format!("/grade?script={}", browser::percent_encode(lesson_text(exercise))),
         false => format!("/grade?task={}", exercise.id),
     }
-}
-
-/// Returns the stored step at which to resume, or `None` if the lesson is new or was finished.
-fn stored_step(key: &str) -> Option<usize> {
-    store::get(key).and_then(|kept| kept.parse().ok())
 }
 
 /// Returns whether the exercise counts as done. A challenge counts only if the learner solved it, not if its solution
@@ -597,10 +559,7 @@ fn counts_as_done(view: &CardView) -> bool {
         .is_some_and(|ending| view.steps > 1 || ending.solved_tasks == ending.task_count)
 }
 
-fn store_step(key: &str, view: &CardView) {
-    let step = match counts_as_done(view) {
-        true => LESSON_DONE_VALUE.to_string(),
-        false => (view.step - 1).to_string(),
-    };
-    store::set(key, &step);
+/// Returns the step at which to resume. A finished lesson has none, and begins again.
+fn position_of(view: &CardView) -> String {
+    if counts_as_done(view) { progress::DONE.into() } else { (view.step - 1).to_string() }
 }

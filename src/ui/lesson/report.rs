@@ -8,9 +8,8 @@ use gloo_timers::callback::Timeout;
 
 use faultline_course::lesson::submission::Replay;
 
-use super::store;
 use crate::browser;
-use crate::route::query_param;
+use crate::route::{is_framed, query_param};
 
 /// A score computation in progress. Dropping it cancels the computation.
 pub struct ScoreReport {
@@ -29,7 +28,7 @@ impl ScoreReport {
         is_finished: bool,
         has_missed: bool,
     ) -> Option<Rc<RefCell<ScoreReport>>> {
-        let origin = query_param("origin").filter(|_| store::is_framed())?;
+        let origin = query_param("origin").filter(|_| is_framed())?;
         post_progress_to_host(&origin, "null");
         let report = ScoreReport {
             replay: replay(),
@@ -71,7 +70,7 @@ fn schedule_slice(weak: Weak<RefCell<ScoreReport>>) -> Timeout {
 
 /// Posts the state to the host, with `score` given as JSON.
 fn post_progress_to_host(origin: &str, score: &str) {
-    let state = store::serialize_frame_state();
+    let state = super::task_store::frame_state();
     let message = format!(
         r#"{{"ns":"faultline","v":1,"type":"progress","state":"{state}","score":{score}}}"#
     );

@@ -10,75 +10,92 @@ use yew::prelude::{
 use faultline_controller::Shared;
 use faultline_course::lesson::Lesson;
 use faultline_course::lesson::submission::{
-    Key, LessonRef, Replay, Submission, Work, find_in_plain, normalize_name, saved_work, with_time,
-    write,
+    Key, LessonRef, Replay, Submission, Work, normalize_name, saved_work, with_time, write,
 };
+use faultline_course::store;
 use faultline_sim::tr;
 
 use crate::browser;
 use crate::files::download_text;
-use crate::program;
+use crate::route::is_framed;
 use crate::state::Msg;
+use crate::store::{Draft, announce_change};
 use crate::widgets::{Icon, render_dialog};
 
-use super::name_prompt::{Learner, step_key, work_key};
-use super::{LessonMsg, store};
-
-/// Storage key of the name used for the last submission.
-const NAME_KEY: &str = "name";
+use super::task_store::{TaskStore, with_store};
+use super::{LessonMsg, LessonProps};
 
 /// Stores a learner's work on one lesson.
 pub struct WorkStore {
     grading_key: Rc<Key>,
-    work_key: String,
-    /// The storage key of the learner's position.
-    pub step_key: String,
-    /// The learner's name, if the lesson asked for it at the start.
+    pub task: Shared<TaskStore>,
+    /// The learner's name, if the lesson requires one.
     learner_name: Option<String>,
 }
 
 impl WorkStore {
-    pub fn new(id: &str, about: LessonRef, lesson: Lesson, learner: Option<&Learner>) -> WorkStore {
-        let place = work_key(id, learner.map(|it| it.seed.is_some()));
-        let step_key = step_key(id, learner.map(|it| it.seed.is_some()));
-        let name = learner.map(|it| it.name.clone());
+    pub fn new(page: &LessonProps, about: LessonRef, lesson: Lesson) -> WorkStore {
         WorkStore {
             grading_key: Rc::new(Key::new(about, lesson)),
-            work_key: place,
-            step_key,
-            learner_name: name,
+            task: page.store.clone(),
+            learner_name: page.learner.as_ref().map(|it| it.name.clone()),
         }
     }
 
     /// Loads the stored work. Returns an empty `Work` if the stored work does not match the current version of the
     /// lesson.
     pub fn load(&self) -> Work {
-        let stored = load_submission(&self.work_key)
-            .filter(|stored| stored.about.is_compatible_with(&self.grading_key.about));
-        stored.and_then(|stored| stored.work(&self.grading_key.lesson).ok()).unwrap_or_default()
+        self.parse(self.task.read_answers()).unwrap_or_default()
     }
 
-    pub fn save(&self, work: &Work) {
-        let name = self.learner_name.as_deref().unwrap_or_default();
-        store::set(
-            &self.work_key,
-            &saved_work(name, &self.grading_key.about, &self.grading_key.lesson, work),
-        );
+    pub fn save(&self, work: &Work, position: &str) {
+        self.task.save(&self.format(work), position);
     }
 
     pub fn replay(&self, work: Work) -> Replay {
         Replay::new(self.grading_key.clone(), work)
     }
 
-    pub fn clear(&self) {
-        store::set(&self.work_key, "");
+    /// Deletes the work and its drafts, unless the work has a name.
+    pub fn start_over(&self) {
         let setups = self.grading_key.lesson.cards.iter().map(|card| &card.script.setup);
-        setups.filter(|setup| setup.lab().id == program::LAB).for_each(program::drafts::remove);
+        let with_program = setups.filter(|setup| setup.lab().program.is_some());
+        self.task.start_over(with_program.map(|it| Draft::of(it).key().clone()).collect());
     }
-}
 
-pub fn load_submission(key: &str) -> Option<Submission> {
-    find_in_plain(&store::get(key)?).pop()?.ok()
+    /// Returns the name to offer for a submission.
+    fn name(&self) -> Option<String> {
+        let stored = with_store(|store| {
+            if is_framed() {
+                store.get(store.desk(), &store::Key::submitted_name())
+            } else {
+                store.name()
+            }
+        });
+        self.learner_name.clone().or(stored)
+    }
+
+    /// Returns the work to submit under a name. A browser without a name takes this one, whose first answers stand.
+    fn claim(&self, name: &str, work: &Work) -> Work {
+        if is_framed() {
+            with_store(|store| store.note(store.desk(), &store::Key::submitted_name(), name));
+        } else if self.name().is_none() {
+            return self
+                .parse(self.task.claim(name, &self.format(work)))
+                .unwrap_or_else(|| work.clone());
+        }
+        work.clone()
+    }
+
+    fn parse(&self, stored: Option<Submission>) -> Option<Work> {
+        let stored = stored.filter(|it| it.about.is_compatible_with(&self.grading_key.about))?;
+        stored.work(&self.grading_key.lesson).ok()
+    }
+
+    fn format(&self, work: &Work) -> String {
+        let name = self.learner_name.as_deref().unwrap_or_default();
+        saved_work(name, &self.grading_key.about, &self.grading_key.lesson, work)
+    }
 }
 
 /// Renders the submission dialog, which sends a message when it closes.
@@ -116,8 +133,11 @@ impl PartialEq for SubmitDialogProps {
 
 struct SubmitDialog {
     name: String,
+    /// The work to submit, unless the earlier program is chosen.
+    work: Work,
     /// Whether to submit the earlier program that has passed, instead of the one in the editor.
     uses_passed_work: bool,
+    passed_work: Option<Work>,
     /// The replay in progress, which computes the score.
     replay: Option<Replay>,
     slice_timer: Option<Timeout>,
@@ -142,12 +162,12 @@ impl Component for SubmitDialog {
     type Properties = SubmitDialogProps;
 
     fn create(ctx: &Context<SubmitDialog>) -> SubmitDialog {
-        let (work_store, _) = &*ctx.props().snapshot;
-        let name =
-            work_store.learner_name.clone().or_else(|| store::get(NAME_KEY)).unwrap_or_default();
+        let (work_store, work) = &*ctx.props().snapshot;
         SubmitDialog {
-            name,
+            name: work_store.name().unwrap_or_default(),
+            work: work.clone(),
             uses_passed_work: false,
+            passed_work: ctx.props().passed_work.clone(),
             replay: None,
             slice_timer: None,
             submission_text: None,
@@ -156,9 +176,7 @@ impl Component for SubmitDialog {
     }
 
     fn update(&mut self, ctx: &Context<SubmitDialog>, msg: SubmitMsg) -> bool {
-        let (work_store, work) = &*ctx.props().snapshot;
-        let work =
-            ctx.props().passed_work.as_ref().filter(|_| self.uses_passed_work).unwrap_or(work);
+        let (work_store, _) = &*ctx.props().snapshot;
         match msg {
             SubmitMsg::UsePassedWork(is_used) => {
                 self.uses_passed_work = is_used;
@@ -171,7 +189,9 @@ impl Component for SubmitDialog {
                     self.submission_text = Some(Err(tr!("Write your name first.").into()));
                     return true;
                 }
-                store::set(NAME_KEY, &self.name);
+                let name = self.name.clone();
+                let work = self.chosen_work();
+                *work = work_store.claim(&name, work);
                 self.replay = Some(work_store.replay(work.clone()));
                 self.slice_timer = Some(schedule_slice(ctx));
             }
@@ -182,8 +202,9 @@ impl Component for SubmitDialog {
                 };
                 (self.replay, self.slice_timer) = (None, None);
                 let now = (js_sys::Date::now() / 1e3) as i64;
+                let work = self.chosen_work().clone();
                 let text = done.map(|score| {
-                    with_time(&write(&self.name, &work_store.grading_key, work, &score), now)
+                    with_time(&write(&self.name, &work_store.grading_key, &work, &score), now)
                 });
                 self.submission_text =
                     Some(text.map_err(|why| tr!("This cannot be submitted. {why}.")));
@@ -244,7 +265,7 @@ impl Component for SubmitDialog {
                 </form>
                 if self.replay.is_some() { <p role="status">{ tr!("Checking what you did…") }</p> }
                 { self.render_result(ctx) }
-                if !work.is_empty() && !store::is_framed() {
+                if !work.is_empty() && !is_framed() && work_store.name().is_none() {
                     <details>
                         <summary>{ tr!("Did somebody else work here before you?") }</summary>
                         <p>{ tr!("This browser stores the work done in this lesson, and only the first answer to each question counts.") }</p>
@@ -256,6 +277,11 @@ impl Component for SubmitDialog {
         html! { <div class="hand-in">{ render_dialog(tr!("Submit"), &close, body) }</div> }
     }
 
+    fn destroy(&mut self, _ctx: &Context<SubmitDialog>) {
+        // The browser may have a name now.
+        announce_change();
+    }
+
     fn rendered(&mut self, _ctx: &Context<SubmitDialog>, first: bool) {
         if first && let Some(dialog) = browser::query_selector(".hand-in dialog") {
             browser::open_dialog(&dialog);
@@ -264,6 +290,10 @@ impl Component for SubmitDialog {
 }
 
 impl SubmitDialog {
+    fn chosen_work(&mut self) -> &mut Work {
+        self.passed_work.as_mut().filter(|_| self.uses_passed_work).unwrap_or(&mut self.work)
+    }
+
     fn render_result(&self, ctx: &Context<SubmitDialog>) -> Html {
         let copy = ctx.link().callback(|_: MouseEvent| SubmitMsg::Copy);
         let save = ctx.link().callback(|_: MouseEvent| SubmitMsg::Save);

@@ -52,8 +52,12 @@ impl Player {
 
     pub fn send_at(&mut self, side: usize, message: Message, now_ms: f64) {
         let environment = environment(now_ms, self.announcement_level);
+        let text_before = self.text_before(&message);
         for effect in self.controller.update(side, message, environment) {
             self.perform(effect, now_ms);
+        }
+        if let Some(before) = text_before {
+            self.follow_text(&before);
         }
     }
 

@@ -196,6 +196,9 @@ impl Player {
         for effect in effects {
             player.perform(effect, environment.now_ms);
         }
+        if matches!(request, OpenRequest::Lab(request) if request.story == StoryRequest::Begin) {
+            player.reopen_last_text();
+        }
         player.update_view_data(Redraw::All);
         player
     }

@@ -33,6 +33,8 @@ pub struct UrlState {
     pub initial_hash: Option<String>,
     /// The display options (theme, speed and panel) in the URL that the lab was opened with.
     pub display_options: Look,
+    /// Whether the next update keeps the current URL in the browser's history.
+    pub adds_history_entry: bool,
     /// The URL hash that this player last read or wrote.
     own_hash: String,
     /// The state of each run that the URL currently encodes.
@@ -68,6 +70,7 @@ impl UrlState {
         UrlState {
             initial_hash: None,
             display_options: Look::default(),
+            adds_history_entry: false,
             own_hash: browser::hash(),
             encoded_runs: sides.iter().map(RunSummary::from_side).collect(),
             update_timer: None,
@@ -121,6 +124,13 @@ impl Player {
         }
     }
 
+    /// Makes a scheduled update now.
+    pub fn write_pending_url(&mut self) {
+        if self.url_state.update_timer.is_some() {
+            self.write_url();
+        }
+    }
+
     /// Writes the run's actions and position to the address bar.
     pub fn write_url(&mut self) {
         self.url_state.update_timer = None;
@@ -130,7 +140,11 @@ impl Player {
         }
         let begun = browser::now_ms();
         if let Some(hash) = self.current_url_hash() {
-            browser::replace_hash(&hash);
+            if std::mem::take(&mut self.url_state.adds_history_entry) {
+                browser::push_hash(&hash);
+            } else {
+                browser::replace_hash(&hash);
+            }
             self.url_state.own_hash = browser::hash();
             self.url_state.encoded_runs =
                 self.controller.runs().sides().iter().map(RunSummary::from_side).collect();

@@ -21,11 +21,12 @@ use faultline_sim::tr;
 use super::codemirror::{self, CodeMirror};
 use super::console::{Console, ConsoleProps};
 use super::divider::{Divider, Edge};
-use super::{EDITOR_TEXT, drafts, pages, watchdog};
+use super::{EDITOR_TEXT, pages, watchdog};
 use crate::state::{Edit, Msg, NotifyMsg};
+use crate::store::{self, Draft, OtherVersion};
 use crate::text::is_same_text;
 use crate::widgets::Icon;
-use crate::{browser, files};
+use crate::{browser, files, last_text};
 
 thread_local! {
     /// The setup whose draft was last submitted to run. It is stored outside the editor component, because starting a
@@ -66,10 +67,9 @@ enum Tab {
 
 struct Editor {
     text: String,
-    /// Whether the browser has stored the latest edit.
+    draft: Draft,
+    /// Whether the browser has stored the latest edit or, before any, has room for one.
     is_saved: bool,
-    /// Whether another tab has edited this program since this tab did.
-    is_outdated: bool,
     tab: Tab,
     container: NodeRef,
     codemirror: Option<CodeMirror>,
@@ -82,7 +82,7 @@ struct Editor {
     /// The marks that CodeMirror shows.
     shown_marks: Option<Vec<Mark>>,
     _listeners: [EventListener; 3],
-    _edit_listener: EventListener,
+    _store_listeners: [EventListener; 4],
     _heartbeat: Interval,
 }
 
@@ -90,7 +90,9 @@ enum EditorMsg {
     Load,
     Loaded(bool),
     Edited(String),
-    EditedElsewhere,
+    /// Another version of the text was chosen.
+    Switched(String),
+    StoreChanged,
     Run,
     /// Replaces the text with the running program.
     Revert,
@@ -107,10 +109,11 @@ impl Component for Editor {
     type Properties = EditorProps;
 
     fn create(ctx: &Context<Editor>) -> Editor {
+        let link = ctx.link().clone();
         let mut editor = Editor {
             text: String::new(),
-            is_saved: true,
-            is_outdated: false,
+            draft: Draft::of(&ctx.props().setup),
+            is_saved: store::with(|store| store.can_store()),
             tab: Tab::Code,
             container: NodeRef::default(),
             codemirror: None,
@@ -119,13 +122,13 @@ impl Component for Editor {
             start_errors: Vec::new(),
             shown_marks: None,
             _listeners: create_listeners(ctx),
-            _edit_listener: listen_for_other_tabs(ctx),
+            _store_listeners: store::on_change(move || link.send_message(EditorMsg::StoreChanged)),
             _heartbeat: watchdog::start_heartbeat(),
         };
         editor.load_program(&ctx.props().setup);
         if let Some(text) = watchdog::take_crashed() {
             (editor.text, editor.has_crashed) = (text, true);
-            editor.is_saved = drafts::save(&ctx.props().setup, &editor.text);
+            editor.is_saved = editor.draft.save(&editor.text);
         }
         if !codemirror::is_loaded() {
             ctx.link().send_message(EditorMsg::Load);
@@ -136,7 +139,6 @@ impl Component for Editor {
     fn changed(&mut self, ctx: &Context<Editor>, old: &EditorProps) -> bool {
         if ctx.props().setup.program() != old.setup.program() {
             self.load_program(&ctx.props().setup);
-            self._edit_listener = listen_for_other_tabs(ctx);
         }
         true
     }
@@ -149,10 +151,12 @@ impl Component for Editor {
             }
             EditorMsg::Loaded(is_loaded) => self.has_load_failed = !is_loaded,
             EditorMsg::Edited(text) => {
-                self.is_saved = drafts::save(setup, &text);
-                (self.text, self.is_outdated) = (text, false);
+                self.is_saved = self.draft.save(&text);
+                self.text = text;
             }
-            EditorMsg::EditedElsewhere => self.is_outdated = true,
+            EditorMsg::Switched(text) => self.replace_text(text),
+            EditorMsg::StoreChanged if self.draft.take_up() => self.show_draft(),
+            EditorMsg::StoreChanged => return false,
             EditorMsg::Run => {
                 // Do not delete the draft yet. The draft is deleted once the new run has started and the run's setup
                 // contains the draft's text.
@@ -162,9 +166,7 @@ impl Component for Editor {
                 (self.tab, self.has_crashed, self.shown_marks) = (Tab::Code, false, None);
                 dispatch.emit(Msg::from(Edit::SetProgram(self.text.clone())));
             }
-            EditorMsg::Revert => {
-                self.replace_text(setup, setup.program().unwrap_or_default().to_string())
-            }
+            EditorMsg::Revert => self.replace_text(setup.program().unwrap_or_default().to_string()),
             EditorMsg::ShowTab(tab) => self.tab = tab,
             EditorMsg::Indent(is_deeper) => {
                 self.codemirror.iter().for_each(|it| it.indent(is_deeper))
@@ -175,7 +177,7 @@ impl Component for Editor {
                 });
             }
             EditorMsg::Opened(Ok(text)) => {
-                self.replace_text(setup, text);
+                self.replace_text(text);
                 ctx.link().send_message(EditorMsg::Run);
             }
             EditorMsg::Opened(Err(why)) => dispatch.emit(Msg::Notify(NotifyMsg::ShowError(why))),
@@ -244,14 +246,12 @@ impl Component for Editor {
             <p role="status" class={if problem.is_some_and(|it| it.line == 0) { "editor-notice" } else { "unseen" }}>
                 { for problem.map(|it| match it.line { 0 => it.message.clone(), line => tr!("Line {line}: {message}", message = it.message) }) }
             </p>
-            <div role="alert" class={(self.has_crashed || self.has_load_failed || self.is_outdated).then_some("editor-notice")}>
+            <div role="alert" class={(self.has_crashed || self.has_load_failed).then_some("editor-notice")}>
                 if self.has_load_failed {
                     <span>{ tr!("The editor could not be downloaded.") }</span>
                     <button type="button" class="button small" onclick={on(|| EditorMsg::Load)}>{ tr!("Try again") }</button>
                 } else if self.has_crashed {
                     <span>{ tr!("The page stopped while this program was running, so it has not been started again.") }</span>
-                } else if self.is_outdated {
-                    <span>{ tr!("This program was edited in another tab. If you continue here, you may overwrite those edits.") }</span>
                 }
             </div>
             <div class="editor-page" id="editor-code" lang="en" role="tabpanel" aria-labelledby="editor-tab-0" hidden={self.tab != Tab::Code} ref={self.container.clone()} />
@@ -262,14 +262,18 @@ impl Component for Editor {
                     Tab::Reference => pages::render_reference(),
                 } }
             </div>
-            if !self.matches_running_program(setup) {
+            <OtherVersion keys={last_text::keys_of_editor(&self.draft, setup)} text={self.text.clone()}
+                on_switch={ctx.link().callback(EditorMsg::Switched)} class="editor-notice" />
+            if !self.matches_running_program(setup) || !self.is_saved {
                 <p class={if self.is_saved { "editor-notice is-draft" } else { "editor-notice is-unsaved" }}>
                     if self.is_saved {
                         <span>{ tr!("Your edits are saved, but not running yet.") }</span>
                     } else {
                         <span role="alert">{ tr!("This browser cannot store your edits here. Use Save to keep a copy.") }</span>
                     }
-                    <button type="button" class="button small quiet" onclick={on(|| EditorMsg::Revert)}>{ tr!("Discard edits") }</button>
+                    if !self.matches_running_program(setup) {
+                        <button type="button" class="button small quiet" onclick={on(|| EditorMsg::Revert)}>{ tr!("Discard edits") }</button>
+                    }
                 </p>
             }
         </> }
@@ -280,19 +284,26 @@ impl Editor {
     /// Shows the draft of a newly started program, or the program itself if there is no draft.
     fn load_program(&mut self, setup: &Setup) {
         if let Some(submitted) = SUBMITTED_SETUP.take() {
-            drafts::remove_if_running(&submitted, setup);
+            let mut draft = Draft::of(&submitted);
+            if is_same_text(draft.text(), &setup.program().unwrap_or_default()) {
+                draft.remove();
+            }
         }
         watchdog::set_running(setup.written_program());
         self.start_errors =
             setup.written_program().map(|_| marks_at_start(setup)).unwrap_or_default();
-        self.text =
-            drafts::load(setup).unwrap_or_else(|| setup.program().unwrap_or_default().to_string());
-        self.codemirror.iter().for_each(|codemirror| codemirror.set_text(&self.text));
-        (self.shown_marks, self.is_saved) = (None, true);
+        self.draft = Draft::of(setup);
+        self.show_draft();
     }
 
-    fn replace_text(&mut self, setup: &Setup, text: String) {
-        self.is_saved = drafts::save(setup, &text);
+    fn show_draft(&mut self) {
+        self.text = self.draft.text().into();
+        self.codemirror.iter().for_each(|codemirror| codemirror.set_text(&self.text));
+        self.shown_marks = None;
+    }
+
+    fn replace_text(&mut self, text: String) {
+        self.is_saved = self.draft.save(&text);
         self.codemirror.iter().for_each(|codemirror| codemirror.set_text(&text));
         (self.text, self.has_crashed, self.shown_marks) = (text, false, None);
     }
@@ -372,11 +383,6 @@ fn initial_text(setup: &Setup) -> Arc<str> {
 
 fn file_name(setup: &Setup) -> String {
     format!("{}.py", setup.text("class").unwrap_or_else(|| "program".into()))
-}
-
-fn listen_for_other_tabs(ctx: &Context<Editor>) -> EventListener {
-    let edited = ctx.link().callback(|()| EditorMsg::EditedElsewhere);
-    drafts::on_edit_elsewhere(&ctx.props().setup, move || edited.emit(()))
 }
 
 /// Listens for a program file that is dropped onto the page, and for the page being hidden or left.

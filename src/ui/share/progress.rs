@@ -1,27 +1,24 @@
-//! Export and import of progress as text, for moving it to another computer.
+//! Export and import of a learner's progress and work as text, for moving them to another computer.
 
-use yew::prelude::{Callback, Component, Context, Html, InputEvent, MouseEvent, Properties, html};
+use yew::prelude::{Component, Context, Html, InputEvent, MouseEvent, html};
 
 use faultline_course::course::Record;
+use faultline_course::store::Transfer;
 use faultline_play_core::explain::narrate::capital;
 use faultline_sim::tr;
 
 use crate::browser::{copy_to_clipboard, target_value};
-use crate::progress;
 use crate::widgets::Icon;
+use crate::{progress, store};
 
 /// The form that exports and imports progress.
 pub struct ProgressTransfer {
+    /// The text of the learner's own progress and work.
+    own_text: String,
     /// Contents of the text field, once the user has edited it.
     edited_text: Option<String>,
     /// Status message for the last action.
     status: String,
-}
-
-#[derive(Properties, PartialEq)]
-pub struct ProgressTransferProps {
-    pub progress: Record,
-    pub on_change: Callback<Record>,
 }
 
 pub enum ProgressTransferMsg {
@@ -33,10 +30,10 @@ pub enum ProgressTransferMsg {
 
 impl Component for ProgressTransfer {
     type Message = ProgressTransferMsg;
-    type Properties = ProgressTransferProps;
+    type Properties = ();
 
     fn create(_ctx: &Context<ProgressTransfer>) -> ProgressTransfer {
-        ProgressTransfer { edited_text: None, status: String::new() }
+        ProgressTransfer::with_status("")
     }
 
     fn update(&mut self, ctx: &Context<ProgressTransfer>, msg: ProgressTransferMsg) -> bool {
@@ -44,9 +41,7 @@ impl Component for ProgressTransfer {
             ProgressTransferMsg::EditText(text) => self.edited_text = Some(text),
             ProgressTransferMsg::Copy => {
                 let done = ctx.link().callback(ProgressTransferMsg::Copied);
-                copy_to_clipboard(&ctx.props().progress.to_string(), move |copied| {
-                    done.emit(copied)
-                });
+                copy_to_clipboard(&self.own_text, move |copied| done.emit(copied));
                 return false;
             }
             ProgressTransferMsg::Copied(true) => self.status = tr!("Copied.").into(),
@@ -55,27 +50,23 @@ impl Component for ProgressTransfer {
                     tr!("The browser does not allow that. Select the text and copy it.").into();
             }
             ProgressTransferMsg::Import => {
-                match Record::read(self.edited_text.as_deref().unwrap_or_default()) {
-                    Ok(more) => {
-                        let Some(merged) = progress::merge(&more) else {
-                            self.status = tr!("This browser could not save the progress.").into();
-                            return true;
-                        };
-                        ctx.props().on_change.emit(merged);
-                        *self = ProgressTransfer {
-                            edited_text: None,
-                            status: tr!("Added. Nothing was lost.").into(),
-                        };
+                match import(self.edited_text.as_deref().unwrap_or_default()) {
+                    Ok(()) if store::with(|store| store.has_unsaved_work()) => {
+                        self.status = tr!("This browser could not save the progress.").into();
                     }
-                    Err(why) => self.status = tr!("{clause}.", clause = capital(&why)),
+                    Ok(()) => {
+                        *self = ProgressTransfer::with_status(tr!("Added. Nothing was lost."))
+                    }
+                    Err(why) => self.status = as_sentence(&why),
                 }
+                store::announce_change();
             }
         }
         true
     }
 
     fn view(&self, ctx: &Context<ProgressTransfer>) -> Html {
-        let text = self.edited_text.clone().unwrap_or_else(|| ctx.props().progress.to_string());
+        let text = self.edited_text.clone().unwrap_or_else(|| self.own_text.clone());
         let oninput = ctx
             .link()
             .callback(|event: InputEvent| ProgressTransferMsg::EditText(target_value(&event)));
@@ -83,7 +74,7 @@ impl Component for ProgressTransfer {
         let add = ctx.link().callback(|_: MouseEvent| ProgressTransferMsg::Import);
         html! {
                 <div class="stack along">
-                    <p class="soft">{ tr!("Your progress is stored only in this browser. Copy this text, and paste it here on the other computer.") }</p>
+                    <p class="soft">{ tr!("Your progress, answers, programs and designs are stored only in this browser. Copy this text, and paste it here on the other computer.") }</p>
                     <p class="soft">{ tr!("Keep a copy: Safari deletes your progress after seven days without a visit, and a private window when it closes.") }</p>
                     <label class="field"><span>{ tr!("Your progress") }</span>
                         <textarea rows="6" value={text} {oninput} />
@@ -96,4 +87,34 @@ impl Component for ProgressTransfer {
                 </div>
         }
     }
+}
+
+impl ProgressTransfer {
+    fn with_status(status: &str) -> ProgressTransfer {
+        let marks = progress::load().to_string();
+        let (own_text, status) = match store::with(|store| store.export()).write() {
+            Ok(work) => {
+                (format!("{marks}# My answers, programs and designs\n{work}"), status.into())
+            }
+            Err(why) => (marks, as_sentence(&why)),
+        };
+        ProgressTransfer { own_text, edited_text: None, status }
+    }
+}
+
+/// Adds a text's work and marks. The text of a release up to 0.4.0 has only marks.
+fn import(text: &str) -> Result<(), String> {
+    let work = Transfer::read(text)?;
+    let marks =
+        if work.is_some() { Record::read(text).unwrap_or_default() } else { Record::read(text)? };
+
+    if let Some(work) = work {
+        store::with(|store| store.import(&work));
+    }
+    progress::merge(&marks);
+    Ok(())
+}
+
+fn as_sentence(why: &str) -> String {
+    tr!("{clause}.", clause = capital(why))
 }

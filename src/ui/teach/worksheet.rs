@@ -1,15 +1,14 @@
 //! Worksheets: a printable lesson with its answer key. A user-written lesson is validated before its worksheet is
 //! rendered.
 
-use yew::prelude::{
-    AttrValue, Callback, Component, Context, Html, InputEvent, MouseEvent, Properties, html,
-};
+use yew::prelude::{AttrValue, Component, Context, Html, MouseEvent, Properties, html};
 
 use faultline_course::lesson::{Listed, check, outline, paper, read, text_of};
 use faultline_draw::worksheet::{Edition, worksheet};
 
 use crate::chunk::{AnyChunk, LOAD_ERROR_MESSAGE};
 use crate::route::learn_hash;
+use crate::store::StoredTextArea;
 use crate::{browser, labs};
 
 use super::render_navigation;
@@ -85,7 +84,7 @@ impl Component for Worksheet {
                 <div class="stack on-screen">
                     <h1>{ "Worksheet" }</h1>
                     { render_navigation(vec![("#/teach".into(), "For teachers")]) }
-                    if is_own { { self.render_text_field(ctx.link().callback(WorksheetMsg::SetText)) } }
+                    if is_own { <StoredTextArea label="The text of your lesson" rows=14 on_change={ctx.link().callback(WorksheetMsg::SetText)} /> }
                     <div class="row">
                         <button type="button" class="button" onclick={make(Edition::Sheet)}>{ "Worksheet" }</button>
                         <button type="button" class="button" onclick={make(Edition::Key)}>{ "Answer key" }</button>
@@ -99,15 +98,6 @@ impl Component for Worksheet {
 }
 
 impl Worksheet {
-    fn render_text_field(&self, typed: Callback<String>) -> Html {
-        let oninput = typed.reform(|event: InputEvent| browser::target_value(&event));
-        html! {
-            <label class="field"><span>{ "The text of your lesson" }</span>
-                <textarea rows="14" value={self.text.clone()} {oninput} />
-            </label>
-        }
-    }
-
     fn build_worksheet(
         &self,
         props: &WorksheetProps,

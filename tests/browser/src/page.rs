@@ -8,6 +8,7 @@ use fantoccini::Client;
 use fantoccini::actions::{InputSource, MOUSE_BUTTON_LEFT, PointerAction, TouchActions};
 use fantoccini::elements::{Element, ElementRef};
 use fantoccini::error::CmdError;
+use fantoccini::wd::WindowHandle;
 use serde_json::{Value, json};
 use std::cell::{Cell, RefCell};
 use std::fs;
@@ -89,6 +90,18 @@ impl Page {
     /// Presses the browser's back button.
     pub fn back(&self) {
         self.run_or_panic(self.client.back());
+    }
+
+    /// Switches to a new, empty tab of the same browser. Returns the previous one.
+    pub fn open_second_tab(&self) -> WindowHandle {
+        self.switch_to_tab(self.run_or_panic(self.client.new_window(true)).handle)
+    }
+
+    /// Switches to a tab, and returns the previous one.
+    pub fn switch_to_tab(&self, tab: WindowHandle) -> WindowHandle {
+        let previous = self.run_or_panic(self.client.window());
+        self.run_or_panic(self.client.switch_to_window(tab));
+        previous
     }
 
     /// Returns the URL's fragment, such as `#/lab/raft`.

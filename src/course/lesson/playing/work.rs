@@ -23,6 +23,12 @@ impl LessonPlayer {
         &self.programs
     }
 
+    /// Returns the index of the current card.
+    #[doc(hidden)]
+    pub fn card_index(&self) -> usize {
+        self.card_index
+    }
+
     /// Returns the learner's work with `text` as the program of the current assignment, whether or not it has been run.
     /// The starting program and the solution do not replace the recorded work.
     pub fn work_with_program(&self, text: &str) -> Work {

@@ -12,9 +12,9 @@ use faultline_sim::tr;
 
 use super::{Msg, Practice, Stage};
 use crate::lesson::classroom::{self, ClassroomMsg};
-use crate::lesson::{LessonMsg, LessonProps, name_prompt, store};
+use crate::lesson::{LessonMsg, LessonProps, task_page};
 use crate::progress;
-use crate::route::{lab_hash, practice_hash};
+use crate::route::{is_framed, lab_hash, practice_hash};
 use crate::widgets::{Icon, render_prose};
 
 type Link = Scope<Practice>;
@@ -26,7 +26,7 @@ pub fn render(state: &Practice, page: &LessonProps, link: &Link) -> Html {
             if state.classroom.is_some() {
                 <header class="lesson-head"><b>{ tr!("Be the node") }</b>{ classroom::header_buttons(&link.callback(Msg::Press)) }</header>
             }
-            { crate::lesson::card::render_learner(page) }
+            { task_page::render_learner(page) }
             <p class="steps">
                 for index in 0..total { <i class={classes!((index < position).then_some("done"), (index == position).then_some("now"))} /> }
                 <span class="eyebrow">{ tr!("{number} of {total}", number = total.min(position + 1)) }</span>
@@ -169,7 +169,7 @@ fn render_score(
         ));
     }
     let points = mistakes.iter().filter(|it| state.results(it) == [true, true]).count();
-    let is_free = !store::is_framed() && learner.is_none();
+    let is_free = !is_framed() && learner.is_none();
     let mut unseen = Book::of(lab).mistakes;
     unseen.retain(|it| {
         is_free && !mistakes.contains(it) && progress::practice_result(lab.id, it.id).is_none()
@@ -188,7 +188,7 @@ fn render_score(
                     <a class="button quiet" href={format!("#{}", lab_hash(lab.id))}>{ tr!("Open the lab") }</a>
                     <a class="button quiet" href={format!("#{again}")}>{ tr!("Another round") }</a>
                     { crate::sequence::next_link(Item::Practice(lab.id), "button main") }
-                } else if learner.is_some() || name_prompt::is_homework(exercise) {
+                } else if learner.is_some() || task_page::is_homework(exercise) {
                     <button type="button" class="button main" onclick={on_press(link, || Msg::Submission(LessonMsg::SetSubmitDialogOpen(true)))}>{ tr!("Submit your work") }</button>
                 }
             </nav>

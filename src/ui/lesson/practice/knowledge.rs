@@ -7,8 +7,8 @@ use faultline_sim::language::translate;
 use faultline_sim::tr;
 
 use crate::bar::{Picker, main_menu};
-use crate::lesson::{LessonProps, store};
-use crate::route::course_hash;
+use crate::lesson::LessonProps;
+use crate::route::{course_hash, is_framed};
 use crate::widgets::menu::Menu;
 use crate::widgets::{Icon, render_logo_link};
 
@@ -19,8 +19,8 @@ pub fn render(page: &LessonProps, shown: Option<(&Question, &Wording)>, menu: Ht
     html! {
         <>
             <header class="bar">
-                <h1 class={if store::is_framed() { "frame-title" } else { "unseen" }}>{ tr!("Be the node") }</h1>
-                if !store::is_framed() {
+                <h1 class={if is_framed() { "frame-title" } else { "unseen" }}>{ tr!("Be the node") }</h1>
+                if !is_framed() {
                     { render_logo_link(format!("#{}", course_hash(lab.id))) }
                     <Menu class="picker" button="button" {label}><Picker {lab} /></Menu>
                 }

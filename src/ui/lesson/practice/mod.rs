@@ -22,9 +22,9 @@ use super::classroom::{self, Classroom, ClassroomMsg};
 use super::custom::lesson_text;
 use super::report::ScoreReport;
 use super::submission::{WorkStore, submit_dialog};
-use super::{HEADING_SELECTOR, LessonMsg, LessonProps, assign_hash, store};
+use super::{HEADING_SELECTOR, LessonMsg, LessonProps, assign_hash};
 use crate::chunk::chunk;
-use crate::route::practice_hash;
+use crate::route::{is_framed, practice_hash};
 use crate::widgets::Icon;
 use crate::widgets::menu::MenuItem;
 use crate::{browser, progress};
@@ -131,20 +131,14 @@ impl Component for Practice {
             seed: learner.as_ref().and_then(|it| it.seed),
             ..LessonRef::new(None, lesson_text(exercise))
         };
-        let store = Rc::new(WorkStore::new(
-            exercise.id,
-            about,
-            Lesson::from_round(round),
-            learner.as_ref(),
-        ));
+        let store = Rc::new(WorkStore::new(&ctx.props().page, about, Lesson::from_round(round)));
         let classroom = classroom::is_enabled().then(Classroom::default);
         let work = if classroom.is_some() { Work::new() } else { store.load() };
         let position = match classroom {
             Some(_) => classroom::stored_position(round.questions.len()).0,
-            None => store::get(&store.step_key)
-                .and_then(|it| it.parse().ok())
-                .unwrap_or(0)
-                .min(work.len()),
+            None => {
+                store.task.position().and_then(|it| it.parse().ok()).unwrap_or(0).min(work.len())
+            }
         };
         let _keys = classroom::listen_for_presenter_keys(|| true, ctx.link().callback(Msg::Press));
         let mut practice = Practice {
@@ -163,7 +157,7 @@ impl Component for Practice {
         };
         practice.go_to(position);
         // A frame must not take the focus from its page.
-        practice.needs_focus = !store::is_framed();
+        practice.needs_focus = !is_framed();
         practice
     }
 
@@ -188,7 +182,7 @@ impl Component for Practice {
             (Msg::Press(msg), Some(class)) => class.handle(msg, open.as_ref()),
             (Msg::Press(_), None) => return false,
             (Msg::Submission(LessonMsg::ClearStoredWork), _) => {
-                self.store.clear();
+                self.store.start_over();
                 browser::reload();
             }
             (Msg::Submission(msg), _) => {
@@ -208,7 +202,7 @@ impl Component for Practice {
         let menu = html! {
             <>
                 { MenuItem::new(Icon::Send, tr!("Submit")).into_button(link.callback(|_| Msg::Submission(LessonMsg::SetSubmitDialogOpen(true)))) }
-                if !store::is_framed() && page.learner.is_none() {
+                if !is_framed() && page.learner.is_none() {
                     { MenuItem::new(Icon::Share, tr!("Share, embed or package")).into_link(&assign_hash(page.exercise)) }
                     { classroom::menu_item() }
                 }
@@ -235,7 +229,7 @@ impl Component for Practice {
             }
         };
         html! {
-            <div class={classes!("lesson", "practice", shown.is_none().then_some("ended"), self.classroom.as_ref().map(Classroom::css_classes), store::is_framed().then_some("framed"))}>
+            <div class={classes!("lesson", "practice", shown.is_none().then_some("ended"), self.classroom.as_ref().map(Classroom::css_classes), is_framed().then_some("framed"))}>
                 { card::render(self, page, link) }
                 <div class="lesson-player locked">{ beside }</div>
                 if self.is_submitting { { submit_dialog(&self.store, self.work.clone(), link.callback(Msg::Submission)) } }
@@ -291,7 +285,7 @@ impl Practice {
         self.work.insert(self.position, CardWork::Answered(choice));
         if let [first, second] = self.results(&mistake)[..]
             && self.classroom.is_none()
-            && !store::is_framed()
+            && !is_framed()
         {
             let lab = self.round.questions[0].script.setup.lab();
             progress::set_practice_result(lab.id, mistake.id, first && second);
@@ -320,8 +314,7 @@ impl Practice {
         if self.classroom.is_some() {
             return classroom::store_position(Some(self.position + 1));
         }
-        self.store.save(&self.work);
-        store::set(&self.store.step_key, &self.position.to_string());
+        self.store.save(&self.work, &self.position.to_string());
         let is_finished = self.work.len() == self.round.questions.len();
         self._report =
             ScoreReport::start(|| self.store.replay(self.work.clone()), is_finished, false);

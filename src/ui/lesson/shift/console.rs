@@ -1,6 +1,6 @@
 //! The operator's console next to the charts: the clock, the actions, the incident channel and the logs.
 
-use yew::prelude::{Callback, Html, MouseEvent, classes, html};
+use yew::prelude::{Callback, Html, classes, html};
 
 use faultline_course::outage::{CHANGE_AUTHOR, Dashboard, IncidentMessage};
 use faultline_sim::{msg, tr};
@@ -8,8 +8,7 @@ use faultline_sim::{msg, tr};
 use super::focus::{Feed, FocusMsg};
 use super::{Msg, OnCallPage, actions};
 use crate::lesson::hints::lead_in;
-use crate::lesson::{LessonProps, store};
-use crate::text::with_markup;
+use crate::lesson::{LessonProps, task_page};
 use crate::widgets::menu::segmented_control;
 use crate::widgets::render_prose;
 
@@ -42,14 +41,7 @@ pub fn render_console(
             </section>
             <section class="desk-actions">
                 { actions::render_actions(state, dashboard, send) }
-                if let Some(learner) = &props.learner {
-                    <p class="soft small">
-                        { with_markup(msg!("Working as {name}"), &[("name", html! { <b>{ &learner.name }</b> })]) }{ " " }
-                        if !store::is_framed() {
-                            <button type="button" class="link" onclick={props.on_leave.reform(|_: MouseEvent| ())}>{ tr!("Not you?") }</button>
-                        }
-                    </p>
-                }
+                { task_page::render_learner(props) }
             </section>
             <section class="desk-messages">
                 { segmented_control(tr!("Messages"), feeds.iter().copied(), &feed, &send.reform(|it| Msg::Focus(FocusMsg::Feed(it)))) }

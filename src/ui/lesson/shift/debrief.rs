@@ -19,8 +19,8 @@ use super::replay::{RunReplay, lab_link};
 use super::view::on_click;
 use super::{Dialog, Msg, page_me};
 use crate::browser;
-use crate::lesson::{LessonProps, assign_hash, name_prompt, store};
-use crate::route::{find_listing, lab_hash, learn_hash};
+use crate::lesson::{LessonProps, assign_hash, task_page};
+use crate::route::{find_listing, is_framed, lab_hash, learn_hash};
 use crate::widgets::menu::MenuItem;
 use crate::widgets::{Icon, render_prose};
 
@@ -66,7 +66,7 @@ pub fn DebriefPage(props: &DebriefProps) -> Html {
     };
     let (layout, hide) = (if shown.is_some() { "lesson" } else { "shift" }, shown.setter());
     html! {
-        <div class={classes!(layout, "in-debrief", store::is_framed().then_some("framed"))}>
+        <div class={classes!(layout, "in-debrief", is_framed().then_some("framed"))}>
             <section class="lesson-card debrief" aria-label={tr!("Debrief")}>
                 <h2 id="lesson-heading" tabindex="-1">{ tr!("Debrief") }</h2>
                 { render_cause_verdict(lesson, props.chosen_cause) }
@@ -77,7 +77,7 @@ pub fn DebriefPage(props: &DebriefProps) -> Html {
                     <p>{ tr!("The timeline shows the clock of the shift. Durations are not scaled: one second in the picture or under “Look inside” is one minute on that clock.") }</p>
                     <p class="row">
                         <button type="button" class="button" onclick={move |_| { hide.set(None); browser::focus("#lesson-heading"); }}>{ tr!("Back to the dashboards") }</button>
-                        if !store::is_framed() { <a class="button" href={lab_link(runs[index].1, right_cause(lesson))}>{ tr!("Change this run in the lab") }</a> }
+                        if !is_framed() { <a class="button" href={lab_link(runs[index].1, right_cause(lesson))}>{ tr!("Change this run in the lab") }</a> }
                     </p>
                 }
                 if outage.has_counterfactual() { <p><b>{ tr!("The better design.") }{ " " }</b>{ render_prose(&translate_text(&outage.counterfactual.text)) }</p> }
@@ -102,7 +102,7 @@ pub fn menu_items(page: &LessonProps, can_submit: bool, send: &Callback<Msg>) ->
     html! {
         <>
             if can_submit { { MenuItem::new(Icon::Send, tr!("Submit")).into_button(on_click(send, Msg::SetDialog(Some(Dialog::Submit)))) } }
-            if !store::is_framed() && !name_prompt::is_homework(exercise) {
+            if !is_framed() && !task_page::is_homework(exercise) {
                 { MenuItem::new(Icon::Link, tr!("Copy a link to this outage")).into_button(on_click(send, Msg::CopyOutageLink)) }
                 { MenuItem::new(Icon::Link, tr!("Copy a link to your shift")).into_button(on_click(send, Msg::CopyLink)) }
                 { MenuItem::new(Icon::Share, tr!("Share, embed or package")).into_button(share) }
@@ -154,7 +154,7 @@ fn render_incident_report(report: &IncidentReport) -> Html {
             <h3>{ tr!("What the model does") }</h3>
             <p>{ tr!("Every number on the dashboards and in the player is the model's.") }</p>
             { paragraphs(&report.model_differences) }
-            if !store::is_framed() && !report.labs.is_empty() {
+            if !is_framed() && !report.labs.is_empty() {
                 <h3>{ tr!("Learn the mechanism") }</h3>
                 <p class="row">for lab in labs { <a class="button" href={format!("#{}", lab_hash(lab.id))}>{ translate(lab.title) }</a> }</p>
             }
@@ -165,11 +165,11 @@ fn render_incident_report(report: &IncidentReport) -> Html {
 fn render_navigation(props: &DebriefProps, send: &Callback<Msg>) -> Html {
     let mut later =
         catalogue::outages().into_iter().skip_while(|it| it.exercise.id != props.page.exercise.id);
-    let next = later.nth(1).filter(|_| !store::is_framed());
+    let next = later.nth(1).filter(|_| !is_framed());
     html! {
         <nav class="lesson-ways" aria-label={tr!("After the debrief")}>
             <button type="button" class="button quiet" onclick={on_click(send, Msg::RestartShift)}>{ tr!("Try again") }</button>
-            if props.can_submit && (props.page.learner.is_some() || name_prompt::is_homework(props.page.exercise)) {
+            if props.can_submit && (props.page.learner.is_some() || task_page::is_homework(props.page.exercise)) {
                 <button type="button" class="button" onclick={on_click(send, Msg::SetDialog(Some(Dialog::Submit)))}>{ tr!("Submit your work") }</button>
             }
             if let Some(route) = page_me::incident_route(1) {

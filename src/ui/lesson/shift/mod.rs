@@ -38,7 +38,7 @@ use faultline_sim::tr;
 
 use super::report::ScoreReport;
 use super::submission::WorkStore;
-use super::{LessonProps, custom, name_prompt};
+use super::{LessonProps, custom, task_page};
 use crate::browser;
 use crate::chunk::chunk;
 use crate::settings::Settings;
@@ -144,7 +144,7 @@ pub enum Msg {
     /// Copies the link to the outage, without the learner's actions.
     CopyOutageLink,
     SetNotice(Option<String>),
-    /// Deletes the work that another learner saved in this browser.
+    /// Deletes stored work that has no name.
     ClearStoredWork,
 }
 
@@ -173,14 +173,12 @@ impl Component for OnCallPage {
         if let Some(seed) = link.as_ref().map(|link| link.seed).or(about.seed) {
             lesson = lesson.with_seed(seed);
         }
-        if name_prompt::is_homework(exercise) {
+        if task_page::is_homework(exercise) {
             lesson = lesson.without_solutions();
         }
         let outage = Rc::new(*lesson.outage.clone().expect("the text is an outage"));
         // A shift opened from a shared link is only practice: it must not replace the learner's own work.
-        let store = link
-            .is_none()
-            .then(|| WorkStore::new(exercise.id, about, lesson.clone(), learner.as_ref()));
+        let store = link.is_none().then(|| WorkStore::new(ctx.props(), about, lesson.clone()));
         let (record, saved) = ShiftRecord::open(exercise.id, store);
         let (orders, until) = link.map(|link| (link.issued_actions, link.now)).unwrap_or(saved);
         let shift = OnCallShift::replay(outage.clone(), &orders)

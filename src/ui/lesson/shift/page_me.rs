@@ -12,9 +12,11 @@ use faultline_sim::language::translate;
 use faultline_sim::{msg, tr};
 
 use super::{OnCallPage, SLICE_MS};
-use crate::lesson::custom;
+use crate::lesson::task_page::TaskPage;
+use crate::lesson::{LessonProps, custom};
 use crate::route::{PAGE_ME_HASH, Route, custom_lesson_hash, lab_hash, page_me_hash, query_param};
 use crate::settings::Settings;
+use crate::store::StoredTextArea;
 use crate::widgets::{Icon, render_logo_link};
 use crate::{browser, files};
 
@@ -132,7 +134,9 @@ impl Component for PageMe {
         let language_changes = settings.language_changes;
         let body = match self {
             PageMe::Playing(exercise) => {
-                return html! { <OnCallPage exercise={*exercise} lab={*lab} settings={settings.clone()} set_settings={set_settings.clone()} /> };
+                let render =
+                    |(key, props): (String, LessonProps)| html! { <OnCallPage {key} ..props /> };
+                return html! { <TaskPage exercise={*exercise} lab={*lab} settings={settings.clone()} set_settings={set_settings.clone()} {render} /> };
             }
             PageMe::Generating(..) => html! {
                 <div class="later" role="status"><p>{ tr!("Playing incidents to find a fair one…") }</p><div class="later-bar" aria-hidden="true" /></div>
@@ -220,14 +224,14 @@ struct OutageEditorProps {
 }
 
 #[component]
-fn OutageEditor(OutageEditorProps { lab, text, .. }: &OutageEditorProps) -> Html {
-    let text = use_state(|| text.clone());
+fn OutageEditor(OutageEditorProps { lab, text: given, .. }: &OutageEditorProps) -> Html {
+    let text = use_state(|| given.clone());
     let error = lesson::read(&text, &[lab]).err().map(|why| why.to_string());
     let (edit, file) = (text.setter(), text.clone());
     html! {
         <>
-            <p>{ tr!("Edit the fault, the messages and the actions. Your edits are not saved, so download the file before you leave.") }</p>
-            <textarea lang="en" aria-label={tr!("Outage file")} rows="22" spellcheck="false" value={(*text).clone()} oninput={move |event: InputEvent| edit.set(browser::target_value(&event))} />
+            <p>{ tr!("Edit the fault, the messages and the actions.") }</p>
+            <StoredTextArea label={tr!("Outage file")} rows=22 given={given.clone()} on_change={move |text| edit.set(text)} />
             { render_error(error.as_deref()) }
             <p class="row">
                 <button type="button" class="button" onclick={move |_| files::download_text("outage.txt", "text/plain", &file)}>{ tr!("Download the file") }</button>

@@ -8,9 +8,9 @@ use faultline_course::outage::{IssuedAction, OnCallShift, ShiftEnd, ShiftLink};
 use faultline_play_core::share::link::pairs;
 
 use crate::lesson::report::ScoreReport;
-use crate::lesson::store;
 use crate::lesson::submission::WorkStore;
 use crate::progress;
+use crate::route::is_framed;
 
 /// Index of an outage's first card, the task of restoring the service.
 const TASK_CARD: usize = 0;
@@ -43,7 +43,7 @@ impl ShiftRecord {
         store: Option<WorkStore>,
     ) -> (ShiftRecord, (Vec<IssuedAction>, u64)) {
         let work = store.as_ref().map(WorkStore::load).unwrap_or_default();
-        let current = store.as_ref().and_then(|it| store::get(&it.step_key)).unwrap_or_default();
+        let current = store.as_ref().and_then(|it| it.task.position()).unwrap_or_default();
         let left = ShiftLink::read(&pairs(&current)).and_then(Result::ok);
         let record = ShiftRecord {
             outage_id: id,
@@ -99,7 +99,6 @@ impl ShiftRecord {
             );
         }
         let Some(work_store) = &self.store else { return };
-        work_store.save(&self.work);
         let link = ShiftLink {
             seed: 0,
             issued_actions: shift.issued_actions().to_vec(),
@@ -112,7 +111,7 @@ impl ShiftRecord {
         ];
         let flags: String =
             flags.into_iter().filter_map(|(is_set, flag)| is_set.then_some(flag)).collect();
-        store::set(&work_store.step_key, &(link.query() + &flags));
+        work_store.save(&self.work, &(link.query() + &flags));
     }
 
     pub fn mark_solution_shown(&mut self, shift: &OnCallShift) {
@@ -126,7 +125,7 @@ impl ShiftRecord {
         (self.chosen_cause, self.is_in_debrief, self.knows_solution) = (Some(choice), true, true);
         self.save(shift);
         if self.store.is_some()
-            && !store::is_framed()
+            && !is_framed()
             && shift.end() == Some(ShiftEnd::Restored)
             && self.has_solved()
         {
@@ -141,8 +140,7 @@ impl ShiftRecord {
 
     pub fn delete(&self) {
         if let Some(work_store) = &self.store {
-            work_store.clear();
-            store::remove(&work_store.step_key);
+            work_store.start_over();
         }
     }
 

@@ -18,7 +18,7 @@ use super::replay::lab_link;
 use super::view::on_click;
 use super::{Msg, OnCallPage, SLICE_MS};
 use crate::lesson::hints::list_steps;
-use crate::lesson::store;
+use crate::route::is_framed;
 use crate::widgets::Icon;
 use crate::{browser, files};
 
@@ -118,7 +118,7 @@ pub fn render_review(state: &OnCallPage, dashboard: &Dashboard, send: &Callback<
         .debrief
         .as_ref()
         .map(|it| &it.without_action)
-        .filter(|_| lab.designer.is_some() && !store::is_framed());
+        .filter(|_| lab.designer.is_some() && !is_framed());
     html! {
         <>
             <p class="row">

@@ -10,8 +10,8 @@ use faultline_sim::tr;
 use super::debrief::{DebriefPage, menu_items};
 use super::{Dialog, Msg, OnCallPage, board, console, dialogs, review, timeline};
 use crate::bar::main_menu;
-use crate::lesson::{LessonProps, store};
-use crate::route::{PAGE_ME_HASH, learn_hash};
+use crate::lesson::LessonProps;
+use crate::route::{PAGE_ME_HASH, is_framed, learn_hash};
 use crate::widgets::menu::MenuItem;
 use crate::widgets::{Icon, Menu, icon_button, render_logo_link};
 
@@ -84,11 +84,11 @@ fn render_top_bar(state: &OnCallPage, props: &LessonProps, send: &Callback<Msg>)
             <hr />
         </>
     };
-    let reference = html! { if !store::is_framed() { { crate::manual::link("outages", "item") }{ MenuItem::new(Icon::Book, tr!("Glossary")).into_link("/glossary") } } };
+    let reference = html! { if !is_framed() { { crate::manual::link("outages", "item") }{ MenuItem::new(Icon::Book, tr!("Glossary")).into_link("/glossary") } } };
     let is_over = state.is_over();
     html! {
         <header class="bar">
-            if store::is_framed() {
+            if is_framed() {
                 <p class="frame-title"><b>{ translate(props.exercise.title) }</b></p>
             } else {
                 { render_logo_link("#/".into()) }

@@ -47,6 +47,7 @@ mod single_file;
 mod site;
 mod source;
 mod stage;
+mod stored_work;
 mod stories;
 mod submissions;
 mod system;

@@ -67,8 +67,8 @@ fn learner_progress_persists_across_reloads_until_deleted() {
     solve_challenge(&page);
     page.reload();
     page.wait_for_text("all features stay on");
-    let text = submission_text(&page, "Ada");
-    assert!(text.contains("[goals: 2 of 2]"), "{text}");
+    page.choose_menu_item("Menu", "Submit");
+    // Only stored work has this offer.
     page.click("Did somebody else work here before you?");
     page.click("Delete it and start over");
     page.wait_until("a new page", "!document.querySelector('.hand-in')");

@@ -8,7 +8,7 @@ use faultline::play::link::Link;
 use faultline::sim::Digest;
 
 /// Waits for the editor, and moves the focus into it.
-fn focus_editor(page: &Page) {
+pub fn focus_editor(page: &Page) {
     page.wait_until("the editor", "!!document.querySelector('.cm-content')");
     page.eval("document.querySelector('.cm-content').focus()");
 }
@@ -21,7 +21,7 @@ fn replace_editor_text(page: &Page, text: &str) {
 }
 
 /// Returns the visible lines of the editor.
-fn editor_text(page: &Page) -> String {
+pub fn editor_text(page: &Page) -> String {
     focus_editor(page);
     let text = page
         .eval("[...document.querySelectorAll('.cm-line')].map(it => it.textContent).join('\\n')");
@@ -163,7 +163,7 @@ fn a_small_laptop_shows_twenty_lines_and_the_editor_can_be_resized() {
 }
 
 /// Enters a learner's name on the first screen of homework.
-fn begin_homework(page: &Page, name: &str) {
+pub fn begin_homework(page: &Page, name: &str) {
     page.wait_for_text("Write your name");
     page.set_value("Your name", name);
     page.click("Begin");
@@ -199,18 +199,6 @@ fn starting_over_deletes_the_draft() {
     page.click("Delete it and start over");
     page.wait_until("the reload", "!window.isOld");
     assert_ne!(editor_text(&page), "# mine");
-}
-
-#[test]
-fn an_edit_in_another_tab_is_reported() {
-    let page = Page::open("#/learn/one-recovery-per-crash");
-    // Only other tabs get the event of a write, so the test passes this tab's own writes back to it.
-    page.eval("void (window.keys = [], Storage.prototype.setItem = (key) => { keys.push(key); })");
-    replace_editor_text(&page, "# mine");
-    let notice = "document.querySelector('.editor-notice[role=alert]')";
-    assert_eq!(page.eval(&format!("!!{notice}")), false);
-    page.eval("keys.forEach((key) => dispatchEvent(new StorageEvent('storage', { key })))");
-    page.wait_until("the warning", notice);
 }
 
 #[test]

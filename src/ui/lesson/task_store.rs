@@ -1,0 +1,178 @@
+//! The stored work of the open task: in the browser's store or, in a frame, in the state that the host page keeps.
+
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use faultline_course::lesson::SavedState;
+use faultline_course::lesson::submission::{Submission, find_in_plain};
+use faultline_course::store::{Assignment, Desk, Entry, Key, Store};
+
+use crate::route::{is_framed, query_param};
+use crate::store;
+
+thread_local! {
+    /// An embedded lesson's storage, initialized from the URL's `state` parameter.
+    static FRAME_STATE: Rc<RefCell<SavedState>> = Rc::new(RefCell::new(
+        query_param("state").and_then(|text| SavedState::decode(&text)).unwrap_or_default(),
+    ));
+}
+
+/// Calls a function with the store of this page's tasks.
+pub fn with_store<T>(action: impl FnOnce(&mut Store) -> T) -> T {
+    if is_framed() {
+        action(&mut Store::for_one_learner(Box::new(FRAME_STATE.with(Rc::clone))))
+    } else {
+        store::with(action)
+    }
+}
+
+/// Returns whether work in a task outlasts the page. A frame can only pass it to the `origin` of its host.
+pub fn can_store() -> bool {
+    if is_framed() {
+        query_param("origin").is_some() && query_param("remember").as_deref() != Some("off")
+    } else {
+        store::with(Store::can_store)
+    }
+}
+
+/// Serializes an embedded lesson's storage, for the `state` parameter of the next visit.
+pub fn frame_state() -> String {
+    FRAME_STATE.with(|state| state.borrow().encode())
+}
+
+/// Parses stored answers.
+pub fn parse_answers(text: &str) -> Option<Submission> {
+    find_in_plain(text).pop()?.ok()
+}
+
+/// One learner's answers, position and programs in one task.
+pub struct TaskStore {
+    id: &'static str,
+    assignment: Assignment,
+    /// The name under which an assigned task keeps its programs.
+    program_owner: Option<String>,
+    desk: Desk,
+    /// What the page has read. A class and a shared shift read no answers.
+    answers: RefCell<Option<Entry>>,
+    programs: RefCell<BTreeMap<usize, Entry>>,
+}
+
+impl TaskStore {
+    /// Opens the current learner's work.
+    pub fn new(
+        id: &'static str,
+        assignment: Assignment,
+        program_owner: Option<String>,
+    ) -> TaskStore {
+        TaskStore {
+            id,
+            assignment,
+            program_owner,
+            desk: with_store(|store| store.desk()),
+            answers: RefCell::default(),
+            programs: RefCell::default(),
+        }
+    }
+
+    /// Returns whether the browser has another learner now, or another tab has changed what this page has read.
+    pub fn is_outdated(&self) -> bool {
+        let answers = self.answers.borrow();
+        let programs = self.programs.borrow();
+        with_store(|store| {
+            store.desk() != self.desk
+                || answers.iter().chain(programs.values()).any(|it| store.is_outdated(it))
+        })
+    }
+
+    pub fn read_answers(&self) -> Option<Submission> {
+        let entry = with_store(|store| store.read(self.desk, self.answers_key()));
+        parse_answers(self.answers.borrow_mut().insert(entry).value()?)
+    }
+
+    pub fn position(&self) -> Option<String> {
+        with_store(|store| store.get(self.desk, &self.position_key()))
+    }
+
+    /// Stores the answers. The position follows only if it belongs to all answers that are now stored.
+    pub fn save(&self, answers: &str, position: &str) {
+        let mut entry = self.answers.borrow_mut();
+        let entry =
+            entry.get_or_insert_with(|| Entry::assumed(self.desk, self.answers_key(), None));
+        let is_saved = with_store(|store| {
+            let is_saved = store.write(entry, answers);
+            if store.is_outdated(entry) {
+                is_saved
+            } else {
+                store.note(self.desk, &self.position_key(), position)
+            }
+        });
+        store::warn_unless(is_saved);
+    }
+
+    /// Returns the programs by the index of their card. With `starts_from_free`, an assigned task that has none for a
+    /// card begins with the one that the learner wrote before it was assigned.
+    pub fn read_programs(
+        &self,
+        card_count: usize,
+        starts_from_free: bool,
+    ) -> BTreeMap<usize, String> {
+        let mut programs = BTreeMap::new();
+        for card in 0..card_count {
+            let entry = with_store(|store| store.read(self.desk, self.program_key(card)));
+            let free = with_store(|store| store.get(self.desk, &Key::program(self.id, None, card)));
+            let text = entry.value().map(String::from).or(free.filter(|_| starts_from_free));
+
+            programs.extend(text.filter(|it| !it.is_empty()).map(|text| (card, text)));
+            self.programs.borrow_mut().insert(card, entry);
+        }
+        programs
+    }
+
+    pub fn save_programs(&self, programs: &BTreeMap<usize, String>) {
+        let mut is_saved = true;
+        for (card, entry) in self.programs.borrow_mut().iter_mut() {
+            if let Some(text) = programs.get(card).filter(|it| entry.value() != Some(it)) {
+                is_saved &= with_store(|store| store.write(entry, text));
+            }
+        }
+        store::warn_unless(is_saved);
+    }
+
+    /// Gives the browser a name, and returns that name's answers once these have been added to them.
+    pub fn claim(&self, name: &str, answers: &str) -> Option<Submission> {
+        with_store(|store| {
+            let desk = store.set_name(name);
+            if desk == self.desk {
+                return parse_answers(answers);
+            }
+
+            for entry in self.programs.borrow().values() {
+                if let Some(text) = entry.value() {
+                    store.add(desk, entry.key(), text);
+                }
+            }
+            store.add(desk, &self.answers_key(), answers);
+            parse_answers(&store.get(desk, &self.answers_key())?)
+        })
+    }
+
+    /// Deletes the work and these drafts, unless the work has a name.
+    pub fn start_over(&self, mut drafts: Vec<Key>) {
+        drafts.extend([self.answers_key(), self.position_key()]);
+        drafts.extend(self.programs.borrow().values().map(|it| it.key().clone()));
+        with_store(|store| store.start_over(self.desk, &drafts));
+    }
+
+    pub fn program_key(&self, card: usize) -> Key {
+        Key::program(self.id, self.program_owner.as_deref(), card)
+    }
+
+    fn answers_key(&self) -> Key {
+        Key::answers(self.id, self.assignment)
+    }
+
+    fn position_key(&self) -> Key {
+        Key::position(self.id, self.assignment)
+    }
+}

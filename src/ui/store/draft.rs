@@ -1,0 +1,67 @@
+//! Edits that are not in use yet. A learner has one draft for each text that they have edited.
+
+use faultline_course::store::{Entry, Key};
+use faultline_kit::Setup;
+
+use crate::store;
+use crate::text::is_same_text;
+
+/// The text of an editor.
+pub struct Draft {
+    entry: Entry,
+    /// The text without the edits.
+    base: String,
+}
+
+impl Draft {
+    /// Reads the edits of a text. `subject` is a word for its kind.
+    pub fn open(subject: &str, base: &str) -> Draft {
+        Draft { entry: read(Key::draft(subject, base)), base: base.into() }
+    }
+
+    /// Reads the edits of a running program or design.
+    pub fn of(setup: &Setup) -> Draft {
+        Draft::open(setup.lab().id, &setup.program().unwrap_or_default())
+    }
+
+    pub fn text(&self) -> &str {
+        self.entry.value().unwrap_or(&self.base)
+    }
+
+    pub fn key(&self) -> &Key {
+        self.entry.key()
+    }
+
+    /// Stores the editor's text. Returns false if the browser has refused it.
+    pub fn save(&mut self, text: &str) -> bool {
+        if is_same_text(text, &self.base) {
+            self.remove();
+            return true;
+        }
+        store::with(|store| store.write(&mut self.entry, text))
+    }
+
+    /// Removes edits that are now stored as a program or a design.
+    pub fn remove(&mut self) {
+        store::with(|store| store.clear(&mut self.entry));
+    }
+
+    /// Removes the edits, and keeps them as another version.
+    pub fn set_aside(&mut self) {
+        store::with(|store| store.keep_version(store.desk(), self.key(), self.text()));
+        self.remove();
+    }
+
+    /// Reads the edits again if another tab has changed them or the learner. Returns whether it did.
+    pub fn take_up(&mut self) -> bool {
+        let is_outdated = store::with(|store| store.is_outdated(&self.entry));
+        if is_outdated {
+            self.entry = read(self.key().clone());
+        }
+        is_outdated
+    }
+}
+
+fn read(key: Key) -> Entry {
+    store::with(|store| store.read(store.desk(), key))
+}

@@ -1,0 +1,162 @@
+//! A learner's work in two tabs, under two names, in a frame and on another computer.
+
+use browser::Page;
+
+use super::submissions::submission_text;
+use super::workbench::{begin_homework, editor_text, focus_editor};
+
+const LESSON: &str = "lesson Two questions\nlab bully seed=1\n\
+    step One\nask Who leads?\nright The highest\nwrong The lowest\n+0ms answer The highest wins.\n\
+    step Two\nask Who follows?\nright The others\nwrong Nobody\n+0ms answer The others do.\n";
+
+fn lesson_route() -> String {
+    format!(
+        "/learn?script={}&homework=1",
+        LESSON.replace(' ', "%20").replace('\n', "%0A").replace('+', "%2B").replace('=', "%3D")
+    )
+}
+
+fn answer(page: &Page, choice: &str) {
+    page.click(choice);
+    page.click("That is my answer");
+    page.wait_until("the outcome", "document.querySelector('#lesson-outcome')");
+}
+
+/// Creates a submission, and returns its count of right answers.
+fn right_answers(page: &Page, name: &str) -> String {
+    let text = submission_text(page, name);
+    assert!(!page.has_control("Did somebody else work here before you?"));
+    page.press_key("Escape");
+    text.split("[right answers: ").nth(1).and_then(|it| it.split(']').next()).expect(&text).into()
+}
+
+#[test]
+fn homework_survives_an_older_tab_another_name_and_a_move() {
+    let page = Page::open(&format!("#{}", lesson_route()));
+    begin_homework(&page, "Zoë");
+    let older = page.open_second_tab();
+    page.goto(&format!("#{}", lesson_route()));
+    page.wait_for_text("Working as Zoë");
+    answer(&page, "The highest");
+
+    let newer = page.switch_to_tab(older);
+    page.wait_for_text("You were right");
+    page.click("Next");
+    // From here on, this tab hears of no change.
+    page.eval(
+        "['storage', 'focus', 'visibilitychange'].forEach((it) => \
+         addEventListener(it, (event) => event.stopImmediatePropagation(), true))",
+    );
+    let older = page.switch_to_tab(newer);
+    page.click("Next");
+    answer(&page, "The others");
+    let newer = page.switch_to_tab(older);
+    answer(&page, "Nobody");
+    page.reload();
+    assert_eq!(right_answers(&page, "Zoë"), "2 of 2");
+
+    page.goto("#/");
+    page.click("Move my progress");
+    page.wait_for_control("Your progress");
+    let moved = page.eval("document.querySelector('.menu textarea').value");
+
+    page.goto("#/learn/what-goes-first");
+    page.click("Not you?");
+    page.set_value("Your name", "Ben");
+    page.click("Begin");
+    page.switch_to_tab(newer);
+    page.wait_for_text("Working as Ben");
+    assert_eq!(right_answers(&page, "Ben"), "0 of 2");
+
+    page.goto("#/");
+    page.eval("localStorage.clear()");
+    page.click("Move my progress");
+    page.set_value("Your progress", moved.as_str().unwrap());
+    page.click("Add this progress");
+    page.wait_for_text("Working as Zoë");
+    page.goto(&format!("#{}", lesson_route()));
+    assert_eq!(right_answers(&page, "Zoë"), "2 of 2");
+}
+
+#[test]
+fn a_program_is_shared_by_two_tabs_and_opens_again_with_its_lab() {
+    let page = Page::open("#/lab/workbench");
+    focus_editor(&page);
+    let first = page.open_second_tab();
+    page.goto("#/lab/workbench");
+    focus_editor(&page);
+    page.type_text("# one\n");
+
+    page.switch_to_tab(first);
+    page.wait_until(
+        "the other tab's line",
+        "document.querySelector('.cm-content').textContent.includes('# one')",
+    );
+    focus_editor(&page);
+    page.type_text("# two\n");
+    page.click("Run my code");
+    page.wait_until("the new address", "location.hash.includes('?')");
+
+    page.goto("#/about");
+    page.goto("#/lab/workbench");
+    assert!(editor_text(&page).starts_with("# two\n# one\n"), "{}", editor_text(&page));
+}
+
+#[test]
+fn a_design_outlasts_the_story_and_the_visit() {
+    let page = Page::open("#/lab/system");
+    let shows_design = |is_shown: bool| {
+        let has_part = "document.querySelector('.stage')?.textContent.includes('kiosk')";
+        page.wait_until("the picture", &format!("{has_part} === {is_shown}"));
+    };
+    page.click("Explore");
+    page.click("tab:Text");
+    page.set_value(
+        "Design as text",
+        "users people\nservice kiosk\npeople -> kiosk\ngoal 99% within 500ms\n",
+    );
+    shows_design(true);
+
+    // The second round returns to the address with which the page was opened.
+    for _ in 0..2 {
+        page.click("Back to the story");
+        shows_design(false);
+        page.wait_until("the story's address", "!/[?&](program|script|zp|z)=/.test(location.hash)");
+        page.back();
+        shows_design(true);
+    }
+
+    page.goto("#/about");
+    page.goto("#/lab/system");
+    shows_design(true);
+}
+
+#[test]
+fn a_task_says_at_once_that_it_cannot_keep_answers() {
+    let page = Page::open(&format!("#/embed{}", lesson_route()));
+    page.wait_for_text("This frame cannot keep your answers");
+
+    page.goto(&format!("#/embed{}&origin=*", lesson_route()));
+    page.wait_until(
+        "a frame whose host keeps them",
+        "document.querySelector('.offer') && !document.querySelector('.unstored')",
+    );
+
+    page.eval("void (Storage.prototype.setItem = () => { throw new DOMException('full', 'QuotaExceededError'); })");
+    page.goto(&format!("#{}", lesson_route()));
+    page.wait_for_text("This browser cannot keep your answers");
+    page.wait_for_control("Begin");
+}
+
+#[test]
+fn a_teachers_lesson_outlasts_the_page() {
+    let page = Page::open("#/grade");
+    page.set_value("Task", "own");
+    page.set_value("Lesson or challenge text", LESSON);
+    page.reload();
+    page.set_value("Task", "own");
+    page.wait_until(
+        "its link",
+        "[...document.querySelectorAll('input')].some((it) => it.value.includes('questions'))",
+    );
+}
