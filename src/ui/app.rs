@@ -7,6 +7,7 @@ use yew::prelude::{Callback, Component, Context, Html, MouseEvent, Properties, c
 use faultline_course::lesson;
 use faultline_course::outage::incident;
 use faultline_course::practice;
+use faultline_course::store::Desk;
 use faultline_kit::Lab;
 use faultline_play_core::analysis::compare::pairs::find_pair;
 use faultline_play_core::explain::narrate::capital;
@@ -24,7 +25,7 @@ use super::labs;
 use super::language::{self, LanguageChange};
 use super::lesson::{GRADE, LESSON, SHIFT};
 use super::player::{self, COMPARE, PlayerUrl};
-use super::route::{Query, Route, find_listing, lab_titles};
+use super::route::{Query, Route, find_listing, lab_hash, lab_titles};
 use super::scroll_memory::ScrollMemory;
 use super::settings::Settings;
 use super::store;
@@ -86,6 +87,9 @@ pub struct App {
     preview_report: Html,
     settings: Settings,
     set_settings: Callback<Settings>,
+    /// The desk of the learner for whom the page was opened.
+    desk: Desk,
+    _store_listeners: [EventListener; 4],
     _save_listener: EventListener,
     _hash_listener: EventListener,
     _import_listeners: [EventListener; 3],
@@ -102,6 +106,8 @@ pub enum AppMsg {
     /// The browser has refused to store the learner's work.
     SaveFailed,
     DismissSaveWarning,
+    /// The browser may have another learner.
+    StoreChanged,
 }
 
 impl Component for App {
@@ -121,8 +127,11 @@ impl Component for App {
             AppMsg::ShowError(Some(tr!("{clause}.", clause = capital(translate(&why)))))
         });
         let save_failed = ctx.link().callback(|()| AppMsg::SaveFailed);
+        let store_changed = ctx.link().callback(|()| AppMsg::StoreChanged);
         App {
             route,
+            desk: store::with(|store| store.desk()),
+            _store_listeners: store::on_change(move || store_changed.emit(())),
             shows_save_warning: None,
             _save_listener: store::on_save_failure(move || save_failed.emit(())),
             scroll_memory: ScrollMemory::new(),
@@ -169,6 +178,10 @@ impl Component for App {
             AppMsg::SaveFailed if self.shows_save_warning.is_some() => return false,
             AppMsg::SaveFailed => self.shows_save_warning = Some(true),
             AppMsg::DismissSaveWarning => self.shows_save_warning = Some(false),
+            AppMsg::StoreChanged => {
+                self.follow_learner();
+                return false;
+            }
             AppMsg::ShowError(why) => self.import_error = why,
             AppMsg::SetSettings(mut settings) => {
                 // A theme from the URL is not stored, and applies only until the user picks another theme.
@@ -207,6 +220,19 @@ impl Component for App {
         browser::set_title(&page_title(&self.route));
         if !std::mem::replace(&mut self.is_page_shown, true) {
             self.scroll_memory.on_page_shown();
+        }
+    }
+}
+
+impl App {
+    /// Opens a lab anew for another learner, if its address may hold the previous one's program or design.
+    fn follow_learner(&mut self) {
+        let desk = store::with(|store| store.desk());
+        if std::mem::replace(&mut self.desk, desk) != desk
+            && let Route::Lab { id, .. } = &self.route
+            && labs::find(id).is_some_and(|lab| lab.is_loaded() && lab.get().program.is_some())
+        {
+            browser::redirect(&lab_hash(id));
         }
     }
 }

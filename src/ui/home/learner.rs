@@ -28,7 +28,7 @@ pub fn render_learner() -> Html {
             <span role="status">
                 if let Some(name) = &name { { with_markup(msg!("Working as {name}"), &[("name", html! { <b>{ name }</b> })]) } }
             </span>
-            <Menu label={html! { label }}>
+            <Menu class="end up" label={html! { label }}>
                 <form class="stack along" {onsubmit}>
                     <p class="soft">{ tr!("Each name has its own progress and work in this browser. Leave the field empty to work without a name.") }</p>
                     <label class="field"><span>{ tr!("Your name") }</span><input type="text" name="name" autocomplete="name" /></label>

@@ -236,7 +236,7 @@ impl Component for Lesson {
         let programs = load_programs(ctx.props(), lesson.cards.len());
         let in_class = classroom::is_enabled()
             .then(|| classroom::stored_position(lesson.cards.last().map_or(0, |it| it.step)));
-        let step = in_class.map(|(step, _)| step).or_else(|| store.position()?.parse().ok());
+        let step = in_class.map(|(step, _)| step).or_else(|| stored_step(ctx.props(), &lesson));
         let (mut playing, mut session) = LessonPlayer::resume(lesson, step.unwrap_or(0), programs)
             .unwrap_or_else(|why| panic!("{}: {why}", exercise.id));
         playing.restore(work_store.load());
@@ -559,7 +559,17 @@ fn counts_as_done(view: &CardView) -> bool {
         .is_some_and(|ending| view.steps > 1 || ending.solved_tasks == ending.task_count)
 }
 
-/// Returns the step at which to resume. A finished lesson has none, and begins again.
+/// Returns the step at which to resume. A finished lesson begins again, but assigned work opens at its end, where it is
+/// submitted.
+fn stored_step(props: &LessonProps, lesson: &lesson::Lesson) -> Option<usize> {
+    let position = props.store.position()?;
+    if position == progress::DONE && props.learner.is_some() {
+        lesson.cards.last().map(|card| card.step)
+    } else {
+        position.parse().ok()
+    }
+}
+
 fn position_of(view: &CardView) -> String {
     if counts_as_done(view) { progress::DONE.into() } else { (view.step - 1).to_string() }
 }

@@ -1,6 +1,7 @@
 //! Export and import of a learner's progress and work as text, for moving them to another computer.
 
-use yew::prelude::{Component, Context, Html, InputEvent, MouseEvent, html};
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::{Component, Context, Event, Html, InputEvent, MouseEvent, TargetCast, html};
 
 use faultline_course::course::Record;
 use faultline_course::store::Transfer;
@@ -55,7 +56,9 @@ impl Component for ProgressTransfer {
                         self.status = tr!("This browser could not save the progress.").into();
                     }
                     Ok(()) => {
-                        *self = ProgressTransfer::with_status(tr!("Added. Nothing was lost."))
+                        *self = ProgressTransfer::with_status(tr!(
+                            "Added. If a question was answered in both browsers, the answer in this one counts."
+                        ))
                     }
                     Err(why) => self.status = as_sentence(&why),
                 }
@@ -77,7 +80,7 @@ impl Component for ProgressTransfer {
                     <p class="soft">{ tr!("Your progress, answers, programs and designs are stored only in this browser. Copy this text, and paste it here on the other computer.") }</p>
                     <p class="soft">{ tr!("Keep a copy: Safari deletes your progress after seven days without a visit, and a private window when it closes.") }</p>
                     <label class="field"><span>{ tr!("Your progress") }</span>
-                        <textarea rows="6" value={text} {oninput} />
+                        <textarea rows="6" value={text} {oninput} onpaste={select_all} />
                     </label>
                     <div class="row">
                         <button type="button" class="button" onclick={copy}>{ Icon::Copy.html() }{ tr!("Copy") }</button>
@@ -113,6 +116,11 @@ fn import(text: &str) -> Result<(), String> {
     }
     progress::merge(&marks);
     Ok(())
+}
+
+/// Makes a pasted text replace the learner's own, wherever the cursor is.
+fn select_all(event: Event) {
+    event.target_unchecked_into::<HtmlTextAreaElement>().select();
 }
 
 fn as_sentence(why: &str) -> String {

@@ -43,16 +43,14 @@ fn homework_survives_an_older_tab_another_name_and_a_move() {
     page.wait_for_text("You were right");
     page.click("Next");
     // From here on, this tab hears of no change.
-    page.eval(
-        "['storage', 'focus', 'visibilitychange'].forEach((it) => \
-         addEventListener(it, (event) => event.stopImmediatePropagation(), true))",
-    );
+    page.eval("void Object.defineProperty(document, 'hidden', { value: true })");
     let older = page.switch_to_tab(newer);
     page.click("Next");
     answer(&page, "The others");
     let newer = page.switch_to_tab(older);
     answer(&page, "Nobody");
     page.reload();
+    page.wait_for_text("Step 2 of 2");
     assert_eq!(right_answers(&page, "Zoë"), "2 of 2");
 
     page.goto("#/");
@@ -71,7 +69,11 @@ fn homework_survives_an_older_tab_another_name_and_a_move() {
     page.goto("#/");
     page.eval("localStorage.clear()");
     page.click("Move my progress");
-    page.set_value("Your progress", moved.as_str().unwrap());
+    page.wait_for_control("Your progress");
+    page.eval(&format!(
+        "(it => (it.focus(), it.dispatchEvent(new Event('paste', {{ bubbles: true }})), \
+         document.execCommand('insertText', false, {moved})))(document.querySelector('.menu textarea'))"
+    ));
     page.click("Add this progress");
     page.wait_for_text("Working as Zoë");
     page.goto(&format!("#{}", lesson_route()));
@@ -100,6 +102,16 @@ fn a_program_is_shared_by_two_tabs_and_opens_again_with_its_lab() {
     page.goto("#/about");
     page.goto("#/lab/workbench");
     assert!(editor_text(&page).starts_with("# two\n# one\n"), "{}", editor_text(&page));
+
+    let lab = page.open_second_tab();
+    page.goto(&format!("#{}", lesson_route()));
+    begin_homework(&page, "Zoë");
+    page.click("Not you?");
+    page.switch_to_tab(lab);
+    page.wait_until(
+        "the next learner's lab",
+        "document.querySelector('.cm-content')?.textContent.includes('# two') === false",
+    );
 }
 
 #[test]

@@ -50,7 +50,9 @@ fn assert_translated(tours: impl IntoIterator<Item = (String, &'static str)>) {
         findings.extend(error.map(|error| format!("{route}: {error}")));
         let shows_design = route == SHIFT || route == lab_route("system");
         for (text, element) in texts {
-            let text = text.replace("docs/translating.md", "").replace("qps", "");
+            // A command is the protocol's data.
+            let text =
+                text.replace("docs/translating.md", "").replace("qps", "").replace("“put x 1”", "");
             let mut words = unmarked_words(&text);
             words.retain(|word| {
                 !(shows_design && PART_NAMES.contains(&word.to_lowercase().as_str()))

@@ -20,7 +20,7 @@ fn the_page_works_without_errors_when_storage_is_blocked() {
     page.wait_until("the theme", "document.documentElement.dataset.theme === 'dark'");
     page.goto("#/lab/raft?seed=1");
     page.kill(4);
-    page.wait_for_control("Fault n4 crashed…");
+    page.wait_for_control("Fault at…");
 }
 
 #[test]
