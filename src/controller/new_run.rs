@@ -70,6 +70,10 @@ impl Controller {
         self.effects.push(Effect::CloseDialog);
         let session = self.return_to_paused_lab();
         let own_run = (!session.is_untouched()).then(|| session.run_id());
+        // A comparison that was opened from a link has no lab to return to.
+        if !self.runs.has_single_side() {
+            return self.effects.push(Effect::Navigate(Link::of_script(&script, None).hash()));
+        }
         if !self.open_script(&script, name) {
             return;
         }
