@@ -111,6 +111,26 @@ fn missing_and_unlisted_students_are_reported_for_every_roster_format() {
 }
 
 #[test]
+fn a_list_of_names_is_read_whatever_they_contain() {
+    let rows = [graded_row("Ben Okafor", "", "A", 4)];
+    for other in
+        ["Wei Zhang 2", "Wei Zhang (s1234)", "King, Martin, Jr.", "wei@home", "Zhang, Wei 2"]
+    {
+        for ben in ["Ben Okafor", "Okafor, Ben"] {
+            let list = format!("{other}\r\n{ben}\r\n\r\n\r\n");
+            let lines = gradebook_lines(&rows, Some(&list), AttemptPolicy::Best);
+
+            let [_, first, second] = &lines[..] else { panic!("{lines:?}") };
+            assert!(
+                first.contains(other) && second.contains(ben) && second.contains(",4"),
+                "{lines:?}"
+            );
+        }
+    }
+    assert!(ClassList::read(b"Person,Number\nAda,1\nBen,2\n").is_err());
+}
+
+#[test]
 fn submission_with_an_ambiguous_name_is_credited_to_neither_student() {
     let sheet = "Name,ID\nAl Li,1\nAl Li,2\n";
     let rows = [graded_row("Al Li", "", "A", 5), graded_row("Al Li", "2", "A", 3)];

@@ -101,7 +101,7 @@ impl fmt::Display for ClassListError {
         f.write_str(match self {
             ClassListError::TooLarge => "a class list may have at most 4 MiB, 100,000 lines and two million cells: remove the columns and students that you do not need",
 ClassListError::Archive => "this is a workbook or an archive: save the class list as CSV",
-ClassListError::NoNameColumn => "no column has names: call it Name, Full name or Student, or have First name and Last name",
+ClassListError::NoNameColumn => "no column has names: in line 1, call it Name, Full name or Student, or have First name and Last name",
 ClassListError::Empty => "the class list has no students",
 })
     }
@@ -139,14 +139,9 @@ impl ClassList {
         };
         let header = match sheet.rows.iter().take(HEADER_SEARCH_ROWS).position(has_names) {
             Some(header) => header,
-            // There is no header, so treat the file as a plain list of names. A row may have two cells, because a name
-            // such as "Müller, Zoë" contains a comma. A digit or an `@` indicates that the file is a real table and not
-            // a list of names.
-            None if sheet.rows.iter().all(|row| row.len() <= 2)
-                && !text.contains(|it: char| it.is_ascii_digit() || it == '@') =>
-            {
-                let names =
-                    text.lines().map(|line| vec![line.trim().trim_matches('"').to_string()]);
+            None if !has_columns(&sheet) => {
+                let names = text.lines().map(|line| line.trim().trim_matches('"'));
+                let names = names.filter(|it| !it.is_empty()).map(|it| vec![it.to_string()]);
                 sheet = Table {
                     separator: b',',
                     rows: std::iter::once(vec!["name".to_string()]).chain(names).collect(),
@@ -297,4 +292,18 @@ pub(super) fn find_column(row: &[String], headers: &[&str]) -> Option<usize> {
 /// Returns whether this is Canvas's row with the maximum points of each assignment.
 pub(super) fn is_points_row(row: &[String]) -> bool {
     row.first().is_some_and(|cell| cell.trim() == "Points Possible")
+}
+
+/// Returns whether every line has the same several columns. Two may be `Müller, Zoë`, unless every student has a number
+/// or an email address.
+fn has_columns(sheet: &Table) -> bool {
+    let rows =
+        Vec::from_iter(sheet.rows.iter().filter(|row| row.iter().any(|it| !it.trim().is_empty())));
+    let Some((header, students)) = rows.split_first() else { return false };
+    let has_id =
+        |row: &&Vec<String>| row.concat().contains(|it: char| it.is_ascii_digit() || it == '@');
+
+    let is_even = students.iter().all(|row| row.len() == header.len());
+    let have_ids = !students.is_empty() && students.iter().all(has_id);
+    is_even && (header.len() > 2 || header.len() == 2 && have_ids)
 }
