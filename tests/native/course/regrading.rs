@@ -1,8 +1,10 @@
 //! A teacher corrects a lesson after the deadline, and students submit more than once.
 
 use faultline_course::lesson::submission::{
-    AttemptPolicy, ClassList, ClassListError, GradebookOptions, Grading, gradebook_with, with_time,
+    AttemptPolicy, ClassList, ClassListError, GradebookOptions, Grading, LessonRef, gradebook_with,
+    with_time,
 };
+use faultline_course::lesson::text_of;
 
 const LESSON: &str = include_str!("../../authoring/grading/lesson.txt");
 /// These earn 1 and 8 points. They answer the first question with "About 1 in 6" and "About 1 in 8".
@@ -19,6 +21,16 @@ fn graded(files: &[&str]) -> Grading {
         while grading.advance(faultline::labs::ALL) {}
     }
     grading
+}
+
+#[test]
+fn a_smaller_window_no_longer_solves_four_of_five_but_keeps_its_earlier_mark() {
+    let earlier = include_str!("../../authoring/grading/size-one.txt");
+    let lesson = LessonRef::new(Some("four-of-five"), text_of("four-of-five").unwrap());
+    let today = earlier.replace("c4cf79ba", &lesson.sum);
+
+    let points = |submission: &str| graded(&[submission]).rows()[0].points.map_or(0, |it| it.got);
+    assert_eq!((points(earlier), points(&today)), (6, 0));
 }
 
 #[test]
