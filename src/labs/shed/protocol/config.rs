@@ -107,7 +107,7 @@ impl Config {
     /// Returns a warning if the settings overload the service or make every request time out.
     pub fn config_warning(&self) -> Option<String> {
         let plan = path::Config::plan(self);
-        validate::overload(plan, self.work_time, self.threads).or_else(|| {
+        validate::overload(plan, self.thread_time(), self.threads).or_else(|| {
             validate::timeout_too_short(tr!("the users' timeout"), self.user_timeout, self.latency)
         })
     }
@@ -132,7 +132,19 @@ impl Config {
 
     /// Returns the service's capacity in requests per second.
     pub fn capacity(&self) -> u64 {
-        u64::from(self.threads) * 1_000_000 / self.work_time.us().max(1)
+        u64::from(self.threads) * 1_000_000 / self.thread_time().us().max(1)
+    }
+
+    /// Returns how long the first service holds a thread for a request: the work, and each round trip down the chain.
+    fn thread_time(&self) -> Span {
+        let round_trips = u64::from(self.layers.saturating_sub(1));
+        self.work_time + Span(2 * round_trips * self.latency.us())
+    }
+
+    /// Returns whether the arrivals or the work times are drawn at random.
+    pub fn has_random_load(&self) -> bool {
+        matches!(self.arrivals, Arrivals::Poisson | Arrivals::Closed)
+            || self.work_kind != Work::Constant
     }
 
     /// Returns the latency above which the AIMD limit counts a request as dropped. The threshold is half the users'

@@ -154,8 +154,8 @@ impl Spec<PathNode<Shedder>> for ShedSpec {
         Span::from_secs(3)
     }
 
-    fn weakness(&self, _: &ShedWorld) -> Option<&'static str> {
-        Some(msg!("random bursts"))
+    fn weakness(&self, world: &ShedWorld) -> Option<&'static str> {
+        world.config().has_random_load().then_some(msg!("random bursts"))
     }
 
     fn holds(&self, goal: &str, world: &ShedWorld) -> Option<bool> {

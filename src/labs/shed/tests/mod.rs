@@ -34,6 +34,30 @@ fn time_at_ms(ms: u64) -> Time {
     Time(ms * 1_000)
 }
 
+#[test]
+fn a_chains_capacity_counts_the_round_trips_and_regular_load_has_no_bursts() {
+    let run_with = |settings: &[(&str, u64)]| {
+        let mut setup = Setup::new(&LAB, 1);
+        for (name, value) in settings {
+            setup.set_param(name, *value).unwrap();
+        }
+        new_run(&setup)
+    };
+
+    // Four threads are each held for 40 ms of work and two round trips of 60 ms.
+    let chain = run_with(&[("layers", 3), ("latency_ms", 30), ("rate", 60)]);
+    let config = chain.world().config();
+    assert_eq!((config.capacity(), config.config_warning().is_some()), (25, true));
+    assert_eq!(chain.spec().weakness(chain.world()), Some("random bursts"));
+
+    let constant = |name| {
+        LAB.param(name).unwrap().choices.iter().position(|it| *it == "constant").unwrap() as u64
+    };
+    let regular = run_with(&[("arrivals", constant("arrivals")), ("work", constant("work"))]);
+    assert_eq!(regular.world().config().capacity(), 100);
+    assert_eq!(regular.spec().weakness(regular.world()), None);
+}
+
 // ---- folly, Codel.cpp, and "Fail at Scale" ----
 
 /// Feeds CoDel one request every 10 ms for a second, with the given delays. Returns the number of requests dropped.
