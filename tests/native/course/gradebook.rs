@@ -116,8 +116,8 @@ fn a_list_of_names_is_read_whatever_they_contain() {
     for other in
         ["Wei Zhang 2", "Wei Zhang (s1234)", "King, Martin, Jr.", "wei@home", "Zhang, Wei 2"]
     {
-        for ben in ["Ben Okafor", "Okafor, Ben"] {
-            let list = format!("{other}\r\n{ben}\r\n\r\n\r\n");
+        for (ben, end) in [("Ben Okafor", "\r"), ("Okafor, Ben", "\r\n")] {
+            let list = format!("{other}{end}{ben}{end}{end}{end}");
             let lines = gradebook_lines(&rows, Some(&list), AttemptPolicy::Best);
 
             let [_, first, second] = &lines[..] else { panic!("{lines:?}") };

@@ -140,7 +140,7 @@ impl ClassList {
         let header = match sheet.rows.iter().take(HEADER_SEARCH_ROWS).position(has_names) {
             Some(header) => header,
             None if !has_columns(&sheet) => {
-                let names = text.lines().map(|line| line.trim().trim_matches('"'));
+                let names = text.split(['\r', '\n']).map(|line| line.trim().trim_matches('"'));
                 let names = names.filter(|it| !it.is_empty()).map(|it| vec![it.to_string()]);
                 sheet = Table {
                     separator: b',',
