@@ -225,7 +225,7 @@ impl Component for App {
 }
 
 impl App {
-    /// Opens a lab anew for another learner, if its address may hold the previous one's program or design.
+    /// Reopens the lab after a change of learner, if its URL may contain the previous learner's program or design.
     fn follow_learner(&mut self) {
         let desk = store::with(|store| store.desk());
         if std::mem::replace(&mut self.desk, desk) != desk

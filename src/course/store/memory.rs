@@ -1,4 +1,4 @@
-//! A storage, with the values that it has refused. The tab goes on using those, and offers them again with each write.
+//! Wraps a storage. Values that could not be stored stay in memory, and are retried with each write.
 
 use std::cell::RefCell;
 use std::collections::VecDeque;

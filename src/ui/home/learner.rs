@@ -8,7 +8,7 @@ use crate::text::with_markup;
 use crate::widgets::Menu;
 use crate::{browser, store};
 
-/// Renders the current name and the form that changes it, once anybody has entered a name in this browser.
+/// Renders the current name and the form that changes it, if this browser has any stored name.
 pub fn render_learner() -> Html {
     if !browser::IS_BROWSER || !store::with(|store| store.has_names()) {
         return html! {};

@@ -53,7 +53,7 @@ pub struct TaskStore {
     /// The name under which an assigned task keeps its programs.
     program_owner: Option<String>,
     desk: Desk,
-    /// What the page has read. A class and a shared shift read no answers.
+    /// The answers as last read or written. A shift from a shared link has none.
     answers: RefCell<Option<Entry>>,
     programs: RefCell<BTreeMap<usize, Entry>>,
 }

@@ -152,7 +152,7 @@ enum Deed {
     /// The tab gains the focus.
     TakeUp,
     EnterName(&'static str),
-    /// Somebody tries to delete work that has a name.
+    /// An attempt to delete work that has a name.
     StartOver,
 }
 
@@ -167,7 +167,7 @@ fn arbitrary_deed() -> impl Strategy<Value = Deed> {
     ]
 }
 
-/// What one person has done, by the test's own account.
+/// The expected work of one person.
 #[derive(Default)]
 struct Person {
     /// In lower case. It is empty until they enter one.

@@ -147,7 +147,7 @@ impl StoryProgress {
         told
     }
 
-    /// A press that only changes settings lets the trouble go on. Returns what the story has told of it.
+    /// Returns the previous part's moments if the current press only changes settings, and otherwise none.
     fn known_moments(&self, session: &Session, moments: &mut Moments) -> Vec<Moment> {
         let inputs = &self.points[self.current].inputs;
         let mut presses = inputs.chunk_by(|one, next| one.time == next.time).rev();
