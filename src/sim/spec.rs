@@ -35,6 +35,12 @@ pub trait Spec<P: Protocol>: Clone + 'static {
     /// inspect only the node that acted rather than all nodes.
     fn observe(&mut self, world: &World<P>) -> Result<(), Broken>;
 
+    /// Returns the invariants that the last step violated for the first time, besides the one that [`observe`](Spec::observe) returned.
+    #[doc(hidden)]
+    fn further_violations(&self) -> &[Broken] {
+        &[]
+    }
+
     /// Describes the current *error*, if any: incorrect internal state that may cause a failure and may outlast that
     /// failure (see [`faults`](super::faults)). It is fine to return `None` during start-up. A violated invariant
     /// counts as an error without being reported here.

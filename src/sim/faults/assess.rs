@@ -444,6 +444,24 @@ impl Ledger {
         self.enter_stage(index, FaultStage::Recovered, at, &|| note.clone());
     }
 
+    /// Describes a masked fault during which users may have been harmed. Returns `None` if they were not.
+    fn describe_tolerated_harm(&self, index: usize, requests: &RequestLog) -> Option<&'static str> {
+        let fault = &self.faults[index];
+        if !fault.has(FaultStage::Activated) {
+            return None;
+        }
+
+        if self.last_failing_period.1 > fault.introduced().time {
+            Some(msg!("no harm was traced to it"))
+        } else if requests.history().goal_window().is_some() {
+            Some(msg!("the goal was still met"))
+        } else if self.evidence[index].has_done_harm() {
+            Some(msg!("too few requests were harmed to count as a failure"))
+        } else {
+            None
+        }
+    }
+
     /// Marks a fault as latent or masked once it has done no harm for one settling time.
     fn assess_harmless_faults(&mut self, requests: &RequestLog, at: RunPoint) {
         let settle = self.settle;
@@ -458,10 +476,7 @@ impl Ledger {
                 if fault.harmless_since().is_some_and(is_settled)
                     && let Some((stage, note)) = fault.stage_once_settled()
                 {
-                    let is_overshadowed = fault.has(FaultStage::Activated)
-                        && self.last_failing_period.1 > fault.introduced().time;
-                    let note =
-                        if is_overshadowed { msg!("no harm was traced to it") } else { note };
+                    let note = self.describe_tolerated_harm(index, requests).unwrap_or(note);
                     self.enter_stage(index, stage, at, &|| translate(note).into());
                 }
             }

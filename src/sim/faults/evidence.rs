@@ -85,6 +85,11 @@ impl Evidence {
         self.harmed + self.served > 0
     }
 
+    /// Returns whether a request that the fault obstructed was harmed.
+    pub fn has_done_harm(&self) -> bool {
+        self.harmed > 0
+    }
+
     /// Returns whether the fault is a delay that is too short to explain anything.
     pub fn is_negligible(&self) -> bool {
         matches!(self.kind, FaultKind::Delay(delay) if delay <= NEGLIGIBLE_DELAY)

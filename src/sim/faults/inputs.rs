@@ -30,6 +30,14 @@ impl Ledger {
         self.faults().filter(move |fault| self.input(fault.id).is_some_and(&test))
     }
 
+    /// Returns the input of each fault that is still present, with the time at which it was injected.
+    #[doc(hidden)]
+    pub fn present_inputs(&self) -> impl Iterator<Item = (crate::Time, &Input)> {
+        let faults = self.non_dormant_indices.iter().map(|index| &self.faults[*index]);
+        let present = faults.filter(|fault| fault.present);
+        present.filter_map(|fault| Some((fault.introduced().time, self.input(fault.id)?)))
+    }
+
     /// Returns whether a node is crashed or paused, and this has been detected.
     pub fn is_stop_detected(&self, node: NodeId) -> bool {
         self.faults_from(|it| it.stops(node)).any(|it| it.present && it.has(FaultStage::Detected))

@@ -70,7 +70,9 @@ impl FaultStage {
             }
             FaultStage::Latent => tr!("The fault is present but has had no effect so far."),
             FaultStage::Masked => {
-                tr!("The fault had an effect or was found in time, and users never noticed.")
+                tr!(
+                    "The fault had an effect or was found in time, and the service kept its promise to its users."
+                )
             }
             FaultStage::FalseAlarm => tr!("A node suspects another node that is able to respond."),
         }

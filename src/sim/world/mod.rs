@@ -146,6 +146,18 @@ impl<P: Protocol> World<P> {
         self.core.default_link
     }
 
+    /// Returns the median time on the network for a request and its reply.
+    #[doc(hidden)]
+    pub fn round_trip(&self, one: NodeId, other: NodeId) -> Span {
+        let trip = |from, to| {
+            let slots = self.core.roster.slot(from).zip(self.core.roster.slot(to));
+            let link =
+                slots.map_or(self.default_link(), |(from, to)| self.core.link_settings(from, to).0);
+            link.latency.median()
+        };
+        trip(one, other) + trip(other, one)
+    }
+
     /// Returns the settings of each link that has been altered.
     pub fn altered_links(&self) -> impl Iterator<Item = LinkSettings> {
         self.core.link_overrides.iter().map(|altered| altered.settings)
