@@ -24,6 +24,7 @@
 
 mod caller;
 mod deciding_line;
+mod estimates;
 pub mod flow;
 pub mod health;
 pub mod latency;
@@ -49,6 +50,8 @@ mod view;
 pub use super::Nothing;
 #[doc(hidden)]
 pub use deciding_line::DecidingLine;
+#[doc(hidden)]
+pub use estimates::{TimeNeeded, chain_capacity, time_to_answer};
 pub use flow::Flow;
 pub use latency::Latencies;
 pub use load::{Arrivals, Plan, Work};

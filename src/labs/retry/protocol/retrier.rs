@@ -6,7 +6,7 @@ use faultline_kit::budget::{Budget, BudgetEvent, RetryCost};
 use faultline_kit::fire;
 use faultline_kit::path::{
     self, AfterCall, CallId, CallResult, DecidingLine, Dequeue, Job, Load, Mechanism, Outcome,
-    PathCx, Rejection, Request, SequenceMap, Step, Validity, unit,
+    PathCx, Rejection, Request, SequenceMap, Step, TimeNeeded, Validity, time_to_answer, unit,
 };
 use faultline_sim::{Field, NodeId, Panel, Span, Time, tr};
 
@@ -24,6 +24,7 @@ pub struct Retrier {
     pub me: NodeId,
     pub budget: Budget,
     pub store: Store,
+    time_needed: TimeNeeded,
     /// The process-wide alarm (`signal.alarm`). Only the course's code (the as-printed variant) uses it for call
     /// timeouts.
     pub alarm: Alarm,
@@ -107,6 +108,7 @@ impl Mechanism for Retrier {
             me,
             budget: Budget::new(config.budget_settings().0, config.budget_settings().1),
             store: Store::default(),
+            time_needed: TimeNeeded::default(),
             alarm: Alarm::default(),
             last_decision: None,
             last_request_completion: None,
@@ -203,12 +205,8 @@ impl Mechanism for Retrier {
         let Some(id) = (if newest { queue.pop_back() } else { queue.pop_front() }) else {
             return Dequeue::Nobody;
         };
-        // Allow three times the average work time, and at least the work and the round trip. Drop a request that has
-        // less time left than that, unless more than half of its time limit remains.
-        let (_, work) = path::Config::work(cx.config(), self.me);
         let expired = jobs.get(id).filter(|job| {
-            let trip = job.caller.map_or(Span::ZERO, |(from, _)| cx.round_trip(from, self.me));
-            job.is_too_late(cx.now(), work + trip.max(work + work))
+            time_to_answer(job, cx).is_some_and(|left| self.time_needed.exceeds(left))
         });
         match expired {
             Some(job) => {
@@ -220,6 +218,9 @@ impl Mechanism for Retrier {
     }
 
     fn on_finish(&mut self, job: &Job<RetryState>, outcome: Outcome, cx: PathCx<Self>) {
+        if let Some(began) = job.began {
+            self.time_needed.record(cx.now().since(began));
+        }
         if job.caller.is_none() {
             let took = cx.now().since(job.came);
             self.last_request_completion =
@@ -327,7 +328,8 @@ impl Retrier {
         cx: PathCx<Self>,
     ) -> Step<CallContext> {
         let left = job.left(cx.now());
-        if left == Some(Span::ZERO) {
+        let left_for_callee = time_to_answer(job, cx);
+        if left_for_callee == Some(Span::ZERO) {
             fire!(cx, NoTimeLeft, key = job.key);
             return Step::Answer(Outcome::Expired);
         }
@@ -339,7 +341,8 @@ impl Retrier {
             (own, left) => own.or(left),
         };
         let cost_paid = std::mem::take(&mut job.note.cost_paid);
-        let sent_limit = limit.filter(|_| cx.config().propagate);
+        let sent_limit = limit.into_iter().chain(left_for_callee).min();
+        let sent_limit = sent_limit.filter(|_| cx.config().propagate);
         Step::Call {
             to,
             timeout: limit,
@@ -357,7 +360,8 @@ impl Retrier {
         pushback: Option<Span>,
         cx: PathCx<Self>,
     ) -> AfterCall {
-        let (now, key, ended) = (cx.now(), job.key, outcome.ended());
+        let key = job.key;
+        let ended = outcome.ended();
         let end = AfterCall::Answer(path::forwarded_outcome(self.me, outcome));
         if !cx.config().may_retry(self.me) {
             fire!(cx, LeaveRetries, key, ended);
@@ -369,7 +373,7 @@ impl Retrier {
             pushback,
             calls_made: job.calls.into(),
             previous_delay: job.note.previous_delay,
-            time_left: job.left(now),
+            time_left: time_to_answer(job, cx),
         };
         if is_permanent_failure(outcome) && policy.flaw == Some(Flaw::RetriesHopeless) {
             fire!(cx, RetryHopeless, key, ended);

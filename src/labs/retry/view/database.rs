@@ -64,7 +64,7 @@ impl Facts {
 
     fn draw_upright_heading(&self, sheet: &mut Sheet, card: Rect) {
         let (server, inside) = (&self.database().server, sheet.padded(card));
-        let (note, tone) = match self.capacity() {
+        let (note, tone) = match self.capacity {
             0 => server.note_or(tr!("Healthy"), Tone::Good),
             capacity => server.note_or(&tr!("Healthy, can serve {capacity}/s"), Tone::Good),
         };
@@ -84,7 +84,7 @@ impl Facts {
 
     fn draw_heading(&self, sheet: &mut Sheet, card: Rect, tray: Rect) {
         let server = &self.database().server;
-        let (note, tone) = match (self.past_pause, self.capacity()) {
+        let (note, tone) = match (self.past_pause, self.capacity) {
             (Some(pause), _) => {
                 (tr!("Healthy again after a pause of {time}", time = brief(pause)), Tone::Good)
             }
@@ -109,7 +109,7 @@ impl Facts {
             let limit = self
                 .past_pause
                 .filter(|_| server.trouble.is_none())
-                .map(|_| tr!("Limit: {capacity}/s", capacity = self.capacity()));
+                .map(|_| tr!("Limit: {capacity}/s", capacity = self.capacity));
             (self.pool.queue_label().0, limit.unwrap_or_default())
         };
         let title = sheet.write(head, Place::TopRight, &[boxes::title(title, Tone::Plain)]);
@@ -173,7 +173,7 @@ impl Facts {
     fn draw_queue(&self, sheet: &mut Sheet, tray: Rect) {
         let replies = self.database().calls.answers + self.database().calls.errors;
         if self.pool.waiting() == 0
-            && self.capacity() > 2 * REPLIES_MAX
+            && self.capacity > 2 * REPLIES_MAX
             && (1..=REPLIES_MAX).contains(&replies)
         {
             return self.draw_replies(sheet, tray);

@@ -84,9 +84,8 @@ pub fn claims(world: &RetryWorld, requests: &RequestLog, history: &History) -> V
 }
 
 /// Returns the number of calls that the database can serve in a second.
-fn database_capacity(world: &RetryWorld) -> u64 {
-    let threads = stage::pool_usage(world, DATABASE, 0).threads;
-    threads * 1_000_000 / world.config().work_time.us().max(1)
+pub(super) fn database_capacity(world: &RetryWorld) -> u64 {
+    faultline_kit::path::chain_capacity(world, &[DATABASE])
 }
 
 fn has_budget(world: &RetryWorld) -> bool {

@@ -49,6 +49,8 @@ pub struct Facts {
     pub pool: Pool,
     /// The database's average time for a call, including any slowdown.
     work: Span,
+    /// The calls per second that the database can serve.
+    capacity: u64,
     /// The length of the database's pause, if that is over and was the latest fault.
     pub past_pause: Option<Span>,
     /// How long users wait for a call before they give it up or hedge it.
@@ -97,6 +99,7 @@ impl Facts {
             hops: (1..path.len()).map(|end| hop(&path[..=end])).collect(),
             replica: detour.as_deref().map(hop),
             pool: database_pool(world, path[path.len() - 2]),
+            capacity: headlines::database_capacity(world),
             work: config.work_time + world.node(DATABASE).map_or(Span::ZERO, |it| it.health.slow),
             past_pause: past_pause(world).filter(|_| world.is_sound()),
             timeout: [config.timeout, config.hedge]
@@ -132,11 +135,6 @@ impl Facts {
         is_known.then(|| trn!(count, "{count} still wanted", "{count} still wanted"))
     }
 
-    /// Returns the calls per second that the database can serve.
-    fn capacity(&self) -> u64 {
-        self.pool.threads * 1_000_000 / self.work.us().max(1)
-    }
-
     /// Returns the time that the database needs for its queue.
     fn backlog(&self) -> Span {
         Span(self.pool.waiting().saturating_mul(self.work.us()) / self.pool.threads.max(1))
@@ -150,7 +148,7 @@ impl Facts {
             && self.backlog() > self.timeout
             && self.pool.wasted() >= self.pool.threads
             && self.hops[0].calls.retries > 0
-            && self.database().calls.flow() > self.capacity()
+            && self.database().calls.flow() > self.capacity
     }
 }
 

@@ -130,12 +130,7 @@ impl Config {
         setup
     }
 
-    /// Returns the service's capacity in requests per second.
-    pub fn capacity(&self) -> u64 {
-        u64::from(self.threads) * 1_000_000 / self.thread_time().us().max(1)
-    }
-
-    /// Returns how long the first service holds a thread for a request: the work, and each round trip down the chain.
+    /// Returns how long the first service holds a thread if nothing is faulty: the work, and each round trip.
     fn thread_time(&self) -> Span {
         let round_trips = u64::from(self.layers.saturating_sub(1));
         self.work_time + Span(2 * round_trips * self.latency.us())

@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 use faultline_kit::path::shares::ClassCounts;
 use faultline_kit::path::{
     self, AfterCall, CallId, CallResult, Class, Dequeue, Job, Load, Mechanism, Nothing, Outcome,
-    PathCx, Rejection, Request, SequenceMap, Step,
+    PathCx, Rejection, Request, SequenceMap, Step, TimeNeeded, time_to_answer,
 };
 use faultline_kit::{Syntax, fire};
 use faultline_sim::panel::{Mark, Scale};
@@ -26,6 +26,7 @@ pub struct Shedder {
     me: NodeId,
     pub admission: AdmissionControl,
     throttle: Throttle,
+    time_needed: TimeNeeded,
     pub printed_shedder: PrintedShedder,
     pub cpu_meter: CpuMeter,
     /// The last admission decision, kept for the invariant checks.
@@ -72,6 +73,7 @@ impl Mechanism for Shedder {
             me,
             admission: AdmissionControl::new(now, config),
             throttle: Throttle::default(),
+            time_needed: TimeNeeded::default(),
             printed_shedder: PrintedShedder::default(),
             cpu_meter: CpuMeter::default(),
             last_decision: None,
@@ -88,7 +90,7 @@ impl Mechanism for Shedder {
     fn before(&mut self, job: &mut Job<()>, cx: PathCx<Self>) -> Step<()> {
         let (now, user_timeout) = (cx.now(), cx.config().user_timeout);
         // A service never waits longer than its own caller does.
-        let known = time_left(job, cx).filter(|_| cx.config().checks_deadlines());
+        let known = time_to_answer(job, cx).filter(|_| cx.config().checks_deadlines());
         let left = known.map_or(user_timeout, |left| left.min(user_timeout));
         let limit = Some(left);
         let call = |to| Step::Call { to, timeout: limit, left: limit, ticket: (), again: None };
@@ -183,12 +185,13 @@ impl Mechanism for Shedder {
         let newest = should_serve_newest_first(queue.len(), cx.config());
         // First drop the expired requests at the front of the queue. Otherwise, serving the newest request first (LIFO)
         // would leave them queued forever.
-        let old = queue.front().is_some_and(|id| is_too_late(jobs, id, cx));
+        let oldest = queue.front().and_then(|id| jobs.get(*id));
+        let old = oldest.is_some_and(|job| self.is_too_late(job, cx));
         let id = if newest && !old { queue.pop_back() } else { queue.pop_front() };
         let Some(id) = id else { return Dequeue::Nobody };
         let Some(job) = jobs.get(id) else { return Dequeue::Nobody };
         let (key, age) = (job.key, now.since(job.came));
-        let late = is_too_late(jobs, &id, cx);
+        let late = self.is_too_late(job, cx);
         let decision = self.admission.decide_dequeue(now, job.came, late, cx.config());
         if decision == DequeueDecision::DropExpired {
             fire!(cx, DropExpired::InQueue, key, age);
@@ -214,7 +217,8 @@ impl Mechanism for Shedder {
         if job.caller.is_none() {
             return self.outcomes_by_class.count(job.class.0, outcome.is_good());
         }
-        if job.began.is_some() {
+        if let Some(began) = job.began {
+            self.time_needed.record(now.since(began));
             self.printed_on_finish(cx);
         }
         let dropped = match outcome {
@@ -280,22 +284,12 @@ const LONG_QUEUE_MIN: u32 = 3;
 
 const OVERLOAD_REJECTION: Rejection = Rejection { outcome: Outcome::Refused, pushback: None };
 
-/// Returns the time within which an answer must leave to reach its caller in time.
-fn time_left(job: &Job<()>, cx: PathCx<Shedder>) -> Option<Span> {
-    job.left(cx.now() + cx.round_trip(job.caller?.0, cx.me()))
-}
-
-/// Returns whether a request has too little time left for the average work and for the trips to the later services.
-fn is_too_late(jobs: &SequenceMap<u64, Job<()>>, id: &u64, cx: PathCx<Shedder>) -> bool {
-    let (mut needed, mut service) = (cx.config().work_time, cx.me());
-    while let Some(next) = path::next_service(service, cx.config().layers) {
-        needed += cx.round_trip(service, next);
-        service = next;
-    }
-    jobs.get(*id).and_then(|job| time_left(job, cx)).is_some_and(|left| left <= needed)
-}
-
 impl Shedder {
+    /// Returns whether a request can no longer be answered in time.
+    fn is_too_late(&self, job: &Job<()>, cx: PathCx<Self>) -> bool {
+        time_to_answer(job, cx).is_some_and(|left| self.time_needed.exceeds(left))
+    }
+
     /// Reports a finished request to the adaptive limit. `dropped` means that the request was rejected or ran out of
     /// time.
     fn update_limit(&mut self, now: Time, arrived_at: Time, dropped: bool) {

@@ -73,6 +73,8 @@ pub struct ShedSpec {
     /// settings in `goodput_curve_setup`.
     goodput_buckets: [(u64, u64, u64); LOAD_BUCKETS],
     goodput_curve_setup: Setup,
+    /// The capacity to which the buckets of the curve are relative.
+    goodput_curve_capacity: u64,
     current_second: u64,
     /// Totals at the start of the current second: offered, completed, served in time.
     totals_at_second_start: (u64, u64, u64),
@@ -115,6 +117,7 @@ impl Spec<PathNode<Shedder>> for ShedSpec {
             outcomes_by_class: Shares::default(),
             admission_logs: vec![AdmissionLog::new(); world.roster().all(SERVICE.letter()).len()],
             goodput_buckets: [(0, 0, 0); LOAD_BUCKETS],
+            goodput_curve_capacity: capacity(world),
             goodput_curve_setup: world.config().setup_without_load(),
             current_second: 0,
             totals_at_second_start: (0, 0, 0),
@@ -175,7 +178,7 @@ impl Spec<PathNode<Shedder>> for ShedSpec {
             Goal::Goodput => {
                 let last = self.flow.last_second(now);
                 let asked = (last.good + last.bad) * 9 / 10;
-                last.good >= asked.min(world.config().capacity() * 4 / 5)
+                last.good >= asked.min(capacity(world) * 4 / 5)
             }
         })
     }
@@ -244,7 +247,7 @@ impl Spec<PathNode<Shedder>> for ShedSpec {
 
     fn panels(&self, world: &ShedWorld) -> Vec<Panel> {
         let mut panels: Vec<Panel> = path::queue(world, SERVICE, 0, "Queue").into_iter().collect();
-        panels.extend([self.flow.panel(world.now()), self.goodput_curve(world)]);
+        panels.extend([self.flow.panel(world.now()), self.goodput_curve()]);
         panels.extend(self.flow.latencies.panels(world.now()));
         panels
     }
@@ -389,13 +392,16 @@ impl ShedSpec {
         let totals = (self.flow.total.offered, done, self.flow.total.good);
         let before = std::mem::replace(&mut self.totals_at_second_start, totals);
         let set = world.config().setup_without_load();
-        if set != self.goodput_curve_setup {
-            // The settings changed during this second, so discard the counts of this second and start a new curve.
-            (self.goodput_buckets, self.goodput_curve_setup) = ([(0, 0, 0); LOAD_BUCKETS], set);
+        let capacity = capacity(world);
+        if set != self.goodput_curve_setup || capacity != self.goodput_curve_capacity {
+            // The service changed during this second, so discard the counts of this second and start a new curve.
+            self.goodput_buckets = [(0, 0, 0); LOAD_BUCKETS];
+            self.goodput_curve_setup = set;
+            self.goodput_curve_capacity = capacity;
             return;
         }
         let offered = totals.0 - before.0;
-        let step = (offered * 10 / world.config().capacity().max(1)) as usize;
+        let step = (offered * 10 / capacity.max(1)) as usize;
         if let Some((seconds, done, served)) = self.goodput_buckets.get_mut(step) {
             *seconds += 1;
             *done += totals.1.saturating_sub(before.1);
@@ -404,8 +410,8 @@ impl ShedSpec {
     }
 
     /// Returns a plot of goodput and throughput against offered load.
-    fn goodput_curve(&self, world: &ShedWorld) -> Panel {
-        let capacity = world.config().capacity();
+    fn goodput_curve(&self) -> Panel {
+        let capacity = self.goodput_curve_capacity;
         let curve = |name, of: fn(&(u64, u64, u64)) -> u64| {
             let seen = self
                 .goodput_buckets
@@ -439,6 +445,11 @@ impl AvailableThreadTime {
         // If the pool has shrunk, surplus threads still count until they finish their work.
         self.threads = sum(|pool| pool.room.threads).max(sum(|pool| pool.busy).min(self.threads));
     }
+}
+
+/// Returns how many requests per second the services can answer.
+pub fn capacity(world: &ShedWorld) -> u64 {
+    path::chain_capacity(world, world.roster().all(SERVICE.letter()))
 }
 
 fn violation(invariant: &'static str, why: String) -> Result<(), Broken> {

@@ -46,16 +46,23 @@ fn a_chains_capacity_counts_the_round_trips_and_regular_load_has_no_bursts() {
 
     // Four threads are each held for 40 ms of work and two round trips of 60 ms.
     let chain = run_with(&[("layers", 3), ("latency_ms", 30), ("rate", 60)]);
-    let config = chain.world().config();
-    assert_eq!((config.capacity(), config.config_warning().is_some()), (25, true));
+    assert_eq!(crate::spec::capacity(chain.world()), 25);
+    assert!(chain.world().config().config_warning().is_some());
     assert_eq!(chain.spec().weakness(chain.world()), Some("random bursts"));
 
     let constant = |name| {
         LAB.param(name).unwrap().choices.iter().position(|it| *it == "constant").unwrap() as u64
     };
-    let regular = run_with(&[("arrivals", constant("arrivals")), ("work", constant("work"))]);
-    assert_eq!(regular.world().config().capacity(), 100);
+    let mut regular = run_with(&[("arrivals", constant("arrivals")), ("work", constant("work"))]);
+    assert_eq!(crate::spec::capacity(regular.world()), 100);
     assert_eq!(regular.spec().weakness(regular.world()), None);
+
+    // A slowdown of 100 ms leaves four threads for 140 ms each.
+    faultline_kit::run_until(&mut regular, faultline_sim::Time(1_000));
+    let slowdown =
+        faultline_sim::Input::Fault(crate::protocol::shedder::SERVICE, "slow 100ms".into());
+    faultline_kit::Run::apply(&mut regular, &slowdown).unwrap();
+    assert_eq!(crate::spec::capacity(regular.world()), 28);
 }
 
 // ---- folly, Codel.cpp, and "Fail at Scale" ----
@@ -327,11 +334,11 @@ fn at_twice_the_capacity_only_shedding_preserves_goodput() {
 }
 
 #[test]
-fn drop_expired_policy_admits_all_requests_and_keeps_goodput_above_half() {
+fn drop_expired_policy_admits_all_requests_and_keeps_most_of_its_goodput() {
     let alone = [("policy", "drop-expired")];
     let share = goodput_percent(&alone);
-    // Work on a request starts when almost none of its time is left, so some requests finish too late.
-    assert!((50..85).contains(&share), "{share} %");
+    // Work on a request starts with just the time that recent ones needed, so a few still finish too late.
+    assert!((85..100).contains(&share), "{share} %");
     let mut run = overloaded_run(&alone);
     run_to_second(&mut run, 20);
     let tally = run.world().node(SERVICE).unwrap().tally;

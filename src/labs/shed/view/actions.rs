@@ -8,15 +8,16 @@ use faultline_sim::tr;
 use super::ShedWorld;
 use crate::LAB;
 use crate::protocol::config::SheddingPolicy;
+use crate::spec::capacity;
 
 pub fn suggested_actions(world: &ShedWorld, last: Counts) -> Vec<SuggestedAction> {
     let config = world.config();
     let mut acts = stage::repair_actions(world, &LAB);
     let repair_count = acts.len();
-    let twice = 2 * config.capacity();
-    let overloaded = last.offered > config.capacity();
-    if overloaded && config.rate > config.capacity() {
-        let rate = (config.capacity() * 6 / 10).max(1);
+    let twice = 2 * capacity(world);
+    let overloaded = last.offered > capacity(world);
+    if overloaded && config.rate > capacity(world) {
+        let rate = (capacity(world) * 6 / 10).max(1);
         let label = tr!("Send {rate} calls/s", rate = stage::format_with_separators(rate));
         acts.push(stage::set(label, "rate", rate));
     }

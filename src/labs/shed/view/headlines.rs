@@ -7,6 +7,7 @@ use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, Service, Span, W
 
 use crate::protocol::config::SheddingPolicy;
 use crate::protocol::shedder::{SERVICE, Shedder};
+use crate::spec::capacity;
 
 type ShedWorld = World<PathNode<Shedder>>;
 
@@ -26,7 +27,8 @@ pub fn claims(
     {
         return Vec::new();
     }
-    let (load, capacity) = (load(world, last), world.config().capacity());
+    let load = load(world, last);
+    let capacity = capacity(world);
     let Service { failing, total, failed, .. } = requests.service();
     let is_served = requests.serves_everybody(world.now());
     let works_for_nobody = || {
@@ -109,7 +111,7 @@ pub fn fact(name: &str, world: &ShedWorld, last: Counts) -> Option<Fact> {
         "bound" => world.config().bound.into(),
         "patience-us" => world.config().user_timeout.us().into(),
         "offered" => last.offered.into(),
-        "capacity" => world.config().capacity().into(),
+        "capacity" => capacity(world).into(),
         "threads" => world.node(SERVICE)?.pools[0].room.threads.into(),
         "accepts-all" => accepts_every_call(world).into(),
         "rejected" => last.refused.into(),

@@ -18,6 +18,7 @@ use faultline_sim::{Input, RequestLog, Span, Time, World, tr};
 use crate::LAB;
 use crate::protocol::config::SheddingPolicy;
 use crate::protocol::shedder::{SERVICE, Shedder};
+use crate::spec::capacity;
 use headlines::accepts_every_call;
 
 type ShedWorld = World<PathNode<Shedder>>;
@@ -98,7 +99,7 @@ impl Facts {
                     .faults_from(|it| *it == Input::Pause(CLIENT))
                     .any(|it| it.ended.is_some_and(|end| world.now().since(end) < WINDOW)),
             admits: pool.bound.map(|_| config.bound).into_iter().chain(limit).min(),
-            capacity: config.capacity(),
+            capacity: capacity(world),
             is_working,
             is_cut: world.is_cut(CLIENT, SERVICE),
             backlog: (is_working && (is_idle || ids.iter().all(|id| world.is_prompt(*id))))

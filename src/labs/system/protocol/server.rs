@@ -3,9 +3,9 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use faultline_kit::fire;
-use faultline_kit::path::Work;
 use faultline_kit::path::health::Health;
 use faultline_kit::path::load::DeadlineQueue;
+use faultline_kit::path::{TimeNeeded, Work};
 use faultline_sim::tracing::{SpanKind, SpanOutcome};
 use faultline_sim::{NodeId, Ppm, Span, Time};
 
@@ -97,8 +97,7 @@ pub struct Server {
     pub last_fallback_at: Option<Time>,
     /// When the replica restarted or was added, or `None` if it has run since the beginning.
     started_at: Option<Time>,
-    /// The longest time for which a recent request has held a thread. It falls by a sixteenth with each request.
-    recent_job_time: Span,
+    time_needed: TimeNeeded,
     jobs: BTreeMap<u64, Job>,
 }
 
@@ -114,7 +113,7 @@ impl Server {
             work_deadlines: DeadlineQueue::default(),
             last_fallback_at: None,
             started_at,
-            recent_job_time: Span::ZERO,
+            time_needed: TimeNeeded::default(),
             jobs: BTreeMap::new(),
         }
     }
@@ -261,7 +260,9 @@ impl Server {
             let Some(request) = next else { return };
 
             match self.settings.shed_policy {
-                ShedPolicy::IfTooLate if cx.now() + self.recent_job_time >= request.deadline => {
+                ShedPolicy::IfTooLate
+                    if self.time_needed.exceeds(request.deadline.since(cx.now())) =>
+                {
                     shed_request(request, base, cx)
                 }
                 _ => {
@@ -341,8 +342,7 @@ impl Server {
     ) {
         let Some(job) = self.jobs.remove(&id) else { return };
         job.open_calls.into_iter().for_each(|call| base.caller.cancel(call, cx));
-        self.recent_job_time =
-            cx.now().since(job.began_at).max(Span(self.recent_job_time.0 * 15 / 16));
+        self.time_needed.record(cx.now().since(job.began_at));
         let took = cx.now().since(job.request.arrived_at);
         fire!(cx, Answer, took, outcome = outcome.label());
         base.answer(job.request, outcome, cx);

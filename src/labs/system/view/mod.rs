@@ -95,7 +95,14 @@ fn node_card(world: &World<Node>, traffic: &Traffic, part: &Part, id: NodeId) ->
         sign: None,
         requests_per_second: traffic.rate_sent_to(world, id),
     };
-    let Some(node) = world.node(id) else { return card };
+    let Some(node) = world.node(id) else {
+        let has_started = world.nodes().any(|(started, ..)| started == id);
+        return if has_started {
+            card
+        } else {
+            NodeCard { notes: Vec::new(), tone: Tone::Quiet, ..card }
+        };
+    };
     if world.condition(id) == Some(Condition::Paused) {
         show_status(&mut card, world, node, part);
         return NodeCard { notes: vec![tr!("paused").into()], tone: Tone::Bad, ..card };
