@@ -21,6 +21,7 @@ const SEEKS_PER_RUN: u64 = 16;
 pub const PHASE_NAMES: [&str; 4] = ["run", "record", "seek", "show"];
 
 /// A run of the baseline length, which can be repeated to make a longer run.
+#[derive(Clone)]
 pub struct Workload {
     /// Name in the report.
     pub name: String,
@@ -31,7 +32,7 @@ pub struct Workload {
 }
 
 /// The cost of one phase.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Default)]
 pub struct PhaseCost {
     pub seconds: f64,
     /// Bytes allocated, including those that were freed again.
@@ -48,55 +49,105 @@ pub struct RunCost {
     pub retained_bytes: usize,
 }
 
-/// Returns a lab's workloads. The first has no actions, and the second has random actions. Each of the others
-/// permanently crashes, pauses or slows down a node, for every kind of node.
+/// Returns a lab's workloads with its default settings: no actions, random actions, and for every kind of node a
+/// permanent crash, pause or slowdown, and repeated crashes and pauses.
 pub fn workloads(lab: &'static Lab) -> Vec<Workload> {
-    let setup = Setup::new(lab, 42);
-    let mut run = setup.start().expect("the default setup is valid");
-    let end = Time::ZERO + BASELINE_LENGTH;
-    while run.next_step() < BASELINE_STEPS && run.next_at().is_some_and(|next| next <= end) {
-        run.skip();
-    }
-    let length = if run.next_step() < BASELINE_STEPS { BASELINE_LENGTH } else { Span(run.now().0) };
-    let load = |name, actions| Workload { name, setup: setup.clone(), length, actions };
+    let idle =
+        Workload::idle("no action".into(), Setup::new(lab, 42)).expect("the default is valid");
+    let mut loads = vec![idle.clone(), idle.with_random_actions("random actions".into())];
 
-    let plan = Attack { time: length, pace: Span(length.0 / 40), wipe: false };
-    let random = attack(&setup, 1, plan).expect("the default setup is valid").acts;
-    let random = random.into_iter().map(|action| (action.at, action.input)).collect();
-    let mut loads = vec![load("no action".into(), vec![]), load("random actions".into(), random)];
-
+    let mut run = idle.setup.start().expect("the default is valid");
+    run_until(&mut *run, Time::ZERO);
     let mut kinds: Vec<NodeId> = run.outline().nodes.iter().map(|node| node.id).collect();
     kinds.dedup_by_key(|node| (node.letter(), node.is_named().then(|| node.group())));
+    let at = |twentieths: u64| Time(idle.length.0 * twentieths / 20);
     for node in kinds {
         for input in [Input::Crash(node), Input::Pause(node), Input::Slow(node, Span::from_ms(300))]
         {
-            loads.push(load(input.to_string(), vec![(Time(length.0 / 20), input)]));
+            let name = input.to_string();
+            loads.push(Workload { name, actions: vec![(at(1), input)], ..idle.clone() });
+        }
+
+        let pairs =
+            [(Input::Crash(node), Input::Restart(node)), (Input::Pause(node), Input::Resume(node))];
+        for (fault, repair) in pairs {
+            let round = |start| [(at(start), fault.clone()), (at(start + 1), repair.clone())];
+            let actions = [1, 6, 11, 16].into_iter().flat_map(round).collect();
+            loads.push(Workload { name: format!("{fault}, repeated"), actions, ..idle.clone() });
+        }
+    }
+    loads
+}
+
+/// Returns two workloads for each other value of each parameter that selects a mode: without actions, and with random
+/// actions. A value that is invalid with the other defaults is skipped.
+pub fn mode_workloads(lab: &'static Lab) -> Vec<Workload> {
+    let mut loads = Vec::new();
+    for param in lab.params {
+        let values = (param.range.0..).zip(param.choices);
+        for (value, word) in values.filter(|(value, _)| *value != param.default) {
+            let mut setup = Setup::new(lab, 42);
+            setup.set_param(param.name, value).expect("it is one of the choices");
+            let name = format!("{}={word}", param.name);
+            let Ok(idle) = Workload::idle(name.clone(), setup) else { continue };
+            loads.push(idle.with_random_actions(format!("{name}, random actions")));
+            loads.push(idle);
         }
     }
     loads
 }
 
 impl Workload {
-    /// Measures the cost of a run that repeats this workload `repetitions` times.
-    pub fn measure(&self, repetitions: u64) -> RunCost {
-        let end = Time(self.length.0 * repetitions);
-        let actions = || {
-            let offsets = (0..repetitions).map(|round| Span(self.length.0 * round));
-            offsets.flat_map(|offset| self.actions.iter().map(move |(at, it)| (*at + offset, it)))
-        };
-        let running = measure_cost(|| {
+    /// Returns the workload without actions. Fails if the setup is invalid.
+    fn idle(name: String, setup: Setup) -> Result<Workload, String> {
+        let mut run = setup.start()?;
+        let end = Time::ZERO + BASELINE_LENGTH;
+        while run.next_step() < BASELINE_STEPS && run.next_at().is_some_and(|next| next <= end) {
+            run.skip();
+        }
+
+        let is_short = run.next_step() >= BASELINE_STEPS;
+        let length = if is_short { Span(run.now().0) } else { BASELINE_LENGTH };
+        Ok(Workload { name, setup, length, actions: Vec::new() })
+    }
+
+    fn with_random_actions(&self, name: String) -> Workload {
+        let plan = Attack { time: self.length, pace: Span(self.length.0 / 40), wipe: false };
+        let random = attack(&self.setup, 1, plan).expect("the setup is valid").acts;
+        let actions = random.into_iter().map(|action| (action.at, action.input)).collect();
+        Workload { name, actions, ..self.clone() }
+    }
+
+    fn repeated_actions(&self, repetitions: u64) -> impl Iterator<Item = (Time, &Input)> {
+        let offsets = (0..repetitions).map(|round| Span(self.length.0 * round));
+        offsets.flat_map(|offset| self.actions.iter().map(move |(at, it)| (*at + offset, it)))
+    }
+
+    /// Like [`Workload::measure`], but only simulates the run. The other costs are zero.
+    pub fn measure_simulation(&self, repetitions: u64) -> RunCost {
+        let mut steps = 0;
+        let mut phases = [PhaseCost::default(); 4];
+        phases[0] = measure_cost(|| {
             let mut run = self.setup.start().expect("the setup is valid");
-            for (time, input) in actions() {
+            for (time, input) in self.repeated_actions(repetitions) {
                 run_until(&mut *run, time);
                 run.apply(input).ok();
             }
-            run_until(&mut *run, end);
+            run_until(&mut *run, Time(self.length.0 * repetitions));
+            steps = run.next_step();
         });
+        RunCost { steps, phases, retained_bytes: 0 }
+    }
+
+    /// Measures the cost of a run that repeats this workload `repetitions` times.
+    pub fn measure(&self, repetitions: u64) -> RunCost {
+        let end = Time(self.length.0 * repetitions);
+        let running = self.measure_simulation(repetitions).phases[0];
 
         let before = counting::bytes_in_use();
         let mut session = Session::new(self.setup.clone()).expect("the setup is valid");
         let recording = measure_cost(|| {
-            for (time, input) in actions() {
+            for (time, input) in self.repeated_actions(repetitions) {
                 play_until(&mut session, time);
                 session.act(input.clone()).ok();
             }

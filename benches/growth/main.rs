@@ -2,17 +2,20 @@
 //!
 //! `cargo bench --bench growth -- [LAB]...` prints each lab's largest growth factors, that is, the cost of the long run
 //! divided by the cost of the short run. `--all` also prints the factors of each workload. `--long` compares runs of 10
-//! and 100 times the usual length instead.
+//! and 100 times the usual length instead, and `--simulate` measures only the simulation, which is quicker.
 
 mod cost;
 #[path = "../world/counting.rs"]
 mod counting;
 
-use cost::{PHASE_NAMES, RunCost, Workload, growth_factor, workloads};
+use cost::{PHASE_NAMES, RunCost, growth_factor, mode_workloads, workloads};
 use faultline::labs;
 
 /// Minimum time counted for a phase, in seconds. Shorter measurements are dominated by noise.
 const MIN_PHASE_SECONDS: f64 = 0.001;
+
+/// The factor from which a workload is measured again.
+const SUSPECT_FACTOR: f64 = 14.0;
 
 fn main() {
     let (flags, chosen): (Vec<_>, Vec<_>) =
@@ -26,8 +29,15 @@ fn main() {
             continue;
         }
         let mut largest = [0.0_f64; 9];
-        for load in workloads(lab) {
-            let factors = growth_factors(&load, if has("--long") { 10 } else { 1 });
+        for load in workloads(lab).into_iter().chain(mode_workloads(lab)) {
+            let measure = |repetitions| {
+                if has("--simulate") {
+                    load.measure_simulation(repetitions)
+                } else {
+                    load.measure(repetitions)
+                }
+            };
+            let factors = median_factors(measure, if has("--long") { 10 } else { 1 });
             if has("--all") {
                 print_row(&format!("{}: {}", lab.id, load.name), &factors);
             }
@@ -37,11 +47,27 @@ fn main() {
     }
 }
 
+/// Returns a workload's growth factors. If one is high, which noise can cause, each is the median of three measurements.
+fn median_factors(measure: impl Fn(u64) -> RunCost, repetitions: u64) -> Vec<f64> {
+    let sample = || growth_factors(&measure(repetitions), &measure(10 * repetitions));
+    let first = sample();
+    if first.iter().all(|factor| factor.is_nan() || *factor < SUSPECT_FACTOR) {
+        return first;
+    }
+
+    let samples = [first, sample(), sample()];
+    let median = |index: usize| {
+        let mut values = samples.each_ref().map(|sample| sample[index]);
+        values.sort_by(f64::total_cmp);
+        values[1]
+    };
+    (0..samples[0].len()).map(median).collect()
+}
+
 /// Returns the growth factors of a workload: for the time of each phase, for the allocations of each phase, and for the
 /// retained memory.
-fn growth_factors(load: &Workload, repetitions: u64) -> Vec<f64> {
-    let (usual, long) = (load.measure(repetitions), load.measure(10 * repetitions));
-    let factor_of = |quantity: &dyn Fn(&RunCost) -> f64| growth_factor(&usual, &long, quantity);
+fn growth_factors(usual: &RunCost, long: &RunCost) -> Vec<f64> {
+    let factor_of = |quantity: &dyn Fn(&RunCost) -> f64| growth_factor(usual, long, quantity);
     let phases = 0..PHASE_NAMES.len();
     let times = phases
         .clone()

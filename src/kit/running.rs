@@ -4,10 +4,14 @@ use faultline_sim::faults::{FaultRecord, Findings};
 use faultline_sim::tracing::SpanEvent;
 use faultline_sim::{
     Audience, Broken, Claim, Fact, Input, InputError, NodeId, Protocol, RequestLog, Scene, Service,
-    Spec, Step, StepIndex, Time, UserState, Violation, World,
+    Span, Spec, Step, StepIndex, Time, UserState, Violation, World,
 };
 
 use super::{DOWN, Run, headline};
+
+/// How often an error is assessed again in the settling time after a step, if no other step comes first. An error that
+/// depends on a time window therefore ends with that window, even in an idle system.
+const ERROR_CHECKS: u64 = 30;
 
 /// A world, together with the spec that checks it after every step.
 #[derive(Clone)]
@@ -61,17 +65,25 @@ impl<P: Protocol, S: Spec<P>> Running<P, S> {
         }
         let (error, violated) = (spec.current_error(world), broken.as_ref().map(Broken::to_string));
         let is_repairing = spec.is_repairing(world);
+        let error_check = error.as_ref().and_then(|_| next_error_check(now, now, settle));
         world.assess_last_step(Findings { error, violated, requests, is_repairing, settle });
-        self.update_next_deadline(now);
-        let Broken { invariant, why } = broken?;
+        self.update_next_deadline(now, error_check);
+
+        let first = self.violations.len();
         let last = self.world.last();
-        let violation = Violation { invariant, why, step: last.index, time: last.time };
-        self.violations.push(violation.clone());
-        Some(violation)
+        let all = std::iter::once(broken?).chain(self.spec.further_violations().iter().cloned());
+        self.violations.extend(all.map(|Broken { invariant, why }| Violation {
+            invariant,
+            why,
+            step: last.index,
+            time: last.time,
+        }));
+        self.violations.get(first).cloned()
     }
 
-    fn update_next_deadline(&mut self, now: Time) {
+    fn update_next_deadline(&mut self, now: Time, error_check: Option<Time>) {
         let of_faults = self.world.ledger().next_change(now, &self.requests);
+        let of_faults = Time::earliest(of_faults, error_check);
         let of_spec = self.spec.next_client_deadline(&self.world).filter(|due| *due > now);
         let of_requests = Time::earliest(of_spec, self.requests.next_change());
         self.next_deadline = Time::earliest(of_faults, of_requests);
@@ -83,15 +95,18 @@ impl<P: Protocol, S: Spec<P>> Running<P, S> {
     fn apply_deadlines_until(&mut self, time: Option<Time>) {
         while let Some(due) = self.next_deadline.filter(|due| Some(*due) <= time) {
             let Running { spec, world, requests, .. } = self;
+            world.wait_until(due);
             let settle = spec.settle(world);
             requests.advance(due, world.ledger().is_starting(due, settle));
             if spec.next_client_deadline(world) == Some(due) {
                 spec.record_deadline(due, requests);
             }
             let (error, is_repairing) = (spec.current_error(world), spec.is_repairing(world));
+            let error_check =
+                error.as_ref().and_then(|_| next_error_check(world.last().time, due, settle));
             let findings = Findings { error, violated: None, requests, is_repairing, settle };
             world.assess_at(findings, due);
-            self.update_next_deadline(due);
+            self.update_next_deadline(due, error_check);
         }
     }
 
@@ -110,6 +125,12 @@ impl<P: Protocol, S: Spec<P>> Running<P, S> {
         step.violation = violation;
         step
     }
+}
+
+/// Returns when to assess an error again. See [`ERROR_CHECKS`].
+fn next_error_check(last_step: Time, now: Time, settle: Span) -> Option<Time> {
+    let interval = Span(settle.us().div_ceil(ERROR_CHECKS));
+    (now < last_step + settle).then_some(now + interval)
 }
 
 impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
@@ -233,7 +254,7 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
         self.spec.headlines()
     }
 
-    fn tempo(&self) -> Option<faultline_sim::Span> {
+    fn tempo(&self) -> Option<Span> {
         self.spec.tempo()
     }
 

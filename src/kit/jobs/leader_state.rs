@@ -1,6 +1,7 @@
 //! A cluster member's copy of the job state, and the leader's decisions.
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 
 use faultline_sim::{Field, NodeId, Span, Time};
 
@@ -24,8 +25,8 @@ pub struct LeaderState {
 #[derive(Clone, Debug, Default, PartialEq)]
 struct WriteSet {
     newest: u32,
-    /// The numbers below `newest` that are missing.
-    missing: Vec<u32>,
+    /// The ranges of numbers below `newest` that are missing, in ascending order.
+    missing: Vec<Range<u32>>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -170,7 +171,15 @@ impl LeaderState {
     pub fn has_row(&self, writer: NodeId, number: u32) -> bool {
         self.writes_by_client
             .get(&writer)
-            .is_some_and(|rows| number <= rows.newest && !rows.missing.contains(&number))
+            .is_some_and(|rows| number <= rows.newest && rows.gap_index(number).is_none())
+    }
+
+    /// Returns the ranges of the numbers of a client's writes that this member does not have.
+    pub(super) fn missing_rows(&self, writer: NodeId) -> impl Iterator<Item = Range<u32>> {
+        let rows = self.writes_by_client.get(&writer);
+        let first_unseen = rows.map_or(0, |rows| rows.newest + 1);
+        let gaps = rows.into_iter().flat_map(|rows| rows.missing.iter().cloned());
+        gaps.chain(std::iter::once(first_unseen..u32::MAX))
     }
 
     /// Returns whether this member lists the task as unfinished.
@@ -190,8 +199,7 @@ impl LeaderState {
         if self.version > 0 {
             return Some(Field::new("version", u64::from(self.version)));
         }
-        let count = |rows: &WriteSet| u64::from(rows.newest) - rows.missing.len() as u64;
-        let rows: u64 = self.writes_by_client.values().map(count).sum();
+        let rows: u64 = self.writes_by_client.values().map(WriteSet::len).sum();
         (rows > 0).then(|| Field::new("rows", rows))
     }
 }
@@ -199,11 +207,27 @@ impl LeaderState {
 impl WriteSet {
     fn add(&mut self, number: u32) {
         if number > self.newest {
-            self.missing.extend(self.newest + 1..number);
+            let skipped = self.newest + 1..number;
+            if !skipped.is_empty() {
+                self.missing.push(skipped);
+            }
             self.newest = number;
-        } else {
-            self.missing.retain(|missing| *missing != number);
+        } else if let Some(index) = self.gap_index(number) {
+            let gap = self.missing[index].clone();
+            let rest = [gap.start..number, number + 1..gap.end];
+            self.missing.splice(index..=index, rest.into_iter().filter(|part| !part.is_empty()));
         }
+    }
+
+    fn len(&self) -> u64 {
+        let missing: usize = self.missing.iter().map(Range::len).sum();
+        u64::from(self.newest) - missing as u64
+    }
+
+    /// Returns the index of the missing range that contains `number`.
+    fn gap_index(&self, number: u32) -> Option<usize> {
+        let index = self.missing.partition_point(|gap| gap.end <= number);
+        self.missing.get(index)?.contains(&number).then_some(index)
     }
 }
 
@@ -283,6 +307,26 @@ mod tests {
             decide(&state, worker_id(2), Request::Take, ms(2_000)),
             Decision::Record { record: fresh, again: false }
         );
+    }
+
+    #[test]
+    fn missing_rows_are_those_that_were_never_recorded() {
+        use faultline_sim::rng::{Purpose, Rng};
+
+        for seed in 0..50 {
+            let mut rng = Rng::new(seed, Purpose::Outside(0), 0);
+            let numbers: Vec<u32> = (0..20).map(|_| 1 + rng.below(30) as u32).collect();
+            let mut state = LeaderState::default();
+            for &number in &numbers {
+                state.record(Record::Row { writer: worker_id(1), number }, ms(0));
+            }
+
+            for number in 1..40 {
+                let is_missing = state.missing_rows(worker_id(1)).any(|it| it.contains(&number));
+                assert_eq!(is_missing, !numbers.contains(&number), "{number} in {numbers:?}");
+                assert_eq!(state.has_row(worker_id(1), number), !is_missing);
+            }
+        }
     }
 
     #[test]

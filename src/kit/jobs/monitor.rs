@@ -4,8 +4,8 @@ use crate::Definition;
 use faultline_sim::language::translate;
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Broken, Condition, Metric, NodeId, Outcome, Phrase, RequestLog, Service, Span, Time, World,
-    msg, phrase, tr,
+    Broken, Condition, Metric, NodeId, Outcome, Phrase, RequestLog, Service, SharedVec, Span, Time,
+    World, msg, phrase, tr,
 };
 
 use super::client::Activity;
@@ -58,6 +58,8 @@ pub struct JobMonitor {
     non_monotonic_reads: u64,
     /// The tasks that workers have taken but that have had no effect yet.
     tasks_in_progress: Vec<TaskId>,
+    /// Number of tasks that have taken effect more than once.
+    duplicated_tasks: u64,
     /// Total number of completed requests and pieces of work.
     completed_operations: u64,
 }
@@ -69,8 +71,8 @@ struct ClientSnapshot {
     /// The newest version that the client has ever used.
     highest_version: u32,
     completed_operations: u32,
-    /// The numbers of the client's accepted writes.
-    accepted_writes: Vec<u32>,
+    /// The numbers of the client's accepted writes, in ascending order.
+    accepted_writes: SharedVec<u32>,
     /// The newest confirmed version at the time when the client began its read.
     confirmed_at_read_start: u32,
     is_reading: bool,
@@ -91,6 +93,7 @@ impl JobMonitor {
             stale_reads: 0,
             non_monotonic_reads: 0,
             tasks_in_progress: Vec::new(),
+            duplicated_tasks: 0,
             completed_operations: 0,
         }
     }
@@ -118,6 +121,9 @@ impl JobMonitor {
             _ => return Ok(()),
         }
         let Some(storage) = find_storage(world) else { return Ok(()) };
+        if id.letter() == 's' {
+            self.duplicated_tasks = storage.duplicated_tasks();
+        }
         self.tasks_in_progress.retain(|task| !storage.effects.contains_key(task));
         if P::jobs(world.config()).fencing && storage.late > 0 {
             let why = tr!("late writes accepted by the storage: {count}", count = storage.late);
@@ -134,7 +140,8 @@ impl JobMonitor {
             u64::from(job_client.done.saturating_sub(seen.completed_operations));
         match job {
             Some(Job::Primary) if done => {
-                seen.accepted_writes.push(job_client.newest);
+                let index = seen.accepted_writes.partition_point(|it| *it <= job_client.newest);
+                seen.accepted_writes.insert(index, job_client.newest);
                 self.accepted_writes += 1;
                 let since = self.last_write_accepted_at.replace(world.now());
                 let gap = since.map_or(Span::ZERO, |since| world.now().since(since));
@@ -172,9 +179,9 @@ impl JobMonitor {
         let Some(state) = leader_state(world) else { return 0 };
         let of = |(index, seen): (usize, &ClientSnapshot)| {
             let writer = NodeId::new('w', index as u8 + 1);
-            let lost =
-                seen.accepted_writes.iter().filter(|number| !state.has_row(writer, **number));
-            lost.count() as u64
+            let accepted_below = |end| seen.accepted_writes.partition_point(|it| *it < end) as u64;
+            let lost = state.missing_rows(writer);
+            lost.map(|gap| accepted_below(gap.end) - accepted_below(gap.start)).sum::<u64>()
         };
         self.clients.iter().enumerate().map(of).sum()
     }
@@ -182,7 +189,7 @@ impl JobMonitor {
     /// Returns the number of tasks that were done twice or forgotten. A task is forgotten if no worker has it and the
     /// current leader does not list it as open.
     fn duplicated_or_lost_tasks<P: JobView>(&self, world: &World<P>) -> u64 {
-        let twice = find_storage(world).map_or(0, Storage::duplicated_tasks);
+        let twice = self.duplicated_tasks;
         let Some(state) = leader_state(world) else { return twice };
         let forgotten = |&&task: &&TaskId| {
             let mut workers = world.living().filter_map(|(_, node)| node.outsider());

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_sim::{NodeId, SharedVec, StepIndex, World};
+use faultline_sim::{NodeId, SharedVec, World};
 
 use super::changes::Changes;
 use crate::protocol::config::Policy;
@@ -10,7 +10,7 @@ use crate::protocol::node::{Msg, Node, Request, side_of};
 use crate::protocol::replica::{Disk, Replica};
 use crate::protocol::rules::Rule;
 use crate::protocol::shop::{Answer, Cart, Item, Shop};
-use crate::protocol::state::State;
+use crate::protocol::state::{Identity, State};
 
 /// What a replica holds at one moment, and which changes have reached it.
 #[derive(Clone, PartialEq)]
@@ -48,8 +48,8 @@ pub struct Replicas {
     pub now: [Snapshot; 2],
     /// The changes in each replica's saved revisions. A revision is listed only if they differ from the previous one's.
     revisions: [SharedVec<(u64, Rc<Changes>)>; 2],
-    /// The step in which each replica was last down. A crash may undo a change, so its number must not be used again.
-    incarnations: [StepIndex; 2],
+    /// The identity under which each replica's changes are numbered, and the last number that it has used.
+    last_numbers: [(Identity, u32); 2],
     /// The changes on which the answers that clients have received were based.
     pub confirmed: Rc<Changes>,
     /// Number of changes that reached a replica but were missing from its value.
@@ -77,15 +77,21 @@ pub fn executed(world: &World<Node>) -> Option<(Request, Answer)> {
 impl Replicas {
     pub fn new(policy: Policy) -> Replicas {
         let now = [policy; 2].map(Snapshot::initial);
-        let (revisions, incarnations, confirmed) = Default::default();
-        Replicas { now, revisions, incarnations, confirmed, overwritten: 0, erased: 0, sales: 0 }
+        Replicas {
+            now,
+            revisions: Default::default(),
+            last_numbers: [((0, 0), 0), ((1, 0), 0)],
+            confirmed: Rc::default(),
+            overwritten: 0,
+            erased: 0,
+            sales: 0,
+        }
     }
 
     pub fn observe(&mut self, id: NodeId, world: &World<Node>) {
         let (side, wrong_before) = (side_of(id), self.wrong_items());
-        match world.node(id) {
-            Some(Node::Replica(replica)) => self.record_revision(side, replica, world),
-            _ => self.incarnations[side] = world.last().index,
+        if let Some(Node::Replica(replica)) = world.node(id) {
+            self.record_revision(side, replica, world);
         }
         self.now[side] = match disk_of(world, id) {
             Some(Disk { state, revision, .. }) => Snapshot {
@@ -137,7 +143,14 @@ impl Replicas {
         let mut changes = Changes::clone(&self.now[side].changes);
         match (executed(world), world.fired().next()) {
             (Some((request, Answer::Done)), _) => {
-                changes.add(request, (side as u8, self.incarnations[side]), world.last().index)
+                let step = world.last().index;
+                let (mut identity, last_number) = self.last_numbers[side];
+                // A crash or a wipe has undone a change, whose number must not be used again.
+                if changes.counts.get(identity) < last_number {
+                    identity = (side as u8, step);
+                }
+                changes.add(request, identity, step);
+                self.last_numbers[side] = (identity, changes.counts.get(identity));
             }
             (_, Some(Rule::StartEmpty)) => changes = Changes::default(),
             (_, Some(Rule::KeepLargerStamp | Rule::KeepSiblings | Rule::UniteChanges)) => {

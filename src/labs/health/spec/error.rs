@@ -33,27 +33,31 @@ impl HealthSpec {
         let is_first_start = world.now() <= Time::ZERO + world.config().start;
         // A server that is merely starting must not hide the failure of the database.
         let counts_starts = !is_first_start && is_database_available(world);
-        // While the database is unavailable, only a later fault of a server is a new error.
-        let is_news = |node| {
-            is_database_available(world)
-                || latest_fault_at(world, node) > latest_fault_at(world, DATABASE)
-        };
         let mut servers: Vec<_> = self
             .servers
             .iter()
-            .filter(|it| is_news(it.node))
             .filter_map(|it| Some((it.node, server_problem(world, it.node)?)))
             .filter(|(_, problem)| counts_starts || *problem != ServerProblem::Starting)
             .collect();
+        if servers.is_empty() {
+            return servers;
+        }
+
+        let faults: Vec<_> = world.ledger().present_inputs().collect();
+        // While the database is unavailable, only a later fault of a server is a new error.
+        servers.retain(|(node, _)| {
+            is_database_available(world)
+                || latest_fault_at(&faults, *node) > latest_fault_at(&faults, DATABASE)
+        });
         // The chain shows the error as the effect of the latest fault alone.
-        let latest = servers.iter().filter_map(|it| latest_fault_at(world, it.0)).max();
-        servers.retain(|it| latest_fault_at(world, it.0) == latest);
+        let latest = servers.iter().filter_map(|it| latest_fault_at(&faults, it.0)).max();
+        servers.retain(|it| latest_fault_at(&faults, it.0) == latest);
         servers
     }
 }
 
 /// Returns when the latest present fault of a node began. A cut counts only if it parts the node from the balancer.
-fn latest_fault_at(world: &World<Node>, node: NodeId) -> Option<Time> {
+fn latest_fault_at(faults: &[(Time, &Input)], node: NodeId) -> Option<Time> {
     let hits_node = |fault: &Input| match fault {
         Input::Cut(..) => fault.cuts(node, BALANCER) || fault.cuts(BALANCER, node),
         Input::Partition(groups) => {
@@ -61,6 +65,5 @@ fn latest_fault_at(world: &World<Node>, node: NodeId) -> Option<Time> {
         }
         _ => fault.nodes().contains(&node) && !fault.nodes().contains(&BALANCER),
     };
-    let faults = world.ledger().faults_from(hits_node).filter(|it| it.present);
-    faults.map(|it| it.introduced().time).max()
+    faults.iter().filter(|(_, input)| hits_node(input)).map(|(time, _)| *time).max()
 }

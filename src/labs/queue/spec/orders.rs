@@ -1,6 +1,8 @@
 //! The true history of each recent order, which no node knows.
 
-use faultline_sim::world::StepKind;
+use std::collections::BTreeMap;
+
+use faultline_sim::world::{FlightKey, StepKind};
 use faultline_sim::{Condition, NodeId, Span, Time, World};
 
 use super::state::{disk, job, unpublished};
@@ -74,6 +76,10 @@ pub struct Orders {
     pub changes: Vec<(u64, Change)>,
     /// The worker with the newest delivery.
     pub holder: Option<NodeId>,
+    /// The messages that have carried each order. The last of each list is still in flight.
+    carriers: BTreeMap<u64, Vec<FlightKey>>,
+    /// Number of messages that had been sent after the last step.
+    messages_sent: u64,
 }
 
 impl Status {
@@ -126,7 +132,30 @@ impl Orders {
         if matches!(world.last().happening, StepKind::Disturbed | StepKind::Timer) {
             self.observe_crash(world);
         }
+        self.update_carriers(world);
         self.update_statuses(world);
+    }
+
+    /// Follows the messages that carry orders. A paused or slow queue holds ever more of them, so all messages are
+    /// searched only after an input or a duplication, whose effects the step does not list.
+    fn update_carriers(&mut self, world: &World<Node>) {
+        let sent_before = std::mem::replace(&mut self.messages_sent, world.messages_sent());
+        let mut new: Vec<_> = world.last_sent().collect();
+        let has_duplicates = sent_before + new.len() as u64 != self.messages_sent;
+        if has_duplicates || world.last().happening == StepKind::Disturbed {
+            self.carriers.clear();
+            new = world.flights().collect();
+        }
+
+        for (flight, msg) in new {
+            if let Some(order) = msg.carried_order() {
+                self.carriers.entry(order).or_default().push(flight.key());
+            }
+        }
+        self.carriers.retain(|_, keys| {
+            while keys.pop_if(|key| world.flight(*key).is_none()).is_some() {}
+            !keys.is_empty()
+        });
     }
 
     fn entry(&mut self, number: u64) -> &mut Order {
@@ -188,7 +217,7 @@ impl Orders {
     fn update_statuses(&mut self, world: &World<Node>) {
         let (now, queue, unpublished) =
             (world.now(), &disk(world, QUEUE).queue, unpublished(world));
-        let mut carried: Vec<_> = world.flights().filter_map(|it| it.1.carried_order()).collect();
+        let mut carried: Vec<u64> = self.carriers.keys().copied().collect();
         carried.extend(WORKERS.iter().filter_map(|it| Some(job(world, *it)?.letter.order)));
         let mut moving = [&unpublished[..], &carried].concat();
         moving.extend(queue.entries.iter().map(|it| it.letter.order));
