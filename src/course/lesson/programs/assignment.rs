@@ -4,6 +4,7 @@ use faultline_kit::{Run, Setup};
 use faultline_play_core::script::{self, Condition};
 use faultline_sim::{Span, Time, tr};
 
+use crate::lesson::compat::ReleasedRules;
 use crate::lesson::{Card, Criterion, Goal, Prompt, Task, Variation};
 
 /// Prefix of the comment lines that carry an assignment's starting program below the learner's. The lab evaluates the
@@ -143,16 +144,18 @@ impl Card {
 
     /// Makes an assignment from an earlier release run by the rules of that release, so that its submissions keep their
     /// marks.
-    pub(crate) fn use_released_rules(&mut self) {
+    pub(crate) fn use_released_rules(&mut self, rules: ReleasedRules) {
         let Prompt::Try(Task { assignment: Some(assignment), meanwhile, .. }) = &mut self.then
         else {
             return;
         };
         // The release that introduced `vary` used it in every assignment, and also made skipped faults fail a run.
-        assignment.allows_skipped_faults = assignment.variations.is_empty();
+        if rules == ReleasedRules::Before030 {
+            assignment.allows_skipped_faults = assignment.variations.is_empty();
+        }
         for setup in [&mut self.script.setup, &mut meanwhile.setup] {
             if setup.lab().param("legacy").is_some() {
-                setup.set_param("legacy", 1).expect("it is a switch");
+                setup.set_param("legacy", rules as u64).expect("it has a value for each release");
             }
         }
     }

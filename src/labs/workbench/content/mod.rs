@@ -72,4 +72,7 @@ pub const EARLIER: &[(&str, &str)] = faultline_kit::earlier! {
     "retry-without-harm" from "2a7ccc9b";
     "survive-a-lost-coordinator" from "2a7ccc9b";
     "two-phase-commit" from "2a7ccc9b";
+    "one-leader-per-term" from "5994bf03";
+    "reliable-broadcast" from "5994bf03";
+    "retry-without-harm" from "5994bf03";
 };

@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
+use faultline_kit::Param;
 use faultline_kit::choices;
 use faultline_kit::params;
-use faultline_kit::{Param, SWITCH};
 use faultline_sim::rng::mix;
 use faultline_sim::{Latency, NodeId, Roster, Span, tr};
 
@@ -49,6 +49,18 @@ choices! {
     }
 }
 
+choices! {
+    /// Selects the rules of an earlier release, by which submissions for its assignments are graded.
+    pub enum EarlierRules {
+        /// Today's rules.
+        Off,
+        /// The rules before 0.3.0.
+        On,
+        /// The rules before 0.5.0.
+        Partly,
+    }
+}
+
 /// On average, a participant's database votes to abort one in this many transactions.
 const TRANSACTIONS_PER_ABORT_VOTE: u64 = 12;
 
@@ -84,8 +96,9 @@ params! {
         /// its recoveries. They let a node crash between a send and a following save.
         checks: CheckStrictness = Param::words("checks", "Checks", CheckStrictness::WORDS, 0);
         /// Applies the rules by which earlier versions of the assignments are graded: a node cannot send to itself, and
-        /// a program that serves nobody still earns points.
-        legacy: bool = Param::words("legacy", "Earlier rules", SWITCH, 0);
+        /// a program that serves nobody still earns points. With "on" or "partly", only the first leader of a term needs
+        /// a majority, and the pauses after timeouts are not checked.
+        legacy: EarlierRules = Param::words("legacy", "Earlier rules", EarlierRules::WORDS, 0);
         /// The program's source code.
         text: Arc<str>;
         /// The seed of the run.

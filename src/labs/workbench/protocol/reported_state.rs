@@ -87,6 +87,11 @@ impl ReportedState {
         (state, error)
     }
 
+    /// Returns whether the dictionary has this key, whatever its value is.
+    pub fn has_key(&self, name: &str) -> bool {
+        self.entries.iter().any(|(_, key, _)| matches!(key, MontyObject::String(it) if it == name))
+    }
+
     /// Returns the fields other than `leader`, `term` and `state`.
     pub fn custom_fields(&self) -> impl Iterator<Item = (&'static str, Value)> {
         self.entries.iter().filter_map(|(field, _, value)| {

@@ -3,7 +3,7 @@
 
 use std::collections::VecDeque;
 
-use crate::protocol::config::{CheckStrictness, ProgramClass};
+use crate::protocol::config::{CheckStrictness, EarlierRules, ProgramClass};
 use crate::protocol::message::format_truncated;
 use crate::protocol::node::{COMPUTER_PREFIX, Node, PAYMENT_SERVICE};
 use crate::protocol::payments::{PaymentService, receipt};
@@ -18,6 +18,7 @@ use faultline_sim::{
     RequestLog, SharedVec, Span, StepIndex, Time, World, msg, phrase, tr, trn,
 };
 
+use super::attempts::Attempts;
 use super::retries::RetryPauses;
 use super::{ClassChecker, format_time, last_step_computer, live_computers};
 
@@ -46,6 +47,7 @@ pub struct ServiceCallChecker {
     /// The first user who has given up waiting, and the node that took the order.
     unanswered_user: Option<(NodeId, NodeId)>,
     retry_pauses: RetryPauses,
+    attempts: Attempts,
     /// The number of calls that have timed out or found the service failing since the breaker last closed.
     failures_since_closing: u64,
     /// The number of failed calls after which the breaker has first opened, if they were too few.
@@ -145,24 +147,13 @@ impl ServiceCallChecker {
             );
             return Err(Broken { invariant: "one-probe", why });
         }
-        let has_fired = |rule| world.fired().any(|fired| fired == rule);
-        let has_order = has_fired(Rule::Receive) && world.config().checks != CheckStrictness::Basic;
-        let why = match computer.reported_state.breaker_state() {
-            _ if !has_order || !computer.is_running() => return Ok(()),
-            None => tr!(
-                "the breaker of {me} has no \"state\" in show() that is \"closed\", \"open\" or \"half-open\""
-            ),
-            Some(BreakerState::Open) if has_fired(Rule::Call) => {
-                tr!("the breaker of {me} shows \"open\" but calls the service")
-            }
-            Some(BreakerState::Closed) if has_fired(Rule::Answer) && !has_fired(Rule::Call) => {
-                tr!(
-                    "the breaker of {me} shows \"closed\" but answers an order without calling the service"
-                )
-            }
-            Some(_) => return Ok(()),
-        };
-        Err(Broken { invariant: "true-state", why })
+        Ok(())
+    }
+
+    fn describe_backoff_flaw(&self, world: &World<Node>) -> Option<String> {
+        let checks_silence = world.config().legacy == EarlierRules::Off;
+        let after_timeouts = || self.attempts.describe_backoff_flaw().filter(|_| checks_silence);
+        self.retry_pauses.describe_flaw().or_else(after_timeouts)
     }
 
     fn is_service_quiet(&self, now: Time) -> bool {
@@ -182,7 +173,10 @@ impl ServiceCallChecker {
 }
 
 impl ClassChecker for ServiceCallChecker {
-    fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
+    fn observe(&mut self, world: &World<Node>) -> Vec<Broken> {
+        if world.config().class == ProgramClass::Retry {
+            self.attempts.observe(world);
+        }
         self.served_orders += world.fired().filter(|rule| *rule == Rule::Served).count() as u64;
         self.failed_orders += world.fired().filter(|rule| *rule == Rule::NotServed).count() as u64;
         let (last, now) = (world.last(), world.now());
@@ -200,10 +194,13 @@ impl ClassChecker for ServiceCallChecker {
         }
         match (last.node.and_then(|node| world.node(node)), last.happening) {
             (Some(Node::Payments(payments)), StepKind::Deliver { from, .. }) => {
-                self.observe_service(from, payments, world)
+                self.observe_service(from, payments, world).err().into_iter().collect()
             }
-            _ if world.config().class == ProgramClass::Breaker => self.observe_breaker(world),
-            _ => Ok(()),
+            _ if world.config().class == ProgramClass::Breaker => {
+                let results = [self.observe_breaker(world), check_shown_state(world)];
+                results.into_iter().filter_map(Result::err).collect()
+            }
+            _ => Vec::new(),
         }
     }
 
@@ -252,7 +249,8 @@ impl ClassChecker for ServiceCallChecker {
             "rested" => self.had_quiet_period,
             "invalid-once" => self.repeated_invalid_order.is_none(),
             "answered" => self.unanswered_user.is_none(),
-            "backs-off" => self.retry_pauses.describe_flaw().is_none(),
+            "backs-off" => self.describe_backoff_flaw(world).is_none(),
+            "restrained" => self.attempts.describe_excess().is_none(),
             "closed" => self.effective_breaker_state(world) == BreakerState::Closed,
             "tolerant" => self.needless_opening.is_none(),
             _ => false,
@@ -304,7 +302,8 @@ impl ClassChecker for ServiceCallChecker {
                     timeout = world.config().user_timeout()
                 )
             }
-            "backs-off" => self.retry_pauses.describe_flaw()?,
+            "backs-off" => self.describe_backoff_flaw(world)?,
+            "restrained" => self.attempts.describe_excess()?,
             _ => return None,
         })
     }
@@ -312,7 +311,7 @@ impl ClassChecker for ServiceCallChecker {
     fn warning(&self, world: &World<Node>) -> Option<(NodeId, ProgramError)> {
         let goals: &[&str] = match (world.config().checks, world.config().class) {
             (CheckStrictness::Thorough, ProgramClass::Retry) => {
-                &["backs-off", "answered", "invalid-once"]
+                &["backs-off", "restrained", "answered", "invalid-once"]
             }
             (CheckStrictness::Thorough, _) => &["tolerant"],
             _ => &[],
@@ -366,6 +365,29 @@ impl ClassChecker for ServiceCallChecker {
         }
         Stage { acts, ..Stage::default() }
     }
+}
+
+/// Checks that a breaker treats an order as the state that it shows demands.
+fn check_shown_state(world: &World<Node>) -> Result<(), Broken> {
+    let Some((me, computer)) = last_step_computer(world) else { return Ok(()) };
+    let has_fired = |rule| world.fired().any(|fired| fired == rule);
+    let has_order = has_fired(Rule::Receive) && world.config().checks != CheckStrictness::Basic;
+    let why = match computer.reported_state.breaker_state() {
+        _ if !has_order || !computer.is_running() => return Ok(()),
+        None => tr!(
+            "the breaker of {me} has no \"state\" in show() that is \"closed\", \"open\" or \"half-open\""
+        ),
+        Some(BreakerState::Open) if has_fired(Rule::Call) => {
+            tr!("the breaker of {me} shows \"open\" but calls the service")
+        }
+        Some(BreakerState::Closed) if has_fired(Rule::Answer) && !has_fired(Rule::Call) => {
+            tr!(
+                "the breaker of {me} shows \"closed\" but answers an order without calling the service"
+            )
+        }
+        Some(_) => return Ok(()),
+    };
+    Err(Broken { invariant: "true-state", why })
 }
 
 /// Describes what a user whose last order was not served got instead.

@@ -4,9 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use crate::protocol::computer::Computer;
-use crate::protocol::config::{CheckStrictness, ProgramClass};
+use crate::protocol::config::{CheckStrictness, EarlierRules, ProgramClass};
 use crate::protocol::node::{COMPUTER_PREFIX, Node};
 use faultline_kit::words::format_list;
+use faultline_sim::program::ProgramError;
 use faultline_sim::world::StepKind;
 use faultline_sim::{
     Belief, Broken, Condition, Metric, MsgId, NodeId, Phrase, Service, Time, Value, World, msg,
@@ -22,8 +23,10 @@ const STARTUP_DEADLINE: Time = Time(3_000_000);
 pub struct ElectionChecker {
     /// Whether an election from before the first fault continues, and its leader can still reach every running node.
     is_first_election_open: bool,
-    /// With Raft, the leader of each term.
-    leader_by_term: Rc<BTreeMap<u64, NodeId>>,
+    /// Whether the `show()` of any node has ever had the key `leader`.
+    has_shown_leader: bool,
+    /// With Raft, the leaders of each term, in the order of their elections.
+    leaders_by_term: Rc<BTreeMap<u64, Vec<NodeId>>>,
     /// For Raft only: the term that each node reports, and the nodes from which that node has received a message in
     /// that term.
     senders_in_term: BTreeMap<NodeId, (Option<u64>, BTreeSet<NodeId>)>,
@@ -36,8 +39,49 @@ pub struct ElectionChecker {
     last_leader: Option<NodeId>,
 }
 
+impl ElectionChecker {
+    /// Returns whether the program runs, but gives no way to tell whom its nodes follow.
+    pub fn hides_leader(&self, world: &World<Node>) -> bool {
+        !self.has_shown_leader
+            && awake_computers(world).next().is_some()
+            && live_computers(world).all(|(_, it)| it.is_running())
+    }
+
+    /// Checks a Raft node that shows itself as the leader, if it has not led in this term before.
+    fn check_leader(
+        &mut self,
+        me: NodeId,
+        term: u64,
+        votes: usize,
+        world: &World<Node>,
+    ) -> Vec<Broken> {
+        let earlier = self.leaders_by_term.get(&term).map_or(&[][..], Vec::as_slice);
+        if earlier.contains(&me) {
+            return Vec::new();
+        }
+
+        let mut violations = Vec::new();
+        if let Some(first) = earlier.first() {
+            let why = tr!("{first} and {me} have both led in term {term}");
+            violations.push(Broken { invariant: "one-leader-a-term", why });
+        }
+
+        let config = world.config();
+        let needs_majority = config.checks != CheckStrictness::Basic
+            && (earlier.is_empty() || config.legacy == EarlierRules::Off);
+        let all = world.roster().all(COMPUTER_PREFIX).len();
+        if needs_majority && votes <= all / 2 {
+            let why = tr!("{me} leads in term {term} with at most {votes} of {all} votes");
+            violations.push(Broken { invariant: "elected-by-majority", why });
+        }
+
+        Rc::make_mut(&mut self.leaders_by_term).entry(term).or_default().push(me);
+        violations
+    }
+}
+
 impl ClassChecker for ElectionChecker {
-    fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
+    fn observe(&mut self, world: &World<Node>) -> Vec<Broken> {
         let leader = highest_leader(world);
         if leader.is_some() && leader != self.last_leader {
             self.leader_changes += 1;
@@ -51,7 +95,8 @@ impl ClassChecker for ElectionChecker {
             || world.ledger().faults().next().is_none())
             && is_undisturbed
             && awake_computers(world).any(|(_, it)| it.reported_state.leader != leader);
-        let Some((me, computer)) = last_step_computer(world) else { return Ok(()) };
+        let Some((me, computer)) = last_step_computer(world) else { return Vec::new() };
+        self.has_shown_leader |= computer.reported_state.has_key("leader");
         let (term, heard) = self.senders_in_term.entry(me).or_default();
         // A restart continues the term, so the votes that are on their way still count.
         let reported = computer.reported_state.term;
@@ -70,32 +115,17 @@ impl ClassChecker for ElectionChecker {
         {
             heard.insert(from);
         }
-        let Some(follows) = computer.reported_state.leader else { return Ok(()) };
-        match world.config().class {
-            ProgramClass::Bully if follows < me => {
+        match (world.config().class, computer.reported_state.leader) {
+            (ProgramClass::Bully, Some(follows)) if follows < me => {
                 let why = tr!("{me} follows {follows}, although its own number is higher");
-                return Err(Broken { invariant: "never-follows-lower", why });
+                vec![Broken { invariant: "never-follows-lower", why }]
             }
-            ProgramClass::Raft if follows == me => {
-                let term = computer.reported_state.term.unwrap_or_default();
-                let Some(&first) = self.leader_by_term.get(&term) else {
-                    Rc::make_mut(&mut self.leader_by_term).insert(term, me);
-                    let (votes, all) = (heard.len() + 1, world.roster().all(COMPUTER_PREFIX).len());
-                    if world.config().checks != CheckStrictness::Basic && votes <= all / 2 {
-                        let why =
-                            tr!("{me} leads in term {term} with at most {votes} of {all} votes");
-                        return Err(Broken { invariant: "elected-by-majority", why });
-                    }
-                    return Ok(());
-                };
-                if first != me {
-                    let why = tr!("{first} and {me} have both led in term {term}");
-                    return Err(Broken { invariant: "one-leader-a-term", why });
-                }
+            (ProgramClass::Raft, Some(follows)) if follows == me => {
+                let votes = heard.len() + 1;
+                self.check_leader(me, reported.unwrap_or_default(), votes, world)
             }
-            _ => {}
+            _ => Vec::new(),
         }
-        Ok(())
     }
 
     fn current_error(&self, world: &World<Node>) -> Option<Phrase> {
@@ -113,6 +143,10 @@ impl ClassChecker for ElectionChecker {
     }
 
     fn service(&self, world: &World<Node>) -> Service {
+        if self.hides_leader(world) {
+            return Service { users: "nodes with a leader", failing: 0, total: 0, failed: false };
+        }
+
         let mut leaders: Vec<NodeId> = awake_leaders(world).collect();
         // In Raft, two leaders can be distinguished by their terms. Bully has no terms, so only the leader with the
         // highest id counts.
@@ -162,6 +196,13 @@ impl ClassChecker for ElectionChecker {
             )),
             _ => None,
         }
+    }
+
+    fn warning(&self, world: &World<Node>) -> Option<(NodeId, ProgramError)> {
+        let (node, _) = live_computers(world).next().filter(|_| self.hides_leader(world))?;
+        // Translators: words in straight quotes are values in a Python program, and stay English.
+        let message = tr!("show() must return a dictionary with the key \"leader\"").into();
+        Some((node, ProgramError { message, frames: Vec::new() }))
     }
 
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {

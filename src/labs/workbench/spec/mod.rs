@@ -1,6 +1,7 @@
 //! The lab's checks. Every program must keep running and satisfy its own invariants; the other checks depend on its
 //! class.
 
+mod attempts;
 mod broadcast;
 mod calls;
 mod commit;
@@ -24,7 +25,7 @@ use faultline_sim::{
 };
 
 use crate::protocol::computer::Computer;
-use crate::protocol::config::{CheckStrictness, ProgramClass};
+use crate::protocol::config::{CheckStrictness, EarlierRules, ProgramClass};
 use crate::protocol::message::Msg;
 use crate::protocol::node::Node;
 use crate::protocol::variants::is_course_program;
@@ -133,7 +134,11 @@ pub static GOALS: &[Definition] = &[
     },
     Definition {
         name: "backs-off",
-        means: "While the payment service fails, the pauses between retries grow and have jitter.",
+        means: "While the payment service fails or is silent, the pauses between retries grow and have jitter.",
+    },
+    Definition {
+        name: "restrained",
+        means: "No order has been sent to the payment service more than 30 times.",
     },
     Definition { name: "closed", means: "The breaker is closed." },
     Definition {
@@ -186,7 +191,8 @@ fn describe_idleness(class: ProgramClass) -> Option<&'static str> {
 
 /// The checks that are specific to one class of program. [`Spec`] delegates to them.
 pub trait ClassChecker {
-    fn observe(&mut self, world: &World<Node>) -> Result<(), Broken>;
+    /// Returns every invariant that the last step violates.
+    fn observe(&mut self, world: &World<Node>) -> Vec<Broken>;
     fn current_error(&self, world: &World<Node>) -> Option<Phrase>;
     fn audience(&self, _world: &World<Node>) -> Audience {
         Audience::Dependents
@@ -230,8 +236,8 @@ pub trait ClassChecker {
 pub struct CustomClassChecker;
 
 impl ClassChecker for CustomClassChecker {
-    fn observe(&mut self, _: &World<Node>) -> Result<(), Broken> {
-        Ok(())
+    fn observe(&mut self, _: &World<Node>) -> Vec<Broken> {
+        Vec::new()
     }
 
     fn current_error(&self, _: &World<Node>) -> Option<Phrase> {
@@ -277,9 +283,8 @@ pub struct WorkbenchSpec {
     pub invariants: ProgramInvariants,
     assignment_invariants: ProgramInvariants,
     console: Console,
-    /// Violations that have not been reported yet. A step can report only one violation, so further violations from the
-    /// same step wait for the following steps.
-    pub pending_violations: Vec<Broken>,
+    /// The invariants that the last step violated for the first time.
+    new_violations: Vec<Broken>,
     reported_invariants: Vec<&'static str>,
 }
 
@@ -323,7 +328,7 @@ impl Spec<Node> for WorkbenchSpec {
             invariants,
             assignment_invariants: ProgramInvariants::of_assignment(world),
             console,
-            pending_violations: Vec::new(),
+            new_violations: Vec::new(),
             reported_invariants: Vec::new(),
         }
     }
@@ -336,7 +341,7 @@ impl Spec<Node> for WorkbenchSpec {
                 why: tr!("{me} stopped: {error}", error = computer.error()?),
             })
         });
-        let class_result = match &mut self.class_checker {
+        let of_class = match &mut self.class_checker {
             AnyClassChecker::Election(judge) => judge.observe(world),
             AnyClassChecker::Calls(judge) => judge.observe(world),
             AnyClassChecker::Monitor(judge) => judge.observe(world),
@@ -351,16 +356,20 @@ impl Spec<Node> for WorkbenchSpec {
             );
             Broken { why, ..broken }
         });
-        for broken in [stopped, class_result.err(), self.invariants.observe(world).err(), assigned]
-            .into_iter()
-            .flatten()
-        {
+        let of_learner = self.invariants.observe(world).err();
+
+        self.new_violations.clear();
+        for broken in stopped.into_iter().chain(of_class).chain(of_learner).chain(assigned) {
             if !self.reported_invariants.contains(&broken.invariant) {
                 self.reported_invariants.push(broken.invariant);
-                self.pending_violations.insert(0, broken);
+                self.new_violations.push(broken);
             }
         }
-        self.pending_violations.pop().map_or(Ok(()), Err)
+        self.new_violations.first().cloned().map_or(Ok(()), Err)
+    }
+
+    fn further_violations(&self) -> &[Broken] {
+        self.new_violations.get(1..).unwrap_or_default()
     }
 
     fn current_error(&self, world: &World<Node>) -> Option<Phrase> {
@@ -400,7 +409,7 @@ impl Spec<Node> for WorkbenchSpec {
             "own-invariant" => {
                 self.invariants.any_defined() || self.assignment_invariants.any_defined()
             }
-            "answered" | "backs-off" => is_thorough(ProgramClass::Retry),
+            "answered" | "backs-off" | "restrained" => is_thorough(ProgramClass::Retry),
             "closed" | "tolerant" => is_thorough(ProgramClass::Breaker),
             "elected-by-majority" => is_strict(ProgramClass::Raft),
             "true-state" | "rested" => is_strict(ProgramClass::Breaker),
@@ -409,16 +418,17 @@ impl Spec<Node> for WorkbenchSpec {
     }
 
     fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
+        let is_lenient = world.config().legacy == EarlierRules::On;
         let goal = match goal {
             // The checks of an assignment ask for these three. They are not goals that a script can name.
             "has-served" => {
-                return Some(world.config().legacy || self.class_checker().has_served(world));
+                return Some(is_lenient || self.class_checker().has_served(world));
             }
             "still-runs" => {
                 let has_stopped = |(_, it): (NodeId, &Computer)| !it.is_running();
                 let all_stopped = live_computers(world).next().is_some()
                     && live_computers(world).all(has_stopped);
-                return Some(world.config().legacy || !all_stopped);
+                return Some(is_lenient || !all_stopped);
             }
             "within-limits" => {
                 return Some(live_computers(world).all(|(_, it)| !it.budget.is_exceeded));

@@ -59,7 +59,7 @@ impl HeartbeatMonitorChecker {
 }
 
 impl ClassChecker for HeartbeatMonitorChecker {
-    fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
+    fn observe(&mut self, world: &World<Node>) -> Vec<Broken> {
         for worker in workers(world) {
             if world.condition(worker) == Some(Condition::Down) {
                 self.has_lost_worker = true;
@@ -70,7 +70,7 @@ impl ClassChecker for HeartbeatMonitorChecker {
             }
         }
         if world.last().node != Some(MONITOR) {
-            return Ok(());
+            return Vec::new();
         }
         if world.fired().any(|rule| rule == Rule::Begin) {
             // A worker that has been up since its recovery may have crashed again, and so may get another recovery.
@@ -81,17 +81,17 @@ impl ClassChecker for HeartbeatMonitorChecker {
         if let StepKind::Deliver { from, .. } = world.last().happening {
             self.considered_dead.remove(&from);
         }
-        let mut result = Ok(());
+        let mut violations = Vec::new();
         for (flight, _) in world.last_sent().filter(|(_, msg)| msg.kind() == RECOVER_MESSAGE_KIND) {
             self.recoveries += 1;
             if !self.considered_dead.insert(flight.to) {
                 let why = self.explain_second_recovery(flight.to);
-                result = Err(Broken { invariant: "one-recovery", why });
+                violations.push(Broken { invariant: "one-recovery", why });
             } else if self.down_since.contains_key(&flight.to) {
                 self.recovered_at.insert(flight.to, world.now());
             }
         }
-        result
+        violations
     }
 
     fn current_error(&self, world: &World<Node>) -> Option<Phrase> {

@@ -8,9 +8,9 @@ use faultline_sim::{Span, Time, tr};
 use crate::protocol::node::PAYMENT_SERVICE;
 
 /// Number of retried orders that are needed to judge random pauses.
-const ORDERS_MIN: usize = 6;
+pub const ORDERS_MIN: usize = 6;
 /// Number of recent orders that are remembered.
-const ORDERS_MAX: usize = 64;
+pub const ORDERS_MAX: usize = 64;
 
 /// The pauses between the failed attempts at each recent order.
 #[derive(Clone, Default)]
@@ -63,6 +63,6 @@ impl RetryPauses {
 }
 
 /// Rounds away the microseconds by which equal sleeps can differ.
-fn rounded_ms(span: Span) -> u64 {
+pub fn rounded_ms(span: Span) -> u64 {
     (span.us() + 500) / 1_000
 }

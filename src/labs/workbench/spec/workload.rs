@@ -145,7 +145,7 @@ fn clients(world: &World<Node>) -> impl Iterator<Item = &Client> {
 }
 
 impl ClassChecker for WorkloadChecker {
-    fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
+    fn observe(&mut self, world: &World<Node>) -> Vec<Broken> {
         if matches!(world.last().happening, StepKind::Disturbed | StepKind::Start) {
             self.last_disturbance_at = world.now();
         }
@@ -174,7 +174,7 @@ impl ClassChecker for WorkloadChecker {
             (_, None) => Ok(()),
         };
         self.last_answer_is_wrong = result.is_err();
-        result
+        result.err().into_iter().collect()
     }
 
     fn current_error(&self, world: &World<Node>) -> Option<Phrase> {

@@ -66,7 +66,7 @@ fn an_unserved_user_is_named_with_its_answer() {
 #[test]
 fn a_lost_broadcast_is_reported_once() {
     let events = feedback("reliable-broadcast", "save(values)", "pass");
-    assert_one_reason(events, "50.000 s", "n2 n4 n1");
+    assert_one_reason(events, "50.000 s", "n1 n2 n4 n1");
 }
 
 #[test]

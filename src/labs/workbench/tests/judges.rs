@@ -8,6 +8,8 @@ use faultline_course::lesson::submission::{
 use faultline_course::lesson::{
     AssignmentChecks, CheckReport, Failure, Lesson, LessonPlayer, check, read, text_of,
 };
+use faultline_play_core::script::read_with;
+use faultline_play_core::{Limits, run_script};
 use faultline_testkit::effort;
 
 use crate::LAB;
@@ -71,6 +73,46 @@ fn mistakes_that_need_a_rare_situation_fail() {
         let failure = checks(text_of(id).unwrap(), program).fail_fast(0..=0).first_failure();
         assert!(failure.is_some_and(|it| it.error.is_none()), "{id}: {program}");
     }
+}
+
+#[test]
+fn a_program_fails_the_goal_that_measures_its_harm() {
+    for (id, program, goal) in [
+        ("retry-without-harm", include_str!("programs/retry-no-pause-on-timeout.py"), 4),
+        ("retry-without-harm", include_str!("programs/retry-hammers.py"), 5),
+        ("reliable-broadcast", include_str!("programs/broadcast-latest-twenty.py"), 1),
+    ] {
+        let failed: Vec<usize> = reasons(&report(id, program)).iter().map(|it| it.0).collect();
+        assert_eq!(failed, [goal], "{program}");
+    }
+    assert!(
+        report("retry-without-harm", include_str!("programs/retry-full-jitter.py")).has_passed()
+    );
+}
+
+#[test]
+fn a_step_reports_every_invariant_that_it_violates_except_by_the_earlier_rules() {
+    let violated = |settings: &str| {
+        let text = include_str!("programs/raft-counts-a-vote-twice.txt");
+        let script = read_with(&text.replace("seed=1", settings), &[&LAB]).unwrap();
+        let violations = run_script(&script, Limits::default()).unwrap().violations;
+        violations.iter().map(|it| it.invariant).collect::<Vec<_>>()
+    };
+    assert_eq!(violated("seed=1"), ["one-leader-a-term", "elected-by-majority"]);
+    assert_eq!(violated("seed=1 legacy=partly"), ["one-leader-a-term"]);
+
+    let released = parse(include_str!("../content/earlier/one-leader-per-term.5994bf03.txt"));
+    assert!(released.cards[0].script.setup.to_string().contains("legacy=partly"));
+}
+
+#[test]
+fn an_election_that_shows_no_leader_is_not_judged() {
+    let mut script = read_with("lab workbench seed=1\n5s stop", &[&LAB]).unwrap();
+    script.setup.set_program(include_str!("programs/bully-without-show.py")).unwrap();
+    let run = run_script(&script, Limits::default()).unwrap().run;
+    assert_eq!((run.failures(), run.faults()), (&[][..], vec![]));
+    assert_eq!(run.claims().last().map(|claim| claim.id), Some("leader_not_shown"));
+    assert!(run.program().unwrap().nodes[0].warning.is_some());
 }
 
 #[test]
@@ -297,7 +339,7 @@ fn a_goal_earns_points_only_if_it_holds_in_every_run_unless_the_submission_is_ol
             .unwrap()
             .1
     });
-    assert_eq!(points.map(|it| (it.got, it.of)), [(18, 18), (10, 18)]);
+    assert_eq!(points.map(|it| (it.got, it.of)), [(24, 24), (14, 24)]);
     grading.add("old.txt", include_str!("programs/submission.2a7ccc9b.txt"));
     while grading.advance(&[&LAB]) {}
     let row = grading.rows().remove(0);

@@ -26,9 +26,7 @@ impl WorkbenchSpec {
             let message = truncate_text(&error.message, MESSAGE_CHARS_MAX);
             Some(claim!(program_stopped, node, line = error.line()?, message))
         });
-        let is_reported = self.pending_violations.is_empty();
-        let failure = self.invariant_failure().filter(|_| is_reported);
-        let failed = failure.map(|message| claim!(invariant_failed, message));
+        let failed = self.invariant_failure().map(|message| claim!(invariant_failed, message));
         [self.class_claim(world, requests), stopped, failed].into_iter().flatten().collect()
     }
 
@@ -36,6 +34,7 @@ impl WorkbenchSpec {
         let is_served = requests.serves_everybody(world.now());
         let if_served = |claim: Claim| is_served.then_some(claim);
         match world.config().class {
+            _ if self.hides_leader(world) => Some(claim!(leader_not_shown)),
             ProgramClass::Bully | ProgramClass::Raft => Some(election_claim(world)),
             ProgramClass::Breaker => breaker_claim(world).or_else(|| if_served(claim!(ordering))),
             ProgramClass::Retry => if_served(claim!(ordering)),
@@ -54,6 +53,10 @@ impl WorkbenchSpec {
                 (running(world).count() == computers).then(|| claim!(running))
             }
         }
+    }
+
+    fn hides_leader(&self, world: &World<Node>) -> bool {
+        matches!(&self.class_checker, AnyClassChecker::Election(it) if it.hides_leader(world))
     }
 
     fn monitor_claim(&self, world: &World<Node>) -> Option<Claim> {
@@ -97,6 +100,9 @@ impl WorkbenchSpec {
                 .nth(59)?
                 .contains("last_heard")
                 .into(),
+            "shows-leader" => {
+                live_computers(world).any(|(_, it)| it.reported_state.has_key("leader")).into()
+            }
             "error-line" => error()?.line()?.into(),
             "error-message" => truncate_text(&error()?.message, MESSAGE_CHARS_MAX).into(),
             "invariant-failure" => self.invariant_failure()?.into(),

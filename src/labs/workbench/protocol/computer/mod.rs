@@ -45,6 +45,8 @@ pub struct Computer {
     sent_after_save: Option<Vec<(NodeId, Msg)>>,
     /// Whether the last call timed out, or found the service unavailable.
     pub has_failed_call: bool,
+    /// The number of the last call that timed out.
+    pub timed_out_call: Option<u64>,
     /// How far `time.time()` has been set back.
     pub clock_offset: Span,
     /// The state that the program last reported through its `show()` function.
@@ -140,6 +142,7 @@ impl Computer {
             last_sent_in: None,
             sent_after_save: None,
             has_failed_call: false,
+            timed_out_call: None,
             clock_offset: Span::ZERO,
             reported_state: ReportedState::default(),
             warning: None,
@@ -311,6 +314,7 @@ impl Computer {
     fn time_out(&mut self, call: u64, cx: Context<'_, '_>) -> MontyObject {
         if let Some(PendingCall { to: node, timeout, .. }) = self.pending_calls.remove(&call) {
             self.has_failed_call = true;
+            self.timed_out_call = Some(call);
             fire!(cx, GiveUp, node, timeout);
             if node != self.me {
                 cx.suspect(node);

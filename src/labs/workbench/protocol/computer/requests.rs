@@ -7,6 +7,7 @@ use monty_types::MontyObject::{Float, Int, String as Text, Tuple};
 use monty_types::{ExcType, ExtFunctionResult, MontyException, MontyObject};
 
 use super::{Computer, PendingCall, WaitingFor, build_event, node_to_python};
+use crate::protocol::config::EarlierRules;
 use crate::protocol::config::ProgramClass;
 use crate::protocol::message::{MessageKind, Msg, PlainValue, RECOVER_MESSAGE_KIND};
 use crate::protocol::node::{
@@ -240,7 +241,7 @@ fn resolve_receiver(name: &MontyObject, cx: &Cx<'_, Node>) -> Result<NodeId, Mon
         .into_iter()
         .flat_map(|letter| cx.all(letter));
     Err(value_error(match all.find(|node| node_to_python(**node) == *name) {
-        Some(node) if *node == cx.me() && cx.config().legacy => {
+        Some(node) if *node == cx.me() && cx.config().legacy == EarlierRules::On => {
             format!("{node} cannot send to itself: leave out `me`")
         }
         Some(node) => return Ok(*node),
