@@ -16,6 +16,7 @@ use crate::browser;
 use crate::chunk::lazy_view;
 use crate::fault_search::{DesignSearchResult, FAULT_SEARCH};
 use crate::state::{ComparisonMsg, Edit, Msg, NewRun, NotifyMsg, PlaybackMsg, StartPosition};
+use crate::store::Draft;
 use crate::widgets::Icon;
 
 /// The properties of [`Findings`].
@@ -73,6 +74,15 @@ impl Component for Findings {
         let editor = &ctx.props().editor;
         match msg {
             FindingsMsg::StartSearch => {
+                if let Err(error) = (editor.designer().check)(Draft::of(&editor.setup).text()) {
+                    let why = tr!(
+                        "The design's text has an error in line {line}. Correct it under Text, or go back to the valid text there, and search again.",
+                        line = error.line
+                    );
+                    editor.dispatch.emit(Msg::Notify(NotifyMsg::ShowError(why)));
+                    return false;
+                }
+
                 (self.state, self.searched_setup) =
                     (SearchState::Searching, Some(editor.setup.clone()));
                 editor.dispatch.emit(Msg::from(PlaybackMsg::SetPlaying(false)));

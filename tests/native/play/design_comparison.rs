@@ -111,3 +111,22 @@ fn the_result_is_about_the_goal_that_changed_most() {
         ("jobs", false, true)
     );
 }
+
+#[test]
+fn a_comparison_leads_with_damage_that_only_one_design_has() {
+    let script = |call: &str| {
+        let text = format!(
+            "lab system seed=1\n| users people rate=10\n| queue jobs{call}\n| service worker\n\
+             | people -> jobs\n| jobs -> worker\n1s fault worker failing 100%\n3s command worker mend"
+        );
+        read_with(&text, &[&LAB]).unwrap()
+    };
+    let request = Request::of_designs(&script(" delay=1s"), &script(" deliveries=1").setup);
+    let mut runs = Comparison::new(request.kind, &request.parts).unwrap();
+    while !runs.prepare(5_000) {}
+    let dropped = runs.sides()[0].session().scene().damage.unwrap();
+    assert_eq!(
+        runs.design_result().unwrap(),
+        format!("Before, {dropped}. Now nothing is lost for good.")
+    );
+}

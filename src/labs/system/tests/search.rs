@@ -124,4 +124,23 @@ fn the_result_reports_dropped_jobs_without_changing_the_verdict() {
     let damage = watch_script(&script, Limits::default(), &mut |_, _| {}).unwrap().scene().damage;
     let count = damage.as_deref().and_then(|it| it.split(' ').next()).unwrap();
     assert!(report.description.contains(&format!(" {count} ")), "{}", report.description);
+    assert!(report.description.starts_with("There is lasting damage"), "{}", report.description);
+}
+
+#[test]
+fn a_part_is_a_single_point_of_failure_if_its_crash_breaks_a_goal() {
+    let design = "users people rate=20\nservice web\nservice pay\nservice ads\npeople -> web\n\
+        web -> pay: share 30%, timeout 200ms\nweb -> ads: optional, timeout 100ms\ngoal 95% within 500ms";
+    let mut search = Search::new(&setup_with_design(design, 1)).unwrap();
+    while search.report().single_points_of_failure.is_empty() && search.advance(u64::MAX) {}
+    assert_eq!(search.report().single_points_of_failure, ["web", "pay"]);
+}
+
+#[test]
+fn a_fault_that_harms_requests_within_the_goal_is_not_said_to_go_unnoticed() {
+    let text = "lab system seed=1\n| users people rate=50\n| service web replicas=4\n\
+        | people -> web: timeout 500ms\n| goal 60% within 500ms\n2s crash web1\n10s stop";
+    let run = watch_script(&parse_script(text), Limits::default(), &mut |_, _| {}).unwrap().run;
+    let masked = run.faults()[0].reached(faultline_sim::faults::FaultStage::Masked).cloned();
+    assert_eq!(masked.unwrap().note, "the goal was still met");
 }

@@ -146,7 +146,7 @@ impl Question {
                 Ok((began, scene.time))
             }
             (Question::Failure, Some(failure)) => Ok(*failure),
-            (Question::Failure, None) => Err(tr!("No user has failed in this run.")),
+            (Question::Failure, None) => Err(tr!("The service has not failed in this run.")),
             (Question::Damage, _) if scene.damage.is_some() => Ok((scene.time, scene.time)),
             (Question::Damage, _) => Err(tr!("This run has no lasting damage.")),
         }

@@ -89,14 +89,27 @@ impl Comparison {
         self.sides[0].session.inputs().len() == self.sides[1].session.inputs().len()
     }
 
-    /// Returns a sentence with the share that each design has served in time so far, by the
-    /// [decisive goal](Comparison::decisive_goal).
+    /// Returns a sentence about the lasting damage, if only one design has any. Otherwise it has the share that each
+    /// design has served in time so far, by the [decisive goal](Comparison::decisive_goal).
     pub fn design_result(&self) -> Option<String> {
         self.designs()?;
         if !self.has_same_actions() {
             return Some(tr!("The results are not comparable, because an action applies to only one of the designs.").into());
         }
-        let ([old, new], scene) = (self.decisive_goal()?, self.sides[1].session.scene());
+        // No goal needs to count dropped jobs, so the shares may even favour the design that drops them.
+        match [0, 1].map(|side| self.sides[side].session.run().outline().damage) {
+            // Translators: {damage} is a clause such as "887 jobs were dropped".
+            [Some(damage), None] => {
+                return Some(tr!("Before, {damage}. Now nothing is lost for good."));
+            }
+            [None, Some(damage)] => {
+                return Some(tr!("Before, nothing was lost for good. Now {damage}."));
+            }
+            _ => {}
+        }
+
+        let [old, new] = self.decisive_goal()?;
+        let scene = self.sides[1].session.scene();
         let (before, now) = (format_share(old.share_ppm()?), format_share(new.share_ppm()?));
         let (part, old_limit, limit) = (new.part, old.time_limit, new.time_limit);
         let is_queue = scene.nodes.iter().any(|it| it.id == part && it.view.look != Look::Client);

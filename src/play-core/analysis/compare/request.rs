@@ -367,7 +367,7 @@ fn distinguishing_name(setup: &Setup, all: &[Setup]) -> String {
                 "{} {} {}",
                 translate(param.label),
                 value_label(&param.text(value)),
-                translate(param.unit)
+                crate::explain::labels::unit_label(param, value)
             );
             words.push(text.trim_end().to_string());
         }

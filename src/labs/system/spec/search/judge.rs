@@ -15,10 +15,7 @@ pub const SLOW_RECOVERY_SECONDS: u64 = 8;
 /// A fault spreads if more than this share of all requests is lost without needing the faulty part.
 const SPREAD_PPM: u64 = 250_000;
 
-/// The service has ended if it serves less than this percentage of what it serves without a fault.
-const ENDED_PERCENT: u64 = 5;
-
-/// The number of seconds at the end of a run in which the end of the service is judged.
+/// The number of seconds at the end of a run in which a permanent crash is judged.
 pub const ENDED_SECONDS: u64 = 20;
 
 /// The possible results of a search, worst first.
@@ -92,13 +89,34 @@ fn pooled(runs: &[&Measurement], goal: usize) -> Tally {
     runs.iter().map(|run| run.tally(goal, 0..BASELINE_SECONDS)).sum()
 }
 
-/// Returns whether, for some goal, `run` ends up serving next to nothing of what `baseline` serves.
-pub fn has_service_ended(run: &Measurement, baseline: &Measurement) -> bool {
-    let served = |run: &Measurement, goal| {
-        run.tally(goal, run.seconds() - ENDED_SECONDS..run.seconds()).served_in_time
-    };
-    (0..run.tallies.len())
-        .any(|goal| 100 * served(run, goal) < ENDED_PERCENT * served(baseline, goal))
+/// Returns whether `run` ends up missing a goal because of its fault. See [`is_harmed`].
+pub fn ends_missing_goal(design: &Design, run: &Measurement, baselines: &[&Measurement]) -> bool {
+    let seconds = run.seconds() - ENDED_SECONDS..run.seconds();
+    (0..design.goals.len()).any(|goal| {
+        // A queue gets no jobs while the parts in front of it are down.
+        let has_ended = run.tally(goal, seconds.clone()).total == 0
+            && baselines[0].tally(goal, seconds.clone()).total > 0;
+        has_ended || is_harmed(design, run, baselines[0], baselines, goal, seconds.clone())
+    })
+}
+
+/// Returns whether the requests of these seconds miss a goal because of the fault: more of them are lost than in
+/// `baseline`, which has the same seed and no fault, and more than chance explains, which is three standard deviations.
+fn is_harmed(
+    design: &Design,
+    run: &Measurement,
+    baseline: &Measurement,
+    baselines: &[&Measurement],
+    goal: usize,
+    seconds: Range<u64>,
+) -> bool {
+    let tally = run.tally(goal, seconds.clone());
+    if design.goals[goal].is_met_by(tally.served_in_time, tally.total) {
+        return false;
+    }
+    let usual = tally.total as f64 * (1.0 - pooled(baselines, goal).share_in_time());
+    tally.lost() > baseline.tally(goal, seconds).lost()
+        && tally.lost() as f64 > usual + 3.0 * usual.sqrt()
 }
 
 /// The result of a trial.
@@ -146,8 +164,10 @@ struct Trial<'a> {
 impl Trial<'_> {
     fn judge(&self, goal: usize) -> Judgement {
         let (end, seconds) = (self.fault.end_second(&self.search.candidates), self.run.seconds());
-        let mut missed = (1..=seconds - WINDOW_SECONDS)
-            .filter(|at| self.is_harmed(goal, *at..at + WINDOW_SECONDS));
+        let mut missed = (1..=seconds - WINDOW_SECONDS).filter(|at| {
+            let window = *at..at + WINDOW_SECONDS;
+            is_harmed(&self.search.design, self.run, self.baseline, self.baselines, goal, window)
+        });
         let missed_from = missed.clone().next();
         let good_from = missed.next_back().map_or(end, |last| end.max(last + 1));
         // Seconds without requests prove nothing.
@@ -174,18 +194,6 @@ impl Trial<'_> {
             recovery_seconds,
             missed_from,
         }
-    }
-
-    /// Returns whether the requests of these seconds miss a goal because of the fault: more of them are lost than with
-    /// the same seed and no fault, and more than chance explains, which is three standard deviations.
-    fn is_harmed(&self, goal: usize, seconds: Range<u64>) -> bool {
-        let tally = self.run.tally(goal, seconds.clone());
-        if self.search.design.goals[goal].is_met_by(tally.served_in_time, tally.total) {
-            return false;
-        }
-        let usual = tally.total as f64 * (1.0 - pooled(self.baselines, goal).share_in_time());
-        tally.lost() > self.baseline.tally(goal, seconds).lost()
-            && tally.lost() as f64 > usual + 3.0 * usual.sqrt()
     }
 
     /// Returns the tallies of the requests that have needed a faulty part, and of the others.

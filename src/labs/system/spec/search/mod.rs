@@ -68,7 +68,7 @@ pub struct Search {
     judgements: BTreeMap<RunKey, Judgement>,
     /// The problem in the runs without a fault, if there is one.
     weakness: Option<Weakness>,
-    /// The indexes of the parts whose crash ends the service, once all parts have been crashed.
+    /// The indexes of the parts whose crash breaks a goal, once all parts have been crashed.
     single_points_of_failure: Option<Vec<usize>>,
     /// The best confirmed finding so far.
     finding: Option<(Verdict, TimedFault)>,
@@ -168,8 +168,10 @@ impl Search {
         let parts = &self.design.parts;
         let crashed = (0..parts.len()).filter(|it| parts[*it].kind != DesignPartKind::Users);
         let runs = self.measured(crashed.clone().map(|it| Plan::Crash(it as u8).with_seed(0)))?;
-        let baseline = self.baselines()?[0];
-        let fatal = crashed.zip(runs).filter(|(_, run)| judge::has_service_ended(run, baseline));
+        let baselines = self.baselines()?;
+        let fatal = crashed
+            .zip(runs)
+            .filter(|(_, run)| judge::ends_missing_goal(&self.design, run, &baselines));
         Ok(fatal.map(|(part, _)| part).collect())
     }
 

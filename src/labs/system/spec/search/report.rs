@@ -42,14 +42,17 @@ pub fn build_report(search: &Search) -> SearchReport {
             "There is lasting damage when {fault}: 1 job is dropped.",
             "There is lasting damage when {fault}: {count} jobs are dropped."
         );
-        description = join_sentences(&[description, damage]);
         if search.is_complete && verdict >= Verdict::MissesGoal {
+            // The damage is the worst finding, and it contradicts a description of a full recovery.
+            description = damage;
             title = if verdict == Verdict::Withstands {
                 tr!("Meets its goal, but drops jobs")
             } else {
                 tr!("Drops jobs")
             };
             script = Some(replay_script(search, timed));
+        } else {
+            description = join_sentences(&[description, damage]);
         }
     }
     if let Some((node, run)) = search.lost_replicas().first().filter(|_| search.weakness.is_none())
