@@ -10,6 +10,7 @@
 //!
 //! The manual's page `docs/course_pages.md` lists the options.
 
+mod buttons;
 mod validate;
 
 use faultline_kit::Lab;

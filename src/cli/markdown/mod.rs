@@ -169,7 +169,7 @@ fn run(block: &Block) -> Result<Vec<ScriptError>, ScriptError> {
         column: 1,
         message: format!("at {time}: {message}"),
     };
-    Ok(outcome.problems.into_iter().map(to_error).collect())
+    Ok(outcome.problems.into_iter().chain(outcome.late).map(to_error).collect())
 }
 
 /// Adds the block's margin to an error's column. An error about the whole block moves to the block's first line.

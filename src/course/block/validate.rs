@@ -5,7 +5,7 @@ use faultline_play_core::analysis::compare;
 use faultline_play_core::analysis::compare::pairs::find_pair;
 use faultline_play_core::script::{self, ScriptError};
 
-use super::{Block, Kind, error_in_line};
+use super::{Block, Kind, buttons, error_in_line};
 use crate::figure::Figure;
 use crate::lesson;
 
@@ -40,7 +40,10 @@ pub fn check_reference(
         {
             Ok(())
         }
-        "data-act" => figure.check_actions(value),
+        "data-act" => {
+            figure.check_actions(value)?;
+            buttons::check(value, &block.script(lab).map_err(|error| error.message)?)
+        }
         "data-value" => figure.check_value(value),
         "data-spotlight" => figure.check_spotlight(value),
         _ => Err(format!("there is no attribute `{attribute}`")),
@@ -78,7 +81,12 @@ fn find_errors(text: &str, labs: &[&'static Lab]) -> Result<Vec<ScriptError>, Sc
         (Kind::BuiltIn, _) => Vec::new(),
     };
     if errors.is_empty() && block.is_figure() {
-        errors.extend(Figure::new(&block, lab).err());
+        Figure::new(&block, lab)?;
+        let script = block.script(lab)?;
+        for offer in &block.offers {
+            let result = buttons::check(&offer.action, &script);
+            errors.extend(result.err().map(|why| error_in_line(offer.line, why)));
+        }
     }
     Ok(errors)
 }

@@ -320,8 +320,21 @@ pub fn setting_label(param: &Param, value: u64) -> String {
         "ms" if value >= 1_000 && value.is_multiple_of(100) => {
             language::number(Span::from_ms(value))
         }
-        unit => format!("{value} {}", translate(unit)),
+        _ => format!("{value} {}", unit_label(param, value)),
     }
+}
+
+/// Returns a setting's unit as it follows this value: "1 replica", "2 replicas".
+#[doc(hidden)]
+pub fn unit_label(param: &Param, value: u64) -> &'static str {
+    translate(singular_unit(param).filter(|_| value == 1).unwrap_or(param.unit))
+}
+
+/// Returns the singular of a unit that is a plural noun, if the setting can be 1.
+pub(crate) fn singular_unit(param: &Param) -> Option<&'static str> {
+    let is_noun = param.unit.len() > 2 && !param.unit.contains('/');
+    let can_be_one = param.range.0 <= 1;
+    param.unit.strip_suffix('s').filter(|_| is_noun && can_be_one)
 }
 
 /// Returns the label that the lab gave a message. If the lab gave no label, derives a label from the message's kind.

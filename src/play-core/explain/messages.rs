@@ -170,6 +170,9 @@ impl List {
         for param in lab.params {
             self.add(param.label, "label of a setting");
             self.add(param.unit, "unit after a number");
+            if let Some(unit) = super::labels::singular_unit(param) {
+                self.add(unit, "unit after the number 1");
+            }
             self.add(param.meaning, "help for the setting");
             for choice in param.choices {
                 self.add_keyword(choice, &format!("choice of the setting “{}”", param.label));

@@ -8,6 +8,9 @@ use faultline_sim::{Input, LinkSettings, MsgId, NodeId, Span};
 use super::message_pattern::MessagePattern;
 use super::{Party, suggest, values};
 
+/// The verbs of the actions that apply to a message.
+const MESSAGE_VERBS: [&str; 6] = ["drop", "delay", "duplicate", "corrupt", "hurry", "deliver"];
+
 /// Resolves the names in an action. At run time, names are resolved against the current state of the run. During
 /// parsing, they are only validated.
 pub trait Names {
@@ -88,6 +91,24 @@ impl Template {
         }
     }
 
+    /// Returns the name of the timer that the action fires, if it fires one.
+    #[doc(hidden)]
+    pub fn timer(&self) -> Option<String> {
+        match &self.0 {
+            TemplateForm::Resolved(Input::FireTimer(_, timer)) => Some(timer.clone()),
+            TemplateForm::Resolved(_) => None,
+            TemplateForm::Unresolved(text) => {
+                let (_, timer) = text.strip_prefix("fire ")?.split_once(' ')?;
+                Some(timer.to_string())
+            }
+        }
+    }
+
+    /// Returns whether the action applies to a message.
+    pub(super) fn is_about_message(&self) -> bool {
+        self.to_string().split(' ').next().is_some_and(|verb| MESSAGE_VERBS.contains(&verb))
+    }
+
     /// Returns the arguments that may name a node.
     pub fn words(&self) -> impl Iterator<Item = String> {
         let text = self.to_string();
@@ -95,7 +116,8 @@ impl Template {
             text.split([' ', '|']).filter(|word| !word.is_empty()).map(str::to_string).collect();
         let named = match words[0].as_str() {
             "command" | "fault" | "fire" => 2,
-            "set" | "drop" | "delay" | "duplicate" | "corrupt" | "hurry" | "deliver" => 1,
+            "set" => 1,
+            verb if MESSAGE_VERBS.contains(&verb) => 1,
             _ => words.len(),
         };
         words.into_iter().take(named).skip(1)

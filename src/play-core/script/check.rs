@@ -4,6 +4,7 @@ use faultline_kit::{Lab, Run, Setup, catalogue};
 use faultline_sim::{Input, NodeId, Time};
 
 use super::action::{ParseError, Word};
+use super::message_pattern::check_messages;
 use super::parse::parse_node_id;
 use super::{
     Action, Line, Party, Predicate, Script, ScriptError, Trigger, clean, read_with, values,
@@ -92,6 +93,11 @@ pub fn find(script: &Script, text: &str) -> Result<Vec<Finding>, ScriptError> {
                     column,
                     message: check_placeholders(text, script.setup.lab()).err()?,
                 })
+            })
+            .or_else(|| {
+                let Action::Input(template) = &line.act else { return None };
+                let message = check_messages(template, script.setup.lab(), &*run).err()?;
+                Some(ParseError { column: words.get(1).map_or(1, |word| word.column), message })
             })
             .or_else(|| rejected_request_error(line, &words, run.as_ref()))
             .or(late);

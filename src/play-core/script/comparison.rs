@@ -3,7 +3,7 @@
 use std::cmp::Ordering::{self, Equal, Greater, Less};
 
 use faultline_kit::{Lab, Run};
-use faultline_sim::{FieldType, Metric, NodeId, Outcome, Span, Value, tr};
+use faultline_sim::{Condition, FieldType, Metric, NodeId, Outcome, Span, Value, tr};
 
 use super::parse::{parse_node_id, parse_party};
 use super::{Party, suggest, values};
@@ -156,8 +156,14 @@ impl Comparison {
         match self.actual(run) {
             Some((Value::Number(us), TIME_UNIT)) => format!("`{name}` is {}", Span(us).to_script()),
             Some((value, _)) => format!("`{name}` is {value}"),
+            None if self.owner_has_crashed(run) => format!("a crashed node has no `{}`", self.name),
             None => format!("there is no `{name}` now"),
         }
+    }
+
+    fn owner_has_crashed(&self, run: &dyn Run) -> bool {
+        let is_owner = |node| self.owner.is_some_and(|owner| owner.includes(node, run));
+        run.outline().nodes.iter().any(|it| it.condition == Condition::Down && is_owner(it.id))
     }
 
     /// Returns the current value and its unit. Of several replicas, one that fails the comparison decides.
@@ -167,6 +173,8 @@ impl Comparison {
             return Some((Value::Number(metric.value), metric.unit));
         };
         let nodes = run.outline().nodes.into_iter().filter(|it| owner.includes(it.id, run));
+        // The view of a crashed node is its last state before the crash, which is gone from its memory.
+        let nodes = nodes.filter(|it| it.condition != Condition::Down);
         let fields = nodes.flat_map(|it| it.view.fields).filter(|it| it.name == self.name);
         Some((fields.map(|it| it.value).min_by_key(|it| self.accepts(it.clone()))?, ""))
     }

@@ -2,14 +2,14 @@
 
 use std::fmt;
 
-use faultline_kit::Run;
+use faultline_kit::{Lab, Run};
 use faultline_sim::view::{DeliveryOutcome, Envelope, Flight};
-use faultline_sim::{MsgId, tr};
+use faultline_sim::{LinkSettings, MsgId, NodeId, tr};
 
-use super::Party;
 use super::action::{ParseResult, Word, locate_error_at_word};
-use super::parse::{end_column, error_at_column, join_words};
+use super::parse::{end_column, error_at_column, join_words, parse_node_id};
 use super::suggest::{did_you_mean, is_same_name};
+use super::{Names, Party, Template};
 
 /// Maximum number of messages that an error lists.
 const LISTED_MAX: usize = 4;
@@ -122,6 +122,50 @@ impl fmt::Display for MessagePattern {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let MessagePattern { kind, from, to, content } = self;
         f.write_str(format!("{} {from} {to} {content}", kind.as_deref().unwrap_or("*")).trim_end())
+    }
+}
+
+/// Fails if an action describes messages with a node or a kind that the run does not have.
+pub fn check_messages(action: &Template, lab: &Lab, run: &dyn Run) -> Result<(), String> {
+    if !action.is_about_message() {
+        return Ok(());
+    }
+    action.input(&PatternChecker { lab, run }).map(drop)
+}
+
+/// Checks the message descriptions of an action, and accepts everything else, which the parser has checked.
+struct PatternChecker<'a> {
+    lab: &'a Lab,
+    run: &'a dyn Run,
+}
+
+impl Names for PatternChecker<'_> {
+    fn node(&self, word: &str) -> Result<NodeId, String> {
+        // A selector may stand for any node later.
+        if self.lab.all_selectors().any(|selector| selector.name == word) {
+            return Ok(self.run.outline().nodes[0].id);
+        }
+        parse_node_id(self.lab, word)
+    }
+
+    fn message(&self, _: &str) -> Result<MsgId, String> {
+        Ok(MsgId(0))
+    }
+
+    fn matching_message(&self, pattern: &MessagePattern) -> Result<MsgId, String> {
+        pattern.check(self.run).map(|()| MsgId(0))
+    }
+
+    fn link(&self) -> LinkSettings {
+        self.run.outline().default_link
+    }
+
+    fn request(&self, _: &str, _: bool) -> Result<(), String> {
+        Ok(())
+    }
+
+    fn set(&self, _: &str, _: u64) -> Result<(), String> {
+        Ok(())
     }
 }
 

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use faultline_kit::{Definition, Lab, Run};
 use faultline_sim::{Input, Scene, Span, Step, StepIndex, Time, Violation};
 
-use super::runner::{Problem, ScriptEffect, ScriptRunner};
+use super::runner::{Problem, ProblemKind, ScriptEffect, ScriptRunner};
 use super::{Script, ScriptError, Trigger};
 
 /// Limits on how far a script is played.
@@ -37,7 +37,7 @@ pub struct Outcome {
     pub violations: Vec<Violation>,
     /// Failed expectations and other problems, in order.
     pub problems: Vec<Problem>,
-    /// Lines that ran later than written, in order. These are warnings, not failures.
+    /// Lines that ran later than written, in order. These are warnings; a late `expect` is a problem.
     pub late: Vec<Problem>,
     /// Each applicable goal of the lab, and whether it held at the end.
     pub goals: Vec<(&'static str, bool)>,
@@ -150,7 +150,9 @@ impl ScriptPlayer {
         let (line, step) = (self.runner.state().next_line_index(), self.run.next_step());
         let turn =
             process_next_due(self.run.as_mut(), Some(&mut self.runner), until, self.recording);
-        if self.runner.state().next_line_index() > line {
+        let is_reported =
+            matches!(&turn, PlaybackEvent::Problem(it) if it.kind == ProblemKind::Late);
+        if self.runner.state().next_line_index() > line && !is_reported {
             self.late_lines.extend(self.runner.late_problem(line, step));
         }
         match &turn {

@@ -143,7 +143,8 @@ fn render_choice_setting(
 }
 
 fn render_number_field(param: &Param, value: u64, onchange: Callback<Event>) -> Html {
-    let (text, unit) = (value.to_string(), translate(param.unit));
+    let text = value.to_string();
+    let unit = translate(param.unit);
     let name = if unit.is_empty() {
         tr!("{label}, number", label = translate(param.label))
     } else {
@@ -153,7 +154,7 @@ fn render_number_field(param: &Param, value: u64, onchange: Callback<Event>) -> 
         <span class="value">
             <input type="text" inputmode="numeric" maxlength="40" ~style={format!("--digits:{}", text.len())}
                 value={text.clone()} aria-label={name} {onchange} />
-            { unit }
+            { faultline_play_core::explain::labels::unit_label(param, value) }
         </span>
     }
 }

@@ -207,3 +207,30 @@ fn every_figure_of_a_chapter_has_an_expectation_and_every_link_a_target() {
         }
     }
 }
+
+#[test]
+fn a_line_that_runs_late_is_an_error() {
+    let page = "```faultline\nlab breaker seed=1 rate=20\n1s fault s1 failing 100%\n\
+        when open: say It opens.\n1100ms crash s1\n+0s stop\n```\n";
+    assert_eq!(errors("late-line", page), [(5, 1)]);
+}
+
+#[test]
+fn a_button_that_can_never_work_is_an_error() {
+    for (action, is_valid) in [
+        ("drop RequestVotes n1 n2", false),
+        ("drop RequestVote n1 n9", false),
+        ("crash n1; delay all Heartbeats * * 1s", false),
+        ("fire n1 elections", false),
+        ("fire leader heartbeats", false),
+        ("drop RequestVote n1 n2", true),
+        ("delay all Heartbeat leader * 1s", true),
+        ("fire n1 election; fire leader heartbeat", true),
+    ] {
+        let page = format!(
+            "```faultline\n# figure: ui=figure\n# offer Try: {action}\nlab raft seed=1 nodes=3\n2s stop\n```\n"
+        );
+        let expected = if is_valid { vec![] } else { vec![(3, 1)] };
+        assert_eq!(errors("button", &page), expected, "{action}");
+    }
+}

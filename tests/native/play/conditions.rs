@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use faultline::labs::{ALL, Lab, Run, Setup};
-use faultline::play::{Limits, Script, watch_script};
+use faultline::play::{Limits, ProblemKind, Script, watch_script};
 use faultline_play_core::script::{Predicate, comparison, read_condition, started_run};
 use faultline_sim::{FieldType, Value};
 
@@ -88,4 +88,38 @@ fn every_value_in_a_scenario_is_valid_from_the_start() {
         }
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+fn problem_kinds(text: &str) -> Vec<ProblemKind> {
+    let script: Script = text.parse().unwrap();
+    let outcome = watch_script(&script, Limits::default(), &mut |_, _| {}).unwrap();
+    outcome.problems.iter().map(|problem| problem.kind).collect()
+}
+
+#[test]
+fn no_field_of_a_crashed_node_has_a_value() {
+    for lab in ALL {
+        let mut run = started_run(&Setup::new(lab, 1)).unwrap();
+        let conditions = field_conditions(&*run);
+        for node in run.outline().nodes {
+            run.apply(&faultline_sim::Input::Crash(node.id)).unwrap();
+        }
+        for text in conditions {
+            assert!(
+                !checked(&text, lab, &*run).is_ok_and(|it| it.holds(&*run)),
+                "{}: {text}",
+                lab.id
+            );
+        }
+    }
+
+    let text = "lab raft seed=1\nwhen leader n4: crash n4\n+3s expect n4 leader n4\n+0s stop";
+    assert_eq!(problem_kinds(text), [ProblemKind::Expectation]);
+}
+
+#[test]
+fn an_expectation_whose_time_has_passed_fails() {
+    let text = "lab breaker seed=1 rate=20\n1s fault s1 failing 100%\nwhen open: say It opens.\n";
+    assert_eq!(problem_kinds(&format!("{text}1100ms expect open\n+0s stop")), [ProblemKind::Late]);
+    assert_eq!(problem_kinds(&format!("{text}+0s expect open\n+0s stop")), []);
 }

@@ -127,3 +127,11 @@ fn each_client_has_the_first_state_that_applies() {
         assert_eq!([it.served, it.late, it.waiting, it.failed, it.idle], expected, "{run}");
     }
 }
+
+#[test]
+fn a_setting_of_one_has_its_unit_in_the_singular() {
+    let param = faultline::labs::find("replication").unwrap().param("write_quorum").unwrap();
+    let labels =
+        [1, 2].map(|value| faultline_play_core::explain::labels::setting_label(param, value));
+    assert_eq!(labels, ["1 replica", "2 replicas"]);
+}

@@ -375,6 +375,11 @@ impl ScriptRunner {
 
             Action::Expect(condition) => {
                 self.evaluate_next_condition(run);
+                // The state at another time says nothing about the time that the line names.
+                if let Some(late) = self.late_problem(index, run.next_step()) {
+                    return ScriptEffect::Problem(late);
+                }
+
                 let Err(actual) = Predicate::new(condition, script.setup.lab()).expect(run) else {
                     return ScriptEffect::Nothing;
                 };
