@@ -36,11 +36,13 @@ impl Par {
 
     /// Returns how many of a shift's actions count against par.
     pub fn counted_actions(self, shift: &OnCallShift) -> u64 {
-        shift
-            .issued_actions()
-            .iter()
-            .filter(|it| self.is_free.get(it.action) != Some(&true))
-            .count() as u64
+        shift.issued_actions().iter().filter(|it| !self.is_free(it.action)).count() as u64
+    }
+
+    /// Returns whether the outage's action with this index does not count against par.
+    #[doc(hidden)]
+    pub fn is_free(self, action: usize) -> bool {
+        self.is_free.get(action) == Some(&true)
     }
 
     /// Returns whether a shift has restored the service, has done so within par's budget, and within par's actions.

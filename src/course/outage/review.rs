@@ -2,8 +2,9 @@
 
 use std::rc::Rc;
 
+use faultline_sim::language::join_sentences;
 use faultline_sim::language::markup::{AuthorText, escape_markdown};
-use faultline_sim::tr;
+use faultline_sim::{tr, trn};
 
 use super::shift::MILLION;
 use super::{IssuedAction, OnCallShift, Outage, ShiftEnd, ShiftError, Sliced, format_time_of_day};
@@ -42,6 +43,8 @@ pub struct ActionReview {
     pub until: u64,
     /// The budget that the replays have used by then, with and without the action.
     pub costs: [u64; 2],
+    /// How often the action was carried out. All its uses are left out together, because each may hide the others.
+    uses: usize,
 }
 
 impl ActionReview {
@@ -49,7 +52,8 @@ impl ActionReview {
     pub fn describe(&self, start_minute: u64) -> String {
         let ([with, without], time) =
             (self.costs.map(format_budget), format_time_of_day(start_minute, self.until));
-        match self.effect {
+        let effect = match self.effect {
+            ActionEffect::Unfinished => return self.effect.describe(),
             // Translators: “it” is an action; {with} and {without} are minutes of error budget, such as “3.5 min”.
             ActionEffect::Helped(_) => tr!(
                 "It helped: by {time}, the outage costs {with} with it, and {without} without it."
@@ -58,7 +62,18 @@ impl ActionReview {
                 "It did harm: by {time}, the outage costs {with} with it, and {without} without it."
             ),
             effect => effect.describe(),
+        };
+        if self.uses == 1 {
+            return effect;
         }
+
+        let together = trn!(
+            self.uses,
+            "Its {count} uses are judged together.",
+            "Its {count} uses are judged together.",
+            count = self.uses
+        );
+        join_sentences(&[together, effect])
     }
 }
 
@@ -93,7 +108,7 @@ pub fn format_budget(amount: u64) -> String {
     tr!("{minutes} min", minutes = format!("{}.{}", tenths / 10, tenths % 10))
 }
 
-/// Starts to replay a shift once without each of its actions. The other actions keep their times.
+/// Starts to replay a shift once without each of its actions, including that action's repeats. The other actions keep their times.
 pub fn review_actions(shift: &OnCallShift) -> Sliced<Result<Vec<ActionReview>, ShiftError>> {
     let (issued, end) = (shift.issued_actions.clone(), shift.now());
     let until = end + AFTERMATH_SECONDS;
@@ -110,9 +125,9 @@ pub fn review_actions(shift: &OnCallShift) -> Sliced<Result<Vec<ActionReview>, S
         let with_all = complete.budget_spent();
         let mut reviews = Vec::new();
         for action in &issued {
-            let without = replay(&outage, done().filter(|it| it != action).collect(), until)
-                .await?
-                .budget_spent();
+            let (uses, others): (Vec<_>, Vec<_>) =
+                done().partition(|it| it.action == action.action);
+            let without = replay(&outage, others, until).await?.budget_spent();
             let effect = match without.abs_diff(with_all) {
                 _ if !is_done(action) => ActionEffect::Unfinished,
                 ..CLEAR_DIFFERENCE => ActionEffect::Neutral,
@@ -125,6 +140,7 @@ pub fn review_actions(shift: &OnCallShift) -> Sliced<Result<Vec<ActionReview>, S
                 effect,
                 until: complete.now(),
                 costs: [with_all, without],
+                uses: uses.len(),
             });
         }
         Ok(reviews)

@@ -270,6 +270,7 @@ fn released_incident_links_generate_the_same_task() {
 
         let incident = generate(&design, level, query["number"].parse().unwrap()).finish().unwrap();
         assert_eq!(LessonRef::new(None, &incident.text).sum, released, "{link}");
+        assert!(!incident.is_corrected, "{link}");
     }
 }
 

@@ -40,6 +40,7 @@ pub(super) enum Rejection {
     FailsWithoutFault,
     NoAlert,
     EndsWithItsCause,
+    OutlastsItsCause,
     NoSolution,
     Guessable,
 }
@@ -166,6 +167,7 @@ async fn solve(late: &OnCallShift, cause: &Cause, draft: &Draft) -> Result<Proof
         (Ok(_), Level::Lasting) => return Err(Rejection::EndsWithItsCause),
         (Ok(cost), _) => return Ok(proof(cure, cost, Vec::new(), None)),
         (Err(None), _) | (_, Level::Plain) => return Err(Rejection::NoSolution),
+        (Err(Some(_)), Level::Misleading) => return Err(Rejection::OutlastsItsCause),
         (Err(Some(part)), _) => part,
     };
     let reliefs = match cause.eager_caller {

@@ -49,7 +49,7 @@ const SEEDS_MAX: usize = 4;
 pub enum Level {
     /// One action cures the fault.
     Plain = 1,
-    /// Harmless changes coincide with the fault, or precede it in the same part.
+    /// One action cures the fault, but harmless changes coincide with it, or precede it in the same part.
     Misleading = 2,
     /// The failure outlasts its cause.
     Lasting = 3,
@@ -79,6 +79,9 @@ pub struct Incident {
     pub cause: String,
     /// The strategies that restore the service without a diagnosis.
     pub winning_strategies: Vec<Strategy>,
+    /// Whether the generator of 0.4.0 may have given another file for this design, level and number.
+    #[doc(hidden)]
+    pub is_corrected: bool,
 }
 
 /// Returns one of the [`DESIGNS`], or the design of the lab's scenario with this id.
@@ -130,7 +133,9 @@ async fn try_stories(
     level: Level,
     rng: &mut Rng,
 ) -> Result<Result<Incident, Rejection>, String> {
-    let (map, mut furthest) = (draft.map.clone(), Rejection::NoAlert);
+    let map = draft.map.clone();
+    let mut furthest = Rejection::NoAlert;
+    let mut has_skipped_lasting = false;
 
     for story in shuffled(Story::ALL.into_iter().filter(|it| it.starts(level)), rng) {
         let mut places = VecDeque::from(shuffled(
@@ -147,15 +152,22 @@ async fn try_stories(
             let shift = OnCallShift::new(draft.trial_outage()?.into())?;
             let why = match fairness::prove(shift, &cause, &draft, rng).await {
                 Ok(proof) => {
+                    let blames_retries =
+                        explanation::retrying_callers(&draft, &proof).any(|caller| {
+                            Some(caller) != cause.eager_caller
+                                && !(story == Story::BadSetting && cause.parts.contains(&caller))
+                        });
                     return Ok(Ok(Incident {
                         text: draft.finish(&cause, &proof),
                         cause: story.choice(cause.parts[0]),
                         winning_strategies: proof.winning_strategies,
+                        is_corrected: has_skipped_lasting || blames_retries,
                     }));
                 }
                 Err(why) => why,
             };
             furthest = furthest.max(why);
+            has_skipped_lasting |= why == Rejection::OutlastsItsCause;
             match (why, has_recovered) {
                 (Rejection::EndsWithItsCause, true) => {}
                 (Rejection::EndsWithItsCause, false) => places.push_back((place, true)),
@@ -178,7 +190,7 @@ fn describe_lack(furthest: Rejection) -> &'static str {
         Rejection::EndsWithItsCause => tr!(
             "every failure that was tried ends with its cause: level 3 needs a busy server with a long queue behind another server"
         ),
-        Rejection::NoSolution => tr!(
+        Rejection::OutlastsItsCause | Rejection::NoSolution => tr!(
             "no short plan ends the failures that were tried: the design needs more threads or shorter queues"
         ),
         Rejection::Guessable => {

@@ -6,7 +6,7 @@ use faultline_sim::msg;
 use super::actions::{Operation, operations};
 use super::cause::Cause;
 use super::changes::Event;
-use super::explanation::explain_relief;
+use super::explanation::{explain_relief, retrying_callers};
 use super::fairness::Proof;
 use super::story::Story;
 use super::wording::{self, CHECKS_LOG, ERRORS_LOG, QUEUE_LOG, RUNBOOK, english};
@@ -89,6 +89,7 @@ impl Draft {
         ];
         let mut right = Vec::from_iter(cause.parts.iter().map(|part| (cause.story, *part)));
         right.extend(cause.eager_caller.map(|part| (Story::BadSetting, part)));
+        right.extend(retrying_callers(self, proof).map(|part| (Story::BadSetting, part)));
         right.extend(proof.bottleneck.map(|part| (Story::Overload, part)));
         for story in Story::ALL {
             for part in self.map.parts.iter().filter(|it| story.fits(it)).map(|it| it.id) {

@@ -21,7 +21,10 @@ use crate::widgets::{Icon, render_logo_link};
 use crate::{browser, files};
 
 /// It changes whenever a number comes to mean another incident. Links of the first generator have no version.
-const GENERATOR_VERSION: &str = "2";
+const GENERATOR_VERSION: &str = "3";
+
+/// The version whose incidents are today's, except for [corrected](Incident::is_corrected) ones.
+const PREVIOUS_VERSION: &str = "2";
 
 const LEVELS: [(&str, &str); 3] = [
     ("1", msg!("Level 1: one part is at fault, and one action cures it")),
@@ -55,6 +58,14 @@ pub fn incident_route(offset: u32) -> Option<String> {
 /// Returns whether the URL names an incident that another generator may have made.
 pub fn is_link_outdated() -> bool {
     incident_route(0).is_some() && query_param("v").as_deref() != Some(GENERATOR_VERSION)
+}
+
+/// Gives a link of the previous generator today's version, if it means the same incident.
+fn upgrade_link(incident: &Incident) {
+    if !incident.is_corrected && query_param("v").as_deref() == Some(PREVIOUS_VERSION) {
+        let [old, new] = [PREVIOUS_VERSION, GENERATOR_VERSION].map(|it| format!("&v={it}"));
+        browser::replace_hash(&browser::hash().replacen(&old, &new, 1));
+    }
 }
 
 /// Returns whether a trace is open before the learner selects one. It often points at the cause.
@@ -106,7 +117,12 @@ impl Component for PageMe {
     fn update(&mut self, ctx: &Context<PageMe>, (): ()) -> bool {
         let PageMe::Generating(work, timer) = self else { return false };
         let (link, deadline) = (ctx.link().clone(), browser::now_ms() + SLICE_MS);
-        *self = match work.advance(|| browser::now_ms() > deadline) {
+        let result = work.advance(|| browser::now_ms() > deadline);
+        if let Some(Ok(incident)) = &result {
+            upgrade_link(incident);
+        }
+
+        *self = match result {
             None => {
                 *timer = Some(Timeout::new(0, move || link.send_message(())));
                 return false;

@@ -1,14 +1,17 @@
 //! The debrief's account of what the learner did: the cost against par, and the effect of each action.
 
+use std::collections::BTreeSet;
+
 use gloo_timers::callback::Timeout;
 use yew::html::Scope;
 use yew::prelude::{Callback, Html, html};
 
 use faultline_course::lesson::submission::Replay;
 use faultline_course::outage::{
-    ActionEffect, ActionReview, Dashboard, ShiftError, Sliced, format_budget, post_mortem,
+    ActionEffect, ActionReview, Dashboard, Par, ShiftError, Sliced, format_budget, post_mortem,
     review_actions, translate_text,
 };
+use faultline_kit::words::format_list;
 use faultline_sim::language::in_english;
 use faultline_sim::tr;
 
@@ -168,7 +171,26 @@ fn render_par(state: &OnCallPage) -> Option<Html> {
             if is_reached { (Icon::Check, "is-good") } else { (Icon::Cross, "is-fault") };
         html! { <li><span class={tone}>{ icon.html() }</span>{ text }</li> }
     };
-    Some(html! { <ul class="goals">{ for reached.into_iter().zip(texts).map(goal) }</ul> })
+    let free = free_actions(state, par);
+    Some(html! {
+        <>
+            <ul class="goals">{ for reached.into_iter().zip(texts).map(goal) }</ul>
+            if !free.is_empty() {
+                <p class="soft small">{ tr!("These actions do not count: {actions}.", actions = format_list(&free)) }</p>
+            }
+        </>
+    })
+}
+
+/// Returns the quoted labels of the actions in the shift and in the solution that do not count against par.
+fn free_actions(state: &OnCallPage, par: Par) -> Vec<String> {
+    let issued = state.shift.issued_actions().iter().map(|it| it.action);
+    let in_solution = state.outage.solutions.iter().take(1).flat_map(|plan| plan.action_indexes());
+    let free: BTreeSet<usize> = issued.chain(in_solution).filter(|it| par.is_free(*it)).collect();
+    let quote = |action: usize| {
+        tr!("“{label}”", label = translate_text(&state.outage.actions[action].label))
+    };
+    free.into_iter().map(quote).collect()
 }
 
 /// Says when the learner selected the part that the right answer names.

@@ -217,3 +217,25 @@ fn the_hold_counts_down_and_the_replay_names_the_cause_instead_of_the_changes() 
     let script = shift.summary().script_with_cause("Gremlins").to_string();
     assert!(script.contains("Gremlins") && !script.contains("backup"));
 }
+
+fn lines_of<'a>(text: &'a str, keyword: &str) -> Vec<&'a str> {
+    text.lines().filter_map(|line| line.strip_prefix(keyword)).collect()
+}
+
+#[test]
+fn one_action_ends_an_incident_of_level_2() {
+    for number in effort(612..=612, 601..=612) {
+        let incident = generate(&design("meals"), Level::Misleading, number).finish().unwrap();
+        let solution = lines_of(&incident.text, "solution ")[0];
+        assert!(!solution.contains('>'), "{number}: {solution}");
+        assert!(number != 612 || incident.is_corrected);
+    }
+}
+
+#[test]
+fn a_part_whose_retries_the_debrief_blames_is_a_right_answer() {
+    let incident = generate(&design("tickets"), Level::Lasting, 613).finish().unwrap();
+    assert_eq!(lines_of(&incident.text, "solution "), ["Turn off the retries of orders"]);
+    assert_eq!(lines_of(&incident.text, "right orders: ").len(), 1);
+    assert!(incident.is_corrected);
+}

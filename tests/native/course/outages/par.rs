@@ -116,3 +116,12 @@ fn an_outage_is_solved_by_restoring_the_service_and_naming_the_cause_even_over_p
         [(2, true), (4, false), (1, false)]
     );
 }
+
+#[test]
+fn the_uses_of_a_repeated_action_do_not_hide_each_other() {
+    let plan = "Add metadata servers > Pause lookups > Add metadata servers > Resume lookups";
+    let shift = play_shift(&parse_outage(text_of("outage-6").unwrap()), plan);
+    let reviews = review_actions(&shift).finish().unwrap();
+    assert!(matches!(reviews[0].effect, ActionEffect::Helped(_)), "{reviews:?}");
+    assert_eq!(reviews[2].effect, reviews[0].effect);
+}
