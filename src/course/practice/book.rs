@@ -17,6 +17,8 @@ pub struct Decision {
     pub rules: Vec<&'static str>,
     /// The rules and the label of each choice. The first choice with a fired rule applies.
     pub choices: Vec<(Vec<&'static str>, &'static str)>,
+    /// Each rule whose own reason does not name the fact that decides, with a clause that does.
+    pub(super) reasons: Vec<(&'static str, &'static str)>,
 }
 
 /// A seeded bug that a learner may share.
@@ -62,6 +64,7 @@ impl Book {
                     ("policy", _) => decision.policy = value,
                     ("rules", _) => decision.rules = value.split(' ').collect(),
                     ("choice", rules) => decision.choices.push((rules.split(' ').collect(), value)),
+                    ("because", rule) => decision.reasons.push((rule, value)),
                     ("decision", _) => mistake.decision = value,
                     ("title", _) => mistake.title = value,
                     ("harm", measure) => (mistake.measure, mistake.harm) = (measure, value),
@@ -81,7 +84,9 @@ impl Book {
     /// Iterates over the displayed texts.
     pub(crate) fn texts(&self) -> impl Iterator<Item = &'static str> {
         let decisions = self.decisions.iter().flat_map(|it| {
-            [it.event, it.say, it.policy].into_iter().chain(it.choices.iter().map(|it| it.1))
+            let labels = it.choices.iter().map(|(_, label)| *label);
+            let reasons = it.reasons.iter().map(|(_, reason)| *reason);
+            [it.event, it.say, it.policy].into_iter().chain(labels).chain(reasons)
         });
         decisions.chain(self.mistakes.iter().flat_map(|it| [it.title, it.harm, it.otherwise]))
     }

@@ -167,13 +167,14 @@ impl Question {
         let named = |text| {
             lab.with_node_names(&fill(translate(text), &|_| facts.from.map(|it| it.to_string())))
         };
+        let reason = self.decision.reasons.iter().find(|(rule, _)| *rule == firing.rule);
         let nodes = run.outline().nodes.into_iter().map(|it| it.id);
         Wording {
             kind: if let Cause::Deliver(message) = &step.cause { message.kind } else { "" },
             others: nodes.filter(|it| *it != facts.me && Some(*it) != facts.from).collect(),
             say: named(self.decision.say),
             choices: self.decision.choices.iter().map(|it| named(it.1)).collect(),
-            because: lab.with_node_names(&firing.because),
+            because: reason.map_or(lab.with_node_names(&firing.because), |(_, text)| named(text)),
             end: player.run().now(),
             rule,
             facts,

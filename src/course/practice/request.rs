@@ -86,6 +86,14 @@ impl Request {
         Ok(request)
     }
 
+    /// Returns the round's name in a gradebook, such as `Be the node: raft, round 7`.
+    pub(crate) fn title(&self) -> String {
+        let mut title = format!("{}: {}", super::TITLE, self.lab);
+        title.extend(self.mistakes.iter().map(|(mistake, _)| format!(", {mistake}")));
+        title.extend(self.number.map(|number| format!(", round {number}")));
+        title
+    }
+
     /// Returns the id in submissions and routes, which [`line_of`] reverses.
     pub fn id(&self) -> String {
         self.to_string().replace(' ', "/")

@@ -116,7 +116,10 @@ fn render_answer(
     };
     let show = |stage, label: &str| html! { <button type="button" class="button quiet" onclick={on_press(link, move || Msg::Show(stage))}>{ label }</button> };
     // The mistake's title states its rule, which a look-alike does not show.
-    let title = if question.trap.is_some() {
+    let title = if state.is_harmless_mistake() {
+        // Translators: the learner's choice is right in other situations.
+        tr!("Not here")
+    } else if question.trap.is_some() {
         translate(question.mistake.title)
     } else {
         tr!("It depends on the facts")
@@ -139,7 +142,11 @@ fn render_answer(
                 <p>{ render_prose(translate(&rule.why)) }</p>
             </div>
             <nav class="lesson-ways" aria-label={tr!("Lesson navigation")}>
-                { if state.stage == Stage::Question { show(state.stage_of_answer(), tr!("See what happens")) } else { show(Stage::Question, tr!("See the question")) } }
+                if state.stage != Stage::Question {
+                    { show(Stage::Question, tr!("See the question")) }
+                } else if !state.is_harmless_mistake() {
+                    { show(state.stage_of_answer(), tr!("See what happens")) }
+                }
                 <button type="button" class="button quiet rule-toggle" aria-expanded={state.shows_rules.to_string()} onclick={link.callback(|_| Msg::ToggleRules)}>{ tr!("The rule") }</button>
                 if is_right && question.trap.is_some() && state.stage == Stage::CorrectRun { { show(Stage::BothRuns, tr!("What if I had not?")) } }
                 { next_button(link) }

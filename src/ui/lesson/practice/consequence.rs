@@ -78,14 +78,19 @@ impl ConsequenceProps {
         let Harm::At(time) = self.trap?.harm else { return None };
         (time < self.end).then_some(time)
     }
+
+    /// Returns when the runs stop: at the harm, of which a later picture may show nothing.
+    fn stop_time(&self) -> Time {
+        self.harm_time().unwrap_or(self.end)
+    }
 }
 
 impl Host for ConsequenceProps {
     fn options(&self) -> HostOptions {
         let start = self.question.time;
-        let soon = Time((3 * start.0 + self.end.0) / 4);
-        let middle = self.harm_time().filter(|it| *it > start).unwrap_or(soon);
-        HostOptions { excerpt: Some([start, middle, self.end]), ..HostOptions::for_replay() }
+        let end = self.stop_time();
+        let soon = Time((3 * start.0 + end.0) / 4);
+        HostOptions { excerpt: Some([start, soon, end]), ..HostOptions::for_replay() }
     }
 
     fn on_start(&self, send: Sender, _: &mut Session, _: Environment) {
@@ -133,7 +138,7 @@ impl PageHost for ConsequenceProps {
         let sides =
             self.names().into_iter().zip(verdicts).zip([Icon::Cross, Icon::Check]).enumerate();
         let sides = sides.map(|(side, ((name, verdict), icon))| (name, html! {
-            <>{ stage(side) }<p class={classes!("fate", (now < self.end).then_some("pending"))}>{ icon.html() }{ verdict }</p></>
+            <><p class={classes!("fate", (now < self.stop_time()).then_some("pending"))}>{ icon.html() }{ verdict }</p>{ stage(side) }</>
         }));
         Some(html! {
             <>

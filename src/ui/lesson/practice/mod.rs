@@ -273,8 +273,19 @@ impl Practice {
             (Some(choice), Some(trap)) if choice == trap.choice || self.classroom.is_some() => {
                 Stage::BothRuns
             }
+            _ if self.is_harmless_mistake() => Stage::Question,
             _ => Stage::CorrectRun,
         }
+    }
+
+    /// Returns whether the answer is wrong, but no run shows what follows from it.
+    fn is_harmless_mistake(&self) -> bool {
+        let Some((question, choice)) = self.question().zip(self.chosen(self.position)) else {
+            return false;
+        };
+        let has_run =
+            question.trap.is_some_and(|it| it.choice == choice || self.classroom.is_some());
+        choice != question.answer && !has_run
     }
 
     fn answer(&mut self, choice: usize) {
