@@ -10,10 +10,18 @@ use serde::Serialize;
 use faultline_course::lesson::is_lesson;
 use faultline_course::lesson::submission::{
     AttemptPolicy, ClassList, FILE_MAX, FILE_TOO_LARGE, GradebookError, GradebookOptions, Grading,
-    csv, gradebook_with, is_hidden_path, questions_csv,
+    Row, csv_with_times, gradebook_with, is_hidden_path, questions_csv, time_of_row,
 };
 
 use super::{ExitStatus, GradeArgs, progress, read_text};
+
+/// A submission's line of the `--json` output.
+#[derive(Serialize)]
+struct JsonRow<'a> {
+    #[serde(flatten)]
+    row: &'a Row,
+    time: Option<String>,
+}
 
 /// The last line of the `--json` output.
 #[derive(Serialize)]
@@ -44,13 +52,14 @@ pub(super) fn grade(args: &GradeArgs, out: &mut impl Write) -> io::Result<ExitSt
     progress::run_job(&mut grading, |grading| bar.set_position(grading.progress().0 as u64));
     bar.finish_and_clear();
     let mut rows = grading.rows();
+    let times = grading.times();
     let received = rows.len();
     class.iter().for_each(|class| class.note_unlisted_students(&mut rows));
     let as_claimed = rows.iter().filter(|row| row.is_as_claimed).count();
     let mut is_complete = as_claimed == rows.len();
     if args.json {
-        for row in &rows {
-            serde_json::to_writer(&mut *out, row)?;
+        for (index, row) in rows.iter().enumerate() {
+            serde_json::to_writer(&mut *out, &JsonRow { row, time: time_of_row(&times, index) })?;
             writeln!(out)?;
         }
         serde_json::to_writer(
@@ -63,7 +72,8 @@ pub(super) fn grade(args: &GradeArgs, out: &mut impl Write) -> io::Result<ExitSt
         options.attempts =
             if attempt == "last" { AttemptPolicy::Last } else { AttemptPolicy::Best };
         (options.tasks, options.column) = (args.task.clone(), args.column.clone());
-        (options.out_of, options.times) = (args.out_of.clone(), grading.times());
+        options.out_of = args.out_of.clone();
+        options.times = times;
         let report = match gradebook_with(&rows, class.as_ref(), &options) {
             Ok(report) => report,
             Err(why) => {
@@ -79,7 +89,9 @@ pub(super) fn grade(args: &GradeArgs, out: &mut impl Write) -> io::Result<ExitSt
         report.tasks.iter().for_each(|task| eprintln!("graded task: {task}"));
         is_complete &= report.is_complete;
     } else {
-        out.write_all(if args.questions { questions_csv(&rows) } else { csv(&rows) }.as_bytes())?;
+        let table =
+            if args.questions { questions_csv(&rows) } else { csv_with_times(&rows, &times) };
+        out.write_all(table.as_bytes())?;
     }
     // Print the summary to standard error, because the table on standard output may be redirected into a file.
     eprintln!("{as_claimed} of {received} submissions match their replay");

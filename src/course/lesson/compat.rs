@@ -26,8 +26,20 @@ impl Assignment {
     }
 }
 
-/// Returns whether this is a built-in text from before 0.3.0, the release that gave the assignments `missed` lines.
-pub(super) fn has_legacy_rules(text: &str, labs: &[&Lab]) -> bool {
-    labs.iter().flat_map(|lab| lab.earlier).any(|(_, earlier)| *earlier == text)
-        && !text.contains("\nmissed ")
+/// The rules by which an earlier assignment is graded. The numbers are the values of the workbench's `legacy`.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum ReleasedRules {
+    Before030 = 1,
+    Before050 = 2,
+}
+
+/// Returns the rules for a built-in text of an earlier release, or `None` for any other text.
+pub(super) fn released_rules(text: &str, labs: &[&Lab]) -> Option<ReleasedRules> {
+    labs.iter().flat_map(|lab| lab.earlier).find(|(_, earlier)| *earlier == text)?;
+    // 0.3.0 gave the assignments their `missed` lines.
+    if text.contains("\nmissed ") {
+        Some(ReleasedRules::Before050)
+    } else {
+        Some(ReleasedRules::Before030)
+    }
 }

@@ -118,7 +118,7 @@ fn paper_question(
     asked: (StepIndex, Time),
 ) -> Result<PaperQuestion, String> {
     let key = answer_key(card, question)?;
-    if key.correct_indexes.len() != 1 {
+    if key.correct_indexes.len() != 1 && !question.is_cancelled() {
         return Err("this question does not have exactly one right choice: check the lesson".into());
     }
     let choices = key.display_order.iter().map(|&index| {

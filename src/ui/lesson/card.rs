@@ -291,7 +291,7 @@ fn render_param_field(lab: &Lab, param: &'static Param, value: u64, link: &Link)
         <label class="task-setting">
             <span>{ translate(param.label) }</span>
             if param.choices.is_empty() {
-                <span><input type="number" class="number" value={now} {onchange} />{ format!(" {}", translate(param.unit)) }</span>
+                <span><input type="number" class="number" value={now} {onchange} />{ format!(" {}", faultline_play_core::explain::labels::unit_label(param, value)) }</span>
             } else {
                 <select {onchange}>
                     { render_choice_options(lab, param, value) }

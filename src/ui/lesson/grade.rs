@@ -8,7 +8,7 @@ use yew::prelude::{Callback, Component, Context, Event, Html, MouseEvent, Submit
 
 use faultline_controller::Shared;
 use faultline_course::lesson::submission::{
-    ClassList, ClassListError, FILE_MAX, FILE_TOO_LARGE, Grading, GradingTask, Row, csv,
+    ClassList, ClassListError, FILE_MAX, FILE_TOO_LARGE, Grading, GradingTask, Row, csv_with_times,
     is_hidden_path,
 };
 use faultline_play_core::jobs::run_serialized;
@@ -101,7 +101,11 @@ impl Component for GradingView {
                 }
                 self.advance(ctx);
             }
-            GradeMsg::SaveMarks => download_text("marks.csv", "text/csv", &csv(&self.rows)),
+            GradeMsg::SaveMarks => download_text(
+                "marks.csv",
+                "text/csv",
+                &csv_with_times(&self.rows, &self.grading.times()),
+            ),
             GradeMsg::AllowTeams(is_allowed) => {
                 self.allows_teams = is_allowed;
                 self.update_rows();
@@ -262,7 +266,7 @@ impl GradingView {
                     <button type="button" class="button main" disabled={done < of} onclick={save}>{ "Save as a table (.csv)" }</button>
                     <button type="button" class="button quiet" onclick={clear}>{ "Clear" }</button>
                 </div>
-                { grades_table(&self.rows) }
+                { grades_table(&self.rows, &self.grading.times()) }
                 if done == of { <GradebookForm times={self.grading.times()} graded={Shared::new((self.rows.clone(), self.class_list().cloned()))} /> }
                 { missed_questions(&self.rows) }
                 <p class="soft small">{ "This checks work, not identity. The same actions at the same times suggest copying, but in a short task two people may honestly do the same." }</p>

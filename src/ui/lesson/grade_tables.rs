@@ -2,26 +2,26 @@
 
 use yew::prelude::{Html, html};
 
-use faultline_course::lesson::submission::{Fraction, Row, questions};
+use faultline_course::lesson::submission::{Fraction, Row, questions, time_of_row};
 
 use crate::widgets::Icon;
 
-pub fn grades_table(rows: &[Row]) -> Html {
+pub fn grades_table(rows: &[Row], times: &[Option<i64>]) -> Html {
     html! {
         <div class="scroll" tabindex="0" role="region" aria-label="Grades">
             <table class="table">
                 <thead><tr>
                     <th>{ "Name" }</th><th>{ "Task" }</th><th>{ "Right answers" }</th><th>{ "Goals" }</th>
                     <th>{ "Seeds" }</th><th>{ "Digest" }</th><th>{ "Same actions as" }</th><th>{ "Note" }</th>
-                    <th>{ "ID" }</th><th>{ "Points" }</th><th>{ "File" }</th>
+                    <th>{ "ID" }</th><th>{ "Points" }</th><th>{ "Time" }</th><th>{ "File" }</th>
                 </tr></thead>
-                <tbody>{ for rows.iter().map(render_row) }</tbody>
+                <tbody>{ for rows.iter().enumerate().map(|(index, row)| render_row(row, time_of_row(times, index))) }</tbody>
             </table>
         </div>
     }
 }
 
-fn render_row(row: &Row) -> Html {
+fn render_row(row: &Row, time: Option<String>) -> Html {
     let share = |share: fn(&Row) -> Option<Fraction>| {
         share(row).filter(|share| share.of > 0).map(|Fraction { got, of }| format!("{got} of {of}"))
     };
@@ -47,6 +47,7 @@ fn render_row(row: &Row) -> Html {
             <td>{ note }</td>
             <td>{ &row.id }</td>
             <td class="number">{ share(|row| row.points) }</td>
+            <td>{ time }</td>
             <td>{ &row.file }</td>
         </tr>
     }

@@ -209,3 +209,37 @@ fn grade_command_fills_the_roster_and_fails_on_missing_students() {
     assert!(String::from_utf8_lossy(&output.stderr).contains("Ann Away: nothing was submitted"));
     assert_eq!(output.status.code(), Some(1));
 }
+
+#[test]
+fn a_round_has_a_title_in_the_gradebook_and_can_be_named_by_it() {
+    use faultline_course::lesson::submission::{GradebookOptions, gradebook_with};
+
+    let rows =
+        [graded_row("Ada", "", "practice raft number=name", 4), graded_row("Ada", "", "A", 1)];
+    for name in ["Be the node", "be the node: Raft", "practice raft", "practice raft number=name"] {
+        let mut options = GradebookOptions::default();
+        options.tasks = vec![name.into()];
+        let csv = gradebook_with(&rows, None, &options).unwrap().book.csv;
+        assert!(csv.contains("attempts,Be the node: raft (out of 5),note"), "{name}: {csv}");
+    }
+}
+
+#[test]
+fn the_table_of_questions_has_no_markup() {
+    use faultline_course::lesson::submission::Answer;
+
+    let question = "{leader} crashes *after* it has saved. What does `n2` do?".into();
+    let answer = Answer { question, choice: "It *waits*".into(), is_right: false };
+    let row = Row { answers_given: vec![answer], ..graded_row("Ada", "", "A", 0) };
+    let shown = questions(&[row]).remove(0);
+    assert_eq!(shown.question, "The leader crashes after it has saved. What does n2 do?");
+    assert_eq!(shown.most_common_wrong_answer, "It waits");
+}
+
+#[test]
+fn the_table_of_marks_ends_with_the_time_of_each_submission() {
+    let rows = [graded_row("Ada", "", "A", 4), graded_row("Bo", "", "A", 1)];
+    let csv = faultline_course::lesson::submission::csv_with_times(&rows, &[Some(86_400), None]);
+    let times: Vec<_> = csv.lines().map(|line| line.rsplit(',').next().unwrap()).collect();
+    assert_eq!(times, ["time", "1970-01-02T00:00:00Z", ""]);
+}

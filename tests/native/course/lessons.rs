@@ -320,3 +320,16 @@ fn a_later_visit_repeats_the_moves_of_an_unfinished_task() {
         (session.digest(), &player.record().work)
     );
 }
+
+#[test]
+fn a_question_is_valid_with_one_right_choice_or_cancelled_with_all() {
+    let errors = |choices: [&str; 3]| {
+        let [a, b, c] = choices;
+        let text =
+            format!("lesson L\nlab raft\nstep S\nask Which?\n{a} A\n{b} B\n{c} C\nanswer So.\n");
+        check(&text, ALL).len()
+    };
+    assert_eq!(errors(["right", "wrong", "wrong"]), 0);
+    assert_eq!(errors(["right", "right", "wrong"]), 1);
+    assert_eq!(errors(["right", "right", "right"]), 0);
+}

@@ -189,6 +189,14 @@ fn finished_run(player: ScriptPlayer, script: &Script) -> Result<Box<dyn Run>, S
     }
 }
 
+impl Question {
+    /// Returns whether the author has cancelled the question, by marking all of its choices `right`.
+    pub(crate) fn is_cancelled(&self) -> bool {
+        let Offers::Choices(choices) = &self.offers else { return false };
+        choices.iter().all(|choice| choice.proof == crate::lesson::Criterion::Given(true))
+    }
+}
+
 /// One attempt at a task, by the learner or by the lesson checker.
 pub struct Attempt {
     task: Task,

@@ -160,8 +160,8 @@ pub(crate) fn read_with_all_errors(
     let explanations = std::mem::take(&mut parser.explanations);
     let lesson = parser.finish_program().and_then(|()| parser.finish());
     let mut lesson = lesson.map_err(|error| vec![missing(error)])?;
-    if crate::lesson::compat::has_legacy_rules(text, labs) {
-        lesson.cards.iter_mut().for_each(Card::use_released_rules);
+    if let Some(rules) = crate::lesson::compat::released_rules(text, labs) {
+        lesson.cards.iter_mut().for_each(|card| card.use_released_rules(rules));
     }
     Ok((lesson, explanations))
 }

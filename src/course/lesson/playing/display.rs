@@ -197,9 +197,10 @@ fn describe_solution(task: &Task, session: &Session) -> Vec<String> {
         ) {
             (Some(button), _) => translate(&button.label).into(),
             (None, Some((param, value))) => {
+                let number = value.parse().unwrap_or(0);
                 let value = value.parse().map_or(value.to_string(), |value| param.text(value));
                 let value = labels::choice_label(session.lab(), param, &value);
-                let value = format!("{value} {}", translate(param.unit));
+                let value = format!("{value} {}", labels::unit_label(param, number));
                 tr!(
                     "Set “{setting}” to {value}",
                     setting = translate(param.label),

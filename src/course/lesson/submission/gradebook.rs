@@ -13,6 +13,7 @@ use super::class_list::ClassList;
 use super::tables::write_csv;
 use super::{Fraction, Row, slug};
 use crate::lesson::listed;
+use crate::practice::Request;
 use maximum::Maximum;
 
 /// Which submission counts when a student has several for one task.
@@ -189,21 +190,38 @@ fn named_tasks(
     if options.tasks.is_empty() {
         return Ok(submitted);
     }
-    let find = |name: &String| {
-        let built_in = listed(name).map(|task| task.title);
-        let title = built_in.unwrap_or(name);
-        let similar = || submitted.iter().find(|(task, _)| slug(task) == slug(title));
-        match submitted.get_key_value(title).or_else(similar) {
-            Some((task, of)) => Ok((task.clone(), *of)),
-            None if crate::course::tracked_tasks().any(|task| task.title == title) => {
-                Ok((title.to_string(), 0))
-            }
-            None => {
-                Err(GradebookError::UnknownTask(name.clone(), submitted.keys().cloned().collect()))
-            }
+
+    let mut tasks = BTreeMap::new();
+    for name in &options.tasks {
+        let title = listed(name).map_or(name.as_str(), |task| task.title);
+        let exact = submitted.get_key_value(title);
+        let similar = submitted.iter().find(|(task, _)| slug(task) == slug(title));
+        let mut found: Vec<_> = exact.or(similar).into_iter().collect();
+        if found.is_empty() {
+            found.extend(submitted.iter().filter(|(task, _)| names_round(name, task)));
         }
-    };
-    options.tasks.iter().map(find).collect()
+
+        if !found.is_empty() {
+            tasks.extend(found.into_iter().map(|(task, of)| (task.clone(), *of)));
+        } else if crate::course::tracked_tasks().any(|task| task.title == title) {
+            tasks.insert(title.to_string(), 0);
+        } else {
+            let titles = submitted.keys().map(|task| column_title(task)).collect();
+            return Err(GradebookError::UnknownTask(name.clone(), titles));
+        }
+    }
+    Ok(tasks)
+}
+
+/// Returns whether `task` is a round of *Be the node* whose line or title begins with the words of `name`.
+fn names_round(name: &str, task: &str) -> bool {
+    let begins = |text: &str| format!("{}-", slug(text)).starts_with(&format!("{}-", slug(name)));
+    Request::read(task).is_ok_and(|round| begins(task) || begins(&round.title()))
+}
+
+/// Returns the title of a task's column. It differs from the task only for a round, which is known by its line.
+fn column_title(task: &str) -> String {
+    Request::read(task).map_or(task.to_string(), |round| round.title())
 }
 
 /// The graded submissions, and the rules for choosing among them.

@@ -58,6 +58,8 @@ pub use names::{SEEDS_TRIED, for_name, name_seed_error, name_seed_error_with};
 pub use program::submit_program;
 pub use replay::{Answer, Fraction, Key, Replay, Score};
 pub use tables::{QuestionRow, Row, csv, questions, questions_csv};
+#[doc(hidden)]
+pub use tables::{csv_with_times, time_of_row};
 pub use text::{
     InvalidSubmission, Submission, find, find_in_plain, normalize_name, saved_work, with_time,
     write,

@@ -2,6 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use chrono::{DateTime, SecondsFormat};
+use faultline_sim::language::fill;
+use faultline_sim::language::markup::AuthorText;
 use serde::{Deserialize, Serialize};
 
 use super::replay::{Answer, Fraction, Score};
@@ -84,6 +87,29 @@ const SUBMISSION_COLUMNS: [&str; 19] = [
 
 /// Returns the table of submissions as CSV.
 pub fn csv(rows: &[Row]) -> String {
+    write_csv(b',', submission_table(rows))
+}
+
+/// Like [`csv()`], with a last column for the [time](super::Grading::times) of each row.
+#[doc(hidden)]
+pub fn csv_with_times(rows: &[Row], times: &[Option<i64>]) -> String {
+    let mut table = submission_table(rows);
+    table[0].push("time".into());
+    for (index, cells) in table[1..].iter_mut().enumerate() {
+        cells.push(time_of_row(times, index).unwrap_or_default());
+    }
+    write_csv(b',', table)
+}
+
+/// Returns when a row's submission says that it was made, as in `2027-01-03T09:30:00Z`.
+#[doc(hidden)]
+pub fn time_of_row(times: &[Option<i64>], index: usize) -> Option<String> {
+    let time = DateTime::from_timestamp_secs((*times.get(index)?)?)?;
+    Some(time.to_rfc3339_opts(SecondsFormat::Secs, true))
+}
+
+/// Returns the header, and the cells of each row.
+fn submission_table(rows: &[Row]) -> Vec<Vec<String>> {
     let number = |number: Option<u64>| number.map_or_else(String::new, |it| it.to_string());
     let share =
         |share: Option<Fraction>| [number(share.map(|it| it.got)), number(share.map(|it| it.of))];
@@ -111,11 +137,8 @@ pub fn csv(rows: &[Row]) -> String {
         cells.extend(share(row.points).into_iter().chain([number(row.group.map(|it| it as u64))]));
         cells
     };
-    write_csv(
-        b',',
-        std::iter::once(SUBMISSION_COLUMNS.map(String::from).to_vec())
-            .chain(rows.iter().map(cells)),
-    )
+    let header = SUBMISSION_COLUMNS.map(String::from).to_vec();
+    std::iter::once(header).chain(rows.iter().map(cells)).collect()
 }
 
 /// How a class answered one question.
@@ -154,18 +177,24 @@ pub fn questions(rows: &[Row]) -> Vec<QuestionRow> {
         .into_iter()
         .map(|((task, question), (answered, mistakes))| QuestionRow {
             task,
-            question: question.into(),
+            question: as_plain_text(question),
             answered,
             wrong: mistakes.values().sum(),
             most_common_wrong_answer: mistakes
                 .iter()
                 .max_by_key(|(_, count)| **count)
-                .map_or("", |(choice, _)| choice)
-                .into(),
+                .map_or(String::new(), |(choice, _)| AuthorText::new(choice).to_plain()),
         })
         .collect();
     questions.sort_by(|one, other| (other.wrong * one.answered).cmp(&(one.wrong * other.answered)));
     questions
+}
+
+/// Removes a question's markup. A role such as `{leader}` is named as one, because its node may differ between students.
+fn as_plain_text(question: &str) -> String {
+    let text = fill(question, &|role| Some(format!("the {}", role.replace('-', " "))));
+    let text = AuthorText::new(&text).to_plain();
+    if question.starts_with('{') { faultline_kit::words::capitalized(&text) } else { text }
 }
 
 /// Returns [`questions`] as CSV.

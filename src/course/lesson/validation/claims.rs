@@ -146,6 +146,7 @@ fn check_question(card: &Card, question: &Question) -> Vec<ScriptError> {
     match key.correct_indexes.as_slice() {
         [_] if key.options.len() > 1 => Vec::new(),
         [_] => vec![error_at_line(question.line, "this question has only one choice")],
+        _ if question.is_cancelled() => Vec::new(),
         [] => vec![error_at_line(
             question.line,
             "no choice is right: none of the conditions holds at the time of the `answer`",

@@ -127,11 +127,13 @@ impl<'a> Sheet<'a> {
 
     /// Returns the column with a task's title, and adds it if necessary. `of` is the task's maximum points.
     fn task_column(&mut self, task: &str, of: u64) -> usize {
-        if let Some(column) = self.columns_called(task).first() {
-            return *column;
+        let title = super::column_title(task);
+        let existing = [task, &title].map(|name| self.columns_called(name).first().copied());
+        if let Some(column) = existing.into_iter().flatten().next() {
+            return column;
         }
         let column = self.rows[self.class.header_row].len();
-        self.rows[self.class.header_row].push(escape_formula(task));
+        self.rows[self.class.header_row].push(escape_formula(&title));
         self.pad_rows();
         if let Some(row) = self.points_row {
             self.rows[row][column] = self.out_of.map_or(of.to_string(), |it| it.grade(1.0));

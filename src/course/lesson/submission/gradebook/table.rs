@@ -12,7 +12,7 @@ use super::{Fraction, Marks, share};
 pub(super) fn write(marks: &Marks<'_>, remarks: &mut Vec<String>) -> (String, bool) {
     let tasks = marks.tasks.iter().map(|(task, of)| {
         let of = marks.options.out_of.clone().unwrap_or(of.to_string());
-        escape_formula(&format!("{task} (out of {of})"))
+        escape_formula(&format!("{} (out of {of})", super::column_title(task)))
     });
     let grade =
         |it: Fraction| marks.out_of.map_or(it.got.to_string(), |most| most.grade(share(it)));
