@@ -12,10 +12,11 @@ fn checked(text: &str, lab: &'static Lab, run: &dyn Run) -> Result<Predicate, St
     predicate.check(run).map(|()| predicate)
 }
 
-/// Returns a true condition for each field that is not free text.
+/// Returns a true condition for each field that is not free text. A crashed node has no fields.
 fn field_conditions(run: &dyn Run) -> Vec<String> {
     let mut all = Vec::new();
-    for node in run.outline().nodes {
+    let nodes = run.outline().nodes.into_iter();
+    for node in nodes.filter(|it| it.condition != faultline::sim::Condition::Down) {
         for field in node.view.fields {
             match FieldType::of(field.name, &field.value, run.field_types()) {
                 FieldType::Text => {}
