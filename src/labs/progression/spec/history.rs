@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 
 use faultline_kit::detection::stage::has_backlog;
-use faultline_sim::{Condition, RequestLog, Span, Time, World};
+use faultline_sim::{Condition, Span, Time, World};
 
 use super::{blocked_thread_count, service};
 use crate::protocol::node::{Node, ORDER_SERVICE, PEOPLE, WEBSITE};
@@ -16,20 +16,10 @@ const RATE_WINDOW: Span = Span::from_secs(10);
 const GAP_MAX: Span = Span::from_secs(4);
 const SECOND: Span = Span::from_secs(1);
 
-/// A fault that loses orders or their answers.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Loss {
-    Crash,
-    Cut,
-    Both,
-}
-
 #[derive(Clone, Default)]
 pub struct ServiceHistory {
     /// Whether the service has refused, ignored or oversold an order since it started.
     pub has_failed_order: bool,
-    /// The time that the current error took to reach the users.
-    pub failure_delay: Option<Span>,
     /// Orders per second, as measured when the service last took one.
     pub order_rate: f64,
     /// Number of faults added to the slow service since it last kept up. Each takes it as long as a message.
@@ -40,11 +30,10 @@ pub struct ServiceHistory {
     /// The configured load, and whether the orders' path is prompt, and is broken. A change restarts the measurement.
     conditions: (u64, bool, bool),
     last_order_at: Option<Time>,
-    error_at: Option<Time>,
     total_damage: u64,
     damaged_at: Option<Time>,
-    /// The latest fault that could lose orders, and when it was last present by the website's clock.
-    last_loss: Option<(Loss, Time)>,
+    /// When a fault that loses orders was last present, by the website's clock.
+    last_loss: Option<Time>,
 }
 
 impl ServiceHistory {
@@ -73,9 +62,7 @@ impl ServiceHistory {
         };
         for rule in world.fired() {
             match rule {
-                Rule::StartService => {
-                    (self.has_failed_order, self.error_at, self.failure_delay) = (false, None, None)
-                }
+                Rule::StartService => self.has_failed_order = false,
                 Rule::RefuseOrder | Rule::StandStill | Rule::SellTwice => {
                     self.has_failed_order = true
                 }
@@ -89,19 +76,10 @@ impl ServiceHistory {
                 _ => {}
             }
         }
-        self.error_at = service.most_damaging_defect().map(|_| self.error_at.unwrap_or(now));
         let damage = service.defects.iter().map(|it| it.damage).sum();
         if damage > std::mem::replace(&mut self.total_damage, damage) {
             self.damaged_at = Some(now);
         }
-    }
-
-    /// Records when the users first notice the current error.
-    pub fn observe_users(&mut self, now: Time, requests: &RequestLog) {
-        self.failure_delay = self.error_at.and_then(|since| {
-            let has_failed = || self.has_failed_order && requests.service().failed;
-            self.failure_delay.or_else(|| has_failed().then(|| now.since(since)))
-        });
     }
 
     /// Returns whether the service is still taking orders.
@@ -122,24 +100,20 @@ impl ServiceHistory {
         self.damaged_at.is_some_and(|at| now.since(at) < SECOND)
     }
 
-    /// Returns the fault that lost an order or an answer for which a thread still waits.
-    pub fn lasting_loss(&self, world: &World<Node>) -> Option<Loss> {
-        let Node::Website(website) = world.node(WEBSITE)? else { return None };
-        let (loss, until) = self.last_loss?;
-        (website.blocked_threads.first()?.blocked_since <= until).then_some(loss)
+    /// Returns whether a thread still waits for an order or an answer that a crash or a cut has lost.
+    pub fn has_lasting_loss(&self, world: &World<Node>) -> bool {
+        let Some(Node::Website(website)) = world.node(WEBSITE) else { return false };
+        let oldest = website.blocked_threads.first();
+        oldest.zip(self.last_loss).is_some_and(|(thread, until)| thread.blocked_since <= until)
     }
 
     fn observe_loss(&mut self, world: &World<Node>) {
-        let loss = if world.condition(ORDER_SERVICE) == Some(Condition::Down) {
-            Loss::Crash
-        } else if world.is_cut(WEBSITE, ORDER_SERVICE) || world.is_cut(ORDER_SERVICE, WEBSITE) {
-            Loss::Cut
-        } else {
-            return;
-        };
-        let is_mixed = self.lasting_loss(world).is_some_and(|earlier| earlier != loss);
-        let loss = if is_mixed { Loss::Both } else { loss };
-        self.last_loss = world.clock(WEBSITE).map(|clock| (loss, clock));
+        if world.condition(ORDER_SERVICE) == Some(Condition::Down)
+            || world.is_cut(WEBSITE, ORDER_SERVICE)
+            || world.is_cut(ORDER_SERVICE, WEBSITE)
+        {
+            self.last_loss = world.clock(WEBSITE);
+        }
     }
 
     fn count_order(&mut self, now: Time) {

@@ -138,7 +138,6 @@ impl Spec<Node> for ProgressionSpec {
     }
 
     fn record(&mut self, world: &World<Node>, log: &mut RequestLog) {
-        self.history.observe_users(world.now(), log);
         let Some(node) = world.last().node else { return };
         if node == PEOPLE && people(world).is_none() {
             (0..PERSON_COUNT).for_each(|person| log.withdraw_all(person));

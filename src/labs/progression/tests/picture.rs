@@ -1,6 +1,5 @@
 //! Tests that the picture stays true when nodes are crashed, paused, slow or cut off.
 
-use faultline_picture::MarkShape;
 use faultline_testkit::drawn::Drawn;
 use faultline_testkit::moments;
 
@@ -13,17 +12,6 @@ fn after(lines: &str) -> Drawn {
 
 fn rate(lines: &str) -> f64 {
     after(lines).subject::<Shop>().service.order_rate
-}
-
-/// Returns whether fault, error and failure are lit.
-fn chain(lines: &str) -> [bool; 3] {
-    let drawn = after(lines);
-    ["fault", "error", "failure"].map(|name| {
-        drawn
-            .marks()
-            .iter()
-            .any(|it| it.key.0.0 == name && matches!(it.ink, MarkShape::Sign { .. }))
-    })
 }
 
 #[test]
@@ -53,11 +41,10 @@ fn a_defect_survives_a_crash_and_is_not_blamed_for_a_cut_link() {
 }
 
 #[test]
-fn the_chain_also_shows_faults_that_are_not_defects() {
-    assert_eq!(chain("10s"), [false; 3]);
-    assert_eq!(chain("1s crash w1; 10s"), [true; 3]);
-    assert_eq!(chain("1s crash s1; 20s"), [true; 3]);
-    assert_eq!(chain("1s pause s1; 20s"), [true; 3]);
+fn only_an_active_leak_sheds_drops() {
+    let is_leaking = |lines| after(lines).subject::<Shop>().service.is_leaking;
+    assert!(!is_leaking("1s fault s1 memory-leak; 5s"));
+    assert!(is_leaking("1s fault s1 memory-leak; 1s set rate 40; 5s"));
 }
 
 #[test]
@@ -68,7 +55,7 @@ fn a_hang_of_the_second_server_is_shown() {
 }
 
 #[test]
-fn the_chain_starts_at_the_fault_that_keeps_the_pages_away() {
+fn the_outage_is_the_fault_that_keeps_the_pages_away() {
     for (lines, expected) in [
         ("6s pause s1; 7s crash w1", Some(Outage::Stopped(WEBSITE))),
         ("6s cut s1 w1; 7s slow w1 20ms", Some(Outage::Cut)),
@@ -82,13 +69,6 @@ fn the_chain_starts_at_the_fault_that_keeps_the_pages_away() {
 }
 
 #[test]
-fn a_stopped_browser_does_not_deny_an_earlier_error() {
-    for lines in ["2s pause w1; 5s pause c1; 10s", "2s cut c1 w1; 2800ms pause c1; 4s"] {
-        assert!(!format!("{:?}", after(lines).marks()).contains("\"None\""), "{lines}");
-    }
-}
-
-#[test]
 fn the_users_agree_with_the_served_count() {
     moments::assert_always(&crate::LAB, |drawn, count| {
         let visitors = drawn.subject::<Shop>().visitors;
@@ -96,23 +76,4 @@ fn the_users_agree_with_the_served_count() {
         count.total == 0
             || [Visitor::Served, Visitor::Waiting].map(number) == [count.served, count.waiting]
     });
-}
-
-#[test]
-fn a_stopped_browser_does_not_end_an_outage() {
-    for lines in ["1s pause w1; 4s crash c1; 8s", "1s crash w1; 4s crash c1; 6s"] {
-        assert_eq!(chain(lines), [true; 3], "{lines}");
-    }
-}
-
-#[test]
-fn the_chain_denies_an_error_only_if_it_can_tell() {
-    for (lines, expected) in [
-        ("1s fault s1 memory-leak; 3s", 2),
-        ("1s fault s1 memory-leak; 1s set rate 40; 2500ms", 1),
-        ("1s slow s1 20ms; 3s", 1),
-        ("1s crash c1; 3s", 0),
-    ] {
-        assert_eq!(after(lines).texts().filter(|it| *it == "None").count(), expected, "{lines}");
-    }
 }

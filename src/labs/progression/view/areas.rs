@@ -19,8 +19,8 @@ pub struct Areas {
     pub spare: Rect,
     /// The people who order, and those who only browse.
     pub groups: [Rect; 2],
-    /// The captions of fault, error and failure.
-    pub chain: [Rect; 3],
+    /// The labels of fault, error and failure.
+    pub terms: [Rect; 3],
 }
 
 pub const WIDE: Areas = Areas {
@@ -36,10 +36,10 @@ pub const WIDE: Areas = Areas {
     threads: xywh(810.0, 102.0, 128.0, 238.0),
     spare: xywh(786.0, 382.0, 176.0, 66.0),
     groups: [xywh(1004.0, 4.0, 371.0, 214.0), xywh(1004.0, 234.0, 371.0, 214.0)],
-    chain: [
-        xywh(1.0, 468.0, 250.0, 58.0),
-        xywh(414.0, 468.0, 280.0, 58.0),
-        xywh(1052.0, 468.0, 320.0, 58.0),
+    terms: [
+        xywh(25.0, 462.0, 320.0, 58.0),
+        xywh(372.0, 462.0, 316.0, 58.0),
+        xywh(1028.0, 462.0, 320.0, 58.0),
     ],
 };
 
@@ -56,10 +56,10 @@ pub const COMPACT: Areas = Areas {
     threads: xywh(342.0, 70.0, 94.0, 120.0),
     spare: xywh(330.0, 208.0, 118.0, 54.0),
     groups: [xywh(464.0, 4.0, 172.0, 125.0), xywh(464.0, 137.0, 172.0, 125.0)],
-    chain: [
-        xywh(4.0, 274.0, 200.0, 40.0),
-        xywh(214.0, 274.0, 200.0, 40.0),
-        xywh(440.0, 274.0, 196.0, 40.0),
+    terms: [
+        xywh(16.0, 270.0, 160.0, 40.0),
+        xywh(186.0, 270.0, 200.0, 40.0),
+        xywh(474.0, 270.0, 162.0, 40.0),
     ],
 };
 
@@ -76,9 +76,9 @@ pub const UPRIGHT: Areas = Areas {
     threads: xywh(12.0, 280.0, 334.0, 30.0),
     spare: xywh(1.0, 219.0, 200.0, 24.0),
     groups: [xywh(1.0, 358.0, 175.0, 87.0), xywh(182.0, 358.0, 175.0, 87.0)],
-    chain: [
+    terms: [
         xywh(17.0, 112.0, 156.0, 44.0),
         xywh(172.0, 106.0, 172.0, 96.0),
-        xywh(1.0, 325.0, 290.0, 28.0),
+        xywh(17.0, 325.0, 274.0, 28.0),
     ],
 };

@@ -3,10 +3,10 @@
 
 pub mod actions;
 mod areas;
-mod chain;
 pub mod headlines;
 mod pipe;
 mod tank;
+mod terms;
 mod visitors;
 
 use faultline_kit::detection::stage::has_backlog;
@@ -20,7 +20,7 @@ use crate::protocol::message::PERSON_COUNT;
 use crate::protocol::node::{Node, ORDER_SERVICE, PEOPLE, SPARE_SERVICE, WEBSITE};
 use crate::protocol::service::Defect;
 use crate::protocol::website::THREAD_COUNT;
-use crate::spec::history::{Loss, ServiceHistory};
+use crate::spec::history::ServiceHistory;
 use crate::spec::{blocked_thread_count, service};
 
 /// How far the most advanced fault has progressed through the stages: present, activated, error, failure.
@@ -42,7 +42,6 @@ pub struct Shop {
     spare_defect: Option<Defect>,
     busy_threads: usize,
     pub visitors: [Visitor; PERSON_COUNT],
-    failure_delay: Option<Span>,
     /// What keeps pages from people, if the order service's defect does not.
     pub outage: Option<Outage>,
     /// Whether the outage would let a new visit through, for those who order and those who browse.
@@ -58,7 +57,7 @@ pub enum Outage {
     /// The fault has ended, but some people have not had a page since.
     Over,
     /// The break has ended, but threads still wait for what it lost.
-    Earlier(Loss),
+    Earlier,
 }
 
 /// What a person currently gets.
@@ -94,7 +93,7 @@ pub struct ServiceView {
     is_down: bool,
     is_slow: bool,
     /// Whether orders are adding to the damage.
-    is_leaking: bool,
+    pub is_leaking: bool,
     /// Whether answers of the order service reach the website.
     pub is_heard: bool,
     /// Whether the website gets visits, or still waits for an answer.
@@ -126,7 +125,7 @@ impl Shop {
                 .or_else(|| slow_entrance(world).map(Outage::Slow))
                 .or_else(|| delay_or_past_fault(world).filter(|it| *it == Outage::Over)),
             _ if requests.service().failed => first_outage(world)
-                .or(history.lasting_loss(world).map(Outage::Earlier))
+                .or(history.has_lasting_loss(world).then_some(Outage::Earlier))
                 .or_else(|| delay_or_past_fault(world)),
             FaultProgress::Error => None,
             _ => first_outage(world),
@@ -153,16 +152,7 @@ impl Shop {
                 .copied(),
             busy_threads: blocked_thread_count(world),
             visitors,
-            failure_delay: history.failure_delay,
         }
-    }
-
-    /// Returns whether people go unserved because all threads wait, although the order service has no error.
-    pub fn is_out_of_threads(&self) -> bool {
-        self.busy_threads == THREAD_COUNT
-            && self.service.progress < FaultProgress::Error
-            && matches!(self.outage, None | Some(Outage::Earlier(_) | Outage::Over))
-            && self.count(Visitor::Unserved) > 0
     }
 
     pub fn count(&self, state: Visitor) -> usize {
@@ -180,7 +170,7 @@ impl Subject for Shop {
             tank::draw_rates(sheet, areas, &self.service);
         });
         visitors::draw(sheet, areas, self);
-        chain::draw(sheet, areas, self);
+        terms::draw(sheet, areas, &self.service);
     }
 
     fn table(&self) -> Vec<(String, String)> {
@@ -268,16 +258,13 @@ impl ServiceView {
             && history.takes_orders(world)
             && !is_jammed(world);
         let is_triggered = |defect: &Defect| {
-            defect.fault.kind().condition == ActivationCondition::ManyOrders
-                || defect.is_active && history.is_damage_growing(world.now())
+            let is_continuous = defect.fault.kind().condition == ActivationCondition::ManyOrders;
+            defect.is_active && (is_continuous || history.is_damage_growing(world.now()))
         };
         ServiceView {
             defect: defect.copied(),
             progress: defect.map_or(FaultProgress::NoFault, progress),
-            stuck_threads: if is_working
-                && is_asked
-                && is_heard
-                && history.lasting_loss(world).is_none()
+            stuck_threads: if is_working && is_asked && is_heard && !history.has_lasting_loss(world)
             {
                 0
             } else {

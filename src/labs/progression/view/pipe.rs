@@ -1,13 +1,13 @@
 //! The pipe in which orders pass the defect, and the drops that they shed.
 
 use faultline_picture::{
-    Glyph, Key, Paint, Point, Rect, Sheet, Sign, Tone, bezier_points, bold, fill, palette,
+    Brush, Glyph, Key, Paint, Point, Rect, Sheet, Sign, Tone, bezier_points, bold, fill, palette,
     point_along, stroke, svg_path, xy,
 };
 use faultline_sim::{tr, trn};
 
 use super::areas::Areas;
-use super::{FaultProgress, ServiceView, chain, stopped_note};
+use super::{FaultProgress, ServiceView, stopped_note};
 use crate::LAB;
 use crate::protocol::faults::{ActivationCondition, FailureEffect};
 use crate::protocol::node::{ORDER_SERVICE, WEBSITE};
@@ -198,10 +198,13 @@ fn draw_outlet(sheet: &mut Sheet, areas: &Areas, service: &ServiceView) {
 fn draw_leak(sheet: &mut Sheet, areas: &Areas, service: &ServiceView) {
     let Areas { leak, scale, tank, .. } = *areas;
     sheet.circle(leak, 31.0 * scale, fill(Paint::Surface));
-    chain::draw_sign(sheet, leak, 28.0 * scale, Sign::Fault, service.has_unfixed_defect());
     if !service.has_unfixed_defect() {
+        sheet.circle(leak, 28.0 * scale, Brush::RESERVED);
+        sheet.glyph(leak, 32.0 * scale, Glyph::Bolt, Paint::Line);
         return;
     }
+
+    sheet.sign(leak, 56.0 * scale, Sign::Fault);
     sheet.icon(TORN_EDGES, xy(leak.x, areas.pipe.bottom), scale, stroke(Paint::Bad, 5.0 * scale));
     let (from, to) = (
         leak.moved(42.0 * scale, 10.0 * scale),

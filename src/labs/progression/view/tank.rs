@@ -8,7 +8,7 @@ use faultline_sim::language::translate;
 use faultline_sim::tr;
 
 use super::areas::Areas;
-use super::{FaultProgress, ServiceView, chain, pipe};
+use super::{FaultProgress, ServiceView, pipe};
 use crate::protocol::faults::{ActivationCondition, FailureEffect};
 
 const TAP: &str = "M0 0H-36q-18 0-18 18v10h18v-10h36z";
@@ -226,11 +226,21 @@ fn rate_labels(service: &ServiceView, is_wide: bool) -> [(String, String); 2] {
     }
 }
 
+/// Says what activates a fault.
+fn trigger(condition: ActivationCondition) -> &'static str {
+    match condition {
+        ActivationCondition::ManyOrders => tr!("Trigger: many orders"),
+        ActivationCondition::ConcurrentOrders => tr!("Trigger: two orders at once"),
+        ActivationCondition::UnusualOrder => tr!("Trigger: an unusual order"),
+        ActivationCondition::Restart => tr!("Trigger: a restart"),
+    }
+}
+
 pub fn draw_rates(sheet: &mut Sheet, areas: &Areas, service: &ServiceView) {
     let (Areas { rates, scale, .. }, kind) = (areas, service.measured_kind());
     let label_style = regular(sheet.pick(18.0, 13.0, 13.0), Paint::Ink).wrap(rates.width());
     if kind.condition != ActivationCondition::ManyOrders {
-        let trigger = chain::trigger(kind.condition);
+        let trigger = trigger(kind.condition);
         sheet.text(
             rates.at(0.0, 0.0),
             sheet.pick(translate(kind.description), trigger, trigger),
@@ -246,7 +256,14 @@ pub fn draw_rates(sheet: &mut Sheet, areas: &Areas, service: &ServiceView) {
         return;
     }
     let rows = [
-        (rates.top, if service.inflow() > 0.0 { Tone::Doubt } else { Tone::Quiet }),
+        (
+            rates.top,
+            if service.progress > FaultProgress::Fault && service.inflow() > 0.0 {
+                Tone::Doubt
+            } else {
+                Tone::Quiet
+            },
+        ),
         (rates.bottom - sheet.pick(38.0, 24.0, 0.0), Tone::Good),
     ];
     // The service cleans up only when it takes an order.
