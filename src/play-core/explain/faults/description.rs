@@ -37,7 +37,7 @@ fn describe_one(lab: &Lab, input: &Input) -> String {
     match input {
         Input::Crash(node) => tr!("{node} crashed"),
         Input::Pause(node) => tr!("{node} paused"),
-        Input::Wipe(node) => tr!("disk of {node} wiped"),
+        Input::Wipe(node) => tr!("stored data of {node} wiped"),
         Input::Slow(node, by) => tr!("{node} slowed by {amount}", amount = format_span(*by)),
         Input::SlowDisk(node, by) => {
             tr!("disk of {node} slowed by {amount}", amount = format_span(*by))

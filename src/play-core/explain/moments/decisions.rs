@@ -45,6 +45,8 @@ pub(super) struct Decisions {
     firings: Vec<Firing>,
     known: BTreeSet<&'static str>,
     request: Option<LearnersRequest>,
+    /// The first step of the last action.
+    action_step: StepIndex,
 }
 
 /// The steps that work on a request that the learner has sent.
@@ -78,7 +80,13 @@ impl LearnersRequest {
 impl Decisions {
     pub fn new(lab: &Lab) -> Decisions {
         let lines = sentence_lines(lab);
-        Decisions { lines, firings: Vec::new(), known: BTreeSet::new(), request: None }
+        Decisions {
+            lines,
+            firings: Vec::new(),
+            known: BTreeSet::new(),
+            request: None,
+            action_step: 0,
+        }
     }
 
     pub fn has_sentences(&self) -> bool {
@@ -89,6 +97,9 @@ impl Decisions {
     pub fn begin_action<'a>(&mut self, inputs: impl Iterator<Item = (StepIndex, &'a Input)>) {
         self.known.clear();
         self.firings.clear();
+
+        let mut inputs = inputs.peekable();
+        self.action_step = inputs.peek().map_or(0, |(step, _)| *step);
 
         let mut requests = inputs.filter_map(|(step, input)| match input {
             Input::Command(node, _) => Some(LearnersRequest {
@@ -281,6 +292,7 @@ impl Decisions {
             CheckedHeadline::filled(lab, Priority::Notable, template, &claim)
         });
         news.topic.reason = latest.reason;
+        news.precedes_action = latest.step < self.action_step;
         news
     }
 }

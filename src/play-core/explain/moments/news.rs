@@ -16,12 +16,14 @@ pub(super) struct News {
     pub headline: CheckedHeadline,
     /// The number of words in English, so that every language joins the same sentences.
     pub words: usize,
+    /// Whether this happened just before an action of the same instant.
+    pub precedes_action: bool,
 }
 
 impl News {
     pub fn new(time: Time, source: Source, headline: CheckedHeadline) -> News {
         let topic = Topic { source, id: headline.id, reason: None };
-        News { time, topic, words: word_count(headline.claim()), headline }
+        News { time, topic, words: word_count(headline.claim()), headline, precedes_action: false }
     }
 
     /// Like [`News::new`], for a sentence that may be joined with others.
@@ -31,7 +33,7 @@ impl News {
     }
 }
 
-fn word_count(text: &str) -> usize {
+pub(super) fn word_count(text: &str) -> usize {
     text.split_whitespace().count()
 }
 
@@ -45,7 +47,7 @@ impl Moment {
 
 /// Returns the moments in order. The decisions of one instant must be in the order in which they were made.
 pub(super) fn into_moments(mut news: Vec<News>) -> Vec<Moment> {
-    news.sort_by_key(|it| (it.time, it.topic.source));
+    news.sort_by_key(|it| (it.time, !it.precedes_action, it.topic.source));
     news.chunk_by(|one, next| one.time == next.time).map(compose).collect()
 }
 

@@ -275,6 +275,7 @@ impl Scanner {
         let SinceAction { time, addressee, .. } = self.since_action;
         let is_reaction = |it: &&mut News| {
             (it.time, it.topic.source) == (time, Source::Decision)
+                && !it.precedes_action
                 && it.headline.nodes().first().copied() == addressee
         };
         let has_action = news.first().is_some_and(|it| it.topic.source == Source::Action);

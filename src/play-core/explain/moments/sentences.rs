@@ -5,10 +5,11 @@ use std::rc::Rc;
 use faultline_kit::Lab;
 use faultline_sim::faults::incident::Harm;
 use faultline_sim::language::markup::AuthorText;
-use faultline_sim::language::{join_sentences, translate};
+use faultline_sim::language::{in_english, join_sentences, translate};
 use faultline_sim::stage::Priority;
 use faultline_sim::{Cause, Input, NodeId, Outcome, Scene, Step, claim, msg, tr};
 
+use super::news::{WORDS_MAX, word_count};
 use crate::Session;
 use crate::explain::faults::describe;
 use crate::explain::headline::{CheckedHeadline, user_noun};
@@ -20,9 +21,6 @@ const SERVED_AGAIN: &str = "*{Audiences} are served again.*";
 
 /// The sentences that are translated once for each noun for users.
 pub(crate) const USER_SENTENCES: [&str; 2] = [NOT_SERVED, SERVED_AGAIN];
-
-/// Maximum number of simultaneous inputs that get a sentence each.
-const LISTED_INPUTS_MAX: usize = 2;
 
 pub(super) fn caption(session: &Session) -> Option<CheckedHeadline> {
     let captions = session.captions();
@@ -39,7 +37,7 @@ pub(super) fn trace(session: &Session, step: &Step) -> CheckedHeadline {
     CheckedHeadline::notice(id, &text).about(step.node)
 }
 
-/// Describes the inputs of one instant.
+/// Describes the inputs of one instant, in as many sentences as fit into a moment.
 pub(super) fn action(session: &Session, steps: &[Rc<Step>]) -> CheckedHeadline {
     let lab = session.lab();
     let mut inputs: Vec<(&Step, &Input)> = Vec::new();
@@ -53,20 +51,31 @@ pub(super) fn action(session: &Session, steps: &[Rc<Step>]) -> CheckedHeadline {
     }
 
     let sentence = |clause: &str| tr!("{clause}.", clause = capitalized(clause));
+    let is_long = |step: &Step| {
+        in_english(|| word_count(&lab.with_node_names(&session.narrator.brief(step)))) > WORDS_MAX
+    };
     let own_sentence = |(step, input): &(&Step, &Input)| match input {
-        Input::Fault(..) => sentence(&describe(lab, &[input])),
         Input::Command(node, words) => sentence(&command_description(lab, *node, words)),
+        Input::Fault(..) => sentence(&describe(lab, &[input])),
+        _ if is_long(step) => sentence(&describe(lab, &[input])),
         _ => session.narrator.brief(step),
     };
     let (faults, others): (Vec<_>, Vec<_>) = inputs.iter().partition(|(_, input)| input.is_fault());
-    let mut sentences: Vec<String> = match faults[..] {
-        [] => Vec::new(),
-        [only] => vec![own_sentence(only)],
-        _ => vec![sentence(&describe(lab, &Vec::from_iter(faults.iter().map(|it| it.1))))],
+    let first_sentences = |count: usize| {
+        let mut sentences: Vec<String> = match faults[..] {
+            [] => Vec::new(),
+            [only] => vec![own_sentence(only)],
+            _ => vec![sentence(&describe(lab, &Vec::from_iter(faults.iter().map(|it| it.1))))],
+        };
+        sentences.extend(others.iter().copied().map(own_sentence));
+        sentences.truncate(count);
+        lab.with_node_names(&join_sentences(&sentences))
     };
-    sentences.extend(others.into_iter().take(LISTED_INPUTS_MAX).map(own_sentence));
 
-    let text = lab.with_node_names(&join_sentences(&sentences));
+    // The English text decides, so that every language tells the same inputs.
+    let fits = |count: &usize| in_english(|| word_count(&first_sentences(*count))) <= WORDS_MAX;
+    let count = (2..=inputs.len()).take_while(fits).last().unwrap_or(1);
+    let text = first_sentences(count);
     CheckedHeadline::notice("action", &text).about(inputs.iter().filter_map(|(_, it)| it.node()))
 }
 
