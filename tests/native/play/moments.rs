@@ -1,4 +1,4 @@
-//! The walk of a run. Each core lab also has text cases for the facts that its walks must tell.
+//! The walk of a run. Each lab also has text cases for the facts that its walks must tell.
 
 use faultline::labs;
 use faultline::sim::faults::FaultStage;
@@ -10,6 +10,7 @@ use faultline_play_core::explain::headline::suggested_actions;
 use faultline_play_core::explain::moments::{Moment, Moments, Source, WORDS_MAX, walk};
 use faultline_play_core::explain::press::Presses;
 use faultline_play_core::explain::story::{Story, StoryProgress};
+use faultline_play_core::script::read_with;
 use faultline_play_core::{Script, Session};
 use faultline_testkit::cases::describe_moment;
 use faultline_testkit::effort;
@@ -58,7 +59,14 @@ fn random_fault(lab: &str, rng: &mut Rng) -> (String, String) {
 fn random_runs(count: usize) -> impl Iterator<Item = (Script, Time)> {
     let runs =
         CORE_LABS.into_iter().flat_map(|lab| (1..=effort(4, 40)).map(move |seed| (lab, seed)));
-    runs.map(move |(lab, seed)| {
+    random_runs_of(runs, count)
+}
+
+fn random_runs_of(
+    labs_and_seeds: impl Iterator<Item = (&'static str, u64)>,
+    count: usize,
+) -> impl Iterator<Item = (Script, Time)> {
+    labs_and_seeds.map(move |(lab, seed)| {
         let mut rng = Rng::new(seed, Purpose::Outside(count as u64), 0);
         let mut lines = Vec::new();
         for _ in 0..count {
@@ -80,6 +88,47 @@ fn random_runs(count: usize) -> impl Iterator<Item = (Script, Time)> {
 fn by_action(moments: &[Moment]) -> Vec<&[Moment]> {
     let parts = moments.chunk_by(|_, next| next.source != Source::Action);
     parts.filter(|part| part[0].source == Source::Action).collect()
+}
+
+/// Returns the moments that are trace text, are too long, or lack a value.
+fn ill_formed(moments: &[Moment]) -> impl Iterator<Item = String> {
+    let is_ill_formed = |moment: &&Moment| {
+        let text = moment.headline.claim();
+        moment.source == Source::Trace
+            || moment.word_count() > WORDS_MAX
+            || text.contains(['{', '*'])
+            || text.contains("  ")
+            || text.contains(" .")
+            || text.starts_with(' ')
+    };
+    moments.iter().filter(is_ill_formed).map(describe_moment)
+}
+
+#[test]
+fn no_lab_has_a_moment_that_is_trace_text_or_too_long() {
+    let runs = labs::ALL.iter().flat_map(|lab| (1..=effort(2, 12)).map(|seed| (lab.id, seed)));
+    let mut wrong = Vec::new();
+    for (script, end) in random_runs_of(runs, 1) {
+        let lab = script.setup.lab().id;
+        wrong.extend(ill_formed(&walk_of(&script, end)).map(|moment| format!("{lab}: {moment}")));
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn an_action_on_many_nodes_is_told_briefly() {
+    let script = "lab swim\n1s partition n3 | n1 n2 n4 n5 n6 n7 n8\n2s stop".parse().unwrap();
+    let walk = walk_of(&script, Time(2_000_000));
+    assert_eq!(ill_formed(&walk).collect::<Vec<_>>(), [""; 0]);
+}
+
+#[test]
+fn a_decision_just_before_an_action_is_told_before_it() {
+    let script = "lab commit\nwhen votes-counted: crash o1\n+1s stop".parse().unwrap();
+    let walk = walk_of(&script, Time(4_400_000));
+    let action = walk.iter().find(|it| it.source == Source::Action).unwrap();
+    let ids: Vec<&str> = action.topics.iter().map(|it| it.id).collect();
+    assert_eq!(ids, ["decide_commit", "action"]);
 }
 
 #[test]
@@ -231,29 +280,34 @@ fn an_untouched_core_lab_has_no_incident() {
 }
 
 #[test]
-fn a_core_story_has_an_opening_units_and_short_parts() {
-    let mut long_parts = Vec::new();
-    for lab in CORE_LABS {
-        let mut session = Story::opening(labs::find(lab).unwrap(), 1).unwrap();
+fn a_story_has_an_opening_units_short_parts_and_an_ending() {
+    let mut wrong = Vec::new();
+    for lab in labs::ALL {
+        let mut session = Story::opening(lab, 1).unwrap();
         let story = Story::of(&session);
         let opening = story.problem.chars().count() + 1 + story.mechanism.chars().count();
-        assert!(!story.problem.is_empty() && opening <= 130, "{lab}: {opening}");
+        assert!(!story.problem.is_empty() && opening <= 130, "{}: {opening}", lab.id);
 
         let mut progress = StoryProgress::begin(story.clone(), &session).unwrap();
         for (number, step) in (1..).zip(&story.steps) {
             let point = progress.advance(&mut session).unwrap();
             let moments = progress.moments(&session, &mut Moments::default());
-            println!("{lab}: {}\n{}", step.label, listed(&moments));
+            wrong.extend(ill_formed(&moments).map(|moment| format!("{}: {moment}", lab.id)));
             if !(1..=11).contains(&moments.len()) {
-                long_parts.push((lab, step.label, moments.len()));
+                wrong.push(format!("{}: “{}” has {} moments", lab.id, step.label, moments.len()));
             }
 
             session.play_through(point);
             progress.follow(&session);
-            assert_ne!(progress.figure(number).unwrap().unit(), "", "{lab}");
+            assert_ne!(progress.figure(number).unwrap().unit(), "", "{}", lab.id);
+        }
+
+        let [.., ending] = chain_of(&session, &Presses::of(&session));
+        if ending.reached.is_none() {
+            wrong.push(format!("{}: the chain has no ending", lab.id));
         }
     }
-    assert_eq!(long_parts, []);
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
 /// Returns the ids of the moments in one part of a lab's story.
@@ -285,7 +339,13 @@ fn a_change_of_settings_tells_only_what_is_new() {
 
 #[test]
 fn a_lab_without_sentences_keeps_its_trace() {
-    let session = open("lab swim; 1s crash n1; 5s stop");
+    let swim = labs::find("swim").unwrap();
+    let lines = swim.rules.lines().filter(|line| !line.starts_with("moment"));
+    let rules = lines.collect::<Vec<_>>().join("\n").leak();
+    let lab = Box::leak(Box::new(labs::Lab { rules, ..*swim }));
+
+    let script = read_with("lab swim\n1s crash n1\n5s stop", &[lab]).unwrap();
+    let session = Session::play_script(&script).unwrap();
     assert!(walk(&session, Time(5_000_000)).iter().any(|it| it.source == Source::Trace));
 }
 

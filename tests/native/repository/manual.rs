@@ -42,7 +42,8 @@ fn examples_starting_with(page: &str, keyword: &str) -> Vec<String> {
 #[test]
 fn example_scripts_run_without_failed_expectations() {
     for page in ["docs/scripts.md", "docs/adding_a_lab.md"] {
-        for text in examples_starting_with(page, "lab ") {
+        let is_case = |text: &String| text.contains("\ntells ");
+        for text in examples_starting_with(page, "lab ").into_iter().filter(|it| !is_case(it)) {
             let script: Script = text.parse().unwrap_or_else(|error| panic!("{error}\n{text}"));
             let outcome = run_script(&script, Limits::default()).unwrap();
             assert_eq!(outcome.problems, [], "{page}:\n{text}");

@@ -69,6 +69,8 @@ pub struct Report {
 pub struct Heard {
     pub general: NodeId,
     pub orders: Vec<(NodeId, Option<Order>)>,
+    /// Whether an order counts only with a valid signature.
+    pub needs_signatures: bool,
     /// The speakers whose order has arrived, but has lost its arrow to a later outage.
     earlier: Vec<NodeId>,
     pub is_deciding: bool,
@@ -329,7 +331,8 @@ fn heard(
     let has_arrived = |id, order| received_order(world, id, general) == Some(order);
     let counted = orders.iter().filter(|it| it.1.is_some_and(|order| has_arrived(it.0, order)));
     let earlier = counted.map(|it| it.0).filter(|id| had_outage(*id)).collect();
-    Heard { general, orders, earlier, is_deciding, forger, tally, rule }
+    let needs_signatures = battle.is_some_and(|it| it.settings.uses_signatures);
+    Heard { general, orders, earlier, is_deciding, needs_signatures, forger, tally, rule }
 }
 
 /// Returns whether a lieutenant is in a battle that it has not decided yet.

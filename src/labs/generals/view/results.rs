@@ -98,6 +98,7 @@ pub fn draw_heard(sheet: &mut Sheet, area: Rect, facts: &Facts) {
             Some(order) => translate(order.as_str()),
             None if heard.forger == Some(*speaker) => tr!("forged"),
             None if heard.is_deciding && (index > 0 || heard.tally.is_none()) => tr!("not yet"),
+            None if heard.needs_signatures => tr!("none valid"),
             None => tr!("nothing"),
         };
         sheet.text(

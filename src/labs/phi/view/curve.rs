@@ -189,7 +189,7 @@ impl Chart<'_> {
         };
         sheet.caption(
             at,
-            sheet.pick(tr!("Gaps between heartbeats"), tr!("Learned gaps"), tr!("Learned gaps")),
+            sheet.pick(tr!("Gaps that phi has learned"), tr!("Learned gaps"), tr!("Learned gaps")),
             style,
             (&note, Tone::Quiet),
         );

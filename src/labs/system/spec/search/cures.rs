@@ -196,7 +196,9 @@ impl Cure {
                 to.threads() / 2 / from.replicas() as u64,
             ),
             DelayRedelivery => set(
-                tr!("Failed jobs of {caller} use up their deliveries before {callee} works again."),
+                tr!(
+                    "In {caller}, failed jobs use up their deliveries before {callee} works again."
+                ),
                 tr!("Let {caller} wait 3 s before it delivers a failed job again"),
                 from,
                 "delay",
