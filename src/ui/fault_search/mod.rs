@@ -184,9 +184,15 @@ fn render_result(ctx: &Context<FaultSearch>, search: &Search) -> Html {
     };
     let replay = open(run.clone());
     let inspect = open(NewRun { start: StartPosition::PausedAt(found.step + 1), ..run.clone() });
+    let count = search.progress().runs;
+    let effort = if search.progress().acts == Some(0) {
+        tr!("Broken without any added fault").to_string()
+    } else {
+        trn!(count, "Broken after {count} run", "Broken after {count} runs")
+    };
     html! {
         <div class="stack search-result">
-            <p class="eyebrow">{ trn!(search.progress().runs, "Broken after {count} run", "Broken after {count} runs", count = search.progress().runs) }</p>
+            <p class="eyebrow">{ effort }</p>
             { run.finding.as_ref().map(|finding| render_finding(finding, None)) }
             <div class="row">
                 <button type="button" class="button main" onclick={replay}>{ Icon::Play.html() }{ tr!("Replay") }</button>
