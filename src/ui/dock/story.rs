@@ -83,7 +83,7 @@ impl StoryBar<'_> {
                         { render_segments(part) }
                     } else if let Some(figure) = self.progress.figure(number) {
                         { " " }<b>{ figure.number() }</b>{ " " }
-                        <span class={classes!("unit", figure.is_failing.then_some("failing"))}>{ figure.unit() }</span>
+                        <span class="unit">{ figure.unit() }</span>
                     }
                 </button>
             </li>

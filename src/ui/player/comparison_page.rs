@@ -120,7 +120,9 @@ impl Player {
                     if self.controller.runs().designs().is_none() {
                         <p class="small soft">{ render_prose(translate(&run.what)) }</p>
                     }
-                    <p class="compare-outcome" data-fate={fate}>{ outcome.words(self.controller.runs().has_leaders()) }</p>
+                    if !self.controller.is_preparing() {
+                        <p class="compare-outcome" data-fate={fate}>{ outcome.words(self.controller.runs().has_leaders()) }</p>
+                    }
                 </header>
                 if self.controller.runs().designs().is_some() {
                     <ul class="compare-lines" tabindex="0" aria-label={tr!("Lines that only this design has")}>

@@ -150,6 +150,10 @@ fn draw_group(sheet: &mut Sheet, areas: &Areas, shop: &Shop, group: usize) {
         // Translators: follows "People who only browse".
         note = tr!("get no page either").into();
     }
+    // The latest orders were served, but no further one will be.
+    if group == 0 && tone == Tone::Good && shop.service.hangs && shop.spare != Spare::TakesOver {
+        note.clear();
+    }
     // Short waits come and go, and must not make the whole panel flash.
     let is_mostly_served = tone == Tone::Doubt && states.contains(&Visitor::Served);
     let panel_tone = if is_mostly_served { Tone::Good } else { tone };

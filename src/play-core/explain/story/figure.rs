@@ -22,8 +22,6 @@ pub struct Measure {
 pub struct Figure {
     /// A number or a duration.
     pub value: Fact,
-    /// Whether the service was failing.
-    pub is_failing: bool,
     total: Option<Fact>,
     unit: Option<Fact>,
     noun: Option<[&'static str; 2]>,
@@ -40,7 +38,6 @@ impl Measure {
         let evaluate = |text| Facts::new(Some(run), scene).evaluate(text, Vec::new());
         Ok(Figure {
             value: evaluate(self.value)?,
-            is_failing: scene.service.failed,
             total: self.total.map(evaluate).transpose()?,
             unit: self.unit.filter(|_| self.noun().is_none()).map(evaluate).transpose()?,
             noun: self.noun(),
