@@ -31,4 +31,5 @@ pub const EARLIER: &[(&str, &str)] = faultline_kit::earlier! {
     "four-of-five" from "5994bf03";
     "hang-up-early" from "523e26e";
     "hang-up-early" from "f98ab79d";
+    "hang-up-early" from "5994bf03";
 };

@@ -26,6 +26,7 @@ pub const SCENARIOS: &[Scenario] = faultline_kit::scenarios![
 ];
 
 pub const LESSONS: &[Exercise] = faultline_kit::lessons! {
+    "the-highest-node-leads": "The highest node leads", 5 minutes;
     "find-the-bug-in-bully": "Find the bug in Bully", 10 minutes;
 };
 
@@ -38,4 +39,5 @@ pub const EARLIER: &[(&str, &str)] = faultline_kit::earlier! {
     "find-the-bug-in-bully" from "523e26e";
     "find-the-bug-in-bully" from "f98ab79d";
     "two-bosses" from "523e26e";
+    "find-the-bug-in-bully" from "5994bf03";
 };

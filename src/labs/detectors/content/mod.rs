@@ -25,4 +25,5 @@ pub const CHALLENGES: &[Exercise] = faultline_kit::challenges! {
 pub const EARLIER: &[(&str, &str)] = faultline_kit::earlier! {
     "seven-opinions" from "523e26e";
     "seven-opinions" from "f98ab79d";
+    "seven-opinions" from "5994bf03";
 };

@@ -27,4 +27,5 @@ pub const EARLIER: &[(&str, &str)] = faultline_kit::earlier! {
     "silence-spreads" from "523e26e";
     "night-watch" from "523e26e";
     "a-quiet-night-and-a-sale" from "523e26e";
+    "a-quiet-night-and-a-sale" from "5994bf03";
 };

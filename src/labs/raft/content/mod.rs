@@ -64,4 +64,5 @@ pub const EARLIER: &[(&str, &str)] = faultline_kit::earlier! {
     "leader-in-the-minority" from "523e26e";
     "outage-5" from "f98ab79d";
     "leader-in-the-minority" from "f98ab79d";
+    "leader-in-the-minority" from "5994bf03";
 };

@@ -31,4 +31,5 @@ pub const CHALLENGES: &[Exercise] = faultline_kit::challenges! {
 pub const EARLIER: &[(&str, &str)] = faultline_kit::earlier! {
     "a-pause-without-end" from "523e26e";
     "time-for-a-second-try" from "f98ab79d";
+    "a-pause-without-end" from "5994bf03";
 };

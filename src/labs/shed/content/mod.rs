@@ -29,4 +29,5 @@ pub const CHALLENGES: &[Exercise] = faultline_kit::challenges! {
 pub const EARLIER: &[(&str, &str)] = faultline_kit::earlier! {
     "the-queue-that-serves-nobody" from "523e26e";
     "the-queue-that-serves-nobody" from "f98ab79d";
+    "the-queue-that-serves-nobody" from "5994bf03";
 };
