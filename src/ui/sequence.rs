@@ -17,7 +17,7 @@ pub fn is_available(item: &Item) -> bool {
 
 /// Returns the address and the label of *Next*. After a path's last item, it leads to the front page.
 fn next(item: Item) -> (String, String) {
-    match progress::path().after(item).find(is_available) {
+    match progress::path().after(item).next() {
         Some(next @ Item::Task(task)) if next.has_questions() => {
             (next.address(), tr!("Take the lesson ({minutes} min)", minutes = task.minutes))
         }
@@ -54,27 +54,28 @@ pub fn StoryEnd(props: &StoryEndProps) -> Html {
 /// Renders a lab's sequence as menu items.
 pub fn menu_items(lab: &'static str, record: &Record, current: Option<Item>) -> Html {
     let render = |item: Item| {
-        let title = translate(item.title());
-        let (icon, title, note) = match item {
-            Item::Story(_) => (Icon::Play, tr!("Story"), String::new()),
-            Item::Task(task) => (
-                if item.has_questions() { Icon::Book } else { Icon::Flag },
-                title,
-                tr!("{minutes} min", minutes = task.minutes),
-            ),
-            _ => (Icon::Question, title, String::new()),
-        };
-        let note = match record.is_finished(item) {
-            true if item.has_questions() && record.is_mastered(item) => {
-                tr!("progress" => "Mastered").into()
-            }
-            true => tr!("progress" => "Finished").into(),
-            false => note,
-        };
-        MenuItem::new(if record.is_mastered(item) { Icon::Check } else { icon }, title)
-            .with_note(note)
-            .with_current(current == Some(item))
-            .into_link(&item.address()[1..])
+        menu_item(item, record).with_current(current == Some(item)).into_link(&item.address()[1..])
     };
     Item::of_lab(lab).map(render).collect()
+}
+
+/// Returns an item's entry in a menu, with the learner's progress or else its duration.
+pub fn menu_item(item: Item, record: &Record) -> MenuItem {
+    let title = translate(item.title());
+    let (icon, title) = match item {
+        Item::Story(_) => (Icon::Play, tr!("Story")),
+        Item::Task(_) if item.has_questions() => (Icon::Book, title),
+        Item::Task(_) => (Icon::Flag, title),
+        _ => (Icon::Question, title),
+    };
+
+    let is_mastered = record.is_mastered(item);
+    let note = if is_mastered && item.has_questions() {
+        tr!("progress" => "Mastered").into()
+    } else if record.is_finished(item) {
+        tr!("progress" => "Finished").into()
+    } else {
+        item.minutes().map(|minutes| tr!("{minutes} min")).unwrap_or_default()
+    };
+    MenuItem::new(if is_mastered { Icon::Check } else { icon }, title).with_note(note)
 }

@@ -17,7 +17,6 @@ use crate::{esbuild, manual, markdown, page};
 pub const CHAPTERS_DIR: &str = "read";
 
 pub(crate) struct Chapter {
-    number: String,
     pub name: String,
     title: String,
     summary: String,
@@ -26,12 +25,12 @@ pub(crate) struct Chapter {
 
 impl Chapter {
     fn parse(file: &str, markdown: &str) -> Option<Chapter> {
-        let (number, name) = file.strip_suffix(".md")?.split_once('-')?;
+        let (_, name) = file.strip_suffix(".md")?.split_once('-')?;
         let markdown = markdown.replace("\r\n", "\n");
         let mut paragraphs = markdown.strip_prefix("# ")?.split("\n\n");
         let (title, summary) =
             (paragraphs.next()?.to_owned(), paragraphs.next()?.replace('\n', " "));
-        Some(Chapter { number: number.into(), name: name.into(), title, summary, markdown })
+        Some(Chapter { name: name.into(), title, summary, markdown })
     }
 }
 
@@ -65,7 +64,6 @@ pub(crate) fn read_chapters() -> Result<Vec<Chapter>> {
 
 fn render_page(template: &str, chapter: &Chapter, all: &[Chapter]) -> Result<String> {
     let fields = [
-        ("number", escape_html(&chapter.number)),
         ("name", escape_html(&chapter.name)),
         ("title", escape_html(&chapter.title)),
         ("summary", escape_html(&chapter.summary)),

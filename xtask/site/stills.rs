@@ -101,7 +101,7 @@ mod tests {
     fn the_prerendered_front_page_fills_every_thumbnail_slot() {
         let index = with_front_page("<div id=\"loading\"></div>").unwrap();
         let front = front_page_with_pictures().unwrap();
-        assert_eq!(count_elements(&index, ".thumb"), 6);
+        assert_eq!(count_elements(&index, ".thumb"), PATHS[0].labs().len());
         assert_eq!(count_elements(&front, ".thumb > svg"), count_elements(&index, ".thumb"));
         assert_eq!(count_elements(&front, ".live > .still-stage > [data-for]"), 3);
         assert_eq!(count_elements(&front, CSP_BLOCKED_SELECTOR), 0);

@@ -48,6 +48,9 @@ pub(super) static CHAPTERS: [Reading; 4] = [
     },
 ];
 
+/// The expected duration of a story, in minutes.
+const STORY_MINUTES: u64 = 2;
+
 /// One stop on a path.
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
@@ -71,6 +74,24 @@ impl Item {
             .chain(lessons_of(lab).map(Item::Task))
             .chain(practice)
             .chain(challenges_of(lab).map(Item::Task))
+    }
+
+    /// Returns whether a path requires the item, as it does each lab's story and first lesson.
+    pub fn is_required(self) -> bool {
+        match self {
+            Item::Story(_) => true,
+            Item::Task(task) => lessons_of(task.topic).next() == Some(task),
+            Item::Practice(_) | Item::Chapter(_) => false,
+        }
+    }
+
+    /// Returns the expected duration in minutes, if the item states one.
+    pub fn minutes(self) -> Option<u64> {
+        match self {
+            Item::Story(_) => Some(STORY_MINUTES),
+            Item::Task(task) => Some(task.minutes),
+            Item::Practice(_) | Item::Chapter(_) => None,
+        }
     }
 
     /// Returns the name under which progress is stored and exported.

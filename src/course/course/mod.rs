@@ -17,7 +17,7 @@ use faultline_kit::catalogue::{self, Listed};
 pub use item::{Item, Reading};
 pub use notes::{Chapter, HEADINGS, notes_of};
 pub use passages::{Passage, Passages};
-pub use paths::{PATHS, Path};
+pub use paths::{Group, PATHS, Path};
 pub use plan::{allowed_week_counts, weeks};
 pub use progress::{Place, Progress};
 pub use record::Record;

@@ -3,7 +3,7 @@
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use faultline_course::course::{Item, PATHS, Path, QUERY_LENGTH_MAX, Record, lessons_of};
+use faultline_course::course::{Group, Item, PATHS, Path, QUERY_LENGTH_MAX, Record};
 use faultline_kit::{Listing, catalogue};
 use faultline_sim::language::translate;
 use faultline_sim::{tr, trn};
@@ -40,14 +40,14 @@ pub fn Course(CourseProps { path, progress }: &CourseProps) -> Html {
         browser::replace_hash(&format!("/?q={}", browser::percent_encode(&text)));
         text
     });
-    let items = Vec::from_iter(path.items().into_iter().filter(sequence::is_available));
-    let done = items.iter().filter(|it| progress.is_finished(**it)).count();
+    let steps = path.steps();
+    let done = steps.iter().filter(|it| progress.is_finished(**it)).count();
     // `assets/stills.js` learns from this list which labs exist.
     let lab_ids = Vec::from_iter(catalogue::listing().iter().map(|it| it.id)).join(" ");
     html! {
         <section class="wrap section" id="course" tabindex="-1" aria-labelledby="course-title" data-lab-ids={lab_ids}>
             <header>
-                <div><h2 id="course-title">{ tr!("The course") }</h2><p>{ tr!("You have done {done} of the {all} steps on this path.", all = items.len()) }</p></div>
+                <div><h2 id="course-title">{ tr!("The course") }</h2><p>{ tr!("You have done {done} of the {all} steps on this path: a story and a lesson in each lab.", all = steps.len()) }</p></div>
                 <span class="row progress key" aria-hidden="true"><i class="finished" />{ tr!("progress" => "Finished") }<i class="mastered" />{ tr!("progress" => "Mastered") }</span>
             </header>
             <div class="paths">
@@ -59,27 +59,22 @@ pub fn Course(CourseProps { path, progress }: &CourseProps) -> Html {
             </div>
             if is_searching {
                 <Results query={(*query).clone()} progress={progress.clone()} />
-            } else if *path == Path::all() {
-                <div class="course">{ render_sections(&items, progress) }</div>
             } else {
-                <div class="course path">{ render_up_next(path, progress) }<>{ for items.iter().filter_map(|it| render_tile(*it, progress)) }</></div>
+                <div class="course path">{ render_groups(path, progress) }</div>
             }
         </section>
     }
 }
 
 fn render_path_link(path: &Path, is_shown: bool, onclick: Callback<MouseEvent>) -> Html {
-    let labs = path.labs();
-    let (count, minutes) = (
-        labs.len(),
-        labs.iter().flat_map(|it| lessons_of(it.id)).map(|it| it.minutes).sum::<u64>(),
-    );
+    let count = path.labs().len();
+    let minutes = path.minutes();
     html! {
         if count > 1 {
             <a class="card" href={format!("#{}", course_hash(path.id))} aria-current={is_shown.then_some("true")} {onclick}>
                 <b>{ translate(path.title) }</b>
                 <small>{ translate(path.summary) }</small>
-                <small class="soft">{ trn!(count, "{count} lab, {minutes} min of lessons", "{count} labs, {minutes} min of lessons") }</small>
+                <small class="soft">{ trn!(count, "{count} lab, {minutes} min in all", "{count} labs, {minutes} min in all") }</small>
             </a>
         }
     }
@@ -99,94 +94,113 @@ pub(super) fn kind(item: Item) -> String {
     }
 }
 
-fn render_up_next(path: &Path, progress: &Record) -> Option<Html> {
-    let next = path.remaining(progress).into_iter().find(sequence::is_available)?;
-    Some(html! {
-        <a class="card resume" href={next.address()}>
-            <span class="eyebrow">{ tr!("Up next") }</span>
-            <b>{ translate(next.title()) }</b>
-            <small>{ kind(next) }</small>
-            <span class="button main">{ if progress.places.is_empty() { tr!("verb" => "Start") } else { tr!("Continue") } }{ Icon::Arrow.html() }</span>
-        </a>
-    })
+fn render_groups(path: &Path, progress: &Record) -> Html {
+    let next = path.remaining(progress).first().copied();
+    let render = |(index, group): (usize, Group)| {
+        let tiles = group.labs.iter().map(|lab| render_lab_tile(lab, progress, next)).collect();
+        let optional = render_optional_items(path, &group, progress);
+        render_tiles(translate(group.title), index, tiles, optional)
+    };
+    path.groups().into_iter().enumerate().filter_map(render).collect()
 }
 
-/// Renders the tiles under the headings of their sections. A chapter joins the section of the lab before it.
-fn render_sections(items: &[Item], progress: &Record) -> Html {
-    let mut sections: Vec<(&str, Vec<Html>)> = Vec::new();
-    for item in items {
-        match (item.lab().map(|lab| lab.section), sections.last_mut()) {
-            (own, Some((title, tiles))) if own.is_none_or(|it| it == *title) => {
-                tiles.extend(render_tile(*item, progress))
-            }
-            (own, _) => sections
-                .push((own.unwrap_or_default(), Vec::from_iter(render_tile(*item, progress)))),
-        }
-    }
-    sections
-        .into_iter()
-        .enumerate()
-        .filter_map(|(index, (title, tiles))| render_tiles(translate(title), index, tiles))
-        .collect()
-}
-
-/// Renders tiles under a heading, if there are any. `index` chooses their tint.
-pub(super) fn render_tiles(heading: &str, index: usize, tiles: Vec<Html>) -> Option<Html> {
+/// Renders tiles between a heading and a footer, if there are any. `index` chooses their tint.
+pub(super) fn render_tiles(
+    heading: &str,
+    index: usize,
+    tiles: Vec<Html>,
+    footer: Html,
+) -> Option<Html> {
     (!tiles.is_empty()).then(|| {
         html! {
             <section class={classes!("chapter", format!("tint-{}", index % TINT_COUNT), format!("span-{}", tiles.len().min(MAX_TILES_PER_ROW)))}>
                 <h3>{ heading }</h3>
                 <>{ for tiles }</>
+                { footer }
             </section>
         }
     })
 }
 
-/// Renders the tile of a chapter, or of the lab that begins with this item.
-fn render_tile(item: Item, progress: &Record) -> Option<Html> {
-    match item {
-        Item::Story(_) => Some(render_lab_tile(item.lab()?, progress)),
-        Item::Chapter(chapter) => Some(html! {
-            <article class="tile reading">
-                <div class="cover">{ Icon::Book.html() }{ kind(item) }</div>
-                <div>
-                    <a href={item.address()}><b>{ translate(chapter.title) }</b></a><small>{ translate(chapter.summary) }</small>
-                    <p class="progress">{ render_dot(item, progress) } if progress.is_finished(item) { <span>{ tr!("progress" => "Finished") }</span> }</p>
-                </div>
-            </article>
-        }),
-        _ => None,
+/// Renders a link to each of a group's chapters, and one menu of its other optional items.
+fn render_optional_items(path: &Path, group: &Group, progress: &Record) -> Html {
+    let items = path.optional_items(group).into_iter().filter(sequence::is_available);
+    let (chapters, tasks): (Vec<Item>, Vec<Item>) =
+        items.partition(|it| matches!(it, Item::Chapter(_)));
+    if chapters.is_empty() && tasks.is_empty() {
+        return html! {};
+    }
+
+    let chapter_link = |chapter: Item| {
+        let icon = if progress.is_finished(chapter) { Icon::Check } else { Icon::Book };
+        html! { <a href={chapter.address()}>{ icon.html() }<span>{ translate(chapter.title()) }</span></a> }
+    };
+    let menu_item = |task: &Item| {
+        let lab = task.lab().filter(|_| group.labs.len() > 1);
+        sequence::menu_item(*task, progress)
+            .with_description(lab.map_or("", |lab| translate(lab.title)))
+            .into_link(&task.address()[1..])
+    };
+
+    let count = tasks.len();
+    let title = if tasks.iter().any(|it| it.has_questions()) {
+        tr!("Practice and challenges").to_string()
+    } else {
+        trn!(count, "{count} challenge", "{count} challenges")
+    };
+    let name = tr!("{label}: {value}", label = title, value = translate(group.title));
+    let label = html! { <>{ Icon::Flag.html() }<span>{ title }</span></> };
+    html! {
+        <div class="optional">
+            <h4>{ tr!("Optional") }</h4>
+            <>{ for chapters.into_iter().map(chapter_link) }</>
+            if count > 0 { <Menu button="more" {name} {label}>{ for tasks.iter().map(menu_item) }</Menu> }
+        </div>
     }
 }
 
-fn render_dot(item: Item, progress: &Record) -> Html {
-    html! { <i class={classes!(progress.is_finished(item).then_some("finished"), progress.is_mastered(item).then_some("mastered"))} /> }
-}
+/// Renders a lab's tile, with a link to each of its steps. `next` is the step to mark.
+pub(super) fn render_lab_tile(lab: &Listing, progress: &Record, next: Option<Item>) -> Html {
+    let id = lab.id;
+    let steps = Item::of_lab(id).filter(|it| it.is_required());
+    let has_next = next.and_then(Item::lab).is_some_and(|it| it.id == id);
 
-pub(super) fn render_lab_tile(lab: &Listing, progress: &Record) -> Html {
-    let (id, items) = (lab.id, Vec::from_iter(Item::of_lab(lab.id)));
-    let state = match items.iter().all(|it| progress.is_mastered(*it)) {
-        true => tr!("progress" => "Mastered").into(),
-        false => tr!(
-            "{done} of {all} done",
-            done = items.iter().filter(|it| progress.is_finished(**it)).count(),
-            all = items.len()
-        ),
-    };
-    let name = tr!("{state}: lesson and challenges of {lab}", lab = translate(lab.title));
-    let label =
-        html! { <>for it in items { { render_dot(it, progress) } }<span>{ state }</span></> };
     // Prefetch a lab on hover. If that fails, opening the lab reports the error.
     let onpointerenter = move |_| {
         labs::find(id).into_iter().for_each(|lab| spawn_local(async { _ = lab.fetch().await }))
     };
     html! {
-        <article class="tile" id={format!("course-{id}")} {onpointerenter}>
+        <article class={classes!("tile", has_next.then_some("has-next"))} id={format!("course-{id}")} {onpointerenter}>
             { super::thumbnail(lab.thumbnail) }
             <div>
-                <a href={Item::Story(id).address()}><b>{ translate(lab.title) }</b></a><small>{ translate(lab.tagline) }</small>
-                <Menu button="progress" {name} {label}>{ sequence::menu_items(id, progress, None) }</Menu>
+                <h4>{ translate(lab.title) }</h4><small>{ translate(lab.tagline) }</small>
+                <div class="tile-steps">{ for steps.map(|it| render_step(it, lab, progress, next == Some(it))) }</div>
             </div>
         </article>
+    }
+}
+
+fn render_step(step: Item, lab: &Listing, progress: &Record, is_next: bool) -> Html {
+    let kind = if step.has_questions() { tr!("Lesson") } else { tr!("Story") };
+    let is_finished = progress.is_finished(step);
+    let is_mastered = progress.is_mastered(step);
+
+    let note = if is_mastered && step.has_questions() {
+        tr!("progress" => "Mastered").into()
+    } else if is_finished {
+        tr!("progress" => "Finished").into()
+    } else {
+        tr!("{minutes} min", minutes = step.minutes().unwrap_or_default())
+    };
+    html! {
+        <a class="progress" href={step.address()} aria-current={is_next.then_some("step")}>
+            <span class="unseen">{ translate(lab.title) }{ " " }</span>
+            if is_next {
+                { Icon::Arrow.html() }<b>{ tr!("Next: {title}", title = kind) }</b>
+            } else {
+                <i class={classes!(is_finished.then_some("finished"), is_mastered.then_some("mastered"))} /><b>{ kind }</b>
+            }
+            { " " }<span>{ note }</span>
+        </a>
     }
 }

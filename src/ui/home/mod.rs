@@ -26,7 +26,7 @@ use crate::settings::Settings;
 use crate::share::SHARE;
 use crate::widgets::menu::MenuItem;
 use crate::widgets::{Icon, Menu, render_logo_link};
-use crate::{browser, manual, progress, sequence, store};
+use crate::{browser, manual, progress, store};
 
 use course::Course;
 use hero::Hero;
@@ -187,7 +187,7 @@ fn render_entry_points(path: &Path, progress: &Record) -> Html {
             </a>
         }
     };
-    let next = path.remaining(progress).into_iter().find(sequence::is_available).map(|it| {
+    let next = path.remaining(progress).into_iter().next().map(|it| {
         let title =
             if progress.places.is_empty() { tr!("Start the course") } else { tr!("Continue") };
         way(

@@ -46,7 +46,7 @@ pub fn Results(ResultsProps { query, progress }: &ResultsProps) -> Html {
         0 => tr!("Nothing matches. Try fewer or shorter words.").into(),
         count => trn!(count, "There is {count} result.", "There are {count} results."),
     };
-    let tiles = matches.labs.iter().map(|lab| render_lab_tile(lab, progress));
+    let tiles = matches.labs.iter().map(|lab| render_lab_tile(lab, progress, None));
     let tasks = matches.tasks.into_iter().map(Item::Task).map(|it| {
         let lab = it.lab().map_or("", |lab| translate(lab.title));
         render_match(it.address(), translate(it.title()), &format!("{} · {lab}", kind(it)))
@@ -58,7 +58,7 @@ pub fn Results(ResultsProps { query, progress }: &ResultsProps) -> Html {
         <>
             <p class="soft" role="status">{ summary }</p>
             <div class="course">
-                { render_tiles(tr!("Labs"), 1, tiles.collect()) }
+                { render_tiles(tr!("Labs"), 1, tiles.collect(), html! {}) }
                 { render_list(tr!("Lessons and challenges"), tasks.collect()) }
                 { render_list(tr!("Manual and chapters"), pages) }
                 { render_list(tr!("Glossary"), terms.collect()) }

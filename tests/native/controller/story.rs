@@ -3,6 +3,7 @@
 use faultline_controller::{
     Direction, Edit, Environment, PlaybackMsg, Selection, SelectionMsg, StoryMsg,
 };
+use faultline_course::course::{Item, PATHS};
 use faultline_play_core::explain::story::NextMove;
 use faultline_sim::{Input, NodeId};
 
@@ -55,6 +56,27 @@ fn with_reduced_motion_and_in_a_talk_each_moment_waits_for_a_press() {
         player.send(PlaybackMsg::TurnPage(Direction::Back));
         assert_eq!(player.headline(), "client_answered");
     }
+}
+
+#[test]
+fn the_stories_of_the_first_hour_play_within_their_stated_time() {
+    let mut stated_minutes = 0;
+    let mut played_ms = 0.0;
+    for lab in PATHS[0].labs() {
+        let mut player = Player::open(&format!("/lab/{}", lab.id), MOVING);
+        while player.controller.story_bar().unwrap().next != NextMove::End {
+            player.send(StoryMsg::Advance);
+            while player.is_playing() {
+                player.frame_after(250.0);
+            }
+        }
+        stated_minutes += Item::Story(lab.id).minutes().unwrap();
+        played_ms += player.environment.now_ms;
+    }
+
+    let played_minutes = played_ms / 60_000.0;
+    println!("{played_minutes} of {stated_minutes} min");
+    assert!((0.7..=1.2).contains(&(played_minutes / stated_minutes as f64)), "{played_minutes}");
 }
 
 #[test]

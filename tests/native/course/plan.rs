@@ -108,38 +108,57 @@ fn glossary_terms_refer_to_existing_labs() {
 }
 
 #[test]
-fn following_next_visits_everything_on_a_path_once_and_continue_agrees() {
+fn following_next_visits_each_story_and_first_lesson_once_and_continue_agrees() {
     for path in &PATHS {
         let mut record = Record::default();
-        for item in std::iter::successors(path.remaining(&record).first().copied(), |it| {
-            path.after(*it).next()
-        }) {
+        let mut visited = Vec::new();
+        let first = path.remaining(&record).first().copied();
+        for item in std::iter::successors(first, |it| path.after(*it).next()) {
             assert_eq!(path.remaining(&record)[0], item);
-            assert_eq!(record.places.insert(item.id(), Place { is_done: true, step: 0 }), None);
+            record.places.insert(item.id(), Place { is_done: true, step: 0 });
             record.mastered.extend(item.has_questions().then(|| item.id()));
+            visited.push(item);
         }
-        let is_on_path = |lab| path == Path::all() || path.lab_ids.contains(&lab);
-        assert!(path.lab_ids.iter().all(|lab| record.is_finished(Item::Story(lab))));
-        assert!(
-            LESSONS
-                .iter()
-                .chain(CHALLENGES)
-                .all(|it| record.is_mastered(Item::Task(it)) == is_on_path(it.topic))
-        );
+
+        let steps_of = |lab: &'static Listing| {
+            [Item::Story(lab.id), Item::Task(lessons_of(lab.id).next().unwrap())]
+        };
+        let expected: Vec<Item> = path.labs().into_iter().flat_map(steps_of).collect();
+        assert_eq!(visited, expected, "{}", path.id);
         assert_eq!(path.remaining(&record), []);
         assert_eq!(Record::read(&record.to_string()), Ok(record));
     }
 }
 
 #[test]
-fn the_raft_lesson_is_followed_by_practice_and_a_challenge_even_if_it_is_not_mastered() {
-    let mut record = Record::read("leader-in-the-minority: done\nstory-shed: done").unwrap();
-    record.latest = Some("leader-in-the-minority".into());
-    assert!(!record.is_mastered(Item::Task(lessons_of("raft").next().unwrap())));
-    assert_eq!(
-        Vec::from_iter(PATHS[0].remaining(&record)[..2].iter().map(|it| it.id())),
-        ["practice-raft", "nobody-leads"]
-    );
+fn the_first_hour_begins_with_fault_error_and_failure_and_takes_an_hour() {
+    let path = Path::find("first-hour").unwrap();
+    assert_eq!(path.steps()[0], Item::Story("progression"));
+    assert_eq!(path.steps()[3].id(), "the-highest-node-leads");
+    assert_eq!(path.steps().len(), 14);
+    assert!((50..=60).contains(&path.minutes()), "{}", path.minutes());
+}
+
+#[test]
+fn the_groups_of_the_whole_course_offer_every_other_task_once() {
+    let path = Path::all();
+    let optional = path.groups().into_iter().flat_map(|group| path.optional_items(&group));
+    let offered: Vec<Item> = optional.chain(path.steps()).collect();
+    for task in LESSONS.iter().chain(CHALLENGES) {
+        assert_eq!(offered.iter().filter(|it| **it == Item::Task(task)).count(), 1, "{}", task.id);
+    }
+    assert_eq!(offered.len(), path.items().len());
+}
+
+#[test]
+fn an_optional_item_keeps_its_progress_and_leads_to_the_next_step() {
+    let mut record = Record::read("find-the-bug-in-bully: done\nstory-bully: done").unwrap();
+    record.latest = Some("find-the-bug-in-bully".into());
+    let bug_hunt = Item::Task(lessons_of("bully").nth(1).unwrap());
+
+    assert!(record.is_finished(bug_hunt) && !bug_hunt.is_required());
+    assert_eq!(PATHS[0].after(bug_hunt).next(), Some(Item::Story("raft")));
+    assert_eq!(PATHS[0].remaining(&record)[0], Item::Story("raft"));
 }
 
 #[test]

@@ -9,7 +9,8 @@ fn a_chapter_opens_from_the_front_page_and_all_its_figures_start_on_a_phone() {
     let page = Page::blank();
     page.set_viewport_size(390, 844);
     page.goto("#/course/all");
-    let links = page.eval("[...document.querySelectorAll('.reading a')].map(({ href }) => href)");
+    let links =
+        page.eval("[...document.querySelectorAll('.optional > a')].map(({ href }) => href)");
     let links: Vec<String> = serde_json::from_value(links).unwrap();
     assert!(!links.is_empty());
     page.eval("localStorage.setItem('theme', 'dark')");

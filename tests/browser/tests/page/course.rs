@@ -52,16 +52,16 @@ fn progress_can_be_imported_as_text_and_persists() {
     page.set_value("Your progress", "> leader-in-the-minority: done\n> slow-or-wrong: step 3");
     page.click("Add this progress");
     page.wait_for_text("You have done 1 of");
-    page.wait_for_control("1 of 6 done: lesson and challenges of Raft");
+    page.wait_for_control("Raft Lesson Finished");
     // Restarting a finished lesson keeps it marked as done.
     page.goto("#/learn/leader-in-the-minority");
     page.wait_for_text("How many can fail?");
     page.goto("#/lab/raft");
     page.click("Faultline: all labs");
-    page.wait_for_control("1 of 6 done: lesson and challenges of Raft");
+    page.wait_for_control("Raft Lesson Finished");
     page.wait_until("its place in the course", "!!document.activeElement.closest('#course-raft')");
-    page.eval("document.querySelector('.resume').click()");
-    page.wait_until("the next item", "location.hash.startsWith('#/practice/raft')");
+    page.eval("document.querySelector('.tile [aria-current]').click()");
+    page.wait_until("the next step", "location.hash.startsWith('#/lab/breaker')");
     page.goto("#/learn/slow-or-wrong");
     page.wait_for_text("Step 3 of");
     assert_eq!(page.console_errors(), Vec::<String>::new());

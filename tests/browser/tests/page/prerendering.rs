@@ -76,7 +76,7 @@ fn clicking_a_lab_tile_opens_the_lab_before_wasm_loads() {
 fn early_click_takes_effect_after_wasm_loads() {
     let page = Page::blank();
     open_without_wasm(&page, "");
-    let menu = "document.querySelector('#course-raft button')";
+    let menu = "document.querySelector('.optional button')";
     page.eval(&format!("({menu}.focus(), {menu}.click())"));
     release_wasm(&page);
     assert_eq!(page.eval(&format!("{menu}.getAttribute('aria-expanded')")), "true");

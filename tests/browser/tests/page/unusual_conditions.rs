@@ -85,7 +85,7 @@ fn page_becomes_idle_without_user_input() {
 fn front_page_shows_a_path_or_the_results_of_a_search() {
     let page = Page::open("#/");
     let tiles = "[...document.querySelectorAll('.tile[id]')].map(it => it.id.slice(7)).join()";
-    assert_eq!(page.eval(tiles), "bully,raft,breaker,retry,shed,detectors");
+    assert_eq!(page.eval(tiles), "progression,bully,raft,breaker,retry,shed,detectors");
     page.click("All labs…");
     let all = Vec::from_iter(faultline::labs::LISTING.iter().map(|it| it.id)).join(",");
     page.wait_until("all labs", &format!("{tiles} === '{all}'"));
