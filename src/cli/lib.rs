@@ -309,6 +309,9 @@ struct SlidesArgs {
     /// Draw only the script's `say` lines, one picture each
     #[arg(long, conflicts_with_all = ["at", "sentences"])]
     captions: bool,
+    /// Draw each moment of the run's walk, with the sentence that `run --moments` prints
+    #[arg(long, conflicts_with_all = ["at", "sentences", "captions"])]
+    moments: bool,
 }
 
 #[derive(Args)]

@@ -5,7 +5,8 @@ use std::io::{self, Write};
 use std::path::Path;
 
 use faultline_draw::slides::{
-    Moments, PICTURES_MAX, Picture, Slide, caption_series, captions, pictures, series,
+    Moments, PICTURES_MAX, Picture, Slide, caption_series, captions, moment_series, pictures,
+    series,
 };
 use faultline_play_core::share::export::zip;
 use faultline_play_core::{Script, Session};
@@ -42,6 +43,10 @@ fn write_file(args: &SlidesArgs) -> Result<String, String> {
     };
     let script = load_script(&args.script)?;
     let (slides, all) = match args.at.is_empty() {
+        true if args.moments => match moment_series(&script).map_err(|error| error.to_string())? {
+            (_, 0) => return Err("the run has no moments: add an action to the script".into()),
+            found => found,
+        },
         true if args.captions => {
             match caption_series(&script).map_err(|error| error.to_string())? {
                 (_, 0) => {
@@ -73,8 +78,8 @@ fn write_file(args: &SlidesArgs) -> Result<String, String> {
         (1, _) => format!("{file}: 1 picture"),
         (_, false) => format!("{file}: {count} pictures"),
         (_, true) => {
-            let fewer =
-                if args.sentences || args.captions { "" } else { "--sentences gives fewer, and " };
+            let is_selective = args.sentences || args.captions || args.moments;
+            let fewer = if is_selective { "" } else { "--sentences gives fewer, and " };
             format!(
                 "{file}: the first {count} of {all} pictures; {fewer}--at selects specific ones"
             )

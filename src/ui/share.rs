@@ -8,7 +8,7 @@ mod slides;
 mod widgets;
 
 use faultline_course::package::Lessons;
-use faultline_draw::slides::{Slide, caption_series, has_captions, series};
+use faultline_draw::slides::{Slide, caption_series, has_captions, moment_series, series};
 use faultline_play_core::Session;
 use faultline_play_core::share::link::{Link, Look};
 use faultline_sim::{StepIndex, Time, tr};
@@ -84,6 +84,14 @@ fn export(session: &mut Session, request: Export) {
         Export::Slide(reply) => reply.emit(Slide::now(session)),
         Export::Slides(moments, reply) => {
             reply.emit(series(&script_for_slides(session), moments).map_err(|why| why.to_string()));
+        }
+        Export::MomentSlides(reply) => {
+            reply.emit(match moment_series(&script_for_slides(session)) {
+                Ok((_, 0)) => {
+                    Err(tr!("nothing has happened in this run yet: act, and play it").into())
+                }
+                found => found.map_err(|why| why.to_string()),
+            })
         }
         Export::CaptionSlides(reply) => {
             reply.emit(match caption_series(&script_for_slides(session)) {

@@ -15,6 +15,7 @@ use super::stage::{Anchor, picture_with_names, text_metrics};
 use super::{Detail, Point, Ring};
 use faultline_kit::Lab;
 use faultline_play_core::explain::headline::CheckedHeadline;
+use faultline_play_core::explain::moments::walk;
 use faultline_play_core::explain::narrate::Narrator;
 use faultline_play_core::explain::words::format_clock;
 use faultline_play_core::script::Action;
@@ -171,6 +172,28 @@ pub fn caption_series(script: &Script) -> Result<(Vec<Slide>, usize), ScriptErro
     let slides = captions.into_iter().take(PICTURES_MAX).map(|(moment, text)| {
         session.back_to(moment);
         Slide { script_caption: AuthorText::new(&text).to_plain(), ..Slide::now(&mut session) }
+    });
+    Ok((slides.collect(), count))
+}
+
+/// Runs a script and captures a slide at each moment of its walk, with that moment's sentence. Returns the first
+/// [`PICTURES_MAX`] slides, and the total number of moments.
+#[doc(hidden)]
+pub fn moment_series(script: &Script) -> Result<(Vec<Slide>, usize), ScriptError> {
+    let limits = Limits { steps: REPLAY_MAX, ..Limits::default() };
+    let end = watch_script(script, limits, &mut |_, _| {})?.time;
+    let mut session = Session::play_script(script)?;
+    let moments = walk(&session, end);
+    let count = moments.len();
+
+    let slides = moments.into_iter().take(PICTURES_MAX).map(|moment| {
+        session.play_through(moment.time);
+        Slide {
+            headline: moment.headline.into(),
+            event_sentence: String::new(),
+            script_caption: String::new(),
+            ..Slide::now(&mut session)
+        }
     });
     Ok((slides.collect(), count))
 }

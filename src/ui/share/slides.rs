@@ -35,8 +35,9 @@ struct SlidesProps {
 type SeriesRequest = fn(Callback<SlideSeries>) -> Export;
 
 /// The options for which times to capture. `None` means the current time only.
-const CAPTURE_MODES: [(Option<SeriesRequest>, &str); 4] = [
+const CAPTURE_MODES: [(Option<SeriesRequest>, &str); 5] = [
     (None, msg!("This moment")),
+    (Some(Export::MomentSlides), msg!("Each moment, with its sentence")),
     (
         Some(|reply| Export::Slides(Moments::Sentences, reply)),
         msg!("Each new sentence above the stage"),

@@ -73,6 +73,8 @@ pub enum Export {
     Slide(Callback<Slide>),
     /// Replies with the slides of the whole run.
     Slides(Moments, Callback<SlideSeries>),
+    /// Captures a slide for each moment of the run's walk.
+    MomentSlides(Callback<SlideSeries>),
     /// Captures a slide for each `say` line of the script.
     CaptionSlides(Callback<SlideSeries>),
     /// Replies with a URL of the current moment, if the user has changed the run.

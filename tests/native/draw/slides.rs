@@ -6,9 +6,10 @@ use std::collections::BTreeSet;
 use faultline::labs::ALL;
 use faultline::sim::Time;
 use faultline_draw::slides::{
-    HEIGHT, Moments, PICTURES_MAX, Picture, Slide, WIDTH, caption_series, captions, pictures,
-    series,
+    HEIGHT, Moments, PICTURES_MAX, Picture, Slide, WIDTH, caption_series, captions, moment_series,
+    pictures, series,
 };
+use faultline_play_core::explain::moments::walk;
 use faultline_play_core::{Limits, Script, Session, watch_script};
 
 fn parse_script(text: &str) -> Script {
@@ -19,6 +20,20 @@ fn parse_script(text: &str) -> Script {
 fn render_series(text: &str, moments: Moments) -> (Vec<Picture>, usize) {
     let (slides, all) = series(&parse_script(text), moments).expect("it starts");
     (pictures("lab", &slides), all)
+}
+
+#[test]
+fn a_deck_has_one_slide_for_each_moment_with_its_sentence() {
+    let text = "lab raft seed=1\n1500ms partition n4 n5 c1 | n1 n2 n3 c2\n5s heal all\n8s stop";
+    let script = parse_script(text);
+    let moments = walk(&Session::play_script(&script).unwrap(), Time(8_000_000));
+    let (slides, count) = moment_series(&script).unwrap();
+
+    let told: Vec<_> = moments.iter().map(|it| (it.time, &it.headline.sentence.text)).collect();
+    let shown: Vec<_> = slides.iter().map(|it| (it.scene().time, &it.headline().text)).collect();
+    assert_eq!(shown, told);
+    assert_eq!(count, moments.len());
+    assert!(moments.iter().any(|it| it.headline.id == "truncate_conflict"));
 }
 
 #[test]
