@@ -104,7 +104,7 @@ pub struct Environment {
     pub now_ms: f64,
     /// Whether moves jump to their end, and nothing starts to play by itself.
     pub reduces_motion: bool,
-    /// Whether a speaker is presenting, so that a story waits for each press.
+    /// Whether a speaker is presenting, so that the run waits for each press, and ends at `stop`.
     pub is_presenting: bool,
     /// The kinds of event to announce during playback.
     pub announcement_level: Level,

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use faultline_play_core::analysis::compare::Comparison;
 use faultline_play_core::explain::headline::leader;
 use faultline_play_core::explain::labels::with_quotation_marks;
+use faultline_play_core::explain::moments::Moment;
 use faultline_play_core::explain::narrate::capital;
 use faultline_play_core::explain::story::{NextMove, Story};
 use faultline_play_core::explain::words::SceneExt;
@@ -25,7 +26,7 @@ use crate::{
 pub const POSITION_AHEAD_MESSAGE: &str = msg!("The link points to a later moment: press Play.");
 
 impl Controller {
-    /// Opens a lab. It plays by itself unless it has a host, a position in its link, or a notice to read first.
+    /// Opens a lab. It plays by itself unless it has a host, a speaker, a position in its link, or a notice to read first.
     pub fn open_lab(
         request: &LabRequest,
         host: Option<Rc<dyn Host>>,
@@ -49,6 +50,10 @@ impl Controller {
         controller.scenario_id = request.scenario;
         controller.captions = scenario.map_or_else(Vec::new, |scenario| comments(scenario.script));
         controller.show_notices(&notices);
+        if environment.is_presenting {
+            let session = controller.runs.sides()[0].session();
+            controller.displays[0].show_moment(session, Moment::caption(session));
+        }
         controller.refresh(true);
         controller.announce_suggestion();
 
@@ -56,6 +61,7 @@ impl Controller {
             && controller.host.is_none()
             && notices.is_empty()
             && !environment.reduces_motion
+            && !environment.is_presenting
         {
             controller.toggle_play();
         }

@@ -4,7 +4,7 @@ use faultline_play_core::Halt;
 use faultline_play_core::analysis::compare::Move;
 use faultline_play_core::explain::headline::CheckedHeadline;
 use faultline_play_core::explain::moments::Moment;
-use faultline_sim::{Span, Time};
+use faultline_sim::{Span, Time, tr};
 
 use crate::playback::Driver;
 use crate::{Controller, Redraw};
@@ -71,6 +71,11 @@ impl Controller {
         }
 
         let now = self.runs.clock();
+        let end = self.end_of_talk().filter(|_| direction == Direction::Forward);
+        if end == Some(now) {
+            return self.notifier.announce(tr!("The run ends here."));
+        }
+
         let point = self.story_point().filter(|it| direction.pick(*it > now, *it < now));
         let runs = self.displays.iter_mut().zip(self.runs.sides());
         let mut arrivals = Vec::from_iter(runs.map(|(display, side)| match direction {
@@ -78,7 +83,7 @@ impl Controller {
             Direction::Back => display.moments.previous(side.session()),
         }));
 
-        let times = arrivals.iter().flatten().map(|it| it.time).chain(point);
+        let times = arrivals.iter().flatten().map(|it| it.time).chain(point).chain(end);
         let time = times.min_by_key(|it| it.0.abs_diff(now.0)).unwrap_or(Time::ZERO);
         for arrival in &mut arrivals {
             arrival.take_if(|it| it.time != time || point == Some(time));
@@ -102,11 +107,26 @@ impl Controller {
             }
         };
 
-        if let Some(time) = caption {
+        let has_passed_captions = direction == Direction::Forward && !session.captions().is_empty();
+        let end = || self.end_of_talk().filter(|end| has_passed_captions && now < *end);
+
+        if let Some(time) = caption.or_else(end) {
             self.play_to(time);
-        } else if !self.turn_story(direction) {
+        } else if self.end_of_talk().is_some() || !self.turn_story(direction) {
             self.step(direction);
         }
+    }
+
+    /// Returns the time at which a speaker's prepared run stops, unless the speaker has changed or passed it.
+    fn end_of_talk(&self) -> Option<Time> {
+        let session = self.session(0);
+        if !self.environment.is_presenting
+            || !self.runs.has_single_side()
+            || !session.is_untouched()
+        {
+            return None;
+        }
+        session.stop_time().filter(|end| self.runs.clock() <= *end)
     }
 
     /// Plays to a later time by way of its moments, or jumps to an earlier one.

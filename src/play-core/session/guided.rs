@@ -73,25 +73,36 @@ impl Session {
     /// Returns the time of the first `say` line after the playhead, if it comes within [`REPLAY_MAX`] steps.
     #[doc(hidden)]
     pub fn next_caption_time(&self) -> Option<Time> {
-        let (mut copy, lines) = (self.copy(), self.followed()?.lines.iter().enumerate());
+        let progress = self.script_progress()?;
+        let is_ahead =
+            |index| progress.completed_at(index).is_none_or(|at| at > self.current_position());
+
+        let mut lines = self.followed()?.lines.iter().enumerate();
+        let (index, _) =
+            lines.find(|(index, line)| matches!(line.act, Action::Say(_)) && is_ahead(*index))?;
+        self.time_of_line(index)
+    }
+
+    /// Returns the time of the `stop` that ends the followed script, if it comes within [`REPLAY_MAX`] steps.
+    #[doc(hidden)]
+    pub fn stop_time(&self) -> Option<Time> {
+        let lines = &self.followed()?.lines;
+        let index = lines.len().checked_sub(1).filter(|last| lines[*last].act == Action::Stop)?;
+        self.time_of_line(index)
+    }
+
+    /// Returns the time at which a line of the followed script runs. It plays ahead on a copy.
+    fn time_of_line(&self, index: usize) -> Option<Time> {
+        let time_in = |run: &Session| Some(run.script_progress()?.completed_at(index)?.1);
         let limit = self.position() + REPLAY_MAX;
-        for (index, _) in lines.filter(|(_, line)| matches!(line.act, Action::Say(_))) {
-            let time = loop {
-                match copy.script_progress()?.completed_at(index) {
-                    Some((_, time)) => break time,
-                    None if copy.position() < limit && copy.step().halt == Halt::There => {}
-                    None => break copy.script_progress()?.completed_at(index)?.1,
-                }
-            };
-            if self
-                .script_progress()?
-                .completed_at(index)
-                .is_none_or(|at| at > self.current_position())
-            {
-                return Some(time);
+
+        let mut copy = self.copy();
+        while time_in(&copy).is_none() && copy.position() < limit {
+            if copy.step().halt != Halt::There {
+                break;
             }
         }
-        None
+        time_in(&copy)
     }
 
     /// Returns a snapshot of the current state, which can be advanced with [`Session::replay_step`].

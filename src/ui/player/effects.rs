@@ -35,12 +35,17 @@ fn store_preferences(preferences: Preferences) {
     }
 }
 
-pub fn environment(now_ms: f64, announcement_level: Level) -> Environment {
+/// Returns whether a speaker is presenting, which the projector theme implies.
+pub fn is_presenting() -> bool {
     let theme = browser::root_attribute("data-theme");
+    theme.as_deref() == Some(crate::settings::Theme::Projector.id())
+}
+
+pub fn environment(now_ms: f64, announcement_level: Level) -> Environment {
     Environment {
         now_ms,
         reduces_motion: browser::prefers_reduced_motion(),
-        is_presenting: theme.as_deref() == Some(crate::settings::Theme::Projector.id()),
+        is_presenting: is_presenting(),
         announcement_level,
     }
 }

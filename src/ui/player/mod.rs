@@ -18,6 +18,7 @@
 //! rest their sections.
 
 mod bar;
+mod blank;
 mod comparison;
 mod comparison_page;
 mod design;

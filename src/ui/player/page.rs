@@ -367,7 +367,7 @@ impl Player {
                 .inputs()
                 .skip(1)
                 .last()
-                .filter(|it| offers_setup && !it.joined)
+                .filter(|it| offers_setup && !it.joined && !it.is_scripted())
                 .map(|it| &it.input)
             {
                 Some(Input::Set(name, _)) => Some(name.clone()),

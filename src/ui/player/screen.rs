@@ -123,7 +123,10 @@ fn create_listeners(
     let (hidden, pressed, resized) = (dispatch.clone(), dispatch.clone(), dispatch.clone());
     let printed = dispatch.clone();
     let character_keys = character_keys.clone();
+    let blank_screen = Rc::new(super::blank::BlankScreen::default());
+    let clicked_screen = blank_screen.clone();
     let listeners = [
+        EventListener::new(&browser::document(), "click", move |_| clicked_screen.set(false)),
         browser::on_visibility_change(move |is_hidden| {
             if is_hidden {
                 hidden.emit(PlaybackMsg::PageHidden.into());
@@ -131,7 +134,9 @@ fn create_listeners(
         }),
         browser::on_resize(move || resized.emit(Msg::Browser(BrowserEvent::Resized))),
         browser::on_keydown(move |event| {
-            if let Some(command) = keys::command_for_event(&event, character_keys.get()) {
+            if blank_screen.handle_key(&event, character_keys.get()) {
+                event.prevent_default();
+            } else if let Some(command) = keys::command_for_event(&event, character_keys.get()) {
                 event.prevent_default();
                 pressed.emit(Msg::Key(command));
             }

@@ -88,7 +88,7 @@ struct ShareDialog {
     embed: Embed,
     /// The platform to embed the frame in, as an index into `SNIPPETS` followed by `GENERATORS`.
     snippet_index: usize,
-    /// Whether a code block shows a small figure instead of the lab.
+    /// Whether the frame or code block shows a small figure instead of the lab.
     is_figure: bool,
     /// The frame's height, as typed.
     height: String,
@@ -133,7 +133,13 @@ impl Component for ShareDialog {
 
     fn update(&mut self, _ctx: &Context<ShareDialog>, msg: ShareMsg) -> bool {
         match msg {
-            ShareMsg::ShowTab(tab) => self.tab = tab,
+            ShareMsg::ShowTab(tab) => {
+                // A talk begins at the start of its run.
+                if tab == Tab::Present && self.target == LinkTarget::CurrentMoment {
+                    self.target = LinkTarget::WithActions;
+                }
+                self.tab = tab;
+            }
             ShareMsg::SetTarget(what) => self.target = what,
             ShareMsg::IncludeOption(index, on) => self.includes_option[index] = on,
             ShareMsg::Ui(index) => {
@@ -282,7 +288,7 @@ impl ShareDialog {
             share_url(&Link { look: Look { theme, ..share.display_options.clone() }, ..link });
         html! {
             <>
-                <p>{ tr!("Large text for a projector, with the current speed and panel. A presenter remote steps from change to change.") }</p>
+                <p>{ tr!("The link opens paused, with large text. Page Down or a clicker goes to the next caption or moment, and B blanks the screen.") }</p>
                 { render_readonly_text(tr!("web address" => "Link"), &url) }
                 <div class="row">
                     { copy_button(share, url.clone(), "The link") }

@@ -10,3 +10,4 @@ mod playback;
 mod player;
 mod random_messages;
 mod story;
+mod talks;

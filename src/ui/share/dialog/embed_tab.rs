@@ -24,17 +24,20 @@ impl ShareDialog {
         let hash = with_chosen_language(&hash);
         let generator =
             self.snippet_index.checked_sub(SNIPPETS.len()).map(|index| &GENERATORS[index]);
-        let (url, how, code, copied) = match generator {
-            Some(generator) => {
-                let text = block_text(&link, &self.embed, self.is_figure);
-                let route = format!("/embed/block?text={}%0A", browser::percent_encode(&text));
-                (browser::absolute_url(&route), generator.how, generator.wrap(&text), "The code")
-            }
+        let block = block_text(&link, &self.embed, self.is_figure);
+        let url = if generator.is_some() || self.is_figure {
+            let route = format!("/embed/block?text={}%0A", browser::percent_encode(&block));
+            browser::absolute_url(&with_chosen_language(&route))
+        } else {
+            browser::absolute_url(&hash)
+        };
+        let (how, code, copied) = match generator {
+            Some(generator) => (generator.how, generator.wrap(&block), "The code"),
             None => {
-                let (url, snippet) = (browser::absolute_url(&hash), &SNIPPETS[self.snippet_index]);
+                let snippet = &SNIPPETS[self.snippet_index];
                 let frame =
                     Frame { url: url.clone(), title: share.title.clone(), height: self.height() };
-                (url, snippet.how, (snippet.write)(&frame), "The frame")
+                (snippet.how, (snippet.write)(&frame), "The frame")
             }
         };
         let figure =
@@ -57,12 +60,12 @@ impl ShareDialog {
                 <label class="check">
                     <input type="checkbox" checked={self.embed.lock} onchange={lock} />{ tr!("View only") }
                 </label>
+                <label class="check">
+                    <input type="checkbox" checked={self.is_figure} onchange={figure} />{ tr!("Only the picture, in a loop") }
+                </label>
                 { self.platform_menu(ctx) }
                 <p class="soft small" lang="en">{ how }</p>
                 if let Some(generator) = generator {
-                    <label class="check">
-                        <input type="checkbox" checked={self.is_figure} onchange={figure} />{ tr!("Only the picture, in a loop") }
-                    </label>
                     { render_readonly_text(tr!("Set-up"), &generator.setup(&browser::resolve_url("embed.js"))) }
                 }
                 { render_readonly_text(tr!("Code to paste"), &code) }

@@ -51,6 +51,7 @@ mod stored_work;
 mod stories;
 mod submissions;
 mod system;
+mod talks;
 mod timeline_markers;
 mod translated_page;
 mod unusual_conditions;
