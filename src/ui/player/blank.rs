@@ -23,6 +23,7 @@ impl BlankScreen {
             && matches!(event.key().as_str(), "." | "b" | "B")
             && character_keys_enabled
             && is_presenting()
+            && !is_in_class()
             && !browser::is_typing()
             && !browser::dialog_is_open();
         self.set(blanks);
@@ -34,6 +35,11 @@ impl BlankScreen {
             browser::set_root_attribute("data-blank", is_blank.then_some(""));
         }
     }
+}
+
+/// Returns whether a lesson is shown in class, where the same keys hide only the outcome.
+fn is_in_class() -> bool {
+    matches!(browser::document().query_selector(".in-class"), Ok(Some(_)))
 }
 
 impl Drop for BlankScreen {
