@@ -46,7 +46,7 @@ fn complete_lesson_by_keyboard(size: (u32, u32)) {
     page.wait_until("the spotlight", "document.querySelectorAll('.node.lit').length === 3");
     activate_by_keyboard(&page, "Show me how");
     activate_by_keyboard(&page, "Play");
-    page.wait_for_text("Three. A write is safe");
+    page.wait_for_text("Three. An entry is safe");
     activate_by_keyboard(&page, "Next");
 
     page.wait_for_text("Two sides");
@@ -93,9 +93,9 @@ fn complete_lesson_by_keyboard(size: (u32, u32)) {
     page.wait_for_text("how many follow");
     activate_by_keyboard(&page, "Next");
     page.wait_for_text("1 of 2 tasks solved");
-    assert_eq!(page.eval("document.querySelector('[rel=next]').hash"), "#/practice/raft");
+    assert_eq!(page.eval("document.querySelector('[rel=next]').hash"), "#/lab/breaker");
     activate_by_keyboard(&page, "Faultline: all labs");
-    page.wait_for_control("1 of 6 done: lesson and challenges of Raft");
+    page.wait_for_control("Raft Lesson Finished");
     assert_eq!(page.console_errors(), Vec::<String>::new());
 }
 
@@ -108,7 +108,11 @@ fn challenge_solution_is_accepted_after_passing_with_other_seeds() {
     page.wait_for_text("with other random seeds");
     page.wait_for_text("what gives the least value for the time it takes");
     page.goto("#/");
-    page.wait_for_control("1 of 4 done: lesson and challenges of Feature toggles");
+    page.click("Practice and challenges: Graceful degradation");
+    page.wait_until(
+        "the mark",
+        "document.querySelector('.menu [href$=what-goes-first]').innerText.includes('Finished')",
+    );
     assert_eq!(page.console_errors(), Vec::<String>::new());
 }
 
@@ -130,7 +134,7 @@ fn classroom_mode_supports_two_voting_rounds_with_a_presentation_remote() {
     page.wait_until("the wall", "document.documentElement.dataset.theme === 'projector'");
     // The first press shows the task's solution, and the second shows the next question.
     page.press_key("PageDown");
-    page.wait_for_text("Three. A write is safe");
+    page.wait_for_text("Three. An entry is safe");
     page.press_key("PageDown");
     page.wait_for_text("Which is it? Raise your hands.");
     let hands = "[...document.querySelectorAll('.hands input')].map(input => input.value).join()";

@@ -22,7 +22,7 @@ fn a_round_is_played_on_a_phone_survives_a_reload_and_is_graded_natively() {
     page.press_key("Enter");
     page.wait_until(
         "the next item",
-        "document.querySelector('[rel=next]')?.hash === '#/learn/nobody-leads'",
+        "document.querySelector('[rel=next]')?.hash === '#/lab/breaker'",
     );
     let mut grading = Grading::default();
     grading.add("ada.txt", &crate::submissions::submission_text(&page, "Ada"));

@@ -48,7 +48,7 @@ fn a_challenge_is_solved_submitted_and_graded() {
         cells[..7],
         ["Ada <b>Lovelace</b>", task, "", "2 of 2", "4 of 4", "right", "Bob <b>Lovelace</b>"]
     );
-    assert_eq!(cells[11..17], ["Bob <b>Lovelace</b>", task, "", "2 of 2", "4 of 4", "wrong"]);
+    assert_eq!(cells[12..18], ["Bob <b>Lovelace</b>", task, "", "2 of 2", "4 of 4", "wrong"]);
     page.click("Clear");
     page.eval(&format!(
         "(() => {{ const dataTransfer = new DataTransfer(); \
