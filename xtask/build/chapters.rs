@@ -91,7 +91,7 @@ mod tests {
             "# Two words\r\n\r\n<b>{{title}}</b>\r\n\r\n```faultline\r\n\"a\"\r\n```\r\n";
         let chapter = Chapter::parse("1-a-b.md", markdown).unwrap();
         let render = |template: &str| render_page(template, &chapter, &[]).unwrap();
-        assert_eq!(render("{{number}}/{{name}}/{{title}}"), "1/a-b/Two words");
+        assert_eq!(render("{{name}}/{{title}}"), "a-b/Two words");
         assert!(render("{{source}}").contains("&lt;b>{{title}}&lt;/b>"));
         for part in ["<h1 id=\"two-words\">", "<b>{{title}}</b>", "class=\"language-faultline\""] {
             assert!(render("{{article}}").contains(part), "{part}");
