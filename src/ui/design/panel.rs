@@ -4,8 +4,10 @@ use yew::prelude::*;
 
 use faultline_kit::Setup;
 use faultline_kit::design::{Control, Form, FormSubject, Section};
+use faultline_play_core::Recorded;
+use faultline_play_core::explain::words::format_clock;
 use faultline_sim::language::translate;
-use faultline_sim::{msg, tr};
+use faultline_sim::{Input, msg, tr};
 
 use super::charts::CHARTS;
 use super::controls::render_control;
@@ -23,7 +25,7 @@ pub struct PanelProps {
     pub editor: DesignContext,
     /// The design to compare with, if there is one.
     pub previous: Option<Setup>,
-    /// The run that the charts show.
+    /// The run, for its charts and its changes.
     pub run: RunSoFar,
 }
 
@@ -56,7 +58,7 @@ pub fn Panel(PanelProps { editor, previous, run }: &PanelProps) -> Html {
         }
     };
     let body = match *chosen {
-        0 => render_form(editor, &form),
+        0 => render_form(editor, &form, run),
         1 => html! { <TextEditor editor={editor.clone()} line={form.line} /> },
         _ => {
             let (editor, run) = (editor.clone(), run.clone());
@@ -99,7 +101,7 @@ pub fn Panel(PanelProps { editor, previous, run }: &PanelProps) -> Html {
     }
 }
 
-fn render_form(editor: &DesignContext, form: &Form) -> Html {
+fn render_form(editor: &DesignContext, form: &Form, run: &RunSoFar) -> Html {
     let back =
         editor.dispatch.reform(|_: MouseEvent| Msg::from(SelectionMsg::Select(Selection::Nothing)));
     let is_shown = |section: &&Section| {
@@ -126,8 +128,26 @@ fn render_form(editor: &DesignContext, form: &Form) -> Html {
                     }
                 </div>
             </header>
+            { render_changes_of_run(run) }
             <>{ for form.sections.iter().filter(is_shown).map(|it| render_section(editor, it)) }</>
         </div>
+    }
+}
+
+/// Lists the run's `change` commands, which the picture shows although the design's text lacks them.
+fn render_changes_of_run(run: &RunSoFar) -> Html {
+    let render_change = |recorded: &Recorded| {
+        let Input::Command(part, command) = &recorded.input else { return None };
+        let change = command.strip_prefix("change ")?;
+        let time = format_clock(recorded.time);
+        Some(html! { <p class="small">{ tr!("At {time}, {part} is changed:") }{ " " }<code lang="en">{ change }</code></p> })
+    };
+    let changes: Vec<Html> = run.inputs.iter().filter_map(render_change).collect();
+
+    html! {
+        if !changes.is_empty() {
+            <section><h3 class="eyebrow">{ tr!("Changed only in this run") }</h3>{ changes }</section>
+        }
     }
 }
 

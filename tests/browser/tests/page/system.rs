@@ -20,6 +20,14 @@ fn editing_a_design_updates_the_url_and_offers_a_comparison() {
 }
 
 #[test]
+fn the_design_lists_what_was_changed_only_in_this_run() {
+    let script = "lab%20system%0A1s%20command%20items%20change%20db:%20bulkhead%208%0A2s%20stop";
+    let page = Page::open(&format!("#/lab/system?script={script}&at=2000"));
+    page.wait_for_control("Start from scratch");
+    assert!(page.text_of(".design-form").contains("items is changed: db: bulkhead 8"));
+}
+
+#[test]
 fn a_replay_on_a_phone_shows_the_whole_design() {
     let page = Page::blank();
     page.set_viewport_size(390, 844);
