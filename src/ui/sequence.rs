@@ -69,13 +69,17 @@ pub fn menu_item(item: Item, record: &Record) -> MenuItem {
         _ => (Icon::Question, title),
     };
 
-    let is_mastered = record.is_mastered(item);
-    let note = if is_mastered && item.has_questions() {
+    let icon = if record.is_mastered(item) { Icon::Check } else { icon };
+    MenuItem::new(icon, title).with_note(progress_note(item, record))
+}
+
+/// Returns the learner's progress in an item, or else its duration.
+pub fn progress_note(item: Item, record: &Record) -> String {
+    if record.is_mastered(item) && item.has_questions() {
         tr!("progress" => "Mastered").into()
     } else if record.is_finished(item) {
         tr!("progress" => "Finished").into()
     } else {
         item.minutes().map(|minutes| tr!("{minutes} min")).unwrap_or_default()
-    };
-    MenuItem::new(if is_mastered { Icon::Check } else { icon }, title).with_note(note)
+    }
 }

@@ -185,13 +185,7 @@ fn render_step(step: Item, lab: &Listing, progress: &Record, is_next: bool) -> H
     let is_finished = progress.is_finished(step);
     let is_mastered = progress.is_mastered(step);
 
-    let note = if is_mastered && step.has_questions() {
-        tr!("progress" => "Mastered").into()
-    } else if is_finished {
-        tr!("progress" => "Finished").into()
-    } else {
-        tr!("{minutes} min", minutes = step.minutes().unwrap_or_default())
-    };
+    let note = crate::sequence::progress_note(step, progress);
     html! {
         <a class="progress" href={step.address()} aria-current={is_next.then_some("step")}>
             <span class="unseen">{ translate(lab.title) }{ " " }</span>
