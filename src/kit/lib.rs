@@ -74,6 +74,7 @@ mod run;
 mod running;
 mod scenario;
 pub mod scene;
+mod seeded_bug;
 mod setup;
 #[doc(hidden)]
 pub mod syntax;

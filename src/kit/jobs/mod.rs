@@ -91,6 +91,19 @@ pub struct Jobs {
 /// Name of the variant whose storage ignores fencing tokens. Every lab with jobs has this variant.
 pub const TAKES_ANY_TOKEN: &str = "takes-any-token";
 
+/// A deliberate flaw of the storage.
+enum Flaw {
+    TakesAnyToken,
+}
+
+impl Jobs {
+    fn has(&self, flaw: Flaw) -> bool {
+        match flaw {
+            Flaw::TakesAnyToken => self.takes_any_token,
+        }
+    }
+}
+
 /// The `job` parameter, which selects the leader's job.
 pub const JOB: Param = Param {
     name: "job",

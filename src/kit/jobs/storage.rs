@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 
 use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Value, msg};
 
-use super::JobProtocol;
 use super::message::{JobMsg, StorageWrite, TaskId};
 use super::rules::reasons;
-use crate::fire;
+use super::{Flaw, JobProtocol};
+use crate::{fire, seeded_bug};
 
 /// The storage node. Its own failures are not the subject of these labs, so it keeps everything in memory.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -43,7 +43,10 @@ impl Storage {
     fn write<P: JobProtocol>(&mut self, from: NodeId, token: u64, cx: &mut Cx<'_, P>) {
         let older = self.newest.filter(|(newest, _)| token < *newest);
         let jobs = P::jobs(cx.config());
-        if let (Some((newest, by)), true) = (older, jobs.fencing && !jobs.takes_any_token) {
+        let checks_tokens = jobs.fencing;
+        seeded_bug!(jobs, Flaw::TakesAnyToken, checks_tokens = false);
+
+        if checks_tokens && let Some((newest, by)) = older {
             self.fenced += 1;
             fire!(cx, Fence, from, token, by, newest);
             return cx.send(from, JobMsg::Fenced(newest).into());

@@ -1,7 +1,7 @@
 //! Raft: only a majority can elect a leader or commit.
 //!
 //! Start reading in `protocol/node.rs` for a server's state, `protocol/election.rs` for votes, and
-//! `protocol/replication.rs` for the log.
+//! `protocol/replication.rs` and `protocol/append_entries.rs` for the log at the leader and at a follower.
 //!
 //! # What it is for
 //!

@@ -3,7 +3,7 @@
 use faultline_kit::breaker::{Settings, WindowKind};
 use faultline_kit::params;
 use faultline_kit::path::{self, Arrivals, Capacity, Plan, Work, params, validate};
-use faultline_kit::{Param, SWITCH};
+use faultline_kit::{Param, SWITCH, seeded_bug};
 use faultline_sim::{Latency, LinkSettings, NodeId, Span, tr};
 
 use super::retries::{Outermost, Retries};
@@ -154,7 +154,8 @@ impl path::Config for Config {
     }
 
     fn beyond(&self) -> u32 {
-        u32::from(self.has(Flaw::OffByOne))
+        seeded_bug!(self, Flaw::OffByOne, return 1);
+        0
     }
 
     fn work(&self, server: NodeId) -> (Work, Span) {

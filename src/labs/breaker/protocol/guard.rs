@@ -6,10 +6,10 @@ use std::collections::VecDeque;
 use faultline_kit::breaker::{
     Admission, Breaker, CallCounts, CallOutcome, Decision, Probes, State, Ticket, WindowKind,
 };
-use faultline_kit::fire;
 use faultline_kit::path::{
     self, AfterCall, CallId, CallResult, Job, Mechanism, Outcome, PathCx, Step, Timer,
 };
+use faultline_kit::{fire, seeded_bug};
 use faultline_sim::panel::Passage;
 use faultline_sim::{Field, NodeId, Span, Time, exactly, tr};
 
@@ -93,19 +93,16 @@ impl Mechanism for BreakerGuard {
     type Note = RetryState;
 
     fn new(me: NodeId, config: &Config, now: Time) -> BreakerGuard {
-        let breaker_impl = match (me == GATEWAY && config.on, config.is_printed()) {
-            (false, _) => BreakerImpl::None,
-            (true, false) => BreakerImpl::Corrected(Breaker::new(&config.breaker_settings())),
-            (true, true) => BreakerImpl::AsPrinted {
-                breaker: AsPrintedBreaker::new(),
-                clock_set_back: Span::ZERO,
-                failed_at: now,
-                probes: 0,
-            },
+        let breaker = if me == GATEWAY && config.on {
+            BreakerImpl::Corrected(Breaker::new(&config.breaker_settings()))
+        } else {
+            BreakerImpl::None
         };
+        seeded_bug!(config, as_printed, breaker = breaker.into_printed(now));
+
         BreakerGuard {
             me,
-            breaker: breaker_impl,
+            breaker,
             last_change: (now, ChangeReason::Start),
             rejected_calls: 0,
             last_failed_or_slow_call_duration: Span::ZERO,
@@ -141,9 +138,16 @@ impl Mechanism for BreakerGuard {
             let good = call_result.outcome.is_good();
             self.record_outcome(if good { Passage::Succeeded } else { Passage::Failed });
         }
-        if let BreakerImpl::AsPrinted { .. } = &self.breaker {
-            self.record_result_as_printed(job, &call_result, cx);
-        } else if self.me == GATEWAY {
+        seeded_bug!(
+            cx.config(),
+            as_printed,
+            if let BreakerImpl::AsPrinted { .. } = self.breaker {
+                self.record_result_as_printed(job, &call_result, cx);
+                return AfterCall::Answer(path::forwarded_outcome(self.me, call_result.outcome));
+            }
+        );
+
+        if self.me == GATEWAY {
             return self.after_attempt(job, call_result, cx);
         }
         AfterCall::Answer(path::forwarded_outcome(self.me, call_result.outcome))
@@ -175,9 +179,7 @@ impl Mechanism for BreakerGuard {
     fn fault(&mut self, fault: Fault, cx: PathCx<Self>) {
         let Fault::ClockBack(by) = fault;
         fire!(cx, SetClockBack, by);
-        if let BreakerImpl::AsPrinted { clock_set_back: back, .. } = &mut self.breaker {
-            *back += by;
-        }
+        seeded_bug!(cx.config(), as_printed, self.breaker.set_wall_clock_back(by));
     }
 
     fn accepts_command(me: NodeId, Command::Cancel: &Command) -> std::result::Result<(), String> {
@@ -224,12 +226,13 @@ impl BreakerGuard {
 
     /// Forwards the request to the next service, or answers it if this service is the last.
     fn forward_or_answer(&self, job: &Job<RetryState>, cx: PathCx<Self>) -> Step<CallTicket> {
-        match cx.config().next_in_chain(self.me) {
-            // The course's code has no timeouts.
-            Some(next) if cx.config().is_printed() => call_step(next, None, NO_BREAKER_TICKET),
-            Some(next) => call_step(next, Some(cx.config().call_timeout), NO_BREAKER_TICKET),
-            None => Step::Answer(job.nature.outcome()),
-        }
+        let Some(next) = cx.config().next_in_chain(self.me) else {
+            return Step::Answer(job.nature.outcome());
+        };
+
+        let timeout = Some(cx.config().call_timeout);
+        seeded_bug!(cx.config(), as_printed, timeout = None);
+        call_step(next, timeout, NO_BREAKER_TICKET)
     }
 
     /// Decides whether the gateway may call the service now.
@@ -249,7 +252,8 @@ impl BreakerGuard {
     }
 
     fn admit_corrected(&mut self, job: &mut Job<RetryState>, cx: PathCx<Self>) -> Step<CallTicket> {
-        let (now, settings, key) = (cx.now(), cx.config().breaker_settings(), job.key);
+        let now = cx.now();
+        let settings = cx.config().breaker_settings();
         let BreakerImpl::Corrected(breaker) = &mut self.breaker else {
             return Step::Answer(Outcome::Failed);
         };
@@ -258,26 +262,38 @@ impl BreakerGuard {
             cx.decided_at(breaker.deciding_line());
             self.last_change = (now, ChangeReason::WaitOver);
         }
+
         let admission = breaker.admit(now, &settings);
-        let admission = mutations::mutate_admission(cx.config().flaw, breaker, admission);
+        seeded_bug!(
+            cx.config(),
+            Flaw::ProbesUnbounded,
+            if let Some(ticket) = mutations::admit_excess_probe(breaker, admission, job.key, cx) {
+                return self.on_admitted(job, ticket, cx);
+            }
+        );
         let probes = match breaker.state {
             State::HalfOpen(probes) => Some(probes),
             State::Closed | State::Open { .. } => None,
         };
-        let Probes { permits, free, in_flight, completed, .. } = probes.unwrap_or_default();
+        let is_probe = probes.is_some();
+        let Probes { permits, free, .. } = probes.unwrap_or_default();
+
         match admission {
-            Admission::Admitted(_) if probes.is_none() => fire!(cx, AdmitClosed),
-            Admission::Admitted(ticket) if in_flight + completed > permits => {
-                fire!(cx, ProbesUnbounded, key, free, permits);
-                return self.on_admitted(job, CallTicket { ticket, is_probe: true }, cx);
+            Admission::Admitted(_) if is_probe => {
+                fire!(cx, AdmitProbe, key = job.key, free, permits)
             }
-            Admission::Admitted(_) => fire!(cx, AdmitProbe, key, free, permits),
+            Admission::Admitted(_) => fire!(cx, AdmitClosed),
             Admission::Open(left) => fire!(cx, RefuseOpen, left),
             Admission::NoPermit => fire!(cx, RefuseNoPermit, permits),
         }
         cx.decided_at(breaker.deciding_line());
-        let Admission::Admitted(ticket) = admission else { return self.on_rejected(job, cx) };
-        self.on_admitted(job, CallTicket { ticket, is_probe: probes.is_some() }, cx)
+
+        match admission {
+            Admission::Admitted(ticket) => {
+                self.on_admitted(job, CallTicket { ticket, is_probe }, cx)
+            }
+            Admission::Open(_) | Admission::NoPermit => self.on_rejected(job, cx),
+        }
     }
 
     pub(crate) fn record_outcome(&mut self, passage: Passage) {
@@ -294,70 +310,95 @@ impl BreakerGuard {
         Step::Answer(Outcome::Refused)
     }
 
+    /// Lets the breaker count a call's result, and reports what it decides.
     pub(crate) fn record_result(
         &mut self,
         job: &Job<RetryState>,
-        call_result: &CallResult<CallTicket>,
+        call: &CallResult<CallTicket>,
         cx: PathCx<Self>,
     ) {
-        let (now, settings) = (cx.now(), cx.config().breaker_settings());
         let BreakerImpl::Corrected(breaker) = &mut self.breaker else { return };
-        let result = match call_result.outcome {
-            Outcome::Ok | Outcome::Degraded => CallOutcome::Success,
-            Outcome::Invalid if cx.config().has(Flaw::CallersErrorsCount) => {
-                fire!(cx, CallersErrorsCount, key = job.key);
-                CallOutcome::Failure
-            }
-            Outcome::Invalid | Outcome::Cancelled => CallOutcome::Ignored,
-            Outcome::Failed
-            | Outcome::Refused
-            | Outcome::Expired
-            | Outcome::Conflict
-            | Outcome::TimedOut => CallOutcome::Failure,
-        };
-        let before = breaker.state;
-        let decision =
-            breaker.record(now, call_result.ticket.ticket, result, call_result.took, &settings);
-        let decision = mutations::mutate_decision(
-            cx.config().flaw,
-            breaker,
-            (result, decision),
-            now,
-            &settings,
+        let now = cx.now();
+        let settings = cx.config().breaker_settings();
+        let key = job.key;
+        let took = call.took;
+        let ended = call.outcome.ended();
+
+        let result = classify(call.outcome);
+        seeded_bug!(
+            cx.config(),
+            Flaw::CallersErrorsCount,
+            result = mutations::blame_service(call.outcome, result, key, cx)
         );
-        let CallResult { took, outcome, ticket: CallTicket { ticket, is_probe }, .. } =
-            *call_result;
-        let (key, ended, service) = (job.key, outcome.ended(), SERVICE);
+        let decision = breaker.record(now, call.ticket.ticket, result, took, &settings);
+        let is_slow = took > settings.slow_after;
+
         match decision {
-            Decision::Stale if before != breaker.state => {
-                fire!(cx, LateFailureRestarts, key, ended)
-            }
+            // The call was admitted in an earlier state, so it says nothing about the present one.
             Decision::Stale => {
+                seeded_bug!(
+                    cx.config(),
+                    Flaw::LateFailureRestarts,
+                    if result == CallOutcome::Failure
+                        && mutations::restart_wait(breaker, call, key, cx)
+                    {
+                        return;
+                    }
+                );
+                seeded_bug!(
+                    cx.config(),
+                    Flaw::StaleCounts,
+                    if result == CallOutcome::Success && breaker.state != State::Closed {
+                        let decision = mutations::close_on_stale_success(breaker, call, key, cx);
+                        self.last_change = (now, ChangeReason::Decided(decision));
+                        return report_transition(breaker, decision, call.outcome, cx);
+                    }
+                );
                 fire!(cx, StaleOutcome, key, ended);
                 cx.decided_at(breaker.deciding_line());
             }
-            Decision::Ignored if is_probe && cx.config().has(Flaw::PermitLeaks) => {
-                fire!(cx, PermitLeaks, key, ended, service)
-            }
             Decision::Ignored => {
-                fire!(cx, IgnoreOutcome, key, ended, service);
+                seeded_bug!(
+                    cx.config(),
+                    Flaw::PermitLeaks,
+                    if mutations::leak_permit(breaker, call, key, cx) {
+                        return;
+                    }
+                );
+                fire!(cx, IgnoreOutcome, key, ended, service = SERVICE);
                 cx.decided_at(breaker.deciding_line());
             }
-            Decision::Counted => report_count(breaker, result, took > settings.slow_after, cx),
-            _ => {
-                if ticket.generation + 1 < breaker.generation {
-                    fire!(cx, StaleCounts, key, ended, took);
-                } else if result == CallOutcome::Failure {
+            Decision::Counted => report_count(breaker, result, is_slow, cx),
+            Decision::TooManyFailed(_)
+            | Decision::TooManySlow(_)
+            | Decision::ConsecutiveFailures(_)
+            | Decision::ProbesSucceeded
+            | Decision::ProbesFailed => {
+                if result == CallOutcome::Failure {
                     fire!(cx, RecordFailure::Decisive, key, ended, took);
-                } else if took > settings.slow_after {
+                } else if is_slow {
                     fire!(cx, RecordSlow::Decisive, key, ended, took);
                 } else {
                     fire!(cx, RecordSuccess::Decisive, key, ended, took);
                 }
+
                 self.last_change = (now, ChangeReason::Decided(decision));
-                report_transition(breaker, decision, outcome, cx);
+                report_transition(breaker, decision, call.outcome, cx);
             }
         }
+    }
+}
+
+/// Returns what an outcome says about the service's health.
+fn classify(outcome: Outcome) -> CallOutcome {
+    match outcome {
+        Outcome::Ok | Outcome::Degraded => CallOutcome::Success,
+        Outcome::Invalid | Outcome::Cancelled => CallOutcome::Ignored,
+        Outcome::Failed
+        | Outcome::Refused
+        | Outcome::Expired
+        | Outcome::Conflict
+        | Outcome::TimedOut => CallOutcome::Failure,
     }
 }
 

@@ -3,11 +3,32 @@
 use faultline_kit::breaker::Ticket;
 use faultline_kit::fire;
 use faultline_kit::path::{CallResult, Job, Outcome, PathCx, Step};
+use faultline_sim::{Span, Time};
 
 use super::guard::{BreakerGuard, BreakerImpl, CallTicket, ChangeReason, SERVICE, call_step};
-use super::printed::{StateKind, WallTime};
+use super::printed::{AsPrintedBreaker, StateKind, WallTime};
 use super::retries::RetryState;
 use super::rules::reasons;
+
+impl BreakerImpl {
+    /// Returns the course's breaker in place of the corrected one.
+    pub(crate) fn into_printed(self, now: Time) -> BreakerImpl {
+        let BreakerImpl::Corrected(_) = self else { return self };
+        BreakerImpl::AsPrinted {
+            breaker: AsPrintedBreaker::new(),
+            clock_set_back: Span::ZERO,
+            failed_at: now,
+            probes: 0,
+        }
+    }
+
+    /// Sets back the wall clock, which only the course's breaker reads.
+    pub(crate) fn set_wall_clock_back(&mut self, by: Span) {
+        if let BreakerImpl::AsPrinted { clock_set_back, .. } = self {
+            *clock_set_back += by;
+        }
+    }
+}
 
 impl BreakerGuard {
     pub(crate) fn admit_as_printed(&mut self, cx: PathCx<Self>) -> Step<CallTicket> {

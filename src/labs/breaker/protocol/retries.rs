@@ -4,13 +4,12 @@
 //! outermost, it admits the request once and records only the result of the last attempt.
 
 use faultline_kit::path::{self, AfterCall, CallResult, Job, Outcome, PathCx, Step};
-use faultline_kit::{choices, fire};
+use faultline_kit::{choices, fire, seeded_bug};
 use faultline_sim::panel::Passage;
 use faultline_sim::{Span, Time};
 
-use super::guard::{
-    BreakerGuard, BreakerImpl, CallTicket, GATEWAY, NO_BREAKER_TICKET, SERVICE, call_step,
-};
+use super::guard::{BreakerGuard, BreakerImpl, CallTicket, GATEWAY, SERVICE, call_step};
+use super::mutations;
 use super::rules::reasons;
 use super::variants::Flaw;
 
@@ -53,15 +52,20 @@ impl BreakerGuard {
         cx: PathCx<Self>,
     ) -> Option<Step<CallTicket>> {
         job.note.attempts += 1;
-        if cx.config().has(Flaw::RetryUnasked) && job.note.attempts > 1 {
-            fire!(cx, RetryUnasked, key = job.key, attempt = job.note.attempts);
-            return Some(call_step(SERVICE, Some(cx.config().call_timeout), NO_BREAKER_TICKET));
-        }
+        seeded_bug!(
+            cx.config(),
+            Flaw::RetryUnasked,
+            if job.note.attempts > 1 {
+                return Some(mutations::retry_unasked(job, job.note.attempts, cx));
+            }
+        );
+
         let (ticket, _) = job.note.admission?;
-        if cx.config().flaw == Some(Flaw::RetryTakesPermit) {
-            fire!(cx, RetryTakesPermit, key = job.key);
-            return None;
-        }
+        seeded_bug!(
+            cx.config(),
+            Flaw::RetryTakesPermit,
+            return mutations::ask_for_another_permit(job.key, cx)
+        );
         fire!(cx, RetryInside, attempt = job.note.attempts, key = job.key);
         Some(call_step(SERVICE, Some(cx.config().call_timeout), ticket))
     }

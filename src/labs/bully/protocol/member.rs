@@ -8,7 +8,7 @@
 use faultline_kit::detection::watch::Watch;
 use faultline_kit::jobs::LeaderState;
 use faultline_kit::words::format_list;
-use faultline_kit::{NodeRole, fire};
+use faultline_kit::{NodeRole, fire, seeded_bug};
 use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
 use super::faults::ActiveFaults;
@@ -16,6 +16,7 @@ use super::message::{Command, Epoch, Fault, Kind, Msg, Timer};
 use super::mutations;
 use super::node::Node;
 use super::rules::reasons;
+use super::variants::Flaw;
 
 /// A cluster member that runs the corrected algorithm or one of its mutations.
 #[derive(Clone, Debug)]
@@ -68,9 +69,6 @@ pub struct Durable {
 impl NodeRole<Node> for Member {
     fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
         cx.trust(from);
-        if self.run_mutation(from, &msg, cx) {
-            return;
-        }
         match msg.kind {
             Kind::Election => self.on_election(from, msg.epoch, cx),
             Kind::Ok => self.on_ok(from, msg.epoch, cx),
@@ -155,9 +153,22 @@ impl Member {
     /// Handles ELECTION: the sender asks whether this node is up.
     fn on_election(&mut self, from: NodeId, their_epoch: Epoch, cx: &mut Cx<'_, Node>) {
         if from > self.me {
+            seeded_bug!(
+                cx.config(),
+                Flaw::OkToAnyone,
+                return mutations::answer_higher_node(self, from, their_epoch, cx)
+            );
             return fire!(cx, RefuseOk, from);
         }
+
         fire!(cx, AnswerOk, from);
+        seeded_bug!(
+            cx.config(),
+            Flaw::ElectionForEach,
+            if mutations::needs_only_ok(self, their_epoch) {
+                return mutations::elect_again(self, from, cx);
+            }
+        );
         self.answer_election(from, their_epoch, cx);
     }
 
@@ -212,7 +223,8 @@ impl Member {
         let is_first = answered.len() == 1;
         fire!(cx, HearOk, from);
         self.adopt_epoch(their_epoch, cx);
-        if is_first && !mutations::skips_coordinator_timer(cx) {
+        if is_first {
+            seeded_bug!(cx.config(), Flaw::WaitsForEver, return mutations::wait_for_ever(cx));
             cx.set_timer(Timer::Coordinator, cx.config().coordinator_timeout_range());
         }
     }
@@ -315,6 +327,11 @@ impl Member {
     /// Handles a COORDINATOR from a lower node. Either the sender did not know that this node is up, or the message is
     /// stale.
     fn on_lower_coordinator(&mut self, from: NodeId, cx: &mut Cx<'_, Node>) {
+        seeded_bug!(
+            cx.config(),
+            Flaw::AdoptsLower,
+            return mutations::follow_lower_node(self, from, cx)
+        );
         fire!(cx, RefuseLowerCoordinator, from);
         match self.role {
             // An election is already in progress.
@@ -358,6 +375,7 @@ impl Member {
 
     /// Resolves a conflict between two leaders, for example after a partition heals. The higher id wins.
     fn on_rival_leader(&mut self, from: NodeId, their_epoch: Epoch, cx: &mut Cx<'_, Node>) {
+        seeded_bug!(cx.config(), Flaw::DeafToRivals, return mutations::ignore_rival(from, cx));
         let me = self.me;
         self.adopt_epoch(their_epoch, cx);
         if let Role::Leader { announced_at, .. } = self.role

@@ -4,59 +4,43 @@ use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId};
 
 use super::member::{Member, Role};
-use super::message::{Epoch, Kind, Msg};
+use super::message::{Epoch, Kind};
 use super::node::Node;
 use super::rules::reasons;
-use super::variants::Flaw;
 
-impl Member {
-    /// Handles a message and returns true if the active mutation treats it differently from the correct algorithm.
-    pub(crate) fn run_mutation(&mut self, from: NodeId, msg: &Msg, cx: &mut Cx<'_, Node>) -> bool {
-        match (cx.config().flaw, msg.kind) {
-            (Some(Flaw::OkToAnyone), Kind::Election) if from > self.me => {
-                fire!(cx, OkToAnyone, from);
-                self.answer_election(from, msg.epoch, cx);
-            }
-            (Some(Flaw::ElectionForEach), Kind::Election)
-                if from < self.me && self.needs_only_ok(msg.epoch) =>
-            {
-                fire!(cx, AnswerOk, from);
-                self.send(from, Kind::Ok, cx);
-                fire!(cx, ElectionForEach);
-                self.hold_election(cx);
-            }
-            (Some(Flaw::AdoptsLower), Kind::Coordinator) if from < self.me => {
-                self.adopt_epoch(msg.epoch, cx);
-                fire!(cx, AdoptLower, from);
-                self.become_follower(from, cx);
-            }
-            (Some(Flaw::DeafToRivals), Kind::Heartbeat) if self.is_rival(from) => {
-                fire!(cx, DeafToRivals, from);
-            }
-            _ => return false,
-        }
-        true
-    }
+/// Answers the ELECTION of a higher node.
+pub fn answer_higher_node(member: &mut Member, from: NodeId, epoch: Epoch, cx: &mut Cx<'_, Node>) {
+    fire!(cx, OkToAnyone, from);
+    member.answer_election(from, epoch, cx);
+}
 
-    /// Returns whether the correct reaction to an ELECTION of `epoch` is an OK and nothing else.
-    fn needs_only_ok(&self, epoch: Epoch) -> bool {
-        match self.role {
-            Role::Leader { .. } => epoch == self.epoch,
-            Role::Follower { .. } | Role::Candidate { .. } => !self.is_new_election(epoch),
-        }
-    }
-
-    /// Returns whether a heartbeat of `sender` reveals a conflict that this node should resolve.
-    fn is_rival(&self, sender: NodeId) -> bool {
-        self.known_leader().is_some_and(|leader| leader == self.me || sender > leader)
+/// Returns whether the correct reaction to an ELECTION of `epoch` is an OK and nothing else.
+pub fn needs_only_ok(member: &Member, epoch: Epoch) -> bool {
+    match member.role {
+        Role::Leader { .. } => epoch == member.epoch,
+        Role::Follower { .. } | Role::Candidate { .. } => !member.is_new_election(epoch),
     }
 }
 
-/// Returns whether a candidate waits for the COORDINATOR without a timeout.
-pub fn skips_coordinator_timer(cx: &mut Cx<'_, Node>) -> bool {
-    let skips = cx.config().has(Flaw::WaitsForEver);
-    if skips {
-        fire!(cx, WaitForEver);
-    }
-    skips
+/// Answers OK, and holds another election in the same epoch.
+pub fn elect_again(member: &mut Member, from: NodeId, cx: &mut Cx<'_, Node>) {
+    member.send(from, Kind::Ok, cx);
+    fire!(cx, ElectionForEach);
+    member.hold_election(cx);
+}
+
+/// Leaves a candidate waiting for the COORDINATOR without a timeout.
+pub fn wait_for_ever(cx: &mut Cx<'_, Node>) {
+    fire!(cx, WaitForEver);
+}
+
+/// Follows a node with a lower id.
+pub fn follow_lower_node(member: &mut Member, from: NodeId, cx: &mut Cx<'_, Node>) {
+    fire!(cx, AdoptLower, from);
+    member.become_follower(from, cx);
+}
+
+/// Ignores a heartbeat that reveals a second leader.
+pub fn ignore_rival(from: NodeId, cx: &mut Cx<'_, Node>) {
+    fire!(cx, DeafToRivals, from);
 }

@@ -5,6 +5,7 @@ use std::ops::Range;
 use faultline_kit::Param;
 use faultline_kit::detection::network::Network;
 use faultline_kit::params;
+use faultline_kit::seeded_bug;
 use faultline_sim::{Span, tr};
 
 use super::ensemble::{DETECTOR_NAMES, DetectorKind, first_heartbeat_timeout};
@@ -64,10 +65,8 @@ impl Config {
     /// Returns the longest interval between two heartbeats that the adaptive detectors learn from. A longer interval
     /// counts as an outage and is ignored.
     pub fn max_learned_interval(&self) -> Span {
-        match self.has(Flaw::LearnsFromOutages) {
-            true => Span::from_secs(100_000),
-            false => self.specified_max_learned_interval(),
-        }
+        seeded_bug!(self, Flaw::LearnsFromOutages, return Span::from_secs(100_000));
+        self.specified_max_learned_interval()
     }
 
     /// Returns the longest interval between two heartbeats that a correct detector learns from. Unlike

@@ -1,10 +1,11 @@
-//! The nodes and their messages. Nothing here knows how a run is checked or drawn.
+//! The nodes and their messages. A node knows only its own state and what it receives.
 
 pub mod config;
 pub mod ensemble;
 pub mod fields;
 pub mod message;
 pub mod monitor;
+pub mod mutations;
 pub mod node;
 pub mod rules;
 pub mod variants;

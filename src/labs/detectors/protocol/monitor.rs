@@ -1,12 +1,13 @@
 //! The monitor, which feeds the same heartbeats and probe results to all detectors.
 
 use faultline_kit::detection::beat::{Beat, BeatStatus};
-use faultline_kit::{NodeRole, fire};
+use faultline_kit::{NodeRole, fire, seeded_bug};
 use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
 use super::config::Config;
 use super::ensemble::{DetectorEnsemble, DetectorKind, InstanceSet};
 use super::message::{Command, Msg, Timer};
+use super::mutations;
 use super::node::Node;
 use super::rules::reasons;
 use super::variants::Flaw;
@@ -109,17 +110,15 @@ impl Monitor {
         let every = exactly(cx.config().interval);
         cx.set_timer(Timer::Tick, every.clone());
         cx.set_timer(Timer::Period, every);
-        // Initialize the period number from the clock, so that the number keeps increasing across a crash of the
-        // monitor.
-        let (last_tick_at, period, period_began) = (now, now.0, now);
-        let (new_suspicions, setting) = (Vec::new(), cx.config().setting_index());
+
         Monitor {
             monitored: watched,
-            last_tick_at,
-            probe_period: period,
-            period_started_at: period_began,
-            new_suspicions,
-            setting_index: setting,
+            last_tick_at: now,
+            // The clock keeps the number increasing across a crash of the monitor.
+            probe_period: now.0,
+            period_started_at: now,
+            new_suspicions: Vec::new(),
+            setting_index: cx.config().setting_index(),
             setting_changed: false,
             stopped_watching: false,
         }
@@ -168,9 +167,9 @@ impl Monitor {
         self.refresh_setting(cx);
         let index = self.index_of(from);
         let watched = &mut self.monitored[index];
-        if beat.classify(watched.newest_heartbeat) == BeatStatus::Old
-            && !cx.config().has(Flaw::TakesOldBeats)
-        {
+        let is_old = beat.classify(watched.newest_heartbeat) == BeatStatus::Old;
+        seeded_bug!(cx.config(), Flaw::TakesOldBeats, is_old = false);
+        if is_old {
             return fire!(cx, RefuseOldBeat, beat, from);
         }
         watched.newest_heartbeat = Some(beat);
@@ -184,7 +183,13 @@ impl Monitor {
     /// Sets the timer for the monitored node at `index` to the next deadline of that node's detectors.
     fn set_deadline_timer(&self, index: usize, cx: &mut Cx<'_, Node>) {
         let watched = &self.monitored[index];
-        match watched.ensemble.next_deadline().filter(|_| !self.stopped_watching) {
+        let deadline = watched.ensemble.next_deadline();
+        seeded_bug!(
+            cx.config(),
+            Flaw::WatchesOnce,
+            deadline = if self.stopped_watching { None } else { deadline }
+        );
+        match deadline {
             Some(next) => {
                 let left = next.since(cx.now()).max(Span::from_us(1));
                 cx.set_timer(Timer::Silent(watched.node), exactly(left));
@@ -225,10 +230,11 @@ impl Monitor {
         for index in 0..self.monitored.len() {
             let new = self.monitored[index].ensemble.tick_counting_loop(now, interval);
             self.report_suspicions(index, new, InstanceSet::default(), cx);
-            let (node, config) = (self.monitored[index].node, cx.config());
-            if config.has(Flaw::DeclaresAgain) && self.suspects(&self.monitored[index], config) {
-                fire!(cx, Suspect::Again, node);
-            }
+            seeded_bug!(
+                cx.config(),
+                Flaw::DeclaresAgain,
+                mutations::declare_again(self, index, cx)
+            );
         }
         cx.set_timer(Timer::Tick, exactly(interval));
     }
@@ -245,8 +251,13 @@ impl Monitor {
             return cx.set_timer(Timer::Period, exactly(Span(interval.0 - passed.0)));
         }
         for index in 0..self.monitored.len() {
-            if !std::mem::take(&mut self.monitored[index].probe_answered) && !self.stopped_watching
-            {
+            let is_answered = std::mem::take(&mut self.monitored[index].probe_answered);
+            seeded_bug!(
+                cx.config(),
+                Flaw::WatchesOnce,
+                is_answered = is_answered || self.stopped_watching
+            );
+            if !is_answered {
                 let new = self.monitored[index].ensemble.record_unanswered_probe();
                 self.report_suspicions(index, new, InstanceSet::default(), cx);
             }
@@ -353,7 +364,7 @@ impl Monitor {
         }
         if trust.contains(kind, setting) {
             cx.trust(node);
-            self.stopped_watching = cx.config().has(Flaw::WatchesOnce);
+            seeded_bug!(cx.config(), Flaw::WatchesOnce, self.stopped_watching = true);
             fire!(cx, TrustAgain, node);
         }
     }

@@ -5,10 +5,11 @@
 //! leader knows the latest round that each follower has received. No other leader can be elected for a certain time
 //! after the latest round that a majority has received. Clocks of different servers are never compared.
 
-use faultline_kit::fire;
+use faultline_kit::{fire, seeded_bug};
 use faultline_sim::{Cx, NodeId, Span, Time};
 
 use super::config::Reads;
+use super::mutations;
 use super::node::{Node, Progress, Role, Server, Timer};
 use super::rules::reasons;
 use super::variants::Flaw;
@@ -41,21 +42,25 @@ impl Server {
         }
         // A restarted server does not know which leader it acknowledged just before the crash. A server that starts in
         // term 0 has never acknowledged a leader.
-        let since = within(self.restarted_at.filter(|_| cx.config().check_quorum))?;
+        if !cx.config().check_quorum {
+            return None;
+        }
+        let since = within(self.restarted_at)?;
         Some(LeaderEvidence::RecentRestart { since, min_timeout })
     }
 
     /// Returns the evidence that a leader is alive, if that evidence forbids this server to start an election or to
     /// vote. This restriction applies only with CheckQuorum. Returns `None` if the server may both campaign and vote.
     pub(crate) fn reason_to_block_election(&self, cx: &Cx<'_, Node>) -> Option<LeaderEvidence> {
-        let withholds = cx.config().check_quorum && !cx.config().has(Flaw::VoteWhileLed);
-        if withholds { self.recent_leader_evidence(cx) } else { None }
+        seeded_bug!(cx.config(), Flaw::VoteWhileLed, return None);
+        if cx.config().check_quorum { self.recent_leader_evidence(cx) } else { None }
     }
 
     /// Steps down, and returns true, if no majority has replied for an election timeout (dissertation §6.2). The term
     /// does not change.
     pub(crate) fn step_down_if_quorum_lost(&mut self, cx: &mut Cx<'_, Node>) -> bool {
-        if !cx.config().check_quorum || cx.config().has(Flaw::NeverResigns) {
+        seeded_bug!(cx.config(), Flaw::NeverResigns, return false);
+        if !cx.config().check_quorum {
             return false;
         }
         let silent = self.majority_silence(cx);
@@ -102,10 +107,13 @@ impl Server {
         if cx.config().reads != Reads::Lease {
             return;
         }
-        let start = match cx.config().has(Flaw::LeaseFromAnswer) {
-            false => self.quorum_acked_stamp(cx).min(cx.now()),
-            true => self.quorum_value(cx, cx.now(), |follower| follower.last_reply_at),
-        };
+
+        let start = self.quorum_acked_stamp(cx).min(cx.now());
+        seeded_bug!(
+            cx.config(),
+            Flaw::LeaseFromAnswer,
+            start = mutations::time_of_answers(self, cx)
+        );
         let until = start + cx.config().lease_duration();
         let Role::Leader { extensions, .. } = &mut self.role else { return };
         // No round has been acknowledged yet if `start` is zero.

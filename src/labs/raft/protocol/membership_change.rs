@@ -1,7 +1,7 @@
 //! Membership changes: one server at a time, or several through a joint configuration. New servers first catch up as
 //! learners (Raft §6; dissertation §4).
 
-use faultline_kit::fire;
+use faultline_kit::{fire, seeded_bug};
 use faultline_sim::{Cx, NodeId, Time};
 
 use super::config::Changes;
@@ -106,8 +106,9 @@ impl Server {
         }
         // The dissertation's single-server change was first published without this check, and was unsafe (Ongaro on
         // raft-dev, July 2015).
-        let own_term = self.disk.log.term(self.commit_index) == Some(self.disk.term);
-        if !own_term && !cx.config().has(Flaw::ChangeTooEarly) {
+        let has_committed_in_term = self.disk.log.term(self.commit_index) == Some(self.disk.term);
+        seeded_bug!(cx.config(), Flaw::ChangeTooEarly, has_committed_in_term = true);
+        if !has_committed_in_term {
             fire!(cx, RefuseOrder::TermUncommitted, term = self.disk.term);
             return false;
         }
@@ -148,10 +149,10 @@ impl Server {
     fn propose_members(&mut self, wanted: ServerSet, learners: ServerSet, cx: &mut Cx<'_, Node>) {
         let Membership { voters, .. } = self.members;
         let learners = learners.without(wanted);
-        let by_steps =
-            cx.config().changes == Changes::Joint && !cx.config().has(Flaw::ChangeAtOnce);
-        let outgoing = if by_steps && wanted != voters { voters } else { ServerSet::default() };
-        self.append_members(Membership { voters: wanted, outgoing_voters: outgoing, learners }, cx);
+        let needs_joint = cx.config().changes == Changes::Joint && wanted != voters;
+        seeded_bug!(cx.config(), Flaw::ChangeAtOnce, needs_joint = false);
+        let outgoing_voters = if needs_joint { voters } else { ServerSet::default() };
+        self.append_members(Membership { voters: wanted, outgoing_voters, learners }, cx);
     }
 
     fn append_members(&mut self, members: Membership, cx: &mut Cx<'_, Node>) {

@@ -1,5 +1,6 @@
-//! The nodes and their messages. Nothing here knows how a run is checked or drawn.
+//! The nodes and their messages. A node knows only its own state and what it receives.
 
+pub mod append_entries;
 pub mod client;
 pub mod config;
 pub mod election;

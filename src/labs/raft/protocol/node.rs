@@ -1,15 +1,15 @@
 //! The lab's nodes: servers and their clients.
 //!
 //! A [`Server`] holds the state of Figure 2 and of the extensions. This module dispatches its events to `election.rs`
-//! (§5.1, §5.2, §5.4.1), `replication.rs` (§5.3, §5.4.2) and `service.rs` (§8).
+//! (§5.1, §5.2, §5.4.1), `replication.rs` and `append_entries.rs` (§5.3, §5.4.2), and `service.rs` (§8).
 
 use std::fmt;
 use std::rc::Rc;
 
 use faultline_kit::detection::watch::Watch;
 use faultline_kit::jobs::{JobClient, JobTimer, LeaderState, Storage};
-use faultline_kit::{NodeRole, Nothing, fire, roles};
-use faultline_sim::{Cx, NodeId, NodeView, Panel, Protocol, Span, Time, tr};
+use faultline_kit::{NodeRole, Nothing, fire, roles, seeded_bug};
+use faultline_sim::{Cx, NodeId, NodeView, Panel, Protocol, Time, tr};
 
 use super::client::Client;
 use super::config::Config;
@@ -18,6 +18,7 @@ use super::log::{Index, Log, Term};
 use super::membership::Membership;
 use super::membership_change::PendingChange;
 use super::message::Msg;
+use super::mutations::{self, MutationState};
 use super::printed::PrintedServer;
 use super::reads::PendingRead;
 use super::rules::{Rule, reasons};
@@ -44,9 +45,9 @@ pub enum Node {
 pub struct Server {
     /// In-memory copy of the persistent state. It differs from the disk only between a change and the next save.
     pub disk: Durable,
-    /// Highest index known to be committed. It only increases, but is reset by a crash.
+    /// Highest index known to be committed (`commitIndex`). It only increases, but is reset by a crash.
     pub commit_index: Index,
-    /// Highest index applied to the store. Never exceeds `commit_index`.
+    /// Highest index applied to the store (`lastApplied`). Never exceeds `commit_index`.
     pub last_applied: Index,
     /// The current role, with the state specific to that role.
     pub role: Role,
@@ -56,10 +57,7 @@ pub struct Server {
     pub store: Store,
     /// Leaders that were silent for an election timeout and have sent nothing since.
     pub suspected_leaders: ServerSet,
-    /// The election timeout of a server that draws its random timeout only once ([`Flaw::NeverRedrawn`]).
-    pub fixed_timeout: Option<Span>,
-    /// Time of the last message from each peer. Only tracked for [`Flaw::MajorityOfTheLiving`].
-    pub last_contact: Vec<(NodeId, Time)>,
+    pub mutation_state: MutationState,
     /// The current cluster configuration.
     pub members: Membership,
     /// Index of the entry that contains `members`, or 0 for the initial configuration.
@@ -83,9 +81,9 @@ pub struct Server {
 /// State that survives a crash. Cheap to clone.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Durable {
-    /// The latest term that the server has seen. It only increases.
+    /// The latest term that the server has seen (`currentTerm`). It only increases.
     pub term: Term,
-    /// The candidate that received this server's vote in the current term.
+    /// The candidate that received this server's vote in the current term (`votedFor`).
     pub voted_for: Option<NodeId>,
     /// All entries, committed or not.
     pub log: Log,
@@ -160,14 +158,13 @@ pub struct Progress {
 impl Progress {
     /// Returns a follower's initial progress after an election (Figure 2, "Volatile state on leaders").
     pub fn new(id: NodeId, last: Index, now: Time) -> Progress {
-        let (matched, answered) = (Index(0), Time::ZERO);
         Progress {
             id,
             next_index: last.next(),
-            match_index: matched,
+            match_index: Index(0),
             last_sent: last,
             last_reply_at: now,
-            acked_stamp: answered,
+            acked_stamp: Time::ZERO,
             outgoing_snapshot: None,
             is_probing: true,
         }
@@ -210,11 +207,15 @@ impl Node {
 impl NodeRole<Node> for Server {
     fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
         self.record_contact(from, cx);
+
+        // An extension that is off by default: with CheckQuorum, a server that hears its leader ignores candidates.
         if let Msg::RequestVote(request) = msg
             && self.should_withhold_vote(from, request, cx)
         {
             return;
         }
+
+        // "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower."
         if let Some(term) = msg.term()
             && term > self.disk.term
         {
@@ -263,20 +264,15 @@ impl NodeRole<Node> for Server {
 
 impl Server {
     pub(crate) fn start(durable: Durable, cx: &mut Cx<'_, Node>) -> Server {
-        let range = cx.config().election_timeout_range();
-        let fixed_timeout = cx.config().has(Flaw::NeverRedrawn).then(|| {
-            let drawn = cx.pick(range.end.us() - range.start.us());
-            range.start + Span(drawn)
-        });
         let has_restarted = durable.term > Term(0);
-        let mut server = Server {
-            fixed_timeout,
-            restarted_at: has_restarted.then(|| cx.now()),
-            ..Server::new(durable, cx.config().initial_voters())
-        };
+        let mut server = Server::new(durable, cx.config().initial_voters());
+        seeded_bug!(cx.config(), Flaw::NeverRedrawn, mutations::draw_timeout_once(&mut server, cx));
+        server.restarted_at = has_restarted.then(|| cx.now());
         server.restore_from_snapshot(cx.now());
         server.reload_members();
-        let (term, entries) = (server.term(), server.log().last_index());
+
+        let term = server.term();
+        let entries = server.log().last_index();
         match server.disk.voted_for {
             None => fire!(cx, BeginAsFollower, term, entries),
             Some(vote) => fire!(cx, BeginAsFollower::Voted, term, vote, entries),
@@ -297,8 +293,7 @@ impl Server {
             leader: None,
             store: Store::default(),
             suspected_leaders: ServerSet::default(),
-            fixed_timeout: None,
-            last_contact: Vec::new(),
+            mutation_state: MutationState::default(),
             members: Membership::from_voters(voters),
             members_index: Index(0),
             initial_members: Membership::from_voters(voters),
@@ -329,13 +324,17 @@ impl Server {
     /// Writes term, vote and log to disk before any message of this step is sent (Figure 2, "updated on stable storage
     /// before responding to RPCs").
     pub(crate) fn save(&self, cx: &mut Cx<'_, Node>) {
-        let mut durable = self.disk.clone();
-        if cx.config().has(Flaw::VoteNotSaved) {
-            durable.voted_for = None;
-        }
-        if cx.config().has(Flaw::LogNotSaved) {
-            durable.log = Log::default();
-        }
+        let durable = self.disk.clone();
+        seeded_bug!(
+            cx.config(),
+            Flaw::VoteNotSaved,
+            durable = Durable { voted_for: None, ..durable }
+        );
+        seeded_bug!(
+            cx.config(),
+            Flaw::LogNotSaved,
+            durable = Durable { log: Log::default(), ..durable }
+        );
         cx.save(durable);
     }
 
@@ -344,15 +343,11 @@ impl Server {
         if self.suspected_leaders.remove(from) {
             cx.trust(from);
         }
-        if cx.config().has(Flaw::MajorityOfTheLiving) && from.letter() == 'n' {
-            self.last_contact.retain(|(id, _)| *id != from);
-            self.last_contact.push((from, cx.now()));
-        }
-    }
-
-    /// Returns the size of a majority of all voters, alive or not (Raft §5.2).
-    pub(crate) fn majority_size(&self) -> u32 {
-        self.members.majority_size()
+        seeded_bug!(
+            cx.config(),
+            Flaw::MajorityOfTheLiving,
+            mutations::record_contact(self, from, cx)
+        );
     }
 }
 

@@ -1,6 +1,6 @@
 //! PreVote: a server asks whether it could win before it starts a new term (dissertation §9.6).
 
-use faultline_kit::fire;
+use faultline_kit::{fire, seeded_bug};
 use faultline_sim::{Cx, NodeId};
 
 use super::election::{ElectionCause, is_up_to_date};
@@ -26,8 +26,7 @@ impl Server {
 
     pub(crate) fn on_pre_vote(&mut self, from: NodeId, request: PreVote, cx: &mut Cx<'_, Node>) {
         let granted = self.should_grant_pre_vote(from, request, cx);
-        let PreVote { next_term: next, .. } = request;
-        let reply = PreVoteReply { term: self.disk.term, next_term: next, granted };
+        let reply = PreVoteReply { term: self.disk.term, next_term: request.next_term, granted };
         cx.send(from, Msg::PreVoteReply(reply));
     }
 
@@ -39,9 +38,10 @@ impl Server {
             fire!(cx, RefusePreVoteStale, from, own, next_term = request.next_term);
             return false;
         }
-        if let Some(evidence) = self.recent_leader_evidence(cx)
-            && !cx.config().has(Flaw::PreVoteWhileLed)
-        {
+
+        let evidence = self.recent_leader_evidence(cx);
+        seeded_bug!(cx.config(), Flaw::PreVoteWhileLed, evidence = None);
+        if let Some(evidence) = evidence {
             match evidence {
                 LeaderEvidence::IsLeader => fire!(cx, RefusePreVoteLed::IsLeader),
                 LeaderEvidence::RecentContact { since, min_timeout } => {
@@ -53,24 +53,16 @@ impl Server {
             }
             return false;
         }
-        let (theirs, mine) = (request.last_log_entry, self.disk.log.last());
-        if !is_up_to_date(theirs, mine) {
-            fire!(
-                cx,
-                RefusePreVoteLogBehind,
-                from,
-                their_log_end = theirs.describe_end(),
-                log_end = mine.describe_end()
-            );
+
+        let own_last = self.disk.log.last();
+        let their_log_end = request.last_log_entry.describe_end();
+        let log_end = own_last.describe_end();
+        if !is_up_to_date(request.last_log_entry, own_last) {
+            fire!(cx, RefusePreVoteLogBehind, from, their_log_end, log_end);
             return false;
         }
-        fire!(
-            cx,
-            GrantPreVote,
-            from,
-            their_log_end = theirs.describe_end(),
-            log_end = mine.describe_end()
-        );
+
+        fire!(cx, GrantPreVote, from, their_log_end, log_end);
         true
     }
 
@@ -100,14 +92,10 @@ impl Server {
     }
 
     fn count_pre_votes(&mut self, cx: &mut Cx<'_, Node>) {
-        match self.role {
-            Role::PreCandidate { votes } if self.members.is_quorum(votes) => {
-                self.start_election(ElectionCause::PreVotes(votes), cx);
-            }
-            Role::PreCandidate { .. }
-            | Role::Follower
-            | Role::Candidate { .. }
-            | Role::Leader { .. } => {}
+        if let Role::PreCandidate { votes } = self.role
+            && self.members.is_quorum(votes)
+        {
+            self.start_election(ElectionCause::PreVotes(votes), cx);
         }
     }
 }

@@ -4,7 +4,7 @@
 //! majority to confirm its leadership for each read; a *lease* relies on clocks for a limited time. In both cases a new
 //! leader must first commit an entry of its own term, because until then it does not know the true commit index.
 
-use faultline_kit::fire;
+use faultline_kit::{fire, seeded_bug};
 use faultline_sim::{Cx, Time};
 
 use super::config::Reads;
@@ -69,8 +69,8 @@ impl Server {
 
     /// Returns whether the leader knows the true commit index, because it has committed an entry of its own term.
     fn knows_commit_index(&self, cx: &Cx<'_, Node>) -> bool {
-        cx.config().has(Flaw::ReadTooEarly)
-            || self.disk.log.term(self.commit_index) == Some(self.disk.term)
+        seeded_bug!(cx.config(), Flaw::ReadTooEarly, return true);
+        self.disk.log.term(self.commit_index) == Some(self.disk.term)
     }
 
     /// Starts the reads that were waiting for the leader's first commit.

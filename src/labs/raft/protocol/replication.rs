@@ -1,19 +1,16 @@
-//! Log replication (Raft §5.3, §5.4.2; Figure 2, "AppendEntries RPC" and "Rules for Servers").
+//! The leader's side of log replication (Raft §5.3, §5.4.2; Figure 2, "Rules for Servers"). The receiver of its
+//! messages is in `append_entries.rs`.
 
-use faultline_kit::detection::watch::Watch;
-use faultline_kit::fire;
+use faultline_kit::{fire, seeded_bug};
 use faultline_sim::{Cx, NodeId, exactly};
 
-use super::log::{Entry, Index, Payload, Position, Term};
-use super::message::{
-    AppendEntries, AppendEntriesReply, AppendOutcome, Conflict, ConflictHint, Msg,
-};
+use super::log::{Entry, Index, Position};
+use super::message::{AppendEntries, AppendEntriesReply, AppendOutcome, Conflict, Msg};
+use super::mutations;
 use super::node::{Durable, LeaderExtensions, Node, Progress, Role, Server, ServerSet, Timer};
 use super::rules::reasons;
-use super::text::{EntryRange, describe_entries};
+use super::text::EntryRange;
 use super::variants::Flaw;
-
-// ---- the leader ----
 
 impl Server {
     /// "Repeat during idle periods to prevent election timeouts" (Figure 2, leaders). A heartbeat carries the entries
@@ -36,11 +33,14 @@ impl Server {
     /// Appends an entry to the leader's log and sends it to the followers (Figure 2, leaders: "append entry to local
     /// log").
     pub(crate) fn replicate(&mut self, entry: Entry, cx: &mut Cx<'_, Node>) {
-        if cx.config().has(Flaw::OverwritesOwnLog) {
-            self.overwrite_last_command(&entry);
-        }
+        seeded_bug!(
+            cx.config(),
+            Flaw::OverwritesOwnLog,
+            mutations::overwrite_last_command(self, &entry)
+        );
         self.disk.log.push(entry);
         self.save(cx);
+
         fire!(cx, SendEntries, last = self.disk.log.last_index());
         self.begin_round(cx);
         let Role::Leader { followers, extensions } = &mut self.role else { return };
@@ -79,6 +79,7 @@ impl Server {
         }
     }
 
+    /// Handles a follower's reply to AppendEntries (Figure 2, leaders). A reply of an earlier term is ignored.
     pub(crate) fn on_append_entries_reply(
         &mut self,
         from: NodeId,
@@ -99,7 +100,9 @@ impl Server {
             | Role::PreCandidate { .. }
             | Role::Follower => None,
         };
+
         match (progress, reply.outcome) {
+            // "If successful: update nextIndex and matchIndex for follower."
             (Some(progress), AppendOutcome::Matches(index)) if index > progress.match_index => {
                 progress.match_index = index;
                 progress.is_probing = false;
@@ -117,13 +120,15 @@ impl Server {
                 progress.is_probing = false;
                 fire!(cx, ConfirmMatch, from, matched = progress.match_index);
             }
+            // "If AppendEntries fails because of log inconsistency: decrement nextIndex and retry."
             (Some(progress), AppendOutcome::Conflict(conflict))
                 if is_current_rejection(progress, conflict, cx) =>
             {
                 self.decrement_next_index(from, conflict, cx);
             }
-            (Some(progress), AppendOutcome::Conflict(Conflict { prev_index: prev, .. })) => {
-                fire!(cx, IgnoreReply::OldIndex, prev, from, next = progress.next_index);
+            (Some(progress), AppendOutcome::Conflict(conflict)) => {
+                let next = progress.next_index;
+                fire!(cx, IgnoreReply::OldIndex, prev = conflict.prev_index, from, next);
             }
             (None, _) | (Some(_), AppendOutcome::StaleTerm) => {
                 fire!(cx, IgnoreReply::Stale, role, term, their_term = reply.term)
@@ -131,32 +136,39 @@ impl Server {
         }
     }
 
-    /// "If AppendEntries fails because of log inconsistency: decrement nextIndex and retry" (Figure 2). A conflict hint
-    /// lets the leader skip a whole term (§5.3). If the leader has entries of the conflicting term, it continues after
-    /// the last of those entries. Otherwise it continues at the follower's first index of that term.
+    /// Moves nextIndex back by one entry, and retries. A conflict hint lets the leader skip a whole term (§5.3): if it
+    /// has entries of the conflicting term, it continues after the last of them, and otherwise at the follower's first
+    /// index of that term.
     fn decrement_next_index(&mut self, from: NodeId, conflict: Conflict, cx: &mut Cx<'_, Node>) {
         let Role::Leader { followers, extensions } = &mut self.role else { return };
         let Some(progress) = followers.iter_mut().find(|follower| follower.id == from) else {
             return;
         };
-        let (log, prev, old) = (&self.disk.log, conflict.prev_index, progress.next_index);
-        let hinted = conflict.hint.map(|ConflictHint { term, first_index: first }| {
-            let shared = term.and_then(|term| log.last_index_of_term(term, prev));
-            shared.map_or(first, Index::next)
+
+        let prev = conflict.prev_index;
+        let hinted_index = conflict.hint.map(|hint| {
+            let last_shared =
+                hint.term.and_then(|term| self.disk.log.last_index_of_term(term, prev));
+            last_shared.map_or(hint.first_index, Index::next)
         });
-        if let (Some(first), true) = (hinted, cx.config().has(Flaw::HintForMatch)) {
-            progress.match_index = progress.match_index.max(first.prev());
-        }
-        progress.next_index = hinted.unwrap_or(prev).min(prev).max(progress.match_index.next());
+        seeded_bug!(
+            cx.config(),
+            Flaw::HintForMatch,
+            mutations::take_hint_for_match(progress, hinted_index)
+        );
+
+        let old = progress.next_index;
+        let next = hinted_index.unwrap_or(prev).min(prev).max(progress.match_index.next());
+        progress.next_index = next;
         progress.is_probing = true;
-        let next = progress.next_index;
         match conflict.hint {
             None => fire!(cx, BackUp, from, prev, old, next),
-            Some(ConflictHint { term, first_index: first }) => match term {
-                None => fire!(cx, FollowHint::ShortLog, from, first, old, next),
+            Some(hint) => match hint.term {
+                None => fire!(cx, FollowHint::ShortLog, from, first = hint.first_index, old, next),
                 Some(term) => fire!(cx, FollowHint::OtherTerm, from, prev, term, old, next),
             },
         }
+
         if needs_snapshot(progress, &self.disk) {
             return self.send_snapshot_chunk(from, cx);
         }
@@ -188,68 +200,75 @@ impl Server {
         }
     }
 
-    /// "If there exists an N such that N > commitIndex, a majority of `matchIndex[i]` ≥ N, and `log[N].term` ==
-    /// currentTerm: set commitIndex = N" (Figure 2, leaders). `acked` is the match index that has just advanced.
+    /// Advances commitIndex if it can (Figure 2, leaders). `acked` is the match index that has just advanced.
     pub(crate) fn advance_commit(&mut self, acked: Index, cx: &mut Cx<'_, Node>) {
         if acked <= self.commit_index {
             return;
         }
-        let quorum = self.commit_quorum(cx);
-        let replicated = self.majority_match_index(quorum, cx);
-        let term = self.disk.term;
-        if replicated <= self.commit_index {
-            match self.members.is_joint() {
-                false => fire!(
-                    cx,
-                    WaitForMajority,
-                    acked,
-                    holders = self.count_replicas(acked),
-                    all = self.members.all_voters().len(),
-                    quorum
-                ),
-                true => fire!(
-                    cx,
-                    WaitForMajority::Joint,
-                    acked,
-                    holders = self.count_replicas(acked),
-                    all = self.members.all_voters().len(),
-                    quorums = self.members.describe_quorum()
-                ),
-            }
-            return;
-        }
-        let entry_term = self.disk.log.term(replicated);
-        if entry_term != Some(term) && !cx.config().has(Flaw::CountOldTerms) {
-            fire!(cx, HoldOldTerm, replicated, entry_term = entry_term.unwrap_or_default(), term);
-            return;
-        }
-        fire!(
-            cx,
-            Commit,
-            replicated,
-            entry_term = entry_term.unwrap_or_default(),
-            holders = self.count_replicas(replicated),
-            all = self.members.all_voters().len()
+
+        // "If there exists an N such that N > commitIndex, a majority of matchIndex[i] ≥ N, …" The highest such N is
+        // enough: terms never decrease along a log, so if its entry is of an earlier term, so are all before it.
+        let quorum = self.members.majority_size();
+        let last_index = self.disk.log.last_index();
+        let replicated = self.quorum_value(cx, last_index, |follower| follower.match_index);
+        seeded_bug!(
+            cx.config(),
+            Flaw::MajorityOfTheLiving,
+            quorum = mutations::majority_of_the_living(self, cx)
         );
+        seeded_bug!(
+            cx.config(),
+            Flaw::MajorityOfTheLiving,
+            replicated = mutations::highest_index_on_any(self, quorum)
+        );
+        seeded_bug!(
+            cx.config(),
+            Flaw::LearnersCount,
+            replicated = mutations::highest_index_on_any(self, quorum)
+        );
+        if replicated <= self.commit_index {
+            return self.report_missing_majority(acked, quorum, cx);
+        }
+
+        // "… and log[N].term == currentTerm: …"
+        let entry_term = self.disk.log.term(replicated).unwrap_or_default();
+        let is_of_current_term = entry_term == self.disk.term;
+        seeded_bug!(cx.config(), Flaw::CountOldTerms, is_of_current_term = true);
+        if !is_of_current_term {
+            return fire!(cx, HoldOldTerm, replicated, entry_term, term = self.disk.term);
+        }
+
+        // "… set commitIndex = N."
+        let all = self.members.all_voters().len();
+        fire!(cx, Commit, replicated, entry_term, holders = self.count_replicas(replicated), all);
         self.commit_to(replicated, cx);
+
         self.begin_deferred_reads(cx);
         self.after_members_committed(cx);
     }
 
-    /// Commits immediately if this server is a majority by itself. In the corrected variant, this happens only in a
-    /// single-server cluster.
-    pub(crate) fn commit_if_sole_voter(&mut self, cx: &mut Cx<'_, Node>) {
-        if self.commit_quorum(cx) == 1 {
-            self.advance_commit(self.disk.log.last_index(), cx);
+    fn report_missing_majority(&self, acked: Index, quorum: u32, cx: &mut Cx<'_, Node>) {
+        let all = self.members.all_voters().len();
+        if self.members.is_joint() {
+            let holders = self.count_replicas(acked);
+            let quorums = self.members.describe_quorum();
+            fire!(cx, WaitForMajority::Joint, acked, holders, all, quorums);
+        } else {
+            fire!(cx, WaitForMajority, acked, holders = self.count_replicas(acked), all, quorum);
         }
     }
 
-    /// Returns the highest index stored on a majority.
-    fn majority_match_index(&self, quorum: u32, cx: &Cx<'_, Node>) -> Index {
-        if matches!(cx.config().flaw, Some(Flaw::MajorityOfTheLiving | Flaw::LearnersCount)) {
-            return self.highest_index_on_any(quorum);
+    /// Commits immediately if this server is a majority by itself.
+    pub(crate) fn commit_if_sole_voter(&mut self, cx: &mut Cx<'_, Node>) {
+        let quorum = self.members.majority_size();
+        seeded_bug!(
+            cx.config(),
+            Flaw::MajorityOfTheLiving,
+            quorum = mutations::majority_of_the_living(self, cx)
+        );
+        if quorum == 1 {
+            self.advance_commit(self.disk.log.last_index(), cx);
         }
-        self.quorum_value(cx, self.disk.log.last_index(), |follower| follower.match_index)
     }
 
     /// Returns a follower's match index.
@@ -282,18 +301,26 @@ fn send_append(
     commit: Index,
     cx: &mut Cx<'_, Node>,
 ) {
-    let index = to.next_index.prev();
-    let term = disk.log.term(index).expect("nextIndex is at most one beyond the leader's log");
+    let prev_index = to.next_index.prev();
+    let prev_term =
+        disk.log.term(prev_index).expect("nextIndex is at most one beyond the leader's log");
+
     let pipelines = is_pipelining(to, cx);
-    let count = if pipelines { window_space(to, cx) } else { u64::MAX };
-    let entries = disk.log.entries(to.next_index, count.min(cx.config().batch_max));
-    to.last_sent = Index(index.0 + entries.len());
+    let room = if pipelines { window_space(to, cx) } else { u64::MAX };
+    let entries = disk.log.entries(to.next_index, room.min(cx.config().batch_max));
+    to.last_sent = Index(prev_index.0 + entries.len());
     if pipelines {
         to.next_index = to.last_sent.next();
     }
-    let prev = Position { index, term };
-    let (term, stamp) = (disk.term, extensions.round_stamp);
-    cx.send(to.id, Msg::AppendEntries(AppendEntries { term, prev, entries, commit, stamp }));
+
+    let request = AppendEntries {
+        term: disk.term,
+        prev: Position { index: prev_index, term: prev_term },
+        entries,
+        commit,
+        stamp: extensions.round_stamp,
+    };
+    cx.send(to.id, Msg::AppendEntries(request));
 }
 
 // ---- pipelining (dissertation §10.2.2) ----
@@ -320,232 +347,8 @@ fn is_current_rejection(to: &Progress, conflict: Conflict, cx: &Cx<'_, Node>) ->
         return false;
     }
     if is_pipelining(to, cx) {
-        return conflict.prev_index > to.match_index
-            && !cx.config().has(Flaw::PipelineNeverBacksUp);
+        seeded_bug!(cx.config(), Flaw::PipelineNeverBacksUp, return false);
+        return conflict.prev_index > to.match_index;
     }
     conflict.prev_index.next() == to.next_index
-}
-
-// ---- the follower ----
-
-/// A server's reaction to a message from a leader.
-pub(crate) enum LeaderMessageReaction {
-    Follow,
-    /// The sender's term is outdated.
-    StaleTerm,
-    /// The receiver is itself the leader of the message's term.
-    RivalLeader,
-}
-
-impl Server {
-    /// Handles AppendEntries (Figure 2, AppendEntries RPC, receiver).
-    pub(crate) fn on_append_entries(
-        &mut self,
-        from: NodeId,
-        request: &AppendEntries,
-        cx: &mut Cx<'_, Node>,
-    ) {
-        match self.follow_leader(from, request.term, cx) {
-            LeaderMessageReaction::Follow => {}
-            LeaderMessageReaction::StaleTerm => {
-                return self.send_append_reply(from, request, AppendOutcome::StaleTerm, cx);
-            }
-            LeaderMessageReaction::RivalLeader => return,
-        }
-        let outcome = match self.conflict_with(request.prev, cx) {
-            Some(conflict) => {
-                if cx.config().has(Flaw::CommitBeyondMatch) {
-                    self.adopt_leader_commit(request.commit, self.disk.log.last_index(), cx);
-                }
-                AppendOutcome::Conflict(conflict)
-            }
-            None => AppendOutcome::Matches(self.accept_entries(from, request, cx)),
-        };
-        self.send_append_reply(from, request, outcome, cx);
-    }
-
-    /// Follows the sender if it is the leader of the current term (Figure 2, AppendEntries 1, and candidates; Figure
-    /// 13, InstallSnapshot 1).
-    pub(crate) fn follow_leader(
-        &mut self,
-        from: NodeId,
-        term: Term,
-        cx: &mut Cx<'_, Node>,
-    ) -> LeaderMessageReaction {
-        let own = self.disk.term;
-        if term < own {
-            fire!(cx, RefuseAppendStaleTerm, from, term, own);
-            return LeaderMessageReaction::StaleTerm;
-        }
-        match self.role {
-            Role::Follower => {}
-            Role::Candidate { .. } | Role::PreCandidate { .. } => {
-                fire!(cx, YieldToLeader, from, own);
-                self.step_down(cx);
-            }
-            Role::Leader { .. } => {
-                // A message from a second leader of this term should be impossible, because a term has at most one
-                // leader (§5.2, Election Safety). Report the message and ignore it.
-                fire!(cx, SecondLeader, from, own);
-                return LeaderMessageReaction::RivalLeader;
-            }
-        }
-        if self.leader != Some(from) {
-            if self.disk.voted_for == Some(from) {
-                fire!(cx, FollowLeader::Elected, from, own);
-            } else {
-                fire!(cx, FollowLeader, from, own);
-            }
-            self.leader = Some(from);
-            self.heartbeat_watch = Watch::default();
-        }
-        self.last_leader_contact = Some(cx.now());
-        self.record_heartbeat(cx);
-        self.reset_election_timer(cx);
-        LeaderMessageReaction::Follow
-    }
-
-    fn send_append_reply(
-        &self,
-        to: NodeId,
-        request: &AppendEntries,
-        outcome: AppendOutcome,
-        cx: &mut Cx<'_, Node>,
-    ) {
-        let (term, stamp) = (self.disk.term, request.stamp);
-        let reply = AppendEntriesReply { term, outcome, stamp };
-        cx.send(to, Msg::AppendEntriesReply(reply));
-    }
-
-    /// "Reply false if log doesn't contain an entry at prevLogIndex whose term matches prevLogTerm". This consistency
-    /// check maintains the Log Matching Property (§5.3).
-    fn conflict_with(&self, prev: Position, cx: &mut Cx<'_, Node>) -> Option<Conflict> {
-        let log = &self.disk.log;
-        if prev.index < log.compacted_index() {
-            // Only committed entries are compacted, and every later leader has all committed entries (§5.4), so
-            // compacted entries cannot conflict with the leader's log.
-            return None;
-        }
-        let term = log.term(prev.index);
-        if term == Some(prev.term) || term.is_some() && cx.config().has(Flaw::NoConsistencyCheck) {
-            return None;
-        }
-        match term {
-            None => fire!(cx, RefuseGap::Missing, prev, log_end = log.last().describe_end()),
-            Some(term) => {
-                fire!(cx, RefuseGap::OtherTerm, term, index = prev.index, their_term = prev.term)
-            }
-        }
-        let hint = cx.config().conflict_hint.then(|| ConflictHint {
-            term,
-            first_index: term
-                .map_or(log.last_index().next(), |_| log.first_index_of_term(prev.index)),
-        });
-        Some(Conflict { prev_index: prev.index, hint })
-    }
-
-    /// Appends the new entries, and returns the index up to which the log now matches the leader's.
-    fn accept_entries(
-        &mut self,
-        from: NodeId,
-        request: &AppendEntries,
-        cx: &mut Cx<'_, Node>,
-    ) -> Index {
-        let last_new = Index(request.prev.index.0 + request.entries.len());
-        if request.entries.is_empty() {
-            fire!(cx, HeartbeatHeard, from, term = request.term, last_new);
-        } else {
-            self.append_new_entries(request, cx);
-        }
-        self.adopt_leader_commit(request.commit, last_new, cx);
-        last_new
-    }
-
-    /// "If an existing entry conflicts with a new one (same index but different terms), delete the
-    /// existing entry and all that follow it. Append any new entries not already in the log."
-    fn append_new_entries(&mut self, request: &AppendEntries, cx: &mut Cx<'_, Node>) {
-        if cx.config().has(Flaw::TruncateAlways) {
-            self.truncate_without_conflict(request.prev.index, cx);
-        }
-        let log = &mut self.disk.log;
-        let mut first_new = None;
-        let mut pushed_members = false;
-        let base = log.compacted_index();
-        let old_last = log.last_index();
-        for (index, entry) in request.entries.iter().filter(|(index, _)| *index > base) {
-            match log.term(index) {
-                Some(term) if term == entry.term => continue,
-                Some(term) => {
-                    let their_term = entry.term;
-                    if index <= self.commit_index {
-                        fire!(
-                            cx,
-                            TruncateConflict::Committed,
-                            lost = describe_entries(log, index),
-                            index,
-                            their_term,
-                            term
-                        );
-                    } else {
-                        fire!(
-                            cx,
-                            TruncateConflict,
-                            lost = describe_entries(log, index),
-                            index,
-                            their_term,
-                            term
-                        );
-                    }
-                    log.truncate(index.prev());
-                }
-                None => {}
-            }
-            log.push(entry);
-            pushed_members |= matches!(entry.payload, Payload::Members(_));
-            first_new = first_new.or(Some(index));
-        }
-        let last = log.last_index();
-        if pushed_members
-            || last < self.members_index
-            || first_new.is_some_and(|it| it <= self.members_index)
-        {
-            self.reload_members();
-        }
-        match first_new {
-            Some(first) => {
-                if old_last < first && first <= request.commit {
-                    let entries = EntryRange(first, last.min(request.commit));
-                    fire!(cx, AppendEntries::Missed, entries);
-                } else if first == last {
-                    fire!(cx, AppendEntries::One, first);
-                } else {
-                    fire!(cx, AppendEntries::Several, first, last);
-                }
-                self.save(cx);
-            }
-            None => fire!(
-                cx,
-                AlreadyThere,
-                entries = EntryRange(
-                    request.prev.index.next(),
-                    Index(request.prev.index.0 + request.entries.len())
-                )
-            ),
-        }
-    }
-
-    /// "If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry)." Entries after the
-    /// last new entry may come from an earlier leader and never have been committed.
-    fn adopt_leader_commit(
-        &mut self,
-        leader_commit: Index,
-        last_new: Index,
-        cx: &mut Cx<'_, Node>,
-    ) {
-        let commit = leader_commit.min(last_new);
-        if commit > self.commit_index {
-            fire!(cx, FollowCommit, leader_commit, last_new);
-            self.commit_to(commit, cx);
-        }
-    }
 }

@@ -1,12 +1,13 @@
 //! Client requests on a server: accepting commands, applying committed entries, and replying (Raft §5.3, §8).
 
-use faultline_kit::fire;
+use faultline_kit::{fire, seeded_bug};
 use faultline_sim::{Cx, NodeId};
 
 use super::config::Reads;
-use super::kv::{Answer, Command, RequestId, RequestStatus};
+use super::kv::{Command, RequestId, RequestStatus};
 use super::log::{Entry, Index, Payload};
 use super::message::{ClientReply, ClientRequest, Msg, Outcome};
+use super::mutations;
 use super::node::{Node, Server};
 use super::rules::reasons;
 use super::variants::Flaw;
@@ -65,14 +66,15 @@ impl Server {
         if self.rejects_during_transfer(cx) {
             return Admission::ReplyNow(Outcome::NotLeader(None));
         }
-        if let (Command::Get { key }, true) = (command, cx.config().has(Flaw::StaleReads)) {
-            let value = self.store.get(key);
-            fire!(cx, AnswerFromOwnStore, request);
-            return Admission::ReplyNow(Outcome::Done(Answer::Value(value)));
-        }
-        if cx.config().has(Flaw::NoDeduplication) {
-            return Admission::Process;
-        }
+        seeded_bug!(
+            cx.config(),
+            Flaw::StaleReads,
+            if let Command::Get { key } = command {
+                return mutations::answer_from_own_store(self, request, key, cx);
+            }
+        );
+        seeded_bug!(cx.config(), Flaw::NoDeduplication, return Admission::Process);
+
         // Sessions contain only committed requests, so the sessions are valid even on a deposed leader.
         match self.store.request_status(request) {
             RequestStatus::New => Admission::Process,
@@ -150,13 +152,11 @@ impl Server {
                 return fire!(cx, Apply::NoOp, index);
             }
         };
-        let known = match request {
-            Some(request) if !cx.config().has(Flaw::NoDeduplication) => {
-                self.store.request_status(request)
-            }
-            Some(_) | None => RequestStatus::New,
-        };
-        let outcome = match known {
+
+        let status =
+            request.map_or(RequestStatus::New, |request| self.store.request_status(request));
+        seeded_bug!(cx.config(), Flaw::NoDeduplication, status = RequestStatus::New);
+        let outcome = match status {
             RequestStatus::New => {
                 let answer = self.store.execute(command, request);
                 fire!(cx, Apply, index, command, answer);

@@ -4,7 +4,7 @@
 use std::fmt;
 use std::rc::Rc;
 
-use faultline_kit::fire;
+use faultline_kit::{fire, seeded_bug};
 use faultline_sim::{Cx, NodeId, Time};
 
 use super::kv::{SnapshotItem, Store};
@@ -12,7 +12,6 @@ use super::log::{Log, Position, Term};
 use super::membership::Membership;
 use super::message::{InstallSnapshot, InstallSnapshotReply, Msg, SnapshotProgress};
 use super::node::{Node, Role, Server};
-use super::replication::LeaderMessageReaction;
 use super::rules::reasons;
 use super::variants::Flaw;
 
@@ -67,10 +66,12 @@ impl Server {
             return;
         };
         let last = Position { index, term };
-        let mut items = self.store.snapshot_items();
-        if config.has(Flaw::SnapshotWithoutSessions) {
-            items.retain(|item| !item.is_session());
-        }
+        let items = self.store.snapshot_items();
+        seeded_bug!(
+            config,
+            Flaw::SnapshotWithoutSessions,
+            items = items.into_iter().filter(|item| !item.is_session()).collect()
+        );
         let (from, count) = (log.compacted_index().next(), items.len());
         let members = self.members_at(index);
         self.disk.snapshot =
@@ -190,11 +191,17 @@ impl Server {
         chunk: &InstallSnapshot,
         cx: &mut Cx<'_, Node>,
     ) {
-        let received = match self.follow_leader(from, chunk.term, cx) {
-            LeaderMessageReaction::Follow => self.accept_chunk(chunk, cx),
-            LeaderMessageReaction::StaleTerm => SnapshotProgress::Items(0),
-            LeaderMessageReaction::RivalLeader => return,
-        };
+        // "Reply immediately if term < currentTerm."
+        if chunk.term < self.disk.term {
+            fire!(cx, RefuseAppendStaleTerm, from, term = chunk.term, own = self.disk.term);
+            return self.send_chunk_reply(from, chunk, SnapshotProgress::Items(0), cx);
+        }
+
+        if !self.follow_leader(from, cx) {
+            return;
+        }
+
+        let received = self.accept_chunk(chunk, cx);
         self.send_chunk_reply(from, chunk, received, cx);
     }
 
@@ -238,7 +245,9 @@ impl Server {
             return SnapshotProgress::Items(0);
         };
         let count = incoming.items.len() as u32;
-        if offset != count && !cx.config().has(Flaw::ChunksInAnyOrder) {
+        let is_next = offset == count;
+        seeded_bug!(cx.config(), Flaw::ChunksInAnyOrder, is_next = true);
+        if !is_next {
             fire!(cx, RefuseChunk::OutOfOrder, count, offset = offset + 1);
             return SnapshotProgress::Items(count);
         }
@@ -260,13 +269,11 @@ impl Server {
         let Some(IncomingSnapshot { items, .. }) = self.incoming_snapshot.take() else { return };
         let keeps = self.disk.log.term(last.index) == Some(last.term);
         let end = self.disk.log.last_index();
-        match keeps {
-            true => fire!(cx, InstallSnapshot::Prefix, last),
-            false => fire!(cx, InstallSnapshot::WholeLog, last, end),
-        }
         if keeps {
+            fire!(cx, InstallSnapshot::Prefix, last);
             self.disk.log.compact(last.index);
         } else {
+            fire!(cx, InstallSnapshot::WholeLog, last, end);
             self.disk.log = Log::after_snapshot(last, fingerprint);
         }
         self.disk.snapshot =

@@ -1,6 +1,6 @@
 //! Leadership transfer: a leader hands over to a chosen server (dissertation §3.10).
 
-use faultline_kit::fire;
+use faultline_kit::{fire, seeded_bug};
 use faultline_sim::{Cx, NodeId, Time};
 
 use super::election::ElectionCause;
@@ -61,7 +61,8 @@ impl Server {
         }
         // From now on the target may be elected at any time. So this leader cannot use a lease for the rest of its
         // term, even if the transfer is aborted.
-        extensions.gave_up_lease = !cx.config().has(Flaw::LeaseKeptInTransfer);
+        extensions.gave_up_lease = true;
+        seeded_bug!(cx.config(), Flaw::LeaseKeptInTransfer, extensions.gave_up_lease = false);
         if let Some(transfer) = &mut extensions.transfer {
             transfer.timeout_now_sent = true;
         }
@@ -72,11 +73,11 @@ impl Server {
     /// "If leadership transfer does not complete after about an election timeout, the prior leader aborts
     /// the transfer and resumes accepting client requests."
     pub(crate) fn abort_overdue_transfer(&mut self, cx: &mut Cx<'_, Node>) {
+        seeded_bug!(cx.config(), Flaw::TransferNeverGivenUp, return);
         let now = cx.now();
         let Role::Leader { extensions, .. } = &mut self.role else { return };
         if let Some(Transfer { target, deadline, .. }) = extensions.transfer
             && now >= deadline
-            && !cx.config().has(Flaw::TransferNeverGivenUp)
         {
             extensions.transfer = None;
             fire!(cx, AbortTransfer, target, deadline);

@@ -4,7 +4,7 @@ use faultline_kit::backoff::{Backoff, BackoffPolicy, Jitter};
 use faultline_kit::budget;
 use faultline_kit::params;
 use faultline_kit::path::{self, Arrivals, Capacity, Plan, Work, params, validate};
-use faultline_kit::{Param, SWITCH};
+use faultline_kit::{Param, SWITCH, seeded_bug};
 use faultline_sim::{Latency, LinkSettings, NodeId, Span, tr};
 
 use super::mechanism::RetryPolicy;
@@ -105,14 +105,12 @@ params! {
 const SERVICE_CAPACITY: Capacity = Capacity { threads: 1_000, queue: 1_000 };
 
 impl Config {
-    /// Returns the backoff settings. The variant that reproduces the course's code always uses exponential backoff with
-    /// additive jitter.
+    /// Returns the backoff settings.
     pub fn backoff_policy(&self) -> BackoffPolicy {
-        let (backoff, jitter) = match self.is_printed() {
-            true => (Backoff::Exponential, Jitter::Additive),
-            false => (self.backoff, self.jitter),
-        };
-        BackoffPolicy { backoff, jitter, base: self.base, cap: self.cap }
+        let Config { backoff, jitter, base, cap, .. } = *self;
+        seeded_bug!(self, as_printed, backoff = Backoff::Exponential);
+        seeded_bug!(self, as_printed, jitter = Jitter::Additive);
+        BackoffPolicy { backoff, jitter, base, cap }
     }
 
     /// Returns the kind of retry budget, and its ratio in percent.
@@ -175,7 +173,8 @@ impl Config {
 
     /// Returns whether node `me` retries failed calls.
     pub fn may_retry(&self, me: NodeId) -> bool {
-        me.letter() == 'c' || self.each_layer || self.is_printed()
+        seeded_bug!(self, as_printed, return true);
+        me.letter() == 'c' || self.each_layer
     }
 }
 
@@ -205,7 +204,8 @@ impl path::Config for Config {
     }
 
     fn beyond(&self) -> u32 {
-        u32::from(self.has(Flaw::OffByOne))
+        seeded_bug!(self, Flaw::OffByOne, return 1);
+        0
     }
 
     fn work(&self, server: NodeId) -> (Work, Span) {

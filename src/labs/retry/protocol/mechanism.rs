@@ -3,6 +3,7 @@
 use faultline_kit::backoff::{Backoff, BackoffPolicy};
 use faultline_kit::budget::{Budget, BudgetEvent, RetryCost};
 use faultline_kit::path::{DecidingLine, Outcome};
+use faultline_kit::seeded_bug;
 use faultline_sim::Span;
 
 use super::variants::Flaw;
@@ -69,44 +70,53 @@ impl RetryPolicy {
         draw: &mut dyn FnMut() -> f64,
         line: &mut DecidingLine,
     ) -> RetryVerdict {
-        let FailedCall {
-            outcome,
-            pushback,
-            calls_made: calls,
-            previous_delay: before,
-            time_left: left,
-        } = *failure;
-        if is_permanent_failure(outcome) && self.flaw != Some(Flaw::RetriesHopeless) {
+        let FailedCall { outcome, pushback, calls_made, previous_delay, time_left } = *failure;
+
+        let is_hopeless = is_permanent_failure(outcome);
+        seeded_bug!(self, Flaw::RetriesHopeless, is_hopeless = false);
+        if is_hopeless {
             return line.mark(RetryVerdict::NotRetryable);
         }
+
         if may_have_executed(outcome) && !self.idempotency_keys {
             return line.mark(RetryVerdict::OutcomeUnknown);
         }
-        let attempts = self.max_attempts.max(1) + u32::from(self.flaw == Some(Flaw::CountsRetries));
-        if calls >= attempts {
-            return line.mark(RetryVerdict::AttemptsExhausted(attempts));
+
+        let max_attempts = self.max_attempts.max(1);
+        seeded_bug!(self, Flaw::CountsRetries, max_attempts = max_attempts + 1);
+        if calls_made >= max_attempts {
+            return line.mark(RetryVerdict::AttemptsExhausted(max_attempts));
         }
-        let mut waits = self.backoff_policy;
-        if self.flaw == Some(Flaw::NoCap) {
-            waits.cap = Span(u64::MAX);
+
+        // Back off, but wait at least as long as the callee has asked.
+        let backoff = self.backoff_policy;
+        seeded_bug!(self, Flaw::NoCap, backoff = BackoffPolicy { cap: Span(u64::MAX), ..backoff });
+        seeded_bug!(self, Flaw::IgnoresPushback, pushback = None);
+        let backoff_delay = backoff.sample_delay(calls_made - 1, previous_delay, draw());
+        let delay = backoff_delay.max(pushback.unwrap_or(Span::ZERO));
+        if time_left.is_some_and(|time_left| time_left <= delay) {
+            return line.mark(RetryVerdict::PastDeadline(delay));
         }
-        let drawn = waits.sample_delay(calls - 1, before, draw());
-        let requested = pushback.filter(|_| self.flaw != Some(Flaw::IgnoresPushback));
-        let wait = drawn.max(requested.unwrap_or(Span::ZERO));
-        if left.is_some_and(|left| left <= wait) {
-            return line.mark(RetryVerdict::PastDeadline(wait));
-        }
+
         let cost_paid = budget.apply(BudgetEvent::retry_after(outcome));
-        if cost_paid.is_none() && self.flaw != Some(Flaw::IgnoresBudget) {
+        let is_affordable = cost_paid.is_some();
+        seeded_bug!(self, Flaw::IgnoresBudget, is_affordable = true);
+        if !is_affordable {
             return line.mark(RetryVerdict::BudgetExhausted);
         }
-        RetryVerdict::Retry(Retry { backoff_delay: drawn, delay: wait, cost_paid })
+
+        RetryVerdict::Retry(Retry { backoff_delay, delay, cost_paid })
     }
 
     /// Returns whether delays can grow without limit. Additive jitter may exceed the cap, but does not count as
     /// uncapped.
     pub fn is_uncapped(&self) -> bool {
-        self.flaw == Some(Flaw::NoCap) || self.backoff_policy.backoff == Backoff::Exponential
+        seeded_bug!(self, Flaw::NoCap, return true);
+        self.backoff_policy.backoff == Backoff::Exponential
+    }
+
+    fn has(&self, flaw: Flaw) -> bool {
+        self.flaw == Some(flaw)
     }
 }
 

@@ -1,9 +1,10 @@
-//! The nodes and their messages. Nothing here knows how a run is checked or drawn.
+//! The nodes and their messages. A node knows only its own state and what it receives.
 
 pub mod config;
 pub mod fields;
 pub mod mechanism;
 pub mod message;
+pub mod mutations;
 pub mod practice;
 pub mod printed;
 pub mod retrier;

@@ -3,17 +3,18 @@
 use std::collections::VecDeque;
 
 use faultline_kit::budget::{Budget, BudgetEvent, RetryCost};
-use faultline_kit::fire;
 use faultline_kit::path::{
-    self, AfterCall, CallId, CallResult, DecidingLine, Dequeue, Job, Load, Mechanism, Outcome,
+    self, AfterCall, CallId, CallResult, DecidingLine, Dequeue, Job, Key, Load, Mechanism, Outcome,
     PathCx, Rejection, Request, SequenceMap, Step, TimeNeeded, Validity, time_to_answer, unit,
 };
+use faultline_kit::{fire, seeded_bug};
 use faultline_sim::{Field, NodeId, Panel, Span, Time, tr};
 
 use super::config::{Config, is_database};
 use super::fields;
 use super::mechanism::{FailedCall, Retry, RetryVerdict, is_permanent_failure, may_have_executed};
 use super::message::{Command, Fault};
+use super::mutations;
 use super::printed::Alarm;
 use super::rules::{Rule, reasons};
 use super::store::Store;
@@ -138,9 +139,8 @@ impl Mechanism for Retrier {
         if job.calls == 0 && job.note.errors_before_call == 0 {
             self.record_budget_event(BudgetEvent::Request);
         }
-        if cx.config().is_printed() {
-            return self.printed_before_call(job, to, cx);
-        }
+        seeded_bug!(cx.config(), as_printed, return self.printed_before_call(job, to, cx));
+
         if job.calls == 0 {
             self.send_first_attempt(job, to, cx)
         } else if job.open > 0 && !job.note.retry_scheduled {
@@ -168,9 +168,8 @@ impl Mechanism for Retrier {
         } else if !is_permanent_failure(result.outcome) && is_safe_to_retry(result.outcome, cx) {
             self.record_budget_event(BudgetEvent::Failure);
         }
-        if cx.config().is_printed() {
-            return self.printed_after_call(job, result, cx);
-        }
+        seeded_bug!(cx.config(), as_printed, return self.printed_after_call(job, result, cx));
+
         let late = job.is_expired(cx.now()) && result.outcome.is_good();
         let outcome = if late { Outcome::TimedOut } else { result.outcome };
         if outcome.is_good() {
@@ -375,9 +374,12 @@ impl Retrier {
             previous_delay: job.note.previous_delay,
             time_left: time_to_answer(job, cx),
         };
-        if is_permanent_failure(outcome) && policy.flaw == Some(Flaw::RetriesHopeless) {
-            fire!(cx, RetryHopeless, key, ended);
-        }
+        seeded_bug!(
+            cx.config(),
+            Flaw::RetriesHopeless,
+            mutations::report_hopeless_retry(outcome, key, cx)
+        );
+
         let mut line = DecidingLine::default();
         match policy.decide(&failure, &mut self.budget, &mut || unit(cx), &mut line) {
             RetryVerdict::Retry(retry) => return self.back_off(job, &failure, retry, cx),
@@ -398,43 +400,29 @@ impl Retrier {
         &mut self,
         job: &mut Job<RetryState>,
         failure: &FailedCall,
-        Retry { backoff_delay: drawn, delay: wait, cost_paid }: Retry,
+        retry: Retry,
         cx: PathCx<Self>,
     ) -> AfterCall {
-        let FailedCall { outcome, pushback, calls_made: calls, previous_delay: before, .. } =
-            *failure;
-        let (key, ended) = (job.key, outcome.ended());
-        if cost_paid.is_none() {
-            fire!(cx, IgnoreBudget, key);
-        }
-        job.note.cost_paid = cost_paid.unwrap_or_default();
-        let policy = cx.config().retry_policy();
-        match pushback {
-            Some(_) if cx.config().has(Flaw::IgnoresPushback) => {
-                fire!(cx, IgnorePushback, key, ended, wait)
-            }
-            Some(retry_after) if retry_after >= drawn => {
-                fire!(cx, HonourPushback, key, ended, wait)
-            }
-            _ if policy.is_uncapped() && drawn > cx.config().backoff_policy().cap => {
-                fire!(cx, NoCap, key, ended, wait)
-            }
-            _ => fire!(cx, BackOff, key, ended, wait),
-        }
-        job.note.previous_delay = drawn;
-        let (slept, limit, retry) = (job.note.total_delay + wait, job.limit(), calls - 1);
-        self.schedule_retry(
-            job,
-            RetryDecision {
-                outcome,
-                retry_index: retry,
-                delay: wait,
-                previous_delay: before,
-                pushback,
-                total_delay: slept,
-                request_time_limit: limit,
-            },
-        )
+        seeded_bug!(
+            cx.config(),
+            Flaw::IgnoresBudget,
+            mutations::report_unpaid_retry(retry, job.key, cx)
+        );
+        report_delay(job.key, failure, retry, cx);
+
+        job.note.cost_paid = retry.cost_paid.unwrap_or_default();
+        job.note.previous_delay = retry.backoff_delay;
+
+        let decision = RetryDecision {
+            outcome: failure.outcome,
+            retry_index: failure.calls_made - 1,
+            delay: retry.delay,
+            previous_delay: failure.previous_delay,
+            pushback: failure.pushback,
+            total_delay: job.note.total_delay + retry.delay,
+            request_time_limit: job.limit(),
+        };
+        self.schedule_retry(job, decision)
     }
 
     /// Applies `entry` to the retry budget, and records it for the invariant checks.
@@ -454,6 +442,28 @@ impl Retrier {
         self.budget_events.push(BudgetEvent::retry_after(decision.outcome));
         self.last_decision = Some(decision);
         AfterCall::Again(decision.delay)
+    }
+}
+
+/// Fires the rule that explains a retry's delay.
+fn report_delay(key: Key, failure: &FailedCall, retry: Retry, cx: PathCx<Retrier>) {
+    let ended = failure.outcome.ended();
+    let wait = retry.delay;
+    seeded_bug!(
+        cx.config(),
+        Flaw::IgnoresPushback,
+        if failure.pushback.is_some() {
+            return mutations::report_ignored_pushback(failure.outcome, wait, key, cx);
+        }
+    );
+
+    let policy = cx.config().retry_policy();
+    if failure.pushback.is_some_and(|pushback| pushback >= retry.backoff_delay) {
+        fire!(cx, HonourPushback, key, ended, wait);
+    } else if policy.is_uncapped() && retry.backoff_delay > policy.backoff_policy.cap {
+        fire!(cx, NoCap, key, ended, wait);
+    } else {
+        fire!(cx, BackOff, key, ended, wait);
     }
 }
 

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use faultline_kit::fire;
 use faultline_kit::path::{Job, Key, Outcome, PathCx, Step};
+use faultline_kit::{fire, seeded_bug};
 use faultline_sim::Time;
 
 use super::retrier::{CallContext, Retrier, RetryState, is_invalid_request};
@@ -42,7 +42,9 @@ impl Store {
             return Step::Answer(Outcome::Invalid);
         }
         if self.executions.contains_key(&key) {
-            if cx.config().keys && !cx.config().has(Flaw::ForgetsKeys) {
+            let deduplicates = cx.config().keys;
+            seeded_bug!(cx.config(), Flaw::ForgetsKeys, deduplicates = false);
+            if deduplicates {
                 fire!(cx, KnowKey, key);
                 return Step::Answer(Outcome::Ok);
             }

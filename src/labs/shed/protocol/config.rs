@@ -4,7 +4,7 @@ use faultline_kit::choices;
 use faultline_kit::params;
 use faultline_kit::path::mechanism::CLASS_DRAWS;
 use faultline_kit::path::{self, Arrivals, Capacity, Class, Plan, Work, params, validate};
-use faultline_kit::{Param, SWITCH, Setup};
+use faultline_kit::{Param, SWITCH, Setup, seeded_bug};
 use faultline_sim::{Latency, LinkSettings, NodeId, Span, tr};
 
 use super::limit;
@@ -118,7 +118,9 @@ impl Config {
 
     /// Returns whether services check a request's deadline.
     pub fn checks_deadlines(&self) -> bool {
-        !self.is_printed() && self.policy != SheddingPolicy::None && !self.has(Flaw::ServesExpired)
+        seeded_bug!(self, as_printed, return false);
+        seeded_bug!(self, Flaw::ServesExpired, return false);
+        self.policy != SheddingPolicy::None
     }
 
     /// Returns the setup with the request rate reset to its default. Comparing two such setups shows whether any
@@ -152,8 +154,7 @@ impl Config {
     /// many requests. Higher classes have higher limits, and the limit of the highest class equals the bound.
     pub fn admission_limit_for_class(&self, class: u8) -> u32 {
         let class = u32::from(effective_priority(class));
-        let class =
-            if self.has(Flaw::HighFirst) { u32::from(HIGHEST_CLASS) + 1 - class } else { class };
+        seeded_bug!(self, Flaw::HighFirst, class = u32::from(HIGHEST_CLASS) + 1 - class);
         let least = self.threads.min(self.bound);
         least + (self.bound - least) * class / u32::from(HIGHEST_CLASS)
     }
@@ -185,7 +186,8 @@ impl path::Config for Config {
     }
 
     fn beyond(&self) -> u32 {
-        u32::from(self.has(Flaw::OffByOne))
+        seeded_bug!(self, Flaw::OffByOne, return 1);
+        0
     }
 
     fn work(&self, server: NodeId) -> (Work, Span) {

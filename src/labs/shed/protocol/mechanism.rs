@@ -2,6 +2,7 @@
 //! and has no clock.
 
 use faultline_kit::path::DecidingLine;
+use faultline_kit::seeded_bug;
 use faultline_sim::{Span, Time};
 
 use super::codel::Codel;
@@ -25,9 +26,6 @@ pub struct Arrival {
     pub in_service: u32,
     /// Whether a thread is free.
     pub has_free_thread: bool,
-    /// Whether this request was randomly picked for rejection. Only the deliberately buggy `sheds-idle` variant rejects
-    /// requests at random.
-    pub randomly_shed: bool,
 }
 
 /// The reason for rejecting an incoming request, with the limit that it would exceed.
@@ -36,10 +34,6 @@ pub enum Refusal {
     Bound(u32),
     Class(u32),
     AdaptiveLimit(u32),
-    /// The `high-first` mutation has reversed the limits of the classes.
-    HighFirst,
-    /// The `sheds-idle` mutation has picked the request.
-    Random,
 }
 
 /// The decision about a request that is taken from the queue.
@@ -86,24 +80,22 @@ impl AdmissionControl {
 
     fn check_limits(&mut self, arrival: &Arrival, config: &Config) -> Option<Refusal> {
         let in_service = arrival.in_service;
-        if arrival.randomly_shed {
-            return self.line.mark(Some(Refusal::Random));
-        }
-        if let Some(limit) = self.limit.current().filter(|limit| in_service >= *limit) {
+        if let Some(limit) = self.limit.current()
+            && in_service >= limit
+        {
             return self.line.mark(Some(Refusal::AdaptiveLimit(limit)));
         }
-        let more = u32::from(config.has(Flaw::OneTooMany));
+
+        seeded_bug!(config, Flaw::OneTooMany, in_service = in_service.saturating_sub(1));
         match config.policy {
             SheddingPolicy::None | SheddingPolicy::DropExpired => self.line.mark(None),
             SheddingPolicy::Priority => {
                 let limit = config.admission_limit_for_class(arrival.class);
-                let backwards = config.has(Flaw::HighFirst);
-                let refusal = if backwards { Refusal::HighFirst } else { Refusal::Class(limit) };
-                self.line.mark((in_service >= limit + more).then_some(refusal))
+                self.line.mark((in_service >= limit).then_some(Refusal::Class(limit)))
             }
             SheddingPolicy::Bounded | SheddingPolicy::Codel | SheddingPolicy::Newest => {
                 let limit = config.bound;
-                self.line.mark((in_service >= limit + more).then_some(Refusal::Bound(limit)))
+                self.line.mark((in_service >= limit).then_some(Refusal::Bound(limit)))
             }
         }
     }
@@ -174,12 +166,7 @@ mod tests {
     fn first_rejection(class: u8, config: &Config) -> Option<(u32, Refusal)> {
         let mut admission = AdmissionControl::new(time_at_ms(0), config);
         (0..1_000).find_map(|in_service| {
-            let arrival = Arrival {
-                class,
-                in_service,
-                has_free_thread: in_service < 4,
-                randomly_shed: false,
-            };
+            let arrival = Arrival { class, in_service, has_free_thread: in_service < 4 };
             admission
                 .check_admission(time_at_ms(1), &arrival, config)
                 .map(|refusal| (in_service, refusal))
@@ -226,8 +213,7 @@ mod tests {
         let config = config_with(&[("policy", "codel")]);
         let dropped = |free_every: u64| {
             let mut admission = AdmissionControl::new(time_at_ms(0), &config);
-            let free =
-                Arrival { class: 9, in_service: 0, has_free_thread: true, randomly_shed: false };
+            let free = Arrival { class: 9, in_service: 0, has_free_thread: true };
             assert_eq!(admission.check_admission(time_at_ms(200), &free, &config), None);
             let decisions = (1..100).map(|n| {
                 let now = time_at_ms(200 + n * 10);

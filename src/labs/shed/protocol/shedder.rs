@@ -7,14 +7,15 @@ use faultline_kit::path::{
     self, AfterCall, CallId, CallResult, Class, Dequeue, Job, Load, Mechanism, Nothing, Outcome,
     PathCx, Rejection, Request, SequenceMap, Step, TimeNeeded, time_to_answer,
 };
-use faultline_kit::{Syntax, fire};
+use faultline_kit::{Syntax, fire, seeded_bug};
 use faultline_sim::panel::{Mark, Scale};
 use faultline_sim::{Field, NodeId, Panel, Span, Time, tr};
 
-use super::config::{Config, LOWEST_IMPORTANT_CLASS, SheddingPolicy, effective_priority};
+use super::config::{Config, LOWEST_IMPORTANT_CLASS, effective_priority};
 use super::mechanism::{
     AdmissionControl, Arrival, DequeueDecision, Refusal, should_serve_newest_first,
 };
+use super::mutations;
 use super::printed::PrintedShedder;
 use super::printed_handlers::CpuMeter;
 use super::rules::{Rule, reasons};
@@ -133,43 +134,36 @@ impl Mechanism for Shedder {
     }
 
     fn arrive(&mut self, request: &Request, load: Load, cx: PathCx<Self>) -> Result<(), Rejection> {
-        if cx.config().is_printed() {
-            return self.printed_on_arrival(request, load, cx);
-        }
+        seeded_bug!(cx.config(), as_printed, return self.printed_on_arrival(request, load, cx));
         self.total_requests += 1;
-        let (class, in_service) = (request.class.0, load.busy + load.waiting);
-        let low = effective_priority(class) < LOWEST_IMPORTANT_CLASS;
-        let randomly_shed = cx.config().has(Flaw::ShedsIdle) && low && cx.pick(10) == 0;
         let arrival = Arrival {
-            class,
-            in_service,
+            class: request.class.0,
+            in_service: load.busy + load.waiting,
             has_free_thread: load.busy < load.room.threads,
-            randomly_shed,
         };
-        let reason = self.admission.check_admission(cx.now(), &arrival, cx.config());
-        let shed = reason.is_some();
-        let by_load = matches!(reason, Some(Refusal::Class(_) | Refusal::HighFirst));
-        self.last_decision = Some(AdmissionDecision {
-            class,
-            in_service,
-            was_shed: shed,
-            shed_by_load_threshold: by_load,
-        });
-        let full = cx.config().policy.is_bounded() && in_service >= cx.config().bound;
-        match reason {
-            None if full => fire!(cx, OneTooMany, in_service, limit = cx.config().bound),
-            None if load.waiting >= load.room.threads.max(LONG_QUEUE_MIN) => {
-                fire!(cx, Admit::LongQueue, in_service, class)
+        seeded_bug!(
+            cx.config(),
+            Flaw::ShedsIdle,
+            if mutations::shed_at_random(self, arrival, cx) {
+                return Err(OVERLOAD_REJECTION);
             }
-            None => fire!(cx, Admit, in_service, class),
-            Some(Refusal::Bound(limit)) => fire!(cx, RefuseBound, in_service, limit),
-            Some(Refusal::Class(limit)) => fire!(cx, RefuseClass, in_service, class, limit),
-            Some(Refusal::AdaptiveLimit(limit)) => fire!(cx, RefuseLimit, in_service, limit),
-            Some(Refusal::HighFirst) => fire!(cx, HighFirst, in_service, class),
-            Some(Refusal::Random) => fire!(cx, ShedIdle, in_service, class),
+        );
+
+        let refusal = self.admission.check_admission(cx.now(), &arrival, cx.config());
+        self.last_decision = Some(AdmissionDecision {
+            class: arrival.class,
+            in_service: arrival.in_service,
+            was_shed: refusal.is_some(),
+            shed_by_load_threshold: matches!(refusal, Some(Refusal::Class(_))),
+        });
+
+        match refusal {
+            None => report_admission(arrival, load, cx),
+            Some(refusal) => report_refusal(arrival, refusal, cx),
         }
         cx.decided_at(self.admission.line.get());
-        if shed { Err(OVERLOAD_REJECTION) } else { Ok(()) }
+
+        if refusal.is_some() { Err(OVERLOAD_REJECTION) } else { Ok(()) }
     }
 
     fn next(
@@ -178,38 +172,47 @@ impl Mechanism for Shedder {
         jobs: &SequenceMap<u64, Job<()>>,
         cx: PathCx<Self>,
     ) -> Dequeue {
-        if cx.config().is_printed() {
-            return self.printed_dequeue_next(queue, jobs, cx);
-        }
-        let (now, policy) = (cx.now(), cx.config().policy);
-        let newest = should_serve_newest_first(queue.len(), cx.config());
+        seeded_bug!(cx.config(), as_printed, return self.printed_dequeue_next(queue, jobs, cx));
+        let now = cx.now();
+
         // First drop the expired requests at the front of the queue. Otherwise, serving the newest request first (LIFO)
         // would leave them queued forever.
+        let is_newest_first = should_serve_newest_first(queue.len(), cx.config());
         let oldest = queue.front().and_then(|id| jobs.get(*id));
-        let old = oldest.is_some_and(|job| self.is_too_late(job, cx));
-        let id = if newest && !old { queue.pop_back() } else { queue.pop_front() };
+        let is_oldest_late = oldest.is_some_and(|job| self.is_too_late(job, cx));
+        let id =
+            if is_newest_first && !is_oldest_late { queue.pop_back() } else { queue.pop_front() };
         let Some(id) = id else { return Dequeue::Nobody };
         let Some(job) = jobs.get(id) else { return Dequeue::Nobody };
-        let (key, age) = (job.key, now.since(job.came));
-        let late = self.is_too_late(job, cx);
-        let decision = self.admission.decide_dequeue(now, job.came, late, cx.config());
-        if decision == DequeueDecision::DropExpired {
-            fire!(cx, DropExpired::InQueue, key, age);
-            cx.decided_at(self.admission.line.get());
-            return Dequeue::Drop(id, Outcome::Expired);
+
+        let key = job.key;
+        let age = now.since(job.came);
+        let is_late = self.is_too_late(job, cx);
+        seeded_bug!(
+            cx.config(),
+            Flaw::ServesExpired,
+            if is_late {
+                mutations::report_expired_request(key, age, cx);
+            }
+        );
+        match self.admission.decide_dequeue(now, job.came, is_late, cx.config()) {
+            DequeueDecision::DropExpired => {
+                fire!(cx, DropExpired::InQueue, key, age);
+                cx.decided_at(self.admission.line.get());
+                Dequeue::Drop(id, Outcome::Expired)
+            }
+            DequeueDecision::DropByCodel => {
+                fire!(cx, CodelDrop, key, age, target = cx.config().target);
+                cx.decided_at(self.admission.line.get());
+                Dequeue::Drop(id, Outcome::Refused)
+            }
+            DequeueDecision::Serve => {
+                if is_newest_first {
+                    fire!(cx, NewestFirst, key, older = queue.len());
+                }
+                Dequeue::Take(id)
+            }
         }
-        if late && policy != SheddingPolicy::None {
-            fire!(cx, ServeExpired, key, age);
-        }
-        if decision == DequeueDecision::DropByCodel {
-            fire!(cx, CodelDrop, key, age, target = cx.config().target);
-            cx.decided_at(self.admission.line.get());
-            return Dequeue::Drop(id, Outcome::Refused);
-        }
-        if newest {
-            fire!(cx, NewestFirst, key, older = queue.len());
-        }
-        Dequeue::Take(id)
     }
 
     fn on_finish(&mut self, job: &Job<()>, outcome: Outcome, cx: PathCx<Self>) {
@@ -219,7 +222,7 @@ impl Mechanism for Shedder {
         }
         if let Some(began) = job.began {
             self.time_needed.record(now.since(began));
-            self.printed_on_finish(cx);
+            seeded_bug!(cx.config(), as_printed, self.printed_on_finish(cx));
         }
         let dropped = match outcome {
             Outcome::Ok | Outcome::Degraded => false,
@@ -231,11 +234,11 @@ impl Mechanism for Shedder {
     }
 
     fn command(&mut self, Command::Peek: Command, _: Vec<CallId>, cx: PathCx<Self>) -> Vec<CallId> {
-        if cx.config().is_printed() {
+        seeded_bug!(cx.config(), as_printed, {
             self.printed_peek(cx);
-        } else {
-            fire!(cx, Peek);
-        }
+            return Vec::new();
+        });
+        fire!(cx, Peek);
         Vec::new()
     }
 
@@ -283,6 +286,39 @@ impl Mechanism for Shedder {
 const LONG_QUEUE_MIN: u32 = 3;
 
 const OVERLOAD_REJECTION: Rejection = Rejection { outcome: Outcome::Refused, pushback: None };
+
+fn report_admission(arrival: Arrival, load: Load, cx: PathCx<Shedder>) {
+    let Arrival { class, in_service, .. } = arrival;
+    seeded_bug!(
+        cx.config(),
+        Flaw::OneTooMany,
+        if mutations::report_one_too_many(in_service, cx) {
+            return;
+        }
+    );
+
+    if load.waiting >= load.room.threads.max(LONG_QUEUE_MIN) {
+        fire!(cx, Admit::LongQueue, in_service, class);
+    } else {
+        fire!(cx, Admit, in_service, class);
+    }
+}
+
+fn report_refusal(arrival: Arrival, refusal: Refusal, cx: PathCx<Shedder>) {
+    let Arrival { class, in_service, .. } = arrival;
+    match refusal {
+        Refusal::Bound(limit) => fire!(cx, RefuseBound, in_service, limit),
+        Refusal::Class(limit) => {
+            seeded_bug!(
+                cx.config(),
+                Flaw::HighFirst,
+                return mutations::report_high_first(in_service, class, cx)
+            );
+            fire!(cx, RefuseClass, in_service, class, limit);
+        }
+        Refusal::AdaptiveLimit(limit) => fire!(cx, RefuseLimit, in_service, limit),
+    }
+}
 
 impl Shedder {
     /// Returns whether a request can no longer be answered in time.
