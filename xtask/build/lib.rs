@@ -17,6 +17,7 @@ pub mod npm;
 pub mod output;
 pub mod page;
 mod search_index;
+mod seeded_bugs;
 pub mod setup;
 pub mod shell;
 pub mod site_url;

@@ -1,4 +1,4 @@
-//! Collects the source files in which a lab's rules fire, and writes them to `NAME.rs.txt` next to the program.
+//! Collects the source files in which a lab's rules fire or its bugs are seeded, and writes them to `NAME.rs.txt` next to the program.
 //!
 //! The page downloads that file on demand. Every build regenerates the file in the build's own folder, so the file
 //! always matches the running code.
@@ -10,10 +10,13 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use crate::highlight::highlight;
-use crate::{page, shell};
+use crate::{page, seeded_bugs, shell};
 
 /// The start of a call that fires a rule.
 const FIRE: &str = "fire!(";
+
+/// The file with the code that seeded bugs call.
+const MUTATIONS: &str = "mutations.rs";
 
 /// Returns the ids of all labs, sorted.
 pub fn lab_ids() -> Result<Vec<String>> {
@@ -36,13 +39,47 @@ pub fn write_source_files(labs: &[String], program: &Path) -> Result<()> {
 
 /// Returns the [listing](faultline_rulebook::listing) of a lab. Its own files come first, those with most rules at the top.
 pub fn extract_rule_sources(lab: &str) -> Result<String> {
-    let (own, kit) = (Path::new("src/labs").join(lab), Path::new("src/kit"));
+    let files = lab_files(lab)?;
+    let (code, books): (Vec<_>, Vec<_>) = files.into_iter().partition(|(path, _)| is_rust(path));
+
+    let mut listing = String::new();
+    for (path, text) in &code {
+        let text = text.split("\n#[cfg(test)]\nmod tests {").next().unwrap_or(text);
+        let bugs = seeded_bugs::find(text);
+        // A state machine without a context marks its decisions on a `DecidingLine`.
+        let decides = text.contains(FIRE) || text.contains("line.mark(");
+        if !decides && bugs.is_empty() && !path.ends_with(MUTATIONS) {
+            continue;
+        }
+
+        let rules = rules_by_variant(path, &books)?;
+        listing += &format!("@{}\n", path.display()).replace('\\', "/");
+        let mut rest = text;
+        let highlighted = highlight(text);
+        for (index, (line, html)) in text.split_inclusive('\n').zip(highlighted.lines()).enumerate()
+        {
+            let variant = line.find(FIRE).and_then(|at| fired_variant(&rest[at..]));
+            listing += variant.and_then(|variant| rules.get(variant)).map_or("", String::as_str);
+            if let Some(bug) = bugs.iter().find(|bug| bug.lines.contains(&index)) {
+                listing += &format!(" {}", bug.variant);
+            }
+            listing += &format!("\t{html}\n");
+            rest = &rest[line.len()..];
+        }
+    }
+    Ok(listing)
+}
+
+/// Reads the Rust files and the rule files of a lab, and of the kit's modules that it uses.
+fn lab_files(lab: &str) -> Result<Vec<(PathBuf, String)>> {
     let mut files = Vec::new();
-    collect_files(&own, &mut files)?;
+    collect_files(&Path::new("src/labs").join(lab), &mut files)?;
     files.sort_by_key(|(path, text)| {
-        let is_as_printed = path.to_string_lossy().contains("printed");
-        (is_as_printed, std::cmp::Reverse(text.matches(FIRE).count()))
+        let is_flawed = path.to_string_lossy().contains("printed") || path.ends_with(MUTATIONS);
+        (is_flawed, std::cmp::Reverse(text.matches(FIRE).count()))
     });
+
+    let kit = Path::new("src/kit");
     let own_code: String = files.iter().map(|(_, text)| text.as_str()).collect();
     for module in page::file_names(&shell::repo_root().join(kit))? {
         let decides = module == "breaker" && own_code.contains("breaker.deciding_line()");
@@ -50,25 +87,7 @@ pub fn extract_rule_sources(lab: &str) -> Result<String> {
             collect_files(&kit.join(module), &mut files)?;
         }
     }
-    let (code, books): (Vec<_>, Vec<_>) = files.into_iter().partition(|(path, _)| is_rust(path));
-    let mut listing = String::new();
-    for (path, text) in &code {
-        let text = text.split("\n#[cfg(test)]\nmod tests {").next().unwrap_or(text);
-        // A state machine without a context marks its decisions on a `DecidingLine`.
-        if !text.contains(FIRE) && !text.contains("line.mark(") {
-            continue;
-        }
-        let rules = rules_by_variant(path, &books)?;
-        listing += &format!("@{}\n", path.display()).replace('\\', "/");
-        let mut rest = text;
-        for (line, html) in text.split_inclusive('\n').zip(highlight(text).lines()) {
-            let variant = line.find(FIRE).and_then(|at| fired_variant(&rest[at..]));
-            let rule = variant.and_then(|variant| rules.get(variant)).map_or("", String::as_str);
-            listing += &format!("{rule}\t{html}\n");
-            rest = &rest[line.len()..];
-        }
-    }
-    Ok(listing)
+    Ok(files)
 }
 
 /// Returns `Pay` for code that starts with `fire!(cx, Pay::Again, number)`.

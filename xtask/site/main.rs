@@ -159,17 +159,50 @@ fn complete_trunk_build() -> Result<()> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use faultline::labs::kit::VariantKind;
+    use faultline_rulebook::listing::{self, SourceFile};
     use std::collections::BTreeSet;
 
     #[test]
     fn source_code_is_extracted_for_every_lab_rule() {
         for lab in faultline::labs::ALL {
-            let files =
-                faultline_rulebook::listing::parse(&sources::extract_rule_sources(lab.id).unwrap());
+            let files = listed_files(lab.id);
             let lines = files.iter().flat_map(|file| &file.lines);
             let rules: BTreeSet<_> = lab.rulebook().rules.into_iter().map(|it| it.name).collect();
             let found: BTreeSet<_> = lines.filter_map(|line| line.rule.clone()).collect();
             assert_eq!(found, rules, "{}", lab.id);
+        }
+    }
+
+    const CORE_LABS: [&str; 6] = ["bully", "raft", "breaker", "retry", "shed", "detectors"];
+
+    fn listed_files(lab: &str) -> Vec<SourceFile> {
+        listing::parse(&sources::extract_rule_sources(lab).unwrap())
+    }
+
+    #[test]
+    fn each_flawed_variant_of_a_core_lab_has_a_seeded_statement() {
+        for lab in faultline::labs::ALL.iter().filter(|lab| CORE_LABS.contains(&lab.id)) {
+            let files = listed_files(lab.id);
+            let lines = files.iter().flat_map(|file| &file.lines);
+            let seeded: BTreeSet<&str> = lines.filter_map(|line| line.bug.as_deref()).collect();
+
+            for variant in lab.variants.iter().filter(|it| it.kind == VariantKind::Mutation) {
+                assert!(seeded.contains(variant.name), "{}: {}", lab.id, variant.name);
+            }
+        }
+    }
+
+    #[test]
+    fn the_folded_handlers_of_a_core_lab_test_for_no_flaw() {
+        for lab in CORE_LABS {
+            for file in listed_files(lab).iter().filter(|it| !it.path.ends_with("mutations.rs")) {
+                for (number, line) in file.fold(|_| false) {
+                    let is_flawed = line.html.contains("<var>Flaw</var>::")
+                        || line.html.contains("mutations::") && !line.html.contains("<b>use</b>");
+                    assert!(!is_flawed, "{}:{number}", file.path);
+                }
+            }
         }
     }
 }

@@ -41,6 +41,8 @@ pub struct RulesProps {
     pub format: RulesFormat,
     /// Whether the run uses the protocol as printed in the course material, including its bugs.
     pub runs_as_printed: bool,
+    /// The name of the run's variant.
+    pub variant: &'static str,
     pub decisions: Shared<Vec<Decision>>,
     /// The rules' Rust source; empty until it has been requested and downloaded.
     pub sources: Shared<Vec<SourceFile>>,
@@ -60,7 +62,7 @@ pub fn Rules(props: &RulesProps) -> Html {
             } else if props.sources.is_empty() {
                 <p class="soft small">{ tr!("Loading the source…") }</p>
             } else {
-                <SourceView files={props.sources.clone()} runs_as_printed={props.runs_as_printed} decisions={props.decisions.clone()} dispatch={props.dispatch.clone()} />
+                <SourceView files={props.sources.clone()} runs_as_printed={props.runs_as_printed} variant={props.variant} decisions={props.decisions.clone()} dispatch={props.dispatch.clone()} />
             }
         </>
     }

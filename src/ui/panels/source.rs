@@ -1,10 +1,11 @@
-//! The Rust source of a lab's mechanism, in which the lines that decided in the current step are marked.
+//! The Rust source of a lab's mechanism, in which the lines that decided in the current step are marked. The seeded
+//! bugs of other variants are folded away.
 
 use std::panic::Location;
 
 use web_sys::HtmlElement;
 use yew::prelude::{
-    Callback, Component, Context, Event, Html, MouseEvent, NodeRef, Properties, html,
+    Callback, Component, Context, Event, Html, MouseEvent, NodeRef, Properties, classes, html,
 };
 
 use faultline_controller::Shared;
@@ -33,6 +34,8 @@ pub struct SourceProps {
     pub decisions: Shared<Vec<Decision>>,
     /// Whether the run uses the course's code, whose file is then shown first.
     pub runs_as_printed: bool,
+    /// The name of the run's variant.
+    pub variant: &'static str,
     pub dispatch: Callback<Msg>,
 }
 
@@ -41,6 +44,7 @@ type Place = (usize, u32);
 
 pub enum SourceMsg {
     Show(Place),
+    ShowAllBugs(bool),
     /// Goes to the next firing of the rule in this line of the current file.
     GoToFiring(String, u32),
 }
@@ -49,6 +53,7 @@ pub enum SourceMsg {
 #[derive(Default)]
 pub struct SourceView {
     place: Place,
+    shows_all_bugs: bool,
     needs_scroll: bool,
     /// Whether the marked line takes the focus, because the button that led to it may be gone.
     needs_focus: bool,
@@ -63,11 +68,34 @@ impl SourceProps {
         let mut marks: Vec<(Place, &Decision)> = Vec::new();
         for decision in self.decisions.iter() {
             let file = self.files.iter().position(|file| file.is_at(decision.line.file()));
-            let place = file.map(|file| (file, decision.line.line()));
-            let place = place.filter(|place| marks.iter().all(|(known, _)| known != place));
-            marks.extend(place.map(|place| (place, decision)));
+            let Some(file) = file else { continue };
+
+            let place = (file, decision.line.line());
+            if marks.iter().all(|(known, _)| *known != place) {
+                marks.push((place, decision));
+            }
         }
         marks
+    }
+
+    /// Returns the first line of each seeded bug of the run's variant. The course's code has a file of its own instead.
+    fn bug_places(&self) -> Vec<Place> {
+        let mut places = Vec::new();
+        if self.runs_as_printed {
+            return places;
+        }
+
+        for (index, file) in self.files.iter().enumerate() {
+            let mut was_in_bug = false;
+            for (number, line) in (1..).zip(&file.lines) {
+                let is_in_bug = line.bug.as_deref() == Some(self.variant);
+                if is_in_bug && !was_in_bug {
+                    places.push((index, number));
+                }
+                was_in_bug = is_in_bug;
+            }
+        }
+        places
     }
 }
 
@@ -82,8 +110,23 @@ impl SourceView {
         };
         if let Some((place, decision)) = props.marks().into_iter().max_by_key(rank) {
             self.needs_focus = awaited.as_deref() == Some(decision.rule);
-            (self.place, self.needs_scroll) = (place, true);
+            self.show(place);
         }
+    }
+
+    fn show(&mut self, place: Place) {
+        self.place = place;
+        self.needs_scroll = true;
+    }
+
+    /// Renders the button that leads to the variant's seeded bug, or to its next statement if it has several.
+    fn render_bug_button(&self, cx: &Context<Self>) -> Option<Html> {
+        let places = cx.props().bug_places();
+        let next = *places.iter().find(|place| **place > self.place).or(places.first())?;
+        let onclick = cx.link().callback(move |_: MouseEvent| SourceMsg::Show(next));
+        Some(
+            html! { <button type="button" class="button small" {onclick}>{ tr!("Show the bug") }</button> },
+        )
     }
 }
 
@@ -104,12 +147,16 @@ impl Component for SourceView {
         if has_changed {
             self.follow(cx.props());
         }
-        has_changed
+        has_changed || cx.props().variant != old.variant
     }
 
     fn update(&mut self, cx: &Context<Self>, msg: SourceMsg) -> bool {
         match msg {
-            SourceMsg::Show(place) => (self.place, self.needs_scroll) = (place, true),
+            SourceMsg::Show(place) => self.show(place),
+            SourceMsg::ShowAllBugs(shows_all) => {
+                self.shows_all_bugs = shows_all;
+                return true;
+            }
             SourceMsg::GoToFiring(rule, line) => {
                 self.awaited_rule = Some(rule);
                 let go = PanelMsg::GoToFiring { file: self.place.0, line };
@@ -134,24 +181,42 @@ impl Component for SourceView {
             let is_shown = (place == self.place).to_string();
             html! { <button type="button" class="button small" aria-pressed={is_shown} lang="en" {onclick}>{ decision.rule.replace('_', " ") }</button> }
         });
-        let lines = files[shown].lines.iter().zip(1..).map(|(line, number)| {
+
+        let variant = cx.props().variant;
+        let lines = files[shown].fold(|bug| self.shows_all_bugs || bug == variant);
+        let lines = lines.into_iter().map(|(number, line)| {
             let mark = marks.iter().find(|(place, _)| *place == (shown, number));
             render_line(cx, line, number, mark.map(|(_, decision)| *decision))
         });
+        let mut bugs = files[shown].lines.iter().filter_map(|line| line.bug.as_deref());
+        let has_other_bugs = bugs.any(|bug| bug != variant);
+        let show_all_bugs = cx
+            .link()
+            .callback(|event: Event| SourceMsg::ShowAllBugs(crate::browser::is_checked(&event)));
+
         html! {
             <div class="source">
                 <div class="row">
                     <select aria-label={tr!("Source file")} {onchange}>{ for options }</select>
+                    { self.render_bug_button(cx) }
                     { for chips }
                 </div>
                 <ol ref={&self.list} class="source-lines" tabindex="0" aria-label={files[shown].path.clone()}>{ for lines }</ol>
-                <p class="soft small">{ tr!("Select a line with an arrow to go to the next time that it fires.") }</p>
+                <div class="row small">
+                    <p class="soft">{ tr!("Select a line with an arrow to go to the next time that it fires.") }</p>
+                    if has_other_bugs {
+                        <label class="row">
+                            <input type="checkbox" checked={self.shows_all_bugs} onchange={show_all_bugs} />
+                            { tr!("Show the bugs of other variants") }
+                        </label>
+                    }
+                </div>
             </div>
         }
     }
 
     fn rendered(&mut self, _: &Context<Self>, _: bool) {
-        let selector = format!("li:nth-child({})", self.place.1);
+        let selector = format!("li[data-line='{}']", self.place.1);
         if std::mem::take(&mut self.needs_scroll)
             && let Some(list) = self.list.cast::<HtmlElement>()
             && let Ok(Some(line)) = list.query_selector(&selector)
@@ -181,13 +246,17 @@ fn render_line(
     // The build has escaped the code, which comes from the repository.
     let code = html! { <code lang="en"><span>{ indent }</span><span>{ Html::from_html_unchecked(text.to_string().into()) }</span></code> };
     let rule = line.rule.clone().or_else(|| decision.map(|decision| decision.rule.into()));
-    let Some(rule) = rule else { return html! { <li>{ code }</li> } };
+    let bug = line.bug.as_ref().map(|_| "seeded-bug");
+    let Some(rule) = rule else {
+        return html! { <li class={bug} data-line={number.to_string()}>{ code }</li> };
+    };
+
     let label =
         tr!("Go to the next firing of {rule}, line {number}", rule = rule.replace('_', " "));
     let onclick =
         cx.link().callback(move |_: MouseEvent| SourceMsg::GoToFiring(rule.clone(), number));
     html! {
-        <li class="fires" aria-current={decision.map(|_| "step")} {onclick}>
+        <li class={classes!("fires", bug)} data-line={number.to_string()} aria-current={decision.map(|_| "step")} {onclick}>
             <button type="button" aria-label={label}>{ Icon::Play.html() }</button>
             { code }
             if let Some(Decision { reason, .. }) = decision.filter(|it| !it.reason.is_empty()) {

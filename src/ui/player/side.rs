@@ -105,6 +105,7 @@ impl Player {
                     event={data.event.clone()}
                     format={self.panels.rules_form}
                     runs_as_printed={session.setup().variant().kind == VariantKind::AsPrinted}
+                    variant={session.setup().variant().name}
                     decisions={data.decisions.clone()}
                     sources={self.panels.rule_sources.clone()}
                     {dispatch}

@@ -42,3 +42,18 @@ fn selecting_a_rule_that_does_not_fire_leaves_the_run_where_it_is() {
     page.wait_for_text("does not fire");
     assert_eq!(page.position(), before);
 }
+
+#[test]
+fn only_the_bug_of_the_selected_variant_is_unfolded() {
+    let page = Page::open("#/lab/raft?seed=1&variant=no-log-check");
+    page.open_tab("Rules");
+    page.click("Rust source");
+    page.click("Show the bug");
+    page.wait_until("the bug", "document.querySelector('.seeded-bug')");
+
+    assert!(visible_code(&page).contains("Flaw::NoLogCheck"));
+    assert!(!page.text_of(".source-lines").contains("Flaw::TwoVotes"));
+
+    page.click("Show the bugs of other variants");
+    page.wait_for_text("Flaw::TwoVotes");
+}
