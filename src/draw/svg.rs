@@ -12,6 +12,7 @@ use crate::{ArrowEnd, Diagram, DiagramReader, Lane, LaneState, MessageArrow, Poi
 use faultline_play_core::Session;
 use faultline_sim::faults::FaultStage;
 use faultline_sim::language::markup::escape_html;
+use faultline_sim::round::smallest_round;
 use faultline_sim::view::DeliveryOutcome;
 use faultline_sim::{Look, NodeId, Span, Step, StepIndex, Time};
 
@@ -275,11 +276,7 @@ fn draw_failures(diagram: &Diagram, axes: &Axes, svg: &mut String) {
 
 /// Draws ticks at round times along the bottom, far enough apart for their labels.
 fn draw_time_axis(axes: &Axes, svg: &mut String) {
-    let round = [1_u64, 2, 5];
-    let tick = (0..12)
-        .flat_map(|power| round.map(|digit| digit * 10_u64.pow(power)))
-        .find(|tick| axes.duration.us() / tick <= axes.width as u64 / 100)
-        .unwrap_or(u64::MAX);
+    let tick = smallest_round(|tick| axes.duration.us() / tick <= axes.width as u64 / 100);
     let (top, foot) = (axes.top, axes.bottom());
     let mut time = axes.from.0.div_ceil(tick) * tick;
     while time <= axes.from.0 + axes.duration.us() {

@@ -5,6 +5,7 @@ use std::mem::discriminant;
 use faultline_sim::faults::FaultStage;
 use faultline_sim::requests::RequestHistory;
 use faultline_sim::requests::WINDOW;
+use faultline_sim::round::smallest_round;
 use faultline_sim::{Input, Scene, Span, Time};
 
 /// The shortest period that the timeline shows.
@@ -38,23 +39,11 @@ pub struct RequestBar {
     pub failed: f64,
 }
 
-/// Returns the durations 1 ms, 2 ms, 5 ms, 10 ms and so on, in microseconds.
-fn round_durations_us() -> impl Iterator<Item = u64> {
-    let decades = std::iter::successors(Some(1_000_u64), |decade| decade.checked_mul(10));
-    decades.flat_map(|decade| [1, 2, 5].map(|step| decade.saturating_mul(step)))
-}
-
 impl TimeScale {
     /// Returns the scale for a run that has been simulated up to the time `known`. The scale ends at the scenario's
     /// `length` if the run has not gone beyond that time, and otherwise at the next round time.
     pub fn for_run(known: Time, length: Option<Time>) -> TimeScale {
-        let round = || {
-            Time(
-                round_durations_us()
-                    .find(|us| *us >= known.0.max(MIN_SHOWN_DURATION.us()))
-                    .unwrap_or(u64::MAX),
-            )
-        };
+        let round = || Time(smallest_round(|us| us >= known.0.max(MIN_SHOWN_DURATION.us())));
         let to =
             length.filter(|length| *length >= known && *length > Time::ZERO).unwrap_or_else(round);
         TimeScale { from: Time::ZERO, to }
@@ -85,7 +74,7 @@ impl TimeScale {
     pub fn ticks(&self, width: f64) -> Vec<(Time, String)> {
         let least =
             self.to.since(self.from).us() as f64 * MIN_TICK_SPACING / width.max(MIN_TICK_SPACING);
-        let step = round_durations_us().find(|us| *us as f64 >= least).unwrap_or(u64::MAX);
+        let step = smallest_round(|us| us as f64 >= least.max(1_000.0));
         let times = (self.from.0.div_ceil(step)..=self.to.0 / step).map(|count| count * step);
         times.map(|us| (Time(us), format!("{} s", us as f64 / 1e6))).collect()
     }

@@ -112,6 +112,8 @@ pub mod program;
 pub mod protocol;
 pub mod requests;
 pub mod rng;
+#[doc(hidden)]
+pub mod round;
 pub mod shared_vec;
 pub mod spec;
 pub mod stage;

@@ -2,6 +2,7 @@
 
 use faultline_sim::language;
 use faultline_sim::panel::Scale;
+use faultline_sim::round::smallest_round;
 
 use super::Tick;
 
@@ -17,15 +18,7 @@ pub fn fraction_of_range(value: u64, (least, most): (u64, u64)) -> f64 {
 /// Returns the smallest step of the form 1, 2 or 5 times a power of ten that divides `range` into at most `parts`
 /// parts.
 pub fn round_step_size(range: u64, parts: u64) -> u64 {
-    let mut step: u64 = 1;
-    loop {
-        for factor in [1, 2, 5] {
-            if range <= step.saturating_mul(factor).saturating_mul(parts) {
-                return step.saturating_mul(factor);
-            }
-        }
-        step = step.saturating_mul(10);
-    }
+    smallest_round(|step| range <= step.saturating_mul(parts))
 }
 
 /// Returns a round maximum for an axis that starts at zero. The axis covers `level` and all values, except that the

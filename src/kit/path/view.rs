@@ -1,6 +1,7 @@
 //! The view and the panels of a path node.
 
 use faultline_sim::panel::{self, Mark, Scale, Waiting};
+use faultline_sim::round::smallest_round;
 use faultline_sim::{Field, Look, NodeId, NodeView, Panel, Time, Value, World, msg};
 
 use super::mechanism::{Config as _, Mechanism};
@@ -164,9 +165,7 @@ pub fn queue<M: Mechanism>(
 
 /// Returns how many of `total` items each square must represent: 1, 2, 5, 10 and so on.
 pub(super) fn items_per_square(total: u64) -> u64 {
-    let decades = std::iter::successors(Some(1_u64), |decade| Some(decade * 10));
-    let mut steps = decades.flat_map(|decade| [1, 2, 5].map(|step| decade * step));
-    steps.find(|step| total.div_ceil(*step) <= QUEUE_SQUARES_MAX).unwrap_or(total)
+    smallest_round(|each| total.div_ceil(each) <= QUEUE_SQUARES_MAX)
 }
 
 fn memory_gauge<M: Mechanism>(node: &PathNode<M>) -> Panel {

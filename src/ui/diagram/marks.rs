@@ -4,6 +4,7 @@ use yew::prelude::{Html, classes, html};
 
 use faultline_draw::{Diagram, Lane, LaneState, Stretch};
 use faultline_sim::language::number;
+use faultline_sim::round::smallest_round;
 use faultline_sim::{Look, Span, Time};
 
 use crate::number::px;
@@ -117,15 +118,7 @@ fn render_time_ticks(diagram: &Diagram, axes: Axes) -> Html {
 /// Returns the smallest round interval that is at least `least` microseconds. A round interval is 1, 2 or 5 times a
 /// power of ten, and at least 100 µs.
 fn round_tick_interval(least: f64) -> u64 {
-    let mut step = 100;
-    loop {
-        for factor in [1, 2, 5] {
-            if (step * factor) as f64 >= least {
-                return step * factor;
-            }
-        }
-        step *= 10;
-    }
+    smallest_round(|us| us as f64 >= least.max(100.0))
 }
 
 fn tick_label(time: Time) -> String {

@@ -3,6 +3,7 @@
 use faultline_picture::{
     Key, Paint, Rect, Sheet, Sign, Tone, bezier_points, bold, fill, palette, stroke, xy,
 };
+use faultline_sim::round::smallest_round;
 use faultline_sim::{tr, trn};
 
 use super::disk::File;
@@ -38,9 +39,8 @@ impl Tiles {
     fn new(sheet: &Sheet, facts: &Facts, area: Rect) -> Tiles {
         let (columns, rows, gap) = sheet.pick((12, 8, 5.0), (7, 7, 3.0), (6, 6, 3.0));
         let oldest = facts.crash.map_or(facts.saved, |it| it.1.min(facts.saved)).saturating_sub(1);
-        let mut scales = (0..18).flat_map(|power| [1, 2, 5].map(|it| it * 10_u64.pow(power)));
-        let fits = |scale: &u64| facts.most / scale / columns - oldest / scale / columns < rows;
-        let pieces_per_tile = scales.find(fits).unwrap_or(1);
+        let pieces_per_tile =
+            smallest_round(|scale| facts.most / scale / columns - oldest / scale / columns < rows);
         let first_row = (facts.most / pieces_per_tile / columns + 1).saturating_sub(rows);
         Tiles { area, columns, rows, gap, pieces_per_tile, first_row }
     }

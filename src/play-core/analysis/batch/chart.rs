@@ -4,6 +4,7 @@
 //! scales the chart to the available space.
 
 use super::{Distribution, Measure};
+use faultline_sim::round::{round_numbers, smallest_round};
 
 /// Width and height of a chart, in chart coordinates.
 pub const SIDE: u32 = 1_000;
@@ -114,24 +115,14 @@ impl Axis {
     /// Returns about four to ten round values within the axis's range.
     pub fn tick_values(self) -> Vec<u64> {
         if !self.logarithmic {
-            let mut step = 1;
-            let mut steps = [2, 5, 10].into_iter().cycle();
-            let mut unit = 1;
-            while (self.max - self.min) / step > 6 {
-                let next = steps.next().expect("the iterator cycles forever");
-                step = unit * next;
-                if next == 10 {
-                    unit *= 10;
-                }
-            }
+            let step = smallest_round(|step| (self.max - self.min) / step <= 6);
             return (self.min.div_ceil(step)..=self.max / step).map(|n| n * step).collect();
         }
-        let fine = self.max / self.min < 1_000;
-        let factors: &[u64] = if fine { &[1, 2, 5] } else { &[1] };
-        let units = std::iter::successors(Some(1_u64), |unit| unit.checked_mul(10));
-        let values =
-            units.flat_map(|unit| factors.iter().filter_map(move |f| unit.checked_mul(*f)));
-        values.filter(|value| (self.min..=self.max).contains(value)).collect()
+
+        let is_fine = self.max / self.min < 1_000;
+        let is_power_of_ten = |value: u64| value == 10_u64.pow(value.ilog10());
+        let values = round_numbers().filter(|value| (self.min..=self.max).contains(value));
+        values.filter(|value| is_fine || is_power_of_ten(*value)).collect()
     }
 }
 

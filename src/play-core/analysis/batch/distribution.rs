@@ -1,5 +1,6 @@
 //! The distribution of a measure over many runs: quantiles and histogram buckets.
 
+use faultline_sim::round::smallest_round;
 use serde::Serialize;
 
 /// The values of one measure over many runs.
@@ -99,14 +100,14 @@ impl Buckets {
             (None, _) | (_, None) => (0, 0),
         };
         let max_count = max_count.max(2) as u64;
-        let mut width = round_up_to_1_2_5((last - least) / max_count + 1);
+        let mut width = smallest_round(|width| width > (last - least) / max_count);
         loop {
             let first = least / width * width;
             let count = (last - first) / width + 1;
             if count <= max_count {
                 return Buckets { first, width, count: count as usize };
             }
-            width = round_up_to_1_2_5(width + 1);
+            width = smallest_round(|wider| wider > width);
         }
     }
 
@@ -118,22 +119,6 @@ impl Buckets {
     /// Returns the upper bound of the last bucket.
     pub fn end(&self) -> u64 {
         self.start(self.count)
-    }
-}
-
-/// Rounds `least` up to the next of 1, 2, 5, 10, 20, 50, …
-fn round_up_to_1_2_5(least: u64) -> u64 {
-    let mut unit: u64 = 1;
-    loop {
-        for step in [1, 2, 5] {
-            if let Some(width) = unit.checked_mul(step).filter(|width| *width >= least) {
-                return width;
-            }
-        }
-        match unit.checked_mul(10) {
-            Some(next) => unit = next,
-            None => return u64::MAX,
-        }
     }
 }
 

@@ -3,10 +3,10 @@
 use faultline_kit::Setup;
 use faultline_sim::{Input, Latency, LinkSettings, Ppm, Span};
 
-/// Lists 0, 1, 2, 5, 10, 20, 50 and so on.
+/// Lists 0, 1, 2, 5, 10, 20, 50 and so on, up to five billion.
 pub(super) fn round_numbers() -> impl Iterator<Item = u64> {
-    let decades = (0..10).map(|exponent| 10u64.pow(exponent));
-    [0].into_iter().chain(decades.flat_map(|decade| [decade, 2 * decade, 5 * decade]))
+    let positive = faultline_sim::round::round_numbers().take_while(|it| *it <= 5_000_000_000);
+    [0].into_iter().chain(positive)
 }
 
 /// Lists the round numbers that could replace `value`. First come the round numbers below `value`, in ascending order,
