@@ -28,6 +28,8 @@ pub trait Spec<P: Protocol>: Clone + 'static {
     /// The lab's headlines, story and tempo.
     const CONTENT: LabContent = LabContent::new("", "");
 
+    // Required methods.
+
     /// Creates the observer for a new world.
     fn new(world: &World<P>) -> Self;
 
@@ -35,22 +37,28 @@ pub trait Spec<P: Protocol>: Clone + 'static {
     /// inspect only the node that acted rather than all nodes.
     fn observe(&mut self, world: &World<P>) -> Result<(), Broken>;
 
-    /// Returns the invariants that the last step violated for the first time, besides the one that [`observe`](Spec::observe) returned.
-    #[doc(hidden)]
-    fn further_violations(&self) -> &[Broken] {
-        &[]
-    }
+    /// Returns the settling time: a fault that does no harm for this long after its first effect counts as masked.
+    fn settle(&self, world: &World<P>) -> Span;
+
+    /// Returns whether a goal currently holds, or `None` if there is no goal of that name.
+    fn holds(&self, goal: &str, world: &World<P>) -> Option<bool>;
+
+    /// Returns the node that a selector such as `leader` currently refers to, if any.
+    fn find(&self, selector: &str, world: &World<P>) -> Option<NodeId>;
+
+    /// Returns a node's beliefs, each compared with the truth.
+    fn beliefs(&self, world: &World<P>, node: NodeId) -> Vec<Belief>;
+
+    /// Returns the most important metrics of the run so far, at most four.
+    fn metrics(&self, world: &World<P>) -> Vec<Metric>;
+
+    // Methods that most labs implement.
 
     /// Describes the current *error*, if any: incorrect internal state that may cause a failure and may outlast that
     /// failure (see [`faults`](super::faults)). It is fine to return `None` during start-up. A violated invariant
     /// counts as an error without being reported here.
     fn current_error(&self, world: &World<P>) -> Option<Phrase> {
         self.error(world).map(Phrase::verbatim)
-    }
-
-    /// Like [`current_error`](Spec::current_error), for a lab that is not translated.
-    fn error(&self, _world: &World<P>) -> Option<Cow<'static, str>> {
-        None
     }
 
     /// Returns the users of the service.
@@ -64,6 +72,70 @@ pub trait Spec<P: Protocol>: Clone + 'static {
         log.sample(self.service(world), Outcome::Unanswered);
     }
 
+    /// Returns the current state of the service for [nodes that depend on it](Audience::Dependents) without sending
+    /// requests. A lab whose clients send requests implements [`record`](Spec::record) instead.
+    fn service(&self, _world: &World<P>) -> Service {
+        Service { users: "clients", failing: 0, total: 0, failed: false }
+    }
+
+    /// Returns the candidates for the headline. Of two with the same priority, the later one is shown.
+    fn claims(&self, _world: &World<P>, _requests: &RequestLog) -> Vec<Claim> {
+        Vec::new()
+    }
+
+    /// Returns a fact that a condition in `headlines.txt` asks for, or `None` if the lab has no such fact. Conditions
+    /// are the check on [`claims`](Spec::claims), so derive the fact from the world without the code that chooses them.
+    fn fact(&self, _name: &str, _arguments: &[Fact], _world: &World<P>) -> Option<Fact> {
+        None
+    }
+
+    /// Returns the lab's own picture, which replaces the parts of its [`stage`](Spec::stage). A count of served users
+    /// must come from `requests`, so that it agrees with the rest of the page.
+    fn drawing(&self, _world: &World<P>, _requests: &RequestLog) -> Option<crate::stage::Drawing> {
+        None
+    }
+
+    /// Returns the lab's main picture. If the picture has no parts, the nodes are drawn in a ring. Called only to draw
+    /// a scene.
+    fn stage(&self, _world: &World<P>) -> Stage {
+        Stage::default()
+    }
+
+    /// Returns the panels about the run as a whole, such as a table of events. Called only to draw a scene.
+    fn panels(&self, _world: &World<P>) -> Vec<Panel> {
+        Vec::new()
+    }
+
+    /// Returns those of a node's panels that change as time passes, even when the node takes no step. An example is a
+    /// growing suspicion level. They are shown after those of [`Protocol::panels`].
+    fn node_panels(&self, _world: &World<P>, _node: NodeId) -> Vec<Panel> {
+        Vec::new()
+    }
+
+    /// Returns whether the named invariant or goal applies to a run with these settings.
+    fn applies(&self, _claim: &str, _world: &World<P>) -> bool {
+        true
+    }
+
+    /// Returns the name of the fault that is inherent in the run's settings, such as `random bit flips`. Such a fault
+    /// is present even if no fault is injected.
+    fn weakness(&self, world: &World<P>) -> Option<&'static str> {
+        world.default_link().weakness()
+    }
+
+    /// Returns whether breaking this invariant does lasting damage to clients, as a double charge does.
+    fn is_damage(&self, _invariant: &str) -> bool {
+        false
+    }
+
+    // Methods for a special kind of lab.
+
+    /// Returns the invariants that the last step violated for the first time, besides the one that [`observe`](Spec::observe) returned.
+    #[doc(hidden)]
+    fn further_violations(&self) -> &[Broken] {
+        &[]
+    }
+
     /// Returns when to call [`record_deadline`](Spec::record_deadline), for a lab that keeps its clients' deadlines
     /// itself. A time that is not in the future is ignored.
     fn next_client_deadline(&self, _world: &World<P>) -> Option<Time> {
@@ -73,68 +145,15 @@ pub trait Spec<P: Protocol>: Clone + 'static {
     /// Reports the effects on clients of a [deadline](Spec::next_client_deadline) that passes between two steps.
     fn record_deadline(&mut self, _now: Time, _log: &mut RequestLog) {}
 
-    /// Returns the current state of the service for [nodes that depend on it](Audience::Dependents) without sending
-    /// requests. A lab whose clients send requests implements [`record`](Spec::record) instead.
-    fn service(&self, _world: &World<P>) -> Service {
-        Service { users: "clients", failing: 0, total: 0, failed: false }
-    }
-
-    /// No longer called: the [ledger](super::faults::Ledger) records every failure.
-    fn failures(&self) -> Vec<(Time, Time)> {
-        Vec::new()
-    }
-
-    /// Returns the settling time: a fault that does no harm for this long after its first effect counts as masked.
-    fn settle(&self, world: &World<P>) -> Span;
-
-    /// Returns the name of the fault that is inherent in the run's settings, such as `random bit flips`. Such a fault
-    /// is present even if no fault is injected.
-    fn weakness(&self, world: &World<P>) -> Option<&'static str> {
-        world.default_link().weakness()
-    }
-
     /// Returns whether a repair in progress may interrupt the service again, for example with a pending restart. No
     /// fault counts as recovered meanwhile.
     fn is_repairing(&self, _world: &World<P>) -> bool {
         false
     }
 
-    /// Returns whether breaking this invariant does lasting damage to clients, as a double charge does.
-    fn is_damage(&self, _invariant: &str) -> bool {
-        false
-    }
-
-    /// Returns whether the named invariant or goal applies to a run with these settings.
-    fn applies(&self, _claim: &str, _world: &World<P>) -> bool {
-        true
-    }
-
-    /// Returns whether a goal currently holds, or `None` if there is no goal of that name.
-    fn holds(&self, goal: &str, world: &World<P>) -> Option<bool>;
-
-    /// Returns the node that a selector such as `leader` currently refers to, if any.
-    fn find(&self, selector: &str, world: &World<P>) -> Option<NodeId>;
-
-    /// Returns a node's beliefs, each compared with the truth.
-    fn beliefs(&self, world: &World<P>, node: NodeId) -> Vec<Belief>;
-
     /// Returns a node's membership status in the group that votes or receives work, or `None` if membership is fixed.
     fn standing(&self, _world: &World<P>, _node: NodeId) -> Option<Standing> {
         None
-    }
-
-    /// Returns the most important metrics of the run so far, at most four.
-    fn metrics(&self, world: &World<P>) -> Vec<Metric>;
-
-    /// Returns those of a node's panels that change as time passes, even when the node takes no step. An example is a
-    /// growing suspicion level. They are shown after those of [`Protocol::panels`].
-    fn node_panels(&self, _world: &World<P>, _node: NodeId) -> Vec<Panel> {
-        Vec::new()
-    }
-
-    /// Returns the panels about the run as a whole, such as a table of events. Called only to draw a scene.
-    fn panels(&self, _world: &World<P>) -> Vec<Panel> {
-        Vec::new()
     }
 
     /// Returns the caption under a node's role on the stage. If there is no caption, the stage shows the node's belief
@@ -147,56 +166,12 @@ pub trait Spec<P: Protocol>: Clone + 'static {
         None
     }
 
-    /// Returns the lab's main picture. If the picture has no parts, the nodes are drawn in a ring. Called only to draw
-    /// a scene.
-    fn stage(&self, _world: &World<P>) -> Stage {
-        Stage::default()
-    }
-
-    /// Like [`stage`](Spec::stage), for a picture that shows how many users are served. Such a count must come from
-    /// `requests`, so that it agrees with the rest of the page.
-    fn stage_with_requests(&self, world: &World<P>, _requests: &RequestLog) -> Stage {
-        self.stage(world)
-    }
-
-    /// Returns the lab's own picture, which replaces the parts of its [`stage`](Spec::stage). A count of served users
-    /// must come from `requests`, so that it agrees with the rest of the page.
-    fn drawing(&self, _world: &World<P>, _requests: &RequestLog) -> Option<crate::stage::Drawing> {
-        None
-    }
-
-    /// Returns [`LabContent::headlines`].
-    fn headlines(&self) -> &'static str {
-        Self::CONTENT.headlines
-    }
-
-    /// Returns [`LabContent::tempo`].
-    fn tempo(&self) -> Option<Span> {
-        Self::CONTENT.tempo
-    }
-
-    /// Returns [`LabContent::story`].
-    fn story(&self) -> &'static str {
-        Self::CONTENT.story
-    }
-
     /// Passes the [span events](crate::tracing) of the last step to `report`, in a lab that traces its requests.
     fn report_spans(&self, _world: &World<P>, _report: &mut dyn FnMut(crate::tracing::SpanEvent)) {}
 
     /// Returns the labels that an [edge](crate::stage::Edge) of the stage gains while it is selected.
     fn edge_labels(&self, _world: &World<P>, _from: NodeId, _to: NodeId) -> Vec<String> {
         Vec::new()
-    }
-
-    /// Returns the candidates for the headline. Of two with the same priority, the later one is shown.
-    fn claims(&self, _world: &World<P>, _requests: &RequestLog) -> Vec<Claim> {
-        Vec::new()
-    }
-
-    /// Returns a fact that a condition in `headlines.txt` asks for, or `None` if the lab has no such fact. Conditions
-    /// are the check on [`claims`](Spec::claims), so derive the fact from the world without the code that chooses them.
-    fn fact(&self, _name: &str, _arguments: &[Fact], _world: &World<P>) -> Option<Fact> {
-        None
     }
 
     /// Returns how many of the served [dependents](Audience::Dependents) are in fact [waiting](UserState::Waiting) or
@@ -265,6 +240,39 @@ pub trait Spec<P: Protocol>: Clone + 'static {
     /// method only if that state can be large.
     fn snapshot_weight(&self, _world: &World<P>) -> usize {
         0
+    }
+
+    // Superseded methods, which released labs may still implement.
+
+    /// Like [`current_error`](Spec::current_error), for a lab that is not translated.
+    fn error(&self, _world: &World<P>) -> Option<Cow<'static, str>> {
+        None
+    }
+
+    /// No longer called: the [ledger](super::faults::Ledger) records every failure.
+    fn failures(&self) -> Vec<(Time, Time)> {
+        Vec::new()
+    }
+
+    /// Returns [`LabContent::headlines`].
+    fn headlines(&self) -> &'static str {
+        Self::CONTENT.headlines
+    }
+
+    /// Returns [`LabContent::tempo`].
+    fn tempo(&self) -> Option<Span> {
+        Self::CONTENT.tempo
+    }
+
+    /// Returns [`LabContent::story`].
+    fn story(&self) -> &'static str {
+        Self::CONTENT.story
+    }
+
+    /// Like [`stage`](Spec::stage), for a picture that shows how many users are served. Such a count must come from
+    /// `requests`, so that it agrees with the rest of the page.
+    fn stage_with_requests(&self, world: &World<P>, _requests: &RequestLog) -> Stage {
+        self.stage(world)
     }
 }
 
