@@ -19,11 +19,15 @@
 //! assert_eq!(book.get("grant_vote").unwrap().say, "grants its vote");
 //! ```
 
+#[doc(hidden)]
+pub mod keyed;
 pub mod listing;
 pub mod reasons;
 #[doc(hidden)]
 pub mod sentences;
 pub mod sources;
+
+const EXPECTED_KEYS: &str = "expected `[rule]`, `cite:`, `code:`, `why:`, `say:`, `moment:`, `routine:`, `because:` or indented code";
 
 /// The parsed rules of one lab.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -103,54 +107,37 @@ pub fn say_why(say: &str, because: &str) -> String {
     }
 }
 
+impl RuleText {
+    fn read(section: &keyed::Section) -> Result<RuleText, String> {
+        let name = section.heading.id;
+        let mut rule = RuleText { name: name.into(), ..RuleText::default() };
+        for field in &section.fields {
+            match (field.key, field.qualifier) {
+                ("cite", "") => rule.cite = field.value.into(),
+                (keyed::CODE, "") => rule.code.push(field.value.into()),
+                ("why", "") => rule.why = field.value.into(),
+                ("say", "") => rule.say = field.value.into(),
+                // The modules `sentences` and `reasons` read these.
+                ("moment" | "routine" | "because", _) => {}
+                _ => return Err(field.error(EXPECTED_KEYS)),
+            }
+        }
+
+        if rule.cite.is_empty() || rule.code.is_empty() || rule.why.is_empty() {
+            return Err(section
+                .heading
+                .error(format_args!("[{name}] lacks its cite, code or why")));
+        }
+        Ok(rule)
+    }
+}
+
 impl Rulebook {
-    /// Parses a `rules.txt`. An error names the offending line or rule.
+    /// Parses a `rules.txt`. An error names the offending line.
     pub fn parse(text: &str) -> Result<Rulebook, String> {
-        let mut rules: Vec<RuleText> = Vec::new();
-        let mut in_code = false;
-        for (number, line) in text.lines().enumerate() {
-            let error = |what: &str| format!("line {}: {what}", number + 1);
-            if let Some(name) = line.strip_prefix('[') {
-                let name = name.strip_suffix(']').ok_or_else(|| error("`]` is missing"))?;
-                if rules.iter().any(|rule| rule.name == name) {
-                    return Err(error(&format!("[{name}] is defined twice")));
-                }
-                rules.push(RuleText { name: name.to_string(), ..RuleText::default() });
-                in_code = false;
-                continue;
-            }
-            if line.trim().is_empty() || line.starts_with('#') {
-                continue;
-            }
-            let rule = rules.last_mut().ok_or_else(|| error("text before the first [rule]"))?;
-            if let Some(cite) = line.strip_prefix("cite: ") {
-                rule.cite = cite.to_string();
-            } else if let Some(why) = line.strip_prefix("why: ") {
-                rule.why = why.to_string();
-                in_code = false;
-            } else if let Some(say) = line.strip_prefix("say: ") {
-                rule.say = say.to_string();
-                in_code = false;
-            } else if sentences::SentenceLine::read("", line).is_some()
-                || reasons::split_line(line).is_some()
-            {
-                in_code = false;
-            } else if line == "code:" {
-                in_code = true;
-            } else if let (true, Some(code)) = (in_code, line.strip_prefix("  ")) {
-                rule.code.push(code.to_string());
-            } else {
-                return Err(error(
-                    "expected `[rule]`, `cite: `, `code:`, `why: `, `say: `, `moment: `, `routine: `, `because: ` or indented code",
-                ));
-            }
-        }
-        let incomplete =
-            |rule: &&RuleText| rule.cite.is_empty() || rule.code.is_empty() || rule.why.is_empty();
-        match rules.iter().find(incomplete) {
-            Some(rule) => Err(format!("[{}] lacks its cite, code or why", rule.name)),
-            None => Ok(Rulebook { rules }),
-        }
+        let sections = keyed::sections(text)?;
+        let rules = sections.iter().map(RuleText::read).collect::<Result<_, _>>()?;
+        Ok(Rulebook { rules })
     }
 
     /// Returns the rule with this name.

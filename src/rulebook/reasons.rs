@@ -6,6 +6,8 @@
 //! because highest: {me} has nobody to ask in {epoch}
 //! ```
 
+use crate::keyed;
+
 /// The name of the case that a plain `because:` line declares.
 const DEFAULT_CASE: &str = "Usual";
 
@@ -34,32 +36,22 @@ impl Reason<'_> {
     }
 }
 
-/// Splits a `because` line into its case, which may be empty, and its template.
-pub(crate) fn split_line(line: &str) -> Option<(&str, &str)> {
-    let (case, template) = line.strip_prefix("because")?.split_once(':')?;
-    Some((case.trim(), template.trim()))
-}
-
 /// Returns the reasons of a `rules.txt`, in order. An error names the offending line.
 pub fn parse(text: &str) -> Result<Vec<Reason<'_>>, String> {
-    let (mut rule, mut reasons) = ("", Vec::<Reason>::new());
-    for (index, line) in text.lines().enumerate() {
-        let error = |what: &str| format!("line {}: {what}", index + 1);
-        if let Some(name) = line.strip_prefix('[') {
-            rule = name.trim_end_matches(']');
-        }
-        let Some((case, template)) = split_line(line) else { continue };
-        let case = match case {
+    let mut reasons: Vec<Reason> = Vec::new();
+    for field in keyed::fields(text).filter(|field| field.key == "because") {
+        let case = match field.qualifier {
             "" => DEFAULT_CASE.into(),
-            _ => crate::to_camel_case(case)
-                .ok_or_else(|| error("name the case in lower_case_words"))?,
+            name => crate::to_camel_case(name)
+                .ok_or_else(|| field.error("name the case in lower_case_words"))?,
         };
-        if reasons.iter().any(|known| known.rule == rule && known.case == case) {
-            return Err(error("give each reason its own name, as in `because too_old: `"));
+        if reasons.iter().any(|known| known.rule == field.section && known.case == case) {
+            return Err(field.error("give each reason its own name, as in `because too_old: `"));
         }
-        let arguments = argument_names(template)
-            .ok_or_else(|| error("write an argument as `{name}`, and a brace as `{{`"))?;
-        reasons.push(Reason { rule, case, template, arguments });
+
+        let arguments = argument_names(field.value)
+            .ok_or_else(|| field.error("write an argument as `{name}`, and a brace as `{{`"))?;
+        reasons.push(Reason { rule: field.section, case, template: field.value, arguments });
     }
     Ok(reasons)
 }

@@ -5,6 +5,8 @@
 //! moment step_down: {nodes} sees a newer term, and *steps down*. | {nodes} see a newer term, and *step down*.
 //! ```
 
+use crate::keyed::{self, Field};
+
 /// The text of a line that gives a rule, or some of its reasons, no sentence.
 const NEVER: &str = "never";
 
@@ -23,19 +25,17 @@ pub struct SentenceLine<'a> {
 }
 
 impl<'a> SentenceLine<'a> {
-    pub(crate) fn read(rule: &'a str, line: &'a str) -> Option<SentenceLine<'a>> {
-        let (head, text) = line.split_once(": ")?;
-        let (key, reasons) = head.split_once(' ').unwrap_or((head, ""));
-        let is_routine = match key {
+    fn read(field: Field<'a>) -> Option<SentenceLine<'a>> {
+        let is_routine = match field.key {
             "moment" => false,
             "routine" => true,
             _ => return None,
         };
 
-        let text = text.trim();
+        let text = field.value;
         let forms = text.split_once(" | ").unwrap_or((text, text));
         let forms = if text == NEVER { None } else { Some(forms.into()) };
-        Some(SentenceLine { rule, is_routine, reasons: reasons.trim(), forms })
+        Some(SentenceLine { rule: field.section, is_routine, reasons: field.qualifier, forms })
     }
 
     /// Returns the name in this line of the reason that Rust calls `case`: `step_down` for `StepDown`.
@@ -50,17 +50,9 @@ pub(crate) fn is_same_name(snake_case: &str, camel_case: &str) -> bool {
     letters.eq(camel_case.bytes().map(|it| it.to_ascii_lowercase()))
 }
 
-/// Returns the lines of a `rules.txt`, in order. It ignores all other lines, so the page needs no full parser.
+/// Returns the `moment` and `routine` lines of a `rules.txt`, in order.
 pub fn parse(text: &str) -> Vec<SentenceLine<'_>> {
-    let mut rule = "";
-    let mut lines = Vec::new();
-    for line in text.lines() {
-        if let Some(name) = line.strip_prefix('[') {
-            rule = name.trim_end().trim_end_matches(']');
-        }
-        lines.extend(SentenceLine::read(rule, line));
-    }
-    lines
+    keyed::fields(text).filter_map(SentenceLine::read).collect()
 }
 
 /// Returns the line that applies to a reason of a rule. A line that names the reason wins over a general one.

@@ -1,6 +1,7 @@
 //! Reads a lab's `practice.txt`, whose format is in `docs/practice.md`.
 
 use faultline_kit::{Lab, Setup};
+use faultline_rulebook::keyed::{self, Field, Section};
 
 /// A kind of decision.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -48,37 +49,66 @@ pub struct Book {
 }
 
 impl Book {
-    /// Returns a lab's book, which is empty if the lab has no practice.
+    /// Returns a lab's book, which is empty if the lab has no practice. A malformed file is empty too; the tests rule
+    /// that out.
     pub fn of(lab: &'static Lab) -> Book {
-        let text = Setup::new(lab, 1).start().map_or("", |run| run.practice());
+        Book::try_of(lab).unwrap_or_default()
+    }
 
+    /// Returns a lab's book, or an error that names a line of its file.
+    #[doc(hidden)]
+    pub fn try_of(lab: &'static Lab) -> Result<Book, String> {
+        Book::parse(Setup::new(lab, 1).start()?.practice())
+    }
+
+    fn parse(text: &'static str) -> Result<Book, String> {
         let mut book = Book::default();
-        for (id, body) in text.split('[').filter_map(|section| section.split_once(']')) {
-            let (mut decision, mut mistake) =
-                (Decision { id, ..Decision::default() }, Mistake { id, ..Mistake::default() });
-            let script = Vec::from_iter(body.lines().filter_map(|line| line.strip_prefix("| ")));
-            for (head, value) in body.lines().filter_map(|line| line.split_once(": ")) {
-                match head.split_once(' ').unwrap_or((head, "")) {
-                    ("event", _) => decision.event = value,
-                    ("say", _) => decision.say = value,
-                    ("policy", _) => decision.policy = value,
-                    ("rules", _) => decision.rules = value.split(' ').collect(),
-                    ("choice", rules) => decision.choices.push((rules.split(' ').collect(), value)),
-                    ("because", rule) => decision.reasons.push((rule, value)),
-                    ("decision", _) => mistake.decision = value,
-                    ("title", _) => mistake.title = value,
-                    ("harm", measure) => (mistake.measure, mistake.harm) = (measure, value),
-                    ("otherwise", _) => mistake.otherwise = value,
-                    (key, _) => {
-                        assert_eq!(key, "|", "practice.txt of {} has an unknown key", lab.id)
-                    }
+        for section in keyed::sections(text)? {
+            book.add(&section)?;
+        }
+        Ok(book)
+    }
+
+    fn add(&mut self, section: &Section<'static>) -> Result<(), String> {
+        let id = section.heading.id;
+        let mut decision = Decision { id, ..Decision::default() };
+        let mut mistake = Mistake { id, ..Mistake::default() };
+        let mut script = Vec::new();
+        for field in &section.fields {
+            let Field { key, qualifier, value, .. } = *field;
+            match key {
+                "event" => decision.event = value,
+                "say" => decision.say = value,
+                "policy" => decision.policy = value,
+                "rules" => decision.rules = value.split(' ').collect(),
+                "choice" => decision.choices.push((qualifier.split(' ').collect(), value)),
+                "because" => decision.reasons.push((qualifier, value)),
+                "decision" => mistake.decision = value,
+                "title" => mistake.title = value,
+                "harm" => {
+                    mistake.measure = qualifier;
+                    mistake.harm = value;
+                }
+                "otherwise" => mistake.otherwise = value,
+                keyed::SCRIPT => script.push(value),
+                _ => {
+                    return Err(
+                        field.error(format_args!("`{key}` is no key in `docs/practice.md`"))
+                    );
                 }
             }
-            book.decisions.extend((!decision.choices.is_empty()).then_some(decision));
-            book.mistakes.extend((!mistake.harm.is_empty()).then_some(mistake));
-            book.situations.extend((!script.is_empty()).then_some((id, script)));
         }
-        book
+
+        if !decision.choices.is_empty() {
+            self.decisions.push(decision);
+        }
+        if !mistake.harm.is_empty() {
+            self.mistakes.push(mistake);
+        }
+        if !script.is_empty() {
+            self.situations.push((id, script));
+        }
+        Ok(())
     }
 
     /// Iterates over the displayed texts.
@@ -96,5 +126,24 @@ impl Book {
             .iter()
             .find(|it| it.id == id)
             .expect("practice.txt has each decision of its lab")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_bracket_in_a_sentence_begins_no_section() {
+        let book = Book::parse("[vote]\nsay: Is log[3] kept?\nchoice grant_vote: Yes").unwrap();
+
+        assert_eq!(book.decision("vote").say, "Is log[3] kept?");
+    }
+
+    #[test]
+    fn an_unknown_key_is_reported_with_its_line() {
+        let error = Book::parse("[vote]\nsays: Typo.").unwrap_err();
+
+        assert!(error.starts_with("line 2: `says`"), "{error}");
     }
 }

@@ -3,6 +3,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use faultline_rulebook::keyed::{self, Field, Section};
 use faultline_sim::language::{Message, translate, translate_plural};
 use faultline_sim::stage::Priority;
 use faultline_sim::{Claim, Fact, NodeId};
@@ -62,32 +63,11 @@ struct Template {
     one: Option<&'static str>,
 }
 
-/// A line of an entry: its number, its key and its value.
-type Line = (usize, &'static str, &'static str);
-
 impl HeadlineFile {
     /// Parses a file. An error names the line.
     pub fn parse(text: &'static str) -> Result<HeadlineFile, String> {
-        let mut sections: Vec<(usize, &str, Vec<Line>)> = Vec::new();
-        for (number, line) in (1..).zip(text.lines().map(str::trim)) {
-            if line.is_empty() || line.starts_with('#') {
-                continue;
-            }
-            if let Some(id) = line.strip_prefix('[').and_then(|rest| rest.strip_suffix(']')) {
-                if sections.iter().any(|(_, known, _)| *known == id) {
-                    return Err(format!("line {number}: `{id}` is defined twice"));
-                }
-                sections.push((number, id, Vec::new()));
-                continue;
-            }
-            match (line.split_once(':'), sections.last_mut()) {
-                (Some((key, value)), Some((.., lines))) if KEYS.contains(&key) => {
-                    lines.push((number, key, value.trim()));
-                }
-                _ => return Err(format!("line {number}: expected `[id]`, or a key of {KEYS:?}")),
-            }
-        }
-        let entries = sections.iter().map(|(number, id, lines)| Entry::parse(*number, id, lines));
+        let sections = keyed::sections(text)?;
+        let entries = sections.iter().map(Entry::parse);
         Ok(HeadlineFile { entries: entries.collect::<Result<_, _>>()? })
     }
 
@@ -113,13 +93,19 @@ impl HeadlineFile {
 }
 
 impl Entry {
-    fn parse(number: usize, id: &'static str, lines: &[Line]) -> Result<Entry, String> {
-        let all = |key: &'static str| lines.iter().filter(move |line| line.1 == key);
-        let value = |key: &'static str| all(key).next().map(|line| line.2);
-        let expression = |&(number, _, text): &Line| {
-            Expression::parse(text).map_err(|why| format!("line {number}: {why}"))
-        };
-        let invalid = |why: &str| Err(format!("line {number}: `{id}` {why}"));
+    fn parse(section: &Section<'static>) -> Result<Entry, String> {
+        let is_known = |field: &Field| KEYS.contains(&field.key) && field.qualifier.is_empty();
+        if let Some(field) = section.fields.iter().find(|field| !is_known(field)) {
+            return Err(field.error(format_args!("expected `[id]`, or a key of {KEYS:?}")));
+        }
+
+        let id = section.heading.id;
+        let all = |key: &'static str| section.fields.iter().filter(move |field| field.key == key);
+        let value = |key: &'static str| all(key).next().map(|field| field.value);
+        let expression =
+            |field: &Field<'static>| Expression::parse(field.value).map_err(|why| field.error(why));
+        let invalid = |why: &str| Err(section.heading.error(format_args!("`{id}` {why}")));
+
         let priority = match value("priority") {
             Some("calm") => Priority::Calm,
             Some("notable") => Priority::Notable,
@@ -149,12 +135,12 @@ impl Entry {
             more: Template { other: value("more").unwrap_or_default(), one: value("more-one") },
             count: all("count").next().map(expression).transpose()?,
             conditions: all("true")
-                .map(|line| Ok((line.2, expression(line)?)))
+                .map(|field| Ok((field.value, expression(field)?)))
                 .collect::<Result<_, String>>()?,
             causes: all("cause").map(expression).collect::<Result<_, _>>()?,
         };
         let is_checked = |name: &str| {
-            all("true").any(|line| placeholders(line.2).any(|checked| checked == name))
+            all("true").any(|field| placeholders(field.value).any(|checked| checked == name))
         };
         match entry.placeholders().find(|name| !is_checked(name)) {
             Some(name) => {

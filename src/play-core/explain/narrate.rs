@@ -10,6 +10,7 @@ use std::fmt;
 pub use faultline_kit::words::capitalized as capital;
 use faultline_kit::words::format_list;
 use faultline_kit::{Lab, Param, say_why};
+use faultline_rulebook::keyed;
 use faultline_sim::faults::{FaultStage, StageChange};
 use faultline_sim::language::{self, join_sentences, translate};
 use faultline_sim::view::Envelope;
@@ -48,8 +49,9 @@ impl fmt::Debug for Narrator {
 impl Narrator {
     /// Creates a narrator from the lab's rules.
     pub fn new(lab: &Lab) -> Narrator {
+        let sayings = keyed::fields(lab.rules).filter(|field| field.key == "say");
         Narrator {
-            rule_texts: rule_lines(lab, "say: ").collect(),
+            rule_texts: sayings.map(|field| (field.section, field.value)).collect(),
             params: lab.params,
             labels: lab.labels,
         }
@@ -158,19 +160,6 @@ impl Narrator {
         }
         texts
     }
-}
-
-/// Returns each line of a lab's rules that has this key, with the name of its rule. Opening a lab thus needs no full
-/// parser of rules.
-fn rule_lines(
-    lab: &Lab,
-    key: &'static str,
-) -> impl Iterator<Item = (&'static str, &'static str)> + use<> {
-    let mut rule = "";
-    lab.rules.lines().filter_map(move |line| {
-        rule = line.strip_prefix('[').map_or(rule, |name| name.trim_end_matches(']'));
-        Some((rule, line.strip_prefix(key)?))
-    })
 }
 
 /// Describes the step's cause, without the node's reaction.

@@ -140,7 +140,9 @@ fn render_changes_of_run(run: &RunSoFar) -> Html {
         let Input::Command(part, command) = &recorded.input else { return None };
         let change = command.strip_prefix("change ")?;
         let time = format_clock(recorded.time);
-        Some(html! { <p class="small">{ tr!("At {time}, {part} is changed:") }{ " " }<code lang="en">{ change }</code></p> })
+        Some(
+            html! { <p class="small">{ tr!("At {time}, {part} is changed:") }{ " " }<code lang="en">{ change }</code></p> },
+        )
     };
     let changes: Vec<Html> = run.inputs.iter().filter_map(render_change).collect();
 

@@ -5,6 +5,7 @@ mod progress;
 mod step;
 
 use faultline_kit::{Lab, Setup};
+use faultline_rulebook::keyed::{self, Line};
 use faultline_sim::Span;
 
 use crate::Session;
@@ -59,13 +60,16 @@ impl Story {
     /// Parses the text of a `story.txt`. An error names the line.
     pub fn parse(text: &'static str) -> Result<Story, String> {
         let mut story = Story::default();
-        let lines = (1..).zip(text.trim_start_matches('\u{feff}').lines().map(str::trim));
-        for (number, line) in lines.filter(|(_, it)| !it.is_empty() && !it.starts_with('#')) {
-            let (key, value) = line.split_once(':').unwrap_or_default();
-            story
-                .read_line(key.trim(), value.trim())
-                .map_err(|why| format!("line {number}: {why}"))?;
+        for line in keyed::lines(text) {
+            match line? {
+                Line::Heading(heading) => return Err(heading.error("a story has no `[id]` lines")),
+                Line::Field(field) => {
+                    let key = if field.qualifier.is_empty() { field.key } else { "" };
+                    story.read_line(key, field.value).map_err(|why| field.error(why))?;
+                }
+            }
         }
+
         match story.steps.iter().find(|step| step.actions.is_empty() || step.point.is_empty()) {
             Some(step) => Err(format!("“{}” needs a `do:` line and a `point:` line", step.label)),
             None => Ok(story),

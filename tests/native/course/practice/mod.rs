@@ -117,7 +117,8 @@ fair!(raft breaker bully retry shed heartbeat);
 #[test]
 fn exactly_the_listed_labs_have_practice() {
     for lab in ALL {
-        assert_eq!(Book::of(lab).mistakes.is_empty(), !LABS.contains(&lab.id), "{}", lab.id);
+        let book = Book::try_of(lab).unwrap();
+        assert_eq!(book.mistakes.is_empty(), !LABS.contains(&lab.id), "{}", lab.id);
     }
 }
 
