@@ -77,7 +77,8 @@ fn build_page(out: &Path) -> Result<PathBuf, Box<dyn Error>> {
         )
         .into());
     }
-    let (page, target) = (out.join("page"), out.join("target"));
+    let page = out.join("page");
+    let target = out.join("target");
     let mut cargo = Command::new(env::var("CARGO")?);
     // The environment variables that Cargo sets for this build script must not affect the nested Cargo process that
     // builds the page.

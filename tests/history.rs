@@ -32,7 +32,8 @@ fn memory_grows_linearly_with_run_length() {
     {
         let loads = cost::workloads(labs::find(lab).expect("it is in the catalogue"));
         let load = loads.iter().find(|load| load.name == name).expect("the lab has this node");
-        let (usual, long) = (load.measure(1), load.measure(10));
+        let usual = load.measure(1);
+        let long = load.measure(10);
         let kept = cost::growth_factor(&usual, &long, |run| run.retained_bytes as f64);
         assert!(kept < 12.0, "{lab}: {kept} times the memory");
         for (phase, name) in cost::PHASE_NAMES.iter().enumerate() {

@@ -153,7 +153,8 @@ impl Workload {
             }
             play_until(&mut session, end);
         });
-        let (steps, kept) = (session.position(), counting::bytes_in_use() - before);
+        let steps = session.position();
+        let kept = counting::bytes_in_use() - before;
 
         let showing = measure_cost(|| drop(black_box((session.scene(), session.chips()))));
         let seeking = measure_cost(|| {
@@ -170,7 +171,8 @@ fn play_until(session: &mut Session, time: Time) {
 }
 
 fn measure_cost(work: impl FnOnce()) -> PhaseCost {
-    let (start, before) = (Instant::now(), counting::total_allocated_bytes());
+    let start = Instant::now();
+    let before = counting::total_allocated_bytes();
     work();
     PhaseCost {
         seconds: start.elapsed().as_secs_f64(),

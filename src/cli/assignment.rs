@@ -49,7 +49,8 @@ pub(super) fn check_assignment(
     };
     let mut checks = AssignmentChecks::new(&card).expect("the card is an assignment");
     while checks.advance() {}
-    let (report, site) = (&checks.report, args.site.as_deref().unwrap_or(LOCAL_SITE_URL));
+    let report = &checks.report;
+    let site = args.site.as_deref().unwrap_or(LOCAL_SITE_URL);
     if args.json {
         print_json(report, site, out)?;
     } else {
@@ -111,8 +112,8 @@ fn print_report(
             )?;
             continue;
         }
-        let (seed, event) =
-            (failure.script.setup.seed, deciding_event(failure).unwrap_or_default());
+        let seed = failure.script.setup.seed;
+        let event = deciding_event(failure).unwrap_or_default();
         writeln!(out, "  FAIL  {text}")?;
         writeln!(
             out,

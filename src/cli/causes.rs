@@ -60,7 +60,8 @@ pub(super) fn causes(args: &CausesArgs, out: &mut impl Write) -> io::Result<Exit
 
 /// Returns a session at the point where `faultline run` ends, provided that every action was applied.
 fn play(file: &str) -> Result<Session, String> {
-    let (script, located) = (load_script(file)?, |error| format_located_error(file, &error));
+    let script = load_script(file)?;
+    let located = |error| format_located_error(file, &error);
     let end =
         run_script(&script, Limits { steps: STEPS_MAX, ..Limits::default() }).map_err(located)?;
     let skips = |kind| {

@@ -38,12 +38,14 @@ impl Task for DocumentToCheck {
     }
 
     async fn run(self) -> CheckFindings {
-        let (file, mut warnings) = (&self.name, Vec::new());
+        let file = &self.name;
+        let mut warnings = Vec::new();
         let mut block_count = None;
         let errors = match self.text {
             Ok(text) if markdown::is_page(file, &text) => {
                 let report = markdown::check(&text);
-                (warnings, block_count) = (report.warnings, Some(report.block_count));
+                warnings = report.warnings;
+                block_count = Some(report.block_count);
                 report.errors.iter().map(|error| format_located_error(file, error)).collect()
             }
             Ok(text) if is_rulebook(&text) => Rulebook::parse(&text)
@@ -82,10 +84,8 @@ pub(super) fn check(args: &CheckArgs, out: &mut impl Write) -> io::Result<ExitSt
     });
     let tasks: Vec<DocumentToCheck> =
         if args.files.is_empty() { built_in_documents().collect() } else { given.collect() };
-    let (bar, mut job) = (
-        progress::new_progress_bar(tasks.len(), "files"),
-        TaskListJob { tasks, outputs: Vec::new() },
-    );
+    let bar = progress::new_progress_bar(tasks.len(), "files");
+    let mut job = TaskListJob { tasks, outputs: Vec::new() };
     progress::run_job(&mut job, |_| bar.inc(1));
     bar.finish_and_clear();
     job.outputs

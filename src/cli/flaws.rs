@@ -132,10 +132,8 @@ pub(super) fn search_known_flaws(
         "{:<12} {:<26} {:<26} {:>6} {:>10} {:>5} {:>8}",
         "lab", "flaw", "breaks", "runs", "events", "acts", "witness"
     )?;
-    let (bar, mut job) = (
-        progress::new_progress_bar(tasks.len(), "flaws"),
-        TaskListJob { tasks, outputs: Vec::new() },
-    );
+    let bar = progress::new_progress_bar(tasks.len(), "flaws");
+    let mut job = TaskListJob { tasks, outputs: Vec::new() };
     progress::run_and_print_results(&mut job, &bar, |TaskListJob { tasks, outputs }| {
         let index = outputs.len() - 1;
         let (lab, _, Witness { flaw, breaks, .. }) = tasks[index].resolve_witness();

@@ -71,7 +71,8 @@ pub(super) fn grade(args: &GradeArgs, out: &mut impl Write) -> io::Result<ExitSt
         let mut options = GradebookOptions::default();
         options.attempts =
             if attempt == "last" { AttemptPolicy::Last } else { AttemptPolicy::Best };
-        (options.tasks, options.column) = (args.task.clone(), args.column.clone());
+        options.tasks = args.task.clone();
+        options.column = args.column.clone();
         options.out_of = args.out_of.clone();
         options.times = times;
         let report = match gradebook_with(&rows, class.as_ref(), &options) {

@@ -247,7 +247,8 @@ impl VariantEntry {
             breaks: witness.breaks,
             script: witness.script,
         });
-        let (name, what) = (variant.name, variant.what);
+        let name = variant.name;
+        let what = variant.what;
         VariantEntry { name, kind, what, witnesses: witnesses.collect() }
     }
 }

@@ -304,7 +304,8 @@ fn print_summary(
     out: &mut impl Write,
 ) -> io::Result<()> {
     let Outcome { steps, time, digest, violations, problems, goals, .. } = outcome;
-    let (lab, run) = (script.setup.lab(), &*outcome.run);
+    let lab = script.setup.lab();
+    let run = &*outcome.run;
     let unchecked = Vec::from_iter(unchecked(lab.goals, run).chain(unchecked(lab.invariants, run)));
     if args.json {
         let scene = outcome.scene();

@@ -73,7 +73,8 @@ fn build_batch(script: Script, seeds: u64, args: &RunArgs) -> Result<Batch, Stri
 }
 
 fn run_batch(batch: &mut Batch, args: &RunArgs, out: &mut impl Write) -> io::Result<ExitStatus> {
-    let (bar, mut printed) = (progress::new_progress_bar(batch.total_runs(), "runs"), 0);
+    let bar = progress::new_progress_bar(batch.total_runs(), "runs");
+    let mut printed = 0;
     progress::run_and_print_results(batch, &bar, |batch| {
         let new = &batch.played()[std::mem::replace(&mut printed, batch.played().len())..];
         bar.set_position(printed as u64);
@@ -141,7 +142,8 @@ impl JsonSummary {
         let mut end = JsonSummary { setups: Vec::new(), measures: Vec::new(), spreads: Vec::new() };
         end.setups.extend(batch.setups().iter().map(Setup::to_string));
         for (index, measure) in batch.measures().iter().enumerate() {
-            let (name, unit) = (measure.to_string(), measure.unit());
+            let name = measure.to_string();
+            let unit = measure.unit();
             end.measures.push(MeasureEntry { name, unit });
             end.spreads.push(
                 distributions(batch, index)
@@ -233,7 +235,8 @@ fn print_curves(
     out: &mut impl Write,
 ) -> io::Result<()> {
     let Some(sweep) = batch.sweep() else { return Ok(()) };
-    let (values, measures) = (sweep.values(), batch.measures());
+    let values = sweep.values();
+    let measures = batch.measures();
     let other = against_index.map(|against_index| &measures[against_index]);
     let against = other.map_or_else(String::new, |other| format!(" against {other}"));
     let wide = if other.is_some() { 28 } else { 14 };

@@ -37,7 +37,8 @@ pub(super) fn serve(page: Files, args: &ServeArgs, out: &mut impl Write) -> io::
 /// Opens a site in the browser, and serves it until the process exits.
 pub fn open(site: Site, args: &ServeArgs, out: &mut impl Write) -> io::Result<()> {
     let server = Server::start(site, args.port, "").map_err(|error| {
-        let (port, how) = (args.port, "choose another with --port, or any free one with --port 0");
+        let port = args.port;
+        let how = "choose another with --port, or any free one with --port 0";
         io::Error::new(error.kind(), format!("port {port} cannot be opened ({error}): {how}"))
     })?;
     let url = server.url();

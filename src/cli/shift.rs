@@ -37,7 +37,8 @@ pub(super) fn run_shift_command(args: &ShiftArgs, out: &mut impl Write) -> io::R
             return Ok(ExitStatus::InvalidInput);
         }
     };
-    let (dashboard, summary) = (shift.dashboard(), shift.summary());
+    let dashboard = shift.dashboard();
+    let summary = shift.summary();
     print_dashboard(&dashboard, out)?;
     for review in review_actions(&shift).finish().unwrap_or_default() {
         writeln!(
@@ -48,7 +49,8 @@ pub(super) fn run_shift_command(args: &ShiftArgs, out: &mut impl Write) -> io::R
             review.effect.describe()
         )?;
     }
-    let (result, budget) = (summary.describe_result(), dashboard.budget.total);
+    let result = summary.describe_result();
+    let budget = dashboard.budget.total;
     writeln!(out, "{result}; {} of {budget} min of the error budget used", summary.budget_spent)?;
     Ok(ExitStatus::Success)
 }

@@ -40,9 +40,10 @@ fn render(args: &StageArgs) -> Result<String, String> {
     if args.time {
         return Ok(measure_frame_cost(&session, width, height));
     }
-    let (lab, scene) = (script.setup.lab(), session.scene());
-    let (heading, acts) =
-        (CheckedHeadline::of(lab, session.run(), &scene), suggested_actions(lab, &scene));
+    let lab = script.setup.lab();
+    let scene = session.scene();
+    let heading = CheckedHeadline::of(lab, session.run(), &scene);
+    let acts = suggested_actions(lab, &scene);
     let acts: Vec<&str> = acts.iter().map(|act| act.label.as_str()).collect();
     let sentence = (heading.sentence.text.as_str(), heading.more.as_str());
     Ok(if scene.has_picture() {

@@ -56,7 +56,8 @@ fn create_submission(
     let mut about = LessonRef::new(lesson::listed(&args.script).map(|it| it.id), text);
     if args.seed_from_name || lesson.seed_from_name {
         let (seed, seeded) = for_name(&lesson, &normalize_name(name))?;
-        (about.seed, lesson) = (Some(seed), seeded);
+        about.seed = Some(seed);
+        lesson = seeded;
     }
     submit_program(name, Key::new(about, lesson), &program)
 }

@@ -67,9 +67,11 @@ pub struct Figure {
 impl Figure {
     /// Starts a block's run. Fails if the block names a part, metric, parameter or action that the run does not have.
     pub fn new(block: &Block, lab: &'static Lab) -> Result<Figure, ScriptError> {
-        let (script, embed) = (block.script(lab)?, block.embed());
+        let script = block.script(lab)?;
+        let embed = block.embed();
         let session = open(&script, &embed)?;
-        let (start, end) = (session.clock(), find_end(&script, &embed)?);
+        let start = session.clock();
+        let end = find_end(&script, &embed)?;
         let length = end.map(|end| end.since(start));
         let slowest = Span(length.map_or(0, |it| it.us() / PLAYING_TIME_S).max(1_000));
         let tempo = || session.tempo().unwrap_or(Span::from_secs(1)).max(slowest);
@@ -182,7 +184,8 @@ impl Figure {
                 self.settings.retain(|(other, _)| *other != name);
                 self.settings.push((name, value));
             } else {
-                (self.has_acted, self.has_ended) = (true, false);
+                self.has_acted = true;
+                self.has_ended = false;
             }
         }
         if self.has_ended {
@@ -194,7 +197,8 @@ impl Figure {
     /// Starts the run again, with the reader's parameters but without the reader's other actions.
     pub fn restart(&mut self) {
         self.session = open(&self.script, &self.embed).expect("the same run has started before");
-        (self.has_acted, self.has_ended) = (false, false);
+        self.has_acted = false;
+        self.has_ended = false;
         for (name, value) in &self.settings {
             if self.session.param(name) != *value {
                 // A value that the lab rejects at the start keeps its default, which the slider then shows.

@@ -60,8 +60,8 @@ pub fn caption_with_names(
         Side::Right => (room.left, Anchor::Start),
         Side::Above | Side::Below => (room.left + room.width / 2.0, Anchor::Middle),
     };
-    let (mut title, mut detail) =
-        (title_alternatives(node, &card), detail_alternatives(scene, node, &card));
+    let mut title = title_alternatives(node, &card);
+    let mut detail = detail_alternatives(scene, node, &card);
     title.0.splice(..0, named_titles(lab, node, &card));
     // The discs show ids, so a detail that has no room for a name can still refer to a node.
     if let Some(longest) = detail.0.first() {
@@ -70,7 +70,8 @@ pub fn caption_with_names(
     let lines = [title, detail].into_iter().zip(sizes).enumerate();
     lines
         .filter_map(|(index, ((forms, paint), (size, base)))| {
-            let (size, is_title) = (size * ring.unit, index == 0);
+            let size = size * ring.unit;
+            let is_title = index == 0;
             let size =
                 fitting_size(&forms, (size, FONT_SIZE_MIN * ring.unit), is_title, room.width);
             let text = first_that_fits(&forms, size, is_title, room.width)?;

@@ -209,7 +209,8 @@ fn panel_miniature(panel: &Panel) -> Option<DataMiniature> {
         }
         Panel::Pools { pools, .. } => match pools.as_slice() {
             [only] => {
-                let (busy, places) = (only.busy(), only.places);
+                let busy = only.busy();
+                let places = only.places;
                 level_miniature(busy, places, busy.to_string(), places.to_string())
             }
             several => DataMiniature::Levels(
@@ -247,8 +248,8 @@ mod tests {
     use faultline_sim::panel::{LogEntry, Pool};
 
     fn leader_belief(right: bool) -> Belief {
-        let (believes, truth) = (NodeId::server(5).into(), Value::None);
-        Belief { about: "leader", believes, truth, right, note: "n5 is down".into() }
+        let believes = NodeId::server(5).into();
+        Belief { about: "leader", believes, truth: Value::None, right, note: "n5 is down".into() }
     }
 
     #[test]
@@ -310,7 +311,8 @@ mod tests {
         ];
         assert_eq!(drawn.collect::<Vec<_>>(), wanted.map(|it| (it.0.to_string(), it.1)));
         // A leader that removes itself briefly continues to lead as a non-member.
-        (scene.nodes[5].view.look, scene.nodes[5].view.role) = (Look::Leader, "leader");
+        scene.nodes[5].view.look = Look::Leader;
+        scene.nodes[5].view.role = "leader";
         let card = NodeCard::new(&scene, &scene.nodes[5]);
         assert_eq!((card.role.as_str(), card.half), ("leader", Some("out")));
     }

@@ -349,8 +349,20 @@ fn in_flight_arrow(message: &Envelope, fate: DeliveryOutcome, ahead: bool) -> Me
     let Envelope { id, from, to, kind, sent_at, arrives_at, .. } = *message;
     let text = message.text.clone();
     let end = ArrowEnd::Flying(fate);
-    let (ends_at, sent_in, step) = (arrives_at, None, None);
-    MessageArrow { id, kind, text, from, to, sent_at, ends_at, end, sent_in, step, ahead }
+    let ends_at = arrives_at;
+    MessageArrow {
+        id,
+        kind,
+        text,
+        from,
+        to,
+        sent_at,
+        ends_at,
+        end,
+        sent_in: None,
+        step: None,
+        ahead,
+    }
 }
 
 /// Records that a message arrives or is lost in this step.
@@ -365,7 +377,8 @@ fn record_arrow_end(
     let text = message.text.clone();
     let ahead = sent_at > scene.time;
     let sent_in = arrows.get(&id).and_then(|known| known.sent_in);
-    let (ends_at, step) = (step.time, Some(step.index));
+    let ends_at = step.time;
+    let step = Some(step.index);
     let arrow =
         MessageArrow { id, kind, text, from, to, sent_at, ends_at, end, sent_in, step, ahead };
     arrows.insert(id, arrow);
@@ -388,8 +401,8 @@ fn event_points(scene: &Scene, steps: &[Rc<Step>]) -> Vec<Point> {
         let Step { index, time, node, .. } = **step;
         let ahead = index >= scene.next_step;
         if let Some(violation) = &step.violation {
-            let (kind, text) = (PointKind::Violation, violation.invariant.to_string());
-            points.push(Point { step: index, time, node, kind, text, ahead });
+            let text = violation.invariant.to_string();
+            points.push(Point { step: index, time, node, kind: PointKind::Violation, text, ahead });
         }
         points.push(Point { step: index, time, node, kind, text, ahead });
     }
@@ -418,7 +431,9 @@ fn fault_intervals(from: Time, to: Time, scene: &Scene) -> Vec<Stretch> {
         let text = fault.what.clone();
         let apart =
             matches!(scene.fault_input(fault.id), Some(Input::Partition(_) | Input::Cut(..)));
-        let (from, to, lasts) = (start.max(from), end.min(to), fault.present);
+        let from = start.max(from);
+        let to = end.min(to);
+        let lasts = fault.present;
         here.then_some(Stretch { from, to, text, apart, lasts })
     };
     scene.faults.iter().filter_map(stretch).collect()
@@ -486,7 +501,8 @@ mod tests {
         let mut up = step_at_node(8, 120, 1, Cause::Start);
         up.changes = vec![role_change("follower", "leader")];
         let lane = &diagram_of_steps(vec![down, up], 5).lanes[0];
-        let (leader, follower) = (LaneState::Role(Look::Leader), LaneState::Role(Look::Follower));
+        let leader = LaneState::Role(Look::Leader);
+        let follower = LaneState::Role(Look::Follower);
         let ms = |ms: u64| Time(ms * 1_000);
         assert_eq!(
             lane.states,

@@ -34,8 +34,8 @@ pub fn link_notes(scene: &Scene, ring: &Ring) -> Vec<LinkNote> {
     let mut taken: Vec<Rect> = Vec::new();
     for link in scene.links.iter().filter(|link| link.settings.is_some()) {
         let back = scene.links.iter().find(|back| (back.from, back.to) == (link.to, link.from));
-        let (own, other) =
-            (settings_text(scene, link), back.and_then(|back| settings_text(scene, back)));
+        let own = settings_text(scene, link);
+        let other = back.and_then(|back| settings_text(scene, back));
         let Some(text) = own.clone() else { continue };
         let text = match own == other {
             // Both directions have the same settings, so only one of them gets a label.

@@ -39,7 +39,8 @@ pub fn describe_panel(panel: &Panel) -> String {
             format!("{title}, over time; last: {}", last.collect::<Vec<_>>().join(", "))
         }
         Panel::Switch { lever, note, recent, .. } => {
-            let (count, [succeeded, failed, refused]) = (recent.len(), count_call_results(recent));
+            let count = recent.len();
+            let [succeeded, failed, refused] = count_call_results(recent);
             format!(
                 "{title}: {}, {note}. Of the last {count} calls {succeeded} succeeded, {failed} failed and \
                  {refused} were rejected",

@@ -33,7 +33,8 @@ impl Pill {
 
 /// Returns the bounding box of a pill whose half width at the default text size is `half`.
 pub fn pill_rect(at: Point, half: f64, unit: f64) -> Rect {
-    let (wide, high) = (half * unit, 9.5 * unit);
+    let wide = half * unit;
+    let high = 9.5 * unit;
     Rect { left: at.x - wide, top: at.y - high, right: at.x + wide, bottom: at.y + high }
 }
 

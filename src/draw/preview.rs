@@ -41,7 +41,8 @@ pub fn picture(scene: &Scene) -> String {
     let ring = Ring::small(&scene.nodes, WIDTH as f64, HEIGHT as f64);
     let mut svg = String::from("<path stroke=\"var(--wire,#d3d1ca)\" d=\"");
     for tie in &ring.ties {
-        let ((x1, y1), (x2, y2)) = (to_pixels(ring.at(tie.a)), to_pixels(ring.at(tie.b)));
+        let (x1, y1) = to_pixels(ring.at(tie.a));
+        let (x2, y2) = to_pixels(ring.at(tie.b));
         append(&mut svg, format_args!("M{x1} {y1}L{x2} {y2}"));
     }
     svg.push_str("\"/>");
@@ -75,7 +76,9 @@ pub fn picture(scene: &Scene) -> String {
             Look::Client | Look::Server | Look::Store | Look::Relay => size / 3,
         };
         let (x, y) = to_pixels(ring.at(node.id));
-        let (left, top, wide) = (x - size, y - size, 2 * size);
+        let left = x - size;
+        let top = y - size;
+        let wide = 2 * size;
         append(
             &mut svg,
             format_args!(
@@ -100,8 +103,12 @@ pub fn picture(scene: &Scene) -> String {
 
 /// Draws the leader's crown.
 fn draw_crown(svg: &mut String, x: i64, y: i64, half: i64) {
-    let (left, right, high, low) = (x - half, x + half, y - half * 2 / 3, y + half * 2 / 3);
-    let (a, b) = (x - half / 2, x + half / 2);
+    let left = x - half;
+    let right = x + half;
+    let high = y - half * 2 / 3;
+    let low = y + half * 2 / 3;
+    let a = x - half / 2;
+    let b = x + half / 2;
     append(
         svg,
         format_args!(

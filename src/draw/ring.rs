@@ -221,7 +221,8 @@ pub fn message_path(ring: &Ring, from: NodeId, to: NodeId) -> (Point, Point) {
 
 /// Returns the straight line between two nodes. The line stops just short of each node.
 pub fn line(ring: &Ring, from: NodeId, to: NodeId) -> (Point, Point) {
-    let (a, b) = (ring.at(from), ring.at(to));
+    let a = ring.at(from);
+    let b = ring.at(to);
     let gap = (LINK_GAP * ring.unit).min(ring.radius * 0.4);
     let inset = |id| ((ring.radius_of(id) + gap) / a.distance(b).max(1.0)).min(0.45);
     (a.towards(b, inset(from)), b.towards(a, inset(to)))

@@ -228,7 +228,8 @@ fn step_rows(lab: &Lab, scene: &Scene, step: &Step) -> Vec<SequenceRow> {
         let travelled =
             is_flying.then(|| (scene.time.since(message.sent_at).us() as f64 / whole).min(1.0));
         let travelled = if scene.is_waiting(message.id) { Some(0.5) } else { travelled };
-        let (label, name) = (labels::message_label(message), Some(format_kind(message)));
+        let label = labels::message_label(message);
+        let name = Some(format_kind(message));
         RowContent::Message { from: message.from, to: message.to, label, name, travelled }
     });
     let contents = event_content(lab, step).into_iter().chain(messages);
@@ -265,8 +266,8 @@ fn event_content(lab: &Lab, step: &Step) -> Option<RowContent> {
             return Some(RowContent::Loss { from: message.from, to: message.to, text });
         }
         (Cause::Input { input: faultline_sim::Input::Hurry(_), message: Some(message), .. }, _) => {
-            let (label, from) =
-                (labels::message_label(message).text, lab.node_in_sentence(message.from));
+            let label = labels::message_label(message).text;
+            let from = lab.node_in_sentence(message.from);
             let text = tr!("Deliver “{label}” from {from}");
             return Some(RowContent::Event {
                 node: Some(message.to),

@@ -139,7 +139,8 @@ impl Axes {
 /// Formats a coordinate that is given in tenths.
 fn format_tenths(tenths: i64) -> String {
     let sign = if tenths < 0 { "-" } else { "" };
-    let (whole, rest) = (tenths.abs() / 10, tenths.abs() % 10);
+    let whole = tenths.abs() / 10;
+    let rest = tenths.abs() % 10;
     if rest == 0 { format!("{sign}{whole}") } else { format!("{sign}{whole}.{rest}") }
 }
 
@@ -190,7 +191,8 @@ pub fn on_paper(diagram: &Diagram, until: Time) -> String {
     );
     draw_contents(diagram, &axes, false, &mut svg);
     if until < diagram.to {
-        let (x, foot) = (format_tenths(axes.x_in_tenths(until)), axes.bottom());
+        let x = format_tenths(axes.x_in_tenths(until));
+        let foot = axes.bottom();
         svg.push_str(&format!(
             "<path d=\"M{x} 16V{foot}\" stroke=\"#000\" stroke-width=\"2\"/>\n\
              <text x=\"{x}\" y=\"12\" text-anchor=\"middle\" font-weight=\"600\">now</text>\n"
@@ -231,12 +233,11 @@ fn draw_density(diagram: &Diagram, axes: &Axes, svg: &mut String) {
     for (row, bins) in density.lanes.iter().enumerate() {
         let y = axes.y_in_tenths(row);
         for bin in bins.iter().filter(|bin| bin.at < axes.blank_after) {
-            let (x, end) = (
-                axes.x_in_tenths(bin.at).max(MARGIN_LEFT * 10),
-                axes.x_in_tenths(bin.at + density.stretch),
-            );
-            let (up, down, wide) =
-                (high(bin.arrived), high(bin.lost), format_tenths((end - x - 10).max(10)));
+            let x = axes.x_in_tenths(bin.at).max(MARGIN_LEFT * 10);
+            let end = axes.x_in_tenths(bin.at + density.stretch);
+            let up = high(bin.arrived);
+            let down = high(bin.lost);
+            let wide = format_tenths((end - x - 10).max(10));
             svg.push_str(&format!(
                 "<path d=\"M{} {}h{wide}v{}h-{wide}z\" fill=\"#999\"/>",
                 format_tenths(x),
@@ -258,8 +259,10 @@ fn draw_density(diagram: &Diagram, axes: &Axes, svg: &mut String) {
 /// Shades and labels the intervals in which users were not served.
 fn draw_failures(diagram: &Diagram, axes: &Axes, svg: &mut String) {
     for stretch in &diagram.failing {
-        let (from, to) = (axes.x_in_tenths(stretch.from), axes.x_in_tenths(stretch.to));
-        let (top, Colours { failure: failing, text: words, .. }) = (axes.top, axes.colours);
+        let from = axes.x_in_tenths(stretch.from);
+        let to = axes.x_in_tenths(stretch.to);
+        let top = axes.top;
+        let Colours { failure: failing, text: words, .. } = axes.colours;
         svg.push_str(&format!(
             "<rect x=\"{}\" y=\"{top}\" width=\"{}\" height=\"{}\" fill=\"{failing}\" \
              fill-opacity=\"0.14\"/>\n<text x=\"{}\" y=\"{}\" font-size=\"12\" \
@@ -277,7 +280,8 @@ fn draw_failures(diagram: &Diagram, axes: &Axes, svg: &mut String) {
 /// Draws ticks at round times along the bottom, far enough apart for their labels.
 fn draw_time_axis(axes: &Axes, svg: &mut String) {
     let tick = smallest_round(|tick| axes.duration.us() / tick <= axes.width as u64 / 100);
-    let (top, foot) = (axes.top, axes.bottom());
+    let top = axes.top;
+    let foot = axes.bottom();
     let mut time = axes.from.0.div_ceil(tick) * tick;
     while time <= axes.from.0 + axes.duration.us() {
         let x = format_tenths(axes.x_in_tenths(Time(time)));
@@ -300,16 +304,14 @@ fn draw_lifeline(lane: &Lane, row: usize, axes: &Axes, svg: &mut String) {
         lane.id,
     ));
     if axes.blank_after < axes.from + axes.duration {
-        let (from, to) = (
-            format_tenths(axes.x_in_tenths(axes.blank_after)),
-            format_tenths(axes.x_in_tenths(axes.from + axes.duration)),
-        );
+        let from = format_tenths(axes.x_in_tenths(axes.blank_after));
+        let to = format_tenths(axes.x_in_tenths(axes.from + axes.duration));
         svg.push_str(&format!("<path d=\"M{from} {}H{to}\" stroke=\"#bbb\"/>\n", format_tenths(y)));
     }
     for (from, to, state) in lane.states.iter().filter(|(from, ..)| *from < axes.blank_after) {
         let start = axes.x_in_tenths(*from);
-        let (from, to) =
-            (format_tenths(start), format_tenths(axes.x_in_tenths((*to).min(axes.blank_after))));
+        let from = format_tenths(start);
+        let to = format_tenths(axes.x_in_tenths((*to).min(axes.blank_after)));
         let mut line = |y: i64, style: &str| {
             svg.push_str(&format!("<path d=\"M{from} {}H{to}\" {style}/>\n", format_tenths(y)));
         };
@@ -338,7 +340,8 @@ fn draw_lifeline(lane: &Lane, row: usize, axes: &Axes, svg: &mut String) {
     }
     let busy = lane.badges.len() > 20;
     for (time, badge) in lane.badges.iter().filter(|(time, _)| !busy && *time <= axes.blank_after) {
-        let (x, y) = (format_tenths(axes.x_in_tenths(*time) + 30), format_tenths(y - 80));
+        let x = format_tenths(axes.x_in_tenths(*time) + 30);
+        let y = format_tenths(y - 80);
         svg.push_str(&format!(
             "<text x=\"{x}\" y=\"{y}\" font-size=\"11\" fill=\"#565b67\">{}</text>\n",
             escape_html(badge)
@@ -356,9 +359,10 @@ fn draw_message(
     if arrow.sent_at > axes.blank_after {
         return;
     }
-    let (x1, y1) = (axes.x_in_tenths(arrow.sent_at), axes.y_in_tenths(diagram.row(arrow.from)));
-    let (mut x2, mut y2) =
-        (axes.x_in_tenths(arrow.ends_at), axes.y_in_tenths(diagram.row(arrow.to)));
+    let x1 = axes.x_in_tenths(arrow.sent_at);
+    let y1 = axes.y_in_tenths(diagram.row(arrow.from));
+    let mut x2 = axes.x_in_tenths(arrow.ends_at);
+    let mut y2 = axes.y_in_tenths(diagram.row(arrow.to));
     // If the message is still in flight where the blank part of the diagram begins, hide its outcome.
     let open = arrow.ends_at > axes.blank_after;
     if open {
@@ -375,7 +379,8 @@ fn draw_message(
         };
     if dead {
         // End a lost message short of its receiver.
-        (x2, y2) = (x1 + (x2 - x1) * 8 / 10, y1 + (y2 - y1) * 8 / 10);
+        x2 = x1 + (x2 - x1) * 8 / 10;
+        y2 = y1 + (y2 - y1) * 8 / 10;
     }
     let stroke = if dead { axes.colours.lost_message } else { axes.colours.message };
     svg.push_str(&format!(
@@ -399,7 +404,8 @@ fn draw_message(
         ));
     }
     if is_labelled {
-        let (x, y) = (x1 + (x2 - x1) * 3 / 10, y1 + (y2 - y1) * 3 / 10);
+        let x = x1 + (x2 - x1) * 3 / 10;
+        let y = y1 + (y2 - y1) * 3 / 10;
         svg.push_str(&format!(
             "<text x=\"{}\" y=\"{}\" font-size=\"10\" stroke=\"#fff\" stroke-width=\"3\" \
              paint-order=\"stroke\">{}</text>",
@@ -413,7 +419,8 @@ fn draw_message(
 
 /// Draws the inputs and violations, each as a marker at its node or as a line across all lanes.
 fn draw_points(diagram: &Diagram, axes: &Axes, svg: &mut String) {
-    let (top_of_all, foot) = (axes.top, axes.bottom());
+    let top_of_all = axes.top;
+    let foot = axes.bottom();
     for point in diagram.points.iter().filter(|point| point.time <= axes.blank_after) {
         let fill = match point.kind {
             PointKind::Input => axes.colours.action,
@@ -445,7 +452,8 @@ fn draw_points(diagram: &Diagram, axes: &Axes, svg: &mut String) {
 
 /// Returns a cross centred on a point, with arms of length `arm`.
 fn cross_path(x: i64, y: i64, arm: i64) -> String {
-    let (left, top) = (format_tenths(x - arm * 10), format_tenths(y - arm * 10));
+    let left = format_tenths(x - arm * 10);
+    let top = format_tenths(y - arm * 10);
     let right = format_tenths(x + arm * 10);
     let across = 2 * arm;
     format!(
@@ -460,7 +468,8 @@ pub fn most_informative_window(steps: &[Rc<Step>], messages: usize) -> (Time, Ti
     let comes_to = |step: &Step, stage| step.faults.iter().any(|change| change.stage == stage);
     let first =
         steps.iter().position(|step| comes_to(step, FaultStage::Introduced)).unwrap_or_default();
-    let (mut sent, mut over) = (0, false);
+    let mut sent = 0;
+    let mut over = false;
     let included = steps[first..].iter().take_while(|step| {
         let before = !over && sent <= messages;
         sent += step.sent.len();

@@ -86,10 +86,8 @@ impl TimeScale {
         let merged = (BAR_PITCH / width.max(1.0) / interval_share).ceil().max(1.0) as usize;
         let sums = counts.chunks(merged).enumerate().map(|(index, counts)| {
             let left = self.fraction_at(Time(interval.us() * (index * merged) as u64));
-            let (served, failed): (u64, u64) = (
-                counts.iter().map(|it| it.served()).sum(),
-                counts.iter().map(|it| it.harmed()).sum(),
-            );
+            let served: u64 = counts.iter().map(|it| it.served()).sum();
+            let failed: u64 = counts.iter().map(|it| it.harmed()).sum();
             (left, served, failed)
         });
         let sums: Vec<_> = sums
@@ -165,7 +163,8 @@ pub fn silent_outages(scene: &Scene) -> Vec<(Time, Time)> {
         for (index, &(start, end)) in scene.failures.iter().enumerate() {
             // An ongoing failure is recorded only up to the last step.
             let is_ongoing = scene.service.failed && index + 1 == scene.failures.len();
-            let (from, to) = (from.max(start), if is_ongoing { to } else { to.min(end) });
+            let from = from.max(start);
+            let to = if is_ongoing { to } else { to.min(end) };
             outages.extend((from < to).then_some((from, to)));
         }
     }

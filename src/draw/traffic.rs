@@ -200,9 +200,11 @@ pub fn traffic(
     flights.sort_by_key(|it| {
         (chosen != Some(it.message.id), std::cmp::Reverse(it.message.sent_at), it.message.id)
     });
-    let (mut singles, mut labelled) = (Vec::new(), 0);
+    let mut singles = Vec::new();
+    let mut labelled = 0;
     for flight in flights {
-        let (message, is_chosen) = (&flight.message, chosen == Some(flight.message.id));
+        let message = &flight.message;
+        let is_chosen = chosen == Some(flight.message.id);
         let in_flow = !is_chosen && is_flow(&links[&(message.from, message.to)]);
         // Skip a message that its flow represents. Waiting messages are skipped even while paused, because they would
         // all be drawn at the same point.
@@ -212,8 +214,8 @@ pub fn traffic(
         }
         let MessageLabel { text, topic, is_reply } = stage_label(message, ring);
         let at = FlightPath::in_scene(flight, ring, scene).position_at(scene.time, false);
-        let (room, way) =
-            (label_rect(at, &text, ring.unit), message_path(ring, message.from, message.to));
+        let room = label_rect(at, &text, ring.unit);
+        let way = message_path(ring, message.from, message.to);
         let is_wanted = !in_flow && topic != Topic::Routine && labelled < LABELLED_MESSAGES_MAX;
         let has_words = is_chosen
             || is_wanted
@@ -227,8 +229,8 @@ pub fn traffic(
         let note = fate.map(str::to_string).or_else(|| is_chosen.then(|| format_kind(message)));
         let label = note.filter(|_| !in_flow).and_then(|note| place_label(ring, at, note, &taken));
         taken.extend(label.iter().map(|(_, rect)| *rect));
-        let (tag, label) =
-            (if has_words { text.into() } else { String::new() }, label.map(|(it, _)| it));
+        let tag = if has_words { text.into() } else { String::new() };
+        let label = label.map(|(it, _)| it);
         singles.push(SingleMessage { id: message.id, tag, topic, is_reply, way, fate, label });
     }
     // Draw labels on top of dots.
@@ -248,8 +250,10 @@ fn is_unobstructed(label: &Rect, ring: &Ring, taken: &[Rect]) -> bool {
 /// a label moves along its path without being laid out again.
 fn will_cover_another_node(flight: &Flight, text: &str, ring: &Ring, now: Time) -> bool {
     const SAMPLES: u32 = 16;
-    let (message, path) = (&flight.message, FlightPath::new(flight, ring));
-    let (start, end) = (path.position_at(now, false), path.position_at(message.arrives_at, false));
+    let message = &flight.message;
+    let path = FlightPath::new(flight, ring);
+    let start = path.position_at(now, false);
+    let end = path.position_at(message.arrives_at, false);
     let others = || ring.seats.iter().filter(|seat| ![message.from, message.to].contains(&seat.id));
     (1..=SAMPLES).any(|sample| {
         let at = start.towards(end, f64::from(sample) / f64::from(SAMPLES));
@@ -279,7 +283,8 @@ pub fn stage_label(message: &Envelope, ring: &Ring) -> MessageLabel {
 
 /// Returns the label of a message that is read `now`. It includes the age of a message that has waited for long.
 pub fn arrival_label(message: &Envelope, ring: &Ring, now: Time) -> String {
-    let (label, age) = (stage_label(message, ring).text, now.since(message.sent_at));
+    let label = stage_label(message, ring).text;
+    let age = now.since(message.sent_at);
     if age < Span::from_ms(500) {
         label.into()
     } else {
@@ -353,7 +358,8 @@ pub(super) fn place_label(
     let places = [-19.0, 28.0].map(|below| below * ring.unit);
     let found = places.into_iter().find_map(|below| {
         let base = at.y + below;
-        let (top, bottom) = (base - 11.0 * ring.unit, base + 3.0 * ring.unit);
+        let top = base - 11.0 * ring.unit;
+        let bottom = base + 3.0 * ring.unit;
         let rect = Rect { left: at.x - half, top, right: at.x + half, bottom };
         let free = ring.is_free(&rect) && !taken.iter().any(|other| other.overlaps(&rect));
         free.then_some((below, rect))
@@ -381,11 +387,11 @@ impl FlightPath {
     /// Computes the path of a message on this ring.
     pub fn new(flight: &Flight, ring: &Ring) -> FlightPath {
         let message = &flight.message;
-        let (way, label) =
-            (message_path(ring, message.from, message.to), stage_label(message, ring));
+        let way = message_path(ring, message.from, message.to);
+        let label = stage_label(message, ring);
         let room = label_rect(Point { x: 0.0, y: 0.0 }, &label.text, ring.unit);
-        let (across, down) =
-            ((way.1.x - way.0.x).abs().max(1.0), (way.1.y - way.0.y).abs().max(1.0));
+        let across = (way.1.x - way.0.x).abs().max(1.0);
+        let down = (way.1.y - way.0.y).abs().max(1.0);
         let inset = Some((room.right / across).min(room.bottom / down));
         let inset =
             inset.filter(|inset| *inset < 0.45 && label.topic != Topic::Routine).unwrap_or(0.0);
@@ -398,8 +404,8 @@ impl FlightPath {
             | DeliveryOutcome::Corrupted => 1.0,
         };
         let limits = (inset.min(end), end.min(1.0 - inset));
-        let (times, is_waiting) =
-            ((message.sent_at, message.arrives_at), flight.fate == DeliveryOutcome::Waiting);
+        let times = (message.sent_at, message.arrives_at);
+        let is_waiting = flight.fate == DeliveryOutcome::Waiting;
         FlightPath {
             endpoints: way,
             send_and_arrival_times: times,
@@ -506,7 +512,8 @@ mod tests {
     fn busy_link_is_drawn_as_a_flow_with_a_message_count() {
         let (scene, ring) = scene_with_messages(&[(1, 2, 9), (2, 1, 2)]);
         let shown = traffic(&scene, &ring, Some(MsgId(3)), false, None, &[]);
-        let (from, to) = (NodeId::server(1), NodeId::server(2));
+        let from = NodeId::server(1);
+        let to = NodeId::server(2);
         let flow = Flow { from, to, amount: Amount::Now(9), kind: "RequestVote" };
         assert_eq!(shown.flows, [flow]);
         let lettered = |shown: &Traffic| -> Vec<u64> {
@@ -526,7 +533,8 @@ mod tests {
     #[test]
     fn no_flow_passes_a_cut() {
         let (mut scene, ring) = scene_with_messages(&[(1, 2, 9), (2, 1, 9)]);
-        let (from, to) = (NodeId::server(1), NodeId::server(2));
+        let from = NodeId::server(1);
+        let to = NodeId::server(2);
         scene.links.push(faultline_sim::view::SceneLink { from, to, cut: true, settings: None });
         let flows = traffic(&scene, &ring, None, false, None, &[]).flows;
         assert_eq!(flows.iter().map(|flow| flow.from).collect::<Vec<_>>(), [to]);

@@ -81,14 +81,12 @@ fn header_html(lesson: &Lesson, link: Option<&str>, edition: Edition) -> String 
             size + 2
         )
     });
-    let (title, minutes) = (
-        escape_html(if lesson.is_round() {
-            faultline_course::practice::TITLE
-        } else {
-            &lesson.title
-        }),
-        lesson.minutes,
-    );
+    let title = escape_html(if lesson.is_round() {
+        faultline_course::practice::TITLE
+    } else {
+        &lesson.title
+    });
+    let minutes = lesson.minutes;
     let minutes = if minutes > 0 { format!(", {minutes} minutes") } else { String::new() };
     format!("<header><div><h1>{title}</h1><p>{lab}{minutes}</p>{name}</div>{code}</header>")
 }
@@ -244,7 +242,8 @@ fn task_html(task: &PaperTask, edition: Edition) -> String {
             paragraphs_html(&task.done)
         ),
     };
-    let (text, goals) = (AuthorText::new(&task.text).to_html(), list(&task.goals));
+    let text = AuthorText::new(&task.text).to_html();
+    let goals = list(&task.goals);
     let allowed = escape_html(&allowed);
     format!(
         "<div class=\"ask\"><h3>{text}</h3><ul>{goals}</ul><p>Allowed: {allowed}.</p>{rest}</div>"

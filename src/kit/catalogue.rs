@@ -119,17 +119,21 @@ pub fn find(id: &str) -> Option<&'static Lab> {
 #[doc(hidden)]
 pub const fn list<const COUNT: usize>(labs: &[(&'static str, &[Exercise])]) -> [Listed; COUNT] {
     let mut listed = [Listed { id: "", lab: "", topic: "", title: "", minutes: 0 }; COUNT];
-    let (mut lab_index, mut index, mut filled) = (0, 0, 0);
+    let mut lab_index = 0;
+    let mut index = 0;
+    let mut filled = 0;
     while filled < COUNT {
         let (lab, exercises) = labs[lab_index];
         if index == exercises.len() {
-            (lab_index, index) = (lab_index + 1, 0);
+            lab_index = lab_index + 1;
+            index = 0;
             continue;
         }
         let Exercise { id, title, minutes, topic, .. } = exercises[index];
         let topic = if topic.is_empty() { lab } else { topic };
         listed[filled] = Listed { id, lab, topic, title, minutes };
-        (index, filled) = (index + 1, filled + 1);
+        index = index + 1;
+        filled = filled + 1;
     }
     listed
 }

@@ -55,7 +55,8 @@ impl<P: Protocol, S: Spec<P>> Running<P, S> {
         };
         let broken = broken.filter(|broken| !known(broken));
         let Running { spec, world, requests, .. } = self;
-        let (now, settle) = (world.now(), spec.settle(world));
+        let now = world.now();
+        let settle = spec.settle(world);
         requests.advance(now, world.ledger().is_starting(now, settle));
         requests.freeze_deadlines(world.is_network_manual());
         spec.record(world, requests);
@@ -63,7 +64,8 @@ impl<P: Protocol, S: Spec<P>> Running<P, S> {
         if let Some(broken) = broken.as_ref().filter(|broken| spec.is_damage(broken.invariant)) {
             requests.add_damage(&broken.why);
         }
-        let (error, violated) = (spec.current_error(world), broken.as_ref().map(Broken::to_string));
+        let error = spec.current_error(world);
+        let violated = broken.as_ref().map(Broken::to_string);
         let is_repairing = spec.is_repairing(world);
         let error_check = error.as_ref().and_then(|_| next_error_check(now, now, settle));
         world.assess_last_step(Findings { error, violated, requests, is_repairing, settle });
@@ -101,7 +103,8 @@ impl<P: Protocol, S: Spec<P>> Running<P, S> {
             if spec.next_client_deadline(world) == Some(due) {
                 spec.record_deadline(due, requests);
             }
-            let (error, is_repairing) = (spec.current_error(world), spec.is_repairing(world));
+            let error = spec.current_error(world);
+            let is_repairing = spec.is_repairing(world);
             let error_check =
                 error.as_ref().and_then(|_| next_error_check(world.last().time, due, settle));
             let findings = Findings { error, violated: None, requests, is_repairing, settle };
@@ -177,7 +180,8 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
     }
 
     fn scene(&self) -> Scene {
-        let (world, spec) = (&self.world, &self.spec);
+        let world = &self.world;
+        let spec = &self.spec;
         let mut scene = self.with_requests(world.scene(&self.violations, self.service()));
         for node in &mut scene.nodes {
             node.beliefs = spec.beliefs(world, node.id);

@@ -31,7 +31,8 @@ impl Scenario {
 
 /// Returns the first line without `key`, and the remaining lines.
 pub(crate) const fn take_header(text: &'static str, key: &[u8]) -> (&'static str, &'static str) {
-    let (bytes, mut end) = (text.as_bytes(), 0);
+    let bytes = text.as_bytes();
+    let mut end = 0;
     while end < key.len() || bytes[end - 1] != b'\n' {
         assert!(
             end < bytes.len() && (end >= key.len() || bytes[end] == key[end]),

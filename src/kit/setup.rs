@@ -121,8 +121,10 @@ impl Setup {
             (designer.check)(text).map_err(|error| error.to_string())?;
         }
         let lines = |text: &str| text.lines().map(str::trim_end).collect::<Vec<_>>().join("\n");
-        let (text, own) = (lines(text), lines(&own(self)));
-        let (text, own) = (text.trim_end(), own.trim_end());
+        let text = lines(text);
+        let own = lines(&own(self));
+        let text = text.trim_end();
+        let own = own.trim_end();
         self.program = (text != own).then(|| format!("{text}\n").into());
         Ok(())
     }

@@ -99,7 +99,8 @@ pub fn find<'a>(
 
 /// Returns the text of each placeholder. A placeholder at the end takes all remaining words.
 fn split_arguments<'a>(syntax: &str, text: &'a str) -> Option<Vec<&'a str>> {
-    let (mut rest, mut arguments) = (text.trim(), Vec::new());
+    let mut rest = text.trim();
+    let mut arguments = Vec::new();
     let mut expected = syntax.split(' ').peekable();
     while let Some(pattern) = expected.next() {
         let split = expected.peek().and_then(|_| rest.split_once(char::is_whitespace));

@@ -21,7 +21,8 @@ pub fn format_list<T: ToString>(items: &[T]) -> String {
 /// assert_eq!(shares, ["55%", "94.5%", "99.99%", "100%"]);
 /// ```
 pub fn format_share(ppm: u64) -> String {
-    let (percent, hundredths) = (ppm / 10_000, ppm % 10_000 / 100);
+    let percent = ppm / 10_000;
+    let hundredths = ppm % 10_000 / 100;
     number(match percent {
         99 if hundredths > 90 => format!("99.{hundredths}%"),
         90.. if hundredths >= 10 => format!("{percent}.{}%", hundredths / 10),
@@ -45,7 +46,9 @@ macro_rules! script_word {
 
 /// Returns the length in bytes of a name's script keyword. Each capital except the first adds a hyphen.
 pub const fn keyword_length(name: &str) -> usize {
-    let (name, mut at, mut length) = (name.as_bytes(), 0, 0);
+    let name = name.as_bytes();
+    let mut at = 0;
+    let mut length = 0;
     while at < name.len() {
         length += if at > 0 && name[at].is_ascii_uppercase() { 2 } else { 1 };
         at += 1;
@@ -55,14 +58,18 @@ pub const fn keyword_length(name: &str) -> usize {
 
 /// Converts a name to its script keyword. `LENGTH` must be the name's [`keyword_length`].
 pub const fn to_keyword_bytes<const LENGTH: usize>(name: &str) -> [u8; LENGTH] {
-    let (name, mut at, mut word, mut end) = (name.as_bytes(), 0, [0; LENGTH], 0);
+    let name = name.as_bytes();
+    let mut at = 0;
+    let mut word = [0; LENGTH];
+    let mut end = 0;
     while at < name.len() {
         if at > 0 && name[at].is_ascii_uppercase() {
             word[end] = b'-';
             end += 1;
         }
         word[end] = name[at].to_ascii_lowercase();
-        (at, end) = (at + 1, end + 1);
+        at = at + 1;
+        end = end + 1;
     }
     word
 }

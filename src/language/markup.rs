@@ -43,9 +43,11 @@ pub struct AuthorText(pub Vec<(Style, String)>);
 impl AuthorText {
     /// Parses a text. A mark without a partner, or after a backslash, is an ordinary character.
     pub fn new(text: &str) -> AuthorText {
-        let (mut parts, mut at) = (Vec::<(Style, String)>::new(), 0);
+        let mut parts = Vec::<(Style, String)>::new();
+        let mut at = 0;
         while at < text.len() {
-            let (before, rest) = (text[..at].chars().next_back(), &text[at..]);
+            let before = text[..at].chars().next_back();
+            let rest = &text[at..];
             let marked = [Style::Code, Style::Strong, Style::Emphasis]
                 .into_iter()
                 .find_map(|style| Some((style, style.content_of(before, rest)?)));

@@ -52,7 +52,8 @@ pub fn format(english: &str, arguments: &[&dyn Display]) -> String {
     if current().is_some() {
         return fill_by_position(translate(english), [english, ""], arguments);
     }
-    let (mut filled, mut arguments) = (String::with_capacity(english.len() + 16), arguments.iter());
+    let mut filled = String::with_capacity(english.len() + 16);
+    let mut arguments = arguments.iter();
     for piece in pieces(english) {
         filled += piece.text;
         if let Some(argument) = arguments.next() {

@@ -35,7 +35,8 @@ fn with_decimal_mark(text: String) -> String {
         return text;
     }
     let is_decimal_point = |at: usize| {
-        let (before, after) = (&text[..at], &text[at + 1..]);
+        let before = &text[..at];
+        let after = &text[at + 1..];
         let continues = |character: char| character == '.' || character.is_ascii_alphabetic();
         before.ends_with(is_digit)
             && after.starts_with(is_digit)
@@ -74,8 +75,8 @@ pub fn polish(text: String) -> String {
     }
     let text = &padded[1..];
     let is_needless_space = |at: usize| {
-        let (before, after) =
-            (text[..at].trim_end_matches('*'), text[at + 1..].trim_start_matches('*'));
+        let before = text[..at].trim_end_matches('*');
+        let after = text[at + 1..].trim_start_matches('*');
         before.trim_end_matches('”').ends_with(['。', '，', '：', '；', '？', '！', '、'])
             || (before.ends_with(is_ideographic) && after.starts_with(is_ideographic))
     };

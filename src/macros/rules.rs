@@ -42,12 +42,15 @@ pub fn expand(
     let root = std::env::var_os("CARGO_MANIFEST_DIR").ok_or("`rules!` must be built by Cargo")?;
     let folder = Path::new(&root).join(folder);
     let optional = |file| Some(folder.join(file)).filter(|path| path.exists());
-    let (extensions, order_file) = (optional("extensions.txt"), optional("rule-order.txt"));
+    let extensions = optional("extensions.txt");
+    let order_file = optional("rule-order.txt");
     let rule_files: Vec<PathBuf> =
         [folder.join("rules.txt")].into_iter().chain(extensions).collect();
     let order = order_file.as_deref().map(read_file).transpose()?;
 
-    let (mut listed, mut unlisted, mut arms) = (Vec::new(), Vec::new(), Vec::new());
+    let mut listed = Vec::new();
+    let mut unlisted = Vec::new();
+    let mut arms = Vec::new();
     let mut reason_enums = Vec::new();
     for path in &rule_files {
         let in_file = |message: String| format!("{}: {message}", path.display());
@@ -56,7 +59,8 @@ pub fn expand(
         let sentences = sentences::parse(&text);
         sentences::check(&sentences, &reasons).map_err(in_file)?;
         for rule in Rulebook::parse(&text).map_err(in_file)?.rules {
-            let (word, doc) = (&rule.name, variant_documentation(&rule));
+            let word = &rule.name;
+            let doc = variant_documentation(&rule);
             let variant = variant_name(&text, word).map_err(|error| in_file(error.to_string()))?;
             let variant = format_ident!("{variant}");
             arms.push(quote!(#name::#variant => #word));

@@ -10,7 +10,8 @@ pub fn expand(input: &DeriveInput) -> syn::Result<TokenStream> {
     let Data::Enum(data) = &input.data else {
         return Err(syn::Error::new(name.span(), "`Syntax` can only be derived for an enum"));
     };
-    let (mut check, mut besides) = (Vec::<Expr>::new(), quote!(&[]));
+    let mut check = Vec::<Expr>::new();
+    let mut besides = quote!(&[]);
     if let Some(attribute) = syntax_attribute(&input.attrs) {
         attribute.parse_nested_meta(|option| {
             let value: syn::Path = option.value()?.parse()?;
@@ -22,9 +23,12 @@ pub fn expand(input: &DeriveInput) -> syn::Result<TokenStream> {
             Ok(())
         })?;
     }
-    let (mut definitions, mut parsers, mut printers) = (Vec::new(), Vec::new(), Vec::new());
+    let mut definitions = Vec::new();
+    let mut parsers = Vec::new();
+    let mut printers = Vec::new();
     for (index, variant) in data.variants.iter().enumerate() {
-        let (ident, means) = (&variant.ident, description(variant)?);
+        let ident = &variant.ident;
+        let means = description(variant)?;
         let (syntax, format) = syntax_and_format(variant)?;
         let members: Vec<_> = variant.fields.members().collect();
         let values: Vec<_> = (0..members.len()).map(|at| format_ident!("value{at}")).collect();

@@ -18,7 +18,8 @@ impl Parse for Input {
         let module = input.parse::<Group>()?.stream();
         let is_plural = input.peek(syn::token::Bracket);
         let count = if is_plural { Some(input.parse::<Group>()?.stream()) } else { None };
-        let (mut forms, mut arguments) = (vec![input.parse()?], Vec::new());
+        let mut forms = vec![input.parse()?];
+        let mut arguments = Vec::new();
         if is_plural {
             input.parse::<Token![,]>()?;
             forms.push(input.parse()?);

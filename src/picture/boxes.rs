@@ -95,7 +95,9 @@ impl Sheet<'_> {
     /// Writes texts below one another, and returns the area that they cover. A text that is too wide shrinks, or else
     /// wraps. If they are too high together, the largest shrinks first.
     pub fn write(&mut self, area: Rect, place: Place, texts: &[Text]) -> Rect {
-        let (column, row, leading) = (place as usize % 3, place as usize / 3, 0.42 * self.gap());
+        let column = place as usize % 3;
+        let row = place as usize / 3;
+        let leading = 0.42 * self.gap();
         let anchor = [Anchor::Start, Anchor::Middle, Anchor::End][column];
         let texts = || texts.iter().filter(|it| !it.text.is_empty());
         let style = |sheet: &Sheet, text: &Text, most| {

@@ -127,7 +127,9 @@ impl<'a> Canvas<'a> {
             .rfind(|spot| spot.key == self.current_key)
             .filter(|spot| !spot.has_symbol_area)
         {
-            (spot.symbol_area, spot.is_round, spot.has_symbol_area) = (body, is_round, true);
+            spot.symbol_area = body;
+            spot.is_round = is_round;
+            spot.has_symbol_area = true;
         }
     }
 
@@ -242,6 +244,7 @@ fn box_shape(
     fill: Paint,
     Pen { paint: edge, width: thick, dashed }: Pen,
 ) -> Box {
-    let (width, height) = (area.width().max(0.0), area.height().max(0.0));
+    let width = area.width().max(0.0);
+    let height = area.height().max(0.0);
     Box { width, height, round, fill, edge, thick, dashed, hatched: false }
 }

@@ -38,10 +38,8 @@ impl Canvas<'_> {
                 (is_slow && !self.has_fault_badge(node.id), Sign::Fault),
             ];
             let Some(spot) = self.bounds_of(Key::node(node.id)) else { continue };
-            let (size, inset) = (
-                self.scaled(28.0).min(spot.symbol_area.width() * 0.55).max(15.0),
-                if spot.is_round { 0.14 } else { 0.0 },
-            );
+            let size = self.scaled(28.0).min(spot.symbol_area.width() * 0.55).max(15.0);
+            let inset = if spot.is_round { 0.14 } else { 0.0 };
             // On a small disc, the badge moves outwards so that the node's name stays readable.
             let is_small_disc = spot.is_round && spot.symbol_area.width() < 2.5 * size;
             let shift = if is_small_disc { -3.0 } else { 3.0 };
@@ -82,9 +80,11 @@ impl Canvas<'_> {
 
     /// Names a node's side of a partition in a tag on the node's edge, as fully as the free space allows.
     fn draw_side_name(&mut self, spot: PartBounds, letter: char, badge_size: f64) {
-        let (node, font) = (spot.symbol_area, self.style.font(14.0, true, Paint::BadInk));
+        let node = spot.symbol_area;
+        let font = self.style.font(14.0, true, Paint::BadInk);
         for text in [tr!("Group {letter}"), letter.to_string()] {
-            let (width, height) = (font.width(&text) + font.size * 0.8, font.size * 1.3);
+            let width = font.width(&text) + font.size * 0.8;
+            let height = font.size * 1.3;
             let left = node.left
                 + badge_size * 0.7
                 + if spot.is_round { node.width() * 0.14 } else { 0.0 };

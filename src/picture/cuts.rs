@@ -62,7 +62,8 @@ impl Canvas<'_> {
         let line = zigzag(at(0.0, 1.0), end, self.scaled(4.0));
         self.draw_polyline(&line, Pen::new(Paint::Bad, self.scaled(3.0)));
         if is_one_way {
-            let (width, head) = (self.scaled(2.4), self.scaled(6.0));
+            let width = self.scaled(2.4);
+            let head = self.scaled(6.0);
             self.draw_arrow(&[at(-1.0, 0.5), at(-0.25, 0.5)], Pen::new(Paint::Bad, width), head);
             if !cut.has_dead_end {
                 self.draw_arrow(

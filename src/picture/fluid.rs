@@ -64,8 +64,8 @@ pub(crate) fn fit(
         width < PORTRAIT_BELOW_WIDTH,
         false,
     );
-    let (needed_height, picture) =
-        (Layout::new(content, smallest, (width, height)).size.1, layout.paint());
+    let needed_height = Layout::new(content, smallest, (width, height)).size.1;
+    let picture = layout.paint();
     Picture {
         zoom,
         needed_height,
@@ -115,7 +115,8 @@ pub(crate) fn best_layout<'a>(
     room: (f64, f64),
     last: Option<&Picture>,
 ) -> Layout<'a> {
-    let (width, is_playing) = (room.0, last.is_some());
+    let width = room.0;
+    let is_playing = last.is_some();
     let last = last.filter(|last| last.room == room);
     let orientations: &[bool] = match last {
         Some(last) if last.is_upright => &[true],
@@ -185,7 +186,8 @@ impl<'a> Layout<'a> {
 
     pub(crate) fn paint(self) -> Picture {
         let Layout { style, measured, available_size: room, size } = self;
-        let (width, height) = (size.0.max(room.0), size.1.max(room.1));
+        let width = size.0.max(room.0);
+        let height = size.1.max(room.1);
         let bounds = Rect::from_origin_size(0.0, 0.0, width, height).inset(MARGIN);
         let mut canvas = Canvas::new(style, bounds);
         (measured.paint)(&mut canvas, bounds);
@@ -238,16 +240,16 @@ impl Canvas<'_> {
                 canvas.draw_badge(spot.symbol_area, spot.is_round, Sign::Wrong)
             });
         }
-        let (text, font) = (
-            tr!(
-                "{failing} of {total} not served",
-                failing = service.failing,
-                total = service.total
-            ),
-            self.style.label_font(Tone::Bad),
+        let text = tr!(
+            "{failing} of {total} not served",
+            failing = service.failing,
+            total = service.total
         );
-        let (bounds, size) = (self.bounds, font.size * 1.4);
-        let (width, inner) = (size + 6.0 + font.width(&text), bounds.inset(size / 2.0));
+        let font = self.style.label_font(Tone::Bad);
+        let bounds = self.bounds;
+        let size = font.size * 1.4;
+        let width = size + 6.0 + font.width(&text);
+        let inner = bounds.inset(size / 2.0);
         let corners = [(0.0, 1.0), (1.0, 1.0), (1.0, 0.0), (0.0, 0.0)];
         let areas = corners.map(|(x, y)| {
             Rect::from_origin_size(

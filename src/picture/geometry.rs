@@ -150,7 +150,8 @@ impl Rect {
                 }
                 continue;
             }
-            let (one, other) = ((low - from) / way, (high - from) / way);
+            let one = (low - from) / way;
+            let other = (high - from) / way;
             part = (part.0.max(one.min(other)), part.1.min(one.max(other)));
         }
         part.0 < part.1

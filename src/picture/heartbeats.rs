@@ -71,7 +71,8 @@ pub fn draw_numbered_node(sheet: &mut Sheet, node: NodeId, centre: Point, radius
 /// Draws a user at the left of `area`, beside the number of users that are served.
 pub fn draw_users(sheet: &mut Sheet, area: Rect, service: Service) {
     let Service { failing, total, failed, .. } = service;
-    let (side, served) = (sheet.pick(50.0, 26.0, 26.0), total.saturating_sub(failing));
+    let side = sheet.pick(50.0, 26.0, 26.0);
+    let served = total.saturating_sub(failing);
     let (sign, tone) = if failed { (Sign::Wrong, Tone::Bad) } else { (Sign::Right, Tone::Plain) };
     let is_measured =
         failed || sheet.seconds() > 0.0 && sheet.scene().requests.totals().served() > 0;

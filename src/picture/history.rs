@@ -122,7 +122,8 @@ impl<'h> Plan<'h> {
             ends.extend([(bar.interval().0, 0, index), (drawn_end(bar, history), 1, index)]);
         }
         ends.sort_unstable();
-        let (mut places, mut x) = (vec![[0.0; 2]; bars.len()], 0.0);
+        let mut places = vec![[0.0; 2]; bars.len()];
+        let mut x = 0.0;
         for tied in ends.chunk_by(|one, next| (one.0, one.1) == (next.0, next.1)) {
             x += GAP;
             for &(_, _, index) in tied.iter().filter(|(_, side, _)| *side == 1) {

@@ -47,7 +47,8 @@ impl Canvas<'_> {
         has_stream: bool,
         is_two_way: bool,
     ) -> bool {
-        let (scene, hides_quick) = (self.style.scene, has_stream && self.style.is_playing);
+        let scene = self.style.scene;
+        let hides_quick = has_stream && self.style.is_playing;
         let hides_quick = hides_quick && !scene.is_network_manual();
         let is_shown = |Flight { message, .. }: &&Flight| {
             let ends = (message.from, message.to);
@@ -73,7 +74,8 @@ impl Canvas<'_> {
         is_forward: bool,
         may_have_label: bool,
     ) {
-        let (Flight { message, fate }, scene) = (flight, self.style.scene);
+        let Flight { message, fate } = flight;
+        let scene = self.style.scene;
         let key = Key("message", message.id.0);
         if self.click_targets.iter().any(|target| target.key == key) {
             return;

@@ -68,8 +68,8 @@ pub(crate) fn render(lab: &Lab, scene: &Scene, room: (f64, f64), is_playing: boo
     let scale =
         (room.0 / view.width()).min(room.1 / view.height()).clamp(layout.least_scale(), most);
     let extent = |room: f64, length: f64| if length > room + 0.1 { length } else { room };
-    let (width, height) =
-        (extent(room.0, view.width() * scale), extent(room.1, view.height() * scale));
+    let width = extent(room.0, view.width() * scale);
+    let height = extent(room.1, view.height() * scale);
     let origin = xy(width / 2.0 - view.centre().x * scale, height / 2.0 - view.centre().y * scale);
     let place = |area: Rect| scaled_rect(area, scale).moved(origin.x, origin.y);
     let mut canvas = Sheet::drawn(lab, scene, layout, scale, is_playing).canvas;
@@ -125,7 +125,10 @@ fn scale_shape(shape: &mut MarkShape, by: f64) {
             scale_points(through);
             *thick *= by;
         }
-        MarkShape::Arm { length, thick, .. } => (*length, *thick) = (*length * by, *thick * by),
+        MarkShape::Arm { length, thick, .. } => {
+            *length = *length * by;
+            *thick = *thick * by;
+        }
         // Rounding keeps the smallest text at exactly its limit.
         MarkShape::Text { size, .. } => *size = (*size * by * 100.0).round() / 100.0,
         MarkShape::Dot { size, .. }

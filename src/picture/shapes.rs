@@ -121,7 +121,8 @@ impl Canvas<'_> {
     }
 
     pub fn draw_cracked_disc(&mut self, at: Point, radius: f64) {
-        let (radius, apart) = (radius * 0.92, radius * 0.1);
+        let apart = radius * 0.1;
+        let radius = radius * 0.92;
         let top = -PI / 2.0 + 0.26;
         let crack =
             [at.moved(0.18 * radius, 0.16 * radius), at.moved(-0.17 * radius, -0.19 * radius)];
@@ -147,10 +148,10 @@ impl Canvas<'_> {
     pub fn draw_drum(&mut self, area: Rect, tone: Tone) {
         let is_down = self.style.is_node_down(self.current_key);
         let tone = if is_down { Tone::Bad } else { tone };
-        let (colours, radii) =
-            (palette(tone), (area.width() / 2.0, self.drum_lid_half_height(area)));
-        let (top, bottom) =
-            (area.at(0.5, 0.0).moved(0.0, radii.1), area.at(0.5, 1.0).moved(0.0, -radii.1));
+        let colours = palette(tone);
+        let radii = (area.width() / 2.0, self.drum_lid_half_height(area));
+        let top = area.at(0.5, 0.0).moved(0.0, radii.1);
+        let bottom = area.at(0.5, 1.0).moved(0.0, -radii.1);
         let pen = Pen::thin(colours.line).dashed(tone == Tone::Pending);
         let body = [arc_points(top, radii, PI, TAU), arc_points(bottom, radii, 0.0, PI)].concat();
         if !pen.dashed && area.width() >= 100.0 {
@@ -183,7 +184,8 @@ impl Canvas<'_> {
         let inset = if is_round { 0.14 } else { 0.04 };
         let size = self.scaled(28.0).min(body.width() * 0.5).max(15.0);
         // Keep the badge inside the picture: at the largest scales, half a badge is wider than the picture's margin.
-        let (corner, right) = (body.at(1.0 - inset, inset), self.bounds.right + self.bounds.left);
+        let corner = body.at(1.0 - inset, inset);
+        let right = self.bounds.right + self.bounds.left;
         let at = Point { x: corner.x.min(right - size / 2.0), y: corner.y.max(size / 2.0) };
         self.draw_sign(at, size, sign);
     }
@@ -203,7 +205,8 @@ impl Canvas<'_> {
         (tone, is_outlined): (Tone, bool),
         direction: Option<Point>,
     ) {
-        let (area, colours) = (self.pill_area(at, text, direction.is_some()), palette(tone));
+        let area = self.pill_area(at, text, direction.is_some());
+        let colours = palette(tone);
         let (fill, pen, paint) = match tone {
             Tone::Plain if !is_outlined => (Paint::Ink, Pen::NONE, Paint::OnBlue),
             Tone::Pending | Tone::Quiet => (Paint::Sunken, Pen::NONE, Paint::Soft),
@@ -265,14 +268,16 @@ impl Canvas<'_> {
         if per_second == 0 || path.is_empty() {
             return Vec::new();
         }
-        let (length, pitch) = (path_length(path), size * 1.35);
+        let length = path_length(path);
+        let pitch = size * 1.35;
         let slots_per_item = match per_second {
             ..=2 => 4,
             3..=13 => 2,
             _ => 1,
         };
         let travelled = self.style.scene.time.0 as f64 / 1e6 * self.scaled(STREAM_SPEED) / pitch;
-        let (first, count) = (travelled as u64, ((length - size) / pitch).max(0.0) as u64 + 1);
+        let first = travelled as u64;
+        let count = ((length - size) / pitch).max(0.0) as u64 + 1;
         // A learner may count the items, so there are never more than the rate.
         let spacing = count.div_ceil(per_second).next_power_of_two().min(count).max(slots_per_item);
         let belt = self.path_id(path);
@@ -314,7 +319,8 @@ impl Canvas<'_> {
             canvas.add_part_bounds(body);
             canvas.set_symbol_area(body, true);
             let paint = canvas.draw_process(at, radius, tone);
-            let (name, font) = (node.to_string(), canvas.style.label_font(tone).with_paint(paint));
+            let name = node.to_string();
+            let font = canvas.style.label_font(tone).with_paint(paint);
             if font.width(&name) + 4.0 <= 2.0 * radius
                 && !canvas.style.is_node_down(canvas.current_key)
             {

@@ -37,7 +37,8 @@ pub fn wrap_in_document(
 ) -> String {
     const FOOTER_HEIGHT: f64 = 52.0;
     let lines = |text, size, bold| crate::text_metrics::wrap_lines(text, size, bold, width - 24.0);
-    let (first, more) = (lines(headline.0, 20.0, true), lines(headline.1, 13.0, false));
+    let first = lines(headline.0, 20.0, true);
+    let more = lines(headline.1, 13.0, false);
     let head = 12.0 + 25.0 * first.len() as f64 + 17.0 * more.len() as f64;
     let height = height + head + FOOTER_HEIGHT;
     let mut svg = format!(
@@ -62,7 +63,8 @@ pub fn wrap_in_document(
     append(&mut svg, format_args!("<g transform=\"translate(0 {head})\">"));
     svg.push_str(elements);
     svg.push_str("</g>");
-    let (mut x, y) = (12.0, height - FOOTER_HEIGHT + 8.0);
+    let mut x = 12.0;
+    let y = height - FOOTER_HEIGHT + 8.0;
     for (index, act) in actions.iter().enumerate() {
         let wide = crate::text_metrics::width(act, 14.0, true) + 24.0;
         let (fill, ink) = match index {
@@ -103,7 +105,8 @@ pub fn mark(svg: &mut String, Mark { key, at, ink }: &Mark) {
             write_glyph(svg, (x, y), *size, *which, *paint)
         }
         MarkShape::Users { size } => {
-            let (person, one) = (Glyph::Emblem(Emblem::Person), size * 0.52);
+            let person = Glyph::Emblem(Emblem::Person);
+            let one = size * 0.52;
             write_glyph(svg, (x, y), one, person, Paint::Line);
             write_glyph(svg, (x + size - one, y), one, person, Paint::Line);
             let front = (x + (size - one) / 2.0, y + one * 0.66);
@@ -236,7 +239,9 @@ fn write_rect(svg: &mut String, x: f64, y: f64, it: &Box) {
 
 /// Draws a request as a dot. Each state has its own shape, so that colour is not the only cue.
 fn write_dot(svg: &mut String, (x, y): (f64, f64), size: f64, look: Look, letter: Option<char>) {
-    let (radius, (cx, cy)) = (size / 2.0, (x + size / 2.0, y + size / 2.0));
+    let radius = size / 2.0;
+    let cx = x + size / 2.0;
+    let cy = y + size / 2.0;
     match look {
         Look::Served => write_badge(svg, (x, y), size, Sign::Right),
         Look::Failed => write_badge(svg, (x, y), size, Sign::Wrong),
@@ -244,8 +249,10 @@ fn write_dot(svg: &mut String, (x, y): (f64, f64), size: f64, look: Look, letter
         // Strike the dot out, because a hollow dot would look like a free slot.
         Look::Abandoned => {
             write_disc(svg, (x, y), size, Paint::Line);
-            let (reach, colour) = (radius * 0.72, Paint::Sunken.css());
-            let (from, thick) = (format!("{:.1} {:.1}", cx - reach, cy + reach), radius * 0.3);
+            let reach = radius * 0.72;
+            let colour = Paint::Sunken.css();
+            let from = format!("{:.1} {:.1}", cx - reach, cy + reach);
+            let thick = radius * 0.3;
             let long = 2.0 * reach;
             append(
                 svg,
@@ -270,16 +277,24 @@ fn write_dot(svg: &mut String, (x, y): (f64, f64), size: f64, look: Look, letter
     }
     if let Some(letter) = letter.filter(|_| look == Look::Waits && size >= 16.0) {
         let font = (size * 0.62).max(12.0);
-        let (text, paint) = (letter.to_string(), Paint::OnBlue);
-        let ink = MarkShape::Text { text, size: font, bold: true, paint, anchor: Anchor::Middle };
+        let text = letter.to_string();
+        let ink = MarkShape::Text {
+            text,
+            size: font,
+            bold: true,
+            paint: Paint::OnBlue,
+            anchor: Anchor::Middle,
+        };
         let at = crate::Point { x: cx, y: cy + font * 0.36 };
         mark(svg, &Mark { key: (Key::NONE, 0), at, ink });
     }
 }
 
 fn write_disc(svg: &mut String, (x, y): (f64, f64), size: f64, paint: Paint) {
-    let (radius, fill) = (size / 2.0, paint.css());
-    let (cx, cy) = (x + radius, y + radius);
+    let radius = size / 2.0;
+    let fill = paint.css();
+    let cx = x + radius;
+    let cy = y + radius;
     append(
         svg,
         format_args!("<circle cx=\"{cx:.1}\" cy=\"{cy:.1}\" r=\"{radius:.1}\" fill=\"{fill}\"/>"),
@@ -293,8 +308,11 @@ fn write_badge(svg: &mut String, (x, y): (f64, f64), size: f64, sign: Sign) {
 }
 
 fn write_glyph(svg: &mut String, (x, y): (f64, f64), size: f64, glyph: Glyph, paint: Paint) {
-    let ((path, thick), colour) = (glyph.path(), paint.css());
-    let (cx, cy, scale) = (x + size / 2.0, y + size / 2.0, size / 24.0);
+    let (path, thick) = glyph.path();
+    let colour = paint.css();
+    let cx = x + size / 2.0;
+    let cy = y + size / 2.0;
+    let scale = size / 24.0;
     append(
         svg,
         format_args!(

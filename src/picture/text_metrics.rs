@@ -55,10 +55,13 @@ pub fn wrap_lines(text: &str, size: f64, bold: bool, max_width: f64) -> Vec<Stri
     if !text.is_empty() && width(text, size, bold) <= max_width {
         return vec![text.into()];
     }
-    let (mut lines, mut used, mut separator) = (Vec::<String>::new(), 0.0, "");
+    let mut lines = Vec::<String>::new();
+    let mut used = 0.0;
+    let mut separator = "";
     for segment in segments(text) {
         let word = segment.trim_end_matches(' ');
-        let (space, wide) = (width(separator, size, bold), width(word, size, bold));
+        let space = width(separator, size, bold);
+        let wide = width(word, size, bold);
         match lines.last_mut() {
             Some(line) if used + space + wide <= max_width => {
                 line.extend([separator, word]);

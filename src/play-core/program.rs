@@ -140,14 +140,16 @@ pub enum DiffLine<'a> {
 /// ignored.
 pub fn changes<'a>(old: &'a str, new: &'a str) -> Vec<DiffLine<'a>> {
     let lines = |text: &'a str| text.trim_end().lines().map(str::trim_end).collect::<Vec<_>>();
-    let (old, new) = (lines(old), lines(new));
+    let old = lines(old);
+    let new = lines(new);
     let compared = match old.len().saturating_mul(new.len()) <= DIFF_COMPARISONS_MAX {
         true => diff::slice(&old, &new),
         false => {
             old.iter().map(diff::Result::Left).chain(new.iter().map(diff::Result::Right)).collect()
         }
     };
-    let (mut shown, mut number) = (Vec::new(), 0);
+    let mut shown = Vec::new();
+    let mut number = 0;
     for (index, line) in compared.iter().enumerate() {
         let near = &compared
             [index.saturating_sub(CONTEXT_LINES)..compared.len().min(index + CONTEXT_LINES + 1)];

@@ -78,7 +78,8 @@ impl Server {
         let own_prefix = prefix.to_owned();
         let accepting = thread::spawn(move || {
             for connection in listener.incoming().flatten() {
-                let (site, prefix) = (site.clone(), own_prefix.clone());
+                let site = site.clone();
+                let prefix = own_prefix.clone();
                 thread::spawn(move || {
                     // Ignore errors: browsers often close connections early.
                     let _ = handle_connection(&connection, &site, &prefix);

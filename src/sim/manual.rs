@@ -62,7 +62,8 @@ impl Scene {
         if !self.is_waiting(message.id) {
             return None;
         }
-        let (mut behind, mut count) = (0.0, 0.0);
+        let mut behind = 0.0;
+        let mut count = 0.0;
         for other in self.waiting_messages() {
             let is_parallel = (other.from, other.to) == (message.from, message.to);
             count += f64::from(is_parallel || (other.to, other.from) == (message.from, message.to));

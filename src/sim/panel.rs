@@ -225,8 +225,8 @@ impl Demand {
 
     /// Formats the calculation: `5.0 a second × 10 s = 50.0`.
     pub fn words(self) -> String {
-        let (arrivals, needed) =
-            (Demand::ARRIVAL_RATE_SCALE.text(self.in_ten_seconds), self.tenths());
+        let arrivals = Demand::ARRIVAL_RATE_SCALE.text(self.in_ten_seconds);
+        let needed = self.tenths();
         format!("{arrivals} × {} = {}", self.held, Demand::SLOT_COUNT_SCALE.digits(needed))
     }
 }

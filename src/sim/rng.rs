@@ -78,7 +78,8 @@ impl Rng {
     /// Draws from the standard normal distribution (Box and Muller 1958). Uses `libm`, because logarithms and cosines
     /// differ between platforms.
     pub fn normal(&mut self) -> f64 {
-        let (u, v) = (self.unit(), self.unit());
+        let u = self.unit();
+        let v = self.unit();
         (-2.0 * libm::log(u)).sqrt() * libm::cos(std::f64::consts::TAU * v)
     }
 }

@@ -53,7 +53,8 @@ impl<T: Clone> SharedVec<T> {
     /// Returns the index of the first item for which `is_before` is false. As in [`slice::partition_point`], all items
     /// for which it is true must come first.
     pub fn partition_point(&self, is_before: impl Fn(&T) -> bool) -> usize {
-        let (mut start, mut end) = (0, self.len);
+        let mut start = 0;
+        let mut end = self.len;
         while start < end {
             let middle = start + (end - start) / 2;
             if is_before(&self[middle]) { start = middle + 1 } else { end = middle }

@@ -63,7 +63,8 @@ impl Text for u64 {
         if *self >= 10_000 {
             (self / 10_000).append_to(out);
         }
-        let (last_four, has_more) = ((self % 10_000) as u32, *self >= 10_000);
+        let last_four = (self % 10_000) as u32;
+        let has_more = *self >= 10_000;
         for unit in [1_000, 100, 10, 1] {
             if has_more || last_four >= unit || unit == 1 {
                 out.push(char::from(b'0' + (last_four / unit % 10) as u8));
@@ -116,7 +117,8 @@ mod tests {
 
         #[test]
         fn text_macro_produces_the_same_string_as_format_macro(bits in any::<u64>(), shift in 0..64_u32, number in 1..=255_u8) {
-            let (count, node) = (bits >> shift, NodeId::client(number));
+            let count = bits >> shift;
+            let node = NodeId::client(number);
             let named = NodeId::named("web").unwrap().replica(number - 1);
             assert_eq!(
                 text!(node, " → ", named, ": ", count, " of ", shift),

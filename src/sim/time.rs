@@ -95,7 +95,8 @@ impl AddAssign for Span {
 /// of milliseconds.
 impl fmt::Display for Time {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (secs, us) = (self.0 / 1_000_000, self.0 % 1_000_000);
+        let secs = self.0 / 1_000_000;
+        let us = self.0 % 1_000_000;
         if us.is_multiple_of(1_000) {
             write!(f, "{secs}.{:03} s", us / 1_000)
         } else {
@@ -174,7 +175,8 @@ impl Span {
 impl Time {
     /// Formats the time in seconds in script syntax, which [`Span::from_str`] parses without loss.
     pub fn to_script(self) -> String {
-        let (secs, us) = (self.0 / 1_000_000, self.0 % 1_000_000);
+        let secs = self.0 / 1_000_000;
+        let us = self.0 % 1_000_000;
         if us.is_multiple_of(1_000) {
             format!("{secs}.{:03}s", us / 1_000)
         } else {

@@ -67,7 +67,8 @@ pub fn the_adversary_finds_mutations_and_shrinks_the_failures(suite: &Suite) {
     let lab = suite.lab;
     let mutations = lab.variants.iter().filter(|v| v.kind == VariantKind::Mutation);
     let count = mutations.clone().count();
-    let (mut found, mut has_shrunk) = (0, false);
+    let mut found = 0;
+    let mut has_shrunk = false;
     for (before, after) in mutations.filter_map(|variant| find_and_shrink(suite, variant.name)) {
         assert!(after <= before, "{before} actions became {after}");
         found += 1;

@@ -69,7 +69,8 @@ pub fn every_goal_is_evaluated(suite: &Suite) {
 pub fn fired_rules_match_the_rulebook(suite: &Suite) {
     let lab = suite.lab;
     let book: BTreeSet<String> = lab.rulebook().rules.into_iter().map(|rule| rule.name).collect();
-    let (mut fired, mut lines) = (BTreeSet::new(), BTreeSet::new());
+    let mut fired = BTreeSet::new();
+    let mut lines = BTreeSet::new();
     for script in all_scripts(lab) {
         watch_script(&script, Limits::default(), &mut |step, run| {
             let rules = step.fired.iter().map(|firing| firing.rule);

@@ -148,7 +148,8 @@ fn reactions_at_the_start(
 ) -> BTreeMap<NodeId, Reaction> {
     let mut reactions = BTreeMap::new();
     for run in runs {
-        let (nodes, example) = (node_ids(&**run), definition.example());
+        let nodes = node_ids(&**run);
+        let example = definition.example();
         let texts: BTreeSet<String> =
             nodes.iter().map(|other| example.replace(" n2", &format!(" {other}"))).collect();
         for &node in &nodes {
@@ -166,8 +167,10 @@ fn reactions_during_requests(
     definition: &Definition,
     input: MakeInput,
 ) -> BTreeMap<NodeId, Reaction> {
-    let (mut run, mut reactions) = (run.snapshot(), BTreeMap::new());
-    let ((steps, ids), example) = (REQUEST_SEARCH_LIMITS, definition.example());
+    let mut run = run.snapshot();
+    let mut reactions = BTreeMap::new();
+    let (steps, ids) = REQUEST_SEARCH_LIMITS;
+    let example = definition.example();
     for _ in 0..steps {
         let Some(node) = run.step().and_then(|step| step.node) else { continue };
         for id in 1..=ids {

@@ -34,8 +34,10 @@ pub fn check_run(script: &Script) {
 
 /// Checks the chain, the count and the headline at the playhead.
 pub fn check_observations(session: &Session) {
-    let (lab, run, scene, script) =
-        (session.lab(), session.run(), session.run().outline(), session.script_to_here());
+    let lab = session.lab();
+    let run = session.run();
+    let scene = session.run().outline();
+    let script = session.script_to_here();
     let count = run.user_count();
     assert_eq!(count.failed, scene.service.failing, "{script}");
     // Waiting requests have no outcome yet, so a crowd's total leaves them out.

@@ -23,7 +23,8 @@ pub fn random_moves_break_nothing_and_can_be_replayed(suite: &Suite) {
         let mut session = Session::new(setup).expect("the setup is valid");
         for turn in 0..MOVES_PER_RUN {
             make_random_move(&mut session, &mut Rng::new(seed, Purpose::Outside(400), turn));
-            let (run, scene) = (session.run(), session.scene());
+            let run = session.run();
+            let scene = session.scene();
             assert_eq!(scene.violations, [], "{}", session.script());
             assert_eq!(false_claims(suite.lab, run, &scene), [], "{}", session.script());
             assert!(!run.is_network_manual() || run.next_at().is_none(), "{}", session.script());

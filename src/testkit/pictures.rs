@@ -25,7 +25,8 @@ pub fn every_scenario_has_a_readable_and_accurate_picture(suite: &Suite) {
         let script: Script = scenario.script.parse().expect("the script is valid");
         let mut session = Session::play_script(&script).expect("the setup is valid");
         session.follow_script(STEPS_PER_MOVE_MAX);
-        let (end, count) = (session.end().1, effort(4, 24));
+        let end = session.end().1;
+        let count = effort(4, 24);
         for moment in 0..=count {
             session.seek_time(Time(end.0 * moment / count));
             let scene = session.scene();
@@ -170,7 +171,8 @@ fn readability_errors(picture: &Picture) -> Vec<String> {
         .filter(|mark| !mark.area().inset(1.0).is_within(picture.width, picture.height));
     let mut problems: Vec<String> = outside
         .map(|mark| {
-            let (name, text) = (mark.key.0.0, text(mark).map(|it| it.1).unwrap_or_default());
+            let name = mark.key.0.0;
+            let text = text(mark).map(|it| it.1).unwrap_or_default();
             format!("`{name}` “{text}” at {:.0}, {:.0} leaves the picture", mark.at.x, mark.at.y)
         })
         .collect();

@@ -15,7 +15,8 @@ use crate::{Suite, explanation, pictures, seed_count};
 /// runs, it also checks the verdicts of each step.
 pub fn attacks_pass_every_check(suite: &Suite) {
     let seeds = suite.adversary_seeds();
-    let (mut actions, mut unjudged) = (0, 0);
+    let mut actions = 0;
+    let mut unjudged = 0;
     for &seed in &seeds {
         let setup = suite.setup(seed);
         let pace = Span::from_ms([20, 60, 150, 400][(seed % 4) as usize]);
@@ -25,7 +26,8 @@ pub fn attacks_pass_every_check(suite: &Suite) {
         unjudged += usize::from(attacked.run.is_undecided("linearizable"));
         assert_no_violation(&attacked);
         if seed < seed_count() / 5 {
-            let (inputs, end) = (attacked.acts.clone(), attacked.run.now());
+            let inputs = attacked.acts.clone();
+            let end = attacked.run.now();
             let faults = FaultRun { setup: setup.clone(), inputs, end };
             let limits = Limits { steps: 10_000, ..Limits::default() };
             check_verdicts(suite, &faults, |observer| {
@@ -70,7 +72,8 @@ fn check_verdicts<T>(
     faults: &FaultRun,
     play: impl FnOnce(&mut dyn FnMut(&Step, &dyn Run)) -> T,
 ) -> T {
-    let (mut views, mut harm) = (ConsistencyChecker::new(suite.lab), ClientHarmChecker::new(suite));
+    let mut views = ConsistencyChecker::new(suite.lab);
+    let mut harm = ClientHarmChecker::new(suite);
     let result = play(&mut |step, run| {
         views.observe(step, run);
         harm.observe(step, run);

@@ -34,7 +34,9 @@ pub fn each_press_of_the_story_makes_its_point(Suite { lab, .. }: &Suite) {
             }
             session.play_through(point);
             progress.follow(&session);
-            let (run, scene, script) = (session.run(), session.scene(), session.script_to_here());
+            let run = session.run();
+            let scene = session.scene();
+            let script = session.script_to_here();
             let id = CheckedHeadline::of(lab, run, &scene).id;
             assert!(step.point.contains(&id), "“{}” ends with `{id}`:\n{script}", step.label);
             let figures = [("figure", number), ("previous", number - 1)].into_iter();

@@ -65,8 +65,8 @@ pub fn common_faults_have_the_expected_verdicts(suite: &Suite) {
     let mut mismatch = Vec::new();
     for row in rows {
         let problems = (1..=effort(3, 10)).find_map(|seed| {
-            let (script, mut relapses) =
-                (script_for_verdict_row(suite.lab.id, seed, row), RelapseDetector::default());
+            let script = script_for_verdict_row(suite.lab.id, seed, row);
+            let mut relapses = RelapseDetector::default();
             let outcome =
                 watch_script(&script, Limits::default(), &mut |step, _| relapses.observe(step));
             let problems = outcome.expect("the setup is valid").problems.into_iter();

@@ -46,7 +46,8 @@ pub fn templates(
 /// Keeps each message in one file, because it has one translation.
 pub(crate) fn without_duplicates(mut lists: Vec<(String, Vec<Message>)>) -> Templates {
     lists.sort_by_key(|(file, _)| (file == RULES, file != PAGE));
-    let (mut unique, mut positions) = (Vec::<(&str, Message)>::new(), BTreeMap::new());
+    let mut unique = Vec::<(&str, Message)>::new();
+    let mut positions = BTreeMap::new();
     for (file, messages) in &lists {
         for message in messages.iter().filter(|message| !message.english.trim().is_empty()) {
             let position = *positions.entry(message.fingerprint()).or_insert(unique.len());
@@ -79,7 +80,9 @@ pub(crate) fn marked_literals(code: &str, place: &str) -> Vec<Message> {
         return Vec::new();
     }
     let tokens = tokens(code);
-    let (mut messages, mut item, mut comment) = (Vec::new(), "", String::new());
+    let mut messages = Vec::new();
+    let mut item = "";
+    let mut comment = String::new();
     for start in 0..tokens.len() {
         let (context, one, other) = match &tokens[start..] {
             ["mod", "tests", "{", ..] => break,
@@ -132,7 +135,8 @@ fn tokens(mut code: &str) -> Vec<&str> {
 fn text_of(literal: &str) -> String {
     let inside =
         literal.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')).unwrap_or_default();
-    let (mut value, mut text) = (String::new(), String::new());
+    let mut value = String::new();
+    let mut text = String::new();
     rustc_lexer::unescape::unescape_str(inside, &mut |_, character| value.extend(character));
     for piece in pieces(&value) {
         text += piece.text;

@@ -39,7 +39,8 @@ fn read_files(folder: &Path) -> Result<BTreeMap<PathBuf, Vec<u8>>, String> {
 ///
 /// Lists the broken entries, or names the first broken file.
 pub fn load(folder: &Path) -> Result<Catalogue, String> {
-    let (mut catalogue, mut problems) = (Catalogue::default(), Vec::new());
+    let mut catalogue = Catalogue::default();
+    let mut problems = Vec::new();
     for (path, bytes) in read_files(folder)? {
         let translation = read(&bytes).map_err(|problem| error_in(&path, problem))?;
         problems.extend(translation.problems.iter().map(|problem| error_in(&path, problem)));
@@ -56,7 +57,8 @@ pub fn load(folder: &Path) -> Result<Catalogue, String> {
 /// Fails if a file cannot be read or written. Nothing is written if a file is broken.
 pub fn update(folder: &Path, language: &str, templates: &Templates) -> Result<(), String> {
     fs::create_dir_all(folder).map_err(|error| error_in(folder, error))?;
-    let (mut files, mut earlier) = (BTreeMap::new(), BTreeMap::new());
+    let mut files = BTreeMap::new();
+    let mut earlier = BTreeMap::new();
     for (path, bytes) in read_files(folder)? {
         let mut file = decode(&bytes)
             .and_then(|text| parse(&text))
@@ -108,7 +110,8 @@ fn new_file(language: &str) -> PoFile {
 fn with_message(mut item: PoItem, message: &Message) -> PoItem {
     let optional = |text: &String| (!text.is_empty()).then(|| text.clone());
     item.msgid.clone_from(&message.english);
-    (item.msgctxt, item.msgid_plural) = (optional(&message.context), optional(&message.plural));
+    item.msgctxt = optional(&message.context);
+    item.msgid_plural = optional(&message.plural);
     item.extracted_comments = message.note.lines().map(String::from).collect();
     item.obsolete = false;
     if item.msgstr.is_empty() && item.msgid_plural.is_some() {

@@ -26,7 +26,9 @@ pub fn pseudo_catalogue(templates: &Templates) -> Catalogue {
 
 /// Accents all letters, except in placeholders, code, link targets and ids such as `n1`.
 pub(crate) fn accented(english: &str) -> String {
-    let (mut text, mut verbatim_until, mut added) = (String::new(), None, 0);
+    let mut text = String::new();
+    let mut verbatim_until = None;
+    let mut added = 0;
     for (at, character) in english.char_indices() {
         verbatim_until = match (verbatim_until, character) {
             (Some(end), _) => (character != end).then_some(end),

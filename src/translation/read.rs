@@ -198,7 +198,8 @@ fn read_header(file: &PoFile, text: &str) -> Result<Translation, Problem> {
     }
     let contraction = |rule: &str| {
         let (words, merged) = rule.split_once('=')?;
-        let (words, merged) = (words.trim(), merged.trim());
+        let words = words.trim();
+        let merged = merged.trim();
         (merged.len() < words.len() && !rule.contains(char::is_control))
             .then(|| (words.into(), merged.into()))
     };
@@ -242,7 +243,8 @@ fn usable_forms(item: &PoItem, plural_form_count: Option<usize>) -> Result<Vec<S
 }
 
 fn check_form(form: &str, item: &PoItem) -> Result<(), String> {
-    let (one, other) = (item.msgid.as_str(), item.msgid_plural.as_ref().unwrap_or(&item.msgid));
+    let one = item.msgid.as_str();
+    let other = item.msgid_plural.as_ref().unwrap_or(&item.msgid);
     let has = |text: &str, name: &str| placeholders(text).any(|known| known == name);
     let has_stray_brace = |text: &str| pieces(text).any(|piece| piece.text.contains(['{', '}']));
     let is_unpaired = |text: &str, mark: char| text.matches(mark).count() % 2 == 1;

@@ -173,7 +173,8 @@ impl Component for App {
                 self.route = route;
                 language::apply(&self.route);
                 self.is_page_shown = false;
-                (self.import_error, self.shows_save_warning) = (None, None);
+                self.import_error = None;
+                self.shows_save_warning = None;
             }
             AppMsg::SaveFailed if self.shows_save_warning.is_some() => return false,
             AppMsg::SaveFailed => self.shows_save_warning = Some(true),
@@ -319,7 +320,8 @@ fn page_title(route: &Route) -> String {
 }
 
 fn render_route(route: &Route, settings: &Settings, set_settings: &Callback<Settings>) -> Html {
-    let (settings, set_settings) = (settings.clone(), set_settings.clone());
+    let settings = settings.clone();
+    let set_settings = set_settings.clone();
     match route {
         Route::Home => home_page(HomeProps { settings, set_settings, target: None }),
         Route::Course(lab) => {
@@ -438,7 +440,8 @@ fn player_page(
 ) -> Html {
     let mut needs = chunks.to_vec();
     needs.extend(labs.iter().map(|lab| *lab as &dyn AnyChunk));
-    let (id, query) = (id.to_string(), query.to_vec());
+    let id = id.to_string();
+    let query = query.to_vec();
     lazy_view(needs, move || {
         let labs = labs.iter().map(|lab| lab.get()).collect();
         let (query, notices) =

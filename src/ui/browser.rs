@@ -275,7 +275,8 @@ pub fn fit_into_window(root: &Element, selector: &str) {
     else {
         return;
     };
-    let (rect, width) = (element.get_bounding_client_rect(), f64::from(page.client_width()));
+    let rect = element.get_bounding_client_rect();
+    let width = f64::from(page.client_width());
     let shift = (width - MARGIN - rect.right()).min(0.0).max(MARGIN - rect.left());
     if let Some(element) =
         element.dyn_ref::<HtmlElement>().filter(|_| rect.width() < width - 2.0 * MARGIN)
@@ -395,7 +396,8 @@ pub fn scroll_into_panel_view(element: &Element) {
     /// Space reserved for a panel's sticky header and footer, in pixels.
     const MARGIN: f64 = 72.0;
     let Some(scroller) = element.closest(".sequence, .panel").ok().flatten() else { return };
-    let (own, outer) = (element.get_bounding_client_rect(), scroller.get_bounding_client_rect());
+    let own = element.get_bounding_client_rect();
+    let outer = scroller.get_bounding_client_rect();
     let by =
         (own.bottom() + MARGIN - outer.bottom()).max(0.0).min(own.top() - MARGIN - outer.top());
     scroller.scroll_by_with_x_and_y(0.0, by);

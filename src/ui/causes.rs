@@ -69,7 +69,8 @@ impl Component for Replays {
     }
 
     fn update(&mut self, ctx: &Context<Replays>, (): ()) -> bool {
-        let (end, link) = (browser::now_ms() + SLICE_MS, ctx.link().clone());
+        let end = browser::now_ms() + SLICE_MS;
+        let link = ctx.link().clone();
         while self.answer.is_none() && browser::now_ms() < end {
             self.answer = self.task.advance();
         }
@@ -79,7 +80,8 @@ impl Component for Replays {
     }
 
     fn view(&self, ctx: &Context<Replays>) -> Html {
-        let (props, experiment) = (ctx.props(), &ctx.props().experiment);
+        let props = ctx.props();
+        let experiment = &ctx.props().experiment;
         let (sentence, details) = match &self.answer {
             Some(Ok(answer)) => (props.render_sentence(answer), props.render_rows(answer)),
             Some(Err(why)) => (html! { why.clone() }, html! {}),

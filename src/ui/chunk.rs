@@ -205,7 +205,9 @@ impl LazyView {
         self.state = LoadState::Loaded;
         for part in ctx.props().chunks.iter().filter(|part| !part.is_loaded()) {
             self.state = LoadState::Loading;
-            let (link, request_id, fetching) = (ctx.link().clone(), self.request_id, part.fetch());
+            let link = ctx.link().clone();
+            let request_id = self.request_id;
+            let fetching = part.fetch();
             spawn_local(async move {
                 let succeeded = fetching.await;
                 link.send_message(LazyViewMsg::FetchFinished(request_id, succeeded));

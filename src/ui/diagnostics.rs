@@ -180,7 +180,8 @@ impl Measurement {
     fn result_json(&self, workload: &Workload) -> String {
         let ns = self.sorted_times_ms[self.sorted_times_ms.len() / 2] * 1e6;
         let Workload { id, elements, .. } = workload;
-        let (each, ns) = (decimal(ns / *elements as f64, 1), decimal(ns, 0));
+        let each = decimal(ns / *elements as f64, 1);
+        let ns = decimal(ns, 0);
         format!("{{\"id\": \"{id}\", \"ns\": {ns}, \"elements\": {elements}, \"ns_each\": {each}}}")
     }
 }

@@ -94,11 +94,14 @@ pub fn DiagramView(props: &DiagramViewProps) -> Html {
 
 /// Returns a handler that seeks to the time under the pointer.
 fn seek_handler(props: &DiagramViewProps) -> impl Fn(&PointerEvent) + Clone + 'static {
-    let (diagram, dispatch) = (props.diagram.clone(), props.dispatch.clone());
-    let (node_ref, size) = (props.node_ref.clone(), props.size);
+    let diagram = props.diagram.clone();
+    let dispatch = props.dispatch.clone();
+    let node_ref = props.node_ref.clone();
+    let size = props.size;
     move |event: &PointerEvent| {
         let Some(element) = node_ref.cast::<web_sys::Element>() else { return };
-        let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
+        let x = f64::from(event.client_x());
+        let y = f64::from(event.client_y());
         let (x, y) = browser::relative_position(&element, x, y);
         let share = Axes::new(&diagram, size).fraction_at(x * size.0, y * size.1);
         dispatch.emit(Msg::from(PlaybackMsg::ToTime(diagram.time_at(share))));
@@ -114,7 +117,8 @@ pub fn frame_updater(
     zoom: usize,
 ) -> DiagramUpdater {
     let find = |selector: &str| surface.query_selector(selector).ok().flatten();
-    let (moving, present) = (find("[data-moving]"), find("[data-present]"));
+    let moving = find("[data-moving]");
+    let present = find("[data-present]");
     let axes = Axes::new(&diagram, size);
     // The order of these intervals must match the order of the `data-lasts` elements.
     let apart = diagram.faults.iter().filter(|stretch| stretch.apart);

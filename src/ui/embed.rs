@@ -65,7 +65,8 @@ const INTERNAL_LINK_SELECTOR: &str = ".frame a[href^='#/']:not([target])";
 
 fn render_lab(at: PlayerUrl, mut settings: Settings, set_settings: Callback<Settings>) -> Html {
     let lab = at.labs[0];
-    let (query, mut notices) = (at.query, at.notices);
+    let query = at.query;
+    let mut notices = at.notices;
     let content =
         FrameContent { id: lab.id, title: translate(lab.title).to_string(), is_comparison: false };
     let (frame, options) = Frame::from_query(content, &query, &mut settings);
@@ -303,7 +304,8 @@ impl Frame {
 
     fn create_listeners(self: Rc<Frame>) -> Vec<EventListener> {
         let messages = Rc::downgrade(&self);
-        let (keys, links) = (messages.clone(), messages.clone());
+        let keys = messages.clone();
+        let links = messages.clone();
         let options = EventListenerOptions::enable_prevent_default();
         vec![
             channel::listen_to_parent(move |message| {

@@ -12,7 +12,8 @@ thread_local! {
 /// Returns a route without its `lang` parameters, and the last known language that they name.
 pub fn split_language(route: &str) -> (String, Option<&'static str>) {
     let Some((path, query)) = route.split_once('?') else { return (route.into(), None) };
-    let (mut rest, mut tag) = (path.to_owned(), None);
+    let mut rest = path.to_owned();
+    let mut tag = None;
     for part in query.split('&') {
         if let Some(name) = part.strip_prefix("lang=") {
             tag = find_language(name).or(tag);

@@ -43,7 +43,8 @@ const RING_PAINTS: [Paint; 21] = {
 
 /// Returns the front page as a new visitor sees it, before its demo has loaded.
 pub fn front_page() -> String {
-    let (settings, set_settings) = (Settings::defaults(), Callback::noop());
+    let settings = Settings::defaults();
+    let set_settings = Callback::noop();
     render_to_string(home::home(HomeProps { settings, set_settings, target: None }))
 }
 
@@ -99,7 +100,8 @@ pub fn lab_page(lab: &'static Lab) -> Result<String, String> {
 }
 
 fn headline_view(headline: &CheckedHeadline) -> Html {
-    let (text, mut phrase) = (headline.claim(), headline.sentence.emphasis.clone());
+    let text = headline.claim();
+    let mut phrase = headline.sentence.emphasis.clone();
     phrase.end += usize::from(text[phrase.end..].starts_with(['.', ',', ':']));
     let tone = if headline.priority == Priority::Calm { "is-work" } else { "is-doubt" };
     html! {
@@ -129,8 +131,8 @@ fn stage_svg_elements(scene: &Scene, width: f64, height: f64) -> String {
     }
     let picture = fit_to_area(scene, None, (width, height));
     let zoom = picture.zoom.min(width / picture.width).min(height / picture.height);
-    let (left, top) =
-        ((width - picture.width * zoom) / 2.0, (height - picture.height * zoom) / 2.0);
+    let left = (width - picture.width * zoom) / 2.0;
+    let top = (height - picture.height * zoom) / 2.0;
     let mut elements = format!("<g transform=\"translate({left:.1} {top:.1}) scale({zoom:.3})\">");
     picture.marks.iter().for_each(|mark| svg::mark(&mut elements, mark));
     elements + "</g>"

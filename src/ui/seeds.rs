@@ -156,7 +156,9 @@ impl SeedsDialog {
 
     fn render_form(&self, ctx: &Context<SeedsDialog>) -> Html {
         let SeedsProps { initial_script, lab, dispatch } = ctx.props();
-        let (link, lab, dispatch) = (ctx.link().clone(), *lab, dispatch.clone());
+        let link = ctx.link().clone();
+        let lab = *lab;
+        let dispatch = dispatch.clone();
         let study = self.study;
         let onsubmit = Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
@@ -206,7 +208,8 @@ impl SeedsDialog {
     }
 
     fn render_progress(&self, ctx: &Context<SeedsDialog>, batch: &Batch) -> Html {
-        let (done, all) = (batch.played().len(), batch.total_runs());
+        let done = batch.played().len();
+        let all = batch.total_runs();
         let stop = ctx.link().callback(|_: MouseEvent| SeedsMsg::Stop);
         let words = match (done == all, self.is_running) {
             (true, _) => trn!(all, "All {all} runs are finished.", "All {all} runs are finished."),

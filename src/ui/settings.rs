@@ -72,10 +72,9 @@ impl Theme {
 
 impl Settings {
     pub fn defaults() -> Settings {
-        let (theme, motion) = (Theme::Auto, Motion::Auto);
         Settings {
-            theme,
-            motion,
+            theme: Theme::Auto,
+            motion: Motion::Auto,
             character_keys_enabled: true,
             shows_protocol_names: false,
             announcement_level: Level::KeyEvents,

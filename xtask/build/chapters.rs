@@ -28,15 +28,16 @@ impl Chapter {
         let (_, name) = file.strip_suffix(".md")?.split_once('-')?;
         let markdown = markdown.replace("\r\n", "\n");
         let mut paragraphs = markdown.strip_prefix("# ")?.split("\n\n");
-        let (title, summary) =
-            (paragraphs.next()?.to_owned(), paragraphs.next()?.replace('\n', " "));
+        let title = paragraphs.next()?.to_owned();
+        let summary = paragraphs.next()?.replace('\n', " ");
         Some(Chapter { name: name.into(), title, summary, markdown })
     }
 }
 
 /// Writes the chapters and the manual into a built site. `font_dir` is the folder of the site's font, relative to `site`.
 pub fn write_chapters(site: &Path, font_dir: &str) -> Result<()> {
-    let (folder, chapters) = (site.join(CHAPTERS_DIR), read_chapters()?);
+    let folder = site.join(CHAPTERS_DIR);
+    let chapters = read_chapters()?;
     let template = page::read_asset("read/chapter.html")?;
     for chapter in &chapters {
         let own = folder.join(&chapter.name);
@@ -100,8 +101,8 @@ mod tests {
 
     #[test]
     fn every_chapter_links_to_all_chapters() {
-        let (all, template) =
-            (read_chapters().unwrap(), page::read_asset("read/chapter.html").unwrap());
+        let all = read_chapters().unwrap();
+        let template = page::read_asset("read/chapter.html").unwrap();
         for chapter in &all {
             let page = render_page(&template, chapter, &all).unwrap();
             assert!(all.iter().all(|other| page.contains(&format!("href=\"../{}/\"", other.name))));

@@ -30,7 +30,8 @@ pub(crate) fn read_pages() -> Result<Vec<Page>> {
         })
     };
     let mut pages = vec![read("", "Contents", "README.md")?];
-    let (index, mut section) = (pages[0].markdown.clone(), "");
+    let index = pages[0].markdown.clone();
+    let mut section = "";
     for line in index.lines() {
         section = line.strip_prefix("## ").unwrap_or(section);
         if let Some((title, file)) =
@@ -57,10 +58,11 @@ fn address_of(link: &str) -> Option<String> {
 }
 
 pub(crate) fn write(site: &Path) -> Result<()> {
-    let (pages, template) = (read_pages()?, page::read_asset("read/manual.html")?);
+    let pages = read_pages()?;
+    let template = page::read_asset("read/manual.html")?;
     for page in &pages {
-        let (root, folder) =
-            ("../".repeat(page.address.matches('/').count()), site.join(&page.address));
+        let root = "../".repeat(page.address.matches('/').count());
+        let folder = site.join(&page.address);
         let fields = [
             ("title", escape_html(&page.title)),
             ("article", render_article(&page.markdown, &root)),
@@ -94,7 +96,8 @@ fn render_contents(pages: &[Page], current: &Page, root: &str) -> String {
 
 /// Renders a page. Every code block is shown as text, and a `faultline` block is followed by its live figure.
 fn render_article(text: &str, root: &str) -> String {
-    let (mut source, mut events) = (markdown::parse(text), Vec::new());
+    let mut source = markdown::parse(text);
+    let mut events = Vec::new();
     while let Some(mut event) = source.next() {
         let mut contents =
             |end| Vec::from_iter(source.by_ref().take_while(|it| *it != Event::End(end)));

@@ -51,8 +51,8 @@ fn make_executable(program: PathBuf) -> Result<PathBuf> {
 ///
 /// `xtask/npm` downloads and verifies the packages, so Node is not needed.
 fn install(group: &str) -> Result<PathBuf> {
-    let (lock, modules) =
-        (repo_root().join("package-lock.json"), target_dir().join("node_modules"));
+    let lock = repo_root().join("package-lock.json");
+    let modules = target_dir().join("node_modules");
     let stamp = modules.join(format!(".{group}-lock.json"));
     if fs::read(&stamp).ok() != Some(fs::read(&lock)?) {
         run(installer_command("run").arg("--").arg(&lock).arg(target_dir()).arg(group))

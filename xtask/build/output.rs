@@ -21,7 +21,8 @@ pub fn ensure_replaceable(folder: &Path) -> Result<()> {
 
 /// Copies the site in `staging` to `folder`, and deletes the files of the previous build that the new one lacks.
 pub fn replace_site(staging: &Path, folder: &Path) -> Result<()> {
-    let (old, new) = (listed_files(folder), relative_files(staging)?);
+    let old = listed_files(folder);
+    let new = relative_files(staging)?;
     copy_files(staging, folder, &new, &old)?;
     for stale in old.difference(&new).map(|file| folder.join(file)).filter(|it| it.is_file()) {
         fs::remove_file(&stale)?;

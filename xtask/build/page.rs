@@ -94,7 +94,8 @@ pub fn assemble(
     remove_folder(folder)?;
     let unnamed = folder.join(PROGRAM_DIR).join("new");
     fs::create_dir_all(&unnamed)?;
-    let (mut first_styles, mut styles) = (String::new(), String::new());
+    let mut first_styles = String::new();
+    let mut styles = String::new();
     for link in index::parse_links(&html)? {
         match link {
             TrunkLink::Rust(bin) => {

@@ -9,7 +9,8 @@ use crate::sizes;
 
 /// Writes `target/package/faultline-VERSION.crate` from the tracked files and `dist/`.
 pub fn write_archive() -> Result<()> {
-    let (root, name) = (shell::repo_root(), concat!("faultline-", env!("CARGO_PKG_VERSION")));
+    let root = shell::repo_root();
+    let name = concat!("faultline-", env!("CARGO_PKG_VERSION"));
     let tracked =
         shell::capture_stdout(Command::new("git").args(["ls-files", "-z"]).current_dir(root))
             .context("the sources are listed with `git ls-files`: run this in a git checkout")?;

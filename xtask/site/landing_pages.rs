@@ -154,7 +154,9 @@ fn render_png(preview: &str, fonts: &usvg::Options) -> Result<Vec<u8>> {
 }
 
 fn landing_page_html(lab: &Lab) -> String {
-    let (title, summary, id) = (plain_html(lab.title), plain_html(lab.summary), lab.id);
+    let title = plain_html(lab.title);
+    let summary = plain_html(lab.summary);
+    let id = lab.id;
     let item = |name: &str, text: &str| {
         format!("      <li><strong>{}</strong> {}</li>\n", plain_html(name), plain_html(text))
     };

@@ -42,7 +42,8 @@ pub fn write_page(accept: bool) -> Result<()> {
 /// Draws the lab as it opens, and at the point of each press of its story.
 fn rows_of(lab: &'static Lab) -> Result<Vec<Row>, String> {
     let mut session = Story::opening(lab, 1)?;
-    let (story, mut rows) = (Story::of(&session), vec![draw(&session, 0, "at the start")]);
+    let story = Story::of(&session);
+    let mut rows = vec![draw(&session, 0, "at the start")];
     if let Some(mut progress) = StoryProgress::begin(story.clone(), &session) {
         for step in &story.steps {
             let point = progress.advance(&mut session)?;
@@ -55,7 +56,8 @@ fn rows_of(lab: &'static Lab) -> Result<Vec<Row>, String> {
 }
 
 fn draw(session: &Session, press: usize, label: &str) -> Row {
-    let (lab, scene) = (session.lab(), session.scene());
+    let lab = session.lab();
+    let scene = session.scene();
     let pictures = Layout::ALL.map(Layout::size).map(|size| {
         if scene.has_picture() {
             svg::document(&fit_to_area_with_names(lab, &scene, None, size), ("", ""), &[])
@@ -73,7 +75,8 @@ fn draw(session: &Session, press: usize, label: &str) -> Row {
 /// Returns the page, with the changed rows first, and their number. A row that `folder` lacks is saved there.
 fn compare(rows: &[Row], folder: &Path, accept: bool) -> Result<(String, usize)> {
     fs::create_dir_all(folder)?;
-    let (mut changed, mut unchanged) = (Vec::new(), String::new());
+    let mut changed = Vec::new();
+    let mut unchanged = String::new();
     for row in rows {
         let figure = |state, svg: &str| {
             format!(
@@ -104,8 +107,8 @@ mod tests {
 
     #[test]
     fn a_change_is_shown_with_its_earlier_picture_until_it_is_accepted() {
-        let (mut rows, folder) =
-            (rows_of(&labs::request::LAB).unwrap(), shell::target_dir().join("pictures-test"));
+        let mut rows = rows_of(&labs::request::LAB).unwrap();
+        let folder = shell::target_dir().join("pictures-test");
         let before = compare(&rows, &folder, true).unwrap().0.matches("<svg").count();
         assert_eq!(before, 3 * rows.len());
         rows[1].svg = rows[0].svg.clone();

@@ -28,8 +28,9 @@ pub fn write_split_program(wasm: &Path, out: &Path) -> Result<Vec<String>> {
     let folder = shell::target_dir().join("split");
     page::remove_folder(&folder)?;
     let input = fs::read(wasm).with_context(|| format!("{} cannot be read", wasm.display()))?;
-    let (main, link, glue) =
-        (folder.join("main.wasm"), format!("./{LOADER_SCRIPT}"), format!("./{BINARY_NAME}.js"));
+    let main = folder.join("main.wasm");
+    let link = format!("./{LOADER_SCRIPT}");
+    let glue = format!("./{BINARY_NAME}.js");
     let mut options = Options::new(&input);
     options.output_dir = &folder;
     options.main_out_path = &main;

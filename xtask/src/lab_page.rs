@@ -52,8 +52,8 @@ fn generate_manifest(lab: &str) -> Result<String> {
     let tables = workspace.split("\n[").filter(|table| table.starts_with("profile.serve"));
     let profile: String = tables.map(|table| format!("[{table}\n")).collect();
     // A JSON string is also a TOML string.
-    let (ui, path) =
-        (json!(repo_root().join("src/ui")), json!(repo_root().join("src/labs").join(lab)));
+    let ui = json!(repo_root().join("src/ui"));
+    let path = json!(repo_root().join("src/labs").join(lab));
     Ok(format!(
         "[workspace]\n\n\
          [package]\nname = \"{GENERATED_CRATE_NAME}\"\nedition = \"2024\"\n\n\

@@ -23,7 +23,8 @@ const TOOL_VERSION: &str = "0.51.0";
 /// Fails if a change would break code that was written against a release.
 pub fn check() -> Result<()> {
     ensure_release_commits()?;
-    let (tool, mut packages) = (find_or_install_tool()?, Vec::new());
+    let tool = find_or_install_tool()?;
+    let mut packages = Vec::new();
     RELEASES.into_iter().try_for_each(|(release, added)| {
         packages.extend(added.iter().map(|name| format!("--package=faultline-{name}")));
         run(Command::new(&tool)

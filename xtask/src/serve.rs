@@ -151,14 +151,16 @@ impl DevBuild {
         };
         let build_tools = || run(&mut bindings_tool("build")).and_then(|()| npm::esbuild_path());
         let ((wasm, labs), _) = in_parallel(compile, build_tools)?;
-        let (bindings, modified) = (self.folder.join("bindings"), fs::metadata(&wasm)?.modified()?);
+        let bindings = self.folder.join("bindings");
+        let modified = fs::metadata(&wasm)?.modified()?;
         if self.last_wasm_mtime != Some(modified) {
             eprintln!("generating the JavaScript bindings");
             run(bindings_tool("run").arg(&wasm).arg(&bindings))?;
             self.last_wasm_mtime = Some(modified);
         }
 
-        let (new, build) = (self.folder.join("new"), SystemTime::UNIX_EPOCH.elapsed()?.as_millis());
+        let new = self.folder.join("new");
+        let build = SystemTime::UNIX_EPOCH.elapsed()?.as_millis();
         let head =
             format!("<script type=\"module\" src=\"{RELOAD_SCRIPT}?build={build}\"></script>");
         let program = page::assemble(&new, &labs, &head, |out| page::copy_folder(&bindings, out))?;

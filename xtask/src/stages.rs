@@ -62,7 +62,8 @@ impl Stages {
         clock: fn() -> Duration,
         stage: impl FnOnce() -> Result<T>,
     ) -> Result<T> {
-        let (start, used) = (self.started.elapsed(), clock());
+        let start = self.started.elapsed();
+        let used = clock();
         eprintln!("\n── {name} ── (at {} s)", start.as_secs());
         let result = stage();
         let times = [start, self.started.elapsed() - start, clock().saturating_sub(used)];

@@ -75,9 +75,11 @@ impl<'a> Page<'a> {
     }
 
     fn add_block(&mut self, info: &str, content: &str, lines: Range<usize>) {
-        let (fence_line, is_closed) = (lines.start, lines.len() > content.lines().count() + 1);
+        let fence_line = lines.start;
+        let is_closed = lines.len() > content.lines().count() + 1;
         let marker = fence(self.prose[fence_line - 1]).unwrap_or_default().0;
-        let (mut text, mut margins) = (String::new(), Vec::new());
+        let mut text = String::new();
+        let mut margins = Vec::new();
         self.skipped_fences.remove(&fence_line);
         for ((line, number), parsed) in
             self.prose[fence_line..].iter().zip(fence_line + 1..).zip(content.lines())

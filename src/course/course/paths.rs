@@ -134,7 +134,8 @@ impl Path {
 
     /// Returns everything on the path, required or not, in order.
     pub fn items(&self) -> Vec<Item> {
-        let (labs, mut items) = (self.labs(), Vec::new());
+        let labs = self.labs();
+        let mut items = Vec::new();
         for lab in &labs {
             let closing = CHAPTERS.iter().filter(|chapter| {
                 labs.iter()

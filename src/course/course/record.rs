@@ -49,7 +49,8 @@ impl Record {
 
     /// Parses exported progress, ignoring any surrounding text. The error is a one-sentence message.
     pub fn read(text: &str) -> Result<Record, String> {
-        let (mut record, ids) = (Record::default(), Vec::from_iter(Record::items().map(Item::id)));
+        let mut record = Record::default();
+        let ids = Vec::from_iter(Record::items().map(Item::id));
         for line in clean::lines(text) {
             let words = line.words();
             let mut words = words.iter().map(|word| word.text.to_lowercase());

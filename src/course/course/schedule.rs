@@ -35,7 +35,8 @@ pub fn schedule(count: usize) -> Vec<Week> {
         homework: labs.iter().flat_map(|lab| challenges_of(lab.id)).collect(),
     };
     let mut term: Vec<Week> = weeks(count).into_iter().map(week).collect();
-    let (outages, first) = (catalogue::outages(), term.len() * 2 / 3);
+    let outages = catalogue::outages();
+    let first = term.len() * 2 / 3;
     for (index, outage) in outages.iter().enumerate() {
         let week = first + index * (term.len() - first) / outages.len();
         term[week].homework.push(&outage.exercise);

@@ -43,7 +43,8 @@ impl Chart {
 
     pub(super) fn record(&mut self, lab: &Lab, scene: &Scene) {
         let Some(metric) = find_metric(lab, scene, &self.name) else { return };
-        let (now, window) = (scene.time, self.window);
+        let now = scene.time;
+        let window = self.window;
         self.points.retain(|(time, _)| *time < now && now.since(*time) <= window);
         // The last point follows the clock until it is far enough from the point before it.
         if let [.., (before, _), (last, _)] = self.points[..]

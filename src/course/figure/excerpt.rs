@@ -13,7 +13,8 @@ pub(super) fn keep_only(scene: &mut Scene, shown: &Spotlight) {
         let keys = part_keys(scene).into_iter().filter(|key| shown.is_highlighted(*key));
         return scene.show_only(keys.collect());
     }
-    let (stage, mut wires) = (&mut scene.stage, Vec::new());
+    let stage = &mut scene.stage;
+    let mut wires = Vec::new();
     stage.parts = stage.parts.iter().filter_map(|part| prune(part, shown, &mut wires)).collect();
     stage.parts.push(Part::column(EXCERPT_KEY, wires));
 }

@@ -26,7 +26,8 @@ impl Slider {
                 if names.is_empty() { "none".to_string() } else { names.join(", ") }
             ));
         };
-        let (initial, (least, most)) = (setup.param(name), param.range);
+        let initial = setup.param(name);
+        let (least, most) = param.range;
         let range = if range.is_empty() { Some(param.range) } else { parse_range(range) };
         let range = range.filter(|&(low, high)| [least, low, initial, high, most].is_sorted());
         let (low, high) = range.ok_or_else(|| {

@@ -16,7 +16,9 @@ pub fn without_solutions(text: &str) -> String {
         request.number = None;
         return request.to_string();
     }
-    let (mut lines, mut is_cutting, mut has_title) = (Vec::new(), false, false);
+    let mut lines = Vec::new();
+    let mut is_cutting = false;
+    let mut has_title = false;
     for line in clean::lines(text) {
         let words = line.words();
         let first =

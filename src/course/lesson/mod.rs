@@ -147,8 +147,15 @@ pub struct Card {
 impl Card {
     /// Returns a card without text or prompt.
     fn new(step: usize, line: usize, script: Script) -> Card {
-        let (texts, spotlight) = (Vec::new(), Vec::new());
-        Card { step, line, script, texts, then: Prompt::Read, spotlight, panel: None }
+        Card {
+            step,
+            line,
+            script,
+            texts: Vec::new(),
+            then: Prompt::Read,
+            spotlight: Vec::new(),
+            panel: None,
+        }
     }
 }
 

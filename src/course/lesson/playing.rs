@@ -105,7 +105,6 @@ impl LessonPlayer {
         programs: BTreeMap<usize, String>,
     ) -> Result<(LessonPlayer, Session), String> {
         let card_index = lesson.cards.iter().position(|card| card.step >= step).unwrap_or(0);
-        let (texts, phase) = (Vec::new(), Phase::Reading);
         let record = WorkRecorder::default();
         let card = lesson.cards[card_index].clone();
         let mut playing = LessonPlayer {
@@ -113,8 +112,8 @@ impl LessonPlayer {
             card_index,
             card,
             program: None,
-            texts,
-            phase,
+            texts: Vec::new(),
+            phase: Phase::Reading,
             recorder: record,
             programs,
             answers: BTreeMap::new(),
@@ -418,8 +417,8 @@ impl LessonPlayer {
         let program = if shows_solution { given.solution() } else { own };
         self.card = given.with_optional_program(program)?;
         self.program = program.map(Arc::from);
-        (self.checks, self.displayed_failed_goal) =
-            (program.and_then(|_| AssignmentChecks::new(&self.card)), None);
+        self.checks = program.and_then(|_| AssignmentChecks::new(&self.card));
+        self.displayed_failed_goal = None;
         // An earlier visit may have saved the solution as the learner's own program.
         self.recorder.begin(shows_solution || program.is_some_and(|text| given.is_solution(text)));
         let card = &self.card;
@@ -432,7 +431,8 @@ impl LessonPlayer {
             .chain(hints)
             .map(|targets| Spotlight::new(targets, session.run()))
             .collect();
-        (self.is_showing_solution, self.judged_at) = (shows_solution, None);
+        self.is_showing_solution = shows_solution;
+        self.judged_at = None;
         self.phase = match &card.then {
             Prompt::Read => Phase::Reading,
             Prompt::Ask(question) => Phase::AwaitingAnswer(answer_key(card, question)?),

@@ -227,7 +227,8 @@ impl OnCallShift {
                 .take(BASELINE_SECONDS.end)
                 .skip(BASELINE_SECONDS.start)
                 .flatten();
-            let (sum, count) = (early.clone().sum::<u64>(), early.count() as u64);
+            let sum = early.clone().sum::<u64>();
+            let count = early.count() as u64;
             ChartSeries {
                 title: translate_text(&chart.title),
                 unit: chart.figure.unit().into(),

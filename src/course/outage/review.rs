@@ -50,8 +50,8 @@ pub struct ActionReview {
 impl ActionReview {
     /// Describes the effect with the costs of both replays. `start_minute` is that of the outage.
     pub fn describe(&self, start_minute: u64) -> String {
-        let ([with, without], time) =
-            (self.costs.map(format_budget), format_time_of_day(start_minute, self.until));
+        let [with, without] = self.costs.map(format_budget);
+        let time = format_time_of_day(start_minute, self.until);
         let effect = match self.effect {
             ActionEffect::Unfinished => return self.effect.describe(),
             // Translators: “it” is an action; {with} and {without} are minutes of error budget, such as “3.5 min”.
@@ -110,7 +110,8 @@ pub fn format_budget(amount: u64) -> String {
 
 /// Starts to replay a shift once without each of its actions, including that action's repeats. The other actions keep their times.
 pub fn review_actions(shift: &OnCallShift) -> Sliced<Result<Vec<ActionReview>, ShiftError>> {
-    let (issued, end) = (shift.issued_actions.clone(), shift.now());
+    let issued = shift.issued_actions.clone();
+    let end = shift.now();
     let until = end + AFTERMATH_SECONDS;
     // Neither a recovery nor the budget may end a replay, because all replays must cover the same time.
     let outage = Rc::new(Outage {
@@ -168,7 +169,8 @@ pub fn post_mortem(
     shift: &OnCallShift,
     reviews: &[ActionReview],
 ) -> String {
-    let (dashboard, outage) = (shift.dashboard(), &shift.outage);
+    let dashboard = shift.dashboard();
+    let outage = &shift.outage;
     let markdown = |text: &String| AuthorText::new(text).to_markdown();
     let mut events: Vec<(u64, String)> = Vec::new();
     events.extend(shift.posts().map(|it| match it.from.is_empty() {

@@ -393,7 +393,8 @@ impl OnCallShift {
     }
 
     fn write_logs(&mut self) {
-        let (now, readings) = (self.now(), &self.metric_samples[self.outage.charts.len()..]);
+        let now = self.now();
+        let readings = &self.metric_samples[self.outage.charts.len()..];
         for ((rule, reading), last) in
             self.outage.log_rules.iter().zip(readings).zip(&mut self.last_logged_at)
         {

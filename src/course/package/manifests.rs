@@ -23,7 +23,8 @@ pub fn scorm_manifest(
     units: &[LaunchableUnit],
     shared: &[&str],
 ) -> String {
-    let (name, title) = (escape_html(name), escape_html(title));
+    let name = escape_html(name);
+    let title = escape_html(title);
     // Omit `masteryscore`: some systems use it to fail learners who leave halfway. The package reports the status
     // itself.
     let item = |LaunchableUnit { scorm_ids: (item, resource), title, .. }: &LaunchableUnit| {
@@ -113,7 +114,9 @@ pub fn cmi5_manifest(name: &str, title: &str, units: &[LaunchableUnit]) -> Strin
 
 /// Returns `tincan.xml`, which can launch only one unit.
 pub fn tincan_manifest(unit: &LaunchableUnit) -> String {
-    let (name, title, href) = (escape_html(&unit.name), escape_html(&unit.title), &unit.href);
+    let name = escape_html(&unit.name);
+    let title = escape_html(&unit.title);
+    let href = &unit.href;
     format!(
         r#"<?xml version="1.0" encoding="UTF-8"?>
 <tincan xmlns="http://projecttincan.com/tincan.xsd">

@@ -98,8 +98,8 @@ impl<'a> Deriver<'a> {
     fn trap(&mut self, mistake: Mistake) -> Option<(Sighting, Trap)> {
         let (_, lines) = self.book.situations.iter().find(|it| it.0 == mistake.id)?;
         let script = Rc::new(situation::draw(lines, self.lab, &mut self.rng));
-        let (mut good, mut bad) =
-            (start(&script, false), start(&mistake.seeded_into(&script), false));
+        let mut good = start(&script, false);
+        let mut bad = start(&mistake.seeded_into(&script), false);
         let sighting = loop {
             let sighting = self.advance(&mut good, &script)?;
             bad.advance()?;
@@ -119,7 +119,8 @@ impl<'a> Deriver<'a> {
 
     /// Plays one event or line, and returns its decision if it has one. Returns `None` at the end.
     fn advance(&self, player: &mut ScriptPlayer, script: &Rc<Script>) -> Option<Option<Sighting>> {
-        let (facts, step) = (player.run().next_facts(), player.run().next_step());
+        let facts = player.run().next_facts();
+        let step = player.run().next_step();
         let is_event = matches!(
             player.advance()?,
             PlaybackEvent::UnrecordedStep | PlaybackEvent::Step { scripted: None, .. }

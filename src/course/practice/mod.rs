@@ -147,7 +147,8 @@ impl Mistake {
 impl Question {
     /// Replays the correct run, and describes the decision in the current language.
     pub fn wording(&self) -> Wording {
-        let (mut player, lab) = (derive::start(&self.script, false), self.script.setup.lab());
+        let mut player = derive::start(&self.script, false);
+        let lab = self.script.setup.lab();
         while player.run().next_step() < self.step && player.advance().is_some() {}
         let mut run = player.run().snapshot();
         let (facts, step) =

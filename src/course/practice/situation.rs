@@ -17,7 +17,8 @@ pub(super) fn draw(lines: &[&str], lab: &'static Lab, rng: &mut Rng) -> Script {
     }
     let text = replace(&text, |range| {
         let (low, high) = range.split_once("..")?;
-        let (low, high): (u64, u64) = (low.parse().ok()?, high.parse().ok()?);
+        let low: u64 = low.parse().ok()?;
+        let high: u64 = high.parse().ok()?;
         Some(low + rng.below(high - low + 1))
     });
     let repeated = text.lines().map(|line| {

@@ -341,14 +341,16 @@ fn text_width(text: &str) -> f64 {
 
 /// Places the legend below the chart, where it covers no line.
 fn layout_legend(chart: &mut Chart) {
-    let (mut x, mut y) = (MARGIN_EDGE, chart.height + LABEL_ROW_HEIGHT - 2.0);
+    let mut x = MARGIN_EDGE;
+    let mut y = chart.height + LABEL_ROW_HEIGHT - 2.0;
     let lines = chart.lines.iter_mut().map(|line| (&line.name, &mut line.name_at));
     let limits = chart.limits.iter_mut().map(|limit| (&limit.name, &mut limit.name_at));
     let mut named = false;
     for (name, at) in lines.chain(limits).filter(|(name, _)| !name.is_empty()) {
         let wide = SAMPLE + 4.0 + text_width(name) + 12.0;
         if x > MARGIN_EDGE && x + wide > WIDTH {
-            (x, y) = (MARGIN_EDGE, y + LABEL_ROW_HEIGHT);
+            x = MARGIN_EDGE;
+            y = y + LABEL_ROW_HEIGHT;
         }
         *at = (x, y);
         x += wide;
@@ -465,7 +467,8 @@ fn histogram_chart(
     };
     let (mut chart, plot) = chart_with_axes(plot, across, (up, Scale::whole("")), marks, None);
     let bar = |(count, index): (&u64, u64)| {
-        let (left, right) = (first + index * width, first + (index + 1) * width);
+        let left = first + index * width;
+        let right = first + (index + 1) * width;
         let (x, y) = (plot.to_x(left), plot.to_y(*count));
         let size = ((plot.to_x(right) - x - 1.0).max(0.5), plot.to_y(0) - y);
         Bar { at: (x, y), size, ink: BarFill::Full }

@@ -91,12 +91,11 @@ impl Ring {
         let total: f64 = sides.iter().map(|side| weight(side)).sum();
         let mut done = 0.0;
         for side in sides {
-            let (from, to) = (done / total, (done + weight(side)) / total);
+            let from = done / total;
+            let to = (done + weight(side)) / total;
             done += weight(side);
-            let (x, y) = (
-                |share| room.left + room.width() * share,
-                |share| room.top + room.height() * share,
-            );
+            let x = |share| room.left + room.width() * share;
+            let y = |share| room.top + room.height() * share;
             let (whole, margin) = match is_stacked {
                 true => {
                     (Rect { top: y(from), bottom: y(to), ..room }, (0.0, BORDER_MARGIN * self.unit))
@@ -110,7 +109,8 @@ impl Ring {
                     if is_stacked { (whole.right, whole.top) } else { (whole.left, whole.bottom) };
                 self.borders.push((Point { x: whole.left, y: whole.top }, Point { x, y }));
             }
-            let (left, right) = (whole.left + margin.0, whole.right - margin.0);
+            let left = whole.left + margin.0;
+            let right = whole.right - margin.0;
             let bottom = whole.bottom - margin.1;
             let area = Rect {
                 left,

@@ -96,7 +96,8 @@ fn no_link_crosses_a_third_node_with_three_to_nine_nodes() {
         for members in 3..=9 {
             let ring = ring_on_stage(members, 2, stage);
             for tie in &ring.ties {
-                let (a, b) = (ring.at(tie.a), ring.at(tie.b));
+                let a = ring.at(tie.a);
+                let b = ring.at(tie.b);
                 let others = ring.seats.iter().filter(|seat| seat.id != tie.a && seat.id != tie.b);
                 for seat in others {
                     let on_the_way = (1..100).map(|part| a.towards(b, f64::from(part) / 100.0));
@@ -182,7 +183,9 @@ fn services_are_arranged_in_tiers_from_clients_to_stores() {
 
 #[test]
 fn service_is_linked_only_to_declared_callees() {
-    let (relay, first, second) = (NodeId::new('g', 1), NodeId::server(1), NodeId::server(2));
+    let relay = NodeId::new('g', 1);
+    let first = NodeId::server(1);
+    let second = NodeId::server(2);
     let store = NodeId::new('d', 1);
     let calls = |id, look, calls: Vec<NodeId>| SceneNode { calls: Some(calls), ..node(id, look) };
     let nodes = [
@@ -216,7 +219,8 @@ fn link_handles_never_overlap_nodes() {
 
 #[test]
 fn a_selected_client_has_a_link_to_every_member() {
-    let (client, other) = (NodeId::client(2), NodeId::server(1));
+    let client = NodeId::client(2);
+    let other = NodeId::server(1);
     for (width, height) in OTHER_STAGE_SIZES {
         let usual = ring_of_size(5, 2, width, height);
         let reaching = usual.reaching(Some(client));
@@ -357,7 +361,8 @@ fn a_cut_is_not_marked_where_two_links_cross() {
 
 #[test]
 fn a_timer_that_waits_at_a_paused_node_is_no_backlog() {
-    let (mut scene, ring) = (faultline_sim::fixtures::scene(3), ring_of_size(3, 0, 1376.0, 550.0));
+    let mut scene = faultline_sim::fixtures::scene(3);
+    let ring = ring_of_size(3, 0, 1376.0, 550.0);
     scene.nodes[1].condition = faultline_sim::Condition::Paused;
     let [idle, with_timer] = [0, 1].map(|waiting| {
         scene.nodes[1].waiting = waiting;

@@ -119,7 +119,8 @@ pub fn series(script: &Script, moments: Moments) -> Result<(Vec<Slide>, usize), 
     let lab: &Lab = script.setup.lab();
     let narrator = Narrator::new(lab);
     let mut slides = vec![first_slide(script)?];
-    let (mut count, mut last_poll) = (1, Time::ZERO);
+    let mut count = 1;
+    let mut last_poll = Time::ZERO;
     let mut last = ("starting", Vec::new());
     let limits = Limits { steps: REPLAY_MAX, ..Limits::default() };
     watch_script(script, limits, &mut |step, run| {
@@ -249,7 +250,8 @@ fn stage_size(scale: f64) -> (f64, f64) {
 
 /// Returns the largest magnification at which a scene's stage fits.
 fn fitting_scale(slide: &Slide) -> f64 {
-    let (lab, scene) = (&slide.naming_lab(), &slide.scene);
+    let lab = &slide.naming_lab();
+    let scene = &slide.scene;
     let fits = |scale: &f64| {
         let (width, height) = stage_size(*scale);
         if !scene.has_picture() {

@@ -76,7 +76,8 @@ pub(super) fn draw_ring(
 fn with_messages_advanced(scene: &Scene) -> Scene {
     let mut scene = scene.clone();
     for Flight { message, .. } in &mut scene.messages {
-        let (now, arrives) = (scene.time.0 as f64, message.arrives_at.0 as f64);
+        let now = scene.time.0 as f64;
+        let arrives = message.arrives_at.0 as f64;
         let latest =
             ((now - MESSAGE_PROGRESS_MIN * arrives) / (1.0 - MESSAGE_PROGRESS_MIN)).max(0.0);
         message.sent_at = message.sent_at.min(Time(latest as u64));
@@ -178,10 +179,10 @@ fn draw_message(single: &SingleMessage, at: Point, out: &mut SvgWriter) {
 /// Draws the arrival or loss of the message that triggered the step.
 fn draw_arrival_or_loss(cause: &Cause, ring: &Ring, taken: &[Rect], out: &mut SvgWriter) {
     let (Cause::Deliver(message) | Cause::Undelivered { message, .. }) = cause else { return };
-    let ((from, to), label) =
-        (message_path(ring, message.from, message.to), stage_label(message, ring));
-    let (end, paint) =
-        (loss_position(cause, ring).unwrap_or(to), literal_colour(topic_paint(label.topic)));
+    let (from, to) = message_path(ring, message.from, message.to);
+    let label = stage_label(message, ring);
+    let end = loss_position(cause, ring).unwrap_or(to);
+    let paint = literal_colour(topic_paint(label.topic));
     out.draw_line(&[from, end], (paint, 3.0, ""));
     let (at, text) = if let Cause::Undelivered { why, .. } = cause {
         out.draw_circle(end, 10.0, literal_colour(Paint::Bad), None);
@@ -207,7 +208,8 @@ fn draw_cross(at: Point, arm: f64, edge: Stroke, out: &mut SvgWriter) {
 }
 
 fn draw_node(node: &SceneNode, seat: &Seat, ring: &Ring, out: &mut SvgWriter) {
-    let (at, r) = (seat.at, ring.radius_of(node.id));
+    let at = seat.at;
+    let r = ring.radius_of(node.id);
     let (fill, edge, ink) = match (node.condition, node.view.look) {
         (Condition::Down, _) => (Paint::PaleBad, Paint::Bad, Paint::BadInk),
         (Condition::Paused, _) => (Paint::Sunken, Paint::Bad, Paint::Ink),
@@ -296,9 +298,12 @@ fn draw_logs(scene: &Scene, area: Rect, out: &mut SvgWriter) {
 
 /// Draws the leader's crown.
 fn draw_crown(at: Point, half: f64, fill: &str, out: &mut SvgWriter) {
-    let (left, right, high, low) =
-        (at.x - half, at.x + half, at.y - half * 0.67, at.y + half * 0.67);
-    let (a, b) = (at.x - half / 2.0, at.x + half / 2.0);
+    let left = at.x - half;
+    let right = at.x + half;
+    let high = at.y - half * 0.67;
+    let low = at.y + half * 0.67;
+    let a = at.x - half / 2.0;
+    let b = at.x + half / 2.0;
     let d = format!(
         "M{left:.1} {high:.1}L{a:.1} {:.1}L{:.1} {high:.1}L{b:.1} {:.1}L{right:.1} {high:.1}V{low:.1}H{left:.1}z",
         at.y, at.x, at.y

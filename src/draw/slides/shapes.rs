@@ -56,7 +56,8 @@ impl SvgWriter {
 
     /// Draws a rectangle with this corner radius.
     pub fn draw_rect(&mut self, at: Rect, radius: f64, fill: &str, edge: Option<Stroke>) {
-        let (wide, high) = (at.right - at.left, at.bottom - at.top);
+        let wide = at.right - at.left;
+        let high = at.bottom - at.top;
         let r = radius.min(wide / 2.0).min(high / 2.0);
         let (x, y) = (at.left + r, at.top);
         // Clamp tiny negative lengths, which would put a second minus sign into the path.
@@ -160,15 +161,19 @@ impl SvgWriter {
 
     /// Fills a box with diagonal lines.
     fn draw_hatching(&mut self, area: &Rect) {
-        let (wide, high) = (area.right - area.left, area.bottom - area.top);
+        let wide = area.right - area.left;
+        let high = area.bottom - area.top;
         let mut d = String::new();
         // The distance from the top left corner at which the current hatching line crosses the top edge, or the
         // extension of that edge.
         let mut along = HATCH_SPACING / 2.0;
         while along < wide + high {
-            let (x1, y1) = (along.min(wide), (along - wide).max(0.0));
-            let (x2, y2) = ((along - high).max(0.0), along.min(high));
-            let (left, top) = (area.left, area.top);
+            let x1 = along.min(wide);
+            let y1 = (along - wide).max(0.0);
+            let x2 = (along - high).max(0.0);
+            let y2 = along.min(high);
+            let left = area.left;
+            let top = area.top;
             let _ = write!(d, "M{:.1} {:.1}L{:.1} {:.1}", left + x1, top + y1, left + x2, top + y2);
             along += HATCH_SPACING;
         }
@@ -178,7 +183,8 @@ impl SvgWriter {
     /// Draws an arrowhead with its tip at `to`.
     pub fn draw_arrowhead(&mut self, from: Point, to: Point, size: f64, colour: &str) {
         let length = from.distance(to).max(1.0);
-        let (x, y) = ((to.x - from.x) / length * size, (to.y - from.y) / length * size);
+        let x = (to.x - from.x) / length * size;
+        let y = (to.y - from.y) / length * size;
         let d = format!(
             "M{:.1} {:.1}L{:.1} {:.1}L{:.1} {:.1}z",
             to.x,

@@ -194,7 +194,8 @@ impl Breaker {
         if now <= since + wait {
             return false;
         }
-        let (all, needed) = (settings.permits, settings.probes_needed());
+        let all = settings.permits;
+        let needed = settings.probes_needed();
         let probes =
             Probes { permits: all, results_needed: needed, free: all, ..Probes::default() };
         self.transition(State::HalfOpen(probes));

@@ -135,19 +135,18 @@ impl Pairs {
         let list: Vec<MonitoringPair> =
             roster.all(watchers).iter().copied().flat_map(pair).collect();
         let each = list.len() / roster.all(watchers).len().max(1);
-        let (tally, changes, began, bound) = (Tally::default(), (0, 0), None, None);
-        let (has_trouble, asks_others) = (false, false);
+        let changes = (0, 0);
         Pairs {
             pairs: list,
-            tally,
+            tally: Tally::default(),
             suspicion_changes: changes,
-            newly_suspected: began,
-            timeout_bound: bound,
+            newly_suspected: None,
+            timeout_bound: None,
             pairs_per_watcher: each,
             watcher_letter: watchers,
             watched_letter: watched,
-            has_suspected_or_unreachable_node: has_trouble,
-            asks_others,
+            has_suspected_or_unreachable_node: false,
+            asks_others: false,
         }
     }
 
@@ -186,7 +185,8 @@ impl Pairs {
             StepKind::Timer | StepKind::Undelivered | StepKind::Held => {}
         }
         let mut broken = Ok(());
-        (self.suspicion_changes, self.newly_suspected) = ((0, 0), None);
+        self.suspicion_changes = (0, 0);
+        self.newly_suspected = None;
         let Some(id) = last.node else {
             self.update_suspected_or_unreachable_flag();
             return self.check_completeness(world);
@@ -205,7 +205,8 @@ impl Pairs {
                     pair.silent_since = pair.silent_since.map(|_| now);
                 }
                 let before = pair.suspected;
-                let (of, begins) = (pair.watched, !before && verdict.suspected);
+                let of = pair.watched;
+                let begins = !before && verdict.suspected;
                 // It is correct to suspect a node that is unreachable or hanging.
                 let right = begins
                     && (pair.unreachable_since.is_some()
@@ -273,7 +274,8 @@ impl Pairs {
 
     /// Checks that the last step reported as many new and withdrawn suspicions as actually began and ended.
     pub fn check_events(&self, reported: usize, withdrawn: usize) -> Result<(), Broken> {
-        let (began, ended) = (self.suspicion_changes.0 as usize, self.suspicion_changes.1 as usize);
+        let began = self.suspicion_changes.0 as usize;
+        let ended = self.suspicion_changes.1 as usize;
         // One message can both begin and end a suspicion. The step then reports two events, although the opinion is the
         // same as before.
         if reported >= began && reported - began == withdrawn.saturating_sub(ended) {
@@ -305,9 +307,13 @@ impl Pairs {
             if touched == Some(pair.watcher) {
                 pair.silent_since = pair.silent_since.map(|_| now);
                 if world.last().happening == StepKind::Start {
-                    (pair.suspected, pair.newest, pair.silent_since) = (false, None, Some(now));
+                    pair.suspected = false;
+                    pair.newest = None;
+                    pair.silent_since = Some(now);
                 } else if world.node(pair.watcher).is_none() {
-                    (pair.suspected, pair.newest, pair.silent_since) = (false, None, None);
+                    pair.suspected = false;
+                    pair.newest = None;
+                    pair.silent_since = None;
                 }
             }
         }
@@ -316,7 +322,8 @@ impl Pairs {
     fn record_message(&mut self, to: Option<NodeId>, from: NodeId, now: Time) {
         let own = to.map_or(0..0, |to| self.watcher_range(to));
         if let Some(pair) = self.pairs[own].iter_mut().find(|pair| pair.watched == from) {
-            (pair.silent_since, pair.previous_bound) = (Some(now), Span::ZERO);
+            pair.silent_since = Some(now);
+            pair.previous_bound = Span::ZERO;
         }
     }
 
@@ -456,7 +463,8 @@ impl MonitoringPair {
             (false, true, true) => {
                 let took = now.since(self.unreachable_since.or(self.silent_since).unwrap_or(now));
                 tally.detections += 1;
-                (tally.last, tally.longest) = (took, tally.longest.max(took));
+                tally.last = took;
+                tally.longest = tally.longest.max(took);
                 tally.total += took;
             }
             (false, true, false) => tally.false_alarms += 1,

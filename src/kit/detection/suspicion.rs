@@ -57,7 +57,8 @@ fn timeout_us(count: u32, needed: u32, least: Span, most: Span) -> u64 {
         return least.0;
     }
     let share = libm::log(f64::from(count) + 1.0) / libm::log(f64::from(needed) + 1.0);
-    let (least_s, most_s) = (least.0 as f64 / 1e6, most.0 as f64 / 1e6);
+    let least_s = least.0 as f64 / 1e6;
+    let most_s = most.0 as f64 / 1e6;
     let ms = (1_000.0 * (most_s - share * (most_s - least_s))).floor();
     ((ms.max(0.0) as u64) * 1_000).max(least.0)
 }

@@ -294,7 +294,8 @@ impl JobClient {
         }
         fire!(cx, UseVersion, from, version);
         cx.cancel_timer(JobTimer::Answer.into());
-        (self.newest, self.done) = (version, self.done + 1);
+        self.newest = version;
+        self.done = self.done + 1;
         self.become_idle(cx);
     }
 

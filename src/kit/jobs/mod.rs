@@ -204,7 +204,8 @@ impl Jobs {
 
     fn with_settings(job: Option<Job>, switches: [bool; 3], lease: Span) -> Jobs {
         let [fencing, idempotent, monotonic] = switches;
-        let (pause, patience) = (Span::from_ms(150), Span::from_ms(250));
+        let pause = Span::from_ms(150);
+        let patience = Span::from_ms(250);
         let takes_any_token = false;
         Jobs { job, fencing, takes_any_token, idempotent, monotonic, lease, pause, patience }
     }

@@ -106,12 +106,10 @@ impl JobMonitor {
             'w' => {
                 if last.happening == StepKind::Start {
                     let seen = &mut self.clients[node_index(id)];
-                    (
-                        seen.latest_write_or_version,
-                        seen.highest_version,
-                        seen.completed_operations,
-                        seen.is_reading,
-                    ) = (0, 0, 0, false);
+                    seen.latest_write_or_version = 0;
+                    seen.highest_version = 0;
+                    seen.completed_operations = 0;
+                    seen.is_reading = false;
                 }
                 if let Some(job_client) = world.node(id).and_then(P::outsider) {
                     self.observe_client(world, id, job_client);
@@ -170,8 +168,9 @@ impl JobMonitor {
             seen.confirmed_at_read_start = self.published_version;
         }
         seen.highest_version = seen.highest_version.max(job_client.newest);
-        (seen.latest_write_or_version, seen.completed_operations, seen.is_reading) =
-            (job_client.newest, job_client.done, asks);
+        seen.latest_write_or_version = job_client.newest;
+        seen.completed_operations = job_client.done;
+        seen.is_reading = asks;
     }
 
     /// Returns the number of accepted writes that the leader lacks, or zero if there is no leader.
@@ -265,7 +264,8 @@ impl JobMonitor {
         let jobs = P::jobs(world.config());
         let Some(job) = jobs.job else { return };
         if let Some(node) = world.last().node.filter(|node| node.letter() == 'w') {
-            let (seen, client) = (&mut self.clients[node_index(node)], first + node_index(node));
+            let seen = &mut self.clients[node_index(node)];
+            let client = first + node_index(node);
             let job_client = world.node(node).and_then(P::outsider);
             let asks = job_client.and_then(|job_client| match job_client.doing {
                 Activity::AwaitingAnswer { request, since, .. } => Some((request, since)),

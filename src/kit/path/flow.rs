@@ -286,7 +286,8 @@ impl Flow {
     /// Returns a chart of the offered and served requests per second, and of the load and throughput of the last
     /// servers. The current interval is omitted, because every line would otherwise dip at its end.
     pub fn panel(&self, now: Time) -> Panel {
-        let (history, width) = (&self.history, self.history.interval_width.us());
+        let history = &self.history;
+        let width = self.history.interval_width.us();
         let line = |name, of: fn(&Counts) -> u64| {
             let value = |n: u64| {
                 let first = (n + 1).saturating_sub(1_000_000_u64.div_ceil(width));

@@ -99,7 +99,8 @@ pub fn next_arrival_delay(plan: Plan, now: Span, unit: &mut dyn FnMut() -> f64) 
         Arrivals::Poisson => Some(exponential(interval_at_rate(plan.rate), unit())),
         Arrivals::Burst => {
             // The requests of a burst are spread evenly over the first tenth of the second.
-            let (into, tenth) = (now.us() % SECOND.us(), SECOND.us() / 10);
+            let into = now.us() % SECOND.us();
+            let tenth = SECOND.us() / 10;
             let sent = (into * plan.rate).div_ceil(tenth) + 1;
             let next = if sent < plan.rate { sent * tenth / plan.rate } else { SECOND.us() };
             Some(Span(next - into))
@@ -153,7 +154,8 @@ impl Work {
             Work::Constant => mean,
             Work::Exponential => exponential(mean, unit()),
             Work::LogNormal => {
-                let (u, v) = (unit(), unit());
+                let u = unit();
+                let v = unit();
                 let normal = (-2.0 * libm::log(u)).sqrt() * libm::cos(std::f64::consts::TAU * v);
                 // The mean of a log-normal is its median times exp(σ²/2).
                 Span((mean.us() as f64 * libm::exp(normal - 0.5)) as u64)

@@ -123,7 +123,8 @@ impl<M: Mechanism> Protocol for PathNode<M> {
     type Rule = Rule<M::Rule>;
 
     fn start((): (), cx: &mut Cx<'_, Self>) -> Self {
-        let (me, now) = (cx.me(), cx.now());
+        let me = cx.me();
+        let now = cx.now();
         let pools = if me.letter() == CLIENT { 0 } else { cx.config().pools(me) };
         let pool = |pool_index| Pool::new(cx.config().pool(me, pool_index));
         let mut node = PathNode {

@@ -102,11 +102,13 @@ impl<M: Mechanism> PathNode<M> {
         }
         job.state = JobState::Working(until);
         job.began = Some(self.clock);
-        let (key, pool) = (job.key, &mut self.pools[job.pool]);
+        let key = job.key;
+        let pool = &mut self.pools[job.pool];
         pool.traffic.record_departure(RequestLocation::Queue, job.came, self.clock);
         pool.traffic.record_entry(RequestLocation::Threads, self.clock);
         pool.busy += 1;
-        let (busy, threads) = (pool.busy, pool.room.threads);
+        let busy = pool.busy;
+        let threads = pool.room.threads;
         if self.health.slow > Span::ZERO {
             cx.activate_fault("slow");
         }
@@ -217,7 +219,10 @@ impl<M: Mechanism> PathNode<M> {
         match outcome {
             Outcome::Ok => tally.ok += 1,
             Outcome::Degraded => tally.degraded += 1,
-            Outcome::Refused => (tally.refused, tally.bad) = (tally.refused + 1, tally.bad + 1),
+            Outcome::Refused => {
+                tally.refused = tally.refused + 1;
+                tally.bad = tally.bad + 1;
+            }
             _ => tally.bad += 1,
         }
         if let Some(began) = job.began {

@@ -70,7 +70,8 @@ impl PoolTraffic {
         let mut from = self.counted_until.max(oldest);
         while from < now {
             let end = Time((from.0 / SECOND_US + 1) * SECOND_US).min(now);
-            let (span, second) = (end.since(from).us(), self.bucket_mut(from));
+            let span = end.since(from).us();
+            let second = self.bucket_mut(from);
             for (passing, inside) in second.transits.iter_mut().zip([waiting, busy]) {
                 passing.time_inside += Span(span * u64::from(inside));
             }
@@ -107,7 +108,8 @@ impl PoolTraffic {
         now: Time,
         most: usize,
     ) -> (impl Iterator<Item = &SecondBucket>, u64) {
-        let (first, this) = (started_at.0 / SECOND_US, now.0 / SECOND_US);
+        let first = started_at.0 / SECOND_US;
+        let this = now.0 / SECOND_US;
         let whole = (this - first.min(this)).min(most as u64);
         let recent =
             move |it: &&SecondBucket| it.second_index < this && it.second_index + whole >= this;
@@ -123,7 +125,8 @@ impl PoolTraffic {
         oldest: Option<Time>,
     ) -> Option<Demand> {
         let (recent, whole) = self.recent_buckets(started_at, now, SHORT_WINDOW_SECS);
-        let (mut arrivals, mut passing) = (0, TransitStats::default());
+        let mut arrivals = 0;
+        let mut passing = TransitStats::default();
         for second in recent {
             arrivals += second.arrivals;
             passing.add(&second.transits[RequestLocation::Threads as usize]);
@@ -179,7 +182,8 @@ mod tests {
 
     /// Simulates `secs` seconds of `rate` requests per second, each of which holds a thread for `held`.
     fn simulate_steady_load(rate: u64, held: Span, secs: u64) -> PoolTraffic {
-        let (mut traffic, mut busy) = (PoolTraffic::default(), 0);
+        let mut traffic = PoolTraffic::default();
+        let mut busy = 0;
         for tick in 0..secs * 1_000 {
             let now = Time(tick * 1_000);
             if tick % (1_000 / rate) == 0 {

@@ -59,7 +59,8 @@ const TENTHS_SCALE: Scale = Scale { unit: "", decimals: 1 };
 /// Returns a table that checks Little's law for a server's threads and queues: the arrival rate times the average stay,
 /// next to the independently measured occupancy. The table is empty if the server is down or does not exist.
 pub fn littles_law<M: Mechanism>(world: &World<PathNode<M>>, id: NodeId) -> Panel {
-    let (node, now) = (world.node(id), world.clock(id).unwrap_or(Time::ZERO));
+    let node = world.node(id);
+    let now = world.clock(id).unwrap_or(Time::ZERO);
     let places = node.into_iter().flat_map(|node| {
         node.pools.iter().enumerate().flat_map(move |(place, pool)| {
             let (threads, queue) = node.mech.pool_words(place);
@@ -104,7 +105,8 @@ fn latency_histogram<M: Mechanism>(node: &PathNode<M>) -> Panel {
 /// Returns a panel of a server's pools, showing the requests that occupy each pool's threads and the demand for those
 /// threads. The panel is empty if the server is down or does not exist.
 pub fn pools<M: Mechanism>(world: &World<PathNode<M>>, id: NodeId, title: &'static str) -> Panel {
-    let (node, now) = (world.node(id), world.clock(id).unwrap_or(Time::ZERO));
+    let node = world.node(id);
+    let now = world.clock(id).unwrap_or(Time::ZERO);
     let pools = node.into_iter().flat_map(|node| {
         node.pools
             .iter()
@@ -150,9 +152,11 @@ pub fn queue<M: Mechanism>(
     pool_index: usize,
     title: &'static str,
 ) -> Option<Panel> {
-    let (node, now) = (world.node(id)?, world.clock(id)?);
+    let node = world.node(id)?;
+    let now = world.clock(id)?;
     let queue = &node.pools.get(pool_index)?.queue;
-    let (total, most) = (queue.len() as u64, world.config().most_waiting(id, pool_index));
+    let total = queue.len() as u64;
+    let most = world.config().most_waiting(id, pool_index);
     let capacity = most.map(u64::from);
     let each = items_per_square(total.max(capacity.unwrap_or(0)));
     let waiting = queue.iter().step_by(each as usize).filter_map(|id| node.jobs.get(*id));

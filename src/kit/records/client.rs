@@ -191,7 +191,8 @@ impl Client {
 
     fn read<P: RecordProtocol>(&mut self, record: u8, cx: &mut Cx<'_, P>) {
         let number = self.next_request_number();
-        (self.pending_read, self.last_read_record) = (Some(number), record);
+        self.pending_read = Some(number);
+        self.last_read_record = record;
         cx.save(self.durable.into());
         fire!(cx, ReadRecord, record);
         cx.send(P::pace(cx.config()).keeper, Request::Read { record, number }.into());
@@ -227,12 +228,14 @@ impl Client {
                 fire!(cx, HearWritten, record);
             }
             Answer::Value { record, number, value } if self.pending_read == Some(number) => {
-                (self.pending_read, self.last_read_result) = (None, Some((record, Some(value))));
+                self.pending_read = None;
+                self.last_read_result = Some((record, Some(value)));
                 fire!(cx, HearValue, record, value);
                 cx.trust(server);
             }
             Answer::Lost { record, number } if self.pending_read == Some(number) => {
-                (self.pending_read, self.last_read_result) = (None, Some((record, None)));
+                self.pending_read = None;
+                self.last_read_result = Some((record, None));
                 fire!(cx, HearLost, record);
                 cx.suspect(server);
             }

@@ -99,7 +99,8 @@ pub fn parse_request(text: &str) -> Option<Request> {
     match text.split_whitespace().collect::<Vec<_>>()[..] {
         ["read", record] => Some(Request::Read { record: record.parse().ok()?, number: 0 }),
         ["write", record, value] => {
-            let (record, value) = (record.parse().ok()?, value.parse().ok()?);
+            let record = record.parse().ok()?;
+            let value = value.parse().ok()?;
             Some(Request::Write { record, number: 0, value })
         }
         _ => None,

@@ -175,8 +175,8 @@ fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
 
 fn build_simulation(setup: &Setup) -> Running<PathNode<BreakerGuard>, BreakerSpec> {
     let config = Config::new(setup);
-    let (roster, link) =
-        (Roster::new(&[('c', 1), ('g', 1), ('s', config.layers)]), config.link_settings());
+    let roster = Roster::new(&[('c', 1), ('g', 1), ('s', config.layers)]);
+    let link = config.link_settings();
     let warning = config.warning();
     Running::new(World::new(setup.seed, roster, config, link).with_config_warning(warning))
 }

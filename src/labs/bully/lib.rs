@@ -192,6 +192,7 @@ fn build_world<P: Protocol<Config = Config>>(setup: &Setup) -> World<P> {
     let config = Config::new(setup);
     let mut kinds = vec![('n', config.nodes)];
     kinds.extend(config.jobs.nodes(setup));
-    let (link, warning) = (config.link_settings(), config.timing_warning());
+    let link = config.link_settings();
+    let warning = config.timing_warning();
     World::new(setup.seed, Roster::new(&kinds), config, link).with_config_warning(warning)
 }

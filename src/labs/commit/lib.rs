@@ -108,8 +108,8 @@ pub static LAB: Lab = Lab {
 
 fn start(setup: &Setup) -> Running<node::Node, spec::CommitSpec> {
     let config = config::Config::new(setup);
-    let (link, warning) =
-        (LinkSettings::reliable(Latency::Constant(config.latency)), config.timeout_warning());
+    let link = LinkSettings::reliable(Latency::Constant(config.latency));
+    let warning = config.timeout_warning();
     let roster = Roster::new(&[('o', 1), ('s', 3)]).without(NodeId::new('s', 1));
     Running::new(World::new(setup.seed, roster, config, link).with_config_warning(warning))
 }

@@ -173,7 +173,8 @@ fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     setup.check_order("latency_ms_min", "latency_ms_max")?;
     setup.check_order("jitter_ms", "interval_ms")?;
     let config = Config::new(setup);
-    let (link, warning) = (config.network.link(), config.warning());
+    let link = config.network.link();
+    let warning = config.warning();
     let roster = Roster::new(&[('n', config.nodes), ('m', 1)]);
     let world = World::<Node>::new(setup.seed, roster, config, link).with_config_warning(warning);
     Ok(Box::new(Running::<Node, DetectorsSpec>::new(world)))

@@ -85,7 +85,7 @@ fn start(setup: &Setup) -> Result<Running<node::Node, spec::PaxosSpec>, String> 
     let config = config::Config::new(setup);
     config.validate()?;
     let roster = Roster::new(&[('p', 2), ('a', config.acceptors)]);
-    let (link, warning) =
-        (LinkSettings::reliable(Latency::Constant(config.latency)), config.warning());
+    let link = LinkSettings::reliable(Latency::Constant(config.latency));
+    let warning = config.warning();
     Ok(Running::new(World::new(setup.seed, roster, config, link).with_config_warning(warning)))
 }

@@ -164,10 +164,8 @@ pub static LAB: Lab = Lab {
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     let config = Config::new(setup);
-    let (roster, warning) = (
-        Roster::new(&[('n', setup.param("nodes") as u8), ('c', config.clients)]),
-        config.timing_warning(),
-    );
+    let roster = Roster::new(&[('n', setup.param("nodes") as u8), ('c', config.clients)]);
+    let warning = config.timing_warning();
     let link = LinkSettings::reliable(Latency::Constant(config.latency));
     let world = World::<Node>::new(setup.seed, roster, config, link).with_config_warning(warning);
     Ok(Box::new(Running::<Node, PbftSpec>::new(world)))

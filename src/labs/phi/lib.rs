@@ -134,7 +134,8 @@ pub static LAB: Lab = Lab {
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     setup.check_order("latency_ms_min", "latency_ms_max")?;
     let config = Config::new(setup).with_detection_bound();
-    let (link, warning) = (config.network.link(), config.warning());
+    let link = config.network.link();
+    let warning = config.warning();
     let roster = Roster::new(&[('n', config.nodes), ('m', 1)]);
     let world = World::<Node>::new(setup.seed, roster, config, link).with_config_warning(warning);
     Ok(Box::new(Running::<Node, PhiSpec>::new(world)))

@@ -92,8 +92,8 @@ pub static LAB: Lab = Lab {
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     let config = config::Config::new(setup);
-    let (roster, warning) =
-        (Roster::new(&[('s', 1), ('q', 1), ('w', 2), ('d', 1)]), config.timeout_warning());
+    let roster = Roster::new(&[('s', 1), ('q', 1), ('w', 2), ('d', 1)]);
+    let warning = config.timeout_warning();
     let link = LinkSettings::reliable(Latency::Constant(config::LATENCY));
     let world = World::new(setup.seed, roster, config, link).with_config_warning(warning);
     Ok(Box::new(Running::<node::Node, spec::QueueSpec>::new(world)))

@@ -305,7 +305,8 @@ fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     kinds.extend(config.jobs.nodes(setup));
     let roster = Roster::new(&kinds);
     let latency = Latency::Uniform { min: config.latency_min, max: config.latency_max };
-    let (link, warning) = (LinkSettings::reliable(latency), config.timing_warning());
+    let link = LinkSettings::reliable(latency);
+    let warning = config.timing_warning();
     let world = World::new(setup.seed, roster, config, link).with_config_warning(warning);
     Ok(Box::new(Running::<Node, RaftSpec>::new(world)))
 }

@@ -128,7 +128,8 @@ pub static LAB: Lab = Lab {
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     let config = Config::new(setup);
-    let (pair, warning) = (config.is_active_passive(), config.overload_warning());
+    let pair = config.is_active_passive();
+    let warning = config.overload_warning();
     let roster =
         Roster::new(&[('d', u8::from(pair)), ('s', config.server_count()), ('b', 1), ('c', 1)]);
     let link = LinkSettings::reliable(Latency::Constant(Span::from_ms(2)));

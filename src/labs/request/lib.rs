@@ -116,7 +116,8 @@ pub static LAB: Lab = Lab {
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     let config = Config::new(setup);
-    let (roster, warning) = (Roster::new(&[('c', 1), ('s', 1)]), config.timing_warning());
+    let roster = Roster::new(&[('c', 1), ('s', 1)]);
+    let warning = config.timing_warning();
     let link = LinkSettings::reliable(Latency::Constant(config.latency));
     let world = World::<Node>::new(setup.seed, roster, config, link).with_config_warning(warning);
     Ok(Box::new(Running::<Node, RequestSpec>::new(world)))

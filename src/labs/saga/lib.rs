@@ -145,7 +145,8 @@ pub static LAB: Lab = Lab {
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     let config = Config::new(setup);
-    let (roster, warning) = (Roster::new(&[('o', 1), ('s', 4)]), config.timeout_warning());
+    let roster = Roster::new(&[('o', 1), ('s', 4)]);
+    let warning = config.timeout_warning();
     let link = LinkSettings::reliable(Latency::Constant(config.latency));
     let world = World::<Node>::new(setup.seed, roster, config, link).with_config_warning(warning);
     Ok(Box::new(Running::<Node, SagaSpec>::new(world)))

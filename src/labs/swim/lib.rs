@@ -134,7 +134,8 @@ fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     setup.check_order("latency_ms_min", "latency_ms_max")?;
     let config = Config::new(setup);
     config::check_timeout(config.timeout, config.period)?;
-    let (link, warning) = (config.network.link(), config.warning());
+    let link = config.network.link();
+    let warning = config.warning();
     let roster = Roster::new(&[('n', config.nodes as u8)]);
     let world = World::<Node>::new(setup.seed, roster, config, link).with_config_warning(warning);
     Ok(Box::new(Running::<Node, SwimSpec>::new(world)))

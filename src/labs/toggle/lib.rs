@@ -165,7 +165,8 @@ fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
 }
 
 fn running(setup: &Setup) -> Running<PathNode<Shop>, ToggleSpec> {
-    let (config, services) = (Config::new(setup), FEATURE_COUNT as u8);
+    let config = Config::new(setup);
+    let services = FEATURE_COUNT as u8;
     let roster = Roster::new(&[('c', 1), ('g', 1), ('s', services), ('d', 1)]);
     let link = config.link();
     let warning = config.warning();

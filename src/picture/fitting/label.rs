@@ -74,7 +74,8 @@ impl Label {
 
     /// Returns the area that one line would have if its words were narrowed to this share.
     pub fn core(&self, share: f64) -> Rect {
-        let (area, x) = (self.areas[0], self.lines[0].at.x);
+        let area = self.areas[0];
+        let x = self.lines[0].at.x;
         let area = area.moved(0.0, self.origin.y - area.centre().y);
         let share = if self.has_words { share } else { 1.0 };
         Rect { left: x + (area.left - x) * share, right: x + (area.right - x) * share, ..area }
@@ -148,7 +149,8 @@ impl Label {
             mark.key.1 = drawn.get(index).map_or(u16::MAX - mark.key.1, |it| it.key.1);
             mark.at.y = free.top + setting.size * (0.8 + index as f64 * LINE_HEIGHT);
             if let MarkShape::Text { text, size, .. } = &mut mark.ink {
-                (*text, *size) = (line, setting.size);
+                *text = line;
+                *size = setting.size;
             }
             let area = mark.area();
             shift = shift.min(free.right - area.right).max(free.left - area.left);

@@ -83,7 +83,8 @@ impl Setting {
 
     /// Returns at most `count` encoded lines. The last one ends in an ellipsis if the text does not fit.
     pub fn cut(self, text: &str, width: f64, count: usize) -> Vec<String> {
-        let (mut lines, mut rest) = (Vec::new(), text);
+        let mut lines = Vec::new();
+        let mut rest = text;
         for line in self.wrap(text, width) {
             let after = rest.split_once(line.as_str()).map_or("", |it| it.1.trim_start());
             if self.width(&line) > width || lines.len() + 1 == count && !after.is_empty() {

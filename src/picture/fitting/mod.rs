@@ -67,7 +67,9 @@ impl Canvas<'_> {
     fn fit_pill(&mut self, labels: &mut [Label], index: usize, sheet: Rect) {
         let label = &labels[index];
         let Some(mark) = self.marks[..label.marks.start].last_mut() else { return };
-        let (area, text, size) = (mark.area(), label.area(), label.setting.size);
+        let area = mark.area();
+        let text = label.area();
+        let size = label.setting.size;
         let MarkShape::Box(pill) = &mut mark.ink else { return };
         let hugs_text = area.union(&text) == area && area.width() < text.width() + 2.0 * size;
         if !label.has_words
@@ -143,7 +145,9 @@ fn keep_within(mark: &mut Mark, sheet: Rect) {
         MarkShape::Box(it)
             if inside.width() > it.width / 2.0 && inside.height() > it.height / 2.0 =>
         {
-            (mark.at, it.width, it.height) = (inside.at(0.0, 0.0), inside.width(), inside.height());
+            mark.at = inside.at(0.0, 0.0);
+            it.width = inside.width();
+            it.height = inside.height();
         }
         _ => {
             mark.at.x += inside.left - area.left + inside.right - area.right;

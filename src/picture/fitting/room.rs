@@ -32,7 +32,8 @@ pub(super) struct Shape {
 
 impl Shape {
     pub fn of((index, mark): (usize, &Mark)) -> Option<Shape> {
-        let (area, solid) = (mark.area(), mark.solid_area());
+        let area = mark.area();
+        let solid = mark.solid_area();
         let is_figure = match &mark.ink {
             _ if matches!(mark.key.0.0, "request" | "place" | "coin" | "runner") => false,
             MarkShape::Text { .. } | MarkShape::Dot { .. } => false,
@@ -73,7 +74,8 @@ pub(super) struct Room {
 impl Room {
     /// Returns the room around a label on an empty sheet.
     pub fn new(label: &Label, sheet: Rect, Attempt { gap, may_move, .. }: Attempt) -> Room {
-        let (area, size) = (label.area(), label.setting.size);
+        let area = label.area();
+        let size = label.setting.size;
         let mut reach = widened(area.inset(-2.0 * size), area.width() * 0.15);
         match label.anchor {
             Anchor::Start if !may_move => reach.left = area.left,
@@ -102,7 +104,8 @@ impl Room {
 
     /// Keeps the label on the box beneath it, and clear of the shapes on that box.
     pub fn avoid_shapes(&mut self, label: &Label, shapes: &[Shape], avoids_figures: bool) {
-        let (beneath, core) = (Shape::beneath(shapes, label), label.core(ENGLISH_SHARE));
+        let beneath = Shape::beneath(shapes, label);
+        let core = label.core(ENGLISH_SHARE);
         if let Some((_, area)) = beneath {
             self.frame = widened(area, -self.gap);
         }

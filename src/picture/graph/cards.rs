@@ -61,7 +61,8 @@ impl PositionedSlot<'_> {
             padding_and_heading_height: (pad, heading),
             ..
         } = self.size;
-        let (column, row) = ((index % across) as f64, (index / across) as f64);
+        let column = (index % across) as f64;
+        let row = (index / across) as f64;
         let last_row = match self.slot {
             GraphSlot::Group(group) => (group.cards.len() - 1) / across,
             GraphSlot::Lane(_) => 0,
@@ -129,7 +130,8 @@ impl Style<'_> {
             let side = self.scaled(44.0).max(24.0);
             return GroupSize { width: side, height: side, ..GroupSize::default() };
         };
-        let (count, note) = (group.cards.len(), self.card_note_font().line_height());
+        let count = group.cards.len();
+        let note = self.card_note_font().line_height();
         let is_flat = self.is_upright && slot_count == 1 && count == 1;
         let is_crowded = slot_count > if is_vertical { 1 } else { DETAILED_SLOTS_MAX };
         let note_lines = match count {
@@ -148,10 +150,8 @@ impl Style<'_> {
         } else {
             1
         };
-        let (width, height) = (
-            across as f64 * (card.0 + frame.0),
-            count.div_ceil(across) as f64 * (card.1 + frame.0),
-        );
+        let width = across as f64 * (card.0 + frame.0);
+        let height = count.div_ceil(across) as f64 * (card.1 + frame.0);
         GroupSize {
             width: width + frame.0,
             height: height + frame.0 + frame.1,
@@ -172,12 +172,10 @@ impl Style<'_> {
         is_vertical: bool,
         is_flat: bool,
     ) -> (f64, f64) {
-        let (title, note, pad, count) = (
-            self.card_title_font(),
-            self.card_note_font().line_height(),
-            self.card_padding(),
-            group.cards.len(),
-        );
+        let title = self.card_title_font();
+        let note = self.card_note_font().line_height();
+        let pad = self.card_padding();
+        let count = group.cards.len();
         let name = group
             .cards
             .last()
@@ -225,15 +223,14 @@ impl Canvas<'_> {
         if group.cards.len() == 1 {
             return;
         }
-        let (area, (pad, heading), font) =
-            (placed.area, placed.size.padding_and_heading_height, self.style.card_note_font());
+        let area = placed.area;
+        let (pad, heading) = placed.size.padding_and_heading_height;
+        let font = self.style.card_note_font();
         self.with_key(Key("group", Key::node(group.id).1), |canvas| {
             canvas.draw_rect(area, canvas.scaled(22.0), Paint::Sunken, Pen::NONE);
-            let (y, count, bold) = (
-                area.top + (pad + heading) / 2.0,
-                format!("× {}", group.cards.len()),
-                Font { bold: true, paint: Paint::Ink, ..font },
-            );
+            let y = area.top + (pad + heading) / 2.0;
+            let count = format!("× {}", group.cards.len());
+            let bold = Font { bold: true, paint: Paint::Ink, ..font };
             let at = Point { x: area.left + pad + 2.0, y };
             let icon = canvas.draw_kind_icon(at, icon);
             let room = area.width() - 2.0 * pad - icon - font.width(&count) - 8.0;
@@ -298,8 +295,9 @@ impl Canvas<'_> {
     }
 
     fn draw_crowd(&mut self, card: &NodeCard, area: Rect, is_flat: bool) {
-        let (title, note, size) =
-            (self.style.card_title_font(), self.style.card_note_font(), self.scaled(70.0));
+        let title = self.style.card_title_font();
+        let note = self.style.card_note_font();
+        let size = self.scaled(70.0);
         let symbol =
             Rect::from_origin_size(area.centre().x - size / 2.0, area.top, size, size * 0.88);
         if self.style.is_node_down(self.current_key) {
@@ -312,9 +310,10 @@ impl Canvas<'_> {
         }
         if is_flat {
             // The name goes to the left of the symbol, and the notes to its right.
-            let (offset, line) = (size / 2.0 + 8.0, note.line_height() / 2.0);
-            let (left, right) =
-                (area.centre().moved(-offset, 0.0), area.centre().moved(offset, 0.0));
+            let offset = size / 2.0 + 8.0;
+            let line = note.line_height() / 2.0;
+            let left = area.centre().moved(-offset, 0.0);
+            let right = area.centre().moved(offset, 0.0);
             let max_width = area.width() / 2.0 - offset;
             self.draw_text(
                 left,
@@ -366,13 +365,12 @@ impl Canvas<'_> {
         icon: Icon,
     ) {
         let GroupSize { has_horizontal_contents: is_flat, note_lines, card_stretch, .. } = size;
-        let (note, pad, is_down) = (
-            self.style.card_note_font(),
-            self.style.card_padding(),
-            self.style.is_node_down(self.current_key),
-        );
+        let note = self.style.card_note_font();
+        let pad = self.style.card_padding();
+        let is_down = self.style.is_node_down(self.current_key);
         let pad = if note_lines == 0 { pad * 0.7 } else { pad };
-        let (left, room) = (area.left + pad, area.width() - 2.0 * pad);
+        let left = area.left + pad;
+        let room = area.width() - 2.0 * pad;
         let mut top = area.top + pad * 0.75 * card_stretch;
         let mut next_row = |height: f64| {
             top += height * card_stretch;
@@ -436,7 +434,8 @@ impl Canvas<'_> {
         is_small: bool,
     ) {
         let is_down = self.style.is_node_down(self.current_key);
-        let (name, count) = (card.node.to_string(), group.cards.len());
+        let name = card.node.to_string();
+        let count = group.cards.len();
         let title = self.style.card_title_font().with_paint(if is_down {
             Paint::BadInk
         } else {
@@ -446,10 +445,8 @@ impl Canvas<'_> {
         let is_numbered = is_small && title.width(&format!("{}{count}", group.id)) > room;
         let name = if is_numbered { name.trim_start_matches(char::is_alphabetic) } else { &name };
         let name = shorten_to_fit(name, title, room);
-        let (kind, small) = (
-            faultline_kit::words::capitalized(translate(group.kind)),
-            self.style.font(14.0, false, Paint::Soft),
-        );
+        let kind = faultline_kit::words::capitalized(translate(group.kind));
+        let small = self.style.font(14.0, false, Paint::Soft);
         if count == 1 && name != group.kind && title.width(&kind) + small.width(&name) + 6.0 <= room
         {
             self.draw_text(at, &kind, title, Anchor::Start);

@@ -108,7 +108,8 @@ impl Canvas<'_> {
             self.draw_polyline(path, Pen::thin(Paint::Line).dashed(true));
         } else {
             let tone = if is_down { Tone::Bad } else { tone };
-            let (colours, size) = (palette(tone), self.scaled(8.5).max(5.5));
+            let colours = palette(tone);
+            let size = self.scaled(8.5).max(5.5);
             self.draw_polyline(
                 path,
                 Pen::new(colours.tint, self.scaled(if per_second == 0 { 6.0 } else { 17.0 })),
@@ -220,8 +221,8 @@ impl Canvas<'_> {
 
     fn draw_label_stack(&mut self, labels: &[String], area: Rect, tone: Tone) {
         let tone = if tone == Tone::Special { Tone::Plain } else { tone };
-        let (font, pitch) =
-            (self.style.font(13.5, true, palette(tone).text), area.height() / labels.len() as f64);
+        let font = self.style.font(13.5, true, palette(tone).text);
+        let pitch = area.height() / labels.len() as f64;
         for (index, label) in labels.iter().enumerate() {
             let at = Point { x: area.centre().x, y: area.top + (index as f64 + 0.5) * pitch };
             self.draw_rect(

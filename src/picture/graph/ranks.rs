@@ -39,7 +39,8 @@ impl<'a> Style<'a> {
         let is_vertical = self.is_upright
             || smallest.flow_length(&smallest.graph_ranks(graph, false), false) > self.width;
         let ranks = self.graph_ranks(graph, is_vertical);
-        let (length, gaps) = (self.flow_length(&ranks, is_vertical), ranks.len() as f64 - 1.0);
+        let length = self.flow_length(&ranks, is_vertical);
+        let gaps = ranks.len() as f64 - 1.0;
         let breadth = ranks
             .iter()
             .map(|rank| rank.breadth + self.slot_gap() * (rank.slots.len() as f64 - 1.0))
@@ -93,8 +94,8 @@ impl<'a> Style<'a> {
                 match ranks.last_mut().filter(has_room) {
                     Some(rank) => {
                         rank.slots.push((slot, size));
-                        (rank.depth, rank.breadth) =
-                            (rank.depth.max(depth), rank.breadth + breadth);
+                        rank.depth = rank.depth.max(depth);
+                        rank.breadth = rank.breadth + breadth;
                     }
                     None => ranks.push(Rank { slots: vec![(slot, size)], depth, breadth }),
                 }
@@ -116,7 +117,8 @@ impl<'a> Style<'a> {
             if is_vertical { (area.height(), area.width()) } else { (area.width(), area.height()) };
         let rank_gap = (length - ranks.iter().map(|rank| rank.depth).sum::<f64>())
             / (ranks.len() as f64 - 1.0).max(1.0);
-        let (mut placed, mut along) = (Vec::new(), 0.0);
+        let mut placed = Vec::new();
+        let mut along = 0.0;
         for rank in ranks {
             let gaps = rank.slots.len() as f64 - 1.0;
             let slots = rank.slots.iter().map(|&(slot, size)| match slot {

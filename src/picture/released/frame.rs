@@ -102,7 +102,8 @@ impl Tiles {
     /// Returns the cell with this index in reading order.
     pub fn cell_area(&self, area: Rect, index: usize) -> Rect {
         let columns = self.column_count(area.width());
-        let (x, y) = ((index % columns) as f64, (index / columns) as f64);
+        let x = (index % columns) as f64;
+        let y = (index / columns) as f64;
         let (width, height) = self.cell_size;
         Rect::from_origin_size(
             area.left + x * (width + self.gap),
@@ -166,8 +167,8 @@ fn distribute_width(widths: &[WidthConstraints], gap: f64, total: f64) -> Vec<f6
 /// Divides an area's spare height among stacked frames, and returns the top and the height of each.
 fn distribute_height(sizes: &[(f64, f64)], gap: f64, area: Rect) -> Vec<(f64, f64)> {
     let needed = sizes.iter().map(|(height, _)| height + gap).sum::<f64>() - gap;
-    let (spare, slack) =
-        ((area.height() - needed).max(0.0), sizes.iter().map(|it| it.1).sum::<f64>());
+    let spare = (area.height() - needed).max(0.0);
+    let slack = sizes.iter().map(|it| it.1).sum::<f64>();
     let used = spare.min(slack);
     let mut top = area.top + (spare - used) / 2.0;
     let place = |(height, own): &(f64, f64)| {
@@ -252,7 +253,8 @@ impl<'a> Frame<'a> {
     /// Returns a grid of tiles that wraps when space is short, but keeps at least `fewest` tiles per row.
     pub fn tiles(tiles: Tiles, fewest: usize) -> Frame<'a> {
         let across = tiles.preferred_columns.min(tiles.count);
-        let (least, ideal) = (tiles.width_of(fewest.min(across)), tiles.width_of(across));
+        let least = tiles.width_of(fewest.min(across));
+        let ideal = tiles.width_of(across);
         let width = WidthConstraints { minimum: least, ideal, ..WidthConstraints::default() };
         Frame { content: Content::Tiles(tiles), width, ..Frame::default() }
     }
@@ -280,7 +282,8 @@ impl<'a> Frame<'a> {
 
     /// Lets the frame grow by up to `spare` beyond its ideal width. `weight` determines its share of the spare width.
     pub fn with_growth(mut self, weight: f64, spare: f64) -> Frame<'a> {
-        (self.width.grow_weight, self.width.max_extra) = (weight, spare);
+        self.width.grow_weight = weight;
+        self.width.max_extra = spare;
         self
     }
 

@@ -57,8 +57,10 @@ impl<'a> Style<'a> {
     }
 
     fn node_chip(self, node: &'a SceneNode, has_caption: bool) -> Frame<'a> {
-        let (id, size) = (node.id, self.scaled(34.0).max(26.0));
-        let (name, is_named) = (self.lab.node_name(id), self.has_name(id));
+        let id = node.id;
+        let size = self.scaled(34.0).max(26.0);
+        let name = self.lab.node_name(id);
+        let is_named = self.has_name(id);
         let (role, tone) = match node.condition {
             Condition::Up if is_named => (name, Tone::Quiet),
             Condition::Up if node.view.role == "node" => ("running".into(), Tone::Quiet),
@@ -89,7 +91,8 @@ impl<'a> Style<'a> {
 
     /// Returns the chip of a node that has a display name. It shows the name and no id.
     fn named_chip(self, node: &'a SceneNode, caption: String, tone: Tone) -> Frame<'a> {
-        let (id, size) = (node.id, self.scaled(22.0).max(18.0));
+        let id = node.id;
+        let size = self.scaled(22.0).max(18.0);
         let disc = Frame::fixed(size, size).with_background(move |canvas, area| {
             canvas.set_symbol_area(area, true);
             canvas.draw_process(area.centre(), size / 2.0, Tone::Plain);

@@ -34,7 +34,8 @@ impl Canvas<'_> {
     }
 
     fn route_wire(&self, wire: &Wire, has_opposite: bool) -> Option<Vec<Point>> {
-        let (from, to) = (self.bounds_of(wire.from)?, self.bounds_of(wire.to)?);
+        let from = self.bounds_of(wire.from)?;
+        let to = self.bounds_of(wire.to)?;
         let clear = if matches!(wire.stroke, Stroke::Line | Stroke::Track) {
             0.0
         } else {
@@ -46,8 +47,8 @@ impl Canvas<'_> {
         let (gap_x, gap_y) = apart(from.symbol_area, to.symbol_area);
         let is_vertical = gap_x <= 0.0
             || gap_y > 0.0 && (self.style.is_upright || wire.route == Route::VerticalCurve);
-        let (start, end) =
-            (side_anchor(from, to, is_vertical, clear), side_anchor(to, from, is_vertical, clear));
+        let start = side_anchor(from, to, is_vertical, clear);
+        let end = side_anchor(to, from, is_vertical, clear);
         let path = match wire.route {
             Route::Curve | Route::VerticalCurve => s_curve(start, end, is_vertical, 20),
             Route::AxisAligned => {
@@ -82,8 +83,11 @@ impl Canvas<'_> {
 
     /// Returns an arc alongside a row or a column. Longer arcs swing further out.
     fn arc_between(&self, from: PartBounds, to: PartBounds, is_over: bool) -> Vec<Point> {
-        let (a, b, bounds) = (from.symbol_area.centre(), to.symbol_area.centre(), self.bounds);
-        let (out, clear) = (if is_over { -1.0 } else { 1.0 }, self.scaled(8.0));
+        let a = from.symbol_area.centre();
+        let b = to.symbol_area.centre();
+        let bounds = self.bounds;
+        let out = if is_over { -1.0 } else { 1.0 };
+        let clear = self.scaled(8.0);
         let is_row = (a.x - b.x).abs() >= (a.y - b.y).abs();
         let reach = a.distance(b) / if is_row { bounds.width() } else { bounds.height() };
         let end = |spot: PartBounds, other: Point| {
@@ -105,7 +109,8 @@ impl Canvas<'_> {
                 },
             }
         };
-        let (start, stop) = (end(from, b), end(to, a));
+        let start = end(from, b);
+        let stop = end(to, a);
         let room = match (is_row, is_over) {
             (true, true) => start.y.min(stop.y) - bounds.top,
             // Leave space for a line of text at the bottom of the picture.
@@ -196,9 +201,10 @@ impl Canvas<'_> {
             return;
         }
         if matches!(wire.stroke, Stroke::Bold | Stroke::Track) {
-            let (at, font) = (point_along(path, 0.5).0, self.style.title_font(wire.tone));
-            let (above, aside) =
-                (self.scaled(34.0), font.width(&wire.label) / 2.0 + self.scaled(24.0));
+            let at = point_along(path, 0.5).0;
+            let font = self.style.title_font(wire.tone);
+            let above = self.scaled(34.0);
+            let aside = font.width(&wire.label) / 2.0 + self.scaled(24.0);
             let places = match (path[0].x - at.x).abs() > (path[0].y - at.y).abs() {
                 true => [at.moved(0.0, -above), at.moved(0.0, above)],
                 false => [at.moved(aside, 0.0), at.moved(-aside, 0.0)],
@@ -231,7 +237,8 @@ impl Canvas<'_> {
 /// Returns the point at which a wire leaves the part `spot` towards the part `other`. The point lies outside the
 /// caption of `spot`.
 fn side_anchor(spot: PartBounds, other: PartBounds, is_vertical: bool, clearance: f64) -> Point {
-    let (centre, target) = (spot.symbol_area.centre(), other.symbol_area.centre());
+    let centre = spot.symbol_area.centre();
+    let target = other.symbol_area.centre();
     let PartBounds { symbol_area: body, area_with_caption: whole, .. } = spot;
     let has_side_caption = (whole.centre().x - centre.x).abs() > 2.0;
     let (wide, high) = if has_side_caption { (whole, body) } else { (body, whole) };
@@ -246,10 +253,9 @@ fn side_anchor(spot: PartBounds, other: PartBounds, is_vertical: bool, clearance
 /// Returns the point at which a straight line from the centre of `spot` to `target` crosses the outline of `spot`,
 /// moved outwards by `clearance`.
 fn border_point(spot: PartBounds, target: Point, clearance: f64) -> Point {
-    let (centre, (half_x, half_y)) = (
-        spot.symbol_area.centre(),
-        (spot.symbol_area.width() / 2.0, spot.symbol_area.height() / 2.0),
-    );
+    let centre = spot.symbol_area.centre();
+    let half_x = spot.symbol_area.width() / 2.0;
+    let half_y = spot.symbol_area.height() / 2.0;
     let distance = centre.distance(target).max(0.01);
     let reach = match spot.is_round {
         true => half_x,

@@ -64,8 +64,10 @@ impl Pool {
         index: usize,
         marks_max: u64,
     ) -> Pool {
-        let (config, node) = (world.config(), world.node(id));
-        let (all, now) = (config.pool(id, index).threads, world.clock(id).unwrap_or_default());
+        let config = world.config();
+        let node = world.node(id);
+        let all = config.pool(id, index).threads;
+        let now = world.clock(id).unwrap_or_default();
         let threads = node.map_or(0, |node| node.health.threads(all));
         let call = |(number, job): (u64, &Job<M::Note>)| Call {
             request: Some(Request { node: id, number, came: job.came }),
@@ -147,7 +149,9 @@ impl Pool {
 
     /// Says what the threads are doing.
     pub fn threads_label(&self) -> (String, Tone) {
-        let (threads, busy, wasted) = (self.threads, self.busy(), self.wasted());
+        let threads = self.threads;
+        let busy = self.busy();
+        let wasted = self.wasted();
         let full = if self.is_stuck() { Tone::Bad } else { Tone::Special };
         match () {
             () if threads == 0 => (tr!("No threads").into(), Tone::Bad),

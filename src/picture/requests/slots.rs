@@ -10,7 +10,8 @@ pub type DrawCall<'a> = &'a dyn Fn(&mut Sheet, Rect, Call);
 
 /// Draws a call as a plain dot.
 pub fn draw_dot(sheet: &mut Sheet, place: Rect, call: Call) {
-    let (centre, size) = (place.centre(), place.width().min(place.height()));
+    let centre = place.centre();
+    let size = place.width().min(place.height());
     match call.is_stuck && !call.is_abandoned {
         true => sheet.clock(centre, size / 2.0, Paint::DoubtLine),
         false => sheet.request(centre, size, call.look()),
@@ -59,7 +60,8 @@ impl Pool {
             let count = usable.max((self.threads + self.lost).div_ceil(each) as usize);
             let slots = squares(room, count, sheet.pick(72.0, 48.0, 48.0), stretch);
             let side = slots.first().map_or(0.0, Rect::height);
-            let (radius, (slots, lost)) = (side * 0.24, slots.split_at(usable));
+            let radius = side * 0.24;
+            let (slots, lost) = slots.split_at(usable);
             sheet.rects(slots, radius, fill(Paint::Surface).edge(Paint::Line, 1.0));
             sheet.rects(lost, radius, stroke(Paint::Bad, 1.2).dashed());
             for slot in lost {

@@ -110,8 +110,8 @@ impl Traffic {
     pub fn passage<M: Mechanism>(&self, world: &World<PathNode<M>>, path: &[NodeId]) -> Passage {
         let [.., caller, callee] = *path else { return Passage::default() };
         let measure = |event| self.measure(event, world.now());
-        let (first_tries, retries) =
-            (measure(Event::FirstTry(caller, callee)), measure(Event::Retry(caller, callee)));
+        let first_tries = measure(Event::FirstTry(caller, callee));
+        let retries = measure(Event::Retry(caller, callee));
         let replies = [Look::Served, Look::Rejected, Look::Failed]
             .map(|look| (look, measure(Event::Reply(callee, caller, look))));
         let [answers, rejections, errors] = replies.map(|(_, (count, _))| count);

@@ -97,8 +97,10 @@ impl<'a> Sheet<'a> {
 
     /// Fits the texts before the messages look for free places. The badges are drawn only to find out where they will be.
     fn fit_translation(&mut self) {
-        let (area, canvas) = (self.area(), &mut self.canvas);
-        let (mark_count, text_count) = (canvas.marks.len(), canvas.text_areas.len());
+        let area = self.area();
+        let canvas = &mut self.canvas;
+        let mark_count = canvas.marks.len();
+        let text_count = canvas.text_areas.len();
         canvas.draw_condition_badges();
         let badges = canvas.marks.split_off(mark_count);
         canvas.text_areas.truncate(text_count);

@@ -42,8 +42,8 @@ impl Sheet<'_> {
     pub fn person(&mut self, centre: Point, side: f64, paint: Paint, sign: Option<Sign>) {
         self.glyph(centre, side, Glyph::Emblem(Emblem::Person), paint);
         if let Some(sign) = sign {
-            let (at, size) =
-                (centre.moved(side * 0.28, side * 0.34), (side * 0.42).clamp(12.0, 28.0));
+            let at = centre.moved(side * 0.28, side * 0.34);
+            let size = (side * 0.42).clamp(12.0, 28.0);
             self.circle(at, size * 0.57, fill(Paint::Surface));
             self.sign(at, size, sign);
         }
@@ -106,7 +106,8 @@ impl Sheet<'_> {
 
     /// Draws a stopwatch, for a timeout. It widens if its text needs the room.
     pub fn stopwatch(&mut self, centre: Point, radius: f64, text: &str) {
-        let (style, ring) = (bold((radius * 0.7).min(21.0), Paint::Seen), (radius * 0.11).max(2.2));
+        let style = bold((radius * 0.7).min(21.0), Paint::Seen);
+        let ring = (radius * 0.11).max(2.2);
         let width = (self.text_width(text, style) + 10.0).max(2.0 * radius);
         let face = Rect::from_centre_size(centre, width, 2.0 * radius);
         self.icon(

@@ -87,7 +87,8 @@ impl Sheet<'_> {
         area: Rect,
         (first_mark, first_target): (usize, usize),
     ) {
-        let (key, marks) = (Key::node(node), &self.canvas.marks[first_mark..]);
+        let key = Key::node(node);
+        let marks = &self.canvas.marks[first_mark..];
         let lines = marks.iter().filter_map(Mark::line).map(|line| line.shown);
         let lines: Vec<&str> = lines.take(NAME_LINES_MAX).collect();
         let name = self.canvas.style.describe_node(node, lines.join(", "));

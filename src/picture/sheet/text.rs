@@ -102,7 +102,8 @@ impl Sheet<'_> {
     ) -> Rect {
         let text = language::number(text);
         let (setting @ Setting { size, .. }, lines) = self.set_lines(&text, style);
-        let (first_mark, line_count) = (self.canvas.marks.len(), lines.len());
+        let first_mark = self.canvas.marks.len();
+        let line_count = lines.len();
         let drop = match origin {
             Origin::Top => 0.8,
             Origin::FirstBaseline => 0.0,
@@ -136,7 +137,8 @@ impl Sheet<'_> {
     }
 
     pub(crate) fn keep_if_free(&mut self, write: &dyn Fn(&mut Self) -> Rect) -> bool {
-        let (marks, texts) = (self.canvas.marks.len(), self.canvas.text_areas.len());
+        let marks = self.canvas.marks.len();
+        let texts = self.canvas.text_areas.len();
         let area = write(self);
         self.canvas.text_areas.truncate(texts);
         let is_free = self.canvas.is_area_free(area.inset(-1.0));

@@ -66,7 +66,8 @@ pub fn setup(n: u64, labs: &[&'static Lab]) -> Setup {
         setup.set_variant("as-printed").expect("its classes are the course's");
         return with_program_at(setup, n - first_printed);
     }
-    let (lab, round) = (labs[(n % labs.len() as u64) as usize], n / labs.len() as u64);
+    let lab = labs[(n % labs.len() as u64) as usize];
+    let round = n / labs.len() as u64;
     let mut setup = Setup::new(lab, n);
     if lab.program.is_some() && lab.designer.is_none() {
         return with_program_at(setup.corrected(), round);

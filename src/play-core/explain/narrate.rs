@@ -66,7 +66,8 @@ impl Narrator {
         }
         let mut sentences = vec![tr!("{clause}.", clause = sentence)];
         if let Some(violation) = &step.violation {
-            let (invariant, why) = (keyword_label(violation.invariant), &violation.why);
+            let invariant = keyword_label(violation.invariant);
+            let why = &violation.why;
             sentences.push(tr!("This breaks {invariant}: {why}."));
         }
         // If the step violated an invariant, the sentence already describes the error. Add the stage change only if it
@@ -81,7 +82,8 @@ impl Narrator {
 
     /// Describes only what the node did. If a rule has no text, describes the changes instead.
     pub(crate) fn brief(&self, step: &Step) -> String {
-        let (texts, event) = (self.narration_texts(step), describe_cause(step, self));
+        let texts = self.narration_texts(step);
+        let event = describe_cause(step, self);
         let clause = match (&step.cause, step.node) {
             (Cause::Input { .. }, _) => event,
             _ if texts.is_empty() => {

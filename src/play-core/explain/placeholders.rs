@@ -9,7 +9,8 @@ use crate::script::suggest;
 /// Expands a text for display: `{leader}` becomes the current leader, `{{` and `}}` become braces, and `\#` becomes
 /// `#`.
 pub fn expand_placeholders(text: &str, run: &dyn Run) -> String {
-    let (mut expanded, mut rest) = (String::new(), text);
+    let mut expanded = String::new();
+    let mut rest = text;
     while let Some(index) = rest.find(['{', '}', '\\']) {
         expanded.push_str(&rest[..index]);
         rest = &rest[index..];

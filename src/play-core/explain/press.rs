@@ -126,7 +126,9 @@ fn match_suggestion(before: &dyn Run, inputs: &[&Recorded]) -> Option<(usize, Op
         scene.nodes.iter().any(|it| it.id == *node && it.condition != Condition::Up)
     };
     let matched = |action: &SuggestedAction| {
-        let (mut run, mut count, mut is_whole) = (before.snapshot(), 0, true);
+        let mut run = before.snapshot();
+        let mut count = 0;
+        let mut is_whole = true;
         // A press skips the inputs that the run rejects, such as the crash of a node that is already down.
         for input in &action.inputs {
             if run.apply(input).is_err() {

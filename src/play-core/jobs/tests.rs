@@ -84,7 +84,8 @@ proptest! {
 
     #[test]
     fn job_result_is_independent_of_task_completion_order(workers in 1..5usize, picks in prop::collection::vec(0..64usize, 300)) {
-        let (mut job, mut schedule) = (CollatzJob(vec![7], 1), Schedule::new(workers));
+        let mut job = CollatzJob(vec![7], 1);
+        let mut schedule = Schedule::new(workers);
         let mut running: Vec<CollatzStep> = Vec::new();
         for pick in picks {
             while schedule.deliver_next_output(&mut job) {}

@@ -35,7 +35,8 @@ pub fn run<J: Job>(
     let threads = threads.max(1);
     let (send_task, tasks) = mpsc::channel::<J::Task>();
     let (send_output, outputs) = mpsc::channel();
-    let (tasks, is_over) = (&Mutex::new(tasks), &AtomicBool::new(false));
+    let tasks = &Mutex::new(tasks);
+    let is_over = &AtomicBool::new(false);
     thread::scope(|scope| {
         for send_output in vec![send_output; threads] {
             let serve = move || {
@@ -57,7 +58,8 @@ pub fn run<J: Job>(
 
         // Move the sender into this closure, so that a panic drops it and the worker threads exit.
         let send_task = send_task;
-        let (mut schedule, mut running) = (Schedule::new(threads), 0);
+        let mut schedule = Schedule::new(threads);
+        let mut running = 0;
         while job.upcoming().next().is_some() {
             if schedule.deliver_next_output(job) {
                 if on_output(job).is_break() {

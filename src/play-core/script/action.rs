@@ -340,7 +340,8 @@ impl<'a> ActionParser<'a> {
     }
 
     fn parse_link(&mut self) -> ParseResult<Input> {
-        let (from, to) = (self.parse_node()?, self.parse_node()?);
+        let from = self.parse_node()?;
+        let to = self.parse_node()?;
         let mut settings = self.names.link();
         let mut word = self.next_word("a setting such as loss=20% or latency=5ms..15ms")?;
         loop {

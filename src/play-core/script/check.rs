@@ -132,7 +132,8 @@ impl TimingChecker {
         }
         match line.trigger {
             Trigger::At(time) if time < self.earliest_time => {
-                let (before, after) = (self.earliest_time, faultline_sim::Span(time.0).to_script());
+                let before = self.earliest_time;
+                let after = faultline_sim::Span(time.0).to_script();
                 let message = format!(
                     "{after} is before the line above, which runs at {before}; did you mean +{after}?"
                 );

@@ -50,7 +50,8 @@ pub(super) fn clean_line(line: &str) -> CleanLine<'_> {
             original: line,
         };
     }
-    let (mut text, mut columns) = (String::new(), Vec::new());
+    let mut text = String::new();
+    let mut columns = Vec::new();
     for (index, c) in line.chars().enumerate() {
         if !is_invisible(c) {
             text.push(to_half_width(c));

@@ -355,7 +355,8 @@ fn normalize_set(tokens: &[Token], lab: &Lab) -> Vec<Token> {
     let Some(first) = tokens.first() else { return Vec::new() };
     let text = join_tokens(tokens);
     let (name, value) = text.split_once(['=', ' ']).unwrap_or((&text, ""));
-    let (name, value) = (name.to_lowercase(), value.trim_start_matches(['=', ' ']));
+    let name = name.to_lowercase();
+    let value = value.trim_start_matches(['=', ' ']);
     let read = lab.param(&name).and_then(|param| values::param(param, value).ok());
     let value = read.map_or_else(|| value.to_string(), |value| value.to_string());
     let column =
@@ -444,7 +445,8 @@ fn normalize_latency(text: &str) -> Option<String> {
         return Some(values::span(text, "").ok()?.to_script());
     };
     let unit = most.trim_start_matches(|c: char| !c.is_alphabetic() && c != 'µ');
-    let (least, most) = (values::span(least, unit).ok()?, values::span(most, "").ok()?);
+    let least = values::span(least, unit).ok()?;
+    let most = values::span(most, "").ok()?;
     Some(format!("{}..{}", least.to_script(), most.to_script()))
 }
 

@@ -83,7 +83,8 @@ impl ScriptProgress {
         let state = self.runner.state();
         let known = self.state_changes.last().map(|change| change.state.version());
         if known != Some(state.version()) {
-            let (position, time) = (run.next_step(), run.now());
+            let position = run.next_step();
+            let time = run.now();
             self.state_changes.push(StateChange { position, time, state: Rc::new(state.clone()) });
         }
     }

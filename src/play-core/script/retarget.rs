@@ -10,7 +10,8 @@ impl Script {
     /// Returns the script for another design, without its expectations. A fault of one server remains a fault of one
     /// server if its part is renamed, or gains or loses replicas.
     pub fn for_design(&self, setup: Setup) -> Script {
-        let (old, new) = (nodes(&self.setup), nodes(&setup));
+        let old = nodes(&self.setup);
+        let new = nodes(&setup);
         let retarget = |node: &mut NodeId| *node = counterpart(*node, &old, &new).unwrap_or(*node);
         let mut lines = self.lines.clone();
         lines.retain(|line| !matches!(line.act, Action::Expect(_)));

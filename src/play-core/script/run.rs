@@ -125,14 +125,13 @@ impl ScriptPlayer {
         let runner = ScriptRunner::new(Rc::new(script.clone()), run.as_ref());
         let recording = recording || runner.needs_step_records();
         let lab = script.setup.lab();
-        let (problems, late) = (Vec::new(), Vec::new());
         Ok(ScriptPlayer {
             run,
             runner,
             limits,
             recording: if recording { Recording::Full } else { Recording::Off },
-            problems,
-            late_lines: late,
+            problems: Vec::new(),
+            late_lines: Vec::new(),
             lab,
         })
     }
@@ -147,7 +146,8 @@ impl ScriptPlayer {
             return None;
         }
         let until = run_deadline(&self.runner, self.limits);
-        let (line, step) = (self.runner.state().next_line_index(), self.run.next_step());
+        let line = self.runner.state().next_line_index();
+        let step = self.run.next_step();
         let turn =
             process_next_due(self.run.as_mut(), Some(&mut self.runner), until, self.recording);
         let is_reported =

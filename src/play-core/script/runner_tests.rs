@@ -12,7 +12,8 @@ use crate::script::run::{PlaybackEvent, process_next_due, start_run};
 /// Plays a script. Returns its inputs with their step and time, all steps, and the outcome.
 fn play_script(text: &str) -> (Vec<(u64, Time, String)>, Vec<Step>, Outcome) {
     let script = parse_ring_script(text).unwrap_or_else(|error| panic!("{error}\n{text}"));
-    let (mut inputs, mut steps) = (Vec::new(), Vec::new());
+    let mut inputs = Vec::new();
+    let mut steps = Vec::new();
     let outcome = watch_script(&script, Limits::default(), &mut |step, _| {
         if let Cause::Input { input, .. } = &step.cause {
             inputs.push((step.index, step.time, input.to_string()));

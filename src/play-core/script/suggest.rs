@@ -264,7 +264,8 @@ fn diagnose_several_nodes(words: &[Word<'_>]) -> Option<ParseError> {
     let nodes: Vec<NodeId> =
         rest.split_whitespace().map_while(|word| values::node(word).ok()).collect();
     if one && nodes.len() > 1 && nodes.len() == rest.split_whitespace().count() {
-        let (verb, second) = (first.text, nodes[1]);
+        let verb = first.text;
+        let second = nodes[1];
         let column = words.get(2).unwrap_or(&words[1]).column;
         let message =
             format!("one node per action; write `+0ms {verb} {second}` on a line of its own");

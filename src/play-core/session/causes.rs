@@ -72,7 +72,8 @@ impl Session {
         if !matches!(&timeout.cause, Cause::Timer(name) if self.run.is_timeout(name)) {
             return None;
         }
-        let (marks, call) = (self.marks(), timeout.parent?);
+        let marks = self.marks();
+        let call = timeout.parent?;
         let effects = self.effects_of_call(call, timeout);
         let harmful = self.harmful_injections(timeout);
         let first = |condition: &dyn Fn(&Mark) -> bool| {
@@ -129,7 +130,8 @@ impl Session {
             let before = marks.get(mark.parent.filter(|_| alone)?).copied()?;
             (before.kind == MarkKind::Timer && before.node == mark.node).then_some(before)
         };
-        let (mut count, mut cause) = (0, None);
+        let mut count = 0;
+        let mut cause = None;
         let mut interval = None;
         let mut next = marks.get(step).copied();
         while let Some(mark) = next {

@@ -329,7 +329,8 @@ fn assert_rejected<T>(
     session: &mut Session,
     change: impl FnOnce(&mut Session) -> Result<T, InputError>,
 ) -> String {
-    let (before, runs) = (chips_text(session), session.runs().len());
+    let before = chips_text(session);
+    let runs = session.runs().len();
     let why = change(session).err().expect("the change is rejected").0;
     assert_eq!((chips_text(session), session.runs().len()), (before, runs));
     why

@@ -97,7 +97,8 @@ impl Session {
 
     /// Moves all inputs of a press to another time, like an [edit](Session::edit_chip) of a single chip.
     pub fn move_press(&mut self, press: &Press, time: Time) -> Result<EditResult, InputError> {
-        let (mut dropped, mut added) = (Vec::new(), Vec::new());
+        let mut dropped = Vec::new();
+        let mut added = Vec::new();
         for recorded in &press.inputs {
             let text = recorded.input.to_string();
             let index = self.chip_index_of_step(recorded.step);
@@ -133,7 +134,8 @@ impl Session {
             .map(|it| it.input.clone())
             .filter(|it| matches!(it, faultline_sim::Input::Set(own, _) if own == name));
         let changes = Vec::from_iter(changes.map(|it| it.to_string()));
-        let (time, mut actions) = (self.clock(), self.learner_actions());
+        let time = self.clock();
+        let mut actions = self.learner_actions();
         actions.retain(|it| !changes.contains(&it.text));
         script.lines.retain(|it| !changes.contains(&it.act.to_string()));
         let choice = script.setup.text(name).unwrap_or_default();

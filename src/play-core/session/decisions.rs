@@ -27,7 +27,8 @@ impl Session {
         &self,
         matches: &dyn Fn(&str, &Location) -> bool,
     ) -> Result<(StepIndex, Time), Time> {
-        let (mut run, until) = (self.run.snapshot(), self.clock() + LOOKAHEAD);
+        let mut run = self.run.snapshot();
+        let until = self.clock() + LOOKAHEAD;
         let mut runner = self.script_progress().map(|progress| progress.runner.clone());
         for _ in 0..STEPS_PER_MOVE_MAX {
             let step = if run.next_step() < self.history().len() {

@@ -23,7 +23,8 @@ impl Session {
         if !is_open_ended || self.lab().designer.is_some() || self.lab().program.is_some() {
             return None;
         }
-        let (mut moments, mut times) = (Moments::default(), vec![self.clock()]);
+        let mut moments = Moments::default();
+        let mut times = vec![self.clock()];
         let all = moments
             .up_to(self, self.clock() + CHANGE_MAX.min(Span(tempo.us() * LOOK_AHEAD_SECONDS)))
             .iter()

@@ -47,17 +47,21 @@ impl Finder {
     /// Continues the search. Returns true if the search is unfinished, in which case this method should be called
     /// again.
     pub fn look(&mut self, session: &mut Session, filter: &LogFilter) -> bool {
-        let (run, position, known) = (session.run_id(), session.position(), session.marks().len());
+        let run = session.run_id();
+        let position = session.position();
+        let known = session.marks().len();
         let chunks = if filter.words.is_empty() { CHUNKS_PER_CALL } else { TEXT_CHUNKS_PER_CALL };
         let near = self.scanned.start..=self.scanned.end + chunks * EVENTS_PER_CHUNK;
         let same = self.run == Some(run) && self.filter == *filter && self.scanned.end <= known;
         if !same || !near.contains(&position) {
-            let (filter, scanned) = (filter.clone(), position..position);
+            let filter = filter.clone();
+            let scanned = position..position;
             *self = Finder { filter, run: Some(run), scanned, matches: VecDeque::new() };
         }
         for _ in 0..chunks {
             let before = self.matches_before(position);
-            let (start, end) = (self.scanned.start, self.scanned.end);
+            let start = self.scanned.start;
+            let end = self.scanned.end;
             let lacks_earlier = before < MATCHES_BEFORE && start > 0;
             let lacks_later = self.matches.len() - before < MATCHES_AFTER && end < known;
             // First extend the scanned range forwards to the current position. Then look for earlier matches, and

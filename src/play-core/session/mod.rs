@@ -163,14 +163,13 @@ impl Session {
             undo_target: None,
             action_numbers: Vec::new(),
         };
-        let (redo, forbids) = (Vec::new(), None);
         Session {
             runs: vec![first],
             current_index: 0,
             runs_created: 1,
             run,
-            redo_stack: redo,
-            action_filter: forbids,
+            redo_stack: Vec::new(),
+            action_filter: None,
             ends_at_stop: false,
             fixed_until: (0, Time::ZERO),
             narrator,

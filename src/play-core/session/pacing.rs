@@ -66,13 +66,15 @@ impl Rhythm {
     pub fn passes(&self, now: Time, on_screen: Span) -> Option<Span> {
         self.segments.first().filter(|first| first.from <= now)?;
         let to_come = self.segments.partition_point(|segment| segment.until <= now);
-        let (mut at, mut left) = (now, on_screen.us());
+        let mut at = now;
+        let mut left = on_screen.us();
         for segment in &self.segments[to_come..] {
             let rest = segment.playback_us - segment.playback_until(at);
             if rest > left {
                 return Some((at + segment.simulated_time_in(left)).since(now));
             }
-            (at, left) = (segment.until, left - rest);
+            at = segment.until;
+            left = left - rest;
         }
         (at > now).then(|| at.since(now))
     }
@@ -115,7 +117,8 @@ impl Session {
         }
         let limits = Limits { steps: PRECOMPUTED_STEPS_MAX, ..Limits::default() };
         let mut player = ScriptPlayer::new(self.followed()?, limits, true).ok()?;
-        let (mut turning_points, mut first_act) = (Vec::new(), None);
+        let mut turning_points = Vec::new();
+        let mut first_act = None;
         let mut actions = Vec::new();
         while let Some(turn) = player.advance() {
             let PlaybackEvent::Step { step, .. } = turn else { continue };

@@ -137,7 +137,8 @@ impl Session {
 
     /// Returns the exact script of any stored run, up to the end of its computed part.
     pub fn script_of(&mut self, id: RunId) -> Option<Script> {
-        let (shown, here) = (self.runs[self.current_index].id, self.current_position());
+        let shown = self.runs[self.current_index].id;
+        let here = self.current_position();
         let found = self.switch_run(id);
         let script = found.then(|| self.script());
         self.switch_run(shown);

@@ -159,7 +159,8 @@ impl SavedRun {
         let own: Vec<&Recorded> =
             self.history.inputs().iter().filter(|recorded| !recorded.is_scripted()).collect();
         let inputs = &own[own.iter().rposition(|recorded| !recorded.joined)?..];
-        let (first, last) = (inputs.first()?, inputs.last()?);
+        let first = inputs.first()?;
+        let last = inputs.last()?;
         let numbered = self.action_numbers.last().filter(|(step, _)| *step == first.step);
 
         Some(LearnerAction {

@@ -99,7 +99,8 @@ impl Ledger {
 
         self.is_repairing = is_repairing;
         if requests.is_backlog_growing() {
-            (self.is_repairing, self.backlog_grew_at) = (true, at.time);
+            self.is_repairing = true;
+            self.backlog_grew_at = at.time;
         }
         let harm = self.weigh_outcomes(requests, at.time);
         let mut service = requests.service();

@@ -246,7 +246,8 @@ impl Ledger {
                 && !fault.has(FaultStage::Detected)
         });
         suspects.retain(|&it| {
-            let (fault, evidence) = (&self.faults[it], &self.evidence[it]);
+            let fault = &self.faults[it];
+            let evidence = &self.evidence[it];
             let first_effect = fault.reached(FaultStage::Activated).map(|it| it.step);
             let is_unused =
                 first_effect == Some(fault.introduced().step) && !evidence.has_met_request();
@@ -274,7 +275,8 @@ impl Ledger {
         requests: &RequestLog,
         at: RunPoint,
     ) -> Vec<usize> {
-        let (settle, harmful) = (self.settle, self.harmful_fault_indices());
+        let settle = self.settle;
+        let harmful = self.harmful_fault_indices();
         if harmful.is_empty()
             && !self.has_worked
             && self.faults().all(|fault| fault.introduced().time.since(RUN_START.time) >= settle)

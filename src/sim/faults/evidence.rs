@@ -150,7 +150,8 @@ impl Ledger {
             if indices().any(|it| self.has_failed(it) || !self.evidence[it].is_survivable()) {
                 harm = harm.max(Harm::Explained);
             } else {
-                (harm, self.unexplained_harm_at) = (Harm::Unexplained, Some(now));
+                harm = Harm::Unexplained;
+                self.unexplained_harm_at = Some(now);
             }
         }
         harm

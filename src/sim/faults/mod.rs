@@ -264,9 +264,15 @@ impl Ledger {
                 .filter(|index| **index > evicted_index)
                 .for_each(|index| *index -= 1);
         }
-        let (history, known) = (Vec::new(), at.step);
-        let record =
-            FaultRecord { id, what: description, present: true, ended: None, history, known };
+        let known = at.step;
+        let record = FaultRecord {
+            id,
+            what: description,
+            present: true,
+            ended: None,
+            history: Vec::new(),
+            known,
+        };
         Rc::make_mut(&mut self.faults).push(Rc::new(record));
         Rc::make_mut(&mut self.evidence).push(evidence::Evidence::default());
         let last = self.faults.len() - 1;
@@ -450,7 +456,8 @@ impl Ledger {
     /// Returns a fault's record for modification, and marks the fault as non-dormant. The record is copied on write, so
     /// snapshots are not affected.
     fn record_mut(&mut self, index: usize) -> &mut FaultRecord {
-        (self.last_attribution, self.is_open_count_current) = (None, false);
+        self.last_attribution = None;
+        self.is_open_count_current = false;
         self.pending_faults.take();
         if let Err(before) = self.non_dormant_indices.binary_search(&index) {
             self.non_dormant_indices.insert(before, index);

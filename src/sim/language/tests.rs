@@ -63,7 +63,8 @@ fn ideographs_are_joined_without_spaces() {
 #[test]
 fn a_part_keeps_its_name_at_the_start_of_a_sentence() {
     use_entries(&[("At {part}", "", &["{part} falla"]), ("At {node}", "", &["{node} 出了什么事"])]);
-    let (part, node) = ("web", "web");
+    let part = "web";
+    let node = "web";
     assert_eq!([tr!("At {part}"), tr!("At {node}")], ["web falla", "web 出了什么事"]);
 }
 

@@ -77,7 +77,8 @@ impl ClientHistory {
             Err(Stop::Unexplained(answer)) => evidence(&all, starts.clone(), answer),
             Ok(_) | Err(Stop::TooManyOrders) => Vec::new(),
         };
-        let (wrong, since) = (shown.first().copied(), shown.get(1).map(|index| all[*index].op));
+        let wrong = shown.first().copied();
+        let since = shown.get(1).map(|index| all[*index].op);
         let mut others: Vec<usize> = (0..all.len()).filter(|it| !shown.contains(it)).collect();
         others.sort_by_key(|index| starts[*index]);
         shown.extend(others.into_iter().rev());
@@ -130,7 +131,8 @@ fn find_order<O: Object>(
 ) -> Result<Vec<usize>, Stop> {
     let mut waiting = Vec::from_iter(0..all.len());
     waiting.sort_by_key(|id| std::cmp::Reverse((starts[*id], *id)));
-    let (mut frontier, mut moves) = (Frontier::new(), Vec::new());
+    let mut frontier = Frontier::new();
+    let mut moves = Vec::new();
     for response in 0..count {
         while let Some(id) = waiting.pop_if(|id| starts[*id] < interval_of(all[response]).1) {
             frontier.begin(&Entry { id, start: response, operation: all[id].clone() });

@@ -107,7 +107,8 @@ impl<O: Object> History<O> {
         if pending.any(|it| it.operation.op == op) {
             return;
         }
-        let (start, abandoned_before) = (self.answered.len(), self.abandoned.len());
+        let start = self.answered.len();
+        let abandoned_before = self.abandoned.len();
         let operation = Operation { op, act, begun: now, answered: None };
         let entry = Entry { id: start + abandoned_before + self.awaited.len(), start, operation };
         let frontier_before = self.frontier.clone();
@@ -231,6 +232,8 @@ impl<O: Object> History<O> {
     fn stop_checking(&mut self, verdict: Verdict) {
         let mut checked = SharedVec::default();
         self.recorded().for_each(|it| checked.push(it.clone()));
-        (self.verdict, self.checked, self.frontier) = (verdict, Some(checked), Frontier::new());
+        self.verdict = verdict;
+        self.checked = Some(checked);
+        self.frontier = Frontier::new();
     }
 }

@@ -337,7 +337,8 @@ fn apply_to_register(state: &mut Option<u64>, act: RegisterOp) -> Answer {
 
 #[test]
 fn checker_agrees_with_brute_force_on_every_history_prefix() {
-    let (mut linearizable, mut not) = (0, 0);
+    let mut linearizable = 0;
+    let mut not = 0;
     for seed in 0..4_000 {
         let events = random_history(seed);
         for end in 1..=events.len() {

@@ -166,7 +166,8 @@ impl Search {
                 continue;
             };
             if self.states[index].cost == cost && !self.is_beaten(self.states.keys()[index], cost) {
-                (self.checked, self.deliveries) = (self.checked + 1, cost.deliveries);
+                self.checked = self.checked + 1;
+                self.deliveries = cost.deliveries;
                 return Some(index);
             }
         }
@@ -180,7 +181,8 @@ impl Search {
     }
 
     fn expand(&mut self, index: usize) {
-        let (state, before) = (self.states.keys()[index], self.states[index].cost);
+        let state = self.states.keys()[index];
+        let before = self.states[index].cost;
         for (slot, &place) in state.places[..self.node_count].iter().enumerate() {
             for (number, turn) in (0..).zip(self.turns.of(place).iter()) {
                 let cost = before + turn.cost;

@@ -251,7 +251,8 @@ impl RequestLog {
         }
         self.overdue_requests.retain(|overdue| overdue.id != request.id);
         if request.count > 0 {
-            (self.has_requests, self.fresh_origin) = (true, Some(self.now));
+            self.has_requests = true;
+            self.fresh_origin = Some(self.now);
             self.push_open(Request { sent_at: self.now, origin: self.now, ..request });
         }
     }
@@ -383,7 +384,8 @@ impl RequestLog {
             self.open_requests.iter_mut().for_each(|open| open.timeout += elapsed);
             self.next_expiry = self.next_expiry.map(|expiry| expiry + elapsed);
         }
-        (self.now, self.is_starting) = (now, is_starting);
+        self.now = now;
+        self.is_starting = is_starting;
         self.fresh_origin = None;
         self.fresh_outcomes.clear();
         self.backlog.advance(now);
@@ -488,7 +490,8 @@ impl RequestLog {
             let took = now.since(request.origin);
             self.quickest_answer = Some(self.quickest_answer.map_or(took, |it| it.min(took)));
         } else {
-            (self.last_harm_obstacles, self.served_since_harm) = (request.obstacles, 0);
+            self.last_harm_obstacles = request.obstacles;
+            self.served_since_harm = 0;
             self.last_harm = Some((now, request.sent_at, outcome));
             self.last_harmed_unit = Some(request.client);
         }

@@ -115,7 +115,8 @@ proptest! {
         steps in prop::collection::vec((0..2_000_u64, 1..5_u64, any::<bool>(), 0..40_u64, 0..4_usize), 1..40),
     ) {
         let mut log = RequestLog::new(Audience::Crowd("requests"));
-        let (mut now, mut sent) = (0, 0);
+        let mut now = 0;
+        let mut sent = 0;
         for (id, (wait, size, gives_up, answered, outcome)) in (0..).zip(steps) {
             now += wait;
             let request = Request::new(id, Span::from_secs(1)).count(size);

@@ -91,7 +91,8 @@ mod tests {
         /// In `operations`, `Some(time)` pushes an event at that time, and `None` pops an event.
         #[test]
         fn agenda_pops_events_in_binary_heap_order(operations in vec(weighted(0.7, 0..60_u64), 0..400)) {
-            let (mut agenda, mut heap) = (Agenda::default(), BinaryHeap::new());
+            let mut agenda = Agenda::default();
+            let mut heap = BinaryHeap::new();
             let drain = std::iter::repeat_n(None, operations.len());
             for (seq, operation) in (0..).zip(operations.into_iter().chain(drain)) {
                 match operation {

@@ -179,7 +179,8 @@ impl Core {
                 members.push((slot, group));
             }
         }
-        let (mut cut, mut heal) = (Vec::new(), Vec::new());
+        let mut cut = Vec::new();
+        let mut heal = Vec::new();
         let mut kept = Vec::new();
         for &(from, from_group) in &members {
             for &(to, to_group) in members.iter().filter(|&&(to, _)| to != from) {

@@ -196,7 +196,8 @@ impl Flights {
 /// Takes a snapshot without the cached contents, which are formatted again on demand.
 impl Clone for Flights {
     fn clone(&self) -> Flights {
-        let (entries, free) = (self.entries.clone(), self.free_indices.clone());
+        let entries = self.entries.clone();
+        let free = self.free_indices.clone();
         Flights { entries, free_indices: free, ..Flights::default() }
     }
 }

@@ -291,7 +291,8 @@ impl Core {
                 EventKind::Timer(slot) => {
                     let timers = &mut self.slots[usize::from(slot)].timers;
                     if let Some(pending) = timers.iter_mut().find(|pending| pending.seq == seq) {
-                        (pending.due, pending.seq) = (self.now, new_seq);
+                        pending.due = self.now;
+                        pending.seq = new_seq;
                         pending.queued_event = (self.now, new_seq);
                     }
                 }
@@ -299,7 +300,8 @@ impl Core {
                     let flight =
                         self.flights.get_mut(index).expect("a waiting message is still in flight");
                     flight.fate = DeliveryOutcome::Travelling;
-                    (flight.arrives_at, flight.seq) = (self.now, new_seq);
+                    flight.arrives_at = self.now;
+                    flight.seq = new_seq;
                 }
             }
         }
@@ -400,7 +402,9 @@ impl Core {
     fn set_delivery_outcome(&mut self, index: u32, fate: DeliveryOutcome, fault: Option<FaultId>) {
         let flight = self.flights.get_mut(index).expect("the input was validated");
         let before = (flight.fault, flight.fault_ends_with_message);
-        (flight.fate, flight.fault, flight.fault_ends_with_message) = (fate, fault, true);
+        flight.fate = fate;
+        flight.fault = fault;
+        flight.fault_ends_with_message = true;
         self.end_superseded_fault(before);
     }
 
@@ -416,12 +420,15 @@ impl Core {
         let time = time.max(self.now);
         let seq = self.queue.push(time, EventKind::Deliver(index));
         let flight = self.flights.get_mut(index).expect("the input was validated");
-        (flight.arrives_at, flight.seq) = (time, seq);
+        flight.arrives_at = time;
+        flight.seq = seq;
         let Some(delay) = fault else { return };
         let before = (flight.fault, flight.fault_ends_with_message);
         if flight.fate == DeliveryOutcome::Travelling {
-            (flight.fault, flight.fault_ends_with_message) = (fault, true);
-            let (id, (from, to)) = (flight.id, flight.slots());
+            flight.fault = fault;
+            flight.fault_ends_with_message = true;
+            let id = flight.id;
+            let (from, to) = flight.slots();
             self.origin = flight.origin;
             self.obstruct(delay, time.since(self.now));
             self.record_delay(self.link_index(from, to), delay, id, time);
@@ -441,7 +448,8 @@ impl Core {
 
     fn record_change(&mut self, field: &'static str, old: &'static str, new: &'static str) {
         if let Some(record) = &mut self.record {
-            let (old, new) = (old.into(), new.into());
+            let old = old.into();
+            let new = new.into();
             record.changes.push(Change { field, old, new, notable: true });
         }
     }

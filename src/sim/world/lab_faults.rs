@@ -45,7 +45,8 @@ impl Core {
 
     /// Ends the node's fault that has the same keyword as `text`, if there is one.
     pub fn end_lab_fault_of_same_kind(&mut self, slot: usize, text: &str) {
-        let (lab_faults, keyword) = (&mut self.slots[slot].lab_faults, text.split(' ').next());
+        let lab_faults = &mut self.slots[slot].lab_faults;
+        let keyword = text.split(' ').next();
         let same = lab_faults.iter().position(|it| it.text.split(' ').next() == keyword);
         let replaced = same.map(|index| lab_faults.remove(index).fault);
         self.end_fault(replaced);

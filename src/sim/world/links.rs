@@ -71,11 +71,14 @@ impl Core {
         let mut fate = DeliveryOutcome::Travelling;
         let mut fault = None;
         if let Some(cut) = self.links[link].cut_fault {
-            (fate, fault) = (DeliveryOutcome::Cut, Some(cut));
+            fate = DeliveryOutcome::Cut;
+            fault = Some(cut);
         } else if lost {
-            (fate, fault) = (DeliveryOutcome::Lost, altered_by);
+            fate = DeliveryOutcome::Lost;
+            fault = altered_by;
         } else if corrupted {
-            (fate, fault) = (DeliveryOutcome::Corrupted, altered_by);
+            fate = DeliveryOutcome::Corrupted;
+            fault = altered_by;
         } else if let Some(altered_by) = altered_by
             && settings.latency != self.default_link.latency
         {
@@ -154,7 +157,8 @@ impl Core {
         self.digest.write_u64(arrives_at.0);
         self.digest.write_u8(flight.to_slot as u8);
         flight.seq = self.queue.allocate_seq();
-        let (seq, index) = (flight.seq, self.flights.insert(flight));
+        let seq = flight.seq;
+        let index = self.flights.insert(flight);
         self.queue.push_with_seq(Event { time: arrives_at, seq, kind: EventKind::Deliver(index) });
         self.last_step.sent.push(index);
         index

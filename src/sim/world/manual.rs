@@ -51,7 +51,8 @@ impl Core {
         }
         let timers = self.slots.iter_mut().flat_map(|slot| &mut slot.timers);
         for timer in timers.filter(|it| it.is_waiting()) {
-            (timer.set_at, timer.due) = (timer.set_at + elapsed, timer.due + elapsed);
+            timer.set_at = timer.set_at + elapsed;
+            timer.due = timer.due + elapsed;
         }
     }
 
@@ -136,7 +137,9 @@ impl Core {
     fn schedule_timer(&mut self, slot: usize, index: usize, due: Time) {
         let seq = self.queue.push(due, EventKind::Timer(slot as u16));
         let timer = &mut self.slots[slot].timers[index];
-        (timer.due, timer.seq, timer.queued_event) = (due, seq, (due, seq));
+        timer.due = due;
+        timer.seq = seq;
+        timer.queued_event = (due, seq);
     }
 
     /// Returns what waits, or `None` if the network is automatic.

@@ -38,7 +38,8 @@ impl Core {
             stage: Stage::default(),
         };
         let frame = scene.frame_mut();
-        (frame.waiting, frame.fault_inputs) = (self.waiting(nodes), self.ledger.inputs.clone());
+        frame.waiting = self.waiting(nodes);
+        frame.fault_inputs = self.ledger.inputs.clone();
         frame.incident.clone_from(&self.ledger.incident);
         scene
     }

@@ -132,7 +132,8 @@ impl Core {
     ) {
         let Some(suspect) = self.roster.slot(suspect_id) else { return };
         if self.cannot_answer(nodes, suspect, slot) {
-            let (by, (fault, _)) = (self.slots[slot].id, self.silence_cause(slot, suspect));
+            let by = self.slots[slot].id;
+            let (fault, _) = self.silence_cause(slot, suspect);
             let fault = fault.or_else(|| self.newest_triggered_fault(suspect));
             self.record_detection(fault, slot, suspect, &|| tr!("{by} suspects {suspect_id}"));
         } else if self.links[self.link_index(suspect, slot)].last_delivery == self.now
@@ -200,7 +201,8 @@ impl Core {
         suspect: usize,
         note: &dyn Fn() -> String,
     ) {
-        let (by, moment) = (self.slots[slot].id, self.last_step_position());
+        let by = self.slots[slot].id;
+        let moment = self.last_step_position();
         let mut faults: Vec<_> = self.active_lab_faults(suspect).map(Some).collect();
         if !faults.contains(&fault) {
             faults = vec![fault];

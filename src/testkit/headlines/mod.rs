@@ -63,11 +63,14 @@ impl Checker {
     /// Plays a script, and returns its problems and its final state. Headlines change most often just after an input or
     /// a fault's next stage, so from there the sample has steps and turning points 1, 2, 4, 8 and so on.
     fn watch(&mut self, script: &Script, observer: Observer) -> (Found, Box<dyn Run>) {
-        let (mut found, mut steps, mut turning_points) = (Found::new(), 0_u64, 0_u64);
+        let mut found = Found::new();
+        let mut steps = 0_u64;
+        let mut turning_points = 0_u64;
         let mut observe = |step: &Step, run: &dyn Run| {
             observer(step, run);
             if matches!(step.cause, Cause::Input { .. }) || !step.faults.is_empty() {
-                (steps, turning_points) = (0, 0);
+                steps = 0;
+                turning_points = 0;
             }
             steps += 1;
             turning_points += u64::from(step.is_turning_point());
@@ -152,7 +155,8 @@ impl Checker {
                 && scene.violations.is_empty();
             Some(CheckedHeadline::of(self.lab, &*run, &scene)).filter(|_| has_recovered)
         };
-        let (first, last) = (headline_after(EXPIRY), headline_after(Span::from_ms(3_700)));
+        let first = headline_after(EXPIRY);
+        let last = headline_after(Span::from_ms(3_700));
         let Some((first, last)) = first.zip(last) else { return };
         let must_expire = self.file.entry(last.id).is_some_and(|entry| !entry.is_lasting);
         if first.id == last.id

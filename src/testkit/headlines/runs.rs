@@ -47,7 +47,8 @@ impl FaultRun {
             wait(&mut played, below(scale));
             let scene = played.run.scene();
             let ids: Vec<_> = scene.nodes.iter().map(|node| node.id).collect();
-            let (node, other) = (ids[below(ids.len())], ids[below(ids.len())]);
+            let node = ids[below(ids.len())];
+            let other = ids[below(ids.len())];
             let suggested = suggested_actions(suite.lab, &scene);
             match below(8) {
                 0..3 if !suggested.is_empty() => {

@@ -66,11 +66,13 @@ pub fn Bar(props: &BarProps) -> Html {
     let menu = |icon: Icon, word: &'static str, items: Html| {
         html! { <Menu class="end" label={html! { <>{ icon.html() }{ word }</> }}>{ items }</Menu> }
     };
-    let (has_room, is_wide) = (props.layout > Layout::Phone, props.layout == Layout::Wide);
+    let has_room = props.layout > Layout::Phone;
+    let is_wide = props.layout == Layout::Wide;
     let lesson = lessons_of(props.lab.id)
         .next()
         .filter(|_| matches!(props.subject, PlayerContent::Lab { .. }));
-    let (experiments, share) = (props.experiment_items(), props.share_items());
+    let experiments = props.experiment_items();
+    let share = props.share_items();
     let moved = [
         lesson
             .filter(|_| !has_room)

@@ -28,7 +28,8 @@ pub struct PickerProps {
 
 #[component]
 pub fn Picker(&PickerProps { lab, current_scenario, ref restart }: &PickerProps) -> Html {
-    let (query, shows_all) = (use_state(String::new), use_state(|| false));
+    let query = use_state(String::new);
+    let shows_all = use_state(|| false);
     // On a touch screen, the focus would open a keyboard over the menu.
     use_effect_with((), |()| _ = browser::has_mouse() && browser::focus(".menu .search input"));
     let oninput = {

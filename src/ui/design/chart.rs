@@ -139,7 +139,8 @@ impl Charts<'_> {
 
     fn render_chart(&self, measure: &Measure) -> Option<Html> {
         let Charts { recorder, part, node, cursor, format_time, .. } = *self;
-        let (seconds, length) = (self.seconds(), self.axis_length());
+        let seconds = self.seconds();
+        let length = self.axis_length();
         let value = |node: NodeId, second: usize| (measure.value)(recorder.metrics(node, second));
         let lines: Vec<Vec<Option<u64>>> = part
             .replicas
@@ -174,11 +175,13 @@ impl Charts<'_> {
         let dot = value(node, cursor).filter(|_| part.replicas.contains(&node));
         let across = (cursor + 1).saturating_sub(seconds.start) as f64 / length as f64;
         let up = dot.unwrap_or(0) as f64 / top as f64;
-        let (onpointermove, onpointerdown) = (self.on_pointer(), self.on_pointer());
+        let onpointermove = self.on_pointer();
+        let onpointerdown = self.on_pointer();
         let onpointerleave = self.on_move.reform(|_| CursorMove::Hover(None));
         let has_names = lines.len() > 1;
         // Translators: {when} is "at 15:53" or "at 5 s".
-        let (title, when) = (translate(measure.title), at_time(&format_time(cursor + 1)));
+        let title = translate(measure.title);
+        let when = at_time(&format_time(cursor + 1));
         Some(html! {
             <div class={classes!("part-chart", has_names.then_some("has-names"))} key={title}>
                 <p aria-hidden="true"><b>{ title }</b><span><b class="number">{ &reading }</b>{ " " }{ if has_names && node == part.id { tr!("overall {when}") } else { when.clone() } }</span></p>
@@ -209,7 +212,8 @@ impl Charts<'_> {
 
     /// Returns the handler that pins the cursor while a button or a finger is down, and otherwise previews a second.
     fn on_pointer(&self) -> Callback<PointerEvent> {
-        let (seconds, length) = (self.seconds(), self.axis_length() as f64);
+        let seconds = self.seconds();
+        let length = self.axis_length() as f64;
         self.on_move.reform(move |event: PointerEvent| {
             let area = event.target_unchecked_into::<Element>().get_bounding_client_rect();
             let offset = ((f64::from(event.client_x()) - area.left()) / area.width() * length - 0.5)
@@ -220,7 +224,9 @@ impl Charts<'_> {
     }
 
     fn on_key(&self) -> Callback<KeyboardEvent> {
-        let (seconds, cursor, on_move) = (self.seconds(), self.cursor, self.on_move.clone());
+        let seconds = self.seconds();
+        let cursor = self.cursor;
+        let on_move = self.on_move.clone();
         Callback::from(move |event: KeyboardEvent| {
             let second = match event.key().as_str() {
                 "ArrowLeft" | "ArrowDown" => cursor.saturating_sub(1),
@@ -247,7 +253,8 @@ fn axis_top(peak: u64) -> u64 {
 
 /// Returns the SVG path of a line, which has a gap for each second without a value.
 fn path_data(values: &[Option<u64>], top: u64) -> String {
-    let (mut data, mut is_drawing) = (String::new(), false);
+    let mut data = String::new();
+    let mut is_drawing = false;
     for (index, value) in values.iter().enumerate() {
         if let Some(value) = value {
             let (x, y) = (index + 1, 100 - value * 100 / top);

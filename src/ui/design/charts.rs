@@ -85,10 +85,12 @@ impl Component for ChartsTab {
                 return std::mem::replace(&mut self.hovered, second) != second;
             }
             ChartsMsg::MoveCursor(CursorMove::Pin(second)) => {
-                (self.pinned, self.hovered) = (second, None);
+                self.pinned = second;
+                self.hovered = None;
             }
             ChartsMsg::ShowTrace(second, id) => {
-                (self.pinned, self.trace) = (Some(second), Some(id))
+                self.pinned = Some(second);
+                self.trace = Some(id);
             }
         }
         true

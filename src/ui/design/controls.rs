@@ -46,14 +46,12 @@ pub fn render_control(editor: &DesignContext, control: &Control) -> Html {
             html! { <button type="button" class="design-link" {onclick}><b>{ label }</b>{ " " }<small>{ detail }</small>{ Icon::Right.html() }</button> }
         }
         Control::Action(action) => {
-            let (icon, inputs) = (
-                if action.inputs.iter().any(|input| input.is_fault()) {
-                    Icon::Bolt
-                } else {
-                    Icon::Check
-                },
-                action.inputs.clone(),
-            );
+            let icon = if action.inputs.iter().any(|input| input.is_fault()) {
+                Icon::Bolt
+            } else {
+                Icon::Check
+            };
+            let inputs = action.inputs.clone();
             let onclick = editor
                 .dispatch
                 .reform(move |_: MouseEvent| Msg::from(Edit::ApplyInputs(inputs.clone())));
@@ -111,7 +109,8 @@ pub fn SliderField(SliderProps { slider, onchange }: &SliderProps) -> Html {
         move |event: InputEvent| dragged.set(Some(step_of(&event)))
     };
     let released = {
-        let (dragged, steps) = (dragged.clone(), slider.steps.clone());
+        let dragged = dragged.clone();
+        let steps = slider.steps.clone();
         onchange.reform(move |event: Event| {
             let value = steps[step_of(&event)].0.clone();
             dragged.set(None);

@@ -83,8 +83,8 @@ impl Component for Findings {
                     return false;
                 }
 
-                (self.state, self.searched_setup) =
-                    (SearchState::Searching, Some(editor.setup.clone()));
+                self.state = SearchState::Searching;
+                self.searched_setup = Some(editor.setup.clone());
                 editor.dispatch.emit(Msg::from(PlaybackMsg::SetPlaying(false)));
             }
             FindingsMsg::SearchFinished(result) => match *result {
@@ -150,10 +150,9 @@ impl Findings {
                 </>
             },
             SearchState::Searching => {
-                let (setup, on_end) = (
-                    editor.setup.clone(),
-                    ctx.link().callback(|result| FindingsMsg::SearchFinished(Box::new(result))),
-                );
+                let setup = editor.setup.clone();
+                let on_end =
+                    ctx.link().callback(|result| FindingsMsg::SearchFinished(Box::new(result)));
                 lazy_view(vec![&FAULT_SEARCH], move || {
                     (FAULT_SEARCH.get().render_design_search)(setup.clone(), on_end.clone())
                 })
@@ -212,8 +211,9 @@ fn advice_callback(
     report: &SearchReport,
     advice: &Advice,
 ) -> Callback<MouseEvent> {
-    let (editor, script, design) =
-        (editor.clone(), advice.script.clone().or(report.script.clone()), advice.design.clone());
+    let editor = editor.clone();
+    let script = advice.script.clone().or(report.script.clone());
+    let design = advice.design.clone();
     Callback::from(move |_| {
         let DesignContext { setup, selection, dispatch, .. } = &editor;
         if let Some(script) = &script {
@@ -253,7 +253,8 @@ fn goal_gauge(goal: &GoalStatus, names_part: bool, scene: &Scene) -> Html {
         ("is-fault", Icon::Cross, tr!("goal" => "Missed"))
     };
     let figure = ppm.map_or("–".into(), format_share);
-    let (share, time) = (goal.required_fraction, goal.time_limit);
+    let share = goal.required_fraction;
+    let time = goal.time_limit;
     let title = match names_part {
         true => tr!("Goal for {part}: {share} within {time}", part = goal.part),
         false => tr!("Goal: {share} within {time}"),

@@ -112,7 +112,8 @@ impl DesignContext {
 
     /// Returns the callback that updates the design when the control identified by `key` gets a new value.
     fn on_change(&self, key: &str) -> Callback<String> {
-        let (editor, key) = (self.clone(), key.to_string());
+        let editor = self.clone();
+        let key = key.to_string();
         self.dispatch.reform(move |value: String| {
             match (editor.designer().edit)(&editor.design_text(), editor.subject(), &key, &value) {
                 Ok(edited) => Msg::from(Edit::Design {
@@ -149,7 +150,8 @@ struct ToolsProps {
 /// The dock's controls for a design.
 #[component]
 fn Tools(props: &ToolsProps) -> Html {
-    let (editor, form) = (&props.editor, props.editor.form());
+    let editor = &props.editor;
+    let form = props.editor.form();
     let search = editor
         .dispatch
         .reform(|_: MouseEvent| Msg::Panel(PanelMsg::SetDialog(Some(Dialog::FaultSearch))));

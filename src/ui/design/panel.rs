@@ -41,7 +41,9 @@ pub fn Panel(PanelProps { editor, previous, run }: &PanelProps) -> Html {
     *use_mut_ref(|| None).borrow_mut() = Some(wiring::listen(editor));
     let tab = |index: usize| {
         let (id, word) = TABS[index];
-        let (is_chosen, clicked, pressed) = (*chosen == index, chosen.clone(), chosen.clone());
+        let is_chosen = *chosen == index;
+        let clicked = chosen.clone();
+        let pressed = chosen.clone();
         let onkeydown = move |event: KeyboardEvent| {
             let next = match event.key().as_str() {
                 "ArrowLeft" => index + TABS.len() - 1,
@@ -61,7 +63,8 @@ pub fn Panel(PanelProps { editor, previous, run }: &PanelProps) -> Html {
         0 => render_form(editor, &form, run),
         1 => html! { <TextEditor editor={editor.clone()} line={form.line} /> },
         _ => {
-            let (editor, run) = (editor.clone(), run.clone());
+            let editor = editor.clone();
+            let run = run.clone();
             lazy_view(vec![&CHARTS], move || CHARTS.get()(editor.clone(), run.clone()))
         }
     };

@@ -166,7 +166,9 @@ impl Component for TextEditor {
 /// Highlights the syntax of a line, and underlines the token at which an error occurs.
 fn highlight_line(line: &str, error: Option<&TextError>) -> Html {
     let (code, comment) = line.split_at(line.find('#').unwrap_or(line.len()));
-    let (is_call, mut column, mut is_clause) = (code.contains("->"), 1, false);
+    let is_call = code.contains("->");
+    let mut column = 1;
+    let mut is_clause = false;
     let word = |(index, word): (usize, &str)| {
         let columns = column..column + word.chars().count();
         column = columns.end;

@@ -45,7 +45,8 @@ pub fn render_request_list(
 ) -> Html {
     let has_several_sources = traces.iter().any(|it| it.id.source != traces[0].id.source);
     let button = |trace: &Trace| {
-        let (id, result) = (trace.id, RequestResult::of(trace, time_limit(recorder, trace)));
+        let id = trace.id;
+        let result = RequestResult::of(trace, time_limit(recorder, trace));
         let name = match has_several_sources {
             true => format!("{} {}", id.source, id.number),
             false => tr!("no. {number}", number = id.number),
@@ -78,7 +79,8 @@ fn render_waterfall(
     let Waterfall { rows, axis, .. } = Waterfall::new(trace, time_limit, recorder.now());
     let share = |time: Span| time.us() as f64 / axis.us() as f64;
     let render_row = |row: &WaterfallRow| {
-        let (from, to) = (share(row.extent.0), share(row.extent.1));
+        let from = share(row.extent.0);
+        let to = share(row.extent.1);
         let class = match row.span.id.kind {
             SpanKind::Request | SpanKind::Job => tone(RequestResult::of(trace, time_limit)),
             _ if row.span.has_failed() => "is-fault",

@@ -37,7 +37,8 @@ fn on_pointer(editor: &DesignContext, kind: &str, event: &PointerEvent) -> Optio
         return point_wire(&source, event);
     }
     source.remove_attribute(SOURCE_ATTRIBUTE).ok()?;
-    let (from, to) = (part_of(&source)?, part_of(&target?)?);
+    let from = part_of(&source)?;
+    let to = part_of(&target?)?;
     if kind == "pointerup" && from != to {
         let editor = DesignContext { selection: Selection::Node(from), ..editor.clone() };
         let connect = editor.on_change(&format!("connect {to}"));

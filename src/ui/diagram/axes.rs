@@ -93,7 +93,8 @@ impl Axes {
         let left = if down { 0.0 } else { names.total_width().max(44.0 * unit) };
         let (long, across) =
             if down { (height - top, width) } else { (width - left, height - TIME_LABEL_HEIGHT) };
-        let (long, across) = (long.max(1.0), across.max(1.0));
+        let long = long.max(1.0);
+        let across = across.max(1.0);
         let span = diagram.to.since(diagram.from).us().max(1);
         let anchor = Time(
             diagram.from.0 / (WINDOWS_PER_ORIGIN_SHIFT * span) * (WINDOWS_PER_ORIGIN_SHIFT * span),
@@ -129,7 +130,8 @@ impl Axes {
 
     /// Like `time_position`, but the result is at most one plot length before or after the visible window.
     pub fn clamped_time_position(self, time: Time) -> f64 {
-        let (from, to) = (self.time_position(self.window.0), self.time_position(self.window.1));
+        let from = self.time_position(self.window.0);
+        let to = self.time_position(self.window.1);
         self.time_position(time).max(from - self.length).min(to + self.length)
     }
 
@@ -157,7 +159,8 @@ impl Axes {
     }
 
     pub fn render_line(self, class: Classes, from: (f64, f64), to: (f64, f64)) -> Html {
-        let ((x1, y1), (x2, y2)) = (self.to_xy(from.0, from.1), self.to_xy(to.0, to.1));
+        let (x1, y1) = self.to_xy(from.0, from.1);
+        let (x2, y2) = self.to_xy(to.0, to.1);
         html! { <line {class} x1={px(x1)} y1={px(y1)} x2={px(x2)} y2={px(y2)} /> }
     }
 
@@ -172,8 +175,10 @@ impl Axes {
         is_ongoing: bool,
     ) -> Html {
         let end = if is_ongoing { along.0 } else { along.1 };
-        let ((x1, y1), (x2, y2)) = (self.to_xy(along.0, across.0), self.to_xy(end, across.1));
-        let (width, height) = ((x2 - x1).max(1.0), (y2 - y1).max(1.0));
+        let (x1, y1) = self.to_xy(along.0, across.0);
+        let (x2, y2) = self.to_xy(end, across.1);
+        let width = (x2 - x1).max(1.0);
+        let height = (y2 - y1).max(1.0);
         html! {
             <rect {class} data-lasts={is_ongoing.then_some("")} x={px(x1)} y={px(y1)} width={px(width)} height={px(height)} />
         }

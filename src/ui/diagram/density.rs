@@ -44,8 +44,8 @@ fn histogram_path(
 ) -> String {
     let mut d = String::new();
     for bin in bins {
-        let (start, end) =
-            (axes.time_position(bin.at), axes.time_position(bin.at + density.stretch));
+        let start = axes.time_position(bin.at);
+        let end = axes.time_position(bin.at + density.stretch);
         let corners = [(start, line), (start, top(bin)), (end, top(bin)), (end, line)];
         if top(bin) == line {
             continue;

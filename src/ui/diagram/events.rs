@@ -80,7 +80,8 @@ fn lay_out_badges(diagram: &Diagram, axes: Axes) -> Vec<Badge<'_>> {
 
 /// Renders all message arrows. Omits labels that would overlap the positions in `taken`.
 fn render_message_arrows(props: &EventsProps, mut taken: Vec<(f64, f64)>) -> Html {
-    let (diagram, axes) = (&*props.diagram, props.axes);
+    let diagram = &*props.diagram;
+    let axes = props.axes;
     // Omit labels if they would overlap the next lane.
     let unit = axes.text_scale;
     let has_labels = diagram.slants.len() <= MAX_LABELLED_ARROWS
@@ -88,7 +89,8 @@ fn render_message_arrows(props: &EventsProps, mut taken: Vec<(f64, f64)>) -> Htm
     let mut labelled: Vec<(NodeId, &'static str, Time)> = Vec::new();
     let mut is_free = |arrow: &MessageArrow| {
         let (x, y) = label_position(&axes, arrow, diagram.row(arrow.from), diagram.row(arrow.to));
-        let (wide, high) = (LABEL_SPACING.0 * unit, LABEL_SPACING.1 * unit);
+        let wide = LABEL_SPACING.0 * unit;
+        let high = LABEL_SPACING.1 * unit;
         let free = taken.iter().all(|at| (at.0 - x).abs() > wide || (at.1 - y).abs() > high);
         if free {
             taken.push((x, y));
@@ -127,8 +129,10 @@ const LABEL_SPACING: (f64, f64) = (26.0, 11.0);
 /// Returns the position of an arrow's label. The label is placed near the sender, so that labels of crossing arrows do
 /// not collide.
 fn label_position(axes: &Axes, arrow: &MessageArrow, from: usize, to: usize) -> (f64, f64) {
-    let (start, end) = (axes.time_position(arrow.sent_at), axes.time_position(arrow.ends_at));
-    let (top, bottom) = (axes.lane_position(from), axes.lane_position(to));
+    let start = axes.time_position(arrow.sent_at);
+    let end = axes.time_position(arrow.ends_at);
+    let top = axes.lane_position(from);
+    let bottom = axes.lane_position(to);
     axes.to_xy(start + (end - start) * 0.3, top + (bottom - top) * 0.3)
 }
 
@@ -154,8 +158,8 @@ fn ArrowPicture(picture: &ArrowPictureProps) -> Html {
     } = picture;
     let start = axes.time_position(arrow.sent_at);
     let mut end = axes.time_position(arrow.ends_at);
-    let (top, mut bottom) =
-        (axes.lane_position(picture.lanes.0), axes.lane_position(picture.lanes.1));
+    let top = axes.lane_position(picture.lanes.0);
+    let mut bottom = axes.lane_position(picture.lanes.1);
     let (class, dead) = match arrow.end {
         ArrowEnd::Arrived => ("arrived", false),
         ArrowEnd::Lost(_) => ("lost", true),
@@ -201,8 +205,10 @@ fn ArrowPicture(picture: &ArrowPictureProps) -> Html {
 fn arrow_paths((x1, y1): (f64, f64), (x2, y2): (f64, f64)) -> (String, String) {
     let line = format!("M{} {}L{} {}", px(x1), px(y1), px(x2), px(y2));
     let length = ((x2 - x1) * (x2 - x1) + (y2 - y1) * (y2 - y1)).sqrt().max(1.0);
-    let (ux, uy) = ((x2 - x1) / length, (y2 - y1) / length);
-    let (ex, ey) = (x2 - ux * 3.0, y2 - uy * 3.0);
+    let ux = (x2 - x1) / length;
+    let uy = (y2 - y1) / length;
+    let ex = x2 - ux * 3.0;
+    let ey = y2 - uy * 3.0;
     let wing = |side: f64| {
         format!("{} {}", px(ex - ux * 6.0 - uy * 3.0 * side), px(ey - uy * 6.0 + ux * 3.0 * side))
     };
@@ -279,7 +285,8 @@ fn PointPicture(picture: &PointPictureProps) -> Html {
         in_causal_chain.then_some("chain")
     );
     let (x, y) = axes.to_xy(along, across);
-    let (step, is_act) = (point.step, point.kind == PointKind::Input);
+    let step = point.step;
+    let is_act = point.kind == PointKind::Input;
     let seek = picture.dispatch.reform(move |event: PointerEvent| {
         event.stop_propagation();
         browser::capture_pointer(&event);

@@ -122,7 +122,8 @@ fn round_tick_interval(least: f64) -> u64 {
 }
 
 fn tick_label(time: Time) -> String {
-    let (secs, ms) = (time.0 / 1_000_000, time.0 / 1_000 % 1_000);
+    let secs = time.0 / 1_000_000;
+    let ms = time.0 / 1_000 % 1_000;
     match time.0 % 1_000 {
         0 if ms == 0 => format!("{secs} s"),
         0 => format!("{secs}.{ms:03} s"),

@@ -127,8 +127,8 @@ impl SequenceViewProps {
         text: &str,
         name: Option<&str>,
     ) -> Html {
-        let (start, end) =
-            (self.lifeline_position_percent(from), self.lifeline_position_percent(to));
+        let start = self.lifeline_position_percent(from);
+        let end = self.lifeline_position_percent(to);
         let style = format!(
             "left:{}%;width:{}%;--travelled:{}%",
             decimal(start.min(end), 2),

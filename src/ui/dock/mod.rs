@@ -64,7 +64,8 @@ pub struct DockProps {
 #[component]
 pub fn Dock(props: &DockProps) -> Html {
     // While the pointer rests on a suggestion, only an action changes the suggestions. A touch leaves `:hover` behind.
-    let (shown, can_hover) = (use_mut_ref(|| props.clone()), use_mut_ref(|| false));
+    let shown = use_mut_ref(|| props.clone());
+    let can_hover = use_mut_ref(|| false);
     let is_kept = props.is_playing
         && *can_hover.borrow()
         && !props.is_task
@@ -167,8 +168,8 @@ impl DockProps {
             html! { <div class={action_class(act)}>{ MenuItem::new(action_icon(act), act.label.clone()).into_button(self.on_action(act, false)) }</div> }
         });
         let items: Vec<Html> = items.collect();
-        let (is_wide, switch) =
-            (self.layout == Layout::Wide, self.settings.render_network_switch());
+        let is_wide = self.layout == Layout::Wide;
+        let switch = self.settings.render_network_switch();
         let in_dock =
             if is_wide && self.moves.is_none() { 2 - usize::from(switch.is_some()) } else { 0 };
         let has_settings = self.settings.has_settings_for_menu(in_dock);

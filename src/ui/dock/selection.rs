@@ -145,8 +145,10 @@ fn render_title(label: String) -> Html {
 }
 
 fn link_actions(props: &DockProps, a: NodeId, b: NodeId) -> Html {
-    let (there, back) = (props.scene.is_cut(a, b), props.scene.is_cut(b, a));
-    let (first, second) = (short_in(props.settings.lab, a), short_in(props.settings.lab, b));
+    let there = props.scene.is_cut(a, b);
+    let back = props.scene.is_cut(b, a);
+    let first = short_in(props.settings.lab, a);
+    let second = short_in(props.settings.lab, b);
     let own = |link: &&faultline_sim::view::SceneLink| {
         (link.from, link.to) == (a, b) || (link.from, link.to) == (b, a)
     };

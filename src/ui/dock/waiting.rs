@@ -33,7 +33,8 @@ impl WaitingControls<'_> {
     pub fn render(&self) -> Html {
         let deliveries: Vec<Input> =
             self.scene.waiting_messages().map(|it| Input::Hurry(it.id)).collect();
-        let (count, oldest) = (deliveries.len(), deliveries.first().cloned());
+        let count = deliveries.len();
+        let oldest = deliveries.first().cloned();
         // The button stays enabled without a message, so that it keeps the focus.
         let deliver_oldest = self.dispatch.reform(move |_: MouseEvent| match oldest.clone() {
             Some(input) => Msg::from(Edit::ApplyInputs(vec![input])),
@@ -78,8 +79,10 @@ impl WaitingControls<'_> {
     }
 
     fn message_row(&self, message: &Envelope) -> Row {
-        let (lab, Envelope { id, kind, text, .. }) = (self.session.lab(), message);
-        let (from, to) = (lab.node_name(message.from), lab.node_in_sentence(message.to));
+        let lab = self.session.lab();
+        let Envelope { id, kind, text, .. } = message;
+        let from = lab.node_name(message.from);
+        let to = lab.node_in_sentence(message.to);
         Row {
             title: tr!("{from} to {to}: {label}", label = message_label(message).text),
             detail: format!("{kind} {text}"),

@@ -129,7 +129,8 @@ impl Component for FigurePage {
             FigureMsg::FromHost(message) => self.handle_host_message(&message),
         }
         if !self.is_running() {
-            (self.animation_frame, self.last_frame_at) = (None, None);
+            self.animation_frame = None;
+            self.last_frame_at = None;
         } else if self.animation_frame.is_none() {
             let on_frame = ctx.link().callback(FigureMsg::Frame);
             let request = gloo_render::request_animation_frame(move |now| on_frame.emit(now));
@@ -158,7 +159,8 @@ impl Component for FigurePage {
             self.dispatch.emit(Msg::Browser(BrowserEvent::StageResized(width, height)));
         }
         if is_first {
-            let (version, lab) = (env!("CARGO_PKG_VERSION"), self.figure.session.lab().id);
+            let version = env!("CARGO_PKG_VERSION");
+            let lab = self.figure.session.lab().id;
             self.channel.broadcast(Public::Ready { version, lab });
         }
     }
@@ -225,7 +227,8 @@ impl FigurePage {
         if self.view.picture.take().is_none() {
             return true;
         }
-        let (lab, unit) = (self.figure.session.lab(), browser::drawing_scale());
+        let lab = self.figure.session.lab();
+        let unit = browser::drawing_scale();
         if has_new_width {
             let heights =
                 self.figure.preview.iter().map(|scene| height_range(lab, scene, width / unit));

@@ -117,8 +117,8 @@ impl Frame {
             self.channel.notify(&Notice::Uncheck { line: before[index].line as u64, grade });
         }
         for index in same..tried.len() {
-            let (ExpectationResult { line, met: pass }, grade) =
-                (tried[index], Grade { met: met(&tried[..=index]), of });
+            let ExpectationResult { line, met: pass } = tried[index];
+            let grade = Grade { met: met(&tried[..=index]), of };
             self.channel.notify(&Notice::Check { line: line as u64, pass, grade });
         }
     }

@@ -36,8 +36,8 @@ impl Component for DesignSearchProgress {
     type Properties = DesignProgressProps;
 
     fn create(ctx: &Context<DesignSearchProgress>) -> DesignSearchProgress {
-        let (setup, wake) =
-            (ctx.props().setup.clone(), ctx.link().callback(|()| DesignProgressMsg::Advance));
+        let setup = ctx.props().setup.clone();
+        let wake = ctx.link().callback(|()| DesignProgressMsg::Advance);
         let designer = setup.lab().designer.expect("only labs with designs show this");
         wake.emit(());
         DesignSearchProgress {

@@ -82,7 +82,8 @@ impl Component for SearchForm {
     }
 
     fn view(&self, ctx: &Context<SearchForm>) -> Html {
-        let (link, lab) = (ctx.link(), ctx.props().setup.lab());
+        let link = ctx.link();
+        let lab = ctx.props().setup.lab();
         let onsubmit = link.callback(|event: SubmitEvent| {
             event.prevent_default();
             SearchFormMsg::Submit(browser::field_value(&event, "lasts"))

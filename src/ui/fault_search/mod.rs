@@ -100,7 +100,8 @@ impl Component for FaultSearch {
             }
             FaultSearchMsg::Start(Ok(search)) => {
                 self.runner.cancel();
-                (self.search, self.pause_at) = (Some(*search), now + PAUSE_AFTER_MS);
+                self.search = Some(*search);
+                self.pause_at = now + PAUSE_AFTER_MS;
             }
             FaultSearchMsg::Advance => {}
             FaultSearchMsg::Stop => self.pause_at = 0.0,
@@ -204,7 +205,8 @@ fn render_result(ctx: &Context<FaultSearch>, search: &Search) -> Html {
 
 /// Returns the run that replays what a search has found.
 fn found_run(search: &Search) -> Option<NewRun> {
-    let (found, walkthrough) = (search.found()?, search.walkthrough()?.clone());
+    let found = search.found()?;
+    let walkthrough = search.walkthrough()?.clone();
     let mut remarks = search.remarks();
     remarks.extend(found.is_survived.map(|survives| match survives {
         true => tr!("The corrected variant survives the same actions.").into(),

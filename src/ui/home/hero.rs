@@ -95,10 +95,12 @@ impl Component for Hero {
             }
             (HeroMsg::Frame(now), _) => has_changed = self.advance(now),
             (HeroMsg::Visibility(is_visible), _) => {
-                (self.is_visible, self.last_frame_at) = (is_visible, None)
+                self.is_visible = is_visible;
+                self.last_frame_at = None;
             }
             (HeroMsg::TogglePlayback, _) => {
-                (self.is_playing, self.last_frame_at) = (!self.is_playing, None)
+                self.is_playing = !self.is_playing;
+                self.last_frame_at = None;
             }
             (
                 HeroMsg::Stage(Msg::Browser(BrowserEvent::StageResized(width, height))),

@@ -72,7 +72,8 @@ fn Home(HomeProps { settings, set_settings, target }: &HomeProps) -> Html {
     let lab = target.as_deref().and_then(find_listing).map(|it| it.id);
     // Like *Next*, the page leaves the learner's path for an item that is not on it.
     let latest = Path::all().items().into_iter().find(|it| progress.latest == Some(it.id()));
-    let (own, item) = (progress::path(), lab.map(Item::Story).or(latest));
+    let own = progress::path();
+    let item = lab.map(Item::Story).or(latest);
     let path = chosen.unwrap_or_else(|| item.map_or(own, |it| own.through(it)));
     use_effect_with((chosen, lab), |&(chosen, lab)| {
         if let Some(path) = chosen {

@@ -31,7 +31,8 @@ pub fn OfflineCopy() -> Html {
         }
     });
     let Some((state, percent, bytes)) = &*status else { return Html::default() };
-    let (is_saving, is_saved) = (state == "saving", state == "saved");
+    let is_saving = state == "saving";
+    let is_saved = state == "saved";
     let megabytes = bytes.div_ceil(1_000_000);
     let message: String = match state.as_str() {
         "saving" => tr!("About {megabytes} MB are being saved. You can use the site meanwhile."),

@@ -27,7 +27,8 @@ pub fn Results(ResultsProps { query, progress }: &ResultsProps) -> Html {
             });
         }
     });
-    let (mut matches, mut pages) = (search(query), Vec::new());
+    let mut matches = search(query);
+    let mut pages = Vec::new();
     for found in passages.iter().flat_map(|it| it.search(query)) {
         match Record::items().find(|it| it.address() == found.address) {
             Some(Item::Task(task)) => {

@@ -83,7 +83,9 @@ impl<T: Task> JobRunner<T> {
     pub fn cancel(&mut self) {
         self.pool.stop_busy_workers();
         self.schedule = Schedule::new(self.pool.max_workers());
-        (self.in_flight, self.local_task, self.slice_timer) = (Vec::new(), None, None);
+        self.in_flight = Vec::new();
+        self.local_task = None;
+        self.slice_timer = None;
     }
 
     fn collect_replies(&mut self) {
@@ -110,8 +112,8 @@ impl<T: Task> JobRunner<T> {
             loop {
                 if browser::now_ms() > end {
                     let wake = self.on_wake.clone();
-                    (self.local_task, self.slice_timer) =
-                        (Some((task, work)), Some(Timeout::new(0, move || wake.emit(()))));
+                    self.local_task = Some((task, work));
+                    self.slice_timer = Some(Timeout::new(0, move || wake.emit(())));
                     return;
                 }
                 if let Some(output) = work.advance() {

@@ -55,7 +55,8 @@ impl Drop for PoolWorker {
 
 impl WorkerPool {
     pub fn new(wake: Callback<()>) -> WorkerPool {
-        let (window, url) = (browser::window(), browser::build_file_url(WORKER_SCRIPT));
+        let window = browser::window();
+        let url = browser::build_file_url(WORKER_SCRIPT);
         // The single-file build has no worker script, and a sandboxed frame may not start a worker from its own site.
         let has_failed = Cell::new(url == WORKER_SCRIPT || window.origin() == "null");
         let size = (window.navigator().hardware_concurrency() as usize).clamp(1, WORKERS_MAX);
@@ -147,8 +148,8 @@ impl WorkerPool {
             inbox.replies.borrow_mut().push((ticket, reply.get(1).as_string()));
             inbox.on_wake.emit(());
         });
-        let (inbox, cancelable) =
-            (self.inbox.clone(), EventListenerOptions::enable_prevent_default());
+        let inbox = self.inbox.clone();
+        let cancelable = EventListenerOptions::enable_prevent_default();
         let on_error =
             EventListener::new_with_options(&worker, "error", cancelable, move |event| {
                 // Prevent the browser from also reporting the worker's error as an error of the page.

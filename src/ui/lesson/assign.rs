@@ -92,21 +92,24 @@ impl Component for AssignForm {
         self.status = "";
         match msg {
             AssignMsg::SelectTask(id) => {
-                (self.task, self.name_seeds) =
-                    (listed(&id).unwrap_or(self.task), NameSeedState::Off);
+                self.task = listed(&id).unwrap_or(self.task);
+                self.name_seeds = NameSeedState::Off;
                 self.custom_text =
                     practice::line_of(&id).or((id == CUSTOM_LESSON_VALUE).then(String::new));
                 self.given_text = self.custom_text.clone().unwrap_or_default();
             }
             AssignMsg::EditCustomText(text) => {
                 check_requested_name_seeds(&text, ctx);
-                (self.custom_text, self.name_seeds) = (Some(text), NameSeedState::Off)
+                self.custom_text = Some(text);
+                self.name_seeds = NameSeedState::Off;
             }
             AssignMsg::SetHomework(is_on) => self.is_homework = is_on,
             AssignMsg::SetNameSeeds(false) => self.name_seeds = NameSeedState::Off,
             AssignMsg::SetNameSeeds(true) => {
-                (self.name_seeds, self.seed_check) = (NameSeedState::Checking(0), None);
-                let (link, lab) = (ctx.link().clone(), self.lab_id().and_then(labs::find));
+                self.name_seeds = NameSeedState::Checking(0);
+                self.seed_check = None;
+                let link = ctx.link().clone();
+                let lab = self.lab_id().and_then(labs::find);
                 spawn_local(async move {
                     let is_loaded = match lab {
                         Some(lab) => lab.is_loaded() || lab.fetch().await,

@@ -24,7 +24,8 @@ pub fn render_card(
     footer: Html,
     link: &Scope<Lesson>,
 ) -> Html {
-    let (view, minutes) = (&lesson.card, exercise.minutes);
+    let view = &lesson.card;
+    let minutes = exercise.minutes;
     let title = if view.steps > 1 { view.heading.as_str() } else { translate(exercise.title) };
     let kind = match view.steps {
         1 if minutes == 0 => tr!("The task").to_string(),

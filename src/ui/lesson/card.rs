@@ -45,7 +45,8 @@ pub fn render_card(
     lesson: &Lesson,
     link: &Link,
 ) -> Html {
-    let (view, class) = (&lesson.card, lesson.classroom.as_ref());
+    let view = &lesson.card;
+    let class = lesson.classroom.as_ref();
     let is_program = |task: &&TaskView| task.is_assignment && lab.designer.is_none();
     // The summary of a single task, or beside an editor, shares the task's card.
     let is_at_end =
@@ -203,7 +204,8 @@ fn outcome_view(question: &QuestionView, outcome: &Outcome, link: &Link) -> Html
 // ---- tasks ----
 
 fn task_view(task: &TaskView, lab: &'static Lab, lesson: &Lesson, link: &Link) -> Html {
-    let (done, stage) = (lesson.card.is_done, lesson.guide.host.try_stage());
+    let done = lesson.card.is_done;
+    let stage = lesson.guide.host.try_stage();
     let go = |to: Move| link.callback(move |_: MouseEvent| LessonMsg::Navigate(to));
     let goals = task.goals.iter().map(|goal| {
         let (icon, word) = match goal.is_reached {

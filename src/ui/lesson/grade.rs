@@ -115,7 +115,8 @@ impl Component for GradingView {
                 self.update_rows();
             }
             GradeMsg::Clear => {
-                let (class_list, allows_teams) = (self.class_list.take(), self.allows_teams);
+                let class_list = self.class_list.take();
+                let allows_teams = self.allows_teams;
                 *self = GradingView { class_list, allows_teams, ..GradingView::create(ctx) };
             }
         }
@@ -156,7 +157,8 @@ impl GradingView {
         if let Some(Ok(class)) = &mut self.class_list {
             class.allow_teams(self.allows_teams);
         }
-        let (mut rows, (done, all)) = (self.grading.rows(), self.grading.progress());
+        let mut rows = self.grading.rows();
+        let (done, all) = self.grading.progress();
         // Do not report missing students until all submissions have been replayed.
         self.class_list()
             .filter(|_| done == all)
@@ -168,7 +170,8 @@ impl GradingView {
     /// Continues grading, and downloads any lab that the next submission still needs. Returns whether the page needs
     /// rendering.
     fn advance(&mut self, ctx: &Context<GradingView>) -> bool {
-        let (is_busy, now) = (self.runner.drive(&mut self.grading), browser::now_ms());
+        let is_busy = self.runner.drive(&mut self.grading);
+        let now = browser::now_ms();
         let missing =
             self.grading.needs().into_iter().filter_map(labs::find).find(|lab| !lab.is_loaded());
         if let Some(lab) = missing.filter(|_| !self.is_fetching) {
@@ -198,7 +201,8 @@ impl GradingView {
         let ondrop = Callback::from(move |event: DragEvent| {
             event.prevent_default();
             let Some(data) = event.data_transfer() else { return };
-            let (link, (entries, mut files)) = (link.clone(), dropped_items(&data));
+            let link = link.clone();
+            let (entries, mut files) = dropped_items(&data);
             spawn_local(async move {
                 files.extend(list_files(entries).await);
                 read_files(files, link).await;

@@ -103,7 +103,9 @@ fn task_checkbox(
     graded_tasks: &[String],
     chosen: &UseStateHandle<GradebookOptions>,
 ) -> Html {
-    let (chosen, tasks, task) = (chosen.clone(), graded_tasks.to_vec(), title.clone());
+    let chosen = chosen.clone();
+    let tasks = graded_tasks.to_vec();
+    let task = title.clone();
     let onchange = move |event: Event| {
         let mut options = (*chosen).clone();
         options.tasks = tasks.iter().filter(|it| **it != task).cloned().collect();

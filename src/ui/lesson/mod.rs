@@ -314,10 +314,12 @@ impl Component for Lesson {
                 }
             }
             LessonMsg::ShowEnding(shows) => {
-                (self.shows_ending, self.pending_focus) = (shows, Some(HEADING_SELECTOR));
+                self.shows_ending = shows;
+                self.pending_focus = Some(HEADING_SELECTOR);
             }
             LessonMsg::Review => {
-                (self.selected_answer, self.shows_ending) = (None, false);
+                self.selected_answer = None;
+                self.shows_ending = false;
                 self.pending_focus = Some(HEADING_SELECTOR);
                 self.guide.host.navigate(LessonPlayer::review);
             }
@@ -354,7 +356,8 @@ impl Component for Lesson {
 
     fn view(&self, ctx: &Context<Lesson>) -> Html {
         let LessonProps { lab, settings, set_settings, .. } = ctx.props();
-        let (what, query) = (lab.id.to_string(), classroom::display_params());
+        let what = lab.id.to_string();
+        let query = classroom::display_params();
         let at = PlayerUrl { id: what, query, labs: vec![*lab], notices: Vec::new() };
         let host = Some(HostRef(self.guide.clone()));
         let player = player::render_lab(at, settings.clone(), set_settings.clone(), host);

@@ -28,9 +28,11 @@ pub fn SavePackageButton(
     SavePackageButtonProps { lessons, label }: &SavePackageButtonProps,
 ) -> Html {
     let problem = use_state(|| None::<String>);
-    let (lessons, set_problem) = (lessons.clone(), problem.setter());
+    let lessons = lessons.clone();
+    let set_problem = problem.setter();
     let onclick = move |_| {
-        let (lessons, set_problem) = (lessons.clone(), set_problem.clone());
+        let lessons = lessons.clone();
+        let set_problem = set_problem.clone();
         set_problem.set(None);
         let report_error = Callback::from(move |why| set_problem.set(Some(why)));
         spawn_local(async move {
@@ -53,8 +55,9 @@ pub fn SavePackageButton(
 /// The form that selects a week, or the whole course, to export.
 #[component]
 pub fn CourseExportForm() -> Html {
-    let (count, week, is_homework) =
-        (use_state(|| DEFAULT_TERM_WEEKS), use_state(|| None::<usize>), use_state(|| false));
+    let count = use_state(|| DEFAULT_TERM_WEEKS);
+    let week = use_state(|| None::<usize>);
+    let is_homework = use_state(|| false);
     let plan = schedule(*count);
     let chosen = week.and_then(|index| Some((index, plan.get(index)?)));
     let (title, weeks) = match chosen {
@@ -68,7 +71,9 @@ pub fn CourseExportForm() -> Html {
         is_challenge: !catalogue::lessons().contains(it),
     };
     let lessons = Lessons { title, items: weeks.iter().flat_map(Week::tasks).map(item).collect() };
-    let (set_count, set_week, set_homework) = (count.setter(), week.setter(), is_homework.setter());
+    let set_count = count.setter();
+    let set_week = week.setter();
+    let set_homework = is_homework.setter();
     html! {
         <div class="stack">
             <div class="row">

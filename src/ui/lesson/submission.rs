@@ -180,11 +180,14 @@ impl Component for SubmitDialog {
         match msg {
             SubmitMsg::UsePassedWork(is_used) => {
                 self.uses_passed_work = is_used;
-                (self.replay, self.slice_timer, self.submission_text) = (None, None, None);
+                self.replay = None;
+                self.slice_timer = None;
+                self.submission_text = None;
             }
             SubmitMsg::CreateSubmission(name) => {
                 self.name = normalize_name(&name);
-                (self.submission_text, self.status) = (None, "");
+                self.submission_text = None;
+                self.status = "";
                 if self.name.is_empty() {
                     self.submission_text = Some(Err(tr!("Write your name first.").into()));
                     return true;
@@ -200,7 +203,8 @@ impl Component for SubmitDialog {
                     self.slice_timer = Some(schedule_slice(ctx));
                     return false;
                 };
-                (self.replay, self.slice_timer) = (None, None);
+                self.replay = None;
+                self.slice_timer = None;
                 let now = (js_sys::Date::now() / 1e3) as i64;
                 let work = self.chosen_work().clone();
                 let text = done.map(|score| {

@@ -153,7 +153,10 @@ impl TaskPage {
         };
         match learner {
             Ok(learner) => self.open_for(props, learner),
-            Err(why) => (self.task, self.error) = (None, why),
+            Err(why) => {
+                self.task = None;
+                self.error = why;
+            }
         }
     }
 

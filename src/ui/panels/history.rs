@@ -63,8 +63,9 @@ fn render_history(lab: &Lab, scene: &Scene, history: &ClientHistory) -> Html {
 }
 
 fn render_row(lab: &Lab, bar: &Bar) -> Html {
-    let (client, request, begun) =
-        (lab.node_name(bar.op.client), &bar.label, format_clock(bar.begun));
+    let client = lab.node_name(bar.op.client);
+    let request = &bar.label;
+    let begun = format_clock(bar.begun);
     let text = match bar.ended.map(format_clock) {
         Some(ended) => tr!("{client}: “{request}”, from {begun} to {ended}"),
         None => tr!("{client}: “{request}”, sent at {begun}, outcome unknown"),

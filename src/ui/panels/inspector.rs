@@ -250,7 +250,8 @@ fn timer_line(props: &SelectionDetailsProps, node: &SceneNode, timer: &SceneTime
 }
 
 fn message_details(props: &SelectionDetailsProps, flight: &Flight) -> Html {
-    let (message, id) = (&flight.message, flight.message.id);
+    let message = &flight.message;
+    let id = flight.message.id;
     let left = message.arrives_at.since(props.scene.time);
     let why = props.dispatch.reform(move |_: MouseEvent| {
         Msg::Panel(PanelMsg::ShowCausalChain(Some(WhySubject::Message(id))))

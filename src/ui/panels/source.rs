@@ -167,7 +167,9 @@ impl Component for SourceView {
     }
 
     fn view(&self, cx: &Context<Self>) -> Html {
-        let (files, marks, shown) = (&cx.props().files, cx.props().marks(), self.place.0);
+        let files = &cx.props().files;
+        let marks = cx.props().marks();
+        let shown = self.place.0;
         let choices = files.clone();
         let onchange = cx.link().batch_callback(move |event: Event| {
             let path = crate::browser::target_value(&event);
@@ -227,7 +229,8 @@ impl Component for SourceView {
                 crate::browser::try_focus(&button);
             }
             // The condition precedes the marked line, so most of the room goes to the code above it.
-            let (own, area) = (line.get_bounding_client_rect(), list.get_bounding_client_rect());
+            let own = line.get_bounding_client_rect();
+            let area = list.get_bounding_client_rect();
             list.scroll_by_with_x_and_y(0.0, own.bottom() - area.top() - 0.7 * area.height());
             crate::browser::scroll_into_panel_view(&line);
         }

@@ -84,7 +84,8 @@ impl Shape {
     }
 
     fn update(&mut self, mark: &Mark) {
-        let (has_moved, has_changed) = (self.mark.at != mark.at, self.mark.ink != mark.ink);
+        let has_moved = self.mark.at != mark.at;
+        let has_changed = self.mark.ink != mark.ink;
         self.mark.at = mark.at;
         if has_changed {
             self.mark.ink = mark.ink.clone();
@@ -96,7 +97,8 @@ impl Shape {
     }
 
     fn draw(&self) {
-        let (mut mark, mut markup) = (Mark { at: self.origin, ..self.mark.clone() }, String::new());
+        let mut mark = Mark { at: self.origin, ..self.mark.clone() };
+        let mut markup = String::new();
         if let MarkShape::Arm { degrees, .. } = &mut mark.ink {
             *degrees = 0.0;
         }

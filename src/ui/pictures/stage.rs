@@ -142,10 +142,8 @@ impl CustomStageProps {
         let paths =
             BTreeMap::from_iter(links.map(|link @ ((a, b), _)| ((a.min(b), a.max(b)), link)));
         let button = |(pair, &((a, b), ref path)): (_, &DrawnLink)| {
-            let (name, area) = (
-                describe_link(self.lab, &self.scene, a, b),
-                Rect::around(point_along(path, 0.5).0, 15.0),
-            );
+            let name = describe_link(self.lab, &self.scene, a, b);
+            let area = Rect::around(point_along(path, 0.5).0, 15.0);
             html! {
                 <button type="button" class="part-spot part-link" key={format!("{pair:?}")} ~style={position_style(&area)} data-link={format!("{a}-{b}")}
                     aria-label={with_run_name(&self.run_name, &name)} aria-pressed={self.selection.is_link(a, b).to_string()}
@@ -160,7 +158,8 @@ impl CustomStageProps {
         let Selection::Request(request) = self.selection else { return None };
         let (within, _) =
             target.within.iter().find(|(_, touch)| *touch == ClickAction::Request(request))?;
-        let (left, top) = (target.area.left, target.area.top);
+        let left = target.area.left;
+        let top = target.area.top;
         let area = Rect {
             left: left + within.left,
             top: top + within.top,

@@ -49,11 +49,9 @@ impl Player {
 
     /// Returns the card that shows the result of the fault search and the status of the design's goal.
     pub fn design_findings(&self) -> Option<Html> {
-        let (editor, scene, searches) = (
-            self.design_context().filter(|_| !self.is_within_story())?,
-            self.views[0].scene.clone(),
-            self.design_searches,
-        );
+        let editor = self.design_context().filter(|_| !self.is_within_story())?;
+        let scene = self.views[0].scene.clone();
+        let searches = self.design_searches;
         Some(lazy_view(vec![&DESIGN], move || {
             (DESIGN.get().findings)(editor.clone(), scene.clone(), searches)
         }))

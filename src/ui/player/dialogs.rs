@@ -75,13 +75,16 @@ impl Player {
 
     pub fn dialog_body(&self, ctx: &Context<Player>, dialog: Dialog) -> Html {
         let side = self.controller.selection().selected_run;
-        let (dispatch, session) = (self.dispatch(side), self.session(side));
-        let (scene, lab, setup) =
-            (self.views[side].scene.clone(), session.lab(), session.setup().clone());
+        let dispatch = self.dispatch(side);
+        let session = self.session(side);
+        let scene = self.views[side].scene.clone();
+        let lab = session.lab();
+        let setup = session.setup().clone();
         match dialog {
             Dialog::Help => {
                 let props = ctx.props();
-                let (settings, set_settings) = (props.settings.clone(), props.set_settings.clone());
+                let settings = props.settings.clone();
+                let set_settings = props.set_settings.clone();
                 html! { <Help {settings} {set_settings} is_comparison={!self.controller.runs().has_single_side()} /> }
             }
             Dialog::Share => lazy_render(&SHARE, |share| share.draw, self.share_data(ctx, side)),
@@ -170,7 +173,8 @@ impl Player {
 
     fn render_run_tables(&self, side: usize) -> Html {
         let view = &self.views[side];
-        let (scene, log) = (view.scene.clone(), view.panel_data.recent_events.clone());
+        let scene = view.scene.clone();
+        let log = view.panel_data.recent_events.clone();
         let tables = html! { <TableDialog {scene} summary={view.panel_data.summary.clone()} lab={self.session(side).lab()} faults={view.panel_data.faults.clone()} metrics={view.panel_data.metrics.clone()} {log} dispatch={self.dispatch(side)} /> };
         let (width, height) = view.diagram_size;
         let size = format!("width:{}px;height:{}px", decimal(width, 0), decimal(height, 0));

@@ -29,13 +29,15 @@ impl Player {
 
     pub fn render_move_controls(&self) -> Html {
         let side = self.controller.selection().selected_run;
-        let (session, scene) = (self.session(side), &*self.views[side].scene);
+        let session = self.session(side);
+        let scene = &*self.views[side].scene;
         WaitingControls { session, scene, dispatch: self.dispatch(side) }.render()
     }
 
     /// Renders the line below the headline. It suggests only moves that are allowed.
     pub fn render_network_line(&self) -> Html {
-        let (session, scene) = (self.session(0), &self.views[0].scene);
+        let session = self.session(0);
+        let scene = &self.views[0].scene;
         let may_fire = scene.waiting_timers().iter().any(|timer| session.permits(&timer.fire()));
         let [may_deliver, may_drop] =
             [Input::Hurry, Input::Drop].map(|input| session.permits(&input(MsgId(1))));

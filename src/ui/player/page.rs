@@ -34,7 +34,8 @@ const STORY_ROW_WIDTH_MIN: f64 = 700.0;
 
 /// Renders a text so that no line ends inside "88 %" or "service A".
 fn render_unbroken(text: &str) -> Html {
-    let (mut parts, mut rest) = (Vec::new(), text);
+    let mut parts = Vec::new();
+    let mut rest = text;
     for word in text_metrics::unbreakable_words(text).filter(|word| word.contains(' ')) {
         let (before, after) = rest.split_once(word).unwrap_or_default();
         parts.push(html! { <>{ before }<span class="unbroken">{ word }</span></> });
@@ -268,7 +269,8 @@ impl Player {
     /// suggests only what the other lab accepts too.
     pub fn render_dock(&self) -> Html {
         let side = self.controller.selection().selected_run;
-        let (view, session) = (&self.views[side], self.session(side));
+        let view = &self.views[side];
+        let session = self.session(side);
         let layout = match view.stage_size.0 / browser::text_scale() {
             _ if self.controller.comparison().is_some() => {
                 self.window_state.layout.min(Layout::Medium)

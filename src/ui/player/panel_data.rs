@@ -201,7 +201,8 @@ impl PanelData {
 
     /// Updates the last firing of each rule. Firings in the `focus` step take precedence.
     fn update_firings(&mut self, session: &mut Session, focus: Option<StepIndex>) {
-        let (run, position) = (session.run_id(), session.position());
+        let run = session.run_id();
+        let position = session.position();
         if self.firing_index.run != Some(run) || self.firing_index.scanned_until > position {
             self.firing_index = FiringIndex { run: Some(run), ..FiringIndex::default() };
         }
@@ -231,7 +232,9 @@ struct FiringIndex {
 fn record_firings(last: &mut BTreeMap<&'static str, RuleFiring>, step: &Step, now: bool) {
     for firing in &step.fired {
         let because = firing.because.clone();
-        let (step, time, node) = (step.index, step.time, step.node);
+        let time = step.time;
+        let node = step.node;
+        let step = step.index;
         last.insert(
             firing.rule,
             RuleFiring { rule: firing.rule, reason: because, step, time, node, is_current: now },

@@ -108,7 +108,8 @@ impl Player {
             }
             PanelMsg::ShowNodeRing(nodes) => self.panels.shows_ring = nodes,
             PanelMsg::FoldRounds(folds) => {
-                (self.panels.folds_routine_rounds, self.panels.unfolded_step) = (folds, None)
+                self.panels.folds_routine_rounds = folds;
+                self.panels.unfolded_step = None;
             }
             PanelMsg::UnfoldRow(step) => self.panels.unfolded_step = Some(step),
             PanelMsg::DrawToScale(is_to_scale) => self.panels.is_to_scale = is_to_scale,

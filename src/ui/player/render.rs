@@ -52,10 +52,8 @@ impl Player {
     pub fn redraw_for_frame(&mut self, now: f64, stepped: bool) -> Redraw {
         self.throttle.is_stale |= stepped;
         let flows = self.views.iter().any(|view| view.flows.is_some());
-        let (has_ring, is_moving) = (
-            (0..self.views.len()).any(|side| self.shows_nodes(side)),
-            !browser::prefers_reduced_motion(),
-        );
+        let has_ring = (0..self.views.len()).any(|side| self.shows_nodes(side));
+        let is_moving = !browser::prefers_reduced_motion();
         // A selection or an open question changes the picture, and the controls on it.
         let is_plain = self.controller.selection().selection == Selection::Nothing
             && self.controller.guidance().is_none_or(|it| !it.conceals_outcome);
@@ -99,10 +97,8 @@ impl Player {
     }
 
     fn update_views(&mut self) {
-        let (alone, span) = (
-            self.controller.runs().has_single_side(),
-            self.controller.playback().pace.diagram_span(),
-        );
+        let alone = self.controller.runs().has_single_side();
+        let span = self.controller.playback().pace.diagram_span();
         let playing = self
             .controller
             .playback()
@@ -192,8 +188,8 @@ impl Player {
     }
 
     pub fn timeline_clock(&mut self) -> TimelineState {
-        let (can_undo, can_redo) =
-            (self.controller.runs().can_undo(), self.controller.runs().can_redo());
+        let can_undo = self.controller.runs().can_undo();
+        let can_redo = self.controller.runs().can_redo();
         let playing = self.controller.playback().is_playing();
         let session = self.session(0);
         let events =

@@ -120,7 +120,9 @@ fn create_listeners(
     dispatch: &Callback<Msg>,
     character_keys: &Rc<Cell<bool>>,
 ) -> Vec<EventListener> {
-    let (hidden, pressed, resized) = (dispatch.clone(), dispatch.clone(), dispatch.clone());
+    let hidden = dispatch.clone();
+    let pressed = dispatch.clone();
+    let resized = dispatch.clone();
     let printed = dispatch.clone();
     let character_keys = character_keys.clone();
     let blank_screen = Rc::new(super::blank::BlankScreen::default());

@@ -44,8 +44,10 @@ impl Player {
     }
 
     fn messages_panel(&self) -> Html {
-        let (view, show) = (&self.views[0], self.dispatch(0).reform(Msg::Panel));
-        let (data, dispatch) = (&view.panel_data, self.dispatch(0));
+        let view = &self.views[0];
+        let show = self.dispatch(0).reform(Msg::Panel);
+        let data = &view.panel_data;
+        let dispatch = self.dispatch(0);
         html! {
             <>
                 <div class="panel-tools">
@@ -73,12 +75,11 @@ impl Player {
 
     /// Renders the open panel for one run.
     pub fn render_open_panel(&self, side: usize) -> Html {
-        let (dispatch, session) = (self.dispatch(side), self.session(side));
-        let (data, selection, lab) = (
-            &self.views[side].panel_data,
-            self.controller.selection().selection_in(side),
-            session.lab(),
-        );
+        let dispatch = self.dispatch(side);
+        let session = self.session(side);
+        let data = &self.views[side].panel_data;
+        let selection = self.controller.selection().selection_in(side);
+        let lab = session.lab();
         let scene = data.scene.clone();
         match self.panels.tab {
             Tab::Diagram => self.messages_panel(),

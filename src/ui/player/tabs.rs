@@ -25,11 +25,12 @@ pub fn Tabs(props: &TabsProps) -> Html {
 
 impl TabsProps {
     fn render_tab(&self, index: usize, tab: Tab) -> Html {
-        let (is_selected, count) = (self.selected == tab, self.tabs.len());
+        let is_selected = self.selected == tab;
+        let count = self.tabs.len();
         let onclick =
             self.dispatch.reform(move |_: MouseEvent| Msg::Panel(PanelMsg::SelectTab(tab)));
-        let (before, after) =
-            (self.tabs[(index + count - 1) % count], self.tabs[(index + 1) % count]);
+        let before = self.tabs[(index + count - 1) % count];
+        let after = self.tabs[(index + 1) % count];
         let onkeydown = filter_map_callback(&self.dispatch, move |event: KeyboardEvent| {
             let next = match event.key().as_str() {
                 "ArrowLeft" => before,

@@ -17,7 +17,8 @@ impl Player {
     pub fn render_timeline(&self) -> Html {
         let runs = || self.controller.runs().sides().iter().zip(&self.views).enumerate();
         let chains = runs().map(|(side, (run, view))| {
-            let (lab, scene) = (run.session().lab(), &view.scene);
+            let lab = run.session().lab();
+            let scene = &view.scene;
             let props = ChainProps::new(
                 &run.name,
                 lab,
@@ -76,7 +77,8 @@ impl Player {
 
     /// Returns the time range that the timeline shows.
     pub fn timeline_scale(&self) -> TimeScale {
-        let (now, span) = (self.clock.time, self.controller.playback().pace.diagram_span());
+        let now = self.clock.time;
+        let span = self.controller.playback().pace.diagram_span();
         if self.controller.playback().zooms_to_playhead {
             // Advance a full page at a time: a continuously scrolling scale would be unreadable.
             let from = Time(now.0 / span.us() * span.us());

@@ -169,7 +169,8 @@ impl RunView {
             self.picture = None;
             return;
         }
-        let ((width, height), unit) = (self.stage_size, browser::drawing_scale());
+        let (width, height) = self.stage_size;
+        let unit = browser::drawing_scale();
         let mut next = fit_to_area_with_names(
             lab,
             &self.scene,
@@ -202,7 +203,8 @@ impl RunView {
         if let Some(hovered_step) = options.hovered_step {
             return session.steps(hovered_step..hovered_step + 1);
         }
-        let (position, clock) = (session.position(), session.clock());
+        let position = session.position();
+        let clock = session.clock();
         let since = match options.is_only_run {
             true => position.saturating_sub(1),
             false => session.marks().between(clock - RECENT_EVENTS_WINDOW, clock).start,
@@ -295,7 +297,8 @@ fn playback_traces(
     speed: usize,
     flows: &mut Option<Shared<Vec<Flow>>>,
 ) -> Vec<Rc<Step>> {
-    let (position, now) = (session.position(), session.clock());
+    let position = session.position();
+    let now = session.clock();
     let glow = Span(SPEEDS[speed].us() * TRACE_DURATION_MS / 1_000);
     let since = session.marks().between(now - glow, now).start.min(position);
     let least = if flows.is_some() { MIN_EVENTS_TO_KEEP_FLOWS } else { MIN_EVENTS_TO_SHOW_FLOWS };

@@ -42,8 +42,8 @@ pub async fn load() -> bool {
 }
 
 async fn add_script() -> Result<JsValue, JsValue> {
-    let (script, url) =
-        (browser::document().create_element("script")?, browser::build_file_url(SCRIPT_FILE));
+    let script = browser::document().create_element("script")?;
+    let url = browser::build_file_url(SCRIPT_FILE);
     // The single-file build has no separate files. It serves `fetch` requests itself, and allows inline scripts.
     if url == SCRIPT_FILE {
         let response: Response =

@@ -61,7 +61,8 @@ pub fn Divider(&DividerProps { edge }: &DividerProps) -> Html {
             browser::storage_set(name, &percent.to_string());
         }
     });
-    let (element, current) = (use_node_ref(), position.unwrap_or(usual));
+    let element = use_node_ref();
+    let current = position.unwrap_or(usual);
     let onpointerdown = {
         let element = element.clone();
         move |event: PointerEvent| {
@@ -70,7 +71,8 @@ pub fn Divider(&DividerProps { edge }: &DividerProps) -> Html {
         }
     };
     let onpointermove = {
-        let (element, position) = (element.clone(), position.clone());
+        let element = element.clone();
+        let position = position.clone();
         move |event: PointerEvent| {
             let is_held = element
                 .cast::<Element>()

@@ -127,7 +127,8 @@ impl Component for Editor {
         };
         editor.load_program(&ctx.props().setup);
         if let Some(text) = watchdog::take_crashed() {
-            (editor.text, editor.has_crashed) = (text, true);
+            editor.text = text;
+            editor.has_crashed = true;
             editor.is_saved = editor.draft.save(&editor.text);
         }
         if !codemirror::is_loaded() {
@@ -163,7 +164,9 @@ impl Component for Editor {
                 SUBMITTED_SETUP.set(Some(setup.clone()));
                 watchdog::set_running(Some(&self.text));
                 self.codemirror.iter().for_each(CodeMirror::save_view_state);
-                (self.tab, self.has_crashed, self.shown_marks) = (Tab::Code, false, None);
+                self.tab = Tab::Code;
+                self.has_crashed = false;
+                self.shown_marks = None;
                 dispatch.emit(Msg::from(Edit::SetProgram(self.text.clone())));
             }
             EditorMsg::Revert => self.replace_text(setup.program().unwrap_or_default().to_string()),
@@ -199,12 +202,12 @@ impl Component for Editor {
             && let Some(parent) =
                 self.container.cast::<Element>().filter(|_| codemirror::is_loaded())
         {
-            let (typed, run) =
-                (ctx.link().callback(EditorMsg::Edited), ctx.link().callback(|()| EditorMsg::Run));
+            let typed = ctx.link().callback(EditorMsg::Edited);
+            let run = ctx.link().callback(|()| EditorMsg::Run);
             self.codemirror = Some(CodeMirror::attach(&parent, &self.text, typed, run));
         }
-        let (marks, is_running) =
-            (self.marks(ctx), self.matches_running_program(&ctx.props().setup));
+        let marks = self.marks(ctx);
+        let is_running = self.matches_running_program(&ctx.props().setup);
         // While the text differs from the running program, existing marks move with the edits. Keep these marks only if
         // they include an error, because the learner is then fixing that error.
         let is_editing_errors =
@@ -305,7 +308,9 @@ impl Editor {
     fn replace_text(&mut self, text: String) {
         self.is_saved = self.draft.save(&text);
         self.codemirror.iter().for_each(|codemirror| codemirror.set_text(&text));
-        (self.text, self.has_crashed, self.shown_marks) = (text, false, None);
+        self.text = text;
+        self.has_crashed = false;
+        self.shown_marks = None;
     }
 
     fn matches_running_program(&self, setup: &Setup) -> bool {
@@ -387,8 +392,8 @@ fn file_name(setup: &Setup) -> String {
 
 /// Listens for a program file that is dropped onto the page, and for the page being hidden or left.
 fn create_listeners(ctx: &Context<Editor>) -> [EventListener; 3] {
-    let (dropped, hidden) =
-        (ctx.link().callback(EditorMsg::Open), ctx.link().callback(EditorMsg::PageHidden));
+    let dropped = ctx.link().callback(EditorMsg::Open);
+    let hidden = ctx.link().callback(EditorMsg::PageHidden);
     // Listen in the capture phase, so that neither CodeMirror nor the player handles the file.
     let first = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
     let drop = EventListener::new_with_options(&browser::window(), "drop", first, move |event| {

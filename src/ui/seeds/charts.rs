@@ -12,7 +12,8 @@ use yew::prelude::{Html, html};
 /// Plots the medians against the swept parameter or another measure, with one line per setup. The table below has the
 /// same data.
 pub(super) fn curves_chart(batch: &Batch, curves: &Curves, (up, across): Axes<'_>) -> Html {
-    let (box_, what) = (format!("0 0 {SIDE} {SIDE}"), capital(&measure_label(batch, up)));
+    let box_ = format!("0 0 {SIDE} {SIDE}");
+    let what = capital(&measure_label(batch, up));
     let label = across.map_or_else(
         || swept_param_label(batch).to_string(),
         |across| {
@@ -55,7 +56,8 @@ pub(super) fn curves_chart(batch: &Batch, curves: &Curves, (up, across): Axes<'_
 
 /// Plots a histogram and the cumulative distribution on one axis. The table below has the same data.
 pub(super) fn distribution_chart(batch: &Batch, chart: &Chart, measure: &Measure) -> Html {
-    let (side, box_) = (SIDE.to_string(), format!("0 0 {SIDE} {SIDE}"));
+    let side = SIDE.to_string();
+    let box_ = format!("0 0 {SIDE} {SIDE}");
     let what = capital(&measure_label(batch, measure));
     if chart.shapes.is_empty() {
         return html! { <p class="soft">{ tr!("No run got that far.") }</p> };

@@ -43,7 +43,8 @@ impl FormValues {
 
     pub fn read(event: &Event) -> FormValues {
         let field = |name| browser::field_value(event, name);
-        let (seeds, versus) = (field("seeds"), field("versus"));
+        let seeds = field("seeds");
+        let versus = field("versus");
         FormValues { seeds, other_setups: versus, sweep: field("across"), script: field("script") }
     }
 

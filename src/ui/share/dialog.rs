@@ -283,7 +283,8 @@ impl ShareDialog {
     /// Renders a link for the presenter and a QR code for the audience.
     fn presenter_view(&self, share: &ShareData) -> Html {
         let link = self.target.link(share);
-        let (run, theme) = (share_url(&link), Some("projector".to_string()));
+        let run = share_url(&link);
+        let theme = Some("projector".to_string());
         let url =
             share_url(&Link { look: Look { theme, ..share.display_options.clone() }, ..link });
         html! {

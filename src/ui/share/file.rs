@@ -90,8 +90,8 @@ fn render_export_button(share: &ShareData, format: usize) -> Html {
 /// Generates a file from a run and saves it.
 pub fn save_run(session: &mut Session, file: &ExportFile) {
     let (_, extension, mime, make) = EXPORT_FORMATS[file.format_index];
-    let (name, text) =
-        (format!("{}.{extension}", session.lab().id), in_english(|| make(session, file)));
+    let name = format!("{}.{extension}", session.lab().id);
+    let text = in_english(|| make(session, file));
     match mime {
         PNG_MIME_TYPE => spawn_local(async move {
             png::rasterize(&text, PNG_SCALE)

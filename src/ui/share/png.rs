@@ -107,7 +107,8 @@ fn draw_text(
     let given = |name: &str, usual: &str| {
         inherited_attribute(shape, name).unwrap_or_else(|| usual.to_string())
     };
-    let (weight, size) = (given("font-weight", "400"), given("font-size", "16"));
+    let weight = given("font-weight", "400");
+    let size = given("font-size", "16");
     context.set_font(&format!("{weight} {size}px {}", given("font-family", "sans-serif")));
     context.set_text_align(match shape.get_attribute("text-anchor").as_deref() {
         Some("middle") => "center",
@@ -115,7 +116,8 @@ fn draw_text(
         Some(_) | None => "left",
     });
     let words = shape.text_content().unwrap_or_default();
-    let (x, y) = (number_attribute(shape, "x", 0.0), number_attribute(shape, "y", 0.0));
+    let x = number_attribute(shape, "x", 0.0);
+    let y = number_attribute(shape, "y", 0.0);
     if outlined {
         context.set_line_join("round");
         context.stroke_text(&words, x, y)?;

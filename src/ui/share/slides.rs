@@ -179,8 +179,8 @@ impl SlideExportForm {
     fn save(&mut self, ctx: &Context<SlideExportForm>) {
         self.is_rendering = true;
         let done = ctx.link().callback(SlidesMsg::Saved);
-        let (format, name) =
-            (FORMATS[self.format_index], ctx.props().share.full_link.setup.lab().id);
+        let format = FORMATS[self.format_index];
+        let name = ctx.props().share.full_link.setup.lab().id;
         match &self.series {
             Some((slides, _)) => save_all(name, slides, format, done),
             None => {

@@ -229,7 +229,9 @@ impl StageButtonProps {
     }
 
     fn click_callback(&self) -> Callback<MouseEvent> {
-        let (target, already, node_to_regroup) = (self.target, self.selected, self.node_to_regroup);
+        let target = self.target;
+        let already = self.selected;
+        let node_to_regroup = self.node_to_regroup;
         let delivery = self.delivery;
         self.dispatch.reform(move |event: MouseEvent| match node_to_regroup {
             Some(node) => Msg::from(Edit::Partition(PartitionEdit::MoveToNextGroup(node))),

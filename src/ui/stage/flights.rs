@@ -61,7 +61,8 @@ fn flow_label(pill: &Pill, unit: f64) -> Html {
 /// Renders a trail for each message in flight. The painter extends the trail from the sender to the message.
 pub fn render_trails(singles: &[SingleMessage]) -> Html {
     let trail = |single: &SingleMessage| {
-        let (start, class) = (single.way.0, classes!("trail", topic_class(single.topic)));
+        let start = single.way.0;
+        let class = classes!("trail", topic_class(single.topic));
         let (x, y) = (px(start.x), px(start.y));
         html! { <line key={single.id.0} {class} data-trail={single.id.0.to_string()} x1={x} y1={y} x2={x} y2={y} /> }
     };
@@ -79,7 +80,8 @@ pub struct FlightsProps {
 /// All messages in flight. The painter moves them.
 #[component]
 pub fn Flights(props: &FlightsProps) -> Html {
-    let (singles, unit) = (&props.traffic.singles, props.ring.unit);
+    let singles = &props.traffic.singles;
+    let unit = props.ring.unit;
     let picture = |single: &SingleMessage| {
         html! {
             <FlightPicture
@@ -109,8 +111,8 @@ struct FlightPictureProps {
 /// One message in flight.
 #[component]
 fn FlightPicture(props: &FlightPictureProps) -> Html {
-    let (SingleMessage { id, tag, topic, is_reply, way, fate, label }, u) =
-        (&props.message, props.unit);
+    let SingleMessage { id, tag, topic, is_reply, way, fate, label } = &props.message;
+    let u = props.unit;
     let room = label_rect(Point { x: 0.0, y: 0.0 }, tag, u);
     // Put the arrow at the label's leading end.
     let side = if way.1.x < way.0.x { -1.0 } else { 1.0 };
@@ -179,8 +181,8 @@ impl TracesProps {
         let (Cause::Deliver(message) | Cause::Undelivered { message, .. }) = &step.cause else {
             return None;
         };
-        let ((from, to), label) =
-            (message_path(ring, message.from, message.to), stage_label(message, ring));
+        let (from, to) = message_path(ring, message.from, message.to);
+        let label = stage_label(message, ring);
         // Omit labels during playback, where they would only flicker.
         let words = |at: Point, text: String| {
             let label = label_at(ring, at, text, &self.traffic.taken)

@@ -184,7 +184,8 @@ fn svg_line(class: &'static str, a: Point, b: Point) -> Html {
 
 /// Returns a short jagged line across a link.
 fn cut_mark(from: Point, to: Point, at: f64) -> Html {
-    let (length, middle) = (from.distance(to).max(1.0), from.towards(to, at));
+    let length = from.distance(to).max(1.0);
+    let middle = from.towards(to, at);
     let end = |by: f64| Point {
         x: middle.x + (to.y - from.y) / length * by,
         y: middle.y + (from.x - to.x) / length * by,
@@ -196,9 +197,11 @@ fn cut_mark(from: Point, to: Point, at: f64) -> Html {
 fn render_cut_direction(from: Point, to: Point, at: f64) -> Html {
     let length = from.distance(to).max(1.0);
     let tip = from.towards(to, at - 8.0 / length);
-    let (ux, uy) = ((to.x - from.x) / length, (to.y - from.y) / length);
+    let ux = (to.x - from.x) / length;
+    let uy = (to.y - from.y) / length;
     let wing = |side: f64| {
-        let (x, y) = (tip.x - ux * 11.0 - uy * 6.0 * side, tip.y - uy * 11.0 + ux * 6.0 * side);
+        let x = tip.x - ux * 11.0 - uy * 6.0 * side;
+        let y = tip.y - uy * 11.0 + ux * 6.0 * side;
         format!("{} {}", px(x), px(y))
     };
     let d = format!("M{} L{} {} L{}", wing(1.0), px(tip.x), px(tip.y), wing(-1.0));

@@ -103,7 +103,8 @@ pub fn RingStage(props: &RingStageProps) -> Html {
     let streams = streams.as_ref().map(|streams| streams.as_slice());
     let traffic =
         Rc::new(traffic(scene, ring, selected_message, props.is_playing, streams, recent));
-    let (recent, is_step_hovered) = (recent.clone(), props.is_step_hovered);
+    let recent = recent.clone();
+    let is_step_hovered = props.is_step_hovered;
     let flows = render_flows(&traffic.flows, ring);
     let trails = render_trails(&traffic.singles);
     let flights =

@@ -76,7 +76,8 @@ pub struct NodePictureProps {
 #[component]
 pub fn NodePicture(props: &NodePictureProps) -> Html {
     let view = &props.view;
-    let (r, u) = (view.radius, view.text_scale);
+    let r = view.radius;
+    let u = view.text_scale;
     let look = match view.look {
         Look::Leader => "leader",
         Look::Candidate => "candidate",
@@ -142,7 +143,8 @@ fn cracked_shape(view: &NodeViewData) -> Html {
 }
 
 fn node_content(view: &NodeViewData) -> Html {
-    let (r, u) = (view.radius, view.text_scale);
+    let r = view.radius;
+    let u = view.text_scale;
     let name = |y: f64| {
         let size = (r * 0.52).max(12.0 * u).min(r * 1.1);
         html! { <text class="node-id" y={px(y + size * 0.36)} font-size={px(size)}>{ view.id.to_string() }</text> }
@@ -184,7 +186,8 @@ fn caption_line(view: &NodeViewData, line: &CaptionLine) -> Html {
 
 /// Renders the status icons on three corners, the partition group on the fourth, and the set of voters at the bottom.
 fn status_icons(view: &NodeViewData) -> Html {
-    let (corner, u) = (view.radius * 0.8, view.text_scale);
+    let corner = view.radius * 0.8;
+    let u = view.text_scale;
     let size = (view.radius * 0.36).clamp(7.0 * u, 12.0 * u);
     let corners = [(corner, -corner), (-corner, -corner), (corner, corner)];
     let plate = |class, (x, y): (f64, f64), half_width: f64, text: String| {

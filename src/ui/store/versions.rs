@@ -40,14 +40,17 @@ pub fn OtherVersion(
     let Some((key, version)) = keys.iter().find_map(oldest) else { return html! {} };
 
     let discard = {
-        let (key, version) = (key.clone(), version.clone());
+        let key = key.clone();
+        let version = version.clone();
         Callback::from(move |_: MouseEvent| {
             store::with(|store| store.discard_version(desk, &key, &version));
             update.force_update();
         })
     };
     let switch = {
-        let (text, on_switch, discard) = (text.clone(), on_switch.clone(), discard.clone());
+        let text = text.clone();
+        let on_switch = on_switch.clone();
+        let discard = discard.clone();
         move |event: MouseEvent| {
             store::with(|store| store.keep_version(desk, &key, &text));
             discard.emit(event);

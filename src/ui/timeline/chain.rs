@@ -78,7 +78,8 @@ impl ChainProps {
                 <b>{ step.title() }</b>{ " " }<small>{ step.when().to_string() }</small>
             </>
         };
-        let (stage, meaning) = (step.stage.word().replace(' ', "-"), stage_meaning(step.stage));
+        let stage = step.stage.word().replace(' ', "-");
+        let meaning = stage_meaning(step.stage);
         let Some(occurrence) = &step.reached else {
             return html! { <li key={step.title()} data-stage-name={stage}><span title={meaning}>{ content }<span class="unseen">{ ": " }{ tr!("not reached") }</span></span></li> };
         };

@@ -110,7 +110,8 @@ impl Markers {
         let offsets: Vec<f64> = all.iter().map(left).collect();
         let held = self.drag.map(|it| it.0).or(self.is_focus_chosen.then_some(self.focused_index));
         let marker = |range: std::ops::Range<usize>| {
-            let (group, end) = (&all[range.clone()], offsets.get(range.end).unwrap_or(&width));
+            let group = &all[range.clone()];
+            let end = offsets.get(range.end).unwrap_or(&width);
             // Reversed, so that the earliest of equally important actions wins.
             let shown = group.iter().rev().max_by_key(|it| {
                 let is_held = held.is_some() && it.chip_index == held;
@@ -200,8 +201,8 @@ impl Markers {
             browser::capture_pointer(&event);
             MarkerMsg::Press(index, event.client_x())
         });
-        let (per_pixel, can_drag) =
-            (scale.to.since(scale.from).us() as f64 / width.max(1.0), self.can_drag);
+        let per_pixel = scale.to.since(scale.from).us() as f64 / width.max(1.0);
+        let can_drag = self.can_drag;
         let onpointermove = filter_map_callback(&edit, move |event: PointerEvent| {
             (can_drag && event.buttons() & 1 == 1)
                 .then(|| MarkerMsg::Drag(event.client_x(), per_pixel))

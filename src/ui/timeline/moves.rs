@@ -32,7 +32,9 @@ pub fn MoveTrack(props: &MoveTrackProps) -> Html {
     let upcoming = markers.upcoming.iter().map(|(time, words)| (*time, words.as_str()));
     let actions: Vec<(Time, &str)> = made.chain(upcoming).collect();
     let scale = MoveScale::new(&actions, clock.time);
-    let (current, count, length) = (scale.number_at(clock.time), scale.count(), scale.length());
+    let current = scale.number_at(clock.time);
+    let count = scale.count();
+    let length = scale.length();
     let at = |number: usize| format!("--at:{}", decimal(number as f64 / length as f64, 4));
     let signs = actions.iter().enumerate().filter(|(_, (time, _))| has_move_at(&scale, *time)).map(|(index, (time, words))| {
         let number = scale.number_at(*time);

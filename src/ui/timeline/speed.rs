@@ -27,8 +27,10 @@ pub struct SpeedMenuProps {
 /// The speed menu.
 #[component]
 pub fn SpeedMenu(props: &SpeedMenuProps) -> Html {
-    let (speed, play) = (props.speed, props.dispatch.reform(Msg::from));
-    let (word, is_automatic) = (labels::speed_label(props.pace), props.is_automatic == Some(true));
+    let speed = props.speed;
+    let play = props.dispatch.reform(Msg::from);
+    let word = labels::speed_label(props.pace);
+    let is_automatic = props.is_automatic == Some(true);
     let name = if is_automatic { tr!("Speed: Auto {word}") } else { tr!("Speed: {word}") };
     let label = html! { <>if is_automatic { <small>{ tr!("Auto") }{ " " }</small> }<span>{ word }</span>{ Icon::Down.html() }</> };
     let set_mode = play.reform(move |is_automatic| match is_automatic {

@@ -58,7 +58,8 @@ pub fn Track(props: &TrackProps) -> Html {
     // does not shift during the drag.
     let held = use_mut_ref(|| None::<(i32, TimeScale)>);
     let seek = {
-        let (track_ref, dispatch) = (track_ref.clone(), props.dispatch.clone());
+        let track_ref = track_ref.clone();
+        let dispatch = props.dispatch.clone();
         move |event: &PointerEvent, scale: TimeScale| {
             let Some(track) = track_ref.cast::<Element>() else { return };
             let _ = track.set_pointer_capture(event.pointer_id());
@@ -68,7 +69,9 @@ pub fn Track(props: &TrackProps) -> Html {
         }
     };
     let onpointerdown = {
-        let (held, seek, scale) = (held.clone(), seek.clone(), props.scale);
+        let held = held.clone();
+        let seek = seek.clone();
+        let scale = props.scale;
         move |event: PointerEvent| {
             let is_own =
                 event.button() == 0 && browser::closest(&event, "[data-chip], .menu").is_none();
@@ -92,7 +95,8 @@ pub fn Track(props: &TrackProps) -> Html {
         }
     };
     let onpointerup = move |_: PointerEvent| *held.borrow_mut() = None;
-    let (unit, scale) = (browser::text_scale(), props.scale);
+    let unit = browser::text_scale();
+    let scale = props.scale;
     let height =
         (FIRST_LINE_Y + LINE_SPACING * (props.bands.len() - 1) as f64 + AXIS_HEIGHT) * unit;
     html! {
@@ -117,9 +121,11 @@ pub fn Track(props: &TrackProps) -> Html {
 /// Returns a reference for the track's element, and that element's current width in pixels.
 #[hook]
 pub fn use_measured_width() -> (NodeRef, f64) {
-    let (track_ref, width) = (use_node_ref(), use_state_eq(|| 0.0));
+    let track_ref = use_node_ref();
+    let width = use_state_eq(|| 0.0);
     use_effect_with((), {
-        let (track_ref, width) = (track_ref.clone(), width.clone());
+        let track_ref = track_ref.clone();
+        let width = width.clone();
         move |()| {
             let watch = track_ref.cast::<Element>().map(|element| {
                 width.set(browser::client_size(&element).0);
@@ -144,9 +150,11 @@ fn render_track_svg(props: &TrackProps, width: f64, height: f64) -> Html {
         .faults
         .iter()
         .filter(|fault| fault.introduced().time <= props.scale.to);
-    let (mut pins, mut spans) = (String::new(), String::new());
+    let mut pins = String::new();
+    let mut spans = String::new();
     for fault in faults.filter(|fault| fault.introduced().time > Time::ZERO) {
-        let (from, to) = (x(fault.introduced().time), fault.ended.map_or(now, x));
+        let from = x(fault.introduced().time);
+        let to = fault.ended.map_or(now, x);
         if fault.introduced().time >= props.scale.from {
             let _ = write!(pins, "M{} 12V{}", px(from), px(height - AXIS_HEIGHT));
         }
@@ -155,7 +163,8 @@ fn render_track_svg(props: &TrackProps, width: f64, height: f64) -> Html {
         }
     }
     let tick = |(time, label): (Time, String)| {
-        let (at, label) = (x(time), faultline_sim::language::number(label));
+        let at = x(time);
+        let label = faultline_sim::language::number(label);
         let anchor = if at < 20.0 {
             "start"
         } else if at > width - 20.0 {
@@ -186,7 +195,8 @@ pub fn render_requests(scene: &Scene, scale: TimeScale, now: Time, width: f64, y
     let bars = scale.request_bars(&scene.requests, width);
     let mut outages = String::new();
     for (from, to) in silent_outages(scene) {
-        let (from, to) = (px(x(from)), px(x(to)));
+        let from = px(x(from));
+        let to = px(x(to));
         let _ = write!(outages, "M{from} {}H{to}v{BAR_HEIGHT_BELOW}H{from}z", y + 2.0);
     }
     html! {
@@ -235,7 +245,8 @@ fn render_scrubber(props: &TrackProps) -> Html {
             browser::target_value(&event).parse().unwrap_or_default(),
         )))
     });
-    let (here, until) = (events.map(|(position, _)| position), *until);
+    let here = events.map(|(position, _)| position);
+    let until = *until;
     let onkeydown = filter_map_callback(&props.dispatch, move |event: KeyboardEvent| {
         let msg = match (event.key().as_str(), here) {
             // Alt with an arrow key is the browser's history navigation.

@@ -157,7 +157,8 @@ pub struct LinkFormProps {
 /// Form for injecting faults into the link between two nodes.
 #[component]
 pub fn LinkForm(props: &LinkFormProps) -> Html {
-    let (a, b) = (props.a, props.b);
+    let a = props.a;
+    let b = props.b;
     let now = link_settings(&props.scene, a, b);
     let default = props.scene.default_link;
     let onsubmit = props.dispatch.reform(move |event: SubmitEvent| {
@@ -176,7 +177,8 @@ pub fn LinkForm(props: &LinkFormProps) -> Html {
             Err(why) => Msg::Notify(NotifyMsg::ShowError(why)),
         }
     });
-    let (first, second) = (short_in(props.lab, a), short_in(props.lab, b));
+    let first = short_in(props.lab, a);
+    let second = short_in(props.lab, b);
     let choice = |value: &'static str, words: String| {
         html! {
             <label class="check">
@@ -224,7 +226,8 @@ fn render_preset_group(
 
 /// Returns the inputs that apply `settings` to one or both directions of a link.
 fn link_inputs(direction: &str, a: NodeId, b: NodeId, settings: LinkSettings) -> Vec<Input> {
-    let (there, back) = (Input::Link(a, b, settings), Input::Link(b, a, settings));
+    let there = Input::Link(a, b, settings);
+    let back = Input::Link(b, a, settings);
     match direction {
         "there" => vec![there],
         "back" => vec![back],

@@ -36,9 +36,11 @@ pub struct MenuProps {
 #[component]
 pub fn Menu(props: &MenuProps) -> Html {
     let is_open = use_state_eq(|| false);
-    let (root, button) = (use_node_ref(), use_node_ref());
+    let root = use_node_ref();
+    let button = use_node_ref();
     use_effect_with(*is_open, {
-        let (root, is_open) = (root.clone(), is_open.clone());
+        let root = root.clone();
+        let is_open = is_open.clone();
         move |&opened| {
             let root = root.cast::<Element>().filter(|_| opened);
             let listeners = root.map(|root| {
@@ -50,14 +52,16 @@ pub fn Menu(props: &MenuProps) -> Html {
     });
     // Focus the button before an item opens a dialog, so that closing the dialog returns the focus to the button.
     let close = {
-        let (is_open, button) = (is_open.clone(), button.clone());
+        let is_open = is_open.clone();
+        let button = button.clone();
         move || {
             button.cast::<Element>().inspect(|button| _ = browser::try_focus(button));
             is_open.set(false);
         }
     };
     let toggle = {
-        let (is_open, onopen) = (is_open.clone(), props.onopen.clone());
+        let is_open = is_open.clone();
+        let onopen = props.onopen.clone();
         move |_: MouseEvent| {
             if !*is_open {
                 onopen.emit(());
@@ -74,7 +78,8 @@ pub fn Menu(props: &MenuProps) -> Html {
         }
     };
     let onkeydown = {
-        let (opened, root) = (*is_open, root.clone());
+        let opened = *is_open;
+        let root = root.clone();
         move |event: KeyboardEvent| {
             let is_field = browser::focus_is_in("[type=range], select, textarea");
             match (event.key().as_str(), root.cast::<Element>()) {
@@ -104,7 +109,8 @@ pub fn Menu(props: &MenuProps) -> Html {
 /// Closes the menu when the pointer is pressed, or the focus moves, outside `root`.
 fn close_on_outside_events(root: &Element, is_open: &UseStateHandle<bool>) -> [EventListener; 2] {
     ["pointerdown", "focusin"].map(|kind| {
-        let (root, is_open) = (root.clone(), is_open.clone());
+        let root = root.clone();
+        let is_open = is_open.clone();
         EventListener::new(&browser::document(), kind, move |event| {
             if !browser::is_within(event, &root) {
                 is_open.set(false);

@@ -29,7 +29,8 @@ pub struct MoreActionsProps {
 /// Dialog with further actions on the selected node, link or message.
 #[component]
 pub fn MoreActions(props: &MoreActionsProps) -> Html {
-    let (scene, dispatch) = (props.scene.clone(), props.dispatch.clone());
+    let scene = props.scene.clone();
+    let dispatch = props.dispatch.clone();
     match props.selection {
         Selection::Node(id) => props
             .scene

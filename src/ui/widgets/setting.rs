@@ -76,7 +76,8 @@ pub fn Setting(props: &SettingProps) -> Html {
             }
         };
         let oninput = {
-            let (dragged, value_at) = (dragged.clone(), value_at.clone());
+            let dragged = dragged.clone();
+            let value_at = value_at.clone();
             move |event: InputEvent| dragged.set(Some((index, value_at(&event))))
         };
         let dragged = dragged.clone();
@@ -162,7 +163,8 @@ fn render_number_field(param: &Param, value: u64, onchange: Callback<Event>) -> 
 /// Returns the values at which a slider can stop. A small range has a stop at every value, and a larger range has stops
 /// at round values. The limits, the defaults and the current values are always included.
 fn slider_stops(params: &[ParamSetting]) -> Vec<u64> {
-    let (least, greatest) = (params[0].0.range.0, params[params.len() - 1].0.range.1);
+    let least = params[0].0.range.0;
+    let greatest = params[params.len() - 1].0.range.1;
     let mut steps: Vec<u64> = match greatest - least {
         0..=30 => (least..=greatest).collect(),
         _ if greatest == 100 => (0..=100).step_by(5).collect(),

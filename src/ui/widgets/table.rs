@@ -89,7 +89,8 @@ fn render_nodes_table(props: &TableDialogProps) -> Html {
 }
 
 fn render_node_row(props: &TableDialogProps, node: &SceneNode) -> Html {
-    let (id, name) = (node.id, props.lab.node_in_sentence(node.id));
+    let id = node.id;
+    let name = props.lab.node_in_sentence(node.id);
     let suspects: Vec<String> = node.suspects.iter().map(|id| props.lab.node_name(*id)).collect();
     let acts = match node.condition {
         Condition::Up => html! { <>

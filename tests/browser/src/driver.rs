@@ -89,7 +89,8 @@ impl Driver {
             .unwrap_or_else(|error| panic!("{} cannot be started: {error}", program.display()));
         let (found, port) = mpsc::channel();
         let printed = Arc::new(Mutex::new(Vec::new()));
-        let (out, err) = (process.stdout.take(), process.stderr.take());
+        let out = process.stdout.take();
+        let err = process.stderr.take();
         spawn_output_reader(out.expect("its output is piped"), found.clone(), printed.clone());
         spawn_output_reader(err.expect("its errors are piped"), found, printed.clone());
         let port = port.recv();

@@ -44,7 +44,8 @@ pub fn measure_raft(cpu_slowdown: u32) -> Vec<(String, f64)> {
          }};
          press();"
     ));
-    let (frames, mut answers) = (to_f64_vec(&frames), to_f64_vec(&answers));
+    let frames = to_f64_vec(&frames);
+    let mut answers = to_f64_vec(&answers);
     answers.sort_by(f64::total_cmp);
     let mean = frames.iter().sum::<f64>() / frames.len() as f64;
     let longest = frames.iter().copied().fold(0.0, f64::max);
@@ -63,7 +64,8 @@ pub fn measure_fifty_swim_members(cpu_slowdown: u32) -> Vec<(String, f64)> {
     let mut frames = to_f64_vec(&page.eval_async(&frame_times_js()));
     frames.sort_by(f64::total_cmp);
     let mean = frames.iter().sum::<f64>() / frames.len() as f64;
-    let (most, longest) = (frames[frames.len() * 95 / 100], frames[frames.len() - 1]);
+    let most = frames[frames.len() * 95 / 100];
+    let longest = frames[frames.len() - 1];
     [("frame", mean), ("most-frames", most), ("longest-frame", longest)]
         .map(|(name, ms)| (format!("page/{cpu_slowdown}x-slower/swim-50/{name}"), ms * 1e6))
         .to_vec()

@@ -160,8 +160,8 @@ fn cargo_install_from_git_includes_the_web_app() {
 #[test]
 fn cargo_install_from_the_crate_archive_includes_the_web_app() {
     run_command(&mut command_in_folder(&browser::repo_root(), "cargo xtask package"));
-    let (folder, name) =
-        (create_empty_folder("archive"), concat!("faultline-", env!("CARGO_PKG_VERSION")));
+    let folder = create_empty_folder("archive");
+    let name = concat!("faultline-", env!("CARGO_PKG_VERSION"));
     run_command(
         command_in_folder(&folder, "tar xf")
             .arg(browser::repo_root().join(format!("target/package/{name}.crate"))),

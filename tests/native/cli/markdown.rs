@@ -30,7 +30,8 @@ fn messages(name: &str, page: &str) -> String {
 
 /// Returns the line and column of each error.
 fn errors(name: &str, page: &str) -> Vec<(usize, usize)> {
-    let (messages, place) = (messages(name, page), Regex::new(r"\.md:(\d+):(\d+): ").unwrap());
+    let messages = messages(name, page);
+    let place = Regex::new(r"\.md:(\d+):(\d+): ").unwrap();
     let lines = messages.lines().filter(|line| !line.contains(": warning: "));
     let places = lines.filter_map(|line| place.captures(line));
     places.map(|found| (found[1].parse().unwrap(), found[2].parse().unwrap())).collect()
@@ -150,7 +151,8 @@ proptest! {
         ), 1..8),
         line_end in select(vec!["\n", "\r\n", "\r"]),
     ) {
-        let (mut page, mut expected) = (String::from("Some notes.\n\n"), Vec::new());
+        let mut page = String::from("Some notes.\n\n");
+        let mut expected = Vec::new();
         for ((before, prefix, after, is_shown), fence, info, (line, column)) in blocks {
             page += &format!("{before}{prefix}{fence}{info}\n{prefix}lab request\n{prefix}{line}\n");
             let column = column.filter(|_| is_shown && info != "python");

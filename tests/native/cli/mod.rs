@@ -125,10 +125,8 @@ fn json_output_has_a_line_per_step_and_a_final_summary() {
 
 #[test]
 fn the_same_script_gives_the_same_output() {
-    let (first, again) = (
-        run_faultline(&["run", "-", "--json"], RAFT_SCRIPT),
-        run_faultline(&["run", "-", "--json"], RAFT_SCRIPT),
-    );
+    let first = run_faultline(&["run", "-", "--json"], RAFT_SCRIPT);
+    let again = run_faultline(&["run", "-", "--json"], RAFT_SCRIPT);
     assert!(first.stdout == again.stdout && !first.stdout.is_empty());
     let other = run_faultline(&["run", "-", "--json", "--seed", "43"], RAFT_SCRIPT);
     assert!(first.stdout != other.stdout);
@@ -249,7 +247,8 @@ fn run_command_exports_traces_only_from_a_lab_that_has_them() {
 #[test]
 fn slides_command_exports_a_zip_of_slides_or_a_single_svg() {
     let folder = env!("CARGO_TARGET_TMPDIR");
-    let (zip, svg) = (format!("{folder}/slides.zip"), format!("{folder}/moment.svg"));
+    let zip = format!("{folder}/slides.zip");
+    let svg = format!("{folder}/moment.svg");
     let output = run_faultline(&["slides", "-", &zip], RAFT_SCRIPT);
     assert_eq!(exit_code(&output), 0, "{}", stderr_of(&output));
     assert!(

@@ -212,7 +212,8 @@ fn every_member_of_a_moodle_group_gets_its_mark() {
 
 #[test]
 fn a_pair_shares_its_mark_only_if_the_teacher_allows_teams() {
-    let (upload, mut sheet) = ("Bob Baker_12_assignsubmission_file/x.txt", class(WORKSHEET));
+    let upload = "Bob Baker_12_assignsubmission_file/x.txt";
+    let mut sheet = class(WORKSHEET);
     assert_eq!(
         grades(&sheet, "Grade", &[(upload, "Ann Able & Bob Baker")]),
         cells(&["", "100.00"], true)
@@ -262,7 +263,8 @@ fn uploaders_with_one_name_and_two_numbers_are_not_merged() {
 fn a_classmate_cannot_replace_a_mark_by_naming_a_team() {
     let mut sheet = class("Name,Grade\nAnn Able,\nBob Baker,\nCy Cole,\n");
     sheet.allow_teams(true);
-    let (pair, cy) = ("Ann Able & Bob Baker", "Cy Cole_13_assignsubmission_file/x.txt");
+    let pair = "Ann Able & Bob Baker";
+    let cy = "Cy Cole_13_assignsubmission_file/x.txt";
     for (files, expected) in [
         ([(ANN_UPLOAD, "Ann Able", 5), (BOB_UPLOAD, pair, 1)], ["5", "1", ""]),
         ([(ANN_UPLOAD, pair, 5), (BOB_UPLOAD, pair, 1)], ["1", "1", ""]),

@@ -191,7 +191,8 @@ fn the_prose_hears_of_values_only_when_they_change() {
     let watch = |names: Value| {
         json!({ "ns": "faultline", "v": 1, "type": "watch", "names": names }).to_string()
     };
-    let (mut figure, mut prose) = (outage("loop"), Prose::default());
+    let mut figure = outage("loop");
+    let mut prose = Prose::default();
     assert_eq!(parse(prose.answer(&watch(json!(["g1 breaker", "joy"]))))["type"], "done");
     let values = parse(prose.report(&figure.session, "one"))["values"].clone();
     assert_eq!(values, json!({ "g1 breaker": "closed", "joy": null }));

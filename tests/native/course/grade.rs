@@ -237,10 +237,8 @@ fn saved_unfinished_work_can_be_resumed() {
 
 #[test]
 fn a_task_can_derive_its_seed_from_the_student_name() {
-    let (ada, bob) = (
-        OpenedLesson::custom_challenge().with_seed_from_name("Ada Lovelace"),
-        OpenedLesson::custom_challenge().with_seed_from_name("Bob"),
-    );
+    let ada = OpenedLesson::custom_challenge().with_seed_from_name("Ada Lovelace");
+    let bob = OpenedLesson::custom_challenge().with_seed_from_name("Bob");
     assert_ne!(ada.lesson_ref.seed, bob.lesson_ref.seed);
     assert_eq!(
         OpenedLesson::custom_challenge().with_seed_from_name(" ada  LOVELACE").lesson_ref.seed,
@@ -292,8 +290,10 @@ fn write_class_submissions(folder: &Path) -> Vec<ExpectedRow> {
     let mut expected: Vec<ExpectedRow> = Vec::new();
     let mut texts: Vec<String> = Vec::new();
     for index in 0..100_usize {
-        let (kind, delay_ms) = (index % 4, index as u64 + 1);
-        let (opened, full) = (&lessons[kind], full[kind]);
+        let kind = index % 4;
+        let delay_ms = index as u64 + 1;
+        let opened = &lessons[kind];
+        let full = full[kind];
         // In the lesson with three goals, the deliberately failing `attempt` still reaches one goal.
         let attempted = [0, full[1], u64::from(kind == 3), full[3], 0, full[5]];
         let name = format!("Learner {index:02}");
@@ -323,13 +323,15 @@ fn write_class_submissions(folder: &Path) -> Vec<ExpectedRow> {
             // Copied from an earlier submission for the same task.
             80..90 => {
                 let other = &texts[index - 80];
-                let (of, by) = (format!("Learner {:02}", index - 80), expected[index - 80].counts);
+                let of = format!("Learner {:02}", index - 80);
+                let by = expected[index - 80].counts;
                 expected[index - 80].equal_to.push(name.clone());
                 (other.replace(&of, &name), by, true)
             }
             // Edited to claim more goals.
             90..95 => {
-                let (goals, all) = (attempted[2], full[2]);
+                let goals = attempted[2];
+                let all = full[2];
                 let text = opened.failed_submission(&name, delay_ms);
                 let better =
                     text.replace(&format!("[goals: {goals} of"), &format!("[goals: {all} of"));

@@ -13,7 +13,9 @@ use faultline::play::lesson::{Prompt, read};
 use crate::course::intake::{fixture_path, fixture_text, grade_files, grade_fixtures};
 
 fn graded_row(name: &str, id: &str, task: &str, got: u64) -> Row {
-    let (name, id, task) = (name.into(), id.into(), task.into());
+    let name = name.into();
+    let id = id.into();
+    let task = task.into();
     Row {
         name,
         id,

@@ -292,12 +292,14 @@ fn missed_questions_are_asked_until_they_are_right_and_the_work_keeps_the_first_
     let (mut player, _) = LessonPlayer::begin(load_lesson("leader-in-the-minority"), 0).unwrap();
     let mut first_work = None;
     for choice in 0..4 {
-        let (missed, mut asked, mut next) =
-            (player.missed_questions(), 0, player.review().unwrap());
+        let missed = player.missed_questions();
+        let mut asked = 0;
+        let mut next = player.review().unwrap();
         assert!(choice > 1 || !missed.is_empty());
         while let Some(mut session) = next {
             player.choose(choice, &mut session).unwrap();
-            (asked, next) = (asked + 1, player.go(Move::Next).unwrap());
+            asked = asked + 1;
+            next = player.go(Move::Next).unwrap();
         }
         let work = player.record().work.clone();
         assert_eq!((asked, &work), (missed.len(), &*first_work.get_or_insert(work.clone())));
@@ -308,7 +310,8 @@ fn missed_questions_are_asked_until_they_are_right_and_the_work_keeps_the_first_
 #[test]
 fn a_later_visit_repeats_the_moves_of_an_unfinished_task() {
     let visit = || LessonPlayer::begin(load_lesson("nobody-leads"), 0).unwrap();
-    let ((mut player, mut session), (mut later, mut restored)) = (visit(), visit());
+    let (mut player, mut session) = visit();
+    let (mut later, mut restored) = visit();
     session.play_for(Span::from_ms(130), 100_000);
     session.act_from_text("partition n1 n2 | n3 n4 n5").unwrap();
     session.play_for(Span::from_ms(400), 100_000);

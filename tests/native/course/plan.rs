@@ -166,10 +166,8 @@ fn every_chapter_is_in_the_course_under_its_title() {
     for file in
         std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/docs/read")).unwrap().flatten()
     {
-        let (name, text) = (
-            file.file_name().into_string().unwrap(),
-            std::fs::read_to_string(file.path()).unwrap(),
-        );
+        let name = file.file_name().into_string().unwrap();
+        let text = std::fs::read_to_string(file.path()).unwrap();
         let chapter = Record::items()
             .find(|it| it.id() + ".md" == format!("read{}", &name[1..]))
             .expect(&name);

@@ -154,7 +154,8 @@ proptest! {
             Progress(places.iter().map(place).collect())
         };
         let (here, there) = places.split_at(places.len() / 2);
-        let (here, there) = (progress(here), progress(there));
+        let here = progress(here);
+        let there = progress(there);
         prop_assert_eq!(Progress::read(&here.to_string()), Ok(here.clone()));
         let mut merged = here.clone();
         merged.add(&there);

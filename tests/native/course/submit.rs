@@ -29,10 +29,12 @@ fn start_and_submit(
     has_name_seed: bool,
 ) -> String {
     let given = if is_homework && id.is_none() { without_solutions(text) } else { text.into() };
-    let (mut about, mut lesson) = (LessonRef::new(id, &given), read(&given, ALL).unwrap());
+    let mut about = LessonRef::new(id, &given);
+    let mut lesson = read(&given, ALL).unwrap();
     if has_name_seed || lesson.seed_from_name {
         let (seed, seeded) = for_name(&lesson, "Ada & Ben").unwrap();
-        (about.seed, lesson) = (Some(seed), seeded);
+        about.seed = Some(seed);
+        lesson = seeded;
     }
     let lesson = if is_homework { lesson.without_solutions() } else { lesson };
     let work = match (&lesson.outage, &lesson.cards[0].then) {
@@ -51,7 +53,8 @@ fn start_and_submit(
             }
         }
     };
-    let (key, work) = (Rc::new(Key::new(about, lesson)), Work::from([(0, work)]));
+    let key = Rc::new(Key::new(about, lesson));
+    let work = Work::from([(0, work)]);
     write("Ada & Ben", &key, &work, &Replay::new(key.clone(), work.clone()).finish().unwrap())
 }
 

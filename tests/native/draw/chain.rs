@@ -50,7 +50,8 @@ fn reloaded(session: &Session) -> Session {
 fn every_button_is_one_press_with_its_own_words_even_after_a_reload() {
     for (action, session) in ALL.iter().flat_map(|lab| pressed(lab)) {
         for session in [reloaded(&session), session] {
-            let (presses, lab) = (Presses::of(&session), session.lab());
+            let presses = Presses::of(&session);
+            let lab = session.lab();
             let labels: Vec<String> = presses.all().iter().map(|it| it.label(lab)).collect();
             assert_eq!(labels, [action.label.as_str()], "{}", lab.id);
             assert!(faults(&session).iter().all(|it| it.number <= Some(1)), "{}", lab.id);

@@ -31,7 +31,8 @@ fn bit_flip_is_shown_as_detected_only_after_a_read() {
         let marks = picture(scene, 1_376.0, 520.0).marks;
         marks.iter().any(|mark| matches!(mark.ink, MarkShape::Sign { sign: Sign::Seen, .. }))
     };
-    let (unread, read) = (scene_at(script, 1_500), scene_at(script, 2_100));
+    let unread = scene_at(script, 1_500);
+    let read = scene_at(script, 2_100);
     assert!(picture_texts(&unread).contains("Not read yet"), "{}", picture_texts(&unread));
     assert!(picture_texts(&read).contains("Repaired bit 5"), "{}", picture_texts(&read));
     assert_eq!((shows_detection(&unread), shows_detection(&read)), (false, true));

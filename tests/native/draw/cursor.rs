@@ -20,7 +20,8 @@ fn node_ids(session: &Session) -> Vec<NodeId> {
 #[test]
 fn horizontal_cursor_movement_visits_exactly_the_events_of_one_node() {
     let session = bully_session();
-    let (marks, nodes) = (session.marks(), node_ids(&session));
+    let marks = session.marks();
+    let nodes = node_ids(&session);
     let own = marks.range(0..marks.len()).filter(|(_, mark)| mark.node == Some(nodes[1]));
     let own: Vec<StepIndex> = own.map(|(step, _)| step).collect();
     let mut cursor = Cursor::at(marks, nodes[1], 0).toward(marks, &nodes, Direction::First);
@@ -42,7 +43,8 @@ fn horizontal_cursor_movement_visits_exactly_the_events_of_one_node() {
 #[test]
 fn vertical_cursor_movement_selects_a_nearby_event_on_the_adjacent_node() {
     let session = bully_session();
-    let (marks, nodes) = (session.marks(), node_ids(&session));
+    let marks = session.marks();
+    let nodes = node_ids(&session);
     let cursor = Cursor::at(marks, nodes[0], marks.len());
     let below = cursor.toward(marks, &nodes, Direction::Down);
     assert_eq!(below.node, nodes[1]);

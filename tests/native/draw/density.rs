@@ -11,7 +11,8 @@ fn density_bins_count_every_message_and_are_stable_while_the_window_moves() {
     let mut session = Session::new(Setup::new(&raft::LAB, 1)).unwrap();
     session.seek_time(Time(3_000_000));
     let nodes: Vec<NodeId> = session.scene().nodes.iter().map(|node| node.id).collect();
-    let (from, to) = (Time(1_000_000), Time(3_000_000));
+    let from = Time(1_000_000);
+    let to = Time(3_000_000);
     let density = Density::new(session.marks(), from, to, &nodes);
 
     let ended = session.marks().range(session.marks().between(from, to));

@@ -37,7 +37,8 @@ fn fault_chain_progresses_from_fault_to_error_to_detection() {
 #[test]
 fn sequence_diagram_collapses_heartbeats_but_not_crashes() {
     let mut session = raft_session_at("clients=0\n1s crash n4", 1_001);
-    let (scene, steps) = (session.scene(), session.steps(0..session.position()));
+    let scene = session.scene();
+    let steps = session.steps(0..session.position());
     let rows = |folds| {
         let options = SequenceOptions {
             folds_routine_rounds: folds,
@@ -55,7 +56,8 @@ fn sequence_diagram_collapses_heartbeats_but_not_crashes() {
 #[test]
 fn node_caption_shows_the_role_and_known_leader() {
     let lines = |session: Session, id: &str| {
-        let (scene, id) = (session.scene(), id.parse::<NodeId>().unwrap());
+        let scene = session.scene();
+        let id = id.parse::<NodeId>().unwrap();
         let ring = Ring::from_scene(&scene, 1_376.0, 550.0, 1.0);
         let node = scene.nodes.iter().find(|node| node.id == id).unwrap();
         caption(&scene, &ring, node, ring.seat_of(id).unwrap())

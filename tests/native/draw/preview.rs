@@ -14,7 +14,8 @@ fn every_lab_thumbnail_is_small_and_shows_all_nodes() {
         let nodes: Vec<_> = picture.descendants().filter(is_node).collect();
         for node in &nodes {
             let number = |name| node.attribute(name).unwrap().parse::<i64>().unwrap();
-            let (top, bottom) = (number("y"), number("y") + number("height"));
+            let top = number("y");
+            let bottom = number("y") + number("height");
             assert!(top > 1 && bottom < HEIGHT - 1, "{}: from {top} to {bottom}", lab.id);
         }
         let mut session = Session::new(Setup::new(lab, 1)).unwrap();

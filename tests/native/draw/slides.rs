@@ -126,13 +126,16 @@ fn text_elements<'a>(
     document.descendants().filter(|node| node.tag_name().name() == "text").map(|text| {
         let number =
             |name| text.attribute(name).map_or(0.0, |value| value.parse().expect("a number"));
-        let (mut size, mut x, mut y): (f64, f64, f64) =
-            (number("font-size"), number("x"), number("y"));
+        let mut size: f64 = number("font-size");
+        let mut x: f64 = number("x");
+        let mut y: f64 = number("y");
         for group in text.ancestors().filter_map(|group| group.attribute("transform")) {
             let numbers: Vec<f64> =
                 group.split(['(', ')', ' ']).filter_map(|word| word.parse().ok()).collect();
             let [left, top, scale] = numbers[..] else { panic!("{group}") };
-            (size, x, y) = (size * scale, x * scale + left, y * scale + top);
+            size = size * scale;
+            x = x * scale + left;
+            y = y * scale + top;
         }
         (size, x, y, text.text().unwrap_or_default())
     })
@@ -154,7 +157,8 @@ fn each_say_line_gets_one_picture_in_order() {
             };
             (0..pictures.len()).filter(|index| shows(&pictures[*index])).collect()
         };
-        let (first, second) = (showing("The leader will crash now."), showing("It is down."));
+        let first = showing("The leader will crash now.");
+        let second = showing("It is down.");
         assert!(first.len() == 1 && second.len() == 1 && first < second, "{}", captions(&pictures));
     }
 }

@@ -137,7 +137,9 @@ fn stream_dots_move_forward_and_backward_with_the_playhead() {
         let marks = picture(&session.scene(), 1_376.0, 520.0).marks;
         marks.into_iter().filter(|mark| mark.key.0.0 == "stream").collect::<Vec<_>>()
     };
-    let (before, after, again) = (dots_at(2_000), dots_at(2_020), dots_at(2_000));
+    let before = dots_at(2_000);
+    let after = dots_at(2_020);
+    let again = dots_at(2_000);
     assert_eq!(before, again);
     let moves = before
         .iter()

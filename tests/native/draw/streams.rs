@@ -12,7 +12,9 @@ fn a_stream_shows_arrival_and_loss_rates_instead_of_single_messages() {
     let now = session.scene();
     let steps = session.steps(session.position() - 4_000..session.position());
     let streams = streams(&steps, steps[0].time, now.time);
-    let (client, gateway, service) = (NodeId::client(1), NodeId::new('g', 1), NodeId::new('s', 1));
+    let client = NodeId::client(1);
+    let gateway = NodeId::new('g', 1);
+    let service = NodeId::new('s', 1);
     let rate = |from, to| {
         let flow = streams.iter().find(|flow| (flow.from, flow.to) == (from, to)).unwrap();
         let Amount::Rate { arrived, lost } = flow.amount else { panic!("{flow:?}") };
@@ -35,7 +37,8 @@ fn an_idle_link_is_not_a_stream() {
     let text = "lab breaker seed=1 rate=1000 threads=100\n2s pause s1\n4s stop\n";
     let mut session = Session::play_script(&text.parse().unwrap()).unwrap();
     session.seek_time(Time(3_900_000));
-    let (since, now) = (Time(2_900_000), session.clock());
+    let since = Time(2_900_000);
+    let now = session.clock();
     let steps = session.marks().between(since, now);
     let steps = session.steps(steps);
     let service = NodeId::new('s', 1);

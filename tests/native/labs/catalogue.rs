@@ -42,7 +42,8 @@ fn lab_lists_only_supported_commands_and_faults_for_each_node() {
     let names =
         |definitions: Vec<&Definition>| definitions.iter().map(|it| it.name).collect::<Vec<_>>();
     let lab = find("toggle").unwrap();
-    let (client, gateway) = (NodeId::client(1), NodeId::new('g', 1));
+    let client = NodeId::client(1);
+    let gateway = NodeId::new('g', 1);
     assert_eq!(names(lab.commands_of(client)), ["request", "request invalid", "batch VALUE"]);
     assert_eq!(lab.faults_of(client).len(), 0);
     assert!(

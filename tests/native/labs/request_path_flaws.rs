@@ -135,7 +135,8 @@ fn rt_6_a_retry_after_header_of_three_seconds_is_ignored() {
 fn to_1_and_to_6_leftover_alarm_fires_in_unrelated_code() {
     for flaw in ["TO-1", "TO-6"] {
         let played = play_witness("retry", flaw);
-        let (asked, rings) = (played.firing_times("send_request"), played.firing_times("time_out"));
+        let asked = played.firing_times("send_request");
+        let rings = played.firing_times("time_out");
         assert_eq!((asked.len(), rings.len()), (2, 1), "{flaw}");
         assert_eq!(rings[0].since(asked[0]), Span::from_secs(1), "{flaw}");
         assert!(rings[0].since(asked[1]) < Span::from_secs(1), "{flaw}");
@@ -145,8 +146,8 @@ fn to_1_and_to_6_leftover_alarm_fires_in_unrelated_code() {
 #[test]
 fn to_6_leftover_handler_raises_timeout_on_an_unrelated_alarm() {
     let played = play_witness("retry", "TO-6, the old handler");
-    let (set, rings) =
-        (played.firing_times("set_alarm"), played.firing_times("printed_handler_stays"));
+    let set = played.firing_times("set_alarm");
+    let rings = played.firing_times("printed_handler_stays");
     assert_eq!((rings.len(), rings[0].since(set[0])), (1, Span::from_ms(500)));
     assert_eq!(played.firing_times("time_out"), rings, "a call without any limit ends of it");
 }

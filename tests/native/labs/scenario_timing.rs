@@ -21,8 +21,8 @@ fn scenario_actions_start_within_5s_and_playback_ends_within_60s() {
         let rhythm = session.rhythm().unwrap_or_else(|| panic!("{}/{}", lab.id, scenario.id));
         session.follow_script(u64::MAX);
         let first = session.inputs().map(|made| made.time).find(|time| *time > Time::ZERO);
-        let (begins, lasts) =
-            (rhythm.on_screen(first.unwrap_or_default()), rhythm.on_screen(session.clock()));
+        let begins = rhythm.on_screen(first.unwrap_or_default());
+        let lasts = rhythm.on_screen(session.clock());
         println!("{}/{}: {begins} until the first act, {lasts} in all", lab.id, scenario.id);
         let minute = Span::from_secs(19)..=Span::from_secs(60);
         if begins > Span::from_secs(5) || !minute.contains(&lasts) {
@@ -38,10 +38,14 @@ fn scenario_playback_duration_matches_the_prediction() {
     let script: Script = lab.scenario("leader-crash").unwrap().script.parse().unwrap();
     let mut session = Session::play_script(&script).unwrap();
     session.follow_script(u64::MAX);
-    let (end, rhythm) = (session.clock(), session.rhythm().unwrap());
-    let (frame, mut now, mut frames) = (Span::from_ms(16), Time::ZERO, 0);
+    let end = session.clock();
+    let rhythm = session.rhythm().unwrap();
+    let frame = Span::from_ms(16);
+    let mut now = Time::ZERO;
+    let mut frames = 0;
     while let Some(span) = rhythm.passes(now, frame) {
-        (now, frames) = (now + span, frames + 1);
+        now = now + span;
+        frames = frames + 1;
     }
     assert_eq!(now, end);
     let took = frames * frame.us();

@@ -75,7 +75,8 @@ fn no_scenario_action_waits_for_a_condition() {
 
 /// Continues the run for the longest trouble-free period that is needed to confirm a recovery, and returns the scene.
 fn scene_after_quiet_period(outcome: &faultline::play::Outcome) -> faultline::sim::Scene {
-    let (mut run, end) = (outcome.run.snapshot(), outcome.time + faultline::sim::faults::HOLD_MAX);
+    let mut run = outcome.run.snapshot();
+    let end = outcome.time + faultline::sim::faults::HOLD_MAX;
     while run.next_at().is_some_and(|next| next <= end) {
         run.skip();
     }
@@ -234,7 +235,8 @@ fn timeout_frees_the_thread_only_when_configured() {
     };
     // Service A gets twenty calls per second. Each call holds a thread for 200 ms if the timeout frees the thread, and
     // for the full ten seconds otherwise.
-    let (freed, stays) = (busy("is-free"), busy("stays-busy"));
+    let freed = busy("is-free");
+    let stays = busy("stays-busy");
     assert!(freed <= 9 && stays >= 10, "{freed} and {stays} threads are busy");
 }
 

@@ -212,7 +212,8 @@ fn client_contention_reproduces_the_aws_jitter_article() {
     for jittered in [equal, full, decorrelated] {
         assert!(calls(none)[2] > calls(exponential)[2]);
         assert!(calls(exponential)[2] * 10 > calls(jittered)[2] * 13, "{:?}", calls(jittered));
-        let (long, short) = (time(exponential)[2], time(jittered)[2]);
+        let long = time(exponential)[2];
+        let short = time(jittered)[2];
         assert!(long > 2 * short, "{long} {short}");
     }
     // Equal jitter makes more calls than full jitter, as in the article.

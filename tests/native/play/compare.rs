@@ -147,7 +147,8 @@ fn metrics_are_unchanged_after_seeking_back_to_a_time() {
     let mut comparison =
         prepared_comparison(&parse_request("bully-raft", &[("story", "minority-cut")]));
     comparison.seek(time_from_ms(3_000), STEP_BUDGET);
-    let (figures, verdicts) = (comparison.figures(), comparison.verdicts());
+    let figures = comparison.figures();
+    let verdicts = comparison.verdicts();
     comparison.seek(time_from_ms(6_000), STEP_BUDGET);
     assert_ne!(comparison.figures(), figures);
     comparison.seek(time_from_ms(500), STEP_BUDGET);
@@ -545,7 +546,8 @@ fn bully_raft_table_is_computed_from_reproducible_runs() {
 #[test]
 fn the_page_labels_a_metric_while_the_command_line_keeps_its_name() {
     let comparison = prepared_comparison(&parse_request("bulkhead", &[("b", "seed=2")]));
-    let (raw, labelled) = (comparison.figures(), comparison.labelled_figures());
+    let raw = comparison.figures();
+    let labelled = comparison.labelled_figures();
     let row = raw.iter().position(|row| row.name == "Lab: most threads taken").unwrap();
     assert_eq!(labelled[row].name, "Lab: peak busy threads");
     assert_eq!(labelled[row].cells, raw[row].cells);

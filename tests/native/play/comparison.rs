@@ -26,7 +26,8 @@ fn comparison_of_two_seeds() -> Comparison {
 fn assert_controls_work(mut runs: Comparison) {
     runs.go(Move::Step, None);
     let begin = (runs.sides()[0].session().position(), runs.clock());
-    let (crash, restart) = (Input::Crash(NodeId::new('n', 1)), Input::Restart(NodeId::new('n', 1)));
+    let crash = Input::Crash(NodeId::new('n', 1));
+    let restart = Input::Restart(NodeId::new('n', 1));
     assert!(!runs.act(0, std::slice::from_ref(&crash)).is_refused());
     assert!(runs.act(0, std::slice::from_ref(&crash)).is_refused(), "it is already down");
     let crashed = runs.clock();

@@ -69,7 +69,8 @@ fn every_value_in_a_scenario_is_valid_from_the_start() {
         let witnesses = lab.variants.iter().flat_map(|it| it.witnesses).map(|it| it.script);
         for text in lab.scenarios.iter().map(|it| it.script).chain(witnesses) {
             let script: Script = text.parse().unwrap();
-            let (start, mut seen) = (started_run(&script.setup).unwrap(), BTreeSet::new());
+            let start = started_run(&script.setup).unwrap();
+            let mut seen = BTreeSet::new();
             let limits = Limits { steps: 2_000, ..Limits::default() };
             let played = watch_script(&script, limits, &mut |step, run| {
                 let is_news = step

@@ -109,7 +109,8 @@ fn metrics_csv_has_a_column_per_metric_and_final_values_last() {
             format!("lab {lab} seed=3\n1s crash n1\n8s stop\n").parse().expect("it is a script");
         let mut session = Session::play_script(&script).expect("it starts");
         session.follow_script(100_000);
-        let (here, end) = ((session.position(), session.clock()), session.end().0);
+        let here = (session.position(), session.clock());
+        let end = session.end().0;
         let table = metrics(&mut session);
         assert_eq!((session.position(), session.clock()), here, "the session stays where it is");
         let mut reader = csv::Reader::from_reader(table.as_bytes());
@@ -156,7 +157,8 @@ fn every_lab_can_be_exported_in_every_format() {
 fn diagram_svg(lab: &str, blank: bool) -> (String, Vec<String>) {
     let mut session = Session::play_script(&script_with_faults(lab)).expect("it starts");
     session.follow_script(100_000);
-    let (from, to) = ((Time::ZERO + Span::from_ms(900)), (Time::ZERO + Span::from_ms(2_300)));
+    let from = (Time::ZERO + Span::from_ms(900));
+    let to = (Time::ZERO + Span::from_ms(2_300));
     let sheet = DiagramOptions { title: "Two & <more>".into(), from, to, blank };
     let here = (session.position(), session.clock());
     let picture = svg::diagram(&mut session, &sheet);

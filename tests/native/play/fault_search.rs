@@ -95,7 +95,8 @@ fn incremental_search_matches_an_uninterrupted_search() {
 #[test]
 fn unsuccessful_search_reports_run_and_event_counts_and_can_resume() {
     let mut search = run_search(Plan { runs: 20, ..search_plan("lab raft", "invariants") });
-    let (runs, events) = (search.progress().runs, search.progress().events);
+    let runs = search.progress().runs;
+    let events = search.progress().events;
     assert_eq!((runs, search.found().is_none()), (20, true));
     assert!(events > 1_000, "{events}");
     let message = search.nothing_found();

@@ -23,7 +23,8 @@ impl Ending {
     fn of(lines: &str) -> Ending {
         let script: Script = lines.replace("; ", "\n").parse().expect("the script is valid");
         let run = watch_script(&script, Limits::default(), &mut |_, _| {}).expect("it starts").run;
-        let (lab, scene) = (script.setup.lab(), run.scene());
+        let lab = script.setup.lab();
+        let scene = run.scene();
         assert_eq!(false_claims(lab, &*run, &scene), [], "{lines}");
         let candidates = CheckedHeadline::candidates(lab, &*run, &scene);
         Ending { candidates, count: ServedCount::new(&*run, &scene) }

@@ -38,7 +38,8 @@ fn an_outline_has_the_mark_of_the_full_record_and_no_text() {
     let mut full = Setup::new(&faultline::labs::raft::LAB, 1).start().unwrap();
     let mut outlined = full.snapshot();
     for _ in 0..200 {
-        let (step, outline) = (full.step().unwrap(), outlined.step_outline().unwrap());
+        let step = full.step().unwrap();
+        let outline = outlined.step_outline().unwrap();
         assert_eq!(Mark::of(&outline), Mark::of(&step));
         assert!(has_text(&step) && !has_text(&outline), "{step:?}");
     }

@@ -382,7 +382,8 @@ fn the_command_line_prints_a_walk_as_json() {
 
 #[test]
 fn each_press_of_a_clicker_shows_a_caption_with_its_event() {
-    let (mut session, mut shown) = (open(include_str!("raft-talk.txt")), Vec::new());
+    let mut session = open(include_str!("raft-talk.txt"));
+    let mut shown = Vec::new();
     while let Some(time) = session.next_caption_time() {
         session.play_through(time);
         let number: usize =

@@ -110,7 +110,8 @@ fn random_action(lab: &Lab, scene: &Scene, rng: &mut Rng) -> String {
         let index = rng.below(scene.nodes.len() as u64) as usize;
         scene.nodes.get(index).map_or("n1".into(), |node| node.id.to_string())
     };
-    let (one, other) = (some_node(rng), some_node(rng));
+    let one = some_node(rng);
+    let other = some_node(rng);
     let count = scene.messages.len() as u64;
     let message = scene.messages.get(rng.below(count) as usize);
     let message = message.map_or("m1".into(), |flight| flight.message.id.to_string());
@@ -179,7 +180,8 @@ fn assert_reproducible(session: &Session) {
 #[test]
 fn a_recorded_script_reproduces_any_session() {
     for lab in ALL {
-        let (mut acts, seeds) = (0, effort(1, 6));
+        let mut acts = 0;
+        let seeds = effort(1, 6);
         for seed in 0..seeds {
             let variant = &lab.variants[seed as usize % lab.variants.len()];
             let mut setup = Setup::new(lab, seed);
@@ -335,7 +337,8 @@ fn random_input(lab: &Lab, rng: &mut Rng) -> Input {
         corruption: share(rng),
     };
     let message = MsgId(rng.below(u64::MAX));
-    let (one, other) = (node(rng), node(rng));
+    let one = node(rng);
+    let other = node(rng);
     match rng.below(20) {
         0 => Input::Crash(one),
         1 => Input::Restart(one),

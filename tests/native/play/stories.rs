@@ -36,8 +36,8 @@ fn the_points_survive_any_exploring_and_a_reload() {
     let (mut progress, mut session) = begin("bully");
     let expected = Vec::from_iter((0..5).map(|_| press(&mut progress, &mut session)));
     for seed in 0..6 {
-        let ((mut progress, mut session), mut rng) =
-            (begin("bully"), Rng::new(seed, Purpose::Outside(0), 0));
+        let (mut progress, mut session) = begin("bully");
+        let mut rng = Rng::new(seed, Purpose::Outside(0), 0);
         for (number, digest) in (1..).zip(&expected) {
             assert_eq!(&press(&mut progress, &mut session), digest, "{seed}");
             for _ in 0..8 {

@@ -68,7 +68,8 @@ fn every_span_belongs_to_its_request() {
     let mut kinds = BTreeSet::new();
     let scenarios = LAB.scenarios.iter().map(|it| read_with(it.script, &[&LAB]).unwrap());
     for script in (1..=5).map(troubled_shop).chain(scenarios) {
-        let ((log, end), seed) = (all_traces(&script), script.setup.seed);
+        let (log, end) = all_traces(&script);
+        let seed = script.setup.seed;
         for trace in log.traces() {
             assert_eq!((trace.root().node, trace.root().parent), (trace.id.source, None));
             for span in &trace.spans[1..] {
@@ -135,7 +136,8 @@ fn the_recorder_hides_the_future_and_follows_a_changed_past() {
 #[test]
 fn the_export_conforms_to_otlp() {
     let export = || {
-        let ((log, end), mut bytes) = (all_traces(&troubled_shop(1)), Vec::new());
+        let (log, end) = all_traces(&troubled_shop(1));
+        let mut bytes = Vec::new();
         write_otlp(&log, 0, end, &mut bytes).unwrap();
         (log.traces().map(|trace| trace.spans.len()).sum::<usize>(), bytes)
     };
@@ -148,7 +150,8 @@ fn the_export_conforms_to_otlp() {
         assert_eq!(text(value).len(), digits);
         u128::from_str_radix(&text(value), 16).ok().filter(|id| *id != 0).unwrap()
     };
-    let (mut services, mut spans) = (BTreeSet::new(), BTreeMap::new());
+    let mut services = BTreeSet::new();
+    let mut spans = BTreeMap::new();
     for resource in list(&document["resourceSpans"]) {
         let service = &resource["resource"]["attributes"][0];
         assert_eq!(service["key"], "service.name");
@@ -180,8 +183,9 @@ fn the_export_conforms_to_otlp() {
         }
     }
 
-    let ((log, end), mut bytes, mut line_of) =
-        (all_traces(&troubled_shop(1)), Vec::new(), BTreeMap::new());
+    let (log, end) = all_traces(&troubled_shop(1));
+    let mut bytes = Vec::new();
+    let mut line_of = BTreeMap::new();
     write_otlp_lines(&log, 0, end, &mut bytes).unwrap();
     for (number, line) in str::from_utf8(&bytes).unwrap().lines().enumerate() {
         assert!(line.len() < 1 << 20);

@@ -56,7 +56,9 @@ fn loosely_formatted_scripts_run_or_produce_a_helpful_error() {
     let table = fs::read_to_string(format!("{FIXTURE_DIR}/right.tsv")).expect("it is there");
     let reference = play_file("scripts/00-reference.txt");
     assert!(reference.digest.is_some() && reference.diagnostics.is_empty(), "{reference:?}");
-    let (mut seen, mut otherwise, mut wrong) = (BTreeSet::new(), 0, Vec::new());
+    let mut seen = BTreeSet::new();
+    let mut otherwise = 0;
+    let mut wrong = Vec::new();
     for row in table.lines().skip(1) {
         let [file, right, reason] = row.split('\t').collect::<Vec<_>>()[..] else {
             panic!("a row has three cells: {row}")

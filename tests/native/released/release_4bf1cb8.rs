@@ -21,7 +21,9 @@ const RELEASE_DATA_DIR: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/relea
 #[test]
 fn v0_1_links_replay_identically_without_warnings() {
     let table = fs::read_to_string(format!("{RELEASE_DATA_DIR}/links.tsv")).expect("it is there");
-    let (mut labs, mut compressed, mut compared) = (Vec::new(), 0, 0);
+    let mut labs = Vec::new();
+    let mut compressed = 0;
+    let mut compared = 0;
     for row in table.lines().skip(1) {
         let (address, digests) = row.split_once('\t').expect("a row has two cells");
         let hash = place(&format!("https://example.org/faultline/#{address}"))
@@ -78,7 +80,8 @@ fn charts_retain_the_v0_1_fields() {
     let script: Script = "lab shed\n5s stop".parse().expect("it is a script");
     let scene = run_script(&script, Limits::default()).expect("it starts").scene();
     let panels = scene.panels.iter().chain(scene.nodes.iter().flat_map(|node| &node.panels));
-    let (mut drawn, mut named) = (0, 0);
+    let mut drawn = 0;
+    let mut named = 0;
     for Chart { lines, marks, .. } in panels.filter_map(chart) {
         let is_drawn =
             |Polyline { name, points, .. }: &&Polyline| !name.is_empty() && points.len() > 1;

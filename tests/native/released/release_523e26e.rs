@@ -34,7 +34,8 @@ fn list_release_files(folder: &str) -> Vec<String> {
 /// The links cover every scenario of the release, plus one run with random faults for each lab.
 #[test]
 fn released_links_replay_identically() {
-    let (table, mut labs) = (read_release_file("links.tsv"), BTreeSet::new());
+    let table = read_release_file("links.tsv");
+    let mut labs = BTreeSet::new();
     let mut changed = Vec::new();
     for row in table.lines().skip(1) {
         let (link, released) = row.split_once('\t').unwrap();
@@ -104,8 +105,8 @@ fn current_lessons_are_compatible_with_work_saved_by_the_release() {
         (then, now) => discriminant(then) == discriminant(now),
     };
     for file in list_release_files("lessons") {
-        let (id, released) =
-            (Path::new(&file).file_stem().unwrap().to_str().unwrap(), read_release_file(&file));
+        let id = Path::new(&file).file_stem().unwrap().to_str().unwrap();
+        let released = read_release_file(&file);
         let today = lesson::text_of(id).unwrap();
         let is_known = LessonRef::new(Some(id), &released)
             .is_compatible_with(&LessonRef::new(Some(id), today));

@@ -20,7 +20,8 @@ fn read_repo_file(path: impl AsRef<Path>) -> String {
 
 /// Returns the contents of a page's code blocks in this language.
 fn code_blocks(page: &str, language: &str) -> Vec<String> {
-    let (text, fence) = (read_repo_file(page), format!("{language}\n"));
+    let text = read_repo_file(page);
+    let fence = format!("{language}\n");
     let blocks = text.split("```").skip(1).step_by(2);
     blocks.filter_map(|block| block.strip_prefix(fence.as_str())).map(String::from).collect()
 }
@@ -124,7 +125,8 @@ fn has_anchor(page: &Path, anchor: &str) -> bool {
 fn every_relative_link_resolves() {
     // A target with a colon is an absolute URL or a rustdoc path.
     let link = Regex::new(r"\]\(([^\s:)]+)\)").unwrap();
-    let (mut count, mut broken) = (0, Vec::new());
+    let mut count = 0;
+    let mut broken = Vec::new();
     for page in [markdown_files(""), markdown_files("docs")].concat() {
         let text = text_without_code_blocks(&page);
         for found in link.captures_iter(&text) {

@@ -50,8 +50,8 @@ fn assert_words_absent(folder: &str, words: &[&str], why: &str) {
 #[test]
 fn every_lab_has_the_same_entries_and_says_where_to_start_reading() {
     for lab in faultline::labs::ALL {
-        let (root, folder) =
-            (Path::new(REPO_ROOT), Path::new(REPO_ROOT).join("src/labs").join(lab.id));
+        let root = Path::new(REPO_ROOT);
+        let folder = Path::new(REPO_ROOT).join("src/labs").join(lab.id);
         let names =
             fs::read_dir(&folder).unwrap().map(|it| it.unwrap().file_name().display().to_string());
         let names = Vec::from_iter(BTreeSet::from_iter(names.filter(|it| !it.starts_with('.'))));

@@ -240,8 +240,9 @@ struct Observed {
 
 /// Continues a copy of `start` until [`END`]. Returns `None` if an input is refused.
 fn observe(start: &dyn Run, mut inputs: Vec<(Time, Input)>) -> Option<Observed> {
-    let (mut run, mut used_links, mut busy_nodes) =
-        (start.snapshot(), BTreeSet::new(), BTreeSet::new());
+    let mut run = start.snapshot();
+    let mut used_links = BTreeSet::new();
+    let mut busy_nodes = BTreeSet::new();
     inputs.sort_by_key(|(time, _)| *time);
     for (time, input) in inputs.into_iter().map(|(time, it)| (time, Some(it))).chain([(END, None)])
     {
@@ -263,7 +264,8 @@ fn observe(start: &dyn Run, mut inputs: Vec<(Time, Input)>) -> Option<Observed> 
 /// Crashes servers until clients are harmed, and adds one mild fault before or during the failure.
 #[test]
 fn a_fault_that_changes_no_outcome_has_no_failure() {
-    let (mut compared, mut wrong) = (0, Vec::new());
+    let mut compared = 0;
+    let mut wrong = Vec::new();
     for (lab, seed) in ALL.iter().flat_map(|lab| (1..=effort(1, 8)).map(move |seed| (lab, seed))) {
         let mut start = Setup::new(lab, seed).start().expect("the defaults are valid");
         run_until(start.as_mut(), BEFORE);

@@ -8,7 +8,8 @@ use crate::draw::picture_says;
 /// Plays a script, and returns its outcome and the narration of its notable steps.
 fn play_and_narrate(text: &str) -> (Outcome, Vec<String>) {
     let script: Script = text.replace("; ", "\n").parse().unwrap();
-    let (narrator, mut sentences) = (Narrator::new(script.setup.lab()), Vec::new());
+    let narrator = Narrator::new(script.setup.lab());
+    let mut sentences = Vec::new();
     let outcome = watch_script(&script, Limits::default(), &mut |step, _| {
         sentences.extend(step.is_turning_point().then(|| narrator.sentence(step)));
     });

@@ -120,7 +120,8 @@ fn a_search_needs_neither_spaces_nor_the_exact_term() {
 
 #[test]
 fn spoken_names_and_solutions_have_no_english_fields() {
-    let (mut raft, paxos) = (start("lab raft"), start("lab paxos"));
+    let mut raft = start("lab raft");
+    let paxos = start("lab paxos");
     raft.seek_time(faultline_sim::Time::ZERO);
     in_chinese(|| {
         let scene = raft.scene();

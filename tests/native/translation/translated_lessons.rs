@@ -36,7 +36,8 @@ fn play(
 ) -> (Record, Vec<String>) {
     language::with(catalogue, || {
         let lesson = read(text, ALL).unwrap();
-        let (mut record, mut shown) = (Record::default(), Vec::new());
+        let mut record = Record::default();
+        let mut shown = Vec::new();
         let work = match lesson.outage {
             Some(_) => play_shift(&lesson, text, &mut shown),
             None => play_cards(&lesson, &mut record, &mut shown),
@@ -96,7 +97,8 @@ fn texts_of(view: CardView) -> Vec<String> {
 fn play_shift(lesson: &Lesson, text: &str, shown: &mut Vec<String>) -> Work {
     let outage = Rc::new(*lesson.outage.clone().unwrap());
     let shift = OnCallShift::play(outage.clone(), &outage.solutions[0]).unwrap();
-    let (dashboard, briefing) = (shift.dashboard(), Briefing::read(text, ALL).unwrap());
+    let dashboard = shift.dashboard();
+    let briefing = Briefing::read(text, ALL).unwrap();
     shown.extend(dashboard.alert.map(|(_, text)| text));
     shown.extend(dashboard.charts.into_iter().map(|it| it.title));
     shown.extend(dashboard.actions.into_iter().map(|(label, _)| label));

@@ -99,7 +99,8 @@ fn ring_texts(lab: &Lab, scene: &Scene, size: (f64, f64)) -> Vec<(String, Option
 fn problems(lab: &'static Lab, tag: &str) -> Vec<String> {
     let is_pseudo = tag == languages::pseudo().language;
     let kind = |text: &str| text.replace(char::is_numeric, "");
-    let (mut problems, mut cuts) = (BTreeMap::new(), BTreeMap::new());
+    let mut problems = BTreeMap::new();
+    let mut cuts = BTreeMap::new();
     for scene in scenes(lab) {
         let layout = picture_problems_with_names(lab, &scene, false);
         problems.extend(layout.into_iter().map(|it| (kind(&it), it)));

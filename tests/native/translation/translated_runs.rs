@@ -59,7 +59,8 @@ impl Observations {
         for input in action.inputs {
             self.facts.push(format!("{input}: {}", session.act(input.clone()).is_ok()));
         }
-        let (start, presses) = (session.position(), Presses::of(&session));
+        let start = session.position();
+        let presses = Presses::of(&session);
         for _ in 0..effort(4, 16) {
             session.play_for(Span::from_ms(700), effort(1_000, 20_000));
             self.look(lab, session.run(), &presses);
@@ -163,7 +164,8 @@ fn replaying_a_translated_session_gives_the_english_log() {
             session.follow_script(1_000);
             session
         };
-        let (mut english, translated) = (play(), language::with(Some(languages::pseudo()), play));
+        let mut english = play();
+        let translated = language::with(Some(languages::pseudo()), play);
         let [mut expected, mut actual] = [(); 2].map(|()| Exporter::new(Format::JsonLines, lab));
         let mut run = translated.setup().start().unwrap();
         for step in english.steps(0..english.end().0) {

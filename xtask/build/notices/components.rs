@@ -47,7 +47,9 @@ pub fn crates() -> Result<Vec<Component>> {
     let mut crates = Vec::new();
     for package in metadata["packages"].as_array().context("Cargo lists no packages")? {
         let field = |key: &str| package[key].as_str().unwrap_or_default();
-        let (name, version, source) = (field("name"), field("version"), field("source"));
+        let name = field("name");
+        let version = field("version");
+        let source = field("source");
         if !source.is_empty() && listed.get(format!("{name} {version} {source}")).is_some() {
             let authors = package["authors"].as_array().into_iter().flatten();
             let authors: Vec<_> = authors.filter_map(Value::as_str).collect();

@@ -27,7 +27,9 @@ pub fn npm_packages(lock: &Value) -> impl Iterator<Item = (&str, &Value)> {
 /// Returns the name and version of each third-party crate that `faultline` depends on. The lock file does not tell
 /// the kinds of dependency apart, so this includes those of the tests.
 fn crates(lock: &str) -> BTreeSet<String> {
-    let (mut found, mut seen, mut queue) = (BTreeSet::new(), BTreeSet::new(), vec!["faultline"]);
+    let mut found = BTreeSet::new();
+    let mut seen = BTreeSet::new();
+    let mut queue = vec!["faultline"];
     let entries: Vec<_> = lock.split("[[package]]").collect();
     while let Some(name) = queue.pop() {
         let start = format!("\nname = \"{name}\"\nversion = ");
@@ -57,7 +59,8 @@ mod tests {
 
     #[test]
     fn only_third_party_versions_of_the_page_and_the_program_change_the_checksum() {
-        let (cargo, npm) = (cargo_lock().unwrap(), npm_lock().unwrap());
+        let cargo = cargo_lock().unwrap();
+        let npm = npm_lock().unwrap();
         let current = checksum(&cargo, &npm);
         for (name, matters) in
             [("yew", true), ("adler2", true), ("fantoccini", false), ("faultline-raft", false)]

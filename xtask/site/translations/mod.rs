@@ -64,7 +64,9 @@ fn languages() -> Result<Vec<String>> {
 fn print_coverage(language: &str, templates: &Templates) -> Result<()> {
     let entries = load(&root().join(language)).map_err(Error::msg)?.entries;
     let has_entry = |key: u64| entries.binary_search_by_key(&key, |(key, _)| *key).is_ok();
-    let (mut all_translated, mut total, mut incomplete) = (0, 0, String::new());
+    let mut all_translated = 0;
+    let mut total = 0;
+    let mut incomplete = String::new();
     for (name, messages) in templates {
         let translated = messages.iter().filter(|message| has_entry(message.fingerprint())).count();
         if translated < messages.len() {

@@ -30,7 +30,8 @@ pub struct CheckArgs {
 }
 
 pub fn check(args: &CheckArgs, stages: &Stages) -> Result<()> {
-    let (mut checks, labs) = (plan::checks_for(&changed_files(args)?), sources::lab_ids()?);
+    let mut checks = plan::checks_for(&changed_files(args)?);
+    let labs = sources::lab_ids()?;
     checks.retain(|check| !matches!(check, Check::Lab(deleted) if !labs.contains(deleted)));
     ensure!(
         !checks.is_empty(),

@@ -28,8 +28,8 @@ pub fn checks_for(files: &[String]) -> BTreeSet<Check> {
 }
 
 fn checks_for_file(file: &str) -> Vec<Check> {
-    let (own, samples) =
-        (|name: &str| Check::Crate(name.into()), SAMPLE_LABS.map(Check::SampleLab));
+    let own = |name: &str| Check::Crate(name.into());
+    let samples = SAMPLE_LABS.map(Check::SampleLab);
     let shared = |name| [&[own(name)], &samples[..]].concat();
     let (mut checks, native): (_, &[&str]) = match Vec::from_iter(file.split('/'))[..] {
         ["src", "labs", lab, ..] => {

@@ -53,13 +53,12 @@ impl CriteriaTracker {
             has_failed: false,
         };
         let statuses = criteria.map(status).collect();
-        let (fired, counts) = (Vec::new(), false);
         let mut watch = CriteriaTracker {
             statuses,
-            fired_rules: fired,
+            fired_rules: Vec::new(),
             last_action_at: since,
             asked_at: since,
-            counts_reached_goals: counts,
+            counts_reached_goals: false,
         };
         watch.evaluate(run, None);
         watch
@@ -93,7 +92,8 @@ impl CriteriaTracker {
     /// Permanently fails every criterion that is not met yet.
     pub fn fail_unmet_criteria(&mut self) {
         for status in self.statuses.iter_mut().filter(|status| status.reached_at.is_none()) {
-            (status.has_failed, status.holds) = (true, false);
+            status.has_failed = true;
+            status.holds = false;
         }
     }
 
@@ -151,7 +151,8 @@ impl CriteriaTracker {
     /// Records the result of a criterion that does not depend on the run.
     pub fn record_result(&mut self, index: usize, is_met: bool) {
         let status = &mut self.statuses[index];
-        (status.reached_at, status.has_failed) = (is_met.then_some(status.changed_at), !is_met);
+        status.reached_at = is_met.then_some(status.changed_at);
+        status.has_failed = !is_met;
     }
 
     pub fn statuses(&self) -> &[CriterionStatus] {
@@ -159,7 +160,8 @@ impl CriteriaTracker {
     }
 
     fn evaluate(&mut self, run: &dyn Run, step: Option<&Step>) {
-        let (fired, now) = (&self.fired_rules, run.now());
+        let fired = &self.fired_rules;
+        let now = run.now();
         // Skip criteria that have already failed, so that they still refer to the step at which they failed.
         for status in self.statuses.iter_mut().filter(|status| !status.has_failed) {
             let holds = match &status.criterion {
@@ -176,7 +178,9 @@ impl CriteriaTracker {
                 Criterion::Design(_) | Criterion::Took(..) | Criterion::Given(_) => false,
             };
             if holds != status.holds {
-                (status.holds, status.changed_at, status.changed_by) = (holds, now, step.cloned());
+                status.holds = holds;
+                status.changed_at = now;
+                status.changed_by = step.cloned();
             }
         }
     }

@@ -139,7 +139,8 @@ impl CardSource {
         let card = self.load_card()?;
         let Prompt::Try(task) = &card.then else { return None };
         let mut test = SeedTest::new(task, actions);
-        (test.passed_seeds, test.total_seeds) = (offset - 1, offset);
+        test.passed_seeds = offset - 1;
+        test.total_seeds = offset;
         while !test.is_over() {
             test.advance(&card);
             pause().await;

@@ -75,8 +75,8 @@ pub fn answer_key(card: &Card, question: &Question) -> Result<AnswerKey, String>
         }
     }
     let run = finished_run(player, &question.until)?;
-    let (now, name) =
-        (run.now(), |text: &String| expand_placeholders(translate(text), run.as_ref()));
+    let now = run.now();
+    let name = |text: &String| expand_placeholders(translate(text), run.as_ref());
     let options = || match &question.offers {
         Offers::Choices(choices) => {
             let right =
@@ -127,7 +127,8 @@ fn rule_options(
     let newest = &rules[rules.len().saturating_sub(RULE_CHOICES_MAX)..];
     let last = newest.last().map(|(rule, _)| *rule);
     let name_of_node = script.setup.lab().with_node_names(&node.to_string());
-    let (mut offers, mut right) = (Vec::new(), Vec::new());
+    let mut offers = Vec::new();
+    let mut right = Vec::new();
     for rule in script.setup.lab().rulebook().rules {
         let Some((name, step)) = newest.iter().find(|(name, _)| *name == rule.name) else {
             continue;
@@ -135,13 +136,11 @@ fn rule_options(
         if last == Some(name) {
             right.push(offers.len());
         }
-        let (text, feedback) = (
-            translate(&say_why(&rule.say, "")).to_string(),
-            Some(tr!(
-                "{name_of_node} ran that rule earlier: {reason}",
-                reason = translate(&rule.why)
-            )),
-        );
+        let text = translate(&say_why(&rule.say, "")).to_string();
+        let feedback = Some(tr!(
+            "{name_of_node} ran that rule earlier: {reason}",
+            reason = translate(&rule.why)
+        ));
         offers.push(AnswerOption { text, code: rule.code, feedback, deciding_step: *step });
     }
     (offers, right)

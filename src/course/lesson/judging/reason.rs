@@ -25,7 +25,8 @@ pub(crate) fn missed_goal_reason(
         }
         _ if status.has_failed => (String::new(), status.changed_at),
         Criterion::Holds(_, needed) if status.longest_hold > Span::ZERO => {
-            let (held, needed) = (format_span(status.longest_hold), format_span(*needed));
+            let held = format_span(status.longest_hold);
+            let needed = format_span(*needed);
             if status.holds {
                 return tr!(
                     "After the last action, the goal held for at most {held} at a time, and must hold for {needed}."
@@ -42,7 +43,9 @@ pub(crate) fn missed_goal_reason(
     };
     let run = session.run_at_time(time);
     let headline = CheckedHeadline::of(session.lab(), &*run, &run.outline());
-    let (clock, state, more) = (format_clock(time), headline.sentence.text, headline.more);
+    let clock = format_clock(time);
+    let state = headline.sentence.text;
+    let more = headline.more;
     // Translators: {clock} is a time, and {state} is a whole sentence.
     let state = tr!("At {clock}: {state}");
     join_sentences(&[measured.as_str(), &state, &more]).trim().into()

@@ -184,7 +184,8 @@ impl SeedTest {
 
     /// Accepts the result of the first upcoming seed.
     pub fn accept_seed_result(&mut self, has_passed: bool) {
-        (self.current_trial, self.is_replaying_failed_seed) = (None, !has_passed);
+        self.current_trial = None;
+        self.is_replaying_failed_seed = !has_passed;
         self.passed_seeds += u64::from(has_passed);
     }
 
@@ -234,7 +235,8 @@ impl SeedTest {
             Ok(Some(false)) | Err(_) => {
                 self.missed_line = trial.attempt.first_missed().map(|(goal, _)| goal.line);
                 let (run, missed) = trial.into_failure();
-                (self.failed_run, self.missed_goal) = (Some(run), missed);
+                self.failed_run = Some(run);
+                self.missed_goal = missed;
             }
         }
     }

@@ -80,7 +80,8 @@ fn parse_criterion(words: &[Word<'_>], column: usize, lab: &'static Lab) -> Pars
     if let (Some(from), Some(to)) = (last("from"), last("to"))
         && from < to
     {
-        let (begin, end) = (time(&words[from + 1..to])?, time(&words[to + 1..])?);
+        let begin = time(&words[from + 1..to])?;
+        let end = time(&words[to + 1..])?;
         if end < begin {
             return error_at_column(words[to].column, "the second time is before the first");
         }

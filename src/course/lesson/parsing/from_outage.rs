@@ -36,7 +36,8 @@ impl Lesson {
         task.goals = GOALS.iter().map(goal).collect();
         match file.par {
             Some(par) => {
-                (task.acts, task.allowed) = (Some(par.actions), file.free_actions);
+                task.acts = Some(par.actions);
+                task.allowed = file.free_actions;
                 task.meanwhile.lines = vec![line_at(par.budget_seconds, Action::Stop)];
             }
             None => task.goals.truncate(1),

@@ -42,7 +42,8 @@ pub fn outline(text: &str) -> Outline {
         let [first, rest @ ..] = strip_bullet(&words) else { continue };
         match first.text.to_lowercase().trim_end_matches(':') {
             kind @ ("lesson" | "challenge" | "outage") if outline.title.is_empty() => {
-                (outline.title, outline.is_challenge) = (join_prose(rest), kind != "lesson");
+                outline.title = join_prose(rest);
+                outline.is_challenge = kind != "lesson";
                 outline.is_outage = kind == "outage";
             }
             "minutes" => outline.minutes = values::whole(&join_words(rest)).unwrap_or_default(),

@@ -111,7 +111,8 @@ pub(crate) fn read_with_all_errors(
             .map(|it| (Lesson::from_outage(it), GoalExplanations::new()))
             .map_err(|error| vec![error]);
     }
-    let (mut errors, mut is_skipping) = (Vec::new(), false);
+    let mut errors = Vec::new();
+    let mut is_skipping = false;
     let missing = |(line, message)| ScriptError { line, column: 1, message };
     let too_long = || {
         missing((
@@ -144,7 +145,9 @@ pub(crate) fn read_with_all_errors(
         });
         if let Err(error) = read {
             errors.push(error);
-            (parser.card, parser.program, is_skipping) = (None, None, true);
+            parser.card = None;
+            parser.program = None;
+            is_skipping = true;
             // Without a lab, no other line can be parsed.
             if parser.current_run.is_none()
                 || first.text.eq_ignore_ascii_case("lab")
@@ -333,7 +336,8 @@ impl LessonParser<'_> {
         self.close_card(words[0])?;
         let setup = setup::parse_first_line(words, self.labs)?;
         self.program = setup.lab().program.map(|_| (ProgramPurpose::Run, Vec::new()));
-        (self.current_run, self.lines_before_task) = (Some((setup, Vec::new())), None);
+        self.current_run = Some((setup, Vec::new()));
+        self.lines_before_task = None;
         Ok(())
     }
 
@@ -379,8 +383,8 @@ impl LessonParser<'_> {
         self.lab(word)?;
         let (setup, lines) = self.current_run.clone().expect("it has a lab");
         let mut script = Script { setup, lines, digest: None };
-        let (number, trigger) = (self.line_number, Trigger::After(Span::ZERO));
-        script.lines.push(Line { number, trigger, act: Action::Stop });
+        let number = self.line_number;
+        script.lines.push(Line { number, trigger: Trigger::After(Span::ZERO), act: Action::Stop });
         Ok(script)
     }
 

@@ -21,7 +21,8 @@ impl LessonPlayer {
         let missed = self.missed_questions();
         let Some(&first) = missed.first() else { return Ok(None) };
         self.answers.clear();
-        (self.card_index, self.review) = (first, Some(missed));
+        self.card_index = first;
+        self.review = Some(missed);
         self.go(Move::Again)
     }
 

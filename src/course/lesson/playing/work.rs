@@ -32,7 +32,8 @@ impl LessonPlayer {
     /// Returns the learner's work with `text` as the program of the current assignment, whether or not it has been run.
     /// The starting program and the solution do not replace the recorded work.
     pub fn work_with_program(&self, text: &str) -> Work {
-        let (given, mut work) = (&self.lesson.cards[self.card_index], self.recorder.work.clone());
+        let given = &self.lesson.cards[self.card_index];
+        let mut work = self.recorder.work.clone();
         let is_same = |other: &str| {
             other
                 .trim_end()

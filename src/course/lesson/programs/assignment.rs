@@ -52,7 +52,8 @@ pub(crate) fn parse_program(
             Ok(other.program().unwrap_or_default().to_string())
         }
         (verb @ ("replace" | "change"), Some((old, new))) if !old.trim().is_empty() => {
-            let (given, old) = (setup.program().unwrap_or_default(), old.trim());
+            let given = setup.program().unwrap_or_default();
+            let old = old.trim();
             let text = match verb {
                 "replace" => &given,
                 _ => solution.ok_or("`change` edits the solution, so `solution` must come first")?,
@@ -131,7 +132,8 @@ impl Card {
             _ => return Err(tr!("the program cannot be changed in this task").into()),
         };
         crate::lesson::judging::design::store_original_design(task);
-        let (invariants, given) = (invariant_lines(task), task.meanwhile.setup.program());
+        let invariants = invariant_lines(task);
+        let given = task.meanwhile.setup.program();
         let mut text = learner_program(text);
         task.meanwhile.setup.set_program(&text)?;
         if !invariants.is_empty() && task.meanwhile.setup.program() != given {

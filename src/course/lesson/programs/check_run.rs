@@ -300,7 +300,8 @@ impl CheckRun {
         let duration = self.assignment().adversary.unwrap_or_default();
         let Some((adversary, end)) = &mut self.adversary else { return false };
         let run = self.run.as_mut();
-        let (end, known) = (*end.get_or_insert(run.now() + duration), run.violations().len());
+        let end = *end.get_or_insert(run.now() + duration);
+        let known = run.violations().len();
         let time = run.now() + adversary.next_delay();
         // The script's `every` lines stay in force, as they do when the run is replayed.
         let has_every_lines =

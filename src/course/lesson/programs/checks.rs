@@ -116,8 +116,9 @@ impl AssignmentChecks {
     /// Makes each run end at its first missed goal, and restricts the checks to the seeds at `offsets`. The numbers of
     /// finished and passed runs stay exact, but a goal's failures may be undercounted.
     pub fn fail_fast(mut self, offsets: RangeInclusive<u64>) -> AssignmentChecks {
-        (self.report.total_runs, self.remaining_seed_offsets, self.judges_every_goal) =
-            (offsets.clone().count() as u64, offsets, false);
+        self.report.total_runs = offsets.clone().count() as u64;
+        self.remaining_seed_offsets = offsets;
+        self.judges_every_goal = false;
         self
     }
 

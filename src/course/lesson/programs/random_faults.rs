@@ -97,7 +97,8 @@ impl RandomFaults {
             .min(STORY_MAX);
         let end = begin + SHORT + Span(story.us() / (task.seeds + 1) * offset);
         // The program starts undisturbed.
-        let (mut schedule, mut now) = (RandomFaults::default(), begin + SHORT);
+        let mut schedule = RandomFaults::default();
+        let mut now = begin + SHORT;
         while now < end && !kinds.is_empty() {
             let start = now + HASTE_MAX + brief(&mut rng);
             let long = Span(story.us() / 10) + up_to(Span(story.us() / 10), &mut rng);

@@ -46,13 +46,15 @@ impl Variation {
 
 /// Returns the task with `variations` applied. The task's seed selects the delays and the node swaps.
 pub(crate) fn apply_variations(mut task: Task, variations: &[Variation]) -> Task {
-    let (seed, lab) = (task.meanwhile.setup.seed, task.meanwhile.setup.lab());
+    let seed = task.meanwhile.setup.seed;
+    let lab = task.meanwhile.setup.lab();
     let mut draws = 0;
     let mut below = |limit: u64| {
         draws += 1;
         Rng::new(seed, Purpose::Outside(46), draws).below(limit)
     };
-    let (mut delays, mut swaps) = (Vec::new(), Vec::new());
+    let mut delays = Vec::new();
+    let mut swaps = Vec::new();
     for variation in variations {
         match variation {
             Variation::Delay(from, most) => {
@@ -76,7 +78,8 @@ pub(crate) fn apply_variations(mut task: Task, variations: &[Variation]) -> Task
     };
     for line in &mut task.meanwhile.lines {
         if let Some(Ok(swapped)) = swap(line.to_string()).map(|text| read_line(&text, lab)) {
-            (line.trigger, line.act) = (swapped.trigger, swapped.act);
+            line.trigger = swapped.trigger;
+            line.act = swapped.act;
         }
         if let Trigger::At(time) = &mut line.trigger {
             delay(time);

@@ -91,7 +91,8 @@ impl ClassList {
                 return refuse(&[index], why);
             }
             Sender::Doubtful(index, name) => {
-                let (owner, number) = (&self.students[index].name, &row.id);
+                let owner = &self.students[index].name;
+                let number = &row.id;
                 let why = format!(
                     "the file name says “{name}”, but its number, {number}, is that of {owner}"
                 );

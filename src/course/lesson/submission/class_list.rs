@@ -219,7 +219,8 @@ impl ClassList {
 
     /// Adds the student in a row of the sheet, if the row has one.
     fn add_student(&mut self, row_index: usize) {
-        let (titles, row) = (&self.sheet.rows[self.header_row], &self.sheet.rows[row_index]);
+        let titles = &self.sheet.rows[self.header_row];
+        let row = &self.sheet.rows[row_index];
         let cell = |headers: &[&str]| {
             find_column(titles, headers).and_then(|at| row.get(at)).map_or("", |it| it.trim())
         };

@@ -160,7 +160,8 @@ pub fn gradebook_with(
         None => table::write(&marks, &mut remarks),
     };
     for row in rows.iter().filter(|row| row.points.is_some()) {
-        let (task, of) = (&row.task, row.points.unwrap_or_default().of);
+        let task = &row.task;
+        let of = row.points.unwrap_or_default().of;
         if !marks.tasks.contains_key(task) {
             remarks.push(remark(row, &format!("it is for “{task}”, which is not being graded")));
         } else if of != marks.tasks[task] {

@@ -172,7 +172,8 @@ fn hard_coded_node_error(lesson: &Lesson, other: &Lesson) -> Option<ScriptError>
         let role = card.script.setup.lab().selectors.first()?.name;
         let node_with_role =
             |card: &Card| open_session(card, None).ok().and_then(|run: Session| run.find(role));
-        let (here, there) = (node_with_role(card)?, node_with_role(other_card)?);
+        let here = node_with_role(card)?;
+        let there = node_with_role(other_card)?;
         (here != there && mentions_node(card, here)).then(|| ScriptError {
             line: card.line,
             column: 1,

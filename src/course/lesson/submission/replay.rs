@@ -128,7 +128,8 @@ impl Replay {
 
     /// Like [`Replay::new`], for work that was done in the lesson's version with this checksum.
     pub(super) fn of_version(sum: &str, key: Rc<Key>, work: Work) -> Replay {
-        let (mut score, mut task_points) = (Score::default(), Fraction::default());
+        let mut score = Score::default();
+        let mut task_points = Fraction::default();
         for card in &key.lesson.cards {
             match &card.then {
                 Prompt::Read => {}
@@ -197,7 +198,8 @@ impl Replay {
                 of: lesson.steps.len() as u64,
             };
         }
-        let (answers, tasks) = (self.score.answers, self.task_points);
+        let answers = self.score.answers;
+        let tasks = self.task_points;
         Fraction { got: answers.got + tasks.got, of: answers.of + tasks.of }
     }
 
@@ -263,7 +265,8 @@ impl Replay {
             None => u64::from(shift.end() == Some(ShiftEnd::Restored)),
         };
         let seeds = u64::from(reached == self.score.goals.of);
-        (self.score.goals.got, self.score.seeds.got) = (reached, seeds);
+        self.score.goals.got = reached;
+        self.score.seeds.got = seeds;
         self.digest.write(shift.digest().as_bytes());
         self.digest.write_u8(u8::from(tried.was_shown));
         let orders = tried.orders.iter().map(|order| format!("{} {}", order.action, order.at));
@@ -309,7 +312,8 @@ impl Replay {
                 let replay = TaskReplay::begin(card, tried.clone());
                 let replay = replay.map_err(|why| format!("{}: {why}", heading()))?;
                 if !tried.was_shown {
-                    let (time, step) = (replay.session.clock(), replay.session.position());
+                    let time = replay.session.clock();
+                    let step = replay.session.position();
                     let begin = [Trigger::At(time), Trigger::Before(step)];
                     let own =
                         tried.acts.iter().filter(|timed| !begin.contains(&timed.line.trigger));

@@ -52,7 +52,8 @@ pub(super) fn with_revised_choices(
     key: &Key,
 ) -> Option<Work> {
     let questions = key.lesson.cards.iter().filter(|it| matches!(it.then, Prompt::Ask(_))).count();
-    let (mut work, mut texts) = (work.clone(), submission.choice_texts.iter());
+    let mut work = work.clone();
+    let mut texts = submission.choice_texts.iter();
     for (card, done) in &mut work {
         if let CardWork::Answered(choice) = done {
             let choices = (0..).map_while(|at| Some(ChoiceText::new(key.choice(*card, at)?.0)));

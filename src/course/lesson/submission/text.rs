@@ -143,8 +143,10 @@ pub fn saved_work(name: &str, about: &LessonRef, lesson: &Lesson, work: &Work) -
 }
 
 fn format_header(name: &str, about: &LessonRef, lesson: &Lesson) -> String {
-    let (version, name) = (env!("CARGO_PKG_VERSION"), normalize_name(name));
-    let (LessonRef { id, sum, seed }, title) = (about, without_brackets(&lesson.title));
+    let version = env!("CARGO_PKG_VERSION");
+    let name = normalize_name(name);
+    let LessonRef { id, sum, seed } = about;
+    let title = without_brackets(&lesson.title);
     let mut text =
         format!("[Faultline {version} hand-in]\n[name: {name}]\n[lesson: {id} {sum}] {title}\n");
     if let Some(seed) = seed {
@@ -155,7 +157,9 @@ fn format_header(name: &str, about: &LessonRef, lesson: &Lesson) -> String {
 
 /// Formats the work card by card. `feedback` returns the text that follows an answer.
 fn format_work(lesson: &Lesson, work: &Work, feedback: &dyn Fn(usize, usize) -> String) -> String {
-    let (mut text, mut questions, mut tasks) = (String::new(), 0, 0);
+    let mut text = String::new();
+    let mut questions = 0;
+    let mut tasks = 0;
     for (card_index, card) in lesson.cards.iter().enumerate() {
         match card.then {
             Prompt::Read => continue,
@@ -169,7 +173,8 @@ fn format_work(lesson: &Lesson, work: &Work, feedback: &dyn Fn(usize, usize) -> 
         }
         match done {
             CardWork::Answered(choice) => {
-                let (feedback_text, choice) = (feedback(card_index, *choice), choice + 1);
+                let feedback_text = feedback(card_index, *choice);
+                let choice = choice + 1;
                 text.push_str(&format!("[question {questions}: answer {choice}]{feedback_text}\n"));
             }
             CardWork::Tried(tried) => text.push_str(&format_task_work(tasks, tried, lesson)),
@@ -297,19 +302,21 @@ impl SubmissionParser {
             *name = normalize_name(typed.trim_start_matches([':', ' ']));
         } else if let Some(of) = value("lesson") {
             let (id, sum) = of.rsplit_once(' ').ok_or_else(unknown)?;
-            (about.id, about.sum) = (id.replace(' ', "-"), sum.to_string());
+            about.id = id.replace(' ', "-");
+            about.sum = sum.to_string();
         } else if let Some(typed) = value("time:") {
             *time = DateTime::parse_from_rfc3339(typed).ok().map(|it| it.timestamp());
         } else if let Some(seed) = value("seed:") {
             about.seed = Some(values::whole(seed)?);
         } else if let Some(rest) = value("question") {
             let (question, choice) = rest.split_once("answer").ok_or_else(unknown)?;
-            let (question, choice) =
-                (parse_positive_integer(question)?, parse_positive_integer(choice)?);
+            let question = parse_positive_integer(question)?;
+            let choice = parse_positive_integer(choice)?;
             done.push(WorkEntry::Answer { question, choice });
             choice_texts.push(ChoiceText::after_answer(after));
         } else if let Some(rest) = value("task") {
-            let (was_reached, was_shown) = (rest.contains("reached"), rest.contains("shown how"));
+            let was_reached = rest.contains("reached");
+            let was_shown = rest.contains("shown how");
             let number = parse_positive_integer(rest.split(',').next().unwrap_or_default())?;
             done.push(WorkEntry::Task { number, was_reached, was_shown });
         } else if value("program").is_some() {

@@ -52,7 +52,8 @@ pub struct WorkRecorder {
 impl WorkRecorder {
     /// Starts a new attempt at a card. `is_shown` is true if the attempt plays the solution.
     pub fn begin(&mut self, is_shown: bool) {
-        (self.is_showing_solution, self.latest_attempt) = (is_shown, None);
+        self.is_showing_solution = is_shown;
+        self.latest_attempt = None;
     }
 
     /// Records an answer. Only the first answer to a question counts, because afterwards the learner knows the right

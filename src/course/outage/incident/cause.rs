@@ -85,11 +85,13 @@ impl Cause {
             (SickHost | StuckProcess, _) | (BadRelease, Level::Misleading)
         );
         let node = pick(&part.replicas, rng).filter(|_| is_one_replica).unwrap_or(part.id);
-        let (callee, onset) = (victim.id, 13 + rng.below(6));
+        let callee = victim.id;
+        let onset = 13 + rng.below(6);
         // One replica of several must be hit harder to raise the alert.
         let tenths = if node == part.id { 4 } else { 12 } + rng.below(12);
         let slow_ms = (map.time_limit.us() / 1_000 * tenths / 10).clamp(1, 5_000);
-        let (mut events, mut parts) = (Vec::new(), vec![part.id]);
+        let mut events = Vec::new();
+        let mut parts = vec![part.id];
         let mend = (onset + TRIGGER_SECONDS, format!("command {node} mend"));
         let surge_percent =
             |load: u64| (10 * load / load_percent(victim).max(1)).clamp(15, 100) * 10;
@@ -200,7 +202,8 @@ impl Cause {
 
 /// Returns the script line and the explanation of new policies, whose timeout is a percentage of the callee's work.
 fn set_policies(caller: NodeId, callee: &MapPart, attempts: u64, percent: u64) -> (String, String) {
-    let (ms, callee) = ((callee.work.us() * percent / 100_000).clamp(1, 60_000), callee.id);
+    let ms = (callee.work.us() * percent / 100_000).clamp(1, 60_000);
+    let callee = callee.id;
     let (retry, explanation) = match attempts {
         1 => (String::new(), english(wording::SHORT_TIMEOUT, &[&caller, &callee, &ms])),
         _ => (
@@ -220,7 +223,8 @@ fn bad_release(node: NodeId, part: &MapPart, slow_ms: u64, rng: &mut Rng) -> (St
             english(wording::FAILING_RELEASE, &[&node, &percent]),
         )
     } else {
-        let (usual, work_ms) = (part.work, (part.work.us() / 1_000 + slow_ms).min(10_000));
+        let usual = part.work;
+        let work_ms = (part.work.us() / 1_000 + slow_ms).min(10_000);
         (
             format!("command {node} change work={work_ms}ms"),
             english(wording::SLOW_RELEASE, &[&node, &usual, &work_ms]),

@@ -17,7 +17,8 @@ pub(super) fn entry(at: u64, text: &str) -> Event {
 
 pub(super) fn release(at: u64, part: &MapPart, is_one_replica: bool, rng: &mut Rng) -> Event {
     // A later release has a higher number.
-    let (name, number) = (part.id, 100 + 20 * at + rng.below(20));
+    let name = part.id;
+    let number = 100 + 20 * at + rng.below(20);
     let text = match (part.replicas.len(), is_one_replica) {
         (1, _) => english(wording::RELEASE, &[&number, &name]),
         (_, true) => english(wording::PARTIAL_RELEASE, &[&number, &name]),
@@ -48,7 +49,8 @@ pub(super) fn timeline(cause: &Cause, level: Level, map: &SystemMap, rng: &mut R
     let parts = Vec::from_iter(map.parts.iter().filter(|part| !part.is_users()));
     let (guilty, others): (Vec<&MapPart>, Vec<_>) =
         parts.iter().partition(|it| cause.parts.contains(&it.id));
-    let (mut events, onset) = (cause.events.clone(), cause.onset);
+    let mut events = cause.events.clone();
+    let onset = cause.onset;
     events.extend(pick(&parts, rng).map(|part| chore(onset - rng.below(6), part.id, rng.below(4))));
     let mut suspects = vec![(well_before(onset, rng), &others)];
     if level != Level::Plain {

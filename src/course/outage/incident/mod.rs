@@ -107,7 +107,8 @@ async fn search(design: Setup, level: Level, number: u32) -> Result<Incident, St
         .system_map()
         .ok_or(tr!("an incident needs a design of the lab `system`"))?;
     let mut rng = Rng::new(number.into(), Purpose::Outside(level as u64), 0);
-    let (start_minute, mut furthest) = (rng.below(24 * 60), Rejection::FailsWithoutFault);
+    let start_minute = rng.below(24 * 60);
+    let mut furthest = Rejection::FailsWithoutFault;
     for _ in 0..SEEDS_MAX {
         let mut draft = Draft::new(design.clone(), map.clone(), level, number);
         draft.start_minute = start_minute;

@@ -115,7 +115,8 @@ pub fn translate_text(text: &str) -> String {
     if language::current().is_none() || translated != text {
         return translated.into();
     }
-    let (mut sentences, mut rest) = (Vec::new(), text);
+    let mut sentences = Vec::new();
+    let mut rest = text;
     while !rest.is_empty() {
         let Some((sentence, after)) =
             TEMPLATES.iter().chain(RELEASED).find_map(|it| translate_start(it, rest))
@@ -130,7 +131,8 @@ pub fn translate_text(text: &str) -> String {
 
 /// If the text begins with a filled template, returns its translation and the rest of the text.
 fn translate_start<'a>(template: &str, mut text: &'a str) -> Option<(String, &'a str)> {
-    let (mut values, mut pieces) = (Vec::new(), pieces(template).peekable());
+    let mut values = Vec::new();
+    let mut pieces = pieces(template).peekable();
     while let Some(piece) = pieces.next() {
         text = text.strip_prefix(piece.text)?;
         let (Some(name), Some(next)) = (piece.placeholder, pieces.peek()) else { break };

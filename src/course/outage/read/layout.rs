@@ -13,7 +13,8 @@ const ACTIONS_PER_TARGET_MAX: usize = 9;
 
 impl OutageFile {
     pub(super) fn read_layout_line(&mut self, entry: &KeywordLine) -> Result<(), String> {
-        let (briefing, text) = (&mut self.briefing, entry.text.clone());
+        let briefing = &mut self.briefing;
+        let text = entry.text.clone();
         let note = briefing.actions.last_mut().ok_or_else(|| missing_parent_error(entry, "action"));
         match entry.keyword {
             "show" if !text.eq_ignore_ascii_case("map") => return Err("expected `show map`".into()),

@@ -157,7 +157,9 @@ impl OutageFile {
     }
 
     fn read_entry(&mut self, entry: &KeywordLine) -> Result<(), String> {
-        let (outage, line, text) = (&mut self.outage, entry.line, entry.text.clone());
+        let outage = &mut self.outage;
+        let line = entry.line;
+        let text = entry.text.clone();
         match entry.keyword {
             "outage" if self.title.is_empty() => self.title = text,
             "outage" => return Err("a file holds one outage".into()),
@@ -198,7 +200,10 @@ impl OutageFile {
                     .feedback = Some(text)
             }
             "answer" => self.answer.push(text),
-            "otherwise" => (outage.counterfactual.line, outage.counterfactual.text) = (line, text),
+            "otherwise" => {
+                outage.counterfactual.line = line;
+                outage.counterfactual.text = text;
+            }
             "change" => change_setup(&mut outage.counterfactual.setup, &text)?,
             "replace" => apply_replacement(&mut outage.counterfactual.setup, &text)?,
             "source" => outage.report.source = Some(parse_report_source(&text)?),
@@ -212,7 +217,8 @@ impl OutageFile {
 
     /// Reads a line about the charts or the logs.
     fn read_monitoring_line(&mut self, entry: &KeywordLine) -> Result<(), String> {
-        let (outage, line) = (&mut self.outage, entry.line);
+        let outage = &mut self.outage;
+        let line = entry.line;
         match entry.keyword {
             "chart" => {
                 let (title, metric) = split_at_colon(entry, "chart Failed requests: failed")?;

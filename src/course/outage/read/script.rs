@@ -51,7 +51,9 @@ pub(super) fn split_outage_lines(
     }
     // Give the extracted script one line for each line of the file, so that script errors report the file's line
     // numbers.
-    let (mut script, mut entries, mut lab_line) = (String::new(), Vec::new(), None);
+    let mut script = String::new();
+    let mut entries = Vec::new();
+    let mut lab_line = None;
     for line in clean::lines(text) {
         let words = line.words();
         let error = |column, message| Err(ScriptError { line: line.number, column, message });
@@ -79,7 +81,9 @@ pub(super) fn split_outage_lines(
                         &text,
                     ]);
                 }
-                let (line, column, text) = (line.number, rest[0].column, text.replace("\\#", "#"));
+                let line = line.number;
+                let column = rest[0].column;
+                let text = text.replace("\\#", "#");
                 entries.push(KeywordLine { line, column, keyword, text, script_lines: Vec::new() });
             }
             None if word == "lab" && lab_line.replace(line.number).is_some() => {
@@ -132,7 +136,8 @@ fn assign_script_lines(
     lines: Vec<Line>,
     entries: &mut [KeywordLine],
 ) -> Result<Vec<Line>, ScriptError> {
-    let (mut hidden, mut hidden_time) = (Vec::new(), Time::ZERO);
+    let mut hidden = Vec::new();
+    let mut hidden_time = Time::ZERO;
     // The line number of the current `action` entry, and the time of that action's latest script line.
     let mut action = (0, Time::ZERO);
     for line in lines {

@@ -62,7 +62,8 @@ impl Ring {
     /// Returns the first candidate point on the link that is far enough from all nodes and existing handles. If there
     /// is no such point, returns the candidate with the most clearance.
     fn handle_position(&self, a: NodeId, b: NodeId) -> Point {
-        let (from, to) = (self.at(a), self.at(b));
+        let from = self.at(a);
+        let to = self.at(b);
         let room = |point: Point| {
             let handles = self.ties.iter().map(|tie| tie.handle.distance(point));
             let nodes = self.seats.iter().map(|seat| seat.at.distance(point) - self.radius);

@@ -145,10 +145,10 @@ impl Ring {
         if clients.is_empty() {
             return room;
         }
-        let (count, own) =
-            (clients.len() as f64, self.client_radius() + boxes::RIM_SPACE * self.unit);
-        let (below, beside) =
-            (self.caption_rect(Side::Below, true), self.caption_rect(Side::Right, true));
+        let count = clients.len() as f64;
+        let own = self.client_radius() + boxes::RIM_SPACE * self.unit;
+        let below = self.caption_rect(Side::Below, true);
+        let beside = self.caption_rect(Side::Right, true);
         let wall = wall_share(&self.structure.partition_sides);
         let gaps = if wall.is_some() { WALL_GAPS } else { CLIENT_GAPS };
         let is_at_left = match wall {
@@ -157,7 +157,8 @@ impl Ring {
         };
         if is_at_left {
             let gutter = 2.0 * (below.right.max(own) + gaps.0 * self.unit);
-            let (high, reach) = (own + below.bottom.max(own), below.bottom.max(own));
+            let high = own + below.bottom.max(own);
+            let reach = below.bottom.max(own);
             let pitch = (high + 36.0 * self.unit).min(room.height() / count);
             for (index, &id) in clients.iter().enumerate() {
                 let y = room.height() / 2.0 + pitch * (index as f64 - (count - 1.0) / 2.0);
@@ -177,8 +178,8 @@ impl Ring {
         let left = left.min(room.width() - pitch * count).max(0.0);
         let (side, card) =
             if own + beside.right < pitch { (Side::Right, beside) } else { (Side::Below, below) };
-        let (reach, middle) =
-            (card.bottom.max(own), (card.left.min(-own) + card.right.max(own)) / 2.0);
+        let reach = card.bottom.max(own);
+        let middle = (card.left.min(-own) + card.right.max(own)) / 2.0;
         for (index, &id) in clients.iter().enumerate() {
             let at = Point {
                 x: left + pitch * (index as f64 + 0.5) - middle,
@@ -197,8 +198,8 @@ impl Ring {
         spacing: RingShape,
     ) {
         let rim = self.radius + boxes::TIMER_ARC_SPACE * self.unit + 2.0;
-        let (right, below) =
-            (self.caption_rect(Side::Right, false), self.caption_rect(Side::Below, false));
+        let right = self.caption_rect(Side::Right, false);
+        let below = self.caption_rect(Side::Below, false);
         let is_capped = placement == CaptionPlacement::BesideExceptAtPoles
             && matches!(self.detail, Detail::Words | Detail::Bare);
         let (across, down) = match placement {
@@ -329,7 +330,8 @@ fn evenly_spaced_directions(half_width: f64, half_height: f64, count: usize) -> 
     let directions = (0..count).map(|own| {
         let way = whole * own as f64 / count as f64;
         let part = gone.partition_point(|&gone| gone <= way).clamp(1, ELLIPSE_SEGMENTS);
-        let (before, after) = (gone[part - 1], gone[part]);
+        let before = gone[part - 1];
+        let after = gone[part];
         let share = (way - before) / (after - before).max(0.001);
         direction_at_turn_fraction((part as f64 - 1.0 + share) / ELLIPSE_SEGMENTS as f64)
     });

@@ -31,7 +31,8 @@ impl Beats {
     /// Records the last step's heartbeats; call it after every step. `watched` is the letter with which the monitored
     /// nodes' ids start. Those nodes must send the monitor nothing but heartbeats.
     pub fn observe<P: Protocol>(&mut self, world: &World<P>, watcher: NodeId, watched: char) {
-        let (last, now) = (world.last(), world.now());
+        let last = world.last();
+        let now = world.now();
         let Some(id) = last.node else { return };
         if id == watcher {
             match last.happening {

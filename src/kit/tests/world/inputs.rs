@@ -171,7 +171,8 @@ fn a_fast_clock_makes_timers_fire_early() {
         steps.iter().filter(ping).count()
     };
     let steps = run_until_ms(&mut run, 10_000);
-    let (fast, right) = (pings(&steps, N1), pings(&steps, N2));
+    let fast = pings(&steps, N1);
+    let right = pings(&steps, N2);
     assert!((145..=151).contains(&fast) && (98..=100).contains(&right), "{fast} {right}");
 }
 
@@ -204,7 +205,8 @@ fn backlog_drains_in_order_when_a_slow_node_recovers() {
         };
         steps.iter().filter_map(arrival).collect()
     };
-    let (before, after) = (arrivals(&slow), arrivals(&run_until_ms(&mut run, 3_150)));
+    let before = arrivals(&slow);
+    let after = arrivals(&run_until_ms(&mut run, 3_150));
     assert!(before.len() > 5, "{before:?}");
     assert!(before.windows(2).all(|two| two[1].1.since(two[0].1) >= Span::from_ms(150)));
     let at_once = after.iter().filter(|(_, time)| *time == after[0].1).count();

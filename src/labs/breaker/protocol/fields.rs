@@ -63,7 +63,8 @@ pub fn panels(guard: &BreakerGuard, settings: &Settings) -> Vec<Panel> {
                 max: 100,
                 marks: vec![Mark { name: "opens", at: at.into() }],
             };
-            let (failed, slow) = (settings.failure_percent, settings.slow_percent);
+            let failed = settings.failure_percent;
+            let slow = settings.slow_percent;
             panels.push(call_volume_gauge(rates.calls, settings));
             panels.push(share("Failure rate", rates.failed_percent(), failed));
             panels.push(share("Slow-call rate", rates.slow_percent(), slow));

@@ -154,7 +154,8 @@ impl Mechanism for BreakerGuard {
     }
 
     fn wake(&mut self, _: Vec<CallId>, cx: PathCx<Self>) -> Vec<CallId> {
-        let (now, settings) = (cx.now(), cx.config().breaker_settings());
+        let now = cx.now();
+        let settings = cx.config().breaker_settings();
         let BreakerImpl::Corrected(breaker) = &mut self.breaker else { return Vec::new() };
         if breaker.try_half_open(now, &settings) {
             fire!(cx, HalfOpen::ByTimer, permits = settings.permits);
@@ -412,11 +413,13 @@ fn report_transition(
     let settings = cx.config().breaker_settings();
     match decision {
         Decision::TooManyFailed(rates @ CallCounts { failed, calls, .. }) => {
-            let (percent, threshold) = (rates.failed_percent(), settings.failure_percent);
+            let percent = rates.failed_percent();
+            let threshold = settings.failure_percent;
             fire!(cx, TripFailures, failed, calls, percent, threshold);
         }
         Decision::TooManySlow(rates @ CallCounts { slow, calls, .. }) => {
-            let (percent, threshold) = (rates.slow_percent(), settings.slow_percent);
+            let percent = rates.slow_percent();
+            let threshold = settings.slow_percent;
             fire!(cx, TripSlow, slow, calls, percent, threshold);
         }
         Decision::ConsecutiveFailures(failures) => fire!(cx, TripInARow, failures),
@@ -438,8 +441,11 @@ fn report_transition(
 
 /// Reports a result that was counted without changing the state, and how far the breaker is from its next decision.
 fn report_count(breaker: &Breaker, result: CallOutcome, is_slow: bool, cx: PathCx<BreakerGuard>) {
-    let (settings, rates) = (cx.config().breaker_settings(), breaker.window.last_rates());
-    let (calls, size, minimum) = (rates.calls, settings.size, settings.min_calls());
+    let settings = cx.config().breaker_settings();
+    let rates = breaker.window.last_rates();
+    let calls = rates.calls;
+    let size = settings.size;
+    let minimum = settings.min_calls();
     let (bad, ended, percent, threshold) = match is_slow {
         true => (
             rates.slow,

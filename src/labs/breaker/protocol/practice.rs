@@ -9,7 +9,8 @@ use faultline_sim::tr;
 use super::guard::{BreakerGuard, BreakerImpl};
 
 pub fn facts(view: &Viewpoint<PathNode<BreakerGuard>>) -> Option<Facts> {
-    let (Viewpoint { node, now, .. }, (_, message)) = (view, view.message?);
+    let Viewpoint { node, now, .. } = view;
+    let (_, message) = view.message?;
     let BreakerImpl::Corrected(breaker) = &node.mech.breaker else { return None };
     let state = match breaker.state {
         State::Closed => tr!("Closed"),

@@ -32,7 +32,8 @@ impl BreakerImpl {
 
 impl BreakerGuard {
     pub(crate) fn admit_as_printed(&mut self, cx: PathCx<Self>) -> Step<CallTicket> {
-        let (now, timeout) = (cx.now(), cx.config().breaker_settings().open_for);
+        let now = cx.now();
+        let timeout = cx.config().breaker_settings().open_for;
         let BreakerImpl::AsPrinted { breaker, clock_set_back: back, failed_at, probes } =
             &mut self.breaker
         else {
@@ -69,14 +70,18 @@ impl BreakerGuard {
         call_result: &CallResult<CallTicket>,
         cx: PathCx<Self>,
     ) {
-        let (now, settings, key) = (cx.now(), cx.config().breaker_settings(), job.key);
-        let (took, ended) = (call_result.took, call_result.outcome.ended());
+        let now = cx.now();
+        let settings = cx.config().breaker_settings();
+        let key = job.key;
+        let took = call_result.took;
+        let ended = call_result.outcome.ended();
         let BreakerImpl::AsPrinted { breaker, clock_set_back: back, failed_at, probes } =
             &mut self.breaker
         else {
             return;
         };
-        let (before, failures) = (breaker.state, breaker.failure_count);
+        let before = breaker.state;
+        let failures = breaker.failure_count;
         if call_result.ticket.is_probe {
             *probes = probes.saturating_sub(1);
         }

@@ -122,7 +122,8 @@ impl BreakerGuard {
         if !again {
             return AfterCall::Answer(path::forwarded_outcome(GATEWAY, call_result.outcome));
         }
-        let (next, ended) = (job.note.attempts + 1, call_result.outcome.ended());
+        let next = job.note.attempts + 1;
+        let ended = call_result.outcome.ended();
         let Retries { max_attempts, delay, .. } = retries;
         fire!(cx, Retry, key = job.key, ended, next, max_attempts, delay);
         AfterCall::Again(delay)

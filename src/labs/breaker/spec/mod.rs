@@ -201,7 +201,8 @@ impl Spec<PathNode<BreakerGuard>> for BreakerSpec {
         };
         let well = |is_well: bool| Value::Word(if is_well { HEALTHY } else { "unwell" });
         let problem = describe_unhealthy_service(world);
-        let (believes, truth) = (state == StateKind::Closed, problem.is_none());
+        let believes = state == StateKind::Closed;
+        let truth = problem.is_none();
         let note = problem.unwrap_or_else(|| format!("{SERVICE} is {HEALTHY}"));
         vec![Belief {
             about: "service",
@@ -292,8 +293,10 @@ impl BreakerSpec {
         let Some(state) = gateway.mech.state_kind() else { return Ok(()) };
         let before = self.last_state.replace(state);
         self.record_outcome(world);
-        let (results_counted, needed) = (self.results_counted, self.probes_needed);
-        let (clock, (since, wait)) = (gateway.clock, self.open_period);
+        let results_counted = self.results_counted;
+        let needed = self.probes_needed;
+        let clock = gateway.clock;
+        let (since, wait) = self.open_period;
         let over = clock > since + wait;
         if before != Some(state) {
             self.record_transition(world, before, state);
@@ -365,7 +368,8 @@ impl BreakerSpec {
         }
         if state == StateKind::HalfOpen {
             let settings = world.config().breaker_settings();
-            (self.permits, self.probes_needed) = (settings.permits, settings.probes_needed());
+            self.permits = settings.permits;
+            self.probes_needed = settings.probes_needed();
             self.results_counted = 0;
         }
         if state == StateKind::Closed {
@@ -495,7 +499,8 @@ fn has_half_of_threads_free(gateway: &PathNode<BreakerGuard>) -> bool {
 
 /// Describes the first unhealthy or unreachable service behind the gateway, if any.
 fn describe_unhealthy_service(world: &PathWorld) -> Option<String> {
-    let (mut caller, mut next) = (GATEWAY, Some(SERVICE));
+    let mut caller = GATEWAY;
+    let mut next = Some(SERVICE);
     while let Some(service) = next {
         let condition = world.condition(service)?;
         let state = match world.node(service) {
@@ -508,7 +513,8 @@ fn describe_unhealthy_service(world: &PathWorld) -> Option<String> {
         if state != HEALTHY {
             return Some(format!("{service} is {state}"));
         }
-        (caller, next) = (service, world.config().next_in_chain(service));
+        caller = service;
+        next = world.config().next_in_chain(service);
     }
     None
 }

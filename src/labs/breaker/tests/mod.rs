@@ -68,7 +68,8 @@ fn open_breaker(settings: &Settings) -> Breaker {
 /// Makes one call for each letter of `pattern`, and returns the reason and the deciding line of the rule's last firing.
 fn last_firing(rule: &str, window: &str, pattern: &str) -> (String, &'static Location<'static>) {
     let params = [("arrivals", "by-hand"), ("window", window), ("size", "10"), ("work_ms", "1")];
-    let (mut run, mut last) = (build_simulation(&setup_with_params(&params)), None);
+    let mut run = build_simulation(&setup_with_params(&params));
+    let mut last = None;
     run_for(&mut run, Span::from_ms(1));
     run.apply(&Input::Fault(SERVICE, format!("pattern {pattern}"))).unwrap();
     for _ in pattern.chars() {
@@ -381,7 +382,8 @@ fn window_evicts_oldest_calls_when_shrunk_and_resets_on_type_change() {
 
 #[test]
 fn changing_permits_does_not_affect_the_current_half_open_period() {
-    let (three, one) = (Settings { permits: 3, ..SETTINGS }, Settings { permits: 1, ..SETTINGS });
+    let three = Settings { permits: 3, ..SETTINGS };
+    let one = Settings { permits: 1, ..SETTINGS };
     let mut breaker = open_breaker(&three);
     let probe = try_admit(&mut breaker, 60_001, &three).unwrap();
     let decision = breaker.record(at_ms(60_002), probe, CallOutcome::Success, Span::ZERO, &one);

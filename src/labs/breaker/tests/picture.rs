@@ -80,8 +80,8 @@ fn the_users_agree_with_the_served_count() {
 #[test]
 fn captions_agree_with_the_breaker_and_the_traffic() {
     moments::assert_always(&crate::LAB, |drawn, _| {
-        let (door, has) =
-            (drawn.subject::<Facts>().door, |text| drawn.texts().any(|it| it == text));
+        let door = drawn.subject::<Facts>().door;
+        let has = |text| drawn.texts().any(|it| it == text);
         !(has("No call gets through") && has("The next call tests the service")
             || has("Answers lost") && door.answers + door.errors + door.rejections == 0)
     });

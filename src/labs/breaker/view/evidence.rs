@@ -33,7 +33,8 @@ pub struct Evidence {
 
 impl Evidence {
     pub(super) fn of(breaker: &BreakerImpl, settings: &Settings, clock: Time) -> Option<Evidence> {
-        let (size, window) = (settings.size, Some(settings.window));
+        let size = settings.size;
+        let window = Some(settings.window);
         let counter = |failed: u32, window| {
             Some(Evidence {
                 failed,
@@ -51,7 +52,8 @@ impl Evidence {
             BreakerImpl::AsPrinted { breaker, .. } => return counter(breaker.failure_count, None),
             BreakerImpl::Corrected(breaker) => breaker,
         };
-        let (is_closed, minimum) = (breaker.state == State::Closed, settings.min_calls());
+        let is_closed = breaker.state == State::Closed;
+        let minimum = settings.min_calls();
         let rates = if is_closed {
             breaker.window.clone().rates(clock, settings)
         } else {
@@ -166,8 +168,8 @@ fn draw_title(sheet: &mut Sheet, area: Rect, title: &str) -> Rect {
 }
 
 fn draw_limit(sheet: &mut Sheet, bar: Rect, share: f64, label: &str) {
-    let (ends, label) =
-        ([-0.25, 1.25].map(|y| bar.at(share.min(1.0), y)), boxes::note(label, Tone::Plain));
+    let ends = [-0.25, 1.25].map(|y| bar.at(share.min(1.0), y));
+    let label = boxes::note(label, Tone::Plain);
     sheet.path(&ends, stroke(Paint::Ink, 3.0));
     let foot = bar.below(2.8 * sheet.gap()).column_at(ends[0].x, sheet.width_of(&label) + 1.0);
     sheet.write(foot, Place::Bottom, &[label]);

@@ -14,7 +14,8 @@ type PathWorld = World<PathNode<BreakerGuard>>;
 pub fn claims(world: &PathWorld, requests: &RequestLog, last: Counts) -> Vec<Claim> {
     let is_up = |node| world.condition(node) == Some(Condition::Up);
     let Some(gateway) = world.node(GATEWAY).filter(|_| is_up(GATEWAY)) else { return Vec::new() };
-    let (client, has_failed) = (NodeId::client(1), requests.service().failed);
+    let client = NodeId::client(1);
+    let has_failed = requests.service().failed;
     let is_connected = world.reaches(client, GATEWAY) && world.reaches(GATEWAY, client);
     // The general headline says that users are waiting, and why.
     if !is_connected || !has_failed && requests.waiting(world.now()) > 0 {

@@ -39,21 +39,26 @@ impl Facts {
     }
 
     pub(super) fn draw_lever(&self, sheet: &mut Sheet, areas: &Areas) {
-        let (area, (title, note)) = (areas.lever, self.lever_caption());
+        let area = areas.lever;
+        let (title, note) = self.lever_caption();
         sheet.write(
             area.inset(0.7 * sheet.gap()),
             Place::Top,
             &[boxes::heading(title, Tone::Plain), boxes::note(note, Tone::Quiet)],
         );
-        let (start, pivot, contact) = (area.at(0.0, 1.0), area.at(0.16, 1.0), area.at(0.76, 1.0));
-        let (length, mut exit) = (contact.x - pivot.x, vec![contact, area.at(1.0, 1.0)]);
+        let start = area.at(0.0, 1.0);
+        let pivot = area.at(0.16, 1.0);
+        let contact = area.at(0.76, 1.0);
+        let length = contact.x - pivot.x;
+        let mut exit = vec![contact, area.at(1.0, 1.0)];
         if self.services.len() > 1 {
             exit = s_curve(contact, areas.services.at(0.0, 0.92), false, 10);
         }
         let wire =
             stroke(if self.state.is_some() { Paint::Ink } else { Paint::Line }, length * 0.035);
         if sheet.is_upright() {
-            let (from, y) = (areas.gateway.at(0.1, 1.0), area.top - 10.0);
+            let from = areas.gateway.at(0.1, 1.0);
+            let y = area.top - 10.0;
             let path = [from, xy(from.x, y), xy(start.x, y), start];
             sheet.path(&path, wire);
             sheet.link_target((GATEWAY, SERVICE), &path);
@@ -103,7 +108,8 @@ impl Facts {
             (StateKind::HalfOpen, tr!("state of a breaker" => "Half-open"), Tone::Doubt),
         ];
         for (index, (state, name, tone)) in states.into_iter().enumerate() {
-            let (pill, is_current) = (row.cell(index, (3, 1), gap), self.state == Some(state));
+            let pill = row.cell(index, (3, 1), gap);
+            let is_current = self.state == Some(state);
             let colours = palette(if is_current { tone } else { Tone::Quiet });
             sheet.rect(
                 pill,

@@ -61,10 +61,11 @@ impl Facts {
         traffic: &Traffic,
         closed_until: Time,
     ) -> Facts {
-        let (config, gateway) = (world.config(), world.node(GATEWAY));
+        let config = world.config();
+        let gateway = world.node(GATEWAY);
         let path = [&[CLIENT, GATEWAY], world.roster().all('s')].concat();
-        let (clock, breaker) =
-            (world.clock(GATEWAY).unwrap_or_default(), gateway.map(|it| &it.mech.breaker));
+        let clock = world.clock(GATEWAY).unwrap_or_default();
+        let breaker = gateway.map(|it| &it.mech.breaker);
         let users = Users::of(world, requests, carries_answers(world, &path));
         let mut door = traffic.passage(world, &path[..2]);
         door.returning.take_if(|(look, _)| *look == Look::Served && !users.get_answers);

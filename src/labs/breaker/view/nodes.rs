@@ -19,7 +19,8 @@ impl Facts {
     }
 
     pub(super) fn draw_gateway(&self, sheet: &mut Sheet, areas: &Areas) {
-        let (card, pool) = (areas.gateway, &self.gateway_pool);
+        let card = areas.gateway;
+        let pool = &self.gateway_pool;
         self.gateway.draw_card(sheet, card, &|sheet| {
             let (note, tone) = pool.threads_label();
             let body = self.gateway.heading(sheet, card, (&note, tone));
@@ -39,9 +40,10 @@ impl Facts {
 
     /// Draws the calls and the replies. Rejected calls turn round inside the gateway.
     pub(super) fn draw_lanes(&self, sheet: &mut Sheet, area: Rect) {
-        let (calls, replies) =
-            ([area.at(0.0, 0.0), area.at(1.0, 0.0)], [area.at(1.0, 1.0), area.at(0.02, 1.0)]);
-        let (radius, size) = (area.height() / 2.0, sheet.pick(24.0, 15.0, 15.0));
+        let calls = [area.at(0.0, 0.0), area.at(1.0, 0.0)];
+        let replies = [area.at(1.0, 1.0), area.at(0.02, 1.0)];
+        let radius = area.height() / 2.0;
+        let size = sheet.pick(24.0, 15.0, 15.0);
         let track = stroke(Paint::Sunken, size * 1.45);
         let (label, tone) = match self.door.returning {
             Some((Look::Rejected, _)) => (tr!("Turned away"), Tone::Bad),

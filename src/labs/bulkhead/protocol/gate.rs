@@ -72,7 +72,8 @@ impl Mechanism for Bulkheads {
     }
 
     fn before(&mut self, job: &mut Job<()>, cx: PathCx<Self>) -> Step<()> {
-        let (user_timeout, timeout) = (cx.config().user_timeout, cx.config().call_timeout);
+        let user_timeout = cx.config().user_timeout;
+        let timeout = cx.config().call_timeout;
         match self.me.letter() {
             'c' => call_step(GATEWAY, user_timeout),
             'g' => {
@@ -140,7 +141,8 @@ impl Mechanism for Bulkheads {
     ) -> Dequeue {
         let Some(id) = queue.pop_front() else { return Dequeue::Nobody };
         let Some(job) = jobs.get(id) else { return Dequeue::Nobody };
-        let (key, now) = (job.key, cx.now());
+        let key = job.key;
+        let now = cx.now();
         if self.me != GATEWAY || !has_waited_too_long(now, job.came, cx.config().wait) {
             return Dequeue::Take(id);
         }
@@ -160,7 +162,8 @@ impl Mechanism for Bulkheads {
         if self.me != GATEWAY || !cx.config().threads_stay {
             return None;
         }
-        let (key, dependency) = (job.key, DEPENDENCY_NAMES[dependency_index(job.class)]);
+        let key = job.key;
+        let dependency = DEPENDENCY_NAMES[dependency_index(job.class)];
         if cx.config().has(Flaw::NoReadTimeout) {
             fire!(cx, WaitWithoutEnd, key, dependency);
             return Some(FOREVER);
@@ -259,7 +262,8 @@ impl Bulkheads {
         cx: PathCx<Self>,
     ) -> Result<(), Rejection> {
         let admission = self.permits.try_acquire(index, cx.config().flaw);
-        let ((total, free), key) = (self.permits.total_and_free[index], request.key);
+        let (total, free) = self.permits.total_and_free[index];
+        let key = request.key;
         match admission {
             Admission::Admitted => fire!(cx, TakePermit, key, free, total),
             Admission::NoPermit => {

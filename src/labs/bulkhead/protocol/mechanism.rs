@@ -137,7 +137,8 @@ mod tests {
 
     #[test]
     fn wait_times_out_only_after_exceeding_the_limit() {
-        let (arrived_at, longest) = (Time(1_000), Span(500));
+        let arrived_at = Time(1_000);
+        let longest = Span(500);
         assert!(!has_waited_too_long(Time(1_500), arrived_at, longest));
         assert!(has_waited_too_long(Time(1_501), arrived_at, longest));
     }

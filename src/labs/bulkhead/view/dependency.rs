@@ -59,7 +59,8 @@ impl Dependency {
     pub(super) fn draw_services(&self, sheet: &mut Sheet, area: Rect, gateway: Rect) {
         let (gap, size) = sheet.pick((10.0, 22.0), (3.0, 10.0), (4.0, 8.0));
         let card = |index| area.cell(index, (1, self.services.len()), gap);
-        let (first, middle) = (&self.services[0], card(0).centre());
+        let first = &self.services[0];
+        let middle = card(0).centre();
         let path = match sheet.is_upright() {
             true => [xy(middle.x, gateway.bottom), xy(middle.x, area.top)],
             false => [xy(gateway.right, middle.y), xy(area.left, middle.y)],

@@ -12,7 +12,8 @@ use crate::protocol::gate::{DEPENDENCY_NAMES, GATEWAY};
 impl Facts {
     /// Draws the calls of one group of users, and those that a full pool turns away.
     pub(super) fn draw_entrance(&self, sheet: &mut Sheet, areas: &Areas, index: usize) {
-        let (users, size) = (third(sheet, areas.users, index), sheet.pick(22.0, 11.0, 9.0));
+        let users = third(sheet, areas.users, index);
+        let size = sheet.pick(22.0, 11.0, 9.0);
         let [calls, mut back] = [0.68, 0.38].map(|share| match users.at(share, share) {
             at if sheet.is_upright() => [xy(at.x, users.bottom), xy(at.x, areas.gateway.top)],
             at => [xy(users.right, at.y), xy(areas.gateway.left, at.y)],
@@ -24,8 +25,8 @@ impl Facts {
         let rate =
             if dependency.users.is_client_slow { dependency.calls.first_tries } else { share };
         sheet.stream(&calls, rate.min(self.door.flow()), size, Look::Waits);
-        let (pool, failed) =
-            (&self.pools[index.min(self.pools.len() - 1)], dependency.users.failed);
+        let pool = &self.pools[index.min(self.pools.len() - 1)];
+        let failed = dependency.users.failed;
         if dependency.was_rejected
             && self.door.returning.is_some()
             && failed > 0

@@ -87,7 +87,8 @@ fn claim_about(
     if outcomes[index].1 == 0 || !others.iter().all(|other| is_chain_working(world, *other)) {
         return None;
     }
-    let (name, [second, third]) = (DEPENDENCY_NAMES[index], others.map(|it| DEPENDENCY_NAMES[it]));
+    let name = DEPENDENCY_NAMES[index];
+    let [second, third] = others.map(|it| DEPENDENCY_NAMES[it]);
     let hanging = chain(world, index).find(|id| hangs(world, *id));
     let others = others.map(|other| outcomes[other]);
     if others.iter().all(|(good, unserved)| *good > 0 && *unserved == 0) {
@@ -104,7 +105,8 @@ fn claim_about(
             None => claim!(contained, name, second, third),
         });
     }
-    let (config, gateway) = (world.config(), world.node(GATEWAY)?);
+    let config = world.config();
+    let gateway = world.node(GATEWAY)?;
     let running = gateway.jobs.values().filter(|job| job.began.is_some());
     let held = running.filter(|job| dependency_index(job.class) == index).count();
     let is_starving = config.walls == Isolation::Shared
@@ -137,7 +139,8 @@ fn is_undersized(world: &PathWorld, index: usize) -> bool {
 
 /// Returns the number of requests for each dependency that have had no answer for a second.
 pub fn waiting_requests(world: &PathWorld) -> [u64; DEPENDENCIES] {
-    let (now, mut waiting) = (world.clock(CLIENT).unwrap_or_default(), [0; DEPENDENCIES]);
+    let now = world.clock(CLIENT).unwrap_or_default();
+    let mut waiting = [0; DEPENDENCIES];
     let jobs = world.node(CLIENT).into_iter().flat_map(|client| client.jobs.values());
     for job in jobs.filter(|job| now.since(job.came) >= WINDOW) {
         waiting[dependency_index(job.class)] += 1;
@@ -176,7 +179,8 @@ pub fn fact(
     };
     let outcomes = || index().map(|index| recent.last_second(world.now(), index));
     let jobs_at = |node| {
-        let (jobs, index) = (world.node(node)?.jobs.values(), index()?);
+        let jobs = world.node(node)?.jobs.values();
+        let index = index()?;
         Some(jobs.filter(move |job| usize::from(job.class.0) == index))
     };
     Some(match name {

@@ -69,8 +69,9 @@ impl Facts {
         recent: &RecentOutcomes,
         rejected_at: [Option<Time>; DEPENDENCIES],
     ) -> Facts {
-        let (pools, waiting, everybody) =
-            (pools(world), waiting_requests(world), Users::of(world, requests, false));
+        let pools = pools(world);
+        let waiting = waiting_requests(world);
+        let everybody = Users::of(world, requests, false);
         let travelling = world
             .flights()
             .filter(|(it, _)| it.from == CLIENT || it.to == CLIENT)
@@ -141,7 +142,8 @@ impl Facts {
 fn pools(world: &PathWorld) -> Vec<Pool> {
     let pool = |index| Pool::of(world, GATEWAY, index, DOTS_MAX);
     let permits = |(permits, class): (u32, u8)| {
-        let (mut pool, permits) = (pool(0), u64::from(permits));
+        let mut pool = pool(0);
+        let permits = u64::from(permits);
         pool.running.retain(|call| call.class == class);
         pool.queued.retain(|call| call.class == class);
         (pool.threads, pool.lost) = if pool.threads == 0 { (0, permits) } else { (permits, 0) };

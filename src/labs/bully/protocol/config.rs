@@ -128,7 +128,8 @@ impl Config {
 
     /// Returns a warning if the timeouts are so short that nodes will suspect healthy peers.
     pub fn timing_warning(&self) -> Option<String> {
-        let (latency, heartbeat) = (self.latency_max(), self.heartbeat);
+        let latency = self.latency_max();
+        let heartbeat = self.heartbeat;
         let silence = (heartbeat + latency).max(latency + latency);
         if self.timeout_min <= silence {
             return Some(tr!(
@@ -148,7 +149,8 @@ impl Config {
 
     /// Returns the initial settings of every link.
     pub fn link_settings(&self) -> LinkSettings {
-        let (min, max) = (self.latency_min, self.latency_max());
+        let min = self.latency_min;
+        let max = self.latency_max();
         LinkSettings::reliable(Latency::Uniform { min, max })
     }
 

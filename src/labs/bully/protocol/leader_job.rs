@@ -28,7 +28,8 @@ impl Member {
     }
 
     fn on_request(&mut self, from: NodeId, request: Request, cx: &mut Cx<'_, Node>) {
-        let (me, now) = (self.me, cx.now());
+        let me = self.me;
+        let now = cx.now();
         let leads = matches!(self.role, Role::Leader { may_lead: true, .. });
         if !leads && request != Request::Read {
             let leader = self.known_leader().filter(|leader| *leader != me);

@@ -180,7 +180,8 @@ impl Member {
         their_epoch: Epoch,
         cx: &mut Cx<'_, Node>,
     ) {
-        let (own_epoch, is_new) = (self.epoch, self.is_new_election(their_epoch));
+        let own_epoch = self.epoch;
+        let is_new = self.is_new_election(their_epoch);
         self.adopt_epoch(their_epoch, cx);
         self.send(from, Kind::Ok, cx);
         match self.role {
@@ -304,7 +305,8 @@ impl Member {
 
     /// Handles COORDINATOR: the sender announces that it is the leader.
     fn on_coordinator(&mut self, from: NodeId, their_epoch: Epoch, cx: &mut Cx<'_, Node>) {
-        let (me, own_epoch) = (self.me, self.epoch);
+        let me = self.me;
+        let own_epoch = self.epoch;
         self.adopt_epoch(their_epoch, cx);
         if from < me {
             return self.on_lower_coordinator(from, cx);

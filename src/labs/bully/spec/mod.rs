@@ -363,7 +363,8 @@ impl<P: ElectionParticipant> Spec<P> for BullySpec {
     }
 
     fn metrics(&self, world: &World<P>) -> Vec<Metric> {
-        let (none, count) = (Span::ZERO, self.elections.count());
+        let none = Span::ZERO;
+        let count = self.elections.count();
         let since = self.leaderless_since;
         let leaderless =
             self.leaderless_time + since.map_or(none, |since| world.now().since(since));
@@ -449,7 +450,8 @@ impl BullySpec {
 
     /// Restarts the quiet period after a state change or a disturbance.
     fn track_quiescence<P: ElectionParticipant>(&mut self, world: &World<P>, changed: bool) {
-        let (now, quiescence) = (world.now(), &mut self.quiescence);
+        let now = world.now();
+        let quiescence = &mut self.quiescence;
         let disturbed = match world.last().happening {
             StepKind::Disturbed | StepKind::Asked | StepKind::Start => true,
             StepKind::Deliver { .. } | StepKind::Timer | StepKind::Undelivered | StepKind::Held => {
@@ -461,7 +463,8 @@ impl BullySpec {
                 quiescence.required_quiet_time.max(world.config().settle_time());
         }
         if disturbed || !world.is_sound() {
-            (quiescence.disturbed_at, quiescence.has_late_messages) = (now, true);
+            quiescence.disturbed_at = now;
+            quiescence.has_late_messages = true;
         }
         if quiescence.has_late_messages {
             let in_time = now + world.config().latency_max();
@@ -475,7 +478,8 @@ impl BullySpec {
     }
 
     fn track_leadership<P: ElectionParticipant>(&mut self, world: &World<P>) {
-        let (now, led) = (world.now(), leaders(world).next().is_some());
+        let now = world.now();
+        let led = leaders(world).next().is_some();
         match self.leaderless_since {
             Some(since) if led => {
                 self.leaderless_time += now.since(since);
@@ -519,7 +523,8 @@ impl BullySpec {
         node: &P,
     ) -> Result<(), Broken> {
         let slot = world.roster().slot(id).expect("the node is in the roster");
-        let (held, epoch) = (&mut self.election_epochs[slot], node.last_election_epoch());
+        let held = &mut self.election_epochs[slot];
+        let epoch = node.last_election_epoch();
         if held.contains(&epoch) {
             let why = tr!("{id} starts a second election in the same epoch");
             return Err(Broken { invariant: "one-election-an-epoch", why });

@@ -342,6 +342,7 @@ fn phi_detects_a_leader_crash_sooner_than_a_fixed_timeout() {
             .map(|stage| faults[0].reached(stage).expect("the fault reached this stage").time);
         to.since(from)
     };
-    let (timeout, phi) = (detected(0), detected(3));
+    let timeout = detected(0);
+    let phi = detected(3);
     assert!(phi < timeout, "phi {phi}, timeout {timeout}");
 }

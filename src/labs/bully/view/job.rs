@@ -154,7 +154,8 @@ impl JobFacts {
 }
 
 fn describe_client(job: Job, client: &JobClient, state: UserState) -> (String, Option<Sign>) {
-    let (view, newest) = (client.view(), client.newest);
+    let view = client.view();
+    let newest = client.newest;
     let is_waiting = view.role == "asks";
     let held =
         view.fields.iter().find(|it| matches!(it.name, "token" | "task")).map(|it| &it.value);

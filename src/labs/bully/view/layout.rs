@@ -47,7 +47,8 @@ impl Layout {
                 sheet.pick((72.0, 44.0), (36.0, 24.0), (26.0, 20.0)),
             ),
         };
-        let (members, count) = (areas[sheet.pick(0, 1, 2)], facts.members.len());
+        let members = areas[sheet.pick(0, 1, 2)];
+        let count = facts.members.len();
         let pitch = members.width().max(members.height()) / count as f64;
         let groups = partition_groups(sheet.scene());
         let side = |id| groups.iter().find(|it| it.0 == id).map(|it| it.1);
@@ -86,7 +87,8 @@ impl Layout {
 
     /// Returns the area of a member's caption.
     pub fn caption(&self, id: NodeId) -> Rect {
-        let (cell, disc) = (self.cell(id), 2.0 * self.radius + 12.0);
+        let cell = self.cell(id);
+        let disc = 2.0 * self.radius + 12.0;
         match self.is_upright {
             true => Rect { left: cell.left + disc, ..cell },
             false => Rect { top: cell.top + disc + HEADROOM - 8.0, ..cell },

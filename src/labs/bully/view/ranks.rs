@@ -90,7 +90,8 @@ fn draw_camps(sheet: &mut Sheet, layout: &Layout, facts: &Facts) {
 
 /// Gives each message between members a path. Across a partition, only an ELECTION that is being lost has one.
 fn draw_message_paths(sheet: &mut Sheet, layout: &Layout) {
-    let (scene, mut drawn) = (sheet.scene(), Vec::new());
+    let scene = sheet.scene();
+    let mut drawn = Vec::new();
     for (message, fate) in scene.messages.iter().map(|it| (&it.message, it.fate)) {
         let ends @ (from, to) = (message.from, message.to);
         let is_election = message.kind == "ELECTION";
@@ -130,8 +131,8 @@ fn draw_election(sheet: &mut Sheet, layout: &Layout, facts: &Facts) {
     };
     let shows_all = layout.count <= MAX_MEMBERS_WITH_ALL_ARCS;
     for &(from, to, was_reachable) in facts.asked.iter().filter(|it| shows_all || it.0 == lowest) {
-        let (path, brush) =
-            (layout.election_arc(from, to), stroke(paint, sheet.pick(2.2, 1.5, 1.5)));
+        let path = layout.election_arc(from, to);
+        let brush = stroke(paint, sheet.pick(2.2, 1.5, 1.5));
         sheet.link_target((from, to), &path);
         if was_reachable {
             sheet.arrow(&path, brush);
@@ -171,14 +172,14 @@ fn draw_leader_arrows(sheet: &mut Sheet, layout: &Layout, facts: &Facts) {
         else {
             continue;
         };
-        let (path, colours) =
-            (layout.leader_arc(leader, member.id), palette(camp_tone(facts, leader)));
+        let path = layout.leader_arc(leader, member.id);
+        let colours = palette(camp_tone(facts, leader));
         if member.camp.is_none() {
             sheet.link((leader, member.id), &path, Brush::RESERVED);
             continue;
         }
-        let (brush, (tip, direction)) =
-            (stroke(colours.line, sheet.pick(3.0, 2.0, 2.0)), point_along(&path, 1.0));
+        let brush = stroke(colours.line, sheet.pick(3.0, 2.0, 2.0));
+        let (tip, direction) = point_along(&path, 1.0);
         sheet.link((leader, member.id), &path, brush);
         sheet.chevron(tip, direction, brush);
         // The label is above the leader's outermost arc, where no message of that leader passes.
@@ -220,8 +221,10 @@ pub fn caption(member: &MemberFacts, facts: &Facts) -> (&'static str, String, To
 }
 
 fn draw_member(sheet: &mut Sheet, layout: &Layout, member: &MemberFacts, facts: &Facts) {
-    let (id, (title, note, tone)) = (member.id, caption(member, facts));
-    let ((centre, radius), area) = (layout.disc(id), layout.caption(id));
+    let id = member.id;
+    let (title, note, tone) = caption(member, facts);
+    let (centre, radius) = layout.disc(id);
+    let area = layout.caption(id);
     let is_leader = member.state == State::Leader;
     sheet.node(id, Rect::around(centre, radius), |sheet| {
         let has_crown = is_leader && radius > 21.0;

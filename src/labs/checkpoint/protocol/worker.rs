@@ -297,7 +297,8 @@ impl Worker {
     /// Performs the next step of writing the checkpoint.
     fn write_next_step(&mut self, cx: &mut Cx<'_, Node>) {
         self.last_event = WorkerEvent::Other;
-        let (steps, keep) = (cx.config().write_steps(), cx.config().keep);
+        let steps = cx.config().write_steps();
+        let keep = cx.config().keep;
         let printed = cx.config().is_printed();
         let process = self.process.as_mut().expect("the timer is set only while the process runs");
         let writing = process

@@ -134,7 +134,8 @@ pub struct LoadedCheckpoint {
 pub fn parse_complete_checkpoint(blocks: &[Option<Block>]) -> Option<LoadedCheckpoint> {
     let first = blocks.first().copied().flatten()?;
     let same = |block: &Option<Block>| *block == Some(first);
-    let (number, done) = (first.checkpoint_number, first.version.to_pieces(first.work_done));
+    let number = first.checkpoint_number;
+    let done = first.version.to_pieces(first.work_done);
     (blocks.len() == BLOCKS_PER_CHECKPOINT && blocks.iter().all(same))
         .then_some(LoadedCheckpoint { number, pieces_done: done })
 }

@@ -62,7 +62,8 @@ pub fn check_snapshot_total(world: &World<Node>, id: NodeId) -> Result<(), Broke
     };
     // A branch's part may be missing because its disk was wiped. The total cannot be checked then.
     let Some(snapshots) = local_snapshots(world, snapshot_id) else { return Ok(()) };
-    let (found, total) = (snapshot_total(&snapshots), expected_bank_total(world));
+    let found = snapshot_total(&snapshots);
+    let total = expected_bank_total(world);
     if found == total {
         return Ok(());
     }

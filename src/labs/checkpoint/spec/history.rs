@@ -106,7 +106,8 @@ impl History {
             let finished = Rc::make_mut(&mut self.finished);
             finished.push(self.current);
             finished.drain(..finished.len().saturating_sub(PHASES_MAX));
-            let (from, last_piece) = (world.now(), done.unwrap_or(0) + 1);
+            let from = world.now();
+            let last_piece = done.unwrap_or(0) + 1;
             self.current = Phase { from, activity, last_piece, is_lost: false, follows_checkpoint };
         }
     }

@@ -160,10 +160,12 @@ impl Spec<Node> for CheckpointSpec {
     }
 
     fn service(&self, world: &World<Node>) -> Service {
-        let (lost, branches) = (audit::branches_without_balance(world), world.roster().all('b'));
+        let lost = audit::branches_without_balance(world);
+        let branches = world.roster().all('b');
         let is_closed =
             |id: &&NodeId| lost.contains(id) || world.condition(**id) == Some(Condition::Paused);
-        let (failing, total) = (branches.iter().filter(is_closed).count(), branches.len());
+        let failing = branches.iter().filter(is_closed).count();
+        let total = branches.len();
         Service {
             users: "branches",
             failing: failing as u32,

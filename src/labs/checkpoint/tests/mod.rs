@@ -53,7 +53,8 @@ fn optimal_checkpoint_interval_and_measured_time_loss_match_the_formula() {
     assert_eq!(config.optimal_interval().us() / 1_000_000, 28);
     let best = mean_lost_time_percent(28);
     for interval in [2, 5, 150, 400] {
-        let (measured, span) = (mean_lost_time_percent(interval), Span::from_secs(interval));
+        let measured = mean_lost_time_percent(interval);
+        let span = Span::from_secs(interval);
         assert!(measured > best, "every {interval} s: {measured} %, and {best} % at the best");
         let expected = (config.expected_total_time_loss(span) / 100).min(100);
         assert!(

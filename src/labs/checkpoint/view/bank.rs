@@ -125,8 +125,8 @@ impl BankFacts {
         };
         let branches = world.roster().all('b').iter().map(|id| Branch::new(world, *id, snapshot));
         let branches: Vec<Branch> = branches.collect();
-        let (held, expected_total) =
-            (branches.iter().filter_map(|it| it.balance).sum(), audit::expected_bank_total(world));
+        let held = branches.iter().filter_map(|it| it.balance).sum();
+        let expected_total = audit::expected_bank_total(world);
         BankFacts {
             branches,
             outside_branches: expected_total
@@ -194,10 +194,8 @@ impl Subject for BankFacts {
             for (other, peer) in self.branches.iter().enumerate().skip(index + 1) {
                 // Longer arcs are higher, and enclose the shorter ones.
                 let reach = (other - index) as f64 / (count - 1) as f64;
-                let (from, to) = (
-                    card(index).at(0.8 - 0.3 * reach, 0.0),
-                    card(other).at(0.2 + 0.3 * reach, 0.0),
-                );
+                let from = card(index).at(0.8 - 0.3 * reach, 0.0);
+                let to = card(other).at(0.2 + 0.3 * reach, 0.0);
                 let y = row.top - (row.top - 20.0) * reach / 0.75;
                 let path = bezier_points([from, xy(from.x, y), xy(to.x, y), to], 32);
                 sheet.link((branch.node, peer.node), &path, stroke(Paint::Special, 2.6));

@@ -65,7 +65,8 @@ pub fn status(facts: &Facts) -> (String, Tone, Option<Sign>) {
 }
 
 pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
-    let (card, (note, tone, sign)) = (areas.customer, status(facts));
+    let card = areas.customer;
+    let (note, tone, sign) = status(facts);
     sheet.node(CUSTOMER, card, |sheet| {
         sheet.card(card, Tone::Plain);
         let at =

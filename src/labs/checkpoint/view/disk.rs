@@ -71,7 +71,8 @@ pub fn status(facts: &Facts) -> Option<(String, Tone)> {
 }
 
 pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
-    let (drum, status) = (areas.disk, status(facts));
+    let drum = areas.disk;
+    let status = status(facts);
     let (top, height, margin) =
         sheet.pick((100.0, 170.0, 10.0), (60.0, 86.0, 4.0), (44.0, 70.0, 8.0));
     let height = if status.is_none() { height + 20.0 } else { height };
@@ -125,7 +126,9 @@ pub fn draw_paper(sheet: &mut Sheet, area: Rect, brush: Brush) {
     let (width, height) = (area.width(), area.height());
     let fold = width.min(height) * 0.2;
     let radius = fold * 0.3;
-    let (crease, right, bottom) = (width - fold, width - radius, height - radius);
+    let crease = width - fold;
+    let right = width - radius;
+    let bottom = height - radius;
     let outline = format!(
         "M{radius} 0H{crease}L{width} {fold}V{bottom}Q{width} {height} {right} {height}H{radius}\
          Q0 {height} 0 {bottom}V{radius}Q0 0 {radius} 0zM{crease} 0V{fold}H{width}"

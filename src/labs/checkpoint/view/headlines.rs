@@ -32,8 +32,8 @@ impl Recovery {
                 world.fired().find(|it| matches!(it, Rule::Restore | Rule::BeginAnew))
         {
             self.interrupted_pieces = self.saving_pieces;
-            (self.restored_pieces, self.has_found_checkpoint) =
-                (pieces_done, rule == Rule::Restore);
+            self.restored_pieces = pieces_done;
+            self.has_found_checkpoint = rule == Rule::Restore;
         }
         if let Some(process) = worker.process {
             self.saving_pieces = process.pending_checkpoint.map(|it| it.pieces_done);
@@ -144,7 +144,8 @@ pub fn bank_claims(world: &World<Node>) -> Vec<Claim> {
         .map(|initiator| initiator.durable.last_complete_snapshot)
         .filter(|snapshot| *snapshot > 0);
     if let Some(shares) = snapshot.and_then(|snapshot| audit::local_snapshots(world, snapshot)) {
-        let (money, total) = (audit::snapshot_total(&shares), audit::expected_bank_total(world));
+        let money = audit::snapshot_total(&shares);
+        let total = audit::expected_bank_total(world);
         let in_transit: u64 = shares.iter().map(|(_, share)| share.total() - share.balance).sum();
         claims.push(match money == total {
             true => claim!(snapshot_consistent, total, in_transit),

@@ -68,7 +68,8 @@ impl Facts {
         }
         let logged = machine.map_or(0, |it| it.last_logged_piece);
         let done = process.map_or(saved.max(logged), |it| it.pieces_done);
-        let (saved, most) = (saved.max(logged).min(done), spec.max_pieces_done.max(done));
+        let saved = saved.max(logged).min(done);
+        let most = spec.max_pieces_done.max(done);
         let back_to = if process.is_some() { restored } else { saved };
         let crashed_at = spec.history.crashed_at.filter(|_| done < most || saved <= back_to);
         let has_failures = world.config().failures > Span::ZERO;

@@ -12,7 +12,8 @@ const FLAG: &str = "M-1.5 0V-34H24l-6 8 6 8H1.5V0z";
 pub fn draw(sheet: &mut Sheet, facts: &Facts, bar: Rect) {
     let mut phases: Vec<&Phase> = facts.finished_phases.iter().chain([&facts.phase]).collect();
     phases.dedup_by(|next, phase| next.activity.is_down() && phase.activity.is_down());
-    let (start, now) = (phases[0].from, sheet.scene().time);
+    let start = phases[0].from;
+    let now = sheet.scene().time;
     let total = now.since(start).us().max(1) as f64;
     let x_of = |phase: &Phase| bar.at(phase.from.since(start).us() as f64 / total, 0.0).x;
     let (size, icon) = sheet.pick((17.0, 30.0), (13.0, 19.0), (13.0, 19.0));
@@ -25,7 +26,9 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, bar: Rect) {
     };
     let title = sheet.text(xy(bar.left, baseline), &title, sheet.title_style(Tone::Plain));
     // Markers are placed from right to left, so that the newest ones get the room.
-    let (mut until, mut right, mut free_until) = (now, bar.right + 2.0, bar.right);
+    let mut until = now;
+    let mut right = bar.right + 2.0;
+    let mut free_until = bar.right;
     for (index, phase) in phases.iter().enumerate().rev() {
         let left = x_of(phase);
         let area = Rect { left, right: (right - 2.0).max(left + 1.0), ..bar };
@@ -37,7 +40,8 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, bar: Rect) {
         {
             sheet.text_in(area, label, style);
         }
-        (until, right) = (phase.from, left);
+        until = phase.from;
+        right = left;
         let is_crash = phase.activity.is_down() && index > 0;
         let at = xy(left.min(bar.right - icon), baseline - icon * 0.2);
         if !(is_crash || phase.follows_checkpoint)
@@ -73,7 +77,8 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, bar: Rect) {
 
 /// Returns the colours of a phase, and a long and a short label.
 fn appearance(facts: &Facts, phase: &Phase, duration: Span) -> (Brush, Paint, [String; 2]) {
-    let (time, is_saved) = (brief(duration), phase.last_piece <= facts.saved);
+    let time = brief(duration);
+    let is_saved = phase.last_piece <= facts.saved;
     let (paint, ink, long, short) = match phase.activity {
         Activity::Saving => (Paint::Ink, Paint::Ground, tr!("{time} of saving"), tr!("Saving")),
         Activity::Paused => (Paint::Wire, Paint::Ink, tr!("Paused for {time}"), tr!("Paused")),

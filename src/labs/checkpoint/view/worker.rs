@@ -55,11 +55,12 @@ impl Tiles {
 }
 
 pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
-    let (card, tiles) = (areas.worker, Tiles::new(sheet, facts, areas.tiles));
+    let card = areas.worker;
+    let tiles = Tiles::new(sheet, facts, areas.tiles);
     sheet.node(WORKER, card, |sheet| {
         sheet.card(card, if facts.phase.activity.is_down() { Tone::Bad } else { Tone::Plain });
-        let (at, (mut note, tone)) =
-            (xy(tiles.area.left, sheet.pick(41.0, 27.0, 27.0)), status(facts));
+        let at = xy(tiles.area.left, sheet.pick(41.0, 27.0, 27.0));
+        let (mut note, tone) = status(facts);
         if sheet.is_wide() && facts.phase.activity == Activity::Repeating && !facts.is_saving {
             note = tr!("Restarted, and repeating piece {piece}", piece = facts.done + 1);
         }
@@ -81,14 +82,15 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
 }
 
 fn draw_tiles(sheet: &mut Sheet, facts: &Facts, tiles: &Tiles) {
-    let (scale, first) = (tiles.pieces_per_tile, tiles.first_row * tiles.columns);
+    let scale = tiles.pieces_per_tile;
+    let first = tiles.first_row * tiles.columns;
     let (size, radius) = sheet.pick((15.0, 7.0), (12.0, 5.0), (12.0, 5.0));
     let digit_width = sheet.text_width("0", bold(size, Paint::Ink));
     let has_numbers =
         digit_width * facts.most.to_string().len() as f64 <= tiles.of_piece(1).width();
     for index in first..first + tiles.columns * tiles.rows {
-        let (area, last) =
-            (tiles.of_piece(index * scale + 1), ((index + 1) * scale).min(facts.most));
+        let area = tiles.of_piece(index * scale + 1);
+        let last = ((index + 1) * scale).min(facts.most);
         let (brush, ink) = match last {
             _ if last <= index * scale => (fill(Paint::Sunken), Paint::None),
             _ if last <= facts.saved => (fill(Paint::Blue), Paint::OnBlue),
@@ -114,7 +116,8 @@ fn draw_tiles(sheet: &mut Sheet, facts: &Facts, tiles: &Tiles) {
 /// Draws a bracket and a count beside the saved, the unsaved and the lost rows.
 fn draw_totals(sheet: &mut Sheet, facts: &Facts, tiles: &Tiles, right: f64) {
     let Facts { saved, done, most, .. } = *facts;
-    let (unsaved, lost) = (done - saved, most - done);
+    let unsaved = done - saved;
+    let lost = most - done;
     let origin = if facts.is_restored() {
         tr!("They came back from the disk")
     } else {
@@ -138,7 +141,8 @@ fn draw_totals(sheet: &mut Sheet, facts: &Facts, tiles: &Tiles, right: f64) {
     let is_partly_written =
         matches!(facts.files.last(), Some(File::Growing(1..) | File::Unsynced(_)));
     groups.retain(|(pieces, ..)| !pieces.is_empty());
-    let (per_row, mut top) = (tiles.pieces_per_tile * tiles.columns, 0);
+    let per_row = tiles.pieces_per_tile * tiles.columns;
+    let mut top = 0;
     let pitch = (tiles.area.height() + tiles.gap) / tiles.rows as f64;
     for (index, (pieces, title, note, tone)) in groups.iter().enumerate() {
         let later = (groups.len() - index - 1) as u64;
@@ -146,8 +150,8 @@ fn draw_totals(sheet: &mut Sheet, facts: &Facts, tiles: &Tiles, right: f64) {
         let bottom = end.saturating_sub(tiles.first_row).max(top + 1).min(tiles.rows - later);
         let from =
             xy(tiles.area.right + 2.0 * tiles.gap, tiles.area.top + top as f64 * pitch + 1.0);
-        let (width, height) =
-            (sheet.pick(9.0, 4.0, 4.0), (bottom - top) as f64 * pitch - tiles.gap - 2.0);
+        let width = sheet.pick(9.0, 4.0, 4.0);
+        let height = (bottom - top) as f64 * pitch - tiles.gap - 2.0;
         let corners = [(0.0, 0.0), (width, 0.0), (width, height), (0.0, height)];
         if (tiles.first_row + top) * per_row < most {
             sheet.path(&corners.map(|(x, y)| from.moved(x, y)), stroke(palette(*tone).line, 2.0));

@@ -160,10 +160,13 @@ impl Protocol for Phone {
 
 impl Phone {
     fn post(&mut self, kind: Kind, topic: usize, cx: &mut Cx<'_, Phone>) {
-        let (author, store) = (phone_index(cx.me()), &mut self.store);
+        let author = phone_index(cx.me());
+        let store = &mut self.store;
         store.lamport += 1;
         store.vector[author] += 1;
-        let (number, lamport, vector) = (store.next_number(author), store.lamport, store.vector);
+        let number = store.next_number(author);
+        let lamport = store.lamport;
+        let vector = store.vector;
         let wall = (cx.now().0 as i64).saturating_add(self.shift.0);
         let post = Post { id: cx.unique(), author, number, kind, topic, wall, lamport, vector };
         fire!(cx, Post, lamport, vector = format!("{vector:?}"));
@@ -212,7 +215,8 @@ impl Phone {
     }
 
     fn show(&mut self, post: Post, cx: &mut Cx<'_, Phone>) {
-        let (me, store) = (phone_index(cx.me()), &mut self.store);
+        let me = phone_index(cx.me());
+        let store = &mut self.store;
         if !cx.config().has(Flaw::IgnoresTimestamps) {
             store.lamport = store.lamport.max(post.lamport) + 1;
         }

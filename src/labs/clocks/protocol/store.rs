@@ -24,7 +24,8 @@ pub struct Store {
 impl Store {
     /// Stores a post. Returns false if it is a duplicate.
     pub fn insert(&mut self, post: Post) -> bool {
-        let (posts, have) = (&mut self.by_author[post.author], &mut self.have[post.author]);
+        let posts = &mut self.by_author[post.author];
+        let have = &mut self.have[post.author];
         let index = posts.partition_point(|it| it.number < post.number);
         if posts.get(index).is_some_and(|it| it.number == post.number) {
             return false;

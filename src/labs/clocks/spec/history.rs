@@ -113,8 +113,10 @@ impl History {
         }
         for (flight, msg) in world.last_sent() {
             let Msg::Post(post) = msg else { continue };
-            let (from, to) = (phone_index(flight.from), phone_index(flight.to));
-            let (sent_at, ends_at) = (flight.sent_at, flight.arrives_at);
+            let from = phone_index(flight.from);
+            let to = phone_index(flight.to);
+            let sent_at = flight.sent_at;
+            let ends_at = flight.arrives_at;
             self.trips.push_front((
                 flight.key(),
                 Trip {

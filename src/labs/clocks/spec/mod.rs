@@ -81,8 +81,9 @@ pub fn has_same_screens(world: &World<Phone>) -> bool {
 
 impl ClocksSpec {
     fn observe_phone(&mut self, phone: usize, world: &World<Phone>) -> Result<(), Broken> {
-        let (store, reader, config) =
-            (store(world, phone), &mut self.readers[phone], world.config());
+        let store = store(world, phone);
+        let reader = &mut self.readers[phone];
+        let config = world.config();
         if store.shown.len() == reader.shown_at.len()
             && !matches!(world.last().happening, StepKind::Disturbed | StepKind::Start)
         {
@@ -197,7 +198,8 @@ impl Spec<Phone> for ClocksSpec {
     }
 
     fn record(&mut self, world: &World<Phone>, log: &mut RequestLog) {
-        let (now, is_new_post) = (world.now(), world.fired().any(|rule| rule == Rule::Post));
+        let now = world.now();
+        let is_new_post = world.fired().any(|rule| rule == Rule::Post);
         for (phone, expectations) in self.expectations.iter_mut().enumerate() {
             if is_down(world, phone) {
                 expectations.withdraw(now, log);
@@ -246,8 +248,8 @@ impl Spec<Phone> for ClocksSpec {
     }
 
     fn beliefs(&self, world: &World<Phone>, node: NodeId) -> Vec<Belief> {
-        let (shown, written) =
-            (store(world, phone_index(node)).shown.len() as u64, self.history.posts.len() as u64);
+        let shown = store(world, phone_index(node)).shown.len() as u64;
+        let written = self.history.posts.len() as u64;
         let note = format!("posts written so far: {written}");
         vec![Belief {
             about: "posts",

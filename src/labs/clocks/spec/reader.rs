@@ -37,7 +37,8 @@ pub struct Reader {
 impl Reader {
     /// Takes in the next post on the screen, whose true past is `past`. Returns whether it misleads the reader.
     pub fn read_next(&mut self, store: &Store, past: Vector, config: &Config, now: Time) -> bool {
-        let (shown, newest) = (&store.shown, self.shown_at.len());
+        let shown = &store.shown;
+        let newest = self.shown_at.len();
         let post = &shown[newest];
         self.shown_at.push(now);
         self.beyond_gap.insert((post.author, past[post.author]));

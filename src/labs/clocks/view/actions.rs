@@ -9,10 +9,8 @@ use crate::protocol::post::phone_id;
 pub fn suggested_actions(world: &World<Phone>) -> Vec<SuggestedAction> {
     let [anna, ben, cara] = [0, 1, 2].map(phone_id);
     let is_up = |phone| world.condition(phone) == Some(Condition::Up);
-    let (is_slowed, is_shifted) = (
-        world.altered_links().next().is_some(),
-        world.node(ben).is_some_and(Phone::has_active_fault),
-    );
+    let is_slowed = world.altered_links().next().is_some();
+    let is_shifted = world.node(ben).is_some_and(Phone::has_active_fault);
     let latency = Latency::Constant(Span::from_secs(2).max(Span(world.config().latency.0 * 5)));
     let slow = LinkSettings { latency, ..world.default_link() };
     // The story's first press slows the link as well, so the button beside it does something else.

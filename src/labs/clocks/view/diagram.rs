@@ -108,7 +108,8 @@ impl<'a> Diagram<'a> {
     }
 
     pub fn path_of(&self, trip: &Trip) -> Vec<Point> {
-        let (progress, steps) = (self.progress(trip), if self.is_slow(trip) { 64 } else { 1 });
+        let progress = self.progress(trip);
+        let steps = if self.is_slow(trip) { 64 } else { 1 };
         (0..=steps)
             .map(|step| self.place_on(trip, progress * f64::from(step) / f64::from(steps)))
             .collect()
@@ -170,7 +171,8 @@ impl<'a> Diagram<'a> {
             }
         };
         let (x, y) = sheet.pick((-38.0, 0.0), (-20.0, 0.0), (0.0, -22.0));
-        let (first, last) = (side(0, 0.0, 0.5), side(2, 0.0, 0.5));
+        let first = side(0, 0.0, 0.5);
+        let last = side(2, 0.0, 0.5);
         for (from, to, path) in [
             (0, 1, vec![side(0, 0.5, 1.0), side(1, 0.5, 0.0)]),
             (1, 2, vec![side(1, 0.5, 1.0), side(2, 0.5, 0.0)]),
@@ -219,7 +221,8 @@ impl<'a> Diagram<'a> {
             fate if is_remark || fate == Fate::Duplicate => (Paint::Line, 1.2),
             _ => (Paint::Blue, sheet.pick(2.4, 1.6, 1.6)),
         };
-        let (path, brush) = (self.path_of(trip), stroke(paint, width));
+        let path = self.path_of(trip);
+        let brush = stroke(paint, width);
         let tip = path[path.len() - 1];
         match trip.fate {
             Fate::Travelling => {

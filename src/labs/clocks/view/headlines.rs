@@ -77,7 +77,8 @@ pub fn claims(spec: &ClocksSpec, world: &World<Phone>, requests: &RequestLog) ->
 /// Names a slow link that delays an awaited post.
 fn slow_link_claim(spec: &ClocksSpec, world: &World<Phone>) -> Option<Claim> {
     spec.history.visible_trips(world).filter(|it| it.fate == Fate::Travelling).find_map(|trip| {
-        let (from, to) = (phone_id(trip.from), phone_id(trip.to));
+        let from = phone_id(trip.from);
+        let to = phone_id(trip.to);
         let changes = |it: &Input| matches!(it, Input::Link(a, b, _) if (*a, *b) == (from, to));
         let fault = world.ledger().faults_from(changes).find(|it| it.present)?.id;
         (world.reaches(from, to)

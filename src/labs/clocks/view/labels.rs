@@ -104,10 +104,8 @@ impl Diagram<'_> {
         let cells = 3.0
             * (sheet.text_width(&highest, bold(text_size(sheet), Paint::Ink))
                 + sheet.pick(16.0, 10.0, 10.0));
-        let (width, more) = (
-            bubble_width(sheet, &post.label()),
-            stamp.as_ref().map_or(cells, |it| bubble_width(sheet, it)),
-        );
+        let width = bubble_width(sheet, &post.label());
+        let more = stamp.as_ref().map_or(cells, |it| bubble_width(sheet, it));
         let origin = self.place(*at, post.author as f64);
         let Some(area) = room.reserve(origin, width + 4.0 + more, rows_beside(sheet, post.author))
         else {
@@ -159,7 +157,8 @@ impl Diagram<'_> {
                     || self.is_slow(it) && self.progress(it) > 0.3
             });
         let rank = |it: &&Trip| {
-            let (screen, condition) = (&self.chat.screens[it.to], sheet.condition(phone_id(it.to)));
+            let screen = &self.chat.screens[it.to];
+            let condition = sheet.condition(phone_id(it.to));
             let is_settled = !screen.is_disordered && screen.shown_at(it.post).is_some();
             let [is_down, is_paused] =
                 [Condition::Down, Condition::Paused].map(|it| it == condition);
@@ -193,7 +192,8 @@ impl Diagram<'_> {
         for (phone, screen) in
             self.chat.screens.iter().enumerate().filter(|(_, it)| it.shift.0 != 0)
         {
-            let (name, span) = (NAMES[phone], Span(screen.shift.0.unsigned_abs()));
+            let name = NAMES[phone];
+            let span = Span(screen.shift.0.unsigned_abs());
             let text = if screen.shift.0 < 0 {
                 tr!("{name}'s clock: set back {span}")
             } else {

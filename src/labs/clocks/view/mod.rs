@@ -112,7 +112,9 @@ pub fn is_difference_visible(world: &World<Phone>) -> bool {
 
 impl Screen {
     fn new(phone: usize, spec: &ClocksSpec, world: &World<Phone>, log: &RequestLog) -> Screen {
-        let (store, mistake, config) = (store(world, phone), spec.mistakes[phone], world.config());
+        let store = store(world, phone);
+        let mistake = spec.mistakes[phone];
+        let config = world.config();
         let mut rows = visible_rows(&store.screen(config, usize::MAX), mistake);
         let held = store.held.first().copied();
         if let (Some(post), None) = (held, mistake) {

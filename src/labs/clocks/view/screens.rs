@@ -32,10 +32,8 @@ pub fn draw_bubble(sheet: &mut Sheet, area: Rect, text: &str, (brush, ink): (Bru
 
 pub fn draw_vector(sheet: &mut Sheet, area: Rect, vector: Vector) {
     for (author, count) in vector.into_iter().enumerate() {
-        let (cell, colours) = (
-            area.cell(author, (PHONES, 1), 1.5),
-            palette(if count > 0 { Tone::Special } else { Tone::Quiet }),
-        );
+        let cell = area.cell(author, (PHONES, 1), 1.5);
+        let colours = palette(if count > 0 { Tone::Special } else { Tone::Quiet });
         sheet.rect(cell, 4.0, fill(Paint::Surface).edge(colours.line, 1.0));
         sheet.text_in(cell.inset(-2.0), &count.to_string(), bold(text_size(sheet), colours.text));
     }
@@ -57,7 +55,8 @@ impl Chat {
 
 impl Screen {
     fn draw(&self, sheet: &mut Sheet, card: Rect, phone: usize) {
-        let (condition, name) = (sheet.condition(phone_id(phone)), NAMES[phone]);
+        let condition = sheet.condition(phone_id(phone));
+        let name = NAMES[phone];
         let tone = match condition {
             Condition::Down => Tone::Pending,
             _ if self.is_failing => Tone::Bad,

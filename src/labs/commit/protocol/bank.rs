@@ -206,7 +206,8 @@ impl Bank {
     }
 
     fn obey(&mut self, from: NodeId, decision: Decision, transfer: u64, cx: &mut Cx<'_, Node>) {
-        let (kind, is_commit) = (Kind::Decided(decision).name(), decision == Decision::Commit);
+        let kind = Kind::Decided(decision).name();
+        let is_commit = decision == Decision::Commit;
         if self.account.awaits(transfer) || !is_commit && self.account.can_join(transfer) {
             fire!(cx, ApplyDecision, from, kind);
             self.finish(transfer, State::Decided(decision), cx);
@@ -273,7 +274,8 @@ impl Bank {
         if state.outcome() == Some(Decision::Commit) {
             balance = balance.saturating_add_signed(change(transfer, bank_index(cx.me())));
         }
-        (self.account, self.patience) = (Account { balance, transfer, state }, Patience::Asks);
+        self.account = Account { balance, transfer, state };
+        self.patience = Patience::Asks;
         self.save(cx);
         cx.cancel_timer(Timer::Timeout);
         cx.cancel_timer(Timer::Guess);

@@ -45,7 +45,8 @@ impl Config {
 
     /// Returns a warning if no vote can arrive in time.
     pub fn timeout_warning(&self) -> Option<String> {
-        let (vote, timeout) = (self.latency + self.latency, self.timeout);
+        let vote = self.latency + self.latency;
+        let timeout = self.timeout;
         (timeout <= vote).then(|| {
             tr!("the timeout is {timeout}, but a vote takes {vote}: every transfer will abort")
         })

@@ -213,7 +213,8 @@ impl Coordinator {
     }
 
     fn enter(&mut self, phase: Phase, cx: &mut Cx<'_, Node>) {
-        (self.phase, self.replied) = (phase, [false; 2]);
+        self.phase = phase;
+        self.replied = [false; 2];
         [Timer::Next, Timer::Send, Timer::Timeout].into_iter().for_each(|it| cx.cancel_timer(it));
         match phase {
             Phase::Idle => cx.set_timer(Timer::Next, exactly(cx.config().pause)),

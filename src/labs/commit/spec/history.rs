@@ -72,13 +72,15 @@ impl Transfer {
 
     fn observe(&mut self, world: &World<Node>) {
         for (flight, msg) in world.last_sent().filter(|(_, msg)| msg.transfer == self.number) {
-            let (sender, receiver) = (bank_index(flight.from), bank_index(flight.to));
+            let sender = bank_index(flight.from);
+            let receiver = bank_index(flight.to);
             let part = &mut self.parts[if flight.to == COORDINATOR { sender } else { receiver }];
             match (msg.kind, flight.from, flight.to) {
                 (Kind::Decided(_), COORDINATOR, _) => part.is_told = true,
                 (_, COORDINATOR, _) => {}
                 (Kind::Yes | Kind::No, ..) if part.vote != Some(Kind::Yes) => {
-                    (part.vote, part.voted_at) = (Some(msg.kind), world.now());
+                    part.vote = Some(msg.kind);
+                    part.voted_at = world.now();
                 }
                 // A bank that acknowledges a commit without having applied it has dropped the transfer.
                 (Kind::Ack, ..) => part.outcome = part.outcome.or(Some(Decision::Abort)),
@@ -200,7 +202,8 @@ impl History {
     }
 
     fn begin(&mut self, world: &World<Node>) {
-        let (number, accounts) = (coordinator(world).map_or(0, |it| it.transfer), accounts(world));
+        let number = coordinator(world).map_or(0, |it| it.transfer);
+        let accounts = accounts(world);
         let recent = number.saturating_sub(RECENT_MAX)..number;
         self.transfers.retain(|old| {
             recent.contains(&old.number) || accounts.iter().any(|it| it.transfer == old.number)

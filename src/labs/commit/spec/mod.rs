@@ -298,7 +298,8 @@ impl Spec<Node> for CommitSpec {
 
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
         let account = accounts(world)[bank_index(node)];
-        let (own, truth) = (account.state.outcome(), self.history.get(account.transfer).decision);
+        let own = account.state.outcome();
+        let truth = self.history.get(account.transfer).decision;
         let word = |decision, otherwise| match decision {
             Some(Decision::Commit) => "commit",
             Some(Decision::Abort) => "abort",

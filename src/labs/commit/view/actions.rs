@@ -10,8 +10,8 @@ use crate::spec::CommitSpec;
 use crate::spec::state::coordinator;
 
 pub fn suggested_actions(spec: &CommitSpec, world: &World<Node>) -> Vec<SuggestedAction> {
-    let (nodes @ [service, anna, ben], is_manual) =
-        ([COORDINATOR, BANKS[0], BANKS[1]], world.is_network_manual());
+    let nodes @ [service, anna, ben] = [COORDINATOR, BANKS[0], BANKS[1]];
+    let is_manual = world.is_network_manual();
     let is_up = |node| world.condition(node) == Some(Condition::Up);
     let is_down = |node| world.condition(node) == Some(Condition::Down);
     let is_faulty = |node| world.node(node).is_some_and(Node::has_active_fault);

@@ -16,7 +16,8 @@ const COIN: u64 = 10;
 const COINS_MAX: u64 = 200;
 
 pub fn draw(sheet: &mut Sheet, branch: &Branch, card: Rect) {
-    let (node, is_wide) = (BANKS[branch.index], sheet.is_wide());
+    let node = BANKS[branch.index];
+    let is_wide = sheet.is_wide();
     let (vault, footer) = match is_wide {
         true => (xywh(18.0, 110.0, 320.0, 160.0), xywh(18.0, 286.0, 320.0, 42.0)),
         false => (xywh(7.0, 70.0, 156.0, 86.0), xywh(7.0, 163.0, 156.0, 28.0)),
@@ -24,7 +25,8 @@ pub fn draw(sheet: &mut Sheet, branch: &Branch, card: Rect) {
     let [vault, footer] = [vault, footer].map(|it| it.moved(card.left, card.top));
     sheet.node(node, card, |sheet| {
         sheet.card(card, Tone::Plain);
-        let (name, style) = (LAB.node_name(node), sheet.title_style(Tone::Plain));
+        let name = LAB.node_name(node);
+        let style = sheet.title_style(Tone::Plain);
         let balance = format!("${}", branch.account.balance);
         if is_wide {
             let (note, tone) = lock_note(sheet, branch);
@@ -61,7 +63,8 @@ fn lock_note(sheet: &Sheet, branch: &Branch) -> (String, Tone) {
 }
 
 fn draw_vault(sheet: &mut Sheet, branch: &Branch, vault: Rect) {
-    let (is_locked, scale) = (branch.account.is_locked(), sheet.pick(1.0, 0.66, 0.66));
+    let is_locked = branch.account.is_locked();
+    let scale = sheet.pick(1.0, 0.66, 0.66);
     let (frame, body, ink, shackle) = match is_locked {
         true => (
             fill(Paint::Lit).edge(Paint::Ink, 3.2 * scale),
@@ -166,7 +169,8 @@ fn draw_footer(sheet: &mut Sheet, branch: &Branch, area: Rect) {
 }
 
 fn draw_chip(sheet: &mut Sheet, mut area: Rect, (text, tone, glyph): Chip) {
-    let (colours, radius) = (palette(tone), sheet.pick(11.0, 9.0, 9.0));
+    let colours = palette(tone);
+    let radius = sheet.pick(11.0, 9.0, 9.0);
     let is_open = matches!(tone, Tone::Pending | Tone::Doubt);
     sheet.rect(
         area,

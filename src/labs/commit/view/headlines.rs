@@ -84,7 +84,9 @@ fn ending(transfer: &Transfer, world: &World<Node>) -> Option<Claim> {
 fn damage(spec: &CommitSpec) -> Option<Claim> {
     let split = spec.history.last_split?;
     let index = usize::from(split.parts[1].outcome == Some(Decision::Commit));
-    let (committer, other, amount) = (BANKS[index], BANKS[1 - index], spec.history.surplus.abs());
+    let committer = BANKS[index];
+    let other = BANKS[1 - index];
+    let amount = spec.history.surplus.abs();
     match spec.history.surplus {
         0 => None,
         1.. => Some(claim!(money_created, committer, other, amount)),
@@ -150,7 +152,8 @@ fn banks_where(test: impl Fn(usize) -> bool) -> Vec<NodeId> {
 }
 
 pub fn fact(name: &str, spec: &CommitSpec, world: &World<Node>) -> Option<Fact> {
-    let (accounts, transfer) = (accounts(world), spec.history.latest());
+    let accounts = accounts(world);
+    let transfer = spec.history.latest();
     let split = spec.history.last_split.unwrap_or_default().outcomes();
     let banks = |test: &dyn Fn(usize) -> bool| Fact::from(banks_where(test));
     Some(match name {

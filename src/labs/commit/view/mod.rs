@@ -67,7 +67,8 @@ enum Experience {
 
 impl Facts {
     pub fn new(spec: &CommitSpec, world: &World<Node>, requests: &RequestLog) -> Facts {
-        let (transfer, service) = (spec.history.latest(), coordinator(world));
+        let transfer = spec.history.latest();
+        let service = coordinator(world);
         let mut branches = [0, 1].map(|index| Branch::new(index, spec, world, requests));
         let spoiled = spec.history.last_split.unwrap_or(transfer);
         let payee = 1 - payer(spoiled.number);
@@ -94,7 +95,8 @@ impl Facts {
 
 impl Branch {
     fn new(index: usize, spec: &CommitSpec, world: &World<Node>, requests: &RequestLog) -> Branch {
-        let (account, customers) = (accounts(world)[index], &spec.customers);
+        let account = accounts(world)[index];
+        let customers = &spec.customers;
         let transfer = if account.is_locked() {
             spec.history.get(account.transfer)
         } else {

@@ -22,7 +22,8 @@ pub fn status(branch: &Branch) -> &'static str {
 }
 
 pub fn draw(sheet: &mut Sheet, branch: &Branch, areas: &Areas) {
-    let (index, side) = (branch.index, branch.index as f64);
+    let index = branch.index;
+    let side = branch.index as f64;
     let [card, queue, barrier] =
         [areas.customer, areas.queue, areas.barrier].map(|it| on_side(sheet, it, index));
     sheet.part(&["customers"], card.union(&barrier), |sheet| {
@@ -39,7 +40,8 @@ pub fn draw(sheet: &mut Sheet, branch: &Branch, areas: &Areas) {
         }
         sheet.card(card, Tone::Plain);
         sheet.person(card.centre(), card.width() * 0.62, Paint::Ink, None);
-        let (corner, size) = (card.at(0.94 - 0.88 * side, 0.02), sheet.pick(26.0, 17.0, 18.0));
+        let corner = card.at(0.94 - 0.88 * side, 0.02);
+        let size = sheet.pick(26.0, 17.0, 18.0);
         match (branch.tone(), branch.experience) {
             (Tone::Bad, _) => sheet.sign(corner, size, Sign::Wrong),
             (_, Experience::Served) => sheet.sign(corner, size, Sign::Right),

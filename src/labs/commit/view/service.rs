@@ -11,7 +11,8 @@ use crate::protocol::coordinator::Phase;
 use crate::protocol::message::{ABORT, BANKS, COMMIT, COORDINATOR, Decision, Kind};
 
 pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
-    let (disc, condition) = (areas.service, sheet.condition(COORDINATOR));
+    let disc = areas.service;
+    let condition = sheet.condition(COORDINATOR);
     (0..2).for_each(|bank| draw_link(sheet, facts, areas, bank));
     let cable = disc.at(1.08, 0.5);
     sheet.path(&[cable, cable.moved(areas.disk.left - cable.x, 0.0)], stroke(Paint::Line, 2.0));

@@ -70,7 +70,8 @@ impl Client {
     }
 
     fn finish(&mut self, answer: Option<Answer>, cx: &mut Cx<'_, Node>) {
-        (self.pending, self.answer) = (None, answer);
+        self.pending = None;
+        self.answer = answer;
         cx.cancel_timer(Timer::Timeout);
         if !self.queue.is_empty() {
             let next = self.queue.remove(0);

@@ -42,8 +42,8 @@ impl Replica {
         let disk = disk.unwrap_or_else(|| {
             fire!(cx, StartEmpty);
             let nonce = if cx.config().has(Flaw::ReusesId) { 0 } else { cx.unique() };
-            let (identity, state) =
-                ((cx.me().number(), nonce), Rc::new(State::new(cx.config().policy)));
+            let identity = (cx.me().number(), nonce);
+            let state = Rc::new(State::new(cx.config().policy));
             let disk = Disk { identity, state, revision: cx.unique(), latest_requests: [0; 2] };
             cx.save(Some(disk.clone()));
             disk
@@ -115,7 +115,8 @@ impl Replica {
     fn merge(&mut self, other: &State, cx: &mut Cx<'_, Node>) {
         let versions_before = self.disk.state.version_count();
         Rc::make_mut(&mut self.disk.state).merge(other, cx.config().flaw);
-        let (value, count) = (self.value(), self.disk.state.version_count());
+        let value = self.value();
+        let count = self.disk.state.version_count();
         match *self.disk.state {
             State::Stamped((stamp, _), _) => fire!(cx, KeepLargerStamp, stamp, value),
             State::Siblings(_) if count > 1 => fire!(cx, KeepSiblings::Concurrent, count, value),

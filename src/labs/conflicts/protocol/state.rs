@@ -115,7 +115,8 @@ impl State {
                 let is_newer =
                     if flaw == Some(Flaw::NoTieBreak) { stamp.0 > own.0 } else { *stamp > *own };
                 if is_newer {
-                    (*own, *value) = (*stamp, *shop);
+                    *own = *stamp;
+                    *value = *shop;
                 }
             }
             (State::Siblings(own), State::Siblings(others)) => {

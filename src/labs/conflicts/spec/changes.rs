@@ -46,7 +46,8 @@ impl Changes {
         replica: Identity,
         step: StepIndex,
     ) {
-        let (origin, made) = ((replica, self.counts.increment(replica)), Some((step, client)));
+        let origin = (replica, self.counts.increment(replica));
+        let made = Some((step, client));
         self.additions.retain(|it| Some(it.item) != command.item());
         match command {
             Command::Add(item) => self.additions.push(Addition { item, origin, made }),

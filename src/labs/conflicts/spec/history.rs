@@ -103,8 +103,9 @@ impl History {
         now: Time,
     ) -> Option<&Entry> {
         let mut entry = self.pending[side].take()?;
-        (entry.operation.answered, entry.outcome, entry.ended) =
-            (result.ok().map(|it| (it, now)), result.err().unwrap_or(entry.outcome), now);
+        entry.operation.answered = result.ok().map(|it| (it, now));
+        entry.outcome = result.err().unwrap_or(entry.outcome);
+        entry.ended = now;
         self.outcomes[side] = Some(entry.outcome);
         if !Shop::only_reads(&entry.operation.act) {
             self.is_change_refused[side] = entry.outcome == Outcome::Refused;
@@ -126,7 +127,8 @@ impl History {
     fn check(&self) -> Consistency {
         let all = Vec::from_iter(self.operations());
         let mut history = ClientHistory::check(all.clone(), &|it| it.act.command.label());
-        let (mut short_labels, mut endings) = (Vec::new(), Vec::new());
+        let mut short_labels = Vec::new();
+        let mut endings = Vec::new();
         for bar in &mut history.bars {
             let entry = self.finished.iter().rfind(|it| it.operation.op == bar.op);
             endings.extend(entry.map(|it| (bar.op, it.ended)));
@@ -171,7 +173,8 @@ impl History {
 fn is_sequential(all: &[&Operation<Shop>]) -> bool {
     let own =
         CLIENTS.map(|client| all.iter().filter(|it| it.op.client == client).collect::<Vec<_>>());
-    let (mut stack, mut seen) = (vec![([0, 0], Shop::default())], BTreeSet::new());
+    let mut stack = vec![([0, 0], Shop::default())];
+    let mut seen = BTreeSet::new();
     while let Some((done, shop)) = stack.pop() {
         if done[0] + done[1] == all.len() {
             return true;
@@ -181,7 +184,8 @@ fn is_sequential(all: &[&Operation<Shop>]) -> bool {
         }
         for (side, requests) in own.iter().enumerate() {
             let Some(operation) = requests.get(done[side]) else { continue };
-            let (mut next, (after, answer)) = (done, Shop::apply(&shop, &operation.act));
+            let mut next = done;
+            let (after, answer) = Shop::apply(&shop, &operation.act);
             next[side] += 1;
             match operation.answered {
                 Some((given, _)) => stack.extend((given == answer).then_some((next, after))),

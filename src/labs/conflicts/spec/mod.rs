@@ -96,13 +96,14 @@ impl ConflictsSpec {
             let received = &mut self.history.received[side_of(id)];
             *received = replica.disk.latest_requests[side_of(id)].max(*received);
         }
-        let (replica, data) = (&self.replicas.now[side_of(id)], world.config().data);
+        let replica = &self.replicas.now[side_of(id)];
+        let data = world.config().data;
         if let Some(execution) = executed(world) {
             self.history.judge(execution, replica, self.oversold(world) > 0);
         }
         if self.applies(NOTHING_LOST, world) && replica.is_damaged() {
-            let (value, expected) =
-                (replica.value.read(data).label(), replica.changes.expected().read(data).label());
+            let value = replica.value.read(data).label();
+            let expected = replica.changes.expected().read(data).label();
             let why = tr!("{id} holds “{value}”, but its changes give “{expected}”");
             return Err(Broken { invariant: NOTHING_LOST, why });
         }
@@ -115,7 +116,9 @@ impl ConflictsSpec {
     }
 
     fn observe_client(&mut self, id: NodeId, world: &World<Node>) -> Result<(), Broken> {
-        let (side, now, mut needs_check) = (side_of(id), world.now(), false);
+        let side = side_of(id);
+        let now = world.now();
+        let mut needs_check = false;
         let Some(Node::Client(client)) = world.node(id) else {
             self.history.end(side, Err(Outcome::Unanswered), now);
             return Ok(());
@@ -160,10 +163,10 @@ impl Spec<Node> for ConflictsSpec {
 
     fn new(world: &World<Node>) -> ConflictsSpec {
         let replicas = Replicas::new(world.config().policy);
-        let (forks, history) = (Forks::new(replicas.now[0].clone()), History::default());
+        let forks = Forks::new(replicas.now[0].clone());
         ConflictsSpec {
             replicas,
-            history,
+            history: History::default(),
             forks,
             behind_since: [None; 2],
             has_diverged: false,
@@ -207,7 +210,8 @@ impl Spec<Node> for ConflictsSpec {
     }
 
     fn record(&mut self, world: &World<Node>, log: &mut RequestLog) {
-        let (lost, oversold) = (self.replicas.lost(), self.oversold(world));
+        let lost = self.replicas.lost();
+        let oversold = self.oversold(world);
         log.set_damage(lost.into(), || {
             trn!(lost, "1 accepted change was lost", "{lost} accepted changes were lost")
         });

@@ -89,7 +89,8 @@ impl Replicas {
     }
 
     pub fn observe(&mut self, id: NodeId, world: &World<Node>) {
-        let (side, wrong_before) = (side_of(id), self.wrong_items());
+        let side = side_of(id);
+        let wrong_before = self.wrong_items();
         if let Some(Node::Replica(replica)) = world.node(id) {
             self.record_revision(side, replica, world);
         }
@@ -179,7 +180,7 @@ impl Replicas {
             }
         }
         let all = remaining.union(&self.confirmed);
-        (self.erased, self.sales) =
-            (all.counts.total() - remaining.counts.total(), all.expected().sold);
+        self.erased = all.counts.total() - remaining.counts.total();
+        self.sales = all.expected().sold;
     }
 }

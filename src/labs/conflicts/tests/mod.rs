@@ -176,8 +176,8 @@ fn the_search_finds_every_seeded_bug() {
         let witness = &variant.witnesses[0];
         let mut setup = witness.script.parse::<Script>().unwrap().setup;
         setup.set_variant(variant.name).unwrap();
-        let (target, wipe) =
-            (Target::read(witness.breaks, &LAB).unwrap(), witness.script.contains(" wipe "));
+        let target = Target::read(witness.breaks, &LAB).unwrap();
+        let wipe = witness.script.contains(" wipe ");
         let mut search = Search::new(Plan {
             setup,
             target,
@@ -203,7 +203,8 @@ fn merged(one: &State, other: &State) -> State {
 
 /// Returns three replicas after steps that each execute a command or merge another replica. Their clocks often tie.
 fn replicas_after(policy: Policy, steps: &[(usize, usize)], commands: [Command; 5]) -> [State; 3] {
-    let (mut states, config) = ([policy; 3].map(State::new), Config::new(&Setup::new(&LAB, 1)));
+    let mut states = [policy; 3].map(State::new);
+    let config = Config::new(&Setup::new(&LAB, 1));
     for (time, &(replica, choice)) in (4..).zip(steps) {
         let Some(&command) = commands.get(choice) else {
             states[replica] = merged(&states[replica], &states[choice % 3]);

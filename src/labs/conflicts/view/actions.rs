@@ -36,7 +36,8 @@ pub fn suggested_actions(spec: &ConflictsSpec, world: &World<Node>) -> Vec<Sugge
 
 /// Suggests that a client changes its own item, or reads if it has just done so.
 fn next_request(spec: &ConflictsSpec, side: usize, world: &World<Node>) -> Option<SuggestedAction> {
-    let (id, item) = (CLIENTS[side], [Item::Eggs, Item::Tea][side]);
+    let id = CLIENTS[side];
+    let item = [Item::Eggs, Item::Tea][side];
     let name = LAB.node_in_sentence(id);
     let last = spec.history.finished.iter().rfind(|it| it.operation.op.client == id);
     let (command, label) = match world.config().data {

@@ -75,7 +75,8 @@ pub fn draw(facts: &Facts, sheet: &mut Sheet) {
     }
     draw_network(facts, sheet, areas);
     for side in [0, 1] {
-        let (client, replica) = (areas.clients[side], areas.replicas[side]);
+        let client = areas.clients[side];
+        let replica = areas.replicas[side];
         let path = match sheet.is_upright() {
             true => [client.at(0.5, 1.0), xy(client.centre().x, replica.top)],
             false => [client.at(1.0, 0.5), replica.at(0.015, 0.5)],
@@ -101,7 +102,9 @@ pub fn draw(facts: &Facts, sheet: &mut Sheet) {
 }
 
 fn draw_network(facts: &Facts, sheet: &mut Sheet, areas: &Areas) {
-    let ([first, second], [one, other], [from, to]) = (areas.replicas, REPLICAS, areas.split);
+    let [first, second] = areas.replicas;
+    let [one, other] = REPLICAS;
+    let [from, to] = areas.split;
     let path = match sheet.is_upright() {
         true => [first.at(0.98, 0.5), second.at(0.02, 0.5)],
         false => [first.at(0.5, 1.0), second.at(0.5, 0.0)],
@@ -145,8 +148,8 @@ fn draw_network(facts: &Facts, sheet: &mut Sheet, areas: &Areas) {
 }
 
 fn draw_clock_gap(facts: &Facts, sheet: &mut Sheet, at: Point) {
-    let (replica, seconds) =
-        (if facts.clock_gap > 0 { 2 } else { 1 }, facts.clock_gap.abs() as f64 / 10.0);
+    let replica = if facts.clock_gap > 0 { 2 } else { 1 };
+    let seconds = facts.clock_gap.abs() as f64 / 10.0;
     if facts.clock_gap != 0 && !sheet.is_upright() {
         let style = bold(sheet.pick(18.0, 13.0, 13.0), Paint::BadInk).right();
         let at = at.moved(sheet.pick(220.0, 80.0, 0.0), 5.0);
@@ -155,7 +158,8 @@ fn draw_clock_gap(facts: &Facts, sheet: &mut Sheet, at: Point) {
 }
 
 fn draw_client(facts: &Facts, sheet: &mut Sheet, area: Rect, side: usize) {
-    let (count, height) = (facts.fork.counts[side], area.height());
+    let count = facts.fork.counts[side];
+    let height = area.height();
     let tone = match facts.failures[side] {
         Some(Outcome::Refused | Outcome::Unanswered) => Tone::Bad,
         _ if sheet.condition(CLIENTS[side]) != Condition::Up => Tone::Bad,
@@ -185,7 +189,8 @@ fn draw_client(facts: &Facts, sheet: &mut Sheet, area: Rect, side: usize) {
 }
 
 fn draw_replica_caption(facts: &Facts, sheet: &mut Sheet, at: Point, side: usize) {
-    let (name, room) = (LAB.node_name(REPLICAS[side]), sheet.pick(212.0, 180.0, 164.0));
+    let name = LAB.node_name(REPLICAS[side]);
+    let room = sheet.pick(212.0, 180.0, 164.0);
     let has_names =
         sheet.text_width(&facts.replica_note(side, true), sheet.note_style(Tone::Quiet)) < room;
     let note = facts.replica_note(side, has_names);
@@ -205,10 +210,11 @@ fn draw_replica_caption(facts: &Facts, sheet: &mut Sheet, at: Point, side: usize
 }
 
 fn draw_merged(facts: &Facts, sheet: &mut Sheet, areas: &Areas) {
-    let (area, scene) = (areas.merged, sheet.scene());
+    let area = areas.merged;
+    let scene = sheet.scene();
     goods::draw(facts, sheet, area, facts.common.as_ref(), None);
-    let ((result, tone), (title, rule)) =
-        (facts.result_label(scene.damage.is_some()), facts.merge_caption());
+    let (result, tone) = facts.result_label(scene.damage.is_some());
+    let (title, rule) = facts.merge_caption();
     if sheet.is_revealed() {
         sheet.text(areas.result, &result, sheet.title_style(tone).centred().fit(area.width()));
     }

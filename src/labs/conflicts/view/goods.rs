@@ -61,12 +61,13 @@ fn draw_items(sheet: &mut Sheet, area: Rect, shown: &Snapshot, before: Shop) {
     if items.is_empty() {
         return sheet.text_in(area, tr!("shopping cart" => "empty"), sheet.note_style(Tone::Quiet));
     }
-    let (height, count) = (area.height() * 0.82, items.len() as f64);
+    let height = area.height() * 0.82;
+    let count = items.len() as f64;
     let pitch = (height * 0.94).min((area.width() - height * 0.3) / count);
     let row = Rect::from_centre_size(area.centre(), pitch * count, height);
     for (index, &item) in items.iter().enumerate() {
-        let (tile, is_present) =
-            (row.cell(index, (items.len(), 1), height * 0.05), shown.value.cart.has(item));
+        let tile = row.cell(index, (items.len(), 1), height * 0.05);
+        let is_present = shown.value.cart.has(item);
         let (brush, ink) = match (is_present, shown.wrong_items().has(item)) {
             (true, true) => (fill(Paint::Bad), Paint::OnBlue),
             (false, true) => (stroke(Paint::Bad, 1.8).dashed(), Paint::BadInk),
@@ -89,7 +90,8 @@ fn draw_items(sheet: &mut Sheet, area: Rect, shown: &Snapshot, before: Shop) {
 }
 
 fn draw_tickets(sheet: &mut Sheet, area: Rect, shown: &Snapshot, stock: u32) {
-    let (sold, sales) = (shown.value.sold, shown.changes.expected().sold);
+    let sold = shown.value.sold;
+    let sales = shown.changes.expected().sold;
     let count = stock.max(sold).max(sales).min(TICKETS_MAX);
     let tray = xywh(area.left + 14.0, area.top + 6.0, area.width() - 28.0, area.height() * 0.52);
     let rows = if count > 6 { 2 } else { 1 };

@@ -9,7 +9,9 @@ use crate::spec::replicas::disk_of;
 use crate::spec::{ConflictsSpec, is_split};
 
 pub fn claims(spec: &ConflictsSpec, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
-    let (sales, stock, [one, other]) = (spec.replicas.sales, world.config().stock, REPLICAS);
+    let sales = spec.replicas.sales;
+    let stock = world.config().stock;
+    let [one, other] = REPLICAS;
     let are_up = REPLICAS
         .iter()
         .all(|id| world.node(*id).is_some() && world.condition(*id) == Some(Condition::Up));
@@ -41,7 +43,9 @@ fn can_use_replica(world: &World<Node>, side: usize) -> bool {
 /// Separates one client's past outage from the other's present one. A client counts as failing until its next answer.
 fn two_outages_claim(spec: &ConflictsSpec, world: &World<Node>) -> Option<Claim> {
     let side = (0..2).find(|it| !can_use_replica(world, *it) && can_use_replica(world, 1 - it))?;
-    let (client, replica, other) = (CLIENTS[side], REPLICAS[side], CLIENTS[1 - side]);
+    let client = CLIENTS[side];
+    let replica = REPLICAS[side];
+    let other = CLIENTS[1 - side];
     (world.condition(client) == Some(Condition::Up)
         && spec.history.outcomes[1 - side] == Some(Outcome::Unanswered))
     .then(|| claim!(two_outages, client, replica, other))
@@ -78,12 +82,15 @@ fn merge_claim(spec: &ConflictsSpec, world: &World<Node>) -> Option<Claim> {
 
 fn damage_claim(spec: &ConflictsSpec, world: &World<Node>) -> Option<Claim> {
     let side = spec.replicas.damaged_side()?;
-    let (replica, snapshot) = (REPLICAS[side], &spec.replicas.now[side]);
+    let replica = REPLICAS[side];
+    let snapshot = &spec.replicas.now[side];
     let Some(wrong) = snapshot.main_wrong_item() else {
-        let (counted, sales) = (snapshot.value.sold, spec.replicas.sales);
+        let counted = snapshot.value.sold;
+        let sales = spec.replicas.sales;
         return (counted < sales && sales > 1).then(|| claim!(sales_lost, replica, counted, sales));
     };
-    let (client, item) = (snapshot.changes.author(wrong)?, wrong.name());
+    let client = snapshot.changes.author(wrong)?;
+    let item = wrong.name();
     match (world.config().policy, snapshot.value.cart.has(wrong)) {
         (Policy::LastWrite, false) => Some(claim!(addition_lost, replica, client, item)),
         (Policy::LastWrite, true) => Some(claim!(removal_lost, replica, client, item)),
@@ -116,7 +123,8 @@ pub fn fact(
     arguments: &[Fact],
     world: &World<Node>,
 ) -> Option<Fact> {
-    let (config, history) = (world.config(), &spec.history);
+    let config = world.config();
+    let history = &spec.history;
     let node = arguments.first().and_then(Fact::node);
     let item = || arguments.get(1)?.text()?.parse::<Item>().ok();
     let value = || Some(disk_of(world, node?).map(|disk| disk.state.value()).unwrap_or_default());

@@ -29,7 +29,8 @@ pub fn draw(facts: &Facts, sheet: &mut Sheet) {
         sheet.card(card, Tone::Plain);
         let shown =
             sheet.history_with_endings(bars, &history, &CLIENTS, &facts.consistency.endings);
-        let (total, note) = (history.total, sheet.note_style(Tone::Quiet));
+        let total = history.total;
+        let note = sheet.note_style(Tone::Quiet);
         let excerpt = (shown < total)
             .then(|| trn!(total, "{shown} of {total} requests", "{shown} of {total} requests"));
         if sheet.is_wide() {

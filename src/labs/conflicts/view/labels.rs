@@ -78,7 +78,8 @@ impl Facts {
 
     /// Returns the result of the merge in a few words. `has_damage` says whether the run has ever lost anything.
     pub(super) fn result_label(&self, has_damage: bool) -> (String, Tone) {
-        let (sales, stock) = (self.sales, self.stock);
+        let sales = self.sales;
+        let stock = self.stock;
         let wrong = self
             .common
             .as_ref()
@@ -158,7 +159,7 @@ fn entries(counts: &Counts, has_names: bool) -> String {
             [.., old, new] => format!("…{old}+{new}"),
         }
     };
-    let ([first, second], [anna, ben]) =
-        ([1, 2].map(of_replica), CLIENTS.map(|id| LAB.node_name(id)));
+    let [first, second] = [1, 2].map(of_replica);
+    let [anna, ben] = CLIENTS.map(|id| LAB.node_name(id));
     if has_names { format!("{anna} {first}, {ben} {second}") } else { format!("{first}, {second}") }
 }

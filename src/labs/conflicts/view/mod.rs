@@ -55,9 +55,11 @@ pub struct Facts {
 
 impl Facts {
     pub fn new(spec: &ConflictsSpec, world: &World<Node>, requests: &RequestLog) -> Facts {
-        let (config, mut latest) = (world.config(), spec.forks.latest.clone());
+        let config = world.config();
+        let mut latest = spec.forks.latest.clone();
         // The winner of a merge need not receive the losing value for the replicas to be identical.
-        let ([one, other], complete) = (&spec.replicas.now, spec.replicas.most_complete());
+        let [one, other] = &spec.replicas.now;
+        let complete = spec.replicas.most_complete();
         if latest.merged.is_none() && one.state == other.state {
             latest.merged = complete.map(|it| (Time::ZERO, it.clone()));
         }

@@ -46,7 +46,8 @@ impl Config {
     /// Returns a warning if the probe detector is selected and would suspect healthy nodes, because an answer may take
     /// longer than an interval.
     pub fn warning(&self) -> Option<String> {
-        let (latency, interval) = (self.network.latency.1, self.interval);
+        let latency = self.network.latency.1;
+        let interval = self.interval;
         let answer = latency + latency;
         (self.kind == DetectorKind::Probe && interval <= answer).then(|| {
             tr!(
@@ -77,7 +78,8 @@ impl Config {
 
     /// Returns the range from which the time until the next heartbeat is drawn.
     pub fn heartbeat_delay_range(&self) -> Range<Span> {
-        let (interval, jitter) = (self.interval.0, self.jitter.0);
+        let interval = self.interval.0;
+        let jitter = self.jitter.0;
         Span((interval - jitter).max(1))..Span((interval + jitter).max(1) + 1)
     }
 }

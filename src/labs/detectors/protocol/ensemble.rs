@@ -249,8 +249,9 @@ impl DetectorEnsemble {
 
     /// Returns the longest silence that a detector now tolerates. For the loop and the probe, it is an upper bound.
     pub fn patience(&self, kind: DetectorKind, config: &Config) -> Span {
-        let (setting, interval, longest) =
-            (config.setting_index(), config.interval, config.max_learned_interval());
+        let setting = config.setting_index();
+        let interval = config.interval;
+        let longest = config.max_learned_interval();
         match kind.deadline_detector() {
             Some(detector) => self
                 .heartbeat_history
@@ -399,7 +400,8 @@ mod tests {
 
     #[test]
     fn more_conservative_detector_settings_never_give_earlier_deadlines() {
-        let (interval, max_learned_interval) = (Span::from_ms(100), Span::from_ms(500));
+        let interval = Span::from_ms(100);
+        let max_learned_interval = Span::from_ms(500);
         let mut ensemble = DetectorEnsemble::new();
         for beat in 0..40_u64 {
             ensemble.record_heartbeat(

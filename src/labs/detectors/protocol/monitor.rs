@@ -137,11 +137,13 @@ impl Monitor {
     /// always had the new setting.
     fn refresh_setting(&mut self, cx: &mut Cx<'_, Node>) {
         self.new_suspicions.clear();
-        let (kind, new) = (cx.config().kind, cx.config().setting_index());
+        let kind = cx.config().kind;
+        let new = cx.config().setting_index();
         let old = std::mem::replace(&mut self.setting_index, new);
         self.setting_changed = old != new;
         for watched in self.monitored.iter().filter(|_| old != new) {
-            let (node, suspect) = (watched.node, watched.ensemble.suspecting_instances());
+            let node = watched.node;
+            let suspect = watched.ensemble.suspecting_instances();
             match (suspect.contains(kind, old), suspect.contains(kind, new)) {
                 (false, true) => {
                     cx.suspect(node);
@@ -173,7 +175,8 @@ impl Monitor {
             return fire!(cx, RefuseOldBeat, beat, from);
         }
         watched.newest_heartbeat = Some(beat);
-        let (interval, longest) = (cx.config().interval, cx.config().max_learned_interval());
+        let interval = cx.config().interval;
+        let longest = cx.config().max_learned_interval();
         fire!(cx, HearHeartbeat, from, beat);
         let trust = watched.ensemble.record_heartbeat(cx.now(), interval, longest);
         self.report_suspicions(index, InstanceSet::default(), trust, cx);
@@ -201,7 +204,8 @@ impl Monitor {
     fn on_heartbeat_deadline(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
         self.refresh_setting(cx);
         let index = self.index_of(node);
-        let (interval, longest) = (cx.config().interval, cx.config().max_learned_interval());
+        let interval = cx.config().interval;
+        let longest = cx.config().max_learned_interval();
         let ensemble = &mut self.monitored[index].ensemble;
         if ensemble.awaits_first_heartbeat() {
             ensemble.mark_first_heartbeat_overdue(cx.now(), interval, longest);
@@ -219,7 +223,8 @@ impl Monitor {
     /// Runs one tick of the course's loop.
     fn tick(&mut self, cx: &mut Cx<'_, Node>) {
         self.refresh_setting(cx);
-        let (now, interval) = (cx.now(), cx.config().interval);
+        let now = cx.now();
+        let interval = cx.config().interval;
         let passed = now.since(self.last_tick_at);
         if passed < interval {
             fire!(cx, NotYet::Interval, passed, interval);
@@ -244,7 +249,8 @@ impl Monitor {
     /// Counts the unanswered probes of the period that has just ended, and pings all nodes to start the next period.
     fn start_next_period(&mut self, cx: &mut Cx<'_, Node>) {
         self.refresh_setting(cx);
-        let (now, interval) = (cx.now(), cx.config().interval);
+        let now = cx.now();
+        let interval = cx.config().interval;
         let passed = now.since(self.period_started_at);
         if passed < interval {
             fire!(cx, NotYet::Interval, passed, interval);
@@ -276,7 +282,8 @@ impl Monitor {
     /// Asks helpers to ping the nodes that have not answered.
     fn request_indirect_pings(&mut self, cx: &mut Cx<'_, Node>) {
         self.refresh_setting(cx);
-        let (period, helpers) = (self.probe_period, cx.config().helpers as usize);
+        let period = self.probe_period;
+        let helpers = cx.config().helpers as usize;
         let silent = self.monitored.iter().filter(|watched| !watched.probe_answered);
         let silent: Vec<NodeId> = silent.map(|watched| watched.node).collect();
         if silent.is_empty() {
@@ -301,8 +308,8 @@ impl Monitor {
         if period != self.probe_period {
             return fire!(cx, IgnoreAck::OldPeriod, period);
         }
-        (self.monitored[index].probe_answered, self.monitored[index].last_answered_period) =
-            (true, Some(period));
+        self.monitored[index].probe_answered = true;
+        self.monitored[index].last_answered_period = Some(period);
         fire!(cx, HearAck, target);
         let trust = self.monitored[index].ensemble.record_probe_answer();
         self.report_suspicions(index, InstanceSet::default(), trust, cx);
@@ -319,7 +326,8 @@ impl Monitor {
         cx: &mut Cx<'_, Node>,
     ) {
         let node = self.monitored[index].node;
-        let (kind, setting) = (cx.config().kind, self.setting_index);
+        let kind = cx.config().kind;
+        let setting = self.setting_index;
         if !new.is_empty() {
             self.new_suspicions.push((node, new));
             let own = new.contains(kind, setting);

@@ -46,7 +46,8 @@ impl Protocol for Node {
         if cx.me() == MONITOR {
             return Node::Monitor(Monitor::start(cx));
         }
-        let (me, incarnation) = (cx.me(), next_incarnation(last_incarnation, cx.now()));
+        let me = cx.me();
+        let incarnation = next_incarnation(last_incarnation, cx.now());
         cx.save(incarnation);
         fire!(cx, BeginLife, incarnation);
         cx.set_timer(Timer::Beat, faultline_sim::Span::ZERO..cx.config().interval);

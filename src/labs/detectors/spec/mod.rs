@@ -324,7 +324,8 @@ impl DetectorsSpec {
             let is_reached = |node: &NodeId| {
                 !detector_suspects(world, kind, setting, *node) && has_helper(world, *node)
             };
-            let (false_alarms, noticed) = (score.false_alarms, score.mean_detection_time());
+            let false_alarms = score.false_alarms;
+            let noticed = score.mean_detection_time();
             view::DetectorResult {
                 kind,
                 false_alarms,
@@ -453,7 +454,8 @@ impl DetectorsSpec {
 /// Returns the selected detector's guaranteed detection time, measured from the last heartbeat or the monitor's start.
 /// It includes 25 % slack for a slow clock.
 fn detection_bound(config: &Config) -> Span {
-    let (interval, longest) = (config.interval, config.specified_max_learned_interval());
+    let interval = config.interval;
+    let longest = config.specified_max_learned_interval();
     let most = max_timeout(config.kind, config.setting_index(), interval, longest);
     Span((config.first_heartbeat_timeout() + most).0 / 4 * 5 + 1_000)
 }

@@ -141,7 +141,9 @@ impl Trace {
 
     /// Records the last step. A trace that a scene shares is copied only if it changes.
     pub fn observe(trace: &mut Rc<Trace>, world: &World<Node>) {
-        let (node, last, now) = (trace.node, world.last(), world.now());
+        let node = trace.node;
+        let last = world.last();
+        let now = world.now();
         let mut may_have_new_fault = last.happening == StepKind::Disturbed;
         if last.node == Some(node) {
             for (flight, _) in world.last_sent().filter(|(_, it)| matches!(it, Msg::Heartbeat(_))) {
@@ -206,7 +208,8 @@ impl Trace {
     }
 
     fn add_received(&mut self, beat: Option<Beat>, world: &World<Node>) {
-        let (now, config) = (world.now(), world.config());
+        let now = world.now();
+        let config = world.config();
         self.newest = beat;
         let beats =
             self.current.beats[self.current.beats.len().saturating_sub(BEATS_KEPT)..].to_vec();

@@ -16,10 +16,11 @@ const CROSSES_PER_LINE: u64 = 10;
 
 pub fn draw_nodes(sheet: &mut Sheet, facts: &Facts, shown: &Watched, areas: &Areas) {
     let node = shown.trace.node;
-    let (centre, radius) = (areas.node.centre(), areas.node.width() / 2.0);
+    let centre = areas.node.centre();
+    let radius = areas.node.width() / 2.0;
     let end = areas.trace.at(0.0, BASELINE);
-    let (link, brush) =
-        ([xy(areas.node.right + 3.0, end.y), end], stroke(Paint::Blue, sheet.pick(3.0, 2.0, 2.0)));
+    let link = [xy(areas.node.right + 3.0, end.y), end];
+    let brush = stroke(Paint::Blue, sheet.pick(3.0, 2.0, 2.0));
     if shown.state == NodeState::Crashed
         && shown.trace.current.is_crash()
         && facts.monitor.is_running()
@@ -124,7 +125,8 @@ pub fn draw_detectors(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
         &[boxes::label(heading, Tone::Plain)],
     );
     for (index, result) in facts.results.iter().enumerate() {
-        let ([line, _], count) = (areas.lines(sheet, index), result.false_alarms);
+        let [line, _] = areas.lines(sheet, index);
+        let count = result.false_alarms;
         sheet.write(line, Place::Left, &[boxes::label(result.kind.name(), Tone::Plain)]);
         let tone = if count > 0 { Tone::Bad } else { Tone::Good };
         let number = Rect { right: left + sheet.pick(24.0, 54.0, 64.0), ..line };
@@ -156,9 +158,11 @@ pub fn draw_detectors(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
 }
 
 fn draw_crosses(sheet: &mut Sheet, first: Point, count: u64) {
-    let (top, most) = (if count > CROSSES_PER_LINE { -10.0 } else { 0.0 }, 2 * CROSSES_PER_LINE);
+    let top = if count > CROSSES_PER_LINE { -10.0 } else { 0.0 };
+    let most = 2 * CROSSES_PER_LINE;
     for index in 0..count.min(most) {
-        let (column, line) = ((index % CROSSES_PER_LINE) as f64, (index / CROSSES_PER_LINE) as f64);
+        let column = (index % CROSSES_PER_LINE) as f64;
+        let line = (index / CROSSES_PER_LINE) as f64;
         let at = first.moved(column * 20.5, top + line * 20.0);
         match count > most && index + 1 == most {
             true => sheet.icon("M-5 0H5M0-5V5", at, 1.0, stroke(Paint::Bad, 2.4)),

@@ -30,7 +30,8 @@ pub fn claims(
     if has_backlog(world, MONITOR, world.config().interval) {
         return vec![claim!(monitor_behind)];
     }
-    let (nodes, silent) = (world.roster().all('n'), silent_nodes(world));
+    let nodes = world.roster().all('n');
+    let silent = silent_nodes(world);
     let suspecting = |node: NodeId| suspecting_detector_count(world, node);
     let least_suspected = silent.iter().map(|node| (suspecting(*node), *node)).min();
     let has_recent_alarm = results
@@ -59,7 +60,8 @@ pub fn claims(
                 && world.condition(node) == Some(Condition::Down)
                 && tradeoff(results).is_some() =>
         {
-            let (fast, slow) = (results[0].false_alarms, results[results.len() - 1].false_alarms);
+            let fast = results[0].false_alarms;
+            let slow = results[results.len() - 1].false_alarms;
             // The general rule needs the fastest detector to be no better than the average.
             let claim = match fast * results.len() as u64 >= alarms {
                 true => claim!(speed_costs_accuracy, node, fast, slow),
@@ -90,8 +92,10 @@ pub fn claims(
 
 /// Reports that speed has cost accuracy, if the results so far show it.
 fn tradeoff(results: &[DetectorResult]) -> Option<Claim> {
-    let (fastest, slowest) = (results.first()?, results.last()?);
-    let (fast, slow) = (fastest.false_alarms, slowest.false_alarms);
+    let fastest = results.first()?;
+    let slowest = results.last()?;
+    let fast = fastest.false_alarms;
+    let slow = slowest.false_alarms;
     if fast <= slow || fastest.mean_detection_time? == slowest.mean_detection_time? {
         return None;
     }

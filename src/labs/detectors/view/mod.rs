@@ -87,7 +87,8 @@ impl Facts {
         traces: &[Rc<Trace>],
         service: Service,
     ) -> Facts {
-        let (config, monitor) = (world.config(), NodeState::of(world, MONITOR, MONITOR));
+        let config = world.config();
+        let monitor = NodeState::of(world, MONITOR, MONITOR);
         let patience = |node| {
             let Node::Monitor(monitor) = world.node(MONITOR)? else { return None };
             let watched =
@@ -118,8 +119,8 @@ impl Facts {
     }
 
     pub fn verdict(&self, node: &Watched, silence: &Silence, kind: DetectorKind) -> Verdict {
-        let (suspects, has_ended) =
-            (silence.suspecting.contains(kind, self.setting), silence.end.is_some());
+        let suspects = silence.suspecting.contains(kind, self.setting);
+        let has_ended = silence.end.is_some();
         let is_reached =
             kind == DetectorKind::Probe && node.state == NodeState::CutOff && node.has_helper;
         match silence.alarm(kind, self.setting) {
@@ -203,7 +204,8 @@ impl Subject for Facts {
 
     fn table(&self) -> Vec<(String, String)> {
         let node = |it: &Watched| {
-            let (state, count) = (it.state.label().0, it.suspicions);
+            let state = it.state.label().0;
+            let count = it.suspicions;
             (LAB.node_name(it.trace.node), tr!("{state}. Detectors that suspect it: {count}"))
         };
         let detector = |it: &DetectorResult| {

@@ -37,15 +37,18 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, node: &Watched, areas: &Areas) {
     let (left, right) = node.shown_silences(now);
     let current = Window::new(facts, node, areas, (right, areas.current), now);
     // The two parts of the trace meet at `seam`, so that no time is shown twice.
-    let (mut trace, mut seam) = (areas.trace, Time::ZERO);
+    let mut trace = areas.trace;
+    let mut seam = Time::ZERO;
     if let Some(silence) = left {
         let mut earlier = Window::new(facts, node, areas, (silence, areas.earlier), now);
-        let (start, end) = (current.x(silence.start), current.x(earlier.end));
+        let start = current.x(silence.start);
+        let end = current.x(earlier.end);
         let is_on_same_axis = current.silence.fault.is_some()
             && start > areas.earlier.at(-0.1, 0.0).x
             && end < areas.earlier.at(0.8, 0.0).x;
         if is_on_same_axis {
-            (earlier.origin, earlier.units_per_us) = (start, current.units_per_us);
+            earlier.origin = start;
+            earlier.units_per_us = current.units_per_us;
         }
         earlier.draw(sheet);
         if !is_on_same_axis {
@@ -78,7 +81,8 @@ impl<'a> Window<'a> {
         (silence, band): (&'a Silence, Rect),
         now: Time,
     ) -> Self {
-        let (end, interval) = (silence.end.unwrap_or(now), facts.interval.us() as f64);
+        let end = silence.end.unwrap_or(now);
+        let interval = facts.interval.us() as f64;
         let length = end.since(silence.start);
         let needed = |kind| match facts.verdict(node, silence, kind) {
             _ if silence.end.is_some() && silence.fault.is_none() => length,
@@ -140,8 +144,8 @@ impl<'a> Window<'a> {
             sheet.pick(340.0, 176.0, 150.0),
             head.height(),
         );
-        let (name, time) =
-            (LAB.node_name(self.node.trace.node), brief(self.end.since(self.silence.start)));
+        let name = LAB.node_name(self.node.trace.node);
+        let time = brief(self.end.since(self.silence.start));
         let onset = self.silence.fault.zip(self.silence.unreachable_since());
         let lead = onset.map_or(Span::ZERO, |((_, at), since)| at.max(since).since(since));
         let head_start = self.silence.head_start(self.facts.interval);
@@ -338,13 +342,14 @@ impl<'a> Window<'a> {
     /// Draws the sign at the end of a bar, with its label where that fits.
     fn draw_outcome(&self, sheet: &mut Sheet, bar: Rect, sign: Sign, (label, tone): (&str, Tone)) {
         let size = sheet.pick(if sign == Sign::Right { 26.0 } else { 32.0 }, 19.0, 19.0);
-        let (gap, text) = (sheet.pick(24.0, 13.3, 13.3), boxes::note(label, tone));
+        let gap = sheet.pick(24.0, 13.3, 13.3);
+        let text = boxes::note(label, tone);
         sheet.sign(bar.at(1.0, 0.5), size, sign);
         let width = sheet.width_of(&text) + gap;
         let spare =
             if self.band == self.areas.earlier { sheet.pick(96.0, 40.0, 56.0) } else { 6.0 };
-        let (fits_after, fits_within) =
-            (bar.right + width < self.band.right + spare, width + 2.0 < bar.width());
+        let fits_after = bar.right + width < self.band.right + spare;
+        let fits_within = width + 2.0 < bar.width();
         if fits_within && (tone == Tone::Plain || !fits_after) {
             let paint = if sign == Sign::Wrong { Paint::OnBright } else { Paint::Ink };
             sheet.write(Rect { right: bar.right - gap, ..bar }, Place::Right, &[text.paint(paint)]);

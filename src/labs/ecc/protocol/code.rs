@@ -217,7 +217,8 @@ mod tests {
         const VALUE: u64 = 0x6b;
         let value = VALUE & (u64::MAX >> (64 - data));
         let record = code.encode(value, data, LABEL);
-        let (mut wrong, mut all) = (0, 0);
+        let mut wrong = 0;
+        let mut all = 0;
         let mut positions: Vec<usize> = (0..flips).collect();
         loop {
             let mut flipped = record.clone();

@@ -76,7 +76,8 @@ pub fn extract_data(word: &Bits) -> u64 {
 
 /// Checks a code word, and corrects a single wrong bit in place.
 pub fn check_and_correct(word: &mut Bits) -> CheckResult {
-    let (position, odd) = (syndrome(word), word.has_odd_parity());
+    let position = syndrome(word);
+    let odd = word.has_odd_parity();
     match (odd, position) {
         (false, 0) => CheckResult::Clean,
         (true, position) if position < word.len() => {
@@ -150,7 +151,8 @@ mod tests {
     /// Returns the number of triple flips that are "corrected" into wrong data, and the total number of triple flips
     /// tried.
     fn count_miscorrections(data: usize, numbers: impl Iterator<Item = u64>) -> (usize, usize) {
-        let (mut miscorrections, mut all) = (0, 0);
+        let mut miscorrections = 0;
+        let mut all = 0;
         for number in numbers {
             let word = encode(number, data);
             for a in 0..word.len() {

@@ -122,7 +122,8 @@ impl NodeRole<Node> for Server {
                     RecordLabel { record_number: record, write_number: write },
                 );
                 let stored = self.record_mut(record);
-                (stored.bits, stored.is_damaged) = (bits, true);
+                stored.bits = bits;
+                stored.is_damaged = true;
                 self.events.push(RecordEvent::Tampered(record));
                 fire!(cx, SomebodyTampers, record, value);
                 self.persist_records(cx);
@@ -210,7 +211,8 @@ impl Server {
         self.record_mut(record).written = bits.clone();
         if let Some(target) = target {
             let stored = self.record_mut(target);
-            (stored.bits, stored.is_damaged) = (bits, target != record);
+            stored.bits = bits;
+            stored.is_damaged = target != record;
         }
         if target != Some(record) {
             cx.activate_fault(if target.is_none() { "lose-write" } else { "misplace-write" });
@@ -245,7 +247,8 @@ impl Server {
                 fire!(cx, CorrectBit, record, position, value);
                 if !cx.config().has(Flaw::NoWriteBack) {
                     let stored = self.record_mut(record);
-                    (stored.is_damaged, stored.bits) = (bits != stored.written, bits);
+                    stored.is_damaged = bits != stored.written;
+                    stored.bits = bits;
                     self.persist_records(cx);
                 }
             }

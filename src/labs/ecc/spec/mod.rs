@@ -310,11 +310,15 @@ impl EccSpec {
                         .encode(value, RecordLabel { record_number: record, write_number: write });
                     let known = &mut self.records[usize::from(record) - 1];
                     known.was_overwritten |= known.wrong_bit_count > 0;
-                    (known.value, known.write_number, known.expected_bits) = (value, write, bits);
-                    (known.is_replaced, known.is_tampered, known.damaged_read) =
-                        (false, false, None);
+                    known.value = value;
+                    known.write_number = write;
+                    known.expected_bits = bits;
+                    known.is_replaced = false;
+                    known.is_tampered = false;
+                    known.damaged_read = None;
                     known.flipped_positions.clear();
-                    (known.answered, known.received) = (None, None);
+                    known.answered = None;
+                    known.received = None;
                     self.ground_truth.wrote(record, value);
                 }
                 RecordEvent::Flipped(record, bit) => {
@@ -327,7 +331,8 @@ impl EccSpec {
                 RecordEvent::Replaced(record) => self.record_damage(record).is_replaced = true,
                 RecordEvent::Tampered(record) => {
                     let known = self.record_damage(record);
-                    (known.is_replaced, known.is_tampered) = (true, true);
+                    known.is_replaced = true;
+                    known.is_tampered = true;
                 }
                 RecordEvent::Read(record, reading) => {
                     self.records[usize::from(record) - 1].record_damaged_read(reading, world.now());
@@ -366,7 +371,9 @@ impl EccSpec {
     fn record_damage(&mut self, record: u8) -> &mut TrackedRecord {
         self.focused_record_index = usize::from(record) - 1;
         let known = &mut self.records[self.focused_record_index];
-        (known.damaged_read, known.answered, known.received) = (None, None, None);
+        known.damaged_read = None;
+        known.answered = None;
+        known.received = None;
         known.was_overwritten = false;
         known
     }
@@ -379,7 +386,8 @@ impl EccSpec {
         record: u8,
         reading: DecodeResult,
     ) -> Result<(), Broken> {
-        let (index, config) = (usize::from(record) - 1, world.config());
+        let index = usize::from(record) - 1;
+        let config = world.config();
         let known = &self.records[index];
         if server.records[index].write_number != known.write_number {
             // The write numbers differ only if the server's memory was wiped. No code guarantees anything in that case.
@@ -395,7 +403,8 @@ impl EccSpec {
             _ if config.is_digest() && !open && !right && !detected => "digest-notices",
             _ => return Ok(()),
         };
-        let (wrong, value) = (known.wrong_bit_count, known.value);
+        let wrong = known.wrong_bit_count;
+        let value = known.value;
         let why = match reading {
             DecodeResult::Clean(read) => tr!(
                 "record {record} is {value} (wrong bits: {wrong}), but the server reads it as {read}"

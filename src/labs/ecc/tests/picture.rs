@@ -51,7 +51,8 @@ fn no_two_flip_targets_overlap() {
     ] {
         let scene = after(&format!("{setup}; 1s stop")).scene;
         for layout in Layout::ALL {
-            let ((width, height), scale) = (layout.size(), layout.least_scale() + 0.001);
+            let (width, height) = layout.size();
+            let scale = layout.least_scale() + 0.001;
             let mut targets =
                 fit_drawing_to_area(&crate::LAB, &scene, None, (width * scale, height * scale))
                     .touches;

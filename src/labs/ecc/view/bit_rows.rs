@@ -18,8 +18,8 @@ use crate::spec::Damage;
 pub fn draw_tile(sheet: &mut Sheet, cell: Rect, text: &str, tone: Tone, is_check: bool) -> Rect {
     let side = cell.width().min(cell.height());
     let width = if text.len() > 1 { cell.width().min(side * 1.4) } else { side };
-    let (area, colours) =
-        (Rect::from_centre_size(cell.centre(), width, side.max(17.0)), palette(tone));
+    let area = Rect::from_centre_size(cell.centre(), width, side.max(17.0));
+    let colours = palette(tone);
     let (brush, ink) = match tone {
         Tone::Plain if is_check => (fill(Paint::PaleBlue).edge(Paint::Blue, 1.4), Paint::Blue),
         Tone::Plain => (fill(Paint::Surface).edge(Paint::Line, 1.4), Paint::Ink),
@@ -60,7 +60,8 @@ impl Facts {
 
     /// Draws bits of the record as the server found it. A click flips the first of them.
     pub(super) fn draw_stored(&self, sheet: &mut Sheet, cell: Rect, range: &Range<usize>) -> Rect {
-        let (bit, text) = (range.start, digits(&self.found, range));
+        let bit = range.start;
+        let text = digits(&self.found, range);
         let tone = if text == digits(&self.written, range) { Tone::Plain } else { Tone::Bad };
         let is_check =
             if self.can_correct { hamming::is_check_bit(bit) } else { bit >= self.data_width };
@@ -91,7 +92,8 @@ enum Row {
 
 /// Returns the rows, each with the bits of its cells. A long checksum has one byte in each cell.
 fn rows(facts: &Facts) -> Vec<(Row, Vec<Range<usize>>)> {
-    let (data, length) = (facts.data_width, facts.found.len());
+    let data = facts.data_width;
+    let length = facts.found.len();
     let cells = |bits: Range<usize>, size: usize| {
         bits.step_by(size).map(|it| it..it + size).collect::<Vec<_>>()
     };
@@ -118,7 +120,8 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     let weight = |count: usize| (lines(count) as f64).max(1.6);
     let (gap, padding) = sheet.pick((10.0, 6.0), (4.0, 2.0), (3.0, 2.0));
     let unit = (areas.bits.height() + gap) / rows.iter().map(|it| weight(it.1.len())).sum::<f64>();
-    let (mut top, is_mismatch) = (areas.bits.top, facts.found != facts.recomputed);
+    let mut top = areas.bits.top;
+    let is_mismatch = facts.found != facts.recomputed;
     for (row, cells) in &rows {
         let band = Rect { top, bottom: top + unit * weight(cells.len()) - gap, ..areas.bits };
         top = band.bottom + gap;

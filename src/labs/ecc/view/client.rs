@@ -24,7 +24,8 @@ pub fn status(facts: &Facts) -> (&'static str, Tone) {
 }
 
 pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
-    let (card, (mut note, mut tone)) = (areas.client, status(facts));
+    let card = areas.client;
+    let (mut note, mut tone) = status(facts);
     let read = match facts.reading {
         Reading::NotYet | Reading::WrongEarlier | Reading::Blocked(_) => {
             (("?".into(), None), Tone::Pending)
@@ -34,7 +35,8 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     };
     let has_failed = sheet.scene().service.failed;
     if has_failed && tone != Tone::Bad {
-        (note, tone) = (tr!("Requests have failed"), Tone::Bad);
+        note = tr!("Requests have failed");
+        tone = Tone::Bad;
     } else if facts.reading == Reading::NotYet {
         // She may have read the record before a write or her restart.
         note = "";
@@ -84,7 +86,8 @@ fn draw_value(
     ((text, sum), tone): &(ValueLabel, Tone),
 ) {
     let (width, height) = sheet.pick((120.0, 92.0), (72.0, 50.0), (68.0, 38.0));
-    let (tile, colours) = (Rect::from_centre_size(centre, width, height), palette(*tone));
+    let tile = Rect::from_centre_size(centre, width, height);
+    let colours = palette(*tone);
     sheet.text(
         tile.at(0.5, 0.0).moved(0.0, -height / 7.0),
         label,

@@ -17,8 +17,8 @@ pub fn claim(spec: &EccSpec, world: &World<Node>, requests: &RequestLog) -> Opti
     // Damaged bits do not explain why intact records fail.
     let damaged = spec.records.iter().filter(|record| record.wrong_bit_count > 0).count();
     if requests.service().failing as usize > damaged {
-        let (record, known) =
-            (spec.focused_record_index + 1, &spec.records[spec.focused_record_index]);
+        let record = spec.focused_record_index + 1;
+        let known = &spec.records[spec.focused_record_index];
         let is_only_failure =
             requests.service().failing == 1 && !requests.serves_client(record - 1);
         return (is_only_failure && known.was_misread && known.was_overwritten)
@@ -33,7 +33,8 @@ pub fn claim(spec: &EccSpec, world: &World<Node>, requests: &RequestLog) -> Opti
 
 /// Describes the damage to the record that the stage shows, and how the code has handled it.
 fn damage_claim(spec: &EccSpec, world: &World<Node>) -> Option<Claim> {
-    let (record, known) = (spec.focused_record_index + 1, &spec.records[spec.focused_record_index]);
+    let record = spec.focused_record_index + 1;
+    let known = &spec.records[spec.focused_record_index];
     let stored = &live_server(world)?.records[spec.focused_record_index].bits;
     let Some(read) = &known.damaged_read else {
         return match known.damage() {
@@ -62,7 +63,8 @@ fn damage_claim(spec: &EccSpec, world: &World<Node>) -> Option<Claim> {
         return None;
     }
     // A value may have 64 bits, which is more than a number in a claim has.
-    let (written, got) = (known.value.to_string(), got.to_string());
+    let written = known.value.to_string();
+    let got = got.to_string();
     match (read.damage, read.decode_result) {
         (Damage::Tampered, _) => Some(claim!(tampering_undetected, record, written, got)),
         (Damage::Replaced, _) => Some(claim!(replacement_undetected, record, written, got)),
@@ -83,7 +85,8 @@ pub fn fact(spec: &EccSpec, name: &str, arguments: &[Fact], world: &World<Node>)
     let [Fact::Number(record)] = arguments else { return None };
     let record_number = u8::try_from(*record).ok()?;
     let index = usize::from(record_number).checked_sub(1)?;
-    let (known, stored) = (spec.records.get(index)?, &live_server(world)?.records[index]);
+    let known = spec.records.get(index)?;
+    let stored = &live_server(world)?.records[index];
     Some(match name {
         "written" => known.value.to_string().into(),
         "reads-as" => {

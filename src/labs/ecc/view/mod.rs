@@ -60,8 +60,10 @@ impl Facts {
     pub fn new(spec: &EccSpec, world: &World<Node>, service: &Service) -> Option<Facts> {
         // Use the durable state, so that the records are drawn even while the server is down.
         let Durable::Server(records) = world.durable(SERVER)? else { return None };
-        let (config, index) = (world.config(), spec.focused_record_index);
-        let (record, stored) = (&spec.records[index], &records[index]);
+        let config = world.config();
+        let index = spec.focused_record_index;
+        let record = &spec.records[index];
+        let stored = &records[index];
         let read = record.damaged_read.as_ref();
         let found = read.map_or(&stored.bits, |it| &it.bits);
         let label =

@@ -23,7 +23,8 @@ fn column(facts: &Facts, row: Rect, bit: usize) -> Rect {
 pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     let all = areas.bits;
     let band = |from, to| Rect { top: all.at(0.0, from).y, bottom: all.at(0.0, to).y, ..all };
-    let (record, result) = (band(0.085, 0.235), band(0.865, 0.985));
+    let record = band(0.085, 0.235);
+    let result = band(0.865, 0.985);
     let is_changed = facts.found != facts.current;
     draw_label(
         sheet,
@@ -74,7 +75,8 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
         let frame = all.cell(bit, (facts.found.len(), 1), 0.0);
         sheet.rect(frame, frame.width() / 4.0, stroke(Paint::Seen, 2.4));
         if is_changed && !sheet.is_upright() {
-            let (from, to) = (areas.verdict.at(0.5, 1.0), result.at(1.0, 0.5).moved(10.0, 0.0));
+            let from = areas.verdict.at(0.5, 1.0);
+            let to = result.at(1.0, 0.5).moved(10.0, 0.0);
             sheet.arrow(&[from, xy(from.x, to.y), to], stroke(Paint::Seen, 2.4));
             if sheet.is_wide() {
                 sheet.text(
@@ -134,7 +136,8 @@ fn draw_check(sheet: &mut Sheet, facts: &Facts, check: usize, row: Rect, verdict
         sheet.text(at.moved(19.0, 6.0), word, bold(16.0, palette(tone).text));
     }
     if sign == Sign::Seen && !sheet.is_upright() {
-        let (from, end) = (at.moved(sheet.pick(58.0, 10.0, 0.0), 0.0), verdict.at(0.0, 0.5));
+        let from = at.moved(sheet.pick(58.0, 10.0, 0.0), 0.0);
+        let end = verdict.at(0.0, 0.5);
         sheet.path(
             &s_curve(from, xy(end.x, end.towards(from, 0.4).y), false, 16),
             stroke(Paint::Seen, 2.4),

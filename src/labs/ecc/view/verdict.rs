@@ -87,8 +87,8 @@ impl Verdict {
 
     pub(super) fn draw(&self, sheet: &mut Sheet, card: Rect) {
         sheet.card(card, self.tone);
-        let (size, width) =
-            (sheet.pick(38.0, 22.0, 22.0), card.width() - sheet.pick(24.0, 14.0, 14.0));
+        let size = sheet.pick(38.0, 22.0, 22.0);
+        let width = card.width() - sheet.pick(24.0, 14.0, 14.0);
         let note = sheet.pick(self.note.as_str(), "", "");
         let middle = if note.is_empty() { 0.38 } else { 0.26 };
         let area = Rect::from_centre_size(card.at(0.5, middle), width, size);

@@ -217,7 +217,8 @@ impl BattleState {
     /// Returns the generals to whom this general relays an order that it received along `path`. The same generals relay
     /// their copy of that order to this general.
     pub fn relay_targets(&self, path: RelayPath) -> impl Iterator<Item = NodeId> + use<> {
-        let (me, is_reported) = (self.me, path.length <= self.settings.report_rounds);
+        let me = self.me;
+        let is_reported = path.length <= self.settings.report_rounds;
         let all = self.settings.participants().filter(move |_| is_reported);
         all.filter(move |it| *it != me && path.speakers().all(|speaker| speaker != *it))
     }
@@ -282,7 +283,8 @@ impl BattleState {
         let reports = self
             .relay_targets(path)
             .map(|other| self.majority_order(path.with_speaker(other), flaw));
-        let (mut attack, mut retreat) = (0, 0);
+        let mut attack = 0;
+        let mut retreat = 0;
         for order in reports.chain([direct]) {
             match order {
                 Order::Attack => attack += 1,

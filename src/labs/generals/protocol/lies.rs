@@ -44,7 +44,8 @@ impl LieSearchResult {
 pub fn misled_generals(loyal: &[(NodeId, Order)]) -> Vec<NodeId> {
     let those =
         |order| loyal.iter().filter(move |(_, decision)| *decision == order).map(|(it, _)| *it);
-    let (attack, retreat) = (those(Order::Attack), those(Order::Retreat));
+    let attack = those(Order::Attack);
+    let retreat = those(Order::Retreat);
     let correct_order = match loyal.iter().find(|(general, _)| *general == COMMANDER) {
         Some((_, order)) => *order,
         None if retreat.count() > attack.count() => Order::Retreat,
@@ -97,7 +98,8 @@ pub fn try_every_lie(
             settings.participants().filter(|to| hears(*liar, *to)).map(|to| (*liar, to))
         })
         .collect();
-    let (attack, retreat) = (Lie::Order(Order::Attack), Lie::Order(Order::Retreat));
+    let attack = Lie::Order(Order::Attack);
+    let retreat = Lie::Order(Order::Retreat);
     // Without signatures, silence equals "retreat". With signatures, a changed order is rejected, which has the same
     // effect as silence. If a lying commander has signed both orders, a lieutenant can therefore relay both orders,
     // only one of them, or neither.

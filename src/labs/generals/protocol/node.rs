@@ -66,8 +66,9 @@ impl General {
         cx: &mut Cx<'_, General>,
     ) {
         self.battle = Some(BattleState::new(self.me, settings));
-        (self.proven_traitor, self.missed_direct_order, self.order_timed_out) =
-            (None, !is_ordered, false);
+        self.proven_traitor = None;
+        self.missed_direct_order = !is_ordered;
+        self.order_timed_out = false;
         cx.set_timer(Timer::Decide, exactly(cx.config().report_timeout(settings.report_rounds)));
         self.reset_order_timer(cx);
         // Report the missing order as "retreat". With signatures this is impossible, because there is no signed order
@@ -84,7 +85,8 @@ impl General {
     /// Relays the order that was received along `path` to the other generals, applying this general's lies.
     fn relay_order(&self, path: RelayPath, cx: &mut Cx<'_, General>) {
         let Some(state) = &self.battle else { return };
-        let (settings, truth) = (state.settings, state.received_order(path));
+        let settings = state.settings;
+        let truth = state.received_order(path);
         for (to, statement) in state.relay_statements(path, self.lies) {
             if statement.is_none_or(|statement| statement.order != truth) {
                 cx.activate_fault(format!("tell {to}"));
@@ -151,7 +153,8 @@ impl General {
         if self.is_participating(cx) {
             fire!(cx, NoOrder, timeout = cx.config().order_timeout());
             cx.suspect(COMMANDER);
-            (self.decision, self.order_timed_out) = (Some(Order::Retreat), true);
+            self.decision = Some(Order::Retreat);
+            self.order_timed_out = true;
         }
         self.reset_order_timer(cx);
     }
@@ -201,7 +204,8 @@ impl Protocol for General {
             return;
         }
         let Some(state) = &mut self.battle else { return };
-        let (path, order) = (path.with_speaker(from), statement.order.as_str());
+        let path = path.with_speaker(from);
+        let order = statement.order.as_str();
         match state.receive(path, statement, cx.config().flaw) {
             ReceiveResult::New if state.relay_targets(path).next().is_some() => {
                 fire!(cx, Report, from, order);

@@ -18,7 +18,8 @@ pub fn suggested_actions(world: &World<General>, spec: &GeneralsSpec) -> Vec<Sug
     }
     let liars = liars(world);
     let ask = |node: NodeId, what: &str| Input::Command(node, what.into());
-    let (last, victim) = (all[all.len() - 1], NodeId::server(2));
+    let last = all[all.len() - 1];
+    let victim = NodeId::server(2);
     let is_lost = !spec.misled().is_empty();
     let search =
         spec.lie_search.as_ref().filter(|search| liars.iter().all(|it| search.liars.contains(it)));

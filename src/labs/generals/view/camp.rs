@@ -152,7 +152,8 @@ fn draw_label(
     [start, end]: [Point; 2],
     taken: &mut Vec<Rect>,
 ) {
-    let ((from, to), word) = (report.ends, translate(order.as_str()));
+    let (from, to) = report.ends;
+    let word = translate(order.as_str());
     // Translators: {word} is the order, "attack" or "retreat".
     let short = if report.is_planned { tr!("Next: {word}") } else { capitalized(word) };
     let is_relayed = from != COMMANDER && !report.is_planned && sheet.is_wide() && start.y == end.y;

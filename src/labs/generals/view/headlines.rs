@@ -147,8 +147,8 @@ fn battle_claim(world: &World<General>, spec: &GeneralsSpec, liars: Vec<NodeId>)
     let generals: Vec<NodeId> =
         all().filter(|id| decisions.iter().all(|(it, _)| it != id)).collect();
     let Faults { stopped, cuts, .. } = Faults::of(world);
-    let (is_blocked, is_left_out) =
-        (stopped.len() + cuts.len() > 0, spec.left_out_count(world) > 0);
+    let is_blocked = stopped.len() + cuts.len() > 0;
+    let is_left_out = spec.left_out_count(world) > 0;
     match decisions[..] {
         // Without orders, a cut has nothing to lose.
         _ if stopped.contains(&COMMANDER) && !cuts.is_empty() && !is_left_out => {
@@ -181,7 +181,8 @@ fn search_claim(world: &World<General>, spec: &GeneralsSpec, liars: &[NodeId]) -
     if search.liars.is_empty() || liars.iter().any(|it| !search.liars.contains(it)) {
         return None;
     }
-    let (liars, battles) = (search.liars.clone(), search.battles_lost.len());
+    let liars = search.liars.clone();
+    let battles = search.battles_lost.len();
     if search.first_successful_lie.is_some() {
         let lost = search.battles_lost.iter().filter(|is_lost| **is_lost).count();
         return (!Faults::of(world).block_messages())

@@ -448,8 +448,8 @@ fn received_order(world: &World<General>, speaker: NodeId, receiver: NodeId) -> 
 /// Returns the order that `receiver` attributes to `speaker`. After the last round, this includes the other generals'
 /// reports about `speaker`.
 fn attributed_order(world: &World<General>, speaker: NodeId, receiver: NodeId) -> Option<Order> {
-    let (received, state) =
-        (received_order(world, speaker, receiver), world.node(receiver)?.battle.as_ref()?);
+    let received = received_order(world, speaker, receiver);
+    let state = world.node(receiver)?.battle.as_ref()?;
     if speaker == COMMANDER
         || state.settings.uses_signatures
         || state.decision.is_none()

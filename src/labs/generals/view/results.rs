@@ -45,8 +45,8 @@ pub fn draw_traitor_count(sheet: &mut Sheet, area: Rect, facts: &Facts) {
     let silent =
         facts.participants().filter(|(_, it)| matches!(it, State::Down | State::Paused)).count();
     let faulty = silent + facts.participants().filter(|(_, it)| *it == State::Traitor).count();
-    let (all, tone) =
-        (facts.participants().count(), if faulty > 0 { Tone::Bad } else { Tone::Plain });
+    let all = facts.participants().count();
+    let tone = if faulty > 0 { Tone::Bad } else { Tone::Plain };
     sheet.text(area.offset(0.0, 52.0), &tr!("{faulty} of {all}"), bold(50.0, palette(tone).text));
     let needed = 3 * faulty + 1;
     let note = match faulty {
@@ -77,7 +77,8 @@ pub fn draw_traitor_count(sheet: &mut Sheet, area: Rect, facts: &Facts) {
 }
 
 pub fn draw_heard(sheet: &mut Sheet, area: Rect, facts: &Facts) {
-    let (heard, title) = (&facts.heard, sheet.title_style(Tone::Plain));
+    let heard = &facts.heard;
+    let title = sheet.title_style(Tone::Plain);
     let (line, margin, footer) =
         sheet.pick((52.0, 20.0, 112.0), (25.0, 10.0, 23.0), (25.0, 10.0, 23.0));
     sheet.card(area, Tone::Plain);
@@ -143,7 +144,8 @@ pub fn draw_city(sheet: &mut Sheet, area: Rect, facts: &Facts) {
         style,
         (note, tone),
     );
-    let (city, side) = (area.at(0.5, sheet.pick(0.29, 0.41, 0.41)), sheet.pick(190.0, 50.0, 50.0));
+    let city = area.at(0.5, sheet.pick(0.29, 0.41, 0.41));
+    let side = sheet.pick(190.0, 50.0, 50.0);
     sheet.glyph(city, side, Glyph::Emblem(Emblem::City), Paint::Line);
     let field = Rect { top: city.y + side * 0.42, ..area.inset(sheet.pick(12.0, 5.0, 5.0)) };
     let count = facts.participants().count();

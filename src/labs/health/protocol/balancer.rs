@@ -91,7 +91,8 @@ impl CheckStatus {
         if self.contrary_results < needed {
             return false;
         }
-        (self.is_passing, self.contrary_results) = (good, 0);
+        self.is_passing = good;
+        self.contrary_results = 0;
         true
     }
 }
@@ -140,7 +141,8 @@ impl Balancer {
     pub fn start(cx: &mut Cx<'_, Node>) -> Balancer {
         let now = cx.now();
         fire!(cx, BeginChecking);
-        let (every, floor) = (cx.config().check, cx.config().floor);
+        let every = cx.config().check;
+        let floor = cx.config().floor;
         let status = |&node: &NodeId| ServerStatus {
             node,
             liveness: CheckStatus::new(now),
@@ -160,7 +162,8 @@ impl Balancer {
         let servers: Vec<ServerStatus> = cx.all('s').iter().map(status).collect();
         cx.set_timer(Timer::Sweep, exactly(cx.config().check_timeout()));
         // Initialize the counters from the clock, so that they keep increasing across a crash of the balancer.
-        let (round, orders) = (now.0, now.0);
+        let round = now.0;
+        let orders = now.0;
         let balancer = Balancer {
             servers,
             pending_requests: Vec::new(),
@@ -210,8 +213,11 @@ impl Balancer {
             return fire!(cx, StillWaiting, node);
         }
         self.last_check_round += 1;
-        let (round, now) = (self.last_check_round, cx.now());
-        (status.round, status.round_started_at, status.unanswered_probes) = (round, now, [true; 2]);
+        let round = self.last_check_round;
+        let now = cx.now();
+        status.round = round;
+        status.round_started_at = now;
+        status.unanswered_probes = [true; 2];
         fire!(cx, Check, round, node);
         for probe in [Probe::Liveness, Probe::Readiness] {
             cx.send(node, Msg::Check { round, probe });
@@ -260,8 +266,8 @@ impl Balancer {
     fn on_check_timeout(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
         self.step_check_results.clear();
         let index = self.index_of(node);
-        let (passed, timeout) =
-            (cx.now().since(self.servers[index].round_started_at), cx.config().check_timeout());
+        let passed = cx.now().since(self.servers[index].round_started_at);
+        let timeout = cx.config().check_timeout();
         if passed < timeout {
             fire!(cx, NotYet::Timeout, passed, timeout);
             return cx.set_timer(Timer::Overdue(node), exactly(Span(timeout.0 - passed.0)));
@@ -271,14 +277,17 @@ impl Balancer {
 
     /// Counts missing answers as bad results, unless the server was starting when it was checked.
     fn record_missing_answers(&mut self, index: usize, cx: &mut Cx<'_, Node>) {
-        let (node, good) = (self.servers[index].node, cx.config().has(Flaw::SilenceIsGood));
-        let (now, timeout) = (cx.now(), cx.config().startup_timeout());
+        let node = self.servers[index].node;
+        let good = cx.config().has(Flaw::SilenceIsGood);
+        let now = cx.now();
+        let timeout = cx.config().startup_timeout();
         let status = &mut self.servers[index];
         let starting = status.starting_since.map(|since| now.since(since));
         let was_starting = starting.is_none() && status.round_started_at < status.up_since;
         if was_starting || starting.is_some_and(|passed| passed < timeout) {
             status.unanswered_probes = [false; 2];
-            (status.liveness.updated_at, status.readiness.updated_at) = (now, now);
+            status.liveness.updated_at = now;
+            status.readiness.updated_at = now;
             return match starting {
                 Some(passed) => fire!(cx, StillStarting, node, passed),
                 None => fire!(cx, StillStarting::UpByNow, node),
@@ -306,7 +315,8 @@ impl Balancer {
     ) {
         let node = self.servers[index].node;
         self.step_check_results.push((node, probe, good));
-        let (now, thresholds) = (cx.now(), !cx.config().has(Flaw::NoThresholds));
+        let now = cx.now();
+        let thresholds = !cx.config().has(Flaw::NoThresholds);
         let needed = match (thresholds, good) {
             (false, _) => 1,
             (true, true) => cx.config().up_after,
@@ -350,7 +360,8 @@ impl Balancer {
     /// Restarts a server again if it still fails its liveness checks. The earlier restart order may have been lost, or
     /// the process may have failed again.
     fn restart_again_if_needed(&mut self, index: usize, good: bool, cx: &mut Cx<'_, Node>) {
-        let (now, needed) = (cx.now(), cx.config().down_after);
+        let now = cx.now();
+        let needed = cx.config().down_after;
         let up_after = cx.config().start + cx.config().check_timeout();
         let status = &mut self.servers[index];
         let Some(restarts) = status.restart_backoff.filter(|_| !status.liveness.is_passing) else {
@@ -368,13 +379,14 @@ impl Balancer {
     /// Orders a server to restart. Repeated restarts use exponential backoff, because restarting does not help if a
     /// dependency is down.
     fn order_restart(&mut self, index: usize, cx: &mut Cx<'_, Node>) {
-        let (now, backoff) = (cx.now(), cx.config().backoff);
+        let now = cx.now();
+        let backoff = cx.config().backoff;
         let status = &mut self.servers[index];
         let node = status.node;
         if let Some(restarts) = status.restart_backoff.filter(|_| !cx.config().has(Flaw::NoBackoff))
         {
-            let (passed, wait) =
-                (restarts.since_last_restart(now), restarts.required_wait(now, backoff));
+            let passed = restarts.since_last_restart(now);
+            let wait = restarts.required_wait(now, backoff);
             if passed < wait {
                 // Try again after the next bad result.
                 status.failed_checks_since_restart = cx.config().down_after;
@@ -481,7 +493,9 @@ impl Balancer {
 
     /// Applies changed settings, and fails the requests that have timed out.
     fn expire_requests_and_refresh_settings(&mut self, cx: &mut Cx<'_, Node>) {
-        let (now, timeout, every) = (cx.now(), cx.config().check_timeout(), cx.config().check);
+        let now = cx.now();
+        let timeout = cx.config().check_timeout();
+        let every = cx.config().check;
         if std::mem::replace(&mut self.check_interval, every) != every {
             fire!(cx, NewRhythm, every);
             self.schedule_staggered_checks(cx);

@@ -137,8 +137,9 @@ impl PrintedChecker {
     /// Models the course's `check_service_health`, which runs all four checks even if an earlier one has failed (flaw
     /// HC-4).
     fn check_service(&mut self, index: usize, cx: &mut Cx<'_, Node>) {
-        (self.service_index, self.phase, self.has_failed_check) =
-            (index, CheckPhase::Database, false);
+        self.service_index = index;
+        self.phase = CheckPhase::Database;
+        self.has_failed_check = false;
         self.request_token += 1;
         fire!(cx, PrintedDatabase, node = self.services[index].node);
         cx.send(DATABASE, Msg::Query { token: self.request_token });
@@ -205,11 +206,13 @@ impl PrintedChecker {
             return self.abort_loop("AttributeError");
         }
         self.has_failed_check |= cpu >= BUSY_CPU_PERCENT;
-        let (index, healthy) = (self.service_index, !self.has_failed_check);
+        let index = self.service_index;
+        let healthy = !self.has_failed_check;
         let now = cx.now();
         let service = &mut self.services[index];
         let node = service.node;
-        (service.healthy, service.checked_at) = (Some(healthy), now);
+        service.healthy = Some(healthy);
+        service.checked_at = now;
         fire!(cx, PrintedVerdict, node, healthy);
         if healthy {
             cx.trust(node);

@@ -67,7 +67,8 @@ mod tests {
     #[test]
     fn the_restart_backoff_matches_kubernetes() {
         let backoff = Span::from_secs(10);
-        let (mut restarts, mut now) = (RestartBackoff::after_restart(None, secs(0), backoff), 0);
+        let mut restarts = RestartBackoff::after_restart(None, secs(0), backoff);
+        let mut now = 0;
         for wait in [10, 20, 40, 80, 160, 300, 300] {
             assert_eq!(restarts.required_wait(secs(now), backoff), Span::from_secs(wait));
             now += wait;

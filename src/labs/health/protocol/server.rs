@@ -152,7 +152,8 @@ impl NodeRole<Node> for Server {
 
 impl Server {
     pub fn start(cx: &mut Cx<'_, Node>) -> Server {
-        let (me, since) = (cx.me(), cx.now());
+        let me = cx.me();
+        let since = cx.now();
         fire!(cx, ComeUp);
         start_process(cx);
         Server {
@@ -189,7 +190,8 @@ impl Server {
     }
 
     fn finish_startup(&mut self, cx: &mut Cx<'_, Node>) {
-        let (passed, takes) = (cx.now().since(self.started_at), cx.config().start);
+        let passed = cx.now().since(self.started_at);
+        let takes = cx.config().start;
         if passed < takes {
             fire!(cx, NotYet::Startup, passed, takes);
             return cx.set_timer(Timer::Up, exactly(Span(takes.0 - passed.0)));
@@ -205,8 +207,9 @@ impl Server {
         for work in std::mem::take(&mut self.pending_work) {
             cx.cancel_timer(Timer::Work(work.token));
         }
-        (self.last_restart_order, self.state, self.started_at) =
-            (number, ProcessState::Starting, cx.now());
+        self.last_restart_order = number;
+        self.state = ProcessState::Starting;
+        self.started_at = cx.now();
         self.cpu_usage_raises = false;
         fire!(cx, Restart);
         start_process(cx);
@@ -339,8 +342,8 @@ impl Server {
         let Some(index) = self.pending_work.iter().position(|work| work.token == token) else {
             return;
         };
-        let (passed, timeout) =
-            (cx.now().since(self.pending_work[index].started_at), cx.config().query_timeout());
+        let passed = cx.now().since(self.pending_work[index].started_at);
+        let timeout = cx.config().query_timeout();
         if passed < timeout {
             fire!(cx, NotYet::Timeout, passed, timeout);
             return cx.set_timer(Timer::Work(token), exactly(Span(timeout.0 - passed.0)));
@@ -396,7 +399,8 @@ impl Server {
     ) -> u64 {
         self.last_token += 1;
         let token = self.last_token;
-        let (since, database) = (cx.now(), !needs_database);
+        let since = cx.now();
+        let database = !needs_database;
         self.pending_work.push(PendingWork {
             token,
             kind,

@@ -15,7 +15,8 @@ impl HealthSpec {
     /// error if a status changed after fewer consecutive results than `down_after` or `up_after` requires.
     pub(super) fn observe_verdicts(&mut self, world: &World<Node>) -> (usize, Result<(), Broken>) {
         let now = world.now();
-        let (down, up) = (world.config().down_after, world.config().up_after);
+        let down = world.config().down_after;
+        let up = world.config().up_after;
         let mut changed = 0;
         let mut broken = Ok(());
         for history in &mut self.servers {
@@ -36,8 +37,8 @@ impl HealthSpec {
                     continue;
                 }
                 changed += 1;
-                let (needed, run) =
-                    (if verdict { up } else { down }, history.result_streaks[probe_index]);
+                let needed = if verdict { up } else { down };
+                let run = history.result_streaks[probe_index];
                 if run.0 != verdict || run.1 < needed {
                     let why = trn!(
                         run.1,
@@ -56,7 +57,8 @@ impl HealthSpec {
     /// Tracks which servers have announced a start, and which have answered since.
     pub(super) fn observe_server_startups(&mut self, world: &World<Node>) {
         let StepKind::Deliver { from, .. } = world.last().happening else { return };
-        let (now, clock) = (world.now(), world.clock(BALANCER));
+        let now = world.now();
+        let clock = world.clock(BALANCER);
         let startup = |rule| matches!(rule, Rule::BeginStartup | Rule::IgnoreStartup);
         let starts = world.fired().any(startup);
         if let Some(history) = self.servers.iter_mut().find(|history| history.node == from) {
@@ -168,7 +170,8 @@ impl HealthSpec {
     }
 
     pub(super) fn check_verdict_age(&self, world: &World<Node>) -> Result<(), Broken> {
-        let (now, limit) = (world.now(), world.config().max_verdict_age());
+        let now = world.now();
+        let limit = world.config().max_verdict_age();
         let first = world.config().start + world.config().start;
         // The course's code checks the servers one after another, so allow extra time for a round.
         let limit = limit + first;

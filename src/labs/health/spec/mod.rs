@@ -447,7 +447,8 @@ impl HealthSpec {
 
     /// Tracks when each server was unhealthy or unreachable, and whether the checker was running.
     fn observe_ground_truth(&mut self, world: &World<Node>) {
-        let (now, last) = (world.now(), world.last());
+        let now = world.now();
+        let last = world.last();
         let reliable = world.config().network.loss.0 == 0 && world.is_sound();
         let disturbed = last.happening == StepKind::Disturbed;
         let of_all = disturbed && matches!(last.node, None | Some(BALANCER));
@@ -479,8 +480,10 @@ impl HealthSpec {
         if last.node == Some(BALANCER) && last.happening == StepKind::Start {
             self.checking_since = now;
             for history in &mut self.servers {
-                (history.result_streaks, history.verdicts) = ([(true, 0); 2], [true; 2]);
-                (history.starting_since, history.restart_backoff) = (None, None);
+                history.result_streaks = [(true, 0); 2];
+                history.verdicts = [true; 2];
+                history.starting_since = None;
+                history.restart_backoff = None;
             }
             self.in_rotation_count = self.servers.len() as u64;
         }

@@ -35,7 +35,8 @@ pub fn suggested_actions(
             }
         };
         acts.push(SuggestedAction::new(label, vec![mend]));
-        let (ready, live) = (world.config().deep, world.config().deep_live);
+        let ready = world.config().deep;
+        let live = world.config().deep_live;
         if ready || live {
             let shallow = [(ready, "readiness"), (live, "liveness")].into_iter().filter(|it| it.0);
             let inputs = shallow.map(|(_, name)| Input::Set(name.into(), 0)).collect();

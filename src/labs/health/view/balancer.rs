@@ -28,7 +28,9 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
 
 fn draw_card(sheet: &mut Sheet, facts: &Facts, card: Rect) {
     sheet.card(card, Tone::Plain);
-    let (used, all, floor) = (facts.used_count(), facts.servers.len() as u64, facts.floor);
+    let used = facts.used_count();
+    let all = facts.servers.len() as u64;
+    let floor = facts.floor;
     let tone = if used < all { Tone::Bad } else { Tone::Good };
     let fault = stopped_note(sheet, BALANCER)
         .or(facts.is_balancer_behind.then(|| (tr!("Slow"), Tone::Bad)));
@@ -68,9 +70,10 @@ fn draw_lanes(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     if stopped_note(sheet, BALANCER).is_some() {
         area.right = areas.balancer.left - sheet.pick(20.0, 12.0, 12.0);
     }
-    let (width, [offered, served, failed]) = (sheet.pick(34.0, 22.0, 19.0), facts.flows());
-    let (there, back) =
-        ([area.at(0.0, 0.0), area.at(1.0, 0.0)], [area.at(1.0, 1.0), area.at(0.0, 1.0)]);
+    let width = sheet.pick(34.0, 22.0, 19.0);
+    let [offered, served, failed] = facts.flows();
+    let there = [area.at(0.0, 0.0), area.at(1.0, 0.0)];
+    let back = [area.at(1.0, 1.0), area.at(0.0, 1.0)];
     let brush = stroke(Paint::Sunken, width);
     if facts.failure_look() == Look::Rejected {
         let [from, to] = [there[1], back[0]].map(|it| it.moved(area.height() * 0.6, 0.0));
@@ -107,7 +110,8 @@ fn draw_users(sheet: &mut Sheet, facts: &Facts, area: Rect) {
 
 fn draw_counts(sheet: &mut Sheet, facts: &Facts) {
     let Traffic { offered, waiting, ref service, .. } = facts.traffic;
-    let (served, failing) = (facts.traffic.served(), service.failing);
+    let served = facts.traffic.served();
+    let failing = service.failing;
     let (demand, tone) = match stopped_note(sheet, CLIENT) {
         Some(_) => (tr!("No requests").into(), Tone::Bad),
         None if waiting > 0 => {

@@ -101,7 +101,8 @@ fn outage_claim(
     }
     // A server can also be out because of its own fault, or because its requests failed.
     let fails_only_checks = |it: &&ServerView| it.problem.is_none() && it.verdicts != [true; 2];
-    let (servers, count): (Vec<NodeId>, _) = (out.iter().map(|it| it.node).collect(), out.len());
+    let servers: Vec<NodeId> = out.iter().map(|it| it.node).collect();
+    let count = out.len();
     Some(match is_deep && out.iter().all(fails_only_checks) {
         true if count == all => claim!(all_taken_out, count),
         true => claim!(some_taken_out, servers, count, all),

@@ -80,7 +80,8 @@ impl Traffic {
     pub fn new(world: &World<Node>, requests: &RequestLog, offered: u64, errors: u64) -> Traffic {
         // The window includes both of its ends, so it can count one request too many.
         let offered = offered.min(1_000_000_u64.div_ceil(world.config().request.us()));
-        let (service, users) = (requests.service(), Users::of(world, requests, true));
+        let service = requests.service();
+        let users = Users::of(world, requests, true);
         let silence = Span(4 * world.config().request.us()).max(Span::from_ms(250));
         let is_serving =
             requests.last_served_at().is_some_and(|it| world.now().since(it) < silence);

@@ -41,9 +41,11 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
 
 /// Draws the line from the balancer to a server's lever.
 fn draw_feed(sheet: &mut Sheet, facts: &Facts, server: &ServerView, gate: Rect, balancer: Rect) {
-    let (pivot, brush) = (gate.at(0.0, 0.5), stroke(Paint::Ink, sheet.pick(4.0, 2.0, 2.0)));
+    let pivot = gate.at(0.0, 0.5);
+    let brush = stroke(Paint::Ink, sheet.pick(4.0, 2.0, 2.0));
     let path = if sheet.is_upright() {
-        let (start, branch) = (balancer.at(0.5, 1.0), xy(10.0, pivot.y));
+        let start = balancer.at(0.5, 1.0);
+        let branch = xy(10.0, pivot.y);
         sheet.path(&[start, start.moved(0.0, 22.0), xy(branch.x, start.y + 22.0), branch], brush);
         vec![branch, pivot]
     } else {
@@ -91,7 +93,8 @@ fn draw_query(sheet: &mut Sheet, facts: &Facts, server: &ServerView, card: Rect,
 }
 
 fn draw_gate(sheet: &mut Sheet, server: &ServerView, area: Rect) {
-    let (pivot, length) = (area.at(0.0, 0.5), area.width() * 0.72);
+    let pivot = area.at(0.0, 0.5);
+    let length = area.width() * 0.72;
     let contact = pivot.moved(length, 0.0);
     sheet.path(&[pivot, contact], Brush::RESERVED);
     sheet.path(&[contact, contact.moved(length * 0.5, 0.0)], stroke(Paint::Line, length * 0.05));
@@ -118,7 +121,8 @@ fn draw_gate(sheet: &mut Sheet, server: &ServerView, area: Rect) {
 
 fn draw_card(sheet: &mut Sheet, facts: &Facts, server: &ServerView, card: Rect) {
     let (state, tone) = server.state();
-    let (is_well, is_tall) = (tone == Tone::Good, card.height() > sheet.pick(60.0, 42.0, 42.0));
+    let is_well = tone == Tone::Good;
+    let is_tall = card.height() > sheet.pick(60.0, 42.0, 42.0);
     sheet.card(card, if is_well { Tone::Plain } else { tone });
     // A balancer that has fallen behind makes the pages fail by itself.
     let is_only_ejected = is_well

@@ -122,7 +122,8 @@ impl Monitor {
         let me = cx.me();
         let listed = cx.all('n').len().saturating_sub(cx.config().unlisted as usize);
         let nodes = cx.all('n')[..listed].to_vec();
-        let (timeout, interval) = (cx.config().suspicion_timeout(), cx.config().interval);
+        let timeout = cx.config().suspicion_timeout();
+        let interval = cx.config().interval;
         let mut monitor =
             Monitor { me, watched_nodes: Vec::new(), timeout, interval, issued_tokens: issued };
         fire!(cx, BeginListening);
@@ -170,8 +171,9 @@ impl Monitor {
     /// Resets all timers if the timeout or the heartbeat interval has changed since they were set. Returns true if they
     /// were reset.
     fn refresh_settings(&mut self, cx: &mut Cx<'_, Node>) -> bool {
-        let (now, timeout, interval) =
-            (cx.now(), cx.config().suspicion_timeout(), cx.config().interval);
+        let now = cx.now();
+        let timeout = cx.config().suspicion_timeout();
+        let interval = cx.config().interval;
         let before = std::mem::replace(&mut self.timeout, timeout);
         let beats = std::mem::replace(&mut self.interval, interval);
         if before == timeout && beats == interval {
@@ -199,7 +201,8 @@ impl Monitor {
                 watched.newest_heartbeat.expect("an outdated heartbeat implies an earlier one");
             return fire!(cx, RefuseOldBeat, beat, from, newest);
         }
-        (watched.newest_heartbeat, watched.last_heard_at) = (Some(beat), cx.now());
+        watched.newest_heartbeat = Some(beat);
+        watched.last_heard_at = cx.now();
         fire!(cx, HearHeartbeat, from, beat);
         cx.set_timer(Timer::Suspect(from), exactly(self.timeout));
         if watched.is_suspected {
@@ -221,7 +224,8 @@ impl Monitor {
         }
         let index = self.index_of(node).expect("only watched nodes have timers");
         let watched = &mut self.watched_nodes[index];
-        let (silence, timeout) = (time_since(cx.now(), watched.last_heard_at), self.timeout);
+        let silence = time_since(cx.now(), watched.last_heard_at);
+        let timeout = self.timeout;
         if silence < timeout {
             fire!(cx, NotYet, node, silence, timeout);
             return cx.set_timer(Timer::Suspect(node), exactly(Span(timeout.0 - silence.0)));
@@ -254,8 +258,8 @@ impl Monitor {
 
     /// Asks the monitors that have not answered yet.
     fn send_opinion_requests(&mut self, index: usize, cx: &mut Cx<'_, Node>) {
-        let (node, newest) =
-            (self.watched_nodes[index].node, self.watched_nodes[index].newest_heartbeat);
+        let node = self.watched_nodes[index].node;
+        let newest = self.watched_nodes[index].newest_heartbeat;
         let RecoveryState::AwaitingOpinions { confirming_monitors: silent, rounds } =
             &mut self.watched_nodes[index].recovery
         else {
@@ -361,8 +365,9 @@ impl Monitor {
         let index = self.index_of(node).expect("only watched nodes have timers");
         match &self.watched_nodes[index].recovery {
             RecoveryState::AwaitingOpinions { confirming_monitors: silent, rounds } => {
-                let (heard, silent, rounds) =
-                    (self.watched_nodes[index].diagnosis, silent.len(), *rounds);
+                let heard = self.watched_nodes[index].diagnosis;
+                let silent = silent.len();
+                let rounds = *rounds;
                 if let Diagnosis::HeardElsewhere(_) = heard {
                     self.watched_nodes[index].diagnosis = Diagnosis::Unexplained;
                     return self.request_opinions(index, cx);

@@ -144,8 +144,8 @@ impl NodeRole<Node> for Owner {
 impl Owner {
     fn start(durable: Durable, cx: &mut Cx<'_, Node>) -> Owner {
         let me = cx.me();
-        let (incarnation, mut held) =
-            (next_incarnation(durable.incarnation, cx.now()), durable.tokens);
+        let incarnation = next_incarnation(durable.incarnation, cx.now());
+        let mut held = durable.tokens;
         if cx.config().is_printed() && me != SPARE {
             // The course's code has no fencing tokens, so a running node always owns its shard.
             held = vec![ShardOwnership { shard: me, token: 0 }];

@@ -92,7 +92,8 @@ impl NodeRole<Node> for PrintedMonitor {
 impl PrintedMonitor {
     /// Models `__init__` and the first lines of `start_monitoring`.
     pub fn start(cx: &mut Cx<'_, Node>) -> PrintedMonitor {
-        let (me, now) = (cx.me(), cx.now());
+        let me = cx.me();
+        let now = cx.now();
         let listed = cx.all('n').len().saturating_sub(cx.config().unlisted as usize);
         let nodes = cx.all('n')[..listed].to_vec();
         let entry = |&node: &NodeId| NodeEntry {
@@ -128,7 +129,8 @@ impl PrintedMonitor {
 
     /// Records a heartbeat. Models the course's `receive_heartbeat`.
     fn receive_heartbeat(&mut self, from: NodeId, beat: Beat, cx: &mut Cx<'_, Node>) {
-        let (time, now) = (self.wall_time(cx), cx.now());
+        let time = self.wall_time(cx);
+        let now = cx.now();
         if self.find_entry(from).is_none() {
             fire!(cx, PrintedUnknown, from);
             self.entries.push(NodeEntry {
@@ -147,7 +149,8 @@ impl PrintedMonitor {
             // Simulate the race: the loop read `last_heartbeat` and `failure_count` before this heartbeat arrived, so
             // the heartbeat's reset of the count is lost: the loop overwrites it with the old count plus one.
             self.is_race_pending = false;
-            (entry.last_beat, entry.last_beat_at) = (Some(beat), now);
+            entry.last_beat = Some(beat);
+            entry.last_beat_at = now;
             entry.last_heartbeat_wall_time = time;
             fire!(cx, PrintedLostReset, from);
             let declared = entry.increment_failure_count(cx);
@@ -157,7 +160,8 @@ impl PrintedMonitor {
         entry.last_heartbeat_wall_time = time;
         entry.failure_count = 0;
         let old = beat.classify(entry.last_beat) == BeatStatus::Old;
-        (entry.last_beat, entry.last_beat_at) = (Some(beat), now);
+        entry.last_beat = Some(beat);
+        entry.last_beat_at = now;
         match old {
             true => fire!(cx, PrintedOldBeat, from),
             false => fire!(cx, PrintedReceive, from),
@@ -229,7 +233,8 @@ impl NodeEntry {
     /// increment once the count has reached the threshold.
     fn increment_failure_count(&mut self, cx: &mut Cx<'_, Node>) -> bool {
         self.failure_count += 1;
-        let (node, count) = (self.node, self.failure_count);
+        let node = self.node;
+        let count = self.failure_count;
         if count < cx.config().threshold {
             fire!(cx, PrintedCount, node, count);
             return false;

@@ -238,7 +238,8 @@ impl Spec<Node> for HeartbeatSpec {
 
     fn drawing(&self, world: &World<Node>, requests: &RequestLog) -> Option<Drawing> {
         let row = |shard: &ShardHistory| {
-            let (node, write) = (shard.shard_id, shard.last_write.filter(|_| shard.is_served));
+            let node = shard.shard_id;
+            let write = shard.last_write.filter(|_| shard.is_served);
             let suspected_after = self.suspected_after.get(&node).copied();
             view::Row::new(
                 world,

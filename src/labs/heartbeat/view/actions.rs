@@ -7,8 +7,10 @@ use faultline_sim::{Condition, Input, World, tr};
 use crate::protocol::node::Node;
 
 pub fn suggested_actions(world: &World<Node>) -> Vec<SuggestedAction> {
-    let (nodes, monitors) = (world.roster().all('n'), world.roster().all('m'));
-    let (first, second) = (nodes[0], nodes.get(1).copied().unwrap_or(nodes[0]));
+    let nodes = world.roster().all('n');
+    let monitors = world.roster().all('m');
+    let first = nodes[0];
+    let second = nodes.get(1).copied().unwrap_or(nodes[0]);
     let mut acts = Vec::new();
     if monitors.iter().all(|monitor| !world.is_cut(first, *monitor)) && first != second {
         let cut = monitors.iter().map(|monitor| Input::Cut(first, *monitor)).collect();

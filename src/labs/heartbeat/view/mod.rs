@@ -203,7 +203,9 @@ impl Subject for Facts {
 
     fn table(&self) -> Vec<(String, String)> {
         let row = |it: &Row| {
-            let (state, verdict, shard) = (it.state.label().0, it.verdict().0, it.writer_label());
+            let state = it.state.label().0;
+            let verdict = it.verdict().0;
+            let shard = it.writer_label();
             (LAB.node_name(it.node), tr!("{state}. Verdict: {verdict}. Shard: {shard}"))
         };
         self.rows.iter().map(row).collect()
@@ -216,7 +218,8 @@ fn draw_node(sheet: &mut Sheet, row: &Row, cell: Rect, areas: &Areas) {
     let link = [centre.moved(radius + 3.0, 0.0), xy(areas.monitor.left, centre.y)];
     sheet.link((row.node, MONITOR), &link, stroke(Paint::Line, 1.4));
     draw_numbered_node(sheet, row.node, centre, radius, Tone::Plain);
-    let ((state, tone), left) = (row.state.label(), cell.at(0.0, 0.5));
+    let (state, tone) = row.state.label();
+    let left = cell.at(0.0, 0.5);
     match (sheet.is_upright(), cell.height() >= TALL_ROW) {
         (false, true) => sheet.caption(
             left.moved(0.0, -3.0),

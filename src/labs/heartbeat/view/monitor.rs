@@ -110,7 +110,8 @@ fn draw_trace(sheet: &mut Sheet, facts: &Facts, row: &Row, cell: Rect) {
     );
     if skipped > 0.0 {
         // This trace no longer shares the time axis of the others.
-        let (at, scale) = (area.at(0.94, BASELINE), sheet.pick(1.6, 0.9, 0.9));
+        let at = area.at(0.94, BASELINE);
+        let scale = sheet.pick(1.6, 0.9, 0.9);
         sheet.keyed(Key("break", row.node.number().into()), |sheet| {
             sheet.icon("M-6 7l5-14M1 7l5-14", at, scale, stroke(Paint::Ink, 1.6))
         });
@@ -122,7 +123,8 @@ fn draw_trace(sheet: &mut Sheet, facts: &Facts, row: &Row, cell: Rect) {
 
 fn draw_verdict(sheet: &mut Sheet, facts: &Facts, row: &Row, cell: Rect) {
     let radius = (cell.height() * 0.44).min(sheet.pick(26.0, 14.0, 14.0));
-    let (centre, (title, tone)) = (cell.at(0.0, 0.5).moved(radius, 0.0), row.verdict());
+    let centre = cell.at(0.0, 0.5).moved(radius, 0.0);
+    let (title, tone) = row.verdict();
     let sign =
         row.is_suspected.map_or(Sign::Unknown, |it| if it { Sign::Seen } else { Sign::Right });
     sheet.sign(centre, radius * 1.5, sign);

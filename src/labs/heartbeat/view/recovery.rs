@@ -44,8 +44,8 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     draw_spare(sheet, facts, areas);
     sheet.node(STORE, areas.store, |sheet| {
         sheet.card(areas.store, Tone::Plain);
-        let (total, served) =
-            (facts.rows.len(), facts.rows.iter().filter(|it| it.writer.is_some()).count());
+        let total = facts.rows.len();
+        let served = facts.rows.iter().filter(|it| it.writer.is_some()).count();
         let note = sheet.pick(
             tr!("Shards served: {served} of {total}"),
             String::new(),
@@ -94,7 +94,8 @@ fn draw_spare(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
             Tone::Special,
         ),
     };
-    let (from, top) = (areas.monitor.at(0.88, 1.0), areas.spare.at(0.65, 0.0));
+    let from = areas.monitor.at(0.88, 1.0);
+    let top = areas.spare.at(0.65, 0.0);
     let to = if sheet.is_upright() { xy(from.x, top.y) } else { areas.spare.at(0.0, 0.5) };
     sheet.link((MONITOR, SPARE), &[from, xy(from.x, to.y), to], brush);
     sheet.link((SPARE, STORE), &[top, xy(top.x, areas.store.bottom)], brush);

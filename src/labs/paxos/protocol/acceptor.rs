@@ -43,7 +43,8 @@ impl Acceptor {
 
 impl NodeRole<Node> for Acceptor {
     fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
-        let (round, promised) = (msg.round(), self.promised);
+        let round = msg.round();
+        let promised = self.promised;
         if round < promised {
             fire!(cx, Reject, round, promised);
             return cx.send(from, Msg::Reject { round, promised });

@@ -56,7 +56,8 @@ impl Config {
     }
 
     pub fn validate(&self) -> Result<(), String> {
-        let (quorum, acceptors) = (self.promise_quorum().max(self.accept_quorum()), self.acceptors);
+        let quorum = self.promise_quorum().max(self.accept_quorum());
+        let acceptors = self.acceptors;
         if quorum > acceptors {
             return Err(trn!(
                 acceptors,

@@ -145,7 +145,8 @@ impl NodeRole<Node> for Proposer {
                 } else {
                     accepted.max(best)
                 };
-                let (count, quorum) = (promises.count(), cx.config().promise_quorum());
+                let count = promises.count();
+                let quorum = cx.config().promise_quorum();
                 fire!(cx, CountPromise, count, quorum);
                 self.phase = Phase::Preparing { promises, best };
                 if count >= quorum {
@@ -156,7 +157,8 @@ impl NodeRole<Node> for Proposer {
                 if is_current && !accepts.contains(from) =>
             {
                 accepts.insert(from);
-                let (count, quorum) = (accepts.count(), cx.config().accept_quorum());
+                let count = accepts.count();
+                let quorum = cx.config().accept_quorum();
                 fire!(cx, CountAcceptance, count, quorum);
                 self.phase = Phase::Proposing { name, accepts };
                 if count >= quorum {

@@ -31,7 +31,8 @@ impl Model for Node {
 
     fn is_obsolete(&self, msg: &Msg, config: &Config, rounds: u8) -> bool {
         let Node::Proposer(Proposer { round, phase }) = *self else { return false };
-        let (is_old, is_last_round) = (msg.round() < round, round + 2 > rounds.into());
+        let is_old = msg.round() < round;
+        let is_last_round = round + 2 > rounds.into();
         let is_preparing = matches!(phase, Phase::Preparing { .. });
         match msg {
             Msg::Promise { .. } if config.has(Flaw::StalePromise) => is_last_round && !is_preparing,

@@ -114,7 +114,8 @@ pub fn agents_without_quorum(world: &World<Node>) -> Vec<NodeId> {
 impl PaxosSpec {
     fn observe_agent(&mut self, name: Name, world: &World<Node>) {
         let Some(agent) = agent_of(world, name) else { return };
-        let (client, step) = (&mut self.clients[name as usize], world.last().happening);
+        let client = &mut self.clients[name as usize];
+        let step = world.last().happening;
         for rule in world.fired() {
             match rule {
                 Rule::StartRound => self.history.begin_round(agent.round, world),
@@ -129,14 +130,18 @@ impl PaxosSpec {
                     client.setback = Some(Setback::TimedOut)
                 }
                 Rule::BackOff => client.setback = Some(Setback::Rejected),
-                Rule::Answer => (client.told, client.setback) = (agent.proposal(), None),
+                Rule::Answer => {
+                    client.told = agent.proposal();
+                    client.setback = None;
+                }
                 _ => {}
             }
         }
     }
 
     fn observe_acceptor(&mut self, id: NodeId, world: &World<Node>) -> Result<(), Broken> {
-        let (config, saved) = (world.config(), disk(world, id));
+        let config = world.config();
+        let saved = disk(world, id);
         let highest = &mut self.highest_rounds[usize::from(id.number()) - 1];
         if saved == Disk::default() && std::mem::take(highest) > 0 {
             self.history.record_erasure(id);
@@ -167,7 +172,8 @@ impl PaxosSpec {
     fn ask(&mut self, name: Name, now: Time, log: &mut RequestLog) {
         let client = &mut self.clients[name as usize];
         if client.waiting_since.is_none() {
-            (client.asks_at, client.waiting_since) = (None, Some(now));
+            client.asks_at = None;
+            client.waiting_since = Some(now);
             log.send(Request::of(name as usize, DEADLINE));
         }
     }
@@ -263,7 +269,8 @@ impl Spec<Node> for PaxosSpec {
             }
             if has_fired(Rule::Answer) {
                 let client = &mut self.clients[name as usize];
-                (client.asks_at, client.waiting_since) = (Some(now + ASK_AGAIN), None);
+                client.asks_at = Some(now + ASK_AGAIN);
+                client.waiting_since = None;
                 log.answer(
                     name as u64,
                     if client.told == self.history.owner() {

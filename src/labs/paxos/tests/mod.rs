@@ -179,7 +179,8 @@ fn goal_of_step(number: usize) -> &'static str {
 
 #[test]
 fn helping_ben_takes_two_promises() {
-    let (first, goal) = (round("p1", &[1, 2], &[1, 2]), goal_of_step(4));
+    let first = round("p1", &[1, 2], &[1, 2]);
+    let goal = goal_of_step(4);
     for (heard, expect) in [(&[3][..], "expect not"), (&[3, 1], "expect")] {
         let second = round("p2", heard, &[]);
         play(&format!("lab paxos network=manual; {first}{second}+1ms {expect} {goal}"));

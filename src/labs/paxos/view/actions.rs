@@ -9,7 +9,8 @@ use crate::spec::{PaxosSpec, agent_of, disk};
 
 pub fn suggested_actions(spec: &PaxosSpec, world: &World<Node>) -> Vec<SuggestedAction> {
     let is_up = |id| world.condition(id) == Some(Condition::Up);
-    let (p1, a2) = (Name::Anna.agent(), NodeId::new('a', 2));
+    let p1 = Name::Anna.agent();
+    let a2 = NodeId::new('a', 2);
     let mut actions = Vec::new();
     let mut offer = |label: String, inputs| actions.push(SuggestedAction::new(label, inputs));
     let latest = spec.history.rounds.last().map_or(Name::Ben, |it| Name::of_round(it.number));

@@ -43,7 +43,8 @@ pub fn proposal_area(sheet: &Sheet, agent: Rect, is_rival: bool) -> Rect {
 }
 
 pub fn draw(sheet: &mut Sheet, sale: &Sale, client: Name, area: Rect) {
-    let (id, agent) = (client.agent(), sale.agents[client as usize]);
+    let id = client.agent();
+    let agent = sale.agents[client as usize];
     let (radius, indent) = sheet.pick((42.0, 102.0), (19.0, 46.0), (18.0, 42.0));
     sheet.node(id, area, |sheet| {
         let tone = if agent.is_some_and(|it| it.is_in_round()) { Tone::Doubt } else { Tone::Plain };
@@ -73,8 +74,8 @@ pub fn draw(sheet: &mut Sheet, sale: &Sale, client: Name, area: Rect) {
                 sheet.arrow(&[wish.at(1.12, 0.5), wish.at(1.36, 0.5)], stroke(Paint::Soft, 2.0));
             }
         }
-        let (place, tone) =
-            (proposal_area(sheet, area, name != client), cell::name_tone(sheet, sale, name));
+        let place = proposal_area(sheet, area, name != client);
+        let tone = cell::name_tone(sheet, sale, name);
         cell::draw_name(sheet, place, name, tone);
     });
 }

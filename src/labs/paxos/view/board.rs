@@ -48,7 +48,8 @@ impl<'a> Board<'a> {
 
     /// Returns a cell's share of a bracket, which leaves room for a wall on the left and a report on the right.
     fn frame(&self, index: usize, acceptor: NodeId) -> Rect {
-        let (column, row) = (self.column(index), self.row(acceptor));
+        let column = self.column(index);
+        let row = self.row(acceptor);
         let width = (column.width() * 0.88).min(300.0);
         Rect::from_centre_size(xy(column.centre().x, row.centre().y), width, row.height())
     }
@@ -101,11 +102,12 @@ impl<'a> Board<'a> {
         let wall = (self.frame(closed.min(self.rounds.len().max(2) - 1), id).left - width - 2.0)
             .max(self.column(closed - 1).right)
             .min(row.right - width);
-        let (hatched, step) =
-            (Rect { right: wall, ..row }.inset(6.0), sheet.pick(18.0, 14.0, 14.0));
+        let hatched = Rect { right: wall, ..row }.inset(6.0);
+        let step = sheet.pick(18.0, 14.0, 14.0);
         for line in 1..=((hatched.width() + hatched.height()) / step) as u32 {
             let reach = f64::from(line) * step;
-            let (across, down) = (reach.min(hatched.width()), reach.min(hatched.height()));
+            let across = reach.min(hatched.width());
+            let down = reach.min(hatched.height());
             sheet.path(
                 &[hatched.offset(across, reach - across), hatched.offset(reach - down, down)],
                 stroke(Paint::Wire, 1.2),
@@ -168,7 +170,9 @@ impl<'a> Board<'a> {
 
     /// Draws a round's title, and brackets the acceptors that got furthest in it.
     fn draw_quorum(&self, sheet: &mut Sheet, index: usize, round: &Round) {
-        let (column, total, number) = (self.column(index), self.sale.acceptors.len(), round.number);
+        let column = self.column(index);
+        let total = self.sale.acceptors.len();
+        let number = round.number;
         let title = tr!("{client}'s round {number}", client = Name::of_round(number));
         sheet.text(
             column.at(0.5, 0.0).moved(0.0, -6.0),
@@ -219,23 +223,21 @@ impl<'a> Board<'a> {
     /// Draws the path of a name from an earlier vote to the agent that has to propose it.
     pub fn draw_report(&self, sheet: &mut Sheet) {
         let Some((number, from, Vote { round, name })) = self.report else { return };
-        let (client, tone, lane) = (
-            Name::of_round(number),
-            cell::name_tone(sheet, self.sale, name),
-            self.areas.report_lane,
-        );
+        let client = Name::of_round(number);
+        let tone = cell::name_tone(sheet, self.sale, name);
+        let lane = self.areas.report_lane;
         let tip = agents::proposal_area(sheet, self.areas.agents[client as usize], name != client)
             .at(0.5, 1.0)
             .moved(0.0, 3.0);
         let side = if client == Name::Anna { 1.0 } else { -1.0 };
-        let (label, x) = (tip.x + side * sheet.pick(150.0, 66.0, 66.0), tip.x);
-        let (paint, width, bend) =
-            (palette(tone).line, sheet.pick(4.0, 2.4, 2.4), sheet.pick(12.0, 7.0, 7.0));
+        let label = tip.x + side * sheet.pick(150.0, 66.0, 66.0);
+        let x = tip.x;
+        let paint = palette(tone).line;
+        let width = sheet.pick(4.0, 2.4, 2.4);
+        let bend = sheet.pick(12.0, 7.0, 7.0);
         if let Some(index) = self.rounds.iter().position(|it| it.number == round) {
-            let (start, rise) = (
-                self.cell(sheet, index, from).at(1.0, 0.5),
-                self.column(index).right - width - 1.0,
-            );
+            let start = self.cell(sheet, index, from).at(1.0, 0.5);
+            let rise = self.column(index).right - width - 1.0;
             let turn = bend * (label - rise).signum();
             let path = format!(
                 "M{} {y}Q{rise} {y} {rise} {}V{}q0 -{bend} {turn} -{bend}H{label}",

@@ -24,7 +24,8 @@ pub fn name_tone(sheet: &Sheet, sale: &Sale, name: Name) -> Tone {
 }
 
 pub fn draw_name(sheet: &mut Sheet, area: Rect, name: Name, tone: Tone) {
-    let (colours, size) = (palette(tone), (area.height() * 0.54).min(sheet.pick(28.0, 18.0, 18.0)));
+    let colours = palette(tone);
+    let size = (area.height() * 0.54).min(sheet.pick(28.0, 18.0, 18.0));
     let style = bold(size, colours.on_solid);
     sheet.rect(area, size * 0.55, fill(colours.solid));
     let width = sheet.text_width(name.text(), style);
@@ -108,7 +109,8 @@ fn split(sheet: &Sheet, area: Rect) -> [Rect; 2] {
 
 /// Returns whether delivering a message would still advance its round.
 fn is_needed(sale: &Sale, msg: Msg, acceptor: &Acceptor) -> bool {
-    let (agent, is_open) = (sale.agent_in(msg.round()), msg.round() >= acceptor.promised);
+    let agent = sale.agent_in(msg.round());
+    let is_open = msg.round() >= acceptor.promised;
     let is_preparing = agent.is_some_and(|it| matches!(it.phase, Phase::Preparing { .. }));
     match msg {
         Msg::Prepare { .. } => is_open && is_preparing,
@@ -126,8 +128,9 @@ fn draw_letter(sheet: &mut Sheet, letter: &Letter, is_needed: bool, place: Rect)
         (_, _, false) => (fill(Paint::Doubt), Paint::OnBright),
         (_, _, true) => (fill(Paint::Lit).edge(Paint::DoubtLine, 2.0), Paint::Ink),
     };
-    let (text, style, icon) =
-        (msg.caption(), bold(sheet.pick(17.0, 13.0, 13.0), ink), sheet.pick(30.0, 22.0, 22.0));
+    let text = msg.caption();
+    let style = bold(sheet.pick(17.0, 13.0, 13.0), ink);
+    let icon = sheet.pick(30.0, 22.0, 22.0);
     let pill = Rect::from_centre_size(
         place.centre(),
         place.width().min(sheet.pick(200.0, 150.0, 150.0)),
@@ -147,7 +150,8 @@ fn draw_letter(sheet: &mut Sheet, letter: &Letter, is_needed: bool, place: Rect)
     } else {
         sheet.text_in(pill.inset(2.0), &text, style);
     }
-    let (round, agent) = (msg.round(), LAB.node_name(Name::of_round(msg.round()).agent()));
+    let round = msg.round();
+    let agent = LAB.node_name(Name::of_round(msg.round()).agent());
     let label = match msg.is_reply() {
         true => tr!("“{text}” from {acceptor} to {agent}, round {round}"),
         false => tr!("“{text}” from {agent} to {acceptor}, round {round}"),

@@ -12,8 +12,8 @@ pub fn claims(spec: &PaxosSpec, world: &World<Node>) -> Vec<Claim> {
     let running = acceptor_ids(config.acceptors)
         .filter(|id| world.condition(*id) == Some(Condition::Up))
         .count();
-    let (quorum, blank) =
-        (config.promise_quorum().max(config.accept_quorum()), spec.blank_acceptors(world));
+    let quorum = config.promise_quorum().max(config.accept_quorum());
+    let blank = spec.blank_acceptors(world);
     let agents = agents_without_quorum(world);
     vec![match spec.history.choices[..] {
         [_, _] if !spec.erased.is_empty() => {
@@ -41,7 +41,9 @@ fn competition(spec: &PaxosSpec, world: &World<Node>) -> Option<Claim> {
 }
 
 fn after_choice(choice: Vote, spec: &PaxosSpec, world: &World<Node>) -> Claim {
-    let (config, name, rival) = (world.config(), choice.name.text(), choice.name.rival());
+    let config = world.config();
+    let name = choice.name.text();
+    let rival = choice.name.rival();
     let loser = &spec.clients[rival as usize];
     let is_bound =
         loser.proposal.is_some_and(|it| it.name == choice.name && it.round > choice.round)
@@ -87,7 +89,8 @@ fn before_choice(spec: &PaxosSpec, world: &World<Node>) -> Claim {
     let Some(latest) = agents.filter(|it| it.is_in_round()).max_by_key(|it| it.round) else {
         return claim!(seat_free);
     };
-    let (agent, round) = (Name::of_round(latest.round).agent(), latest.round);
+    let agent = Name::of_round(latest.round).agent();
+    let round = latest.round;
     match latest.phase {
         Phase::Prepared { name, .. } | Phase::Proposing { name, .. } => {
             claim!(proposing, agent, name = name.text())
@@ -97,7 +100,8 @@ fn before_choice(spec: &PaxosSpec, world: &World<Node>) -> Claim {
 }
 
 pub fn fact(fact: &str, arguments: &[Fact], spec: &PaxosSpec, world: &World<Node>) -> Option<Fact> {
-    let (config, history) = (world.config(), &spec.history);
+    let config = world.config();
+    let history = &spec.history;
     let name =
         Name::BOTH.into_iter().find(|it| arguments.first().and_then(Fact::text) == Some(it.text()));
     Some(match fact {
@@ -118,7 +122,8 @@ pub fn fact(fact: &str, arguments: &[Fact], spec: &PaxosSpec, world: &World<Node
             .into(),
         // The most acceptances of a name in one round, or in the given round.
         "votes" => {
-            let (name, number) = (name?, arguments.get(1).and_then(Fact::number));
+            let name = name?;
+            let number = arguments.get(1).and_then(Fact::number);
             let rounds = history
                 .rounds
                 .iter()

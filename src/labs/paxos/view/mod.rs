@@ -85,7 +85,8 @@ pub struct Sale {
 
 impl Sale {
     pub fn new(spec: &PaxosSpec, world: &World<Node>, requests: &RequestLog) -> Sale {
-        let (config, choices) = (world.config(), spec.history.choices.clone());
+        let config = world.config();
+        let choices = spec.history.choices.clone();
         let mut rounds: Vec<Round> = spec.history.rounds.iter().rev().copied().collect();
         rounds.sort_by_key(|round| choices.iter().all(|it| it.round != round.number));
         // An agent without a column would seem never to have run a round.

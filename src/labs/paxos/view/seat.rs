@@ -14,7 +14,8 @@ pub fn draw(sheet: &mut Sheet, sale: &Sale, area: Rect) {
         [Vote { name, .. }] => (tr!("The seat is {name}'s"), Tone::Good),
         _ => (tr!("The seat is sold twice").into(), Tone::Bad),
     };
-    let (unit, colours) = (area.height() / 246.0, palette(tone));
+    let unit = area.height() / 246.0;
+    let colours = palette(tone);
     let part = |x: f64, y: f64, width: f64, height: f64| {
         xywh(area.centre().x + x * unit, area.top + y * unit, width * unit, height * unit)
     };

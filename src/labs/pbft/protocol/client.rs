@@ -53,18 +53,17 @@ impl NodeRole<Node> for Client {
 
 impl Client {
     pub fn start(cx: &mut Cx<'_, Node>) -> Client {
-        let (view, draws, attempts, result) = (0, 0, 0, 0);
         // Stagger the clients, so that their requests alternate.
         let offset = Span(u64::from(cx.me().number() - 1) * cx.config().pause.0 / 2);
         cx.set_timer(Timer::Ask, exactly(FIRST_REQUEST_DELAY + offset));
         Client {
             request: None,
             is_waiting: false,
-            attempts,
+            attempts: 0,
             replies: Vec::new(),
-            accepted_result: result,
-            view,
-            random_draw_count: draws,
+            accepted_result: 0,
+            view: 0,
+            random_draw_count: 0,
         }
     }
 
@@ -78,7 +77,9 @@ impl Client {
             return fire!(cx, OneAtATime, request);
         }
         let request = Request { client: cx.me(), timestamp: cx.unique(), amount };
-        (self.request, self.is_waiting, self.attempts) = (Some(request), true, 1);
+        self.request = Some(request);
+        self.is_waiting = true;
+        self.attempts = 1;
         self.replies.clear();
         let primary = cx.config().primary(self.view);
         fire!(cx, Ask, primary);
@@ -116,7 +117,9 @@ impl Client {
         // Adopt only a view that all of these replicas have reached. A single replica may have asked for a view change
         // that nobody else joins, and the client would then keep sending to the wrong primary.
         let view = matching_replies.map(|(.., view)| *view).fold(view, u64::min);
-        (self.is_waiting, self.accepted_result, self.view) = (false, result, self.view.max(view));
+        self.is_waiting = false;
+        self.accepted_result = result;
+        self.view = self.view.max(view);
         fire!(cx, Believe, matching, result);
         cx.cancel_timer(Timer::Answer);
         cx.set_timer(Timer::Ask, exactly(cx.config().pause));

@@ -112,7 +112,8 @@ impl Replica {
     }
 
     fn send_last_reply(&mut self, client: NodeId, cx: &mut Cx<'_, Node>) {
-        let (view, done) = (self.state.view, self.state.account.last_reply(client));
+        let view = self.state.view;
+        let done = self.state.account.last_reply(client);
         self.send(client, Msg::Reply { view, done }, cx);
     }
 
@@ -149,10 +150,8 @@ impl Replica {
 
     /// Assigns a sequence number to each waiting request that has none. Only called on the primary.
     pub(crate) fn propose_pending_requests(&mut self, cx: &mut Cx<'_, Node>) {
-        let (view, high) = (
-            self.state.view,
-            self.state.stable_checkpoint.sequence + cx.config().water_mark_window(),
-        );
+        let view = self.state.view;
+        let high = self.state.stable_checkpoint.sequence + cx.config().water_mark_window();
         for request in self.state.pending_requests.clone() {
             if self.state.sequence_of(request).is_some() {
                 continue;
@@ -217,7 +216,8 @@ impl Replica {
 
     /// Accepts the primary's proposal. A backup also broadcasts its PREPARE.
     pub(crate) fn accept_proposal(&mut self, vote: Vote, cx: &mut Cx<'_, Node>) {
-        let (me, twice) = (cx.me(), cx.config().has(Flaw::TwoProposals));
+        let me = cx.me();
+        let twice = cx.config().has(Flaw::TwoProposals);
         let slot = self.state_mut().slots.entry(vote.sequence).or_default();
         slot.proposal = Some((vote.view, vote.digest));
         if me != cx.config().primary(vote.view) {
@@ -254,7 +254,8 @@ impl Replica {
 
     /// Moves a sequence number to the next phase if it has enough votes.
     pub(crate) fn advance_phase(&mut self, number: u64, cx: &mut Cx<'_, Node>) {
-        let (me, quorum) = (cx.me(), cx.config().quorum());
+        let me = cx.me();
+        let quorum = cx.config().quorum();
         let ReplicaState { view, is_changing_view: changing, .. } = *self.state;
         let Some(slot) = self.state.slots.get(&number) else { return };
         let proposal = slot.proposal.filter(|(proposed, _)| *proposed == view && !changing);
@@ -266,7 +267,8 @@ impl Replica {
             signers
                 .extend(slot.prepares.voters_for(view, digest).iter().filter(|it| **it != primary));
             if signers.len() >= quorum {
-                let (count, vote) = (signers.len(), Vote { view, sequence: number, digest });
+                let count = signers.len();
+                let vote = Vote { view, sequence: number, digest };
                 let slot = self.state_mut().slots.entry(number).or_default();
                 slot.prepared_certificate = Some(PreparedCertificate { view, digest, signers });
                 slot.commits.add(me, vote, false);

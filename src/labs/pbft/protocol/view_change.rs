@@ -54,7 +54,8 @@ impl Replica {
     fn request_view_change(&mut self, view: u64, cx: &mut Cx<'_, Node>) {
         let me = cx.me();
         let state = self.state_mut();
-        (state.view, state.is_changing_view) = (view, true);
+        state.view = view;
+        state.is_changing_view = true;
         let certificates = state.slots.iter().filter_map(|(number, slot)| {
             slot.prepared_certificate.clone().map(|certificate| (*number, certificate))
         });
@@ -77,7 +78,8 @@ impl Replica {
 
     pub(crate) fn on_view_change(&mut self, change: Rc<ViewChange>, cx: &mut Cx<'_, Node>) {
         let ReplicaState { view, is_changing_view: changing, .. } = *self.state;
-        let (from, wanted) = (change.from, change.view);
+        let from = change.from;
+        let wanted = change.view;
         if wanted < view || wanted == view && !changing {
             // The sender has missed this view's NEW-VIEW, or that message is still in flight.
             fire!(cx, ShowView, from, wanted, view);
@@ -155,7 +157,8 @@ impl Replica {
     fn enter_view(&mut self, new: Rc<NewView>, cx: &mut Cx<'_, Node>) {
         let view = new.view;
         let state = self.state_mut();
-        (state.view, state.is_changing_view) = (view, false);
+        state.view = view;
+        state.is_changing_view = false;
         state.view_changes.retain(|_, change| change.view > view);
         state.new_view = Some(new.clone());
         self.adopt_checkpoint(newest_checkpoint(&new.view_changes).clone(), cx);

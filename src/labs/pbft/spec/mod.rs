@@ -417,11 +417,13 @@ impl PbftSpec {
                 return Err(Broken { invariant: "one-history", why });
             }
         }
-        let (number, account) = (state.last_executed, state.account);
+        let number = state.last_executed;
+        let account = state.account;
         let accounts = Rc::make_mut(&mut self.account_history);
         let (first, other) = *accounts.entry(number).or_insert((account, node));
         if first != account {
-            let (first, own) = (first.balance, account.balance);
+            let first = first.balance;
+            let own = account.balance;
             let why = tr!("after no. {number} {other} has {first}, and {node} has {own}");
             return Err(Broken { invariant: "one-history", why });
         }
@@ -475,7 +477,8 @@ fn check_log_invariants(
     replica: &Replica,
     world: &World<Node>,
 ) -> Result<(), Broken> {
-    let (state, config) = (&replica.state, world.config());
+    let state = &replica.state;
+    let config = world.config();
     let high = state.stable_checkpoint.sequence + config.water_mark_window();
     if let Some((last, _)) = state.slots.last_key_value().filter(|(last, _)| **last > high) {
         let why = tr!("{node} keeps no. {last}, and the high water mark is {high}");

@@ -82,7 +82,8 @@ pub fn draw_phases(sheet: &mut Sheet, head: Rect, facts: &Facts) {
 }
 
 pub fn draw_row(sheet: &mut Sheet, card: Rect, replica: &ReplicaFacts, facts: &Facts) {
-    let ((role, tone), (name, phases)) = (replica.label(), columns(sheet, card));
+    let (role, tone) = replica.label();
+    let (name, phases) = columns(sheet, card);
     match replica.counts_votes() {
         true => sheet.card(card, if replica.has_diverged { Tone::Bad } else { Tone::Plain }),
         false => sheet.panel(card, Tone::Bad),
@@ -142,7 +143,8 @@ fn conduct(replica: &ReplicaFacts, facts: &Facts) -> &'static str {
 
 /// Draws a tile for each voter, and the number of equal votes.
 fn draw_ballot(sheet: &mut Sheet, area: Rect, replica: &ReplicaFacts, round: usize, facts: &Facts) {
-    let (Ballot { votes, equal_votes }, receiver) = (&replica.ballots[round], replica.id);
+    let Ballot { votes, equal_votes } = &replica.ballots[round];
+    let receiver = replica.id;
     let has_quorum = *equal_votes >= facts.quorum;
     let [tiles, count] = area.columns([7, 1], 2.0);
     let tone = match equal_votes {

@@ -17,7 +17,8 @@ pub fn claims(spec: &PbftSpec, world: &World<Node>, requests: &RequestLog) -> Ve
         return are_honest.then(|| claim!(diverged, one, other, number)).into_iter().collect();
     }
     let config = world.config();
-    let (running, quorum) = (running_replicas(world, |_| true).len(), config.quorum());
+    let running = running_replicas(world, |_| true).len();
+    let quorum = config.quorum();
     let liars = running_replicas(world, |it| it.lies.is_liar());
     let changing = running_replicas(world, |it| it.state.is_changing_view);
     let is_served = requests.serves_everybody(world.now()) && spec.serves_all_clients(world);
@@ -94,7 +95,8 @@ pub fn can_propose(spec: &PbftSpec, world: &World<Node>) -> bool {
 
 /// Returns whether a quorum of the running replicas that pass `test` can each hear a quorum of them.
 pub fn has_connected_quorum(world: &World<Node>, test: fn(&Replica) -> bool) -> bool {
-    let (voters, quorum) = (running_replicas(world, test), world.config().quorum());
+    let voters = running_replicas(world, test);
+    let quorum = world.config().quorum();
     let heard_by =
         |to: NodeId| voters.iter().filter(|from| **from == to || !world.is_cut(**from, to)).count();
     voters.iter().filter(|it| heard_by(**it) >= quorum).count() >= quorum

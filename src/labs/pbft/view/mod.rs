@@ -102,8 +102,9 @@ impl Subject for Facts {
 
     fn table(&self) -> Vec<(String, String)> {
         let replicas = self.replicas.iter().map(|it| {
-            let (role, balance, equal) =
-                (it.label().0, it.balance, it.ballots[usize::from(self.phase >= 2)].equal_votes);
+            let role = it.label().0;
+            let balance = it.balance;
+            let equal = it.ballots[usize::from(self.phase >= 2)].equal_votes;
             let state = match it.counts_votes() {
                 true => tr!("{role}; balance: {balance}; equal votes: {equal}"),
                 false => role.into(),

@@ -33,8 +33,9 @@ const UPRIGHT: Areas = Areas {
 };
 
 pub fn draw(sheet: &mut Sheet, facts: &Facts) {
-    let (areas, count, gap) =
-        (sheet.pick(&WIDE, &COMPACT, &UPRIGHT), facts.replicas.len(), sheet.gap());
+    let areas = sheet.pick(&WIDE, &COMPACT, &UPRIGHT);
+    let count = facts.replicas.len();
+    let gap = sheet.gap();
     let row = |area: Rect, id: NodeId| {
         area.cell(usize::from(id.number()) - 1, (1, count), 3.0 * gap / count as f64)
     };
@@ -42,7 +43,8 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts) {
         let cell = row(areas.discs, id);
         Rect::around(cell.centre(), (cell.width() / 2.0).min(cell.height() * 0.44))
     };
-    let (bulge, wire) = (sheet.pick(110.0, 30.0, 18.0), stroke(Paint::Wire, 1.2));
+    let bulge = sheet.pick(110.0, 30.0, 18.0);
+    let wire = stroke(Paint::Wire, 1.2);
     let arc = |start: Point, end: Point| {
         let reach = bulge * (0.25 + (start.y - end.y).abs() / areas.discs.height()).min(1.0);
         bezier_points([start, start.moved(-reach, 0.0), end.moved(-reach, 0.0), end], 24)
@@ -60,8 +62,8 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts) {
             if messages.any(|it| ends.contains(&it))
                 || matches!(replica.role, Role::Primary | Role::LyingPrimary)
             {
-                let (end, corner) =
-                    (disc(replica.id).at(0.0, 0.5), xy(areas.discs.left, card.bottom + 4.0));
+                let end = disc(replica.id).at(0.0, 0.5);
+                let corner = xy(areas.discs.left, card.bottom + 4.0);
                 let path = match sheet.is_wide() {
                     true => s_curve(card.at(1.0, 0.5), end, false, 24),
                     false => [vec![card.at(0.3, 1.0)], arc(corner, end)].concat(),

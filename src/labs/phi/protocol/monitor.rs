@@ -132,7 +132,8 @@ impl Monitor {
         if changed && !watched.is_suspected {
             return;
         }
-        let (threshold, settings) = (cx.config().threshold, cx.config().effective_phi_settings());
+        let threshold = cx.config().threshold;
+        let settings = cx.config().effective_phi_settings();
         let phi = watched.phi_detector.phi(cx.now(), &settings);
         if phi < threshold && !cx.config().has(Flaw::TrustsTimer) {
             fire!(cx, NotYet::Phi, node, threshold, phi = fields::format_phi(phi));
@@ -177,7 +178,8 @@ impl MonitoredNode {
 
     /// Starts measuring the silence, because the first heartbeat is overdue.
     fn mark_first_heartbeat_overdue(&mut self, cx: &mut Cx<'_, Node>) {
-        let (node, settings) = (self.node, cx.config().configured_phi_settings());
+        let node = self.node;
+        let settings = cx.config().configured_phi_settings();
         self.phi_detector.expect(cx.now(), &settings);
         fire!(cx, ExpectFirst, node);
         self.set_timers(cx);
@@ -198,7 +200,9 @@ impl MonitoredNode {
 
     /// Adds the interval to the window, unless it was an outage.
     fn record_interval(&mut self, status: BeatStatus, outage: bool, cx: &mut Cx<'_, Node>) {
-        let (node, now, config) = (self.node, cx.now(), cx.config().clone());
+        let node = self.node;
+        let now = cx.now();
+        let config = cx.config().clone();
         let mut settings = config.configured_phi_settings();
         let Some(last) = self.phi_detector.last().filter(|_| status != BeatStatus::First) else {
             if config.has(Flaw::NoFirstEstimate) {
@@ -233,7 +237,9 @@ impl MonitoredNode {
         if self.phi_detector.last().is_none() {
             return;
         }
-        let (node, silence, config) = (self.node, self.silence_duration(cx), cx.config().clone());
+        let node = self.node;
+        let silence = self.silence_duration(cx);
+        let config = cx.config().clone();
         let left = |timeout: Span| exactly(remaining_wait(timeout, silence));
         if !self.fixed_timeout_suspects {
             cx.set_timer(Timer::Fixed(node), left(config.fixed));

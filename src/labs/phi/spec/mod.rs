@@ -212,7 +212,8 @@ impl Spec<Node> for PhiSpec {
     }
 
     fn metrics(&self, _world: &World<Node>) -> Vec<Metric> {
-        let (own, twin) = (self.phi_opinions.tally(), self.fixed_timeout_opinions.tally());
+        let own = self.phi_opinions.tally();
+        let twin = self.fixed_timeout_opinions.tally();
         vec![
             Metric { name: msg!("last detection"), unit: "µs", value: own.last.us() },
             Metric { name: msg!("false alarms"), unit: "", value: own.false_alarms },

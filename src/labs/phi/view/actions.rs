@@ -22,7 +22,8 @@ pub fn suggested_actions(world: &World<Node>) -> Vec<SuggestedAction> {
     if !repairs.is_empty() {
         return repairs;
     }
-    let (first, second) = (nodes[0], nodes.get(1).copied().unwrap_or(nodes[0]));
+    let first = nodes[0];
+    let second = nodes.get(1).copied().unwrap_or(nodes[0]);
     let up = |node| world.condition(node) == Some(Condition::Up);
     let mut acts = Vec::new();
     if up(first) && up(second) && first != second {

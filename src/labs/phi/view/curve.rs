@@ -63,7 +63,8 @@ impl Chart<'_> {
 
     fn draw_phi(&self, sheet: &mut Sheet, is_suspected: bool) {
         let silence = self.reading.silence.us();
-        let (curve, now) = (self.curve(silence), xy(self.x(silence), self.y(self.reading.phi)));
+        let curve = self.curve(silence);
+        let now = xy(self.x(silence), self.y(self.reading.phi));
         let corners = [now, xy(now.x, self.plot.bottom), self.plot.at(0.0, 1.0)];
         sheet.path(&[&curve[..], &corners].concat(), fill(Paint::PaleSeen));
         sheet.path(&[self.plot.at(0.0, 1.0), self.plot.at(1.0, 1.0)], stroke(Paint::Wire, 1.2));
@@ -93,8 +94,10 @@ impl Chart<'_> {
     }
 
     fn draw_levels(&self, sheet: &mut Sheet) {
-        let (threshold, left) = (self.facts.threshold, self.plot.left);
-        let (y, style) = (self.y(threshold), bold(sheet.pick(16.0, 13.0, 13.0), Paint::Ink));
+        let threshold = self.facts.threshold;
+        let left = self.plot.left;
+        let y = self.y(threshold);
+        let style = bold(sheet.pick(16.0, 13.0, 13.0), Paint::Ink);
         sheet.path(&[xy(left, y), xy(self.plot.right, y)], stroke(Paint::Ink, 2.0).dashed());
         sheet.text(xy(left - 7.0, y + 5.0), &tr!("phi {phi}", phi = threshold), style.right());
         sheet.text(xy(left + 4.0, y - 7.0), tr!("Alarm threshold"), style);
@@ -107,8 +110,8 @@ impl Chart<'_> {
         ];
         for (level, odds) in levels.into_iter().filter(|it| it.0 < threshold) {
             let time = self.reading.detector.timeout(level, &self.facts.settings).us();
-            let (at, style) =
-                (xy(self.x(time), self.y(level)), sheet.note_style(Tone::Quiet).right());
+            let at = xy(self.x(time), self.y(level));
+            let style = sheet.note_style(Tone::Quiet).right();
             let has_label = sheet.text_if_free(
                 xy(left - 7.0, at.y + 5.0),
                 &tr!("phi {phi}", phi = level),
@@ -147,7 +150,8 @@ impl Chart<'_> {
 
     /// Piles up a dot for each measured gap in the monitor's window.
     fn draw_gaps(&self, sheet: &mut Sheet) {
-        let (pitch, detector) = (sheet.pick(14.0, 7.0, 6.0), &self.reading.detector);
+        let pitch = sheet.pick(14.0, 7.0, 6.0);
+        let detector = &self.reading.detector;
         let mut piles = vec![0_u32; (self.gaps.width() / pitch) as usize + 2];
         let place = |gap| {
             let column = ((self.x(gap) - self.gaps.left) / pitch).round();
@@ -196,13 +200,15 @@ impl Chart<'_> {
     }
 
     fn draw_axis(&self, sheet: &mut Sheet) {
-        let (origin, size) = (self.gaps.at(0.0, 1.0), sheet.pick(48.0, 26.0, 26.0));
+        let origin = self.gaps.at(0.0, 1.0);
+        let size = sheet.pick(48.0, 26.0, 26.0);
         sheet.path(&[origin, self.gaps.at(1.0, 1.0)], stroke(Paint::Line, 1.2));
         let pulse = xywh(origin.x - size / 2.0, origin.y - size * BASELINE, size * 0.8, size);
         if self.reading.has_heard {
             draw_heartbeats(sheet, pulse, &[origin.x], size / 4.0);
         }
-        let (y, silence) = (origin.y + sheet.pick(34.0, 23.0, 23.0), self.reading.silence);
+        let y = origin.y + sheet.pick(34.0, 23.0, 23.0);
+        let silence = self.reading.silence;
         let phi = sheet
             .is_revealed()
             .then(|| (self.facts.patience(self.reading), tr!("Phi"), Tone::Seen));

@@ -42,7 +42,8 @@ pub fn draw_missing_curve(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
 }
 
 pub fn draw_nodes(sheet: &mut Sheet, facts: &Facts, shown: Option<NodeId>, areas: &Areas) {
-    let (count, is_upright) = (facts.nodes.len(), sheet.is_upright());
+    let count = facts.nodes.len();
+    let is_upright = sheet.is_upright();
     for (index, sender) in facts.nodes.iter().enumerate() {
         let cell = areas.nodes.cell(index, if is_upright { (count, 1) } else { (1, count) }, 0.0);
         let radius = (cell.height() * 0.44).min(sheet.pick(44.0, 18.0, 16.0));
@@ -102,8 +103,8 @@ pub fn draw_verdicts(
     reading: &Reading,
     area: Rect,
 ) {
-    let (alarms, name) =
-        (facts.false_alarms.map(FalseAlarms::shown), LAB.node_in_sentence(sender.node));
+    let alarms = facts.false_alarms.map(FalseAlarms::shown);
+    let name = LAB.node_in_sentence(sender.node);
     let detectors = [
         (
             tr!("Phi: {value}", value = phi_text(reading.phi)),

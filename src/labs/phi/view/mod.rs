@@ -87,8 +87,9 @@ impl Facts {
         alarms: FalseAlarms,
         service: Service,
     ) -> Facts {
-        let (config, nodes, monitor) =
-            (world.config(), world.roster().all('n'), NodeState::of(world, MONITOR, MONITOR));
+        let config = world.config();
+        let nodes = world.roster().all('n');
+        let monitor = NodeState::of(world, MONITOR, MONITOR);
         let running = world.node(MONITOR).filter(|_| monitor.is_running());
         let readings = match running {
             Some(Node::Monitor(monitor)) => phi_readings(world, monitor),
@@ -146,8 +147,8 @@ impl Facts {
 
     /// Returns the gaps in a reading's window, without the two assumed ones with which the window starts.
     pub fn measured_gaps(&self, reading: &Reading) -> Vec<u64> {
-        let (estimate, mut gaps) =
-            (self.settings.estimate.us(), reading.detector.intervals().peekable());
+        let estimate = self.settings.estimate.us();
+        let mut gaps = reading.detector.intervals().peekable();
         gaps.next_if_eq(&(estimate - estimate / 4));
         gaps.next_if_eq(&(estimate + estimate / 4));
         gaps.collect()
@@ -212,8 +213,8 @@ fn phi_text(phi: f64) -> String {
 
 /// Returns a reading for each node that the monitor has heard from.
 pub fn phi_readings<'a>(world: &World<Node>, monitor: &'a Monitor) -> Vec<PhiReading<'a>> {
-    let (now, settings) =
-        (world.clock(MONITOR).unwrap_or_default(), world.config().effective_phi_settings());
+    let now = world.clock(MONITOR).unwrap_or_default();
+    let settings = world.config().effective_phi_settings();
     let of = |watched: &'a MonitoredNode| {
         let silence = watched.phi_detector.last().map_or(Span::ZERO, |last| now.since(last));
         PhiReading { watched, silence, phi: watched.phi_detector.phi_after(silence, &settings) }

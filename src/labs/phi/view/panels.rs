@@ -78,7 +78,8 @@ fn node_panels(world: &World<Node>, watched: &MonitoredNode, silence: Span) -> V
     if watched.phi_detector.last().is_none() {
         return Vec::new();
     }
-    let (config, settings) = (world.config(), world.config().effective_phi_settings());
+    let config = world.config();
+    let settings = world.config().effective_phi_settings();
     let phi = watched.phi_detector.phi_after(silence, &settings);
     let timeout = watched.phi_detector.timeout(config.threshold, &settings);
     let most = (config.threshold * 200.0) as u64;
@@ -135,11 +136,12 @@ fn nodes_table(
     monitor: &Monitor,
     silence: &impl Fn(&MonitoredNode) -> Span,
 ) -> Panel {
-    let (config, settings) = (world.config(), world.config().effective_phi_settings());
+    let config = world.config();
+    let settings = world.config().effective_phi_settings();
     let row = |watched: &MonitoredNode| {
         let word = |suspected| Value::Word(if suspected { "failed" } else { "up" });
-        let (mean, deviation) =
-            (watched.phi_detector.mean_us(), watched.phi_detector.deviation_us());
+        let mean = watched.phi_detector.mean_us();
+        let deviation = watched.phi_detector.deviation_us();
         let phi = watched.phi_detector.phi_after(silence(watched), &settings);
         let known = watched.phi_detector.last().is_some();
         let text = |text: String| if known { Value::Text(text) } else { Value::None };

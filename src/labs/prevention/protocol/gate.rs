@@ -26,7 +26,9 @@ impl RequestCounts {
         if self.total == 0 {
             return (0, 0, 10_000);
         }
-        let (n, p, z) = (self.total as f64, self.failed as f64 / self.total as f64, 1.96);
+        let n = self.total as f64;
+        let p = self.failed as f64 / self.total as f64;
+        let z = 1.96;
         let scale = 1.0 + z * z / n;
         let middle = (p + z * z / (2.0 * n)) / scale;
         let half = z / scale * libm::sqrt(p * (1.0 - p) / n + z * z / (4.0 * n * n));
@@ -48,8 +50,10 @@ pub fn fails_significantly_more(old: RequestCounts, new: RequestCounts) -> bool 
     if old.total.min(new.total) < MIN_SAMPLE_SIZE {
         return false;
     }
-    let (n, m) = (old.total as f64, new.total as f64);
-    let (p, q) = (old.failed as f64 / n, new.failed as f64 / m);
+    let n = old.total as f64;
+    let m = new.total as f64;
+    let p = old.failed as f64 / n;
+    let q = new.failed as f64 / m;
     let pooled = (old.failed + new.failed) as f64 / (n + m);
     let standard_error = libm::sqrt(pooled * (1.0 - pooled) * (1.0 / n + 1.0 / m));
     q - p - 0.5 * (1.0 / n + 1.0 / m) > Z_THRESHOLD * standard_error
@@ -107,7 +111,8 @@ mod tests {
         };
         let mut stopped = 0;
         for _ in 0..500 {
-            let (mut old, mut new) = (RequestCounts::default(), RequestCounts::default());
+            let mut old = RequestCounts::default();
+            let mut new = RequestCounts::default();
             let mut checks = (0..30).map(|_| {
                 add(&mut old, 45);
                 add(&mut new, 5);

@@ -184,7 +184,8 @@ impl ReleaseService {
             self.rollout.phase_started_at = cx.now();
         }
         self.is_split_confirmed = false;
-        (self.old_counts, self.new_counts) = (RequestCounts::default(), RequestCounts::default());
+        self.old_counts = RequestCounts::default();
+        self.new_counts = RequestCounts::default();
         cx.save(Durable::Rollout(self.rollout));
         cx.send(ROUTER, Msg::Share(self.rollout.traffic_split));
         self.activate_faults(cx);
@@ -242,7 +243,8 @@ impl ReleaseService {
             self.rollout.traffic_split.old_server_index = self.rollout.new_server_index();
             self.rollout.baseline = self.new_counts;
         }
-        let (index, next) = (self.rollout.new_server_index(), self.rollout.next_fault.take());
+        let index = self.rollout.new_server_index();
+        let next = self.rollout.next_fault.take();
         self.clear_fault(index, cx);
         self.rollout.fault_injection_steps[index] = next.map(|(_, injected_at)| injected_at);
         let change = next.map_or(Change::Good, |(change, _)| change);
@@ -300,7 +302,8 @@ impl ReleaseService {
     /// Advances the phases that depend only on elapsed time.
     fn advance_timed_phase(&mut self, cx: &mut Cx<'_, Node>) {
         let waited = cx.now().since(self.rollout.phase_started_at);
-        let (validation, review) = (cx.config().validation, cx.config().review);
+        let validation = cx.config().validation;
+        let review = cx.config().review;
         match self.rollout.phase {
             RolloutPhase::Validating if !validation => self.proceed_to(RolloutPhase::Reviewing, cx),
             RolloutPhase::Validating if waited >= VALIDATION_TIME => {
@@ -423,7 +426,9 @@ impl ReleaseService {
             }
             return;
         }
-        (self.is_split_confirmed, self.old_counts, self.new_counts) = (true, old, new);
+        self.is_split_confirmed = true;
+        self.old_counts = old;
+        self.new_counts = new;
         fire!(cx, HearCounts, failed = new.failed, total = new.total);
         match self.rollout.phase {
             RolloutPhase::RollingBack(by) => self.finish_rollback(by, cx),
@@ -442,8 +447,11 @@ impl ReleaseService {
 
     /// Evaluates the canary gate. `is_forced` is set when an operator wants to continue before the step is over.
     fn evaluate_gate(&mut self, is_forced: bool, cx: &mut Cx<'_, Node>) {
-        let (old, new, config) = (self.old_counts, self.new_counts, cx.config());
-        let (needed, bake) = (config.samples, config.bake);
+        let old = self.old_counts;
+        let new = self.new_counts;
+        let config = cx.config();
+        let needed = config.samples;
+        let bake = config.bake;
         let next = config.next_canary_percent(self.rollout.traffic_split.new_version_percent);
         let is_enough = old.total.min(new.total) >= needed || config.has(Flaw::IgnoresGate);
         let fails =
@@ -476,7 +484,8 @@ impl ReleaseService {
     /// Monitors a fully released version. If that version fails significantly more often than the baseline, the service
     /// only raises an alarm: an operator decides what to do.
     fn monitor_release(&mut self, cx: &mut Cx<'_, Node>) {
-        let (before, new) = (self.rollout.baseline, self.new_counts);
+        let before = self.rollout.baseline;
+        let new = self.new_counts;
         let is_worse = fails_significantly_more(before, new);
         if is_worse && !self.is_alarm_raised {
             fire!(cx, Alarm, new, old = before);

@@ -159,7 +159,8 @@ impl Router {
             fire!(cx, TellCounts, sequence = self.traffic_split.sequence);
         }
         let TrafficSplit { sequence: order, old_server_index: old, .. } = self.traffic_split;
-        let (old, new) = (self.server_counts[old], self.server_counts[1 - old]);
+        let new = self.server_counts[1 - old];
+        let old = self.server_counts[old];
         cx.send(RELEASE_SERVICE, Msg::Counts { order, old, new });
     }
 }

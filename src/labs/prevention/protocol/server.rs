@@ -43,7 +43,8 @@ impl Server {
     fn on_requests(&mut self, group: u64, count: u64, cx: &mut Cx<'_, Node>) {
         let config = cx.config();
         let share = config.noise + self.build.failure_percent(config, 4 * count);
-        let (noise, mut bad) = (config.noise, 0);
+        let noise = config.noise;
+        let mut bad = 0;
         self.excess_failures = 0;
         for _ in 0..count {
             let drawn = cx.pick(100);

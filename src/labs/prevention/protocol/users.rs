@@ -62,7 +62,8 @@ impl Users {
         self.fractional_request += cx.config().rate * GROUP_INTERVAL.us();
         let size = self.fractional_request / 1_000_000;
         self.fractional_request %= 1_000_000;
-        let (number, first) = (cx.unique(), self.requests_sent);
+        let number = cx.unique();
+        let first = self.requests_sent;
         self.requests_sent += size;
         if self.recent_groups.len() == MAX_RECENT_GROUPS {
             self.recent_groups.pop_front();

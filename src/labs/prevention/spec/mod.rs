@@ -344,7 +344,8 @@ fn check_all_requests_forwarded(world: &World<Node>) -> Result<(), Broken> {
 fn check_gate_decision(world: &World<Node>, passed: bool) -> Result<(), Broken> {
     let (old, new) =
         release_service(world).map(|release| release.evaluated_counts).unwrap_or_default();
-    let (least, needed) = (old.total.min(new.total), world.config().samples);
+    let least = old.total.min(new.total);
+    let needed = world.config().samples;
     let (invariant, why) = match (passed, fails_significantly_more(old, new)) {
         (true, false) if least < needed => (
             "enough-requests",

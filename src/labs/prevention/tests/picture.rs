@@ -64,8 +64,8 @@ fn the_groups_add_up_to_the_count_of_the_page() {
         for end in [8_100, 9_251, 11_012] {
             let release = "lab prevention seed=1; 1s fault r1 bug; 1s command r1 release";
             let drawn = Drawn::after(&format!("{release}; {faults}; {end}ms stop"));
-            let ([canary, others], page) =
-                (&drawn.subject::<Release>().groups, &drawn.scene.service);
+            let [canary, others] = &drawn.subject::<Release>().groups;
+            let page = &drawn.scene.service;
             let mut sum = canary.recent;
             sum.add(others.recent);
             assert_eq!(

@@ -46,7 +46,8 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, release: &Release) {
         FeatureFlag::Off => tr!("Flag off").into(),
         _ => tr!("Version {version}", version = release.build.version),
     };
-    let (end, row) = (release.axis_end(), |index| rows.cell(index, (1, 2), 0.0));
+    let end = release.axis_end();
+    let row = |index| rows.cell(index, (1, 2), 0.0);
     draw_range(sheet, row(0), (&name, new_tone), (release.new_counts, false), end);
     draw_range(
         sheet,
@@ -104,7 +105,8 @@ fn draw_arrows(sheet: &mut Sheet, areas: &Areas, release: &Release, rows: Rect, 
 }
 
 fn verdict(sheet: &Sheet, release: &Release, is_worse: bool) -> (String, Tone) {
-    let ([canary, others], is_wide) = (&release.groups, sheet.is_wide());
+    let [canary, others] = &release.groups;
+    let is_wide = sheet.is_wide();
     let lags = canary.failing > 0 && !canary.has_timeouts && release.new_counts.failed == 0;
     match (release.awaited_sample(), release.failed_requests) {
         _ if is_worse && is_wide => {
@@ -156,7 +158,8 @@ fn draw_range(
         return sheet.rect(track, 4.0, Brush::RESERVED);
     }
     let (least, value, most) = counts.confidence_interval();
-    let (failed, total) = (counts.failed, counts.total);
+    let failed = counts.failed;
+    let total = counts.total;
     let is_roomy = sheet.is_wide() && (2..10_000).contains(&total);
     let text = if is_roomy && is_normal && failed > 0 {
         trn!(failed, "{failed} of {total} failed, as usual", "{failed} of {total} failed, as usual")

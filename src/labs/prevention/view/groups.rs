@@ -23,7 +23,8 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, release: &Release) {
 }
 
 fn draw_router(sheet: &mut Sheet, areas: &Areas, release: &Release) {
-    let (area, users) = (areas.router, release.new_users);
+    let area = areas.router;
+    let users = release.new_users;
     let tone = if users > 0 { release.tone() } else { Tone::Quiet };
     let brush = if users > 0 && release.groups[0].is_connected {
         stroke(palette(tone).line, sheet.pick(4.0, 2.5, 2.5))
@@ -32,11 +33,13 @@ fn draw_router(sheet: &mut Sheet, areas: &Areas, release: &Release) {
     };
     let (text, tone) = router_status(sheet, release, tone);
     let style = bold(sheet.pick(16.0, 13.0, 13.0), palette(tone).text);
-    let (radius, y) = (sheet.pick(28.0, 12.0, 12.0), area.centre().y);
+    let radius = sheet.pick(28.0, 12.0, 12.0);
+    let y = area.centre().y;
     let tip = xy(area.left - sheet.pick(40.0, 24.0, 24.0), areas.groups[0].top - 4.0);
     let width = (sheet.text_width(&text, style) + 48.0).min(area.width());
     let area = Rect::from_centre_size(area.centre(), width, area.height());
-    let (start, turn) = (xy(areas.fork - radius, areas.road.centre().y), y - radius);
+    let start = xy(areas.fork - radius, areas.road.centre().y);
+    let turn = y - radius;
     let inlet = format!(
         "M{} {}q{radius} 0 {radius} {radius}V{turn}q0 {radius} -{radius} {radius}H{}",
         start.x, start.y, area.right
@@ -90,8 +93,11 @@ fn router_status(sheet: &Sheet, release: &Release, tone: Tone) -> (String, Tone)
 }
 
 fn draw_group(sheet: &mut Sheet, areas: &Areas, release: &Release, index: usize) {
-    let (area, group, margin) = (areas.groups[index], &release.groups[index], areas.title.x);
-    let (size, is_canary) = (group.size, index == 0);
+    let area = areas.groups[index];
+    let group = &release.groups[index];
+    let margin = areas.title.x;
+    let size = group.size;
+    let is_canary = index == 0;
     let has_new = group.is_server_used == is_canary;
     sheet.panel(area, if has_new { Tone::Doubt } else { Tone::Plain });
     let title = match (is_canary, sheet.is_wide() && size > 1) {
@@ -137,8 +143,9 @@ fn draw_group(sheet: &mut Sheet, areas: &Areas, release: &Release, index: usize)
 }
 
 fn draw_server(sheet: &mut Sheet, area: Rect, margin: f64, group: &Group, is_needed: bool) {
-    let (name, version, condition) =
-        (LAB.node_name(group.server), group.version, sheet.condition(group.server));
+    let name = LAB.node_name(group.server);
+    let version = group.version;
+    let condition = sheet.condition(group.server);
     let gets_nothing =
         !group.is_connected || group.recent.failed > 0 && group.recent.failed == group.recent.total;
     let text = match (condition, group.is_server_used, sheet.is_wide()) {
@@ -180,7 +187,8 @@ fn draw_flag(sheet: &mut Sheet, area: Rect, is_on: bool) {
 
 /// Draws a group's users. The crosses show the failing share, not particular users.
 fn draw_people(sheet: &mut Sheet, area: Rect, group: &Group, paint: Paint) {
-    let (count, failing) = (group.size as usize, group.failing as usize);
+    let count = group.size as usize;
+    let failing = group.failing as usize;
     let has_names = sheet.is_wide() && count <= NAMES.len();
     let grid = if count == NAMES.len() { (5, 2) } else { area.grid_for(count) };
     for index in 0..count {

@@ -15,8 +15,10 @@ pub fn claim(
     requests: &RequestLog,
     has_mostly_timeouts: bool,
 ) -> Option<Claim> {
-    let (release, config) = (release_service(world)?, world.config());
-    let (plan, shares) = (&release.rollout, router(world)?.traffic_split.percent_per_server());
+    let release = release_service(world)?;
+    let config = world.config();
+    let plan = &release.rollout;
+    let shares = router(world)?.traffic_split.percent_per_server();
     let is_connected = |node| world.reaches(ROUTER, node) && world.reaches(node, ROUTER);
     let follows_plan = |index: usize| {
         let build = server(world, SERVERS[index]).map(|server| server.build);
@@ -29,8 +31,10 @@ pub fn claim(
     {
         return None;
     }
-    let (build, share) = (plan.new_build(), shares[plan.new_server_index()]);
-    let (version, counts) = (build.version, release.new_counts);
+    let build = plan.new_build();
+    let share = shares[plan.new_server_index()];
+    let version = build.version;
+    let counts = release.new_counts;
     let is_bad = build.failure_percent(config, config.rate * share / 100) > 0;
     let is_recent =
         world.clock(RELEASE_SERVICE)?.since(plan.phase_started_at) < STOP_NOTICE_DURATION;

@@ -125,7 +125,8 @@ impl Release {
         failed_requests: u64,
         has_mostly_timeouts: bool,
     ) -> Release {
-        let (plan, config) = (rollout(world), world.config());
+        let plan = rollout(world);
+        let config = world.config();
         let counts = release_service(world).map(|release| match plan.phase {
             RolloutPhase::Canary => (release.old_counts, release.new_counts),
             RolloutPhase::Released | RolloutPhase::Redeploying => {
@@ -147,7 +148,8 @@ impl Release {
             && [USERS, SERVERS[plan.new_server_index()]].into_iter().all(works)
             && !works(SERVERS[plan.traffic_split.old_server_index])
         {
-            (groups[0].failing, groups[0].has_timeouts) = (0, false);
+            groups[0].failing = 0;
+            groups[0].has_timeouts = false;
         }
         let load = (config.rate * new_users).div_ceil(100);
         Release {
@@ -262,7 +264,8 @@ fn user_groups(
     has_timeouts: [bool; 2],
     plan: &Rollout,
 ) -> [Group; 2] {
-    let (percent, canary) = (new_version_percent(world, plan), canary_size(world));
+    let percent = new_version_percent(world, plan);
+    let canary = canary_size(world);
     let sizes = [canary, 100 - canary];
     let own = [plan.new_server_index(), plan.traffic_split.old_server_index];
     let used = [own[usize::from(percent == 0)], own[usize::from(percent < 100)]];

@@ -40,16 +40,16 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, release: &Release) {
             sheet.note_style(tone),
         );
     }
-    let (y, right, radius) = (road.centre().y, road.right, road.height());
+    let y = road.centre().y;
+    let right = road.right;
+    let radius = road.height();
     let course = |from: f64, bottom: f64| {
         svg_path(&format!("M{from} {y}H{}q{radius} 0 {radius} {radius}V{bottom}", right - radius))
     };
     let end = areas.groups[1].top;
     sheet.path(&course(road.left, end + 8.0), stroke(Paint::Sunken, road.height()));
-    let (tile, trail) = (
-        version_area(sheet, areas, release),
-        stroke(palette(tone).line, sheet.pick(4.0, 3.0, 3.0)),
-    );
+    let tile = version_area(sheet, areas, release);
+    let trail = stroke(palette(tone).line, sheet.pick(4.0, 3.0, 3.0));
     if release.passed() == Some(3) && release.new_users == 100 {
         sheet.arrow(&course(road.left, end - 4.0), trail);
     } else {
@@ -119,7 +119,8 @@ fn version_area(sheet: &Sheet, areas: &Areas, release: &Release) -> Rect {
 }
 
 fn draw_version(sheet: &mut Sheet, tile: Rect, release: &Release) {
-    let (radius, version) = (tile.height() * 0.22, release.build.version);
+    let radius = tile.height() * 0.22;
+    let version = release.build.version;
     if release.passed().is_none() {
         sheet.rect(tile, radius, fill(Paint::Surface).edge(Paint::Line, 1.4).dashed());
         return sheet.text_in(
@@ -165,8 +166,10 @@ fn draw_barrier(sheet: &mut Sheet, areas: &Areas, index: usize, is_shut: bool, b
 }
 
 fn draw_check(sheet: &mut Sheet, areas: &Areas, release: &Release, index: usize) {
-    let ((param, title, purpose), is_on) = (CHECKS[index], release.checks[index]);
-    let (title, purpose) = (translate(title), translate(purpose));
+    let (param, title, purpose) = CHECKS[index];
+    let is_on = release.checks[index];
+    let title = translate(title);
+    let purpose = translate(purpose);
     let (status, tone) = match release.passed() {
         _ if release.stopped_at() == Some(index) => (tr!("Stopped it"), Tone::Seen),
         _ if !is_on => (tr!("Turned off"), Tone::Quiet),
@@ -182,7 +185,8 @@ fn draw_check(sheet: &mut Sheet, areas: &Areas, release: &Release, index: usize)
         Some(passed) if passed == index => (tr!("Checking"), Tone::Doubt),
         _ => (tr!("Ready"), Tone::Quiet),
     };
-    let (area, x) = (barrier_area(sheet, areas, index), areas.barriers[index]);
+    let area = barrier_area(sheet, areas, index);
+    let x = areas.barriers[index];
     let paint = match tone {
         Tone::Seen => Paint::Seen,
         _ if is_on => Paint::Ink,
@@ -220,7 +224,8 @@ fn draw_check(sheet: &mut Sheet, areas: &Areas, release: &Release, index: usize)
 }
 
 fn draw_gate(sheet: &mut Sheet, areas: &Areas, release: &Release) {
-    let (is_open, x) = (release.passed() == Some(3), areas.barriers[2]);
+    let is_open = release.passed() == Some(3);
+    let x = areas.barriers[2];
     let (title, status, tone) = match release.phase {
         _ if release.stopped_at() == Some(2) => {
             (tr!("The gate stops it"), tr!("Stopped it"), Tone::Seen)
@@ -246,7 +251,8 @@ fn draw_gate(sheet: &mut Sheet, areas: &Areas, release: &Release) {
     // The factor must agree with the rounded percentages below it.
     let old_percent = 100.0 * share(release.old_counts);
     let agrees = (old_percent.round() - old_percent).abs() < 0.2 * old_percent;
-    let (new, old) = (release.build.version, release.old_version);
+    let new = release.build.version;
+    let old = release.old_version;
     let is_at_gate = matches!(release.phase, RolloutPhase::Installing | RolloutPhase::Canary);
     let note = match tone {
         Tone::Seen if release.has_mostly_timeouts => {

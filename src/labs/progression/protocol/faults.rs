@@ -77,14 +77,13 @@ const fn cumulative_fault(
     (damage_per_order, cleanup_per_second): (u64, u64),
     (usual, limit): (u64, u64),
 ) -> FaultKind {
-    let (effect, restart) = (FailureEffect::Hangs, RestartClears::Damage);
     FaultKind {
         name,
         title,
         description,
         condition,
-        effect,
-        restart_clears: restart,
+        effect: FailureEffect::Hangs,
+        restart_clears: RestartClears::Damage,
         damage_per_order,
         cleanup_per_second,
         damage_limit: limit,

@@ -209,9 +209,10 @@ impl OrderService {
         if let Some(fault) = self.hang_cause {
             return fire!(cx, NoAnswer, fault = fault.kind().title);
         }
-        let (since, busy) =
-            (cx.now().since(self.last_order_at), !self.orders_in_progress.is_empty());
-        (self.last_order_at, self.last_accepted_order) = (cx.now(), Some(visit));
+        let since = cx.now().since(self.last_order_at);
+        let busy = !self.orders_in_progress.is_empty();
+        self.last_order_at = cx.now();
+        self.last_accepted_order = Some(visit);
         for defect in &mut self.defects {
             let kind = defect.kind();
             defect.accumulate_damage(

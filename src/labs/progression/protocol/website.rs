@@ -98,7 +98,8 @@ impl Website {
     /// Checks how long each thread has waited for the order service. Depending on the wait, suspects the service, sends
     /// the order to the second server, or fails the order.
     fn check_timeouts(&mut self, cx: &mut Cx<'_, Node>) {
-        let (now, timeout) = (cx.now(), cx.config().timeout);
+        let now = cx.now();
+        let timeout = cx.config().timeout;
         let longest =
             self.blocked_threads.first().map_or(Span::ZERO, |it| now.since(it.blocked_since));
         if longest >= SUSPECT_AFTER.min(timeout) || cx.config().spare && longest >= FAILOVER_AFTER {

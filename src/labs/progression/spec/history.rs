@@ -38,7 +38,8 @@ pub struct ServiceHistory {
 
 impl ServiceHistory {
     pub fn observe(&mut self, world: &World<Node>) {
-        let (now, service) = (world.now(), service(world, ORDER_SERVICE));
+        let now = world.now();
+        let service = service(world, ORDER_SERVICE);
         self.observe_loss(world);
         let is_interrupted = !world.reaches(PEOPLE, WEBSITE)
             || !world.reaches(WEBSITE, ORDER_SERVICE)
@@ -50,7 +51,8 @@ impl ServiceHistory {
             || !self.orders.is_empty() && !self.takes_orders(world)
         {
             self.orders.clear();
-            (self.measured_since, self.conditions) = (now, conditions);
+            self.measured_since = now;
+            self.conditions = conditions;
             self.last_order_at.take_if(|_| is_interrupted);
         }
         let blocked = blocked_thread_count(world);

@@ -83,7 +83,9 @@ impl Spec<Node> for ProgressionSpec {
             self.served_in_a_row = 0;
         }
         let Some(node) = world.last().node else { return Ok(()) };
-        let (mut injected, mut activated, mut refused) = (false, false, false);
+        let mut injected = false;
+        let mut activated = false;
+        let mut refused = false;
         for rule in world.fired() {
             match rule {
                 Rule::StartService => self.has_activated_fault[service_index(node)] = false,
@@ -147,7 +149,8 @@ impl Spec<Node> for ProgressionSpec {
             None => people(world).and_then(|people| people.latest_visit),
         };
         let Some(visit) = visit else { return };
-        let (person, id) = (visit.person_index(), visit.person_index() as u64);
+        let person = visit.person_index();
+        let id = visit.person_index() as u64;
         for rule in world.fired() {
             match rule {
                 Rule::Visit => log.send(Request::of(person, people::PAGE_TIMEOUT)),

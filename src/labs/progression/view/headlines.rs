@@ -24,8 +24,8 @@ pub fn claim(
         && is_connected(SPARE_SERVICE)
         && service(world, SPARE_SERVICE).is_some_and(|it| it.most_damaging_defect().is_none());
     let service = service(world, ORDER_SERVICE)?;
-    let (hangs, is_wrong) =
-        (service.hang_cause.is_some(), service.most_damaging_defect().is_some());
+    let hangs = service.hang_cause.is_some();
+    let is_wrong = service.most_damaging_defect().is_some();
     if requests.service().failed {
         let is_masked = has_spare && requests.damage().is_none();
         let people = people(world)?;

@@ -174,7 +174,8 @@ impl Subject for Shop {
     }
 
     fn table(&self) -> Vec<(String, String)> {
-        let (busy, served) = (self.busy_threads, self.count(Visitor::Served));
+        let busy = self.busy_threads;
+        let served = self.count(Visitor::Served);
         vec![
             (
                 tr!("Defect").into(),
@@ -217,7 +218,8 @@ impl ServiceView {
         requests: &RequestLog,
         history: &ServiceHistory,
     ) -> ServiceView {
-        let (service, config) = (service(world, ORDER_SERVICE), world.config());
+        let service = service(world, ORDER_SERVICE);
+        let config = world.config();
         let hang_cause = service.and_then(|it| it.hang_cause);
         let failing = requests.service().failing as usize;
         let causes_failure = |defect: &Defect| {
@@ -250,8 +252,8 @@ impl ServiceView {
             relevant.reduce(|best, next| if rank(next) > rank(best) { next } else { best });
         let is_working =
             world.condition(ORDER_SERVICE) == Some(Condition::Up) && hang_cause.is_none();
-        let (is_asked, is_heard) =
-            (world.reaches(WEBSITE, ORDER_SERVICE), world.reaches(ORDER_SERVICE, WEBSITE));
+        let is_asked = world.reaches(WEBSITE, ORDER_SERVICE);
+        let is_heard = world.reaches(ORDER_SERVICE, WEBSITE);
         let blocked = blocked_thread_count(world);
         let takes_orders = is_asked
             && world.reaches(PEOPLE, WEBSITE)

@@ -51,7 +51,8 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, service: &ServiceView) {
 }
 
 fn status(sheet: &Sheet, service: &ServiceView) -> (String, Tone) {
-    let (rate, kind) = (service.order_rate, service.measured_kind());
+    let rate = service.order_rate;
+    let kind = service.measured_kind();
     let effect = (service.progress == FaultProgress::Failure).then_some(kind.effect);
     let problem = match (stopped_note(sheet, ORDER_SERVICE), effect) {
         (Some(note), _) => note,
@@ -123,7 +124,8 @@ fn draw_orders(sheet: &mut Sheet, areas: &Areas, service: &ServiceView, status: 
         8..14 => 2,
         _ => 1,
     };
-    let (travelled, pitch) = (sheet.seconds() * PLACES_PER_SECOND, 60.0 * scale);
+    let travelled = sheet.seconds() * PLACES_PER_SECOND;
+    let pitch = 60.0 * scale;
     for place in 0..=(pipe.width() / pitch) as u64 {
         let id = travelled as u64 + 60 - place;
         let at = start.moved((place as f64 + travelled.fract() + 0.4) * pitch, 0.0);
@@ -206,10 +208,8 @@ fn draw_leak(sheet: &mut Sheet, areas: &Areas, service: &ServiceView) {
 
     sheet.sign(leak, 56.0 * scale, Sign::Fault);
     sheet.icon(TORN_EDGES, xy(leak.x, areas.pipe.bottom), scale, stroke(Paint::Bad, 5.0 * scale));
-    let (from, to) = (
-        leak.moved(42.0 * scale, 10.0 * scale),
-        tank.offset(66.0 * scale, sheet.pick(12.0, 12.0, -4.0) * scale),
-    );
+    let from = leak.moved(42.0 * scale, 10.0 * scale);
+    let to = tank.offset(66.0 * scale, sheet.pick(12.0, 12.0, -4.0) * scale);
     let arc = bezier_points(
         [from, from.moved(60.0 * scale, 8.0 * scale), to.moved(-40.0 * scale, -36.0 * scale), to],
         12,

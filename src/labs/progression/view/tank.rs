@@ -30,9 +30,11 @@ pub struct Gauge {
 
 impl Gauge {
     pub fn of(service: &ServiceView) -> Gauge {
-        let (kind, damage) = (service.measured_kind(), service.damage() / 1_000);
+        let kind = service.measured_kind();
+        let damage = service.damage() / 1_000;
         let base = kind.base_reading;
-        let (value, most) = (base + damage, base + kind.damage_limit);
+        let value = base + damage;
+        let most = base + kind.damage_limit;
         let state = |reading: &str, note: &str, summary: &str, error| Gauge {
             reading: reading.into(),
             note: note.into(),
@@ -119,7 +121,8 @@ impl Gauge {
 
 pub fn draw(sheet: &mut Sheet, areas: &Areas, service: &ServiceView) {
     let Areas { tank, scale, .. } = *areas;
-    let (kind, gauge) = (service.measured_kind(), Gauge::of(service));
+    let kind = service.measured_kind();
+    let gauge = Gauge::of(service);
     let floor = tank.at(0.0, if gauge.normal.is_empty() { 1.0 } else { 1.0 - NORMAL_SHARE }).y;
     let share = if service.is_down {
         0.0
@@ -178,7 +181,9 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, service: &ServiceView) {
 fn walls(areas: &Areas, top: f64) -> Vec<Point> {
     let Rect { left, right, bottom, .. } = areas.tank;
     let radius = 26.0 * areas.scale;
-    let (side, start, end) = (top.max(bottom - radius), left + radius, right - radius);
+    let side = top.max(bottom - radius);
+    let start = left + radius;
+    let end = right - radius;
     svg_path(&format!(
         "M{left} {top}V{side}Q{left} {bottom} {start} {bottom}H{end}Q{right} {bottom} {right} {side}V{top}"
     ))
@@ -198,8 +203,8 @@ fn draw_liquid(sheet: &mut Sheet, areas: &Areas, (level, wave): (f64, f64), pain
 /// Returns the label and the amount of what fills the tank in a second, and of what can drain from it.
 fn rate_labels(service: &ServiceView, is_wide: bool) -> [(String, String); 2] {
     let kind = service.measured_kind();
-    let (added, freed) =
-        ((service.inflow() / 100.0).round() / 10.0, kind.cleanup_per_second as f64 / 1e3);
+    let added = (service.inflow() / 100.0).round() / 10.0;
+    let freed = kind.cleanup_per_second as f64 / 1e3;
     match kind.name {
         "memory-leak" => {
             let (leak, cleanup) = match service.has_unfixed_defect() {
@@ -237,7 +242,8 @@ fn trigger(condition: ActivationCondition) -> &'static str {
 }
 
 pub fn draw_rates(sheet: &mut Sheet, areas: &Areas, service: &ServiceView) {
-    let (Areas { rates, scale, .. }, kind) = (areas, service.measured_kind());
+    let Areas { rates, scale, .. } = areas;
+    let kind = service.measured_kind();
     let label_style = regular(sheet.pick(18.0, 13.0, 13.0), Paint::Ink).wrap(rates.width());
     if kind.condition != ActivationCondition::ManyOrders {
         let trigger = trigger(kind.condition);
@@ -271,7 +277,8 @@ pub fn draw_rates(sheet: &mut Sheet, areas: &Areas, service: &ServiceView) {
     let rows = rows.into_iter().take(if is_stagnant { 1 } else { 2 });
     for ((label, amount), (y, tone)) in rate_labels(service, sheet.is_wide()).into_iter().zip(rows)
     {
-        let (at, paint) = (xy(rates.left, y), palette(tone).text);
+        let at = xy(rates.left, y);
+        let paint = palette(tone).text;
         if sheet.is_upright() {
             sheet.text(at, &tr!("{label}: {amount}/s"), regular(13.0, paint));
             continue;

@@ -35,7 +35,8 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, shop: &Shop) {
 
 fn draw_website(sheet: &mut Sheet, areas: &Areas, shop: &Shop) {
     let Areas { website, threads, title, .. } = *areas;
-    let (busy, stuck) = (shop.busy_threads, shop.service.stuck_threads);
+    let busy = shop.busy_threads;
+    let stuck = shop.service.stuck_threads;
     let has_spread = stuck == THREAD_COUNT && shop.service.hangs;
     let (note, tone) = match (stopped_note(sheet, WEBSITE), THREAD_COUNT - busy) {
         (Some(note), _) => (note.into(), Tone::Bad),
@@ -51,7 +52,8 @@ fn draw_website(sheet: &mut Sheet, areas: &Areas, shop: &Shop) {
         ),
     };
     sheet.card(website, Tone::Plain);
-    let (at, style) = (website.offset(title.x, title.y), sheet.title_style(Tone::Plain));
+    let at = website.offset(title.x, title.y);
+    let style = sheet.title_style(Tone::Plain);
     if sheet.is_upright() {
         sheet.text(at, &LAB.node_name(WEBSITE), style);
         sheet.text(xy(website.right - title.x, at.y), &note, sheet.note_style(tone).right());
@@ -140,7 +142,8 @@ fn group_note(sheet: &Sheet, states: &[Visitor], is_passable: bool) -> (String, 
 }
 
 fn draw_group(sheet: &mut Sheet, areas: &Areas, shop: &Shop, group: usize) {
-    let ((title, names), area) = (GROUPS[group], areas.groups[group]);
+    let (title, names) = GROUPS[group];
+    let area = areas.groups[group];
     let title = translate(title);
     // The people with odd numbers order.
     let states: [Visitor; GROUP_SIZE] =
@@ -162,7 +165,8 @@ fn draw_group(sheet: &mut Sheet, areas: &Areas, shop: &Shop, group: usize) {
     let note = if sheet.is_upright() { "" } else { &note };
     let style = bold(sheet.pick(20.0, 13.0, 13.0), Paint::Ink);
     sheet.caption(at, title, sheet.pick(style, style, style.centred()), (note, tone));
-    let (side, row) = (sheet.pick(60.0, 29.0, 30.0), area.inset(sheet.pick(14.0, 4.0, 4.0)));
+    let side = sheet.pick(60.0, 29.0, 30.0);
+    let row = area.inset(sheet.pick(14.0, 4.0, 4.0));
     for (index, (name, state)) in names.into_iter().zip(states).enumerate() {
         let at = xy(
             row.cell(index, (GROUP_SIZE, 1), 0.0).centre().x,
@@ -175,7 +179,8 @@ fn draw_group(sheet: &mut Sheet, areas: &Areas, shop: &Shop, group: usize) {
         let style = regular(sheet.pick(16.0, 12.0, 12.0), Paint::Ink);
         sheet.text(at.moved(0.0, side * 1.06), name, style.centred());
     }
-    let (margin, website) = (7.0 * areas.scale, areas.website);
+    let margin = 7.0 * areas.scale;
+    let website = areas.website;
     let y = area.centre().y.min(website.bottom - 60.0 * areas.scale);
     let path = match (sheet.is_upright(), group) {
         (true, 0) => return,

@@ -82,7 +82,8 @@ impl Queue {
         }
         store.newest_order = store.newest_order.max(order);
         store.last_number += 1;
-        let (number, is_poison) = (store.last_number, store.poison_fault(order).is_some());
+        let number = store.last_number;
+        let is_poison = store.poison_fault(order).is_some();
         fire!(cx, Store, order, number);
         store.entries.push(Entry {
             letter: Letter { number, order, deliveries: 0, is_poison },
@@ -113,7 +114,8 @@ impl Queue {
             && let Some(entry) =
                 self.store.entries.iter_mut().take(eligible).find(|it| it.lease.is_none())
         {
-            let (worker, duration) = (self.ready.remove(0), cx.config().visibility);
+            let worker = self.ready.remove(0);
+            let duration = cx.config().visibility;
             entry.lease = Some(Lease { worker, until: cx.now() + duration, duration });
             entry.letter.deliveries += 1;
             let letter = entry.letter;

@@ -61,7 +61,8 @@ impl Shop {
     }
 
     fn take_order(&mut self, cx: &mut Cx<'_, Node>) {
-        let (order, mode) = (self.next_order, cx.config().publish);
+        let order = self.next_order;
+        let mode = cx.config().publish;
         self.await_order(cx);
         if self.next_order == order {
             return;
@@ -93,7 +94,8 @@ impl Shop {
             return;
         };
         let Row { order, mode, is_sent, trace, .. } = *row;
-        (row.due, row.is_sent) = (cx.now() + REPLY_TIMEOUT, true);
+        row.due = cx.now() + REPLY_TIMEOUT;
+        row.is_sent = true;
         cx.resume(trace);
         fire!(cx, Publish, order);
         cx.send(QUEUE, Msg::Publish(order));

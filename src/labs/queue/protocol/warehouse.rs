@@ -18,7 +18,8 @@ pub struct Warehouse {
 impl NodeRole<Node> for Warehouse {
     fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
         let (Msg::Ship(letter) | Msg::Check(letter)) = msg else { return };
-        let (order, is_check) = (letter.order, msg == Msg::Check(letter));
+        let order = letter.order;
+        let is_check = msg == Msg::Check(letter);
         let key = if cx.config().has(Flaw::WrongKey) { letter.number } else { order };
         let index = self.done.partition_point(|done| *done < key);
         let is_known = self.done.get(index) == Some(&key);

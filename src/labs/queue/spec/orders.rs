@@ -170,7 +170,8 @@ impl Orders {
         match msg {
             Msg::Stored(number) => {
                 let order = self.entry(number);
-                (order.is_stored, order.forgotten_by) = (true, None);
+                order.is_stored = true;
+                order.forgotten_by = None;
                 order.is_poison = disk(world, QUEUE).queue.poison_fault(number).is_some();
             }
             Msg::Deliver(letter) => {
@@ -215,8 +216,9 @@ impl Orders {
 
     /// Derives each order's status from the copies that remain, and forgets old orders that cannot change any more.
     fn update_statuses(&mut self, world: &World<Node>) {
-        let (now, queue, unpublished) =
-            (world.now(), &disk(world, QUEUE).queue, unpublished(world));
+        let now = world.now();
+        let queue = &disk(world, QUEUE).queue;
+        let unpublished = unpublished(world);
         let mut carried: Vec<u64> = self.carriers.keys().copied().collect();
         carried.extend(WORKERS.iter().filter_map(|it| Some(job(world, *it)?.letter.order)));
         let mut moving = [&unpublished[..], &carried].concat();
@@ -245,7 +247,8 @@ impl Orders {
                 (0, None) => return false,
             };
             if status != order.status {
-                (order.status, order.changed_at) = (status, now);
+                order.status = status;
+                order.changed_at = now;
                 self.changes.push((order.number, Change::Became(status)));
             }
             is_moving || is_dead || order.number >= first_shown || order.is_recent(last_change)

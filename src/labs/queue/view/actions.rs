@@ -20,9 +20,11 @@ pub fn suggested_actions(holder: Option<NodeId>, world: &World<Node>) -> Vec<Sug
         offer(condition == Condition::Down, &tr!("Restart {name}"), Input::Restart(node));
         offer(condition == Condition::Paused, &tr!("Resume {name}"), Input::Resume(node));
     }
-    let (worker, queue, is_queue_up) =
-        (holder.unwrap_or(WORKERS[0]), &disk(world, QUEUE).queue, is_up(world, QUEUE));
-    let (name, mend) = (LAB.node_in_sentence(worker), || Input::Command(QUEUE, "mend".into()));
+    let worker = holder.unwrap_or(WORKERS[0]);
+    let queue = &disk(world, QUEUE).queue;
+    let is_queue_up = is_up(world, QUEUE);
+    let name = LAB.node_in_sentence(worker);
+    let mend = || Input::Command(QUEUE, "mend".into());
     let has_poison = queue.entries.iter().any(|it| it.letter.is_poison);
     let can_plan_crash =
         is_up(world, SHOP) && !world.node(SHOP).is_some_and(Node::has_active_fault);

@@ -10,8 +10,11 @@ use crate::spec::state::disk;
 use crate::spec::{QueueSpec, is_path_blocked, is_up, stranded_order};
 
 pub fn claims(spec: &QueueSpec, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
-    let (orders, now, queue) = (&spec.orders, world.now(), &disk(world, QUEUE).queue);
-    let (mut claims, has_failed) = (Vec::new(), requests.service().failed);
+    let orders = &spec.orders;
+    let now = world.now();
+    let queue = &disk(world, QUEUE).queue;
+    let mut claims = Vec::new();
+    let has_failed = requests.service().failed;
     if !has_failed
         && requests.damage().is_none()
         && spec.current_error(world).is_none()
@@ -132,8 +135,8 @@ fn damage(it: &Order) -> Claim {
 /// Returns a fact about the order whose number is the first argument.
 pub fn fact(name: &str, arguments: &[Fact], orders: &Orders, world: &World<Node>) -> Option<Fact> {
     let number = arguments.first().and_then(Fact::number).unwrap_or_default() as u64;
-    let (order, queue) =
-        (orders.get(number).copied().unwrap_or_default(), &disk(world, QUEUE).queue);
+    let order = orders.get(number).copied().unwrap_or_default();
+    let queue = &disk(world, QUEUE).queue;
     let entries = queue.entries.iter().filter(|it| it.letter.order == number);
     Some(match name {
         "skips-numbers" => skips_numbers(orders).into(),

@@ -46,7 +46,8 @@ impl Pipeline {
         });
         sheet.node(SHOP, area, |sheet| {
             sheet.card(area, if forgotten.is_some() { Tone::Bad } else { Tone::Plain });
-            let (title, note) = (sheet.title_style(Tone::Plain), sheet.note_style(Tone::Quiet));
+            let title = sheet.title_style(Tone::Plain);
+            let note = sheet.note_style(Tone::Quiet);
             let slot = if sheet.is_wide() {
                 self.draw_database(sheet, area, place)
             } else {
@@ -122,7 +123,8 @@ impl Pipeline {
                 sheet.title_style(Tone::Plain),
                 (note, Tone::Quiet),
             );
-            let (style, drop) = (sheet.note_style(Tone::Quiet), sheet.pick(58.0, 23.0, 20.0));
+            let style = sheet.note_style(Tone::Quiet);
+            let drop = sheet.pick(58.0, 23.0, 20.0);
             sheet.text(
                 slots.at(0.0, 1.0).moved(2.0, drop),
                 &tr!("Waiting: {count}", count = self.waiting.len()),

@@ -155,10 +155,13 @@ fn rows(all: &[Order], victim: Option<Order>) -> Vec<Order> {
 
 impl Pipeline {
     pub fn new(spec: &QueueSpec, world: &World<Node>, log: &RequestLog) -> Pipeline {
-        let (now, config, shop, queue) =
-            (world.now(), world.config(), disk(world, SHOP), &disk(world, QUEUE).queue);
+        let now = world.now();
+        let config = world.config();
+        let shop = disk(world, SHOP);
+        let queue = &disk(world, QUEUE).queue;
         let victim = victim(&spec.orders, now, log.service().failed).copied();
-        let (unpublished, mut rows) = (unpublished(world), rows(&spec.orders.all, victim));
+        let unpublished = unpublished(world);
+        let mut rows = rows(&spec.orders.all, victim);
         // Without its row, an old order in a worker's hands would seem not to have been shipped.
         let held = WORKERS.iter().filter_map(|it| Some(job(world, *it)?.letter.order)).min();
         if let Some(first) = rows.first_mut().filter(|it| it.status == Status::Shipped) {

@@ -13,8 +13,10 @@ const VICTIM_ROWS: f64 = 2.9;
 
 /// Draws one of an order's parcels, or the gap where its parcel belongs.
 fn parcel(sheet: &mut Sheet, area: Rect, order: &Order, tone: Tone) {
-    let (colours, body) = (palette(tone), Rect { top: area.at(0.0, 0.24).y, ..area });
-    let (text, size) = (order.number.to_string(), area.height() * 0.44);
+    let colours = palette(tone);
+    let body = Rect { top: area.at(0.0, 0.24).y, ..area };
+    let text = order.number.to_string();
+    let size = area.height() * 0.44;
     if order.parcels == 0 {
         sheet.rect(area, 5.0, stroke(colours.line, 1.5).dashed());
         return sheet.text_in(area, &text, bold(size, colours.text));
@@ -75,8 +77,8 @@ impl Pipeline {
             let mut start = 0.0;
             for order in &self.rows {
                 let is_victim = self.victim == Some(*order);
-                let (share, at) =
-                    (if is_victim { VICTIM_ROWS } else { 1.0 } / total, shelf.at(start, start));
+                let share = if is_victim { VICTIM_ROWS } else { 1.0 } / total;
+                let at = shelf.at(start, start);
                 let row = match sheet.is_upright() {
                     true => xywh(at.x, shelf.top, shelf.width() * share, shelf.height()),
                     false => xywh(shelf.left, at.y, shelf.width(), shelf.height() * share),

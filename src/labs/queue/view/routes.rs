@@ -15,7 +15,8 @@ const ENVELOPES_PER_LINK_MAX: usize = 8;
 
 /// Returns the paths from the queue to a worker, and from there to the warehouse.
 fn worker_paths(areas: &Areas, index: usize, is_upright: bool) -> [Vec<Point>; 2] {
-    let (worker, side) = (areas.workers[index], [-1.0, 1.0][index]);
+    let worker = areas.workers[index];
+    let side = [-1.0, 1.0][index];
     let (ends, gap) = match is_upright {
         true => (
             [
@@ -133,8 +134,8 @@ impl Pipeline {
         {
             return;
         }
-        let (centre, radius) =
-            (point_along(path, sheet.pick(0.3, 0.25, 0.2)).0, sheet.pick(26.0, 9.0, 9.0));
+        let centre = point_along(path, sheet.pick(0.3, 0.25, 0.2)).0;
+        let radius = sheet.pick(26.0, 9.0, 9.0);
         sheet.keyed(Key("timeout", worker.id.number().into()), |sheet| {
             sheet.circle(centre, radius, fill(Paint::Surface).edge(Paint::PaleSeen, 3.5));
             sheet.timer_arc(
@@ -179,7 +180,8 @@ impl Pipeline {
             };
             let progress = scene.time.since(message.sent_at).0 as f64
                 / message.arrives_at.since(message.sent_at).0.max(1) as f64;
-            let (key, width) = (Key("message", message.id.0), sheet.pick(48.0, 32.0, 32.0));
+            let key = Key("message", message.id.0);
+            let width = sheet.pick(48.0, 32.0, 32.0);
             let area = Rect::from_centre_size(
                 point_along(path, 0.1 + 0.8 * progress.min(1.0)).0,
                 width,

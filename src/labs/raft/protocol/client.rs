@@ -210,7 +210,8 @@ impl Client {
             fire!(cx, OpenSession);
         }
         last.count += 1;
-        let (number, server) = (*last, self.leader);
+        let number = *last;
+        let server = self.leader;
         cx.save(self.disk.clone());
         fire!(cx, ClientAsk, number, command, server);
         let fresh =

@@ -83,7 +83,8 @@ impl Server {
         if !self.is_leader() || next > self.log().last_index() {
             return Value::None;
         }
-        let (holders, all) = (self.count_replicas(next), self.members.all_voters().len());
+        let holders = self.count_replicas(next);
+        let all = self.members.all_voters().len();
         let mut text = text!("entry ", next, ", on ", holders, " of ", all, " servers");
         let is_old = self.log().term(next) != Some(self.term());
         if holders as u32 >= self.members.majority_size() && is_old {
@@ -163,7 +164,8 @@ fn followers_panel(followers: &[Progress]) -> Panel {
 
 /// Returns a gauge that shows how much of a snapshot has arrived.
 fn incoming_snapshot_panel(incoming: &IncomingSnapshot) -> Panel {
-    let (value, max) = (incoming.items.len() as u64, u64::from(incoming.total_items));
+    let value = incoming.items.len() as u64;
+    let max = u64::from(incoming.total_items);
     let scale = Scale::whole("items");
     Panel::Gauge { title: "incoming snapshot", scale, value, max, marks: Vec::new() }
 }

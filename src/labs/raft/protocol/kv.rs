@@ -347,7 +347,8 @@ mod tests {
 
     #[test]
     fn only_the_latest_job_decision_is_stored() {
-        let (w1, w2) = (NodeId::new('w', 1), NodeId::new('w', 2));
+        let w1 = NodeId::new('w', 1);
+        let w2 = NodeId::new('w', 2);
         let row = |number| Record::Row { writer: w1, number };
         let grant =
             |holder, token| Record::Grant { holder, token, asked: faultline_sim::Time::ZERO };

@@ -33,14 +33,17 @@ impl Server {
 
     fn on_job_request(&mut self, from: NodeId, request: Request, cx: &mut Cx<'_, Node>) {
         if !self.is_leader() && request != Request::Read {
-            let (leader, term) = (self.leader, self.disk.term);
+            let leader = self.leader;
+            let term = self.disk.term;
             match leader {
                 Some(leader) => fire!(cx, Refuse::LeaderOfTerm, leader, term),
                 None => fire!(cx, Refuse::NoLeaderInTerm, term),
             }
             return send_answer(from, Answer::NotLeader(leader), cx);
         }
-        let (me, now, next) = (cx.me(), cx.now(), self.disk.log.last_index().next());
+        let me = cx.me();
+        let now = cx.now();
+        let next = self.disk.log.last_index().next();
         let decision = self.job_state.decide((me, from), request, (now, next.0), &cx.config().jobs);
         match decision {
             Decision::Answer(reply) => {
@@ -175,10 +178,12 @@ mod tests {
     /// free.
     #[test]
     fn a_snapshot_replaces_the_whole_job_state() {
-        let (w1, voters) = (NodeId::new('w', 1), ServerSet::first_n(3));
+        let w1 = NodeId::new('w', 1);
+        let voters = ServerSet::first_n(3);
         let free = Record::Free { holder: w1, token: 9 };
         let last = Position { index: Index(9), term: Term(1) };
-        let (members, items) = (Membership::from_voters(voters), vec![SnapshotItem::Record(free)]);
+        let members = Membership::from_voters(voters);
+        let items = vec![SnapshotItem::Record(free)];
         let mut server = Server::new(Durable::default(), voters);
         server
             .job_state

@@ -424,7 +424,8 @@ mod tests {
 
     #[test]
     fn equal_fingerprints_mean_equal_prefixes() {
-        let (a, b) = (log(&[1, 1, 2]), log(&[1, 2, 2]));
+        let a = log(&[1, 1, 2]);
+        let b = log(&[1, 2, 2]);
         assert_eq!(a.fingerprint(Index(1)), b.fingerprint(Index(1)));
         assert_ne!(a.fingerprint(Index(2)), b.fingerprint(Index(2)));
         assert_ne!(a.fingerprint(Index(3)), b.fingerprint(Index(3)));

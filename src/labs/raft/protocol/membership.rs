@@ -135,7 +135,8 @@ impl Server {
     /// regardless of whether the entry is committed" (§6).
     pub(crate) fn update_members(&mut self, index: Index, payload: Payload) {
         if let Payload::Members(members) = payload {
-            (self.members_index, self.members) = (index, members);
+            self.members_index = index;
+            self.members = members;
         }
     }
 

@@ -156,7 +156,8 @@ impl Server {
     }
 
     fn append_members(&mut self, members: Membership, cx: &mut Cx<'_, Node>) {
-        let (index, term) = (self.disk.log.last_index().next(), self.disk.term);
+        let index = self.disk.log.last_index().next();
+        let term = self.disk.term;
         fire!(cx, AppendMembers, members, index);
         self.update_members(index, Payload::Members(members));
         self.sync_followers_with_members(cx);
@@ -165,7 +166,9 @@ impl Server {
 
     /// Adds and removes [`Progress`](super::node::Progress) records, so that there is one record for each other member.
     pub(crate) fn sync_followers_with_members(&mut self, cx: &Cx<'_, Node>) {
-        let (me, now, last) = (cx.me(), cx.now(), self.disk.log.last_index());
+        let me = cx.me();
+        let now = cx.now();
+        let last = self.disk.log.last_index();
         let members = self.members.all_members();
         let Role::Leader { followers, .. } = &mut self.role else { return };
         followers.retain(|follower| members.contains(follower.id));
@@ -193,8 +196,10 @@ impl Server {
         {
             return;
         }
-        let (took, quick) = (cx.now().since(since), cx.config().election_min);
-        let (last, now) = (self.disk.log.last_index(), cx.now());
+        let took = cx.now().since(since);
+        let quick = cx.config().election_min;
+        let last = self.disk.log.last_index();
+        let now = cx.now();
         // A new server may be ahead of the round's target index. If that server has the whole log, no further round is
         // needed.
         let behind = newcomers.iter().any(|id| self.match_index(id) < last);
@@ -244,7 +249,8 @@ impl Server {
 
     /// Aborts the change "if the new server is unavailable or is so slow that it will never catch up" (§4.2.1).
     pub(crate) fn abort_overdue_change(&mut self, cx: &mut Cx<'_, Node>) {
-        let (now, timeout) = (cx.now(), cx.config().election_max);
+        let now = cx.now();
+        let timeout = cx.config().election_max;
         let Role::Leader { extensions, .. } = &mut self.role else { return };
         let Some(PendingChange { voters, round_started_at: since, round, .. }) =
             extensions.pending_change

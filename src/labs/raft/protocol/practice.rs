@@ -13,7 +13,8 @@ const ENTRIES_MAX: u64 = 8;
 
 pub fn facts(view: &Viewpoint<Node>) -> Option<Facts> {
     let (Node::Server(server), (_, message)) = (view.node, view.message?) else { return None };
-    let (log, term) = (&server.disk.log, server.disk.term);
+    let log = &server.disk.log;
+    let term = server.disk.term;
     let entry = |at: Position| match at.index.0 {
         0 => tr!("no entry").into(),
         index => tr!("entry {index} of term {term}", term = at.term),

@@ -54,7 +54,8 @@ impl Server {
             }
         }
         let Role::Leader { extensions, .. } = &self.role else { return };
-        let (index, stamp) = (self.commit_index, extensions.round_stamp);
+        let index = self.commit_index;
+        let stamp = extensions.round_stamp;
         fire!(cx, ReadIndex, index, request = read.request);
         self.defer_read(PendingRead { barrier: Some((index, stamp)), ..read });
         self.send_to_all(cx);
@@ -102,7 +103,8 @@ impl Server {
         if extensions.pending_reads.is_empty() {
             return;
         }
-        let (confirmed, applied) = (self.quorum_acked_stamp(cx), self.last_applied);
+        let confirmed = self.quorum_acked_stamp(cx);
+        let applied = self.last_applied;
         let ready = |read: &PendingRead| {
             read.barrier.is_some_and(|(index, stamp)| confirmed > stamp && applied >= index)
         };

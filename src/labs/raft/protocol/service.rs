@@ -100,7 +100,8 @@ impl Server {
     }
 
     pub(crate) fn refuse_not_leader(&self, cx: &mut Cx<'_, Node>) {
-        let (role, term) = (self.role.name(), self.disk.term);
+        let role = self.role.name();
+        let term = self.disk.term;
         match self.leader {
             Some(leader) => fire!(cx, RefuseNotLeader, role, term, leader),
             None => fire!(cx, RefuseNotLeader::NoLeader, role, term),

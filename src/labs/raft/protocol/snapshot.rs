@@ -72,7 +72,8 @@ impl Server {
             Flaw::SnapshotWithoutSessions,
             items = items.into_iter().filter(|item| !item.is_session()).collect()
         );
-        let (from, count) = (log.compacted_index().next(), items.len());
+        let from = log.compacted_index().next();
+        let count = items.len();
         let members = self.members_at(index);
         self.disk.snapshot =
             Some(Rc::new(Snapshot { last_included: last, fingerprint, members, items }));
@@ -105,11 +106,13 @@ impl Server {
         let begun = || OutgoingSnapshot { snapshot: Rc::clone(newest), acked_items: 0 };
         let OutgoingSnapshot { snapshot, acked_items } =
             follower.outgoing_snapshot.get_or_insert_with(begun);
-        let (offset, stamp) = (*acked_items, extensions.round_stamp);
+        let offset = *acked_items;
+        let stamp = extensions.round_stamp;
         let items = snapshot.items.iter().skip(offset as usize);
         let data: Vec<SnapshotItem> =
             items.take(cx.config().chunk_items as usize).copied().collect();
-        let (last, total) = (snapshot.last_included, snapshot.items.len() as u32);
+        let last = snapshot.last_included;
+        let total = snapshot.items.len() as u32;
         fire!(cx, SendChunk, to, last, sent = offset + data.len() as u32, total);
         let Snapshot { fingerprint, members, .. } = **snapshot;
         let chunk = InstallSnapshot {
@@ -212,7 +215,9 @@ impl Server {
         received: SnapshotProgress,
         cx: &mut Cx<'_, Node>,
     ) {
-        let (term, last, stamp) = (self.disk.term, chunk.last_included.index, chunk.stamp);
+        let term = self.disk.term;
+        let last = chunk.last_included.index;
+        let stamp = chunk.stamp;
         let reply = InstallSnapshotReply { term, last_included_index: last, received, stamp };
         cx.send(to, Msg::InstallSnapshotReply(reply));
     }

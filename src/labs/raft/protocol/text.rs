@@ -100,7 +100,8 @@ impl Text for QuorumSize {
         if !members.is_joint() {
             return append!(out, members.majority_size());
         }
-        let (old, new) = (outgoing.len() / 2 + 1, members.majority_size());
+        let old = outgoing.len() / 2 + 1;
+        let new = members.majority_size();
         append_display(out, &format_args!("{old} of {outgoing} and {new} of {voters}"));
     }
 }

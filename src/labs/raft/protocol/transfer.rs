@@ -50,7 +50,8 @@ impl Server {
 
     /// "The prior leader … sends a TimeoutNow request to the target server" once the target has the whole log.
     pub(crate) fn advance_transfer(&mut self, cx: &mut Cx<'_, Node>) {
-        let (last, term) = (self.disk.log.last_index(), self.disk.term);
+        let last = self.disk.log.last_index();
+        let term = self.disk.term;
         let Role::Leader { followers, extensions } = &mut self.role else { return };
         let Some(Transfer { target, timeout_now_sent: false, .. }) = extensions.transfer else {
             return;

@@ -50,7 +50,8 @@ pub struct ServerList(pub ServerSet);
 impl Server {
     pub(crate) fn on_admin_command(&mut self, admin_command: AdminCommand, cx: &mut Cx<'_, Node>) {
         if !self.is_leader() {
-            let (role, term) = (self.role.name(), self.disk.term);
+            let role = self.role.name();
+            let term = self.disk.term;
             return fire!(cx, RefuseOrder::NotLeader, role, term);
         }
         match admin_command {

@@ -20,7 +20,8 @@ impl RaftSpec {
         let has_read = server.lease_read_count > seen.lease_read_count;
         seen.lease_read_count = server.lease_read_count;
         if has_read && server.last_applied < self.committed_log.last_index() {
-            let (applied, committed) = (server.last_applied, self.committed_log.last_index());
+            let applied = server.last_applied;
+            let committed = self.committed_log.last_index();
             return violation(
                 LEASE_READS_FRESH,
                 tr!(

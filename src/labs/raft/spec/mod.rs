@@ -421,7 +421,9 @@ impl RaftSpec {
     fn reset_volatile_state(&mut self, id: NodeId) {
         if id.letter() == 'n' {
             let seen = &mut self.servers[node_index(id)];
-            (seen.commit_index, seen.last_applied, seen.lease_read_count) = (Index(0), Index(0), 0);
+            seen.commit_index = Index(0);
+            seen.last_applied = Index(0);
+            seen.lease_read_count = 0;
         } else if id.letter() == 'c' {
             self.clients[node_index(id)].completed_count = 0;
         }

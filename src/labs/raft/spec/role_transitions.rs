@@ -65,7 +65,8 @@ pub(crate) fn check_transition(
 
 /// Checks that a leader has committed an entry of its own term if its commit index has advanced beyond `before`.
 pub(crate) fn check_commit_in_own_term(id: NodeId, server: &Server, before: Index) -> CheckResult {
-    let (commit, own) = (server.commit_index, server.term());
+    let commit = server.commit_index;
+    let own = server.term();
     let term = server.log().term(commit).unwrap_or_default();
     if !server.is_leader() || commit <= before || term == own {
         return Ok(());

@@ -140,7 +140,8 @@ impl RaftSpec {
     fn check_term_is_monotonic(&self, id: NodeId, server: &Server) -> CheckResult {
         let seen = &self.servers[node_index(id)];
         if server.term() < seen.term {
-            let (old, new) = (seen.term, server.term());
+            let old = seen.term;
+            let new = server.term();
             return violation(
                 MONOTONIC_TERM_AND_COMMIT,
                 tr!("{id} went from term {old} back to term {new}"),
@@ -257,7 +258,8 @@ impl RaftSpec {
             }
             if at >= first && log.fingerprint(at) != other.log.fingerprint(at) {
                 let differs = first_difference(log, &other.log, at);
-                let (at_term, other) = (log.term(at).unwrap_or_default(), other.id);
+                let at_term = log.term(at).unwrap_or_default();
+                let other = other.id;
                 return violation(
                     LOG_MATCHING,
                     tr!(
@@ -291,7 +293,8 @@ impl RaftSpec {
             let differs = self.first_difference_from_committed(&log, known);
             let text =
                 |log: &Log| log.get(differs).map_or(tr!("nothing").into(), |e| entry_text(&e));
-            let (mine, theirs) = (text(&log), text(&self.committed_log));
+            let mine = text(&log);
+            let theirs = text(&self.committed_log);
             return violation(
                 STATE_MACHINE_SAFETY,
                 tr!("{id} applied {mine} as entry {differs}, where {theirs} was applied before"),
@@ -373,7 +376,8 @@ impl RaftSpec {
 
     /// Checks that each request took effect once, however often it appears in the log.
     fn check_exactly_once(&self, id: NodeId, server: &Server) -> CheckResult {
-        let (has, should) = (server.store.executed_count(), self.reference_store.executed_count());
+        let has = server.store.executed_count();
+        let should = self.reference_store.executed_count();
         if server.last_applied != self.committed_log.last_index() || has == should {
             return Ok(());
         }
@@ -396,7 +400,8 @@ impl RaftSpec {
 /// search can find that index.
 fn first_difference(a: &Log, b: &Log, up_to: Index) -> Index {
     // Skip compacted entries: they are committed, and `check_snapshot` verifies them.
-    let (mut same, mut differs) = (a.compacted_index().max(b.compacted_index()).0, up_to.0);
+    let mut same = a.compacted_index().max(b.compacted_index()).0;
+    let mut differs = up_to.0;
     while differs > same + 1 {
         let middle = Index(same + (differs - same) / 2);
         let equal =

@@ -158,7 +158,8 @@ fn random_minority(setup: &Setup, random_below: &mut dyn FnMut(u64) -> u64) -> V
         return Vec::new();
     }
     let voters = setup.param("nodes") - setup.param("spares");
-    let (first, down) = (random_below(voters), random_below((voters - 1) / 2 + 1));
+    let first = random_below(voters);
+    let down = random_below((voters - 1) / 2 + 1);
     (first..first + down).map(|slot| server_at_index(slot % voters)).collect()
 }
 

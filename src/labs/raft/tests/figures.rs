@@ -69,8 +69,10 @@ fn logs_panel_lists_the_possible_voters_for_each_figure_7_server() {
         run_to_end(&scenario_script_until("figure-7", "+0ms fire n1 election\nwhen leader n1"));
     let logs = scene.panels.iter().find(|panel| panel.title() == "logs").unwrap().table().rows;
     let votes: Vec<String> = logs.iter().map(|row| row[2].to_string()).collect();
-    let (leader, a) = ("n1, n2, n3, n6, n7", "n2, n3, n6, n7");
-    let (c, d) = ("n1, n2, n3, n4, n6, n7", "n1, n2, n3, n4, n5, n6, n7");
+    let leader = "n1, n2, n3, n6, n7";
+    let a = "n2, n3, n6, n7";
+    let c = "n1, n2, n3, n4, n6, n7";
+    let d = "n1, n2, n3, n4, n5, n6, n7";
     assert_eq!(votes, [leader, a, "none", c, d, "none", "none"]);
 }
 

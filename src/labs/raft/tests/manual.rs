@@ -76,7 +76,8 @@ fn messages_timers_and_deadlines_keep_their_remaining_time() {
     let mut plain = played(&format!("{start}stop"));
     let mut held = played(&format!("{start}set network manual\n+600s set network automatic"));
     let [plain, held] = [&mut plain, &mut held].map(|session| {
-        let (from, now) = (session.position(), session.clock());
+        let from = session.position();
+        let now = session.clock();
         let to = session.play_for(Span::from_secs(1), REPLAY_MAX).to.0;
         let steps: Vec<_> =
             session.steps(from..to).iter().map(|it| (it.time.since(now), it.node)).collect();

@@ -34,11 +34,13 @@ fn every_paper_sentence_has_a_test_and_every_test_cites_a_sentence() {
     let lists: BTreeSet<&str> =
         EXTENSION_TEST_SOURCES.iter().flat_map(|it| test_names(it)).collect();
     let mut named = BTreeSet::new();
-    let (mut sentence, mut left) = ("", 0);
+    let mut sentence = "";
+    let mut left = 0;
     for line in PAPER_SENTENCES_WITH_TESTS.lines().map(str::trim).filter(|line| !line.is_empty()) {
         if line.starts_with('"') {
             assert!(sentence.is_empty(), "no test covers {sentence}");
-            (sentence, left) = (line, left - 1);
+            sentence = line;
+            left = left - 1;
         } else if let Some(count) =
             line.split(": ").nth(1).and_then(|it| it.split_once(" sentence"))
         {
@@ -280,7 +282,8 @@ fn follower_replies_to_every_request_and_sends_no_requests() {
     let played =
         play_script(FIVE_SERVERS, "partition n4 n5 | n1 n2 n3; +2s heal all; +0ms expect agreed");
     let requests = ["RequestVote", "AppendEntries", "Heartbeat"];
-    let (mut answered, mut role) = (0, Value::from("follower"));
+    let mut answered = 0;
+    let mut role = Value::from("follower");
     for step in played.steps.iter().filter(|step| step.node.is_some_and(|id| id.number() == 2)) {
         let asked = delivered_message(step).filter(|(kind, _)| requests.contains(kind));
         let replied_to = recipients(step, "RequestVoteReply").into_iter();
@@ -520,7 +523,8 @@ fn logs_that_share_an_entry_are_identical_up_to_that_entry() {
         format!("{THREE_SERVERS}{}\n", FAILOVER_AND_CONFLICT_SCRIPT.replace("; ", "\n"))
             .parse()
             .unwrap();
-    let (mut same, mut parted) = (0, 0);
+    let mut same = 0;
+    let mut parted = 0;
     watch_script(&script, Limits::default(), &mut |step, run| {
         if !step.saved {
             return;

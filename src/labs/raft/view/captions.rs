@@ -25,7 +25,8 @@ fn server_caption(world: &World<Node>, server: &Server, node: &SceneNode) -> Nod
     match server.role {
         Role::Leader { .. } => NodeCaption::new(tr!("term {term}")),
         Role::Candidate { votes, .. } | Role::PreCandidate { votes } => {
-            let (has, needs) = (votes.len(), server.members.majority_size());
+            let has = votes.len();
+            let needs = server.members.majority_size();
             // Translators: both are numbers of votes.
             let short = tr!("has {has}, needs {needs}");
             // A candidate in a joint configuration needs two majorities, so it can reach `needs` votes without winning.

@@ -35,7 +35,8 @@ fn leader_claims(
     leader: NodeId,
     server: &Server,
 ) -> Vec<Claim> {
-    let (term, is_agreed) = (server.term().0, spec.has_agreed_leader());
+    let term = server.term().0;
+    let is_agreed = spec.has_agreed_leader();
     let has_later_term = live_servers(world).any(|(_, it)| it.term() > server.term());
     if has_later_term && spec.latest_leader() != Some(leader) {
         return vec![claim!(leader_outdated, leader, term)];

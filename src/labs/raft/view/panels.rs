@@ -63,7 +63,8 @@ impl RaftSpec {
     /// entries' terms, a bar after the commit index, and the servers whose votes could make this server the leader.
     fn logs_panel(&self) -> Panel {
         let row = |seen: &ObservedServer| -> Vec<Value> {
-            let (base, last) = (seen.log.compacted_index().0, seen.log.last_index().0);
+            let base = seen.log.compacted_index().0;
+            let last = seen.log.last_index().0;
             let first = base.max(last.saturating_sub(MAX_DISPLAYED_LOG_ENTRIES)) + 1;
             let mut text = String::from(if first > 1 { "… " } else { "" });
             for index in first..=last {

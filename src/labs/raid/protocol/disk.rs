@@ -39,7 +39,8 @@ impl NodeRole<Node> for Disk {
         if self.queue.len() == MAX_QUEUED_REQUESTS {
             return;
         }
-        let (before, takes) = (self.queue.len(), cx.config().work);
+        let before = self.queue.len();
+        let takes = cx.config().work;
         match before {
             0 => fire!(cx, DiskWorks, takes),
             _ => fire!(cx, DiskWorks::Queued, before),

@@ -10,8 +10,10 @@ const POLYNOMIAL: u16 = 0x11d;
 const EXP_AND_LOG_TABLES: ([u8; 510], [u8; 256]) = build_exp_and_log_tables();
 
 const fn build_exp_and_log_tables() -> ([u8; 510], [u8; 256]) {
-    let (mut powers, mut exponents) = ([0; 510], [0; 256]);
-    let (mut exponent, mut power) = (0, 1_u16);
+    let mut powers = [0; 510];
+    let mut exponents = [0; 256];
+    let mut exponent = 0;
+    let mut power = 1_u16;
     while exponent < 255 {
         powers[exponent] = power as u8;
         powers[exponent + 255] = power as u8;

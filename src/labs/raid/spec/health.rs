@@ -97,7 +97,8 @@ impl ArrayHealth<'_> {
     /// Returns whether a record can be read but not written. Its parity depends on an unreadable block, and the array
     /// waits for a missing disk before it gives that block up.
     pub fn is_read_only(&self, record: u8) -> bool {
-        let (config, code) = (self.world.config(), self.world.config().code());
+        let config = self.world.config();
+        let code = self.world.config().code();
         let (stripe, block) = config.locate_record(record);
         let usable = self.usable_chunks(stripe);
         let is_readable = |block| code.recovery_equation(block, &usable).is_some();
@@ -113,7 +114,8 @@ impl ArrayHealth<'_> {
     }
 
     pub fn stripe_safety(&self, stripe: Stripe) -> StripeSafety {
-        let (code, available) = (self.world.config().code(), self.usable_chunks(stripe));
+        let code = self.world.config().code();
+        let available = self.usable_chunks(stripe);
         if !code.can_recover_all_blocks(&available) {
             return StripeSafety::Unreadable;
         }

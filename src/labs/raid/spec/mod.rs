@@ -161,7 +161,8 @@ impl Spec<Node> for RaidSpec {
                 durable.disks.iter().all(|disk| disk.is_up && !disk.stale_stripes.contains(&true))
             }),
             Goal::BearsARack => {
-                let (config, disks) = (world.config(), world.roster().all('d'));
+                let config = world.config();
+                let disks = world.roster().all('d');
                 let available: Vec<NodeId> =
                     disks.iter().copied().filter(|it| is_up_and_rebuilt(world, *it)).collect();
                 let survives = |rack| {
@@ -345,7 +346,8 @@ impl RaidSpec {
     /// Returns whether a disk has the newest version of a chunk. An older version may have the same content, but the
     /// array cannot know that.
     fn has_newest_chunk(&self, world: &World<Node>, stripe: Stripe, chunk: usize) -> bool {
-        let (disk, index) = (world.config().disk_for_chunk(stripe, chunk), usize::from(stripe));
+        let disk = world.config().disk_for_chunk(stripe, chunk);
+        let index = usize::from(stripe);
         let newest = |previous: &Rc<ArrayDurable>| {
             previous.disks[usize::from(disk.number()) - 1].newest_versions[index]
         };

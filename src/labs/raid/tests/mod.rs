@@ -33,7 +33,8 @@ fn run_for(run: &mut Running<Node, RaidSpec>, ms: u64) {
 /// Crashes each pair of disks in turn. Returns two counts: the pairs whose loss leaves every record readable, and all
 /// pairs.
 fn count_survived_disk_pair_failures(scheme: &str) -> (u32, u32) {
-    let (mut survived, mut all) = (0, 0);
+    let mut survived = 0;
+    let mut all = 0;
     let disks = start_with(&[("scheme", scheme)]).world().roster().all('d').len() as u8;
     for a in 1..=disks {
         for b in a + 1..=disks {

@@ -9,12 +9,13 @@ use crate::protocol::node::Durable;
 use crate::spec::health::ArrayHealth;
 
 pub fn suggested(health: &ArrayHealth) -> Vec<SuggestedAction> {
-    let (world, disks) = (health.world, health.world.roster().all('d'));
+    let world = health.world;
+    let disks = health.world.roster().all('d');
     let in_state = |condition| {
         disks.iter().copied().filter(move |disk| health.disk_condition(*disk) == condition)
     };
-    let (up, down): (Vec<_>, Vec<_>) =
-        (in_state(Condition::Up).collect(), in_state(Condition::Down).collect());
+    let up: Vec<_> = in_state(Condition::Up).collect();
+    let down: Vec<_> = in_state(Condition::Down).collect();
     let mut actions = Vec::new();
     if health.disk_condition(ARRAY) == Condition::Down {
         actions.push(SuggestedAction::new(tr!("Restart the array"), vec![Input::Restart(ARRAY)]));

@@ -52,7 +52,8 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, card: Rect) {
         _ => trn!(needed, "1 is needed", "{needed} are needed"),
     };
     let at = sheet.pick(card.at(0.5, 0.29), card.at(0.5, 0.26), card.at(0.68, 0.2));
-    let (size, tone) = (sheet.pick(52.0, 32.0, 24.0), stripe.status().1);
+    let size = sheet.pick(52.0, 32.0, 24.0);
+    let tone = stripe.status().1;
     let count = tr!("{usable} of {total}", usable = stripe.usable);
     sheet.text(at, &count, bold(size, palette(tone).text).centred());
     sheet.caption(

@@ -9,7 +9,8 @@ use crate::protocol::message::ARRAY;
 use crate::spec::CLIENT;
 
 pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
-    let (card, Service { failed, failing, total, .. }) = (areas.client, &sheet.scene().service);
+    let card = areas.client;
+    let Service { failed, failing, total, .. } = &sheet.scene().service;
     let count = |sign| facts.records.iter().filter(|it| **it == Some(sign)).count();
     let unnoticed = count(Sign::Alert);
     let failing = *failing as usize + unnoticed;
@@ -63,7 +64,8 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
 }
 
 fn draw_records(sheet: &mut Sheet, facts: &Facts, area: Rect) {
-    let (grid, per_stripe) = (area.grid_for(facts.records.len()), facts.code.data_block_count());
+    let grid = area.grid_for(facts.records.len());
+    let per_stripe = facts.code.data_block_count();
     for (index, sign) in facts.records.iter().enumerate() {
         let tile = area.cell(index, grid, sheet.pick(5.0, 3.0, 2.0));
         let (brush, ink) = match sign {

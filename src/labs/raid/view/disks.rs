@@ -11,7 +11,8 @@ use crate::LAB;
 use crate::protocol::message::ARRAY;
 
 pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
-    let (all, count) = (areas.disks, facts.disks.len());
+    let all = areas.disks;
+    let count = facts.disks.len();
     let gap = all.width() / count as f64 * 0.1;
     let drum = |index| all.cell(index, (count, 1), gap);
     let lid = (drum(0).width() * 0.13).min(sheet.pick(24.0, 18.0, 18.0));
@@ -49,7 +50,8 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
 
 fn draw_disk(sheet: &mut Sheet, disk: &Disk, drum: Rect) {
     sheet.drum(drum, Tone::Plain);
-    let (name, (note, tone)) = (LAB.node_name(disk.node), disk.status());
+    let name = LAB.node_name(disk.node);
+    let (note, tone) = disk.status();
     let style =
         sheet.title_style(if disk.trouble.is_some() { tone } else { Tone::Plain }).centred();
     let name = if sheet.text_width(&LAB.node_name(NodeId::new('d', 10)), style) < drum.width() * 1.1
@@ -74,7 +76,8 @@ fn formula(facts: &Facts, stripe: usize, chunk: usize) -> String {
 }
 
 fn draw_chunk(sheet: &mut Sheet, facts: &Facts, (stripe, disk): (usize, usize), cell: Rect) {
-    let (chunk, node) = (&facts.stripes[stripe].chunks[disk], facts.disks[disk].node);
+    let chunk = &facts.stripes[stripe].chunks[disk];
+    let node = facts.disks[disk].node;
     let is_parity = facts.code.is_parity(chunk.index);
     let height = (cell.height() * 0.72).max(18.0);
     let width = (cell.width() * 0.86).min(height * if is_parity { 3.2 } else { 1.45 });
@@ -120,7 +123,8 @@ fn draw_chunk(sheet: &mut Sheet, facts: &Facts, (stripe, disk): (usize, usize), 
     });
     // Where the chunks are too small for a finger, a press selects the disk, whose actions include the flip.
     if chunk.can_flip && (cell.width() * 1.1).min(cell.height()) >= sheet.pick(37.0, 28.0, 28.0) {
-        let (number, disk) = (stripe + 1, LAB.node_in_sentence(node));
+        let number = stripe + 1;
+        let disk = LAB.node_in_sentence(node);
         let action = ClickAction::Do(Input::Fault(node, format!("flip {number} 3")));
         sheet.control(key, area, action, &tr!("Flip a bit of stripe {number} on {disk}"));
     }

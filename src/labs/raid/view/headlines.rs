@@ -11,7 +11,8 @@ use crate::spec::running_array;
 pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
     let is_connected = |node| is_connected(world, node);
     let durable = &running_array(world).filter(|_| is_connected(NodeId::client(1)))?.durable;
-    let (health, config) = (ArrayHealth { world, durable }, world.config());
+    let health = ArrayHealth { world, durable };
+    let config = world.config();
     let all = || world.roster().all('d').iter().copied();
     let disks: Vec<NodeId> =
         all().filter(|disk| health.disk_condition(*disk) == Condition::Down).collect();
@@ -152,7 +153,8 @@ pub fn fact(name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact>
             Fact::Nodes(disks.iter().copied().filter(|it| health.disk_state(*it).is_up).collect())
         }
         "has-corrupt-chunk" => {
-            let (health, disk) = (health()?, *disks.first()?);
+            let health = health()?;
+            let disk = *disks.first()?;
             (0..config.stripes).any(|it| health.has_corrupt_chunk(disk, it)).into()
         }
         "complete" => disks.iter().all(is_complete).into(),
@@ -166,8 +168,8 @@ fn holds_chunk(world: &World<Node>, disk: NodeId, stripe: Stripe) -> bool {
     let (Some(Node::Disk(state)), Some(array)) = (world.node(disk), running_array(world)) else {
         return false;
     };
-    let (index, known) =
-        (usize::from(stripe), &array.durable.disks[usize::from(disk.number()) - 1]);
+    let index = usize::from(stripe);
+    let known = &array.durable.disks[usize::from(disk.number()) - 1];
     let slot = state.slots[index];
     known.is_up
         && !known.stale_stripes[index]

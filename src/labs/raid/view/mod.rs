@@ -121,14 +121,15 @@ fn failure_pairs(config: &Config, disks: &[NodeId]) -> Vec<([NodeId; 2], [Option
 
 impl Facts {
     pub fn new(spec: &RaidSpec, health: &ArrayHealth, requests: &RequestLog) -> Facts {
-        let (world, config) = (health.world, health.world.config());
+        let world = health.world;
+        let config = health.world.config();
         let stripes: Vec<StripeFacts> =
             (0..config.stripes).map(|it| StripeFacts::new(health, it)).collect();
         let is_readable = stripes.iter().all(|it| it.safety != StripeSafety::Unreadable);
         let (_, at, solved) = &spec.reconstruction_count_and_latest;
         let recent = solved.as_ref().filter(|_| world.now().since(*at) < HIGHLIGHT_DURATION);
-        let (is_client_connected, has_failed) =
-            (is_connected(world, CLIENT), requests.service().failed);
+        let is_client_connected = is_connected(world, CLIENT);
+        let has_failed = requests.service().failed;
         let is_answered = is_client_connected && requests.waiting(world.now()) == 0;
         let is_backlogged = is_backlogged(world, requests.last_served_at());
         let is_prompt = is_client_connected && world.is_prompt(ARRAY) && world.is_prompt(CLIENT);
@@ -217,7 +218,8 @@ impl Subject for Facts {
     fn draw(&self, sheet: &mut Sheet) {
         let mut areas = sheet.pick(WIDE, COMPACT, UPRIGHT);
         if sheet.is_wide() && sheet.is_revealed() && !self.pairs.is_empty() {
-            (areas.array.bottom, areas.client.bottom) = (PAIRS.top - 20.0, PAIRS.top - 20.0);
+            areas.array.bottom = PAIRS.top - 20.0;
+            areas.client.bottom = PAIRS.top - 20.0;
             sheet.part(&["pairs"], PAIRS, |sheet| array::draw_pairs(sheet, self, PAIRS));
         }
         disks::draw(sheet, self, &areas);

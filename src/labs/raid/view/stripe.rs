@@ -45,7 +45,8 @@ pub enum Block {
 
 impl Chunk {
     fn new(health: &ArrayHealth, disk: NodeId, stripe: Stripe) -> Chunk {
-        let (config, condition) = (health.world.config(), health.disk_condition(disk));
+        let config = health.world.config();
+        let condition = health.disk_condition(disk);
         let sector = health.sector_slot(disk, stripe).and_then(|slot| slot.sector);
         let state = match sector {
             _ if health.has_usable_chunk(disk, stripe) => ChunkState::Usable,
@@ -62,7 +63,8 @@ impl Chunk {
 
 impl StripeFacts {
     pub fn new(health: &ArrayHealth, stripe: Stripe) -> StripeFacts {
-        let (config, code) = (health.world.config(), health.world.config().code());
+        let config = health.world.config();
+        let code = health.world.config().code();
         let disks = health.world.roster().all('d');
         let chunks: Vec<Chunk> = disks.iter().map(|it| Chunk::new(health, *it, stripe)).collect();
         let usable: Vec<usize> =

@@ -63,7 +63,8 @@ impl Storage {
     }
 
     fn on_claim(&mut self, from: NodeId, number: u64, replaced: bool, cx: &mut Cx<'_, Node>) {
-        let (now, silence) = (cx.now(), cx.config().failover_timeout());
+        let now = cx.now();
+        let silence = cx.config().failover_timeout();
         let other =
             self.last_writer.filter(|(writer, at)| *writer != from && now.since(*at) < silence);
         // A former primary may take over again only if its successor has stopped writing. Otherwise the two servers

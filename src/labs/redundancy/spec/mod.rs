@@ -152,7 +152,8 @@ impl Spec<Node> for RedundancySpec {
         let servers = |is_affected: fn(&Worker) -> bool| -> Vec<NodeId> {
             workers(world).filter(|(_, it)| is_affected(it)).map(|(node, _)| node).collect()
         };
-        let (failed, behind) = (servers(|it| it.is_restarting), servers(|it| it.is_falling_behind));
+        let failed = servers(|it| it.is_restarting);
+        let behind = servers(|it| it.is_falling_behind);
         Some(match (&failed[..], &behind[..]) {
             ([], []) => return None,
             ([], [node]) => phrase!("{node} has a backlog"),
@@ -339,7 +340,8 @@ impl RedundancySpec {
         world: &World<Node>,
     ) -> Result<(), Broken> {
         push_bounded(&mut self.accepted_writes, (from, write.group.number));
-        let (checks, lost) = (world.config().is_fencing_enabled(), self.overwritten_requests);
+        let checks = world.config().is_fencing_enabled();
+        let lost = self.overwritten_requests;
         self.was_ever_unfenced |= !checks;
         match self.records.iter_mut().rfind(|(_, record)| record.position == write.position) {
             None => push_bounded(&mut self.records, (from, write)),
@@ -472,7 +474,8 @@ fn tolerates_one_failure(world: &World<Node>) -> bool {
     if !world.config().is_active_passive() {
         return world.config().rate <= capacity_after_one_failure(world);
     }
-    let (mut primaries, all) = (primaries(world), pair_members(world).count());
+    let mut primaries = primaries(world);
+    let all = pair_members(world).count();
     let Some((leader, _)) = primaries.next().filter(|_| primaries.next().is_none()) else {
         return false;
     };

@@ -121,7 +121,8 @@ impl Traffic {
 
     fn observe_rotation(&mut self, world: &World<Node>) {
         let Some(balancer) = balancer(world) else { return };
-        let (now, before) = (world.now(), self.in_use);
+        let now = world.now();
+        let before = self.in_use;
         for (number, is_used) in (1..=world.config().server_count()).zip(&mut self.in_use) {
             *is_used = balancer.is_in_rotation(server_id(number));
         }

@@ -76,7 +76,8 @@ pub fn draw(sheet: &mut Sheet, cluster: &Cluster) {
     let Service { failing, total, failed, .. } = cluster.service;
     sheet.node(USERS, users, |sheet| {
         sheet.card(users, if failed { Tone::Bad } else { Tone::Plain });
-        let (at, side) = (users.at(0.5, 0.49), sheet.pick(64.0, 34.0, 32.0));
+        let at = users.at(0.5, 0.49);
+        let side = sheet.pick(64.0, 34.0, 32.0);
         for shift in [-0.41, 0.41] {
             sheet.person(at.moved(side * shift, -side * 0.5), side * 0.7, Paint::Line, None);
         }
@@ -105,7 +106,8 @@ pub fn draw(sheet: &mut Sheet, cluster: &Cluster) {
 
 fn draw_balancer(sheet: &mut Sheet, cluster: &Cluster, balancer: Rect) {
     let title = sheet.title_style(Tone::Plain).centred();
-    let (used, all) = (cluster.used_count(), cluster.servers.len());
+    let used = cluster.used_count();
+    let all = cluster.servers.len();
     let (note, tone) = match sheet.condition(BALANCER) {
         Condition::Up => (tr!("Uses {used} of {all}"), Tone::Quiet),
         Condition::Paused => (tr!("Paused").into(), Tone::Bad),
@@ -164,7 +166,8 @@ pub fn draw_totals(sheet: &mut Sheet, cluster: &Cluster) {
     if !sheet.is_wide() {
         return;
     }
-    let (all, each) = (cluster.servers.len() as u64, cluster.capacity / SLOTS as u64);
+    let all = cluster.servers.len() as u64;
+    let each = cluster.capacity / SLOTS as u64;
     if count < all && cluster.servers.iter().all(|it| !it.is_slow) {
         let limit = cluster.servers.iter().map(|it| it.limit).sum::<u64>();
         sheet.text(

@@ -67,7 +67,8 @@ pub fn restarted_servers(world: &World<Node>, traffic: &Traffic) -> Vec<NodeId> 
 
 /// Names an outage that has just ended, unless another continues or the load exceeds even the whole pool.
 pub fn restart_claim(world: &World<Node>, traffic: &Traffic) -> Option<Claim> {
-    let (servers, config) = (restarted_servers(world, traffic), world.config());
+    let servers = restarted_servers(world, traffic);
+    let config = world.config();
     let is_relevant = !servers.is_empty()
         && workers(world).all(|(_, it)| !it.is_restarting)
         && config.rate <= config.capacity * world.roster().all('s').len() as u64
@@ -80,7 +81,8 @@ pub fn are_connected(world: &World<Node>, one: NodeId, other: NodeId) -> bool {
 }
 
 fn active_active_claim(world: &World<Node>, is_served: bool) -> Option<Claim> {
-    let (config, balancer) = (world.config(), balancer(world)?);
+    let config = world.config();
+    let balancer = balancer(world)?;
     let (remaining, missing): (Vec<NodeId>, Vec<NodeId>) =
         world.roster().all('s').iter().partition(|id| are_connected(world, BALANCER, **id));
     let states = || workers(world).filter(|(id, _)| remaining.contains(id));
@@ -99,7 +101,8 @@ fn active_active_claim(world: &World<Node>, is_served: bool) -> Option<Claim> {
     if remaining.is_empty() || missing.iter().any(|id| balancer.is_in_rotation(*id)) {
         return None;
     }
-    let (load, capacity) = (config.rate, config.capacity * remaining.len() as u64);
+    let load = config.rate;
+    let capacity = config.capacity * remaining.len() as u64;
     let keeps_up = workers(world).all(|(_, it)| !it.is_restarting && !it.is_falling_behind)
         && remaining.iter().all(|id| balancer.is_in_rotation(*id) && world.is_prompt(*id));
     let have_failed = states().all(|(_, worker)| worker.is_restarting);
@@ -133,7 +136,8 @@ fn active_passive_claim(world: &World<Node>, is_served: bool) -> Option<Claim> {
         return are_connected(world, other(server), STORAGE)
             .then(|| claim!(awaiting_failover, server));
     };
-    let (server, is_cut) = (other(primary), is_pair_link_cut(world));
+    let server = other(primary);
+    let is_cut = is_pair_link_cut(world);
     if !is(primary, Condition::Up) {
         return None;
     }
@@ -171,7 +175,8 @@ pub fn fact(name: &str, world: &World<Node>) -> Option<Fact> {
         "server-capacity" => config.capacity.into(),
         "storage-votes" => config.vote.into(),
         "in-rotation" => {
-            let (servers, balancer) = (world.roster().all('s').iter().copied(), balancer(world)?);
+            let servers = world.roster().all('s').iter().copied();
+            let balancer = balancer(world)?;
             Fact::Nodes(servers.filter(|id| balancer.is_in_rotation(*id)).collect())
         }
         _ => return None,

@@ -166,7 +166,8 @@ fn is_in_rotation(world: &World<Node>, id: NodeId) -> bool {
 
 impl Server {
     fn new(world: &World<Node>, traffic: &Traffic, id: NodeId) -> Server {
-        let (now, index) = (world.now(), server_index(id));
+        let now = world.now();
+        let index = server_index(id);
         let worker = workers(world).find(|it| it.0 == id).map(|it| it.1);
         let seconds_since = |at| (now.since(at).us() + 500_000) / 1_000_000;
         let health = match world.condition(id) {
@@ -180,7 +181,8 @@ impl Server {
             _ if worker.is_some_and(|it| it.is_half_speed) => Health::HalfSpeed,
             _ => Health::Working,
         };
-        let (is_used, capacity) = (is_in_rotation(world, id), world.config().capacity);
+        let is_used = is_in_rotation(world, id);
+        let capacity = world.config().capacity;
         let is_fed = is_used && world.reaches(USERS, BALANCER);
         let received = traffic.received[index].count(now);
         // A slow balancer forwards its backlog, whatever the users do now.
@@ -275,7 +277,9 @@ impl Subject for Cluster {
 
     fn table(&self) -> Vec<(String, String)> {
         let row = |server: &Server| {
-            let (health, rate, queued) = (server.health.label(), server.arriving, server.queued);
+            let health = server.health.label();
+            let rate = server.arriving;
+            let queued = server.queued;
             let state = match server.epoch {
                 Some(epoch) => tr!("{health}, primary in epoch {epoch}"),
                 None => tr!("{health}, gets {rate} requests/s, {queued} waiting"),

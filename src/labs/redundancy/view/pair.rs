@@ -38,7 +38,8 @@ const UPRIGHT: Areas = Areas {
 };
 
 pub fn draw(sheet: &mut Sheet, balancer: Rect, servers: &[Server], storage: &SharedStorage) {
-    let (areas, is_upright) = (sheet.pick(WIDE, COMPACT, UPRIGHT), sheet.is_upright());
+    let areas = sheet.pick(WIDE, COMPACT, UPRIGHT);
+    let is_upright = sheet.is_upright();
     let side = |area: Rect, along, across| {
         if is_upright { area.at(across, along) } else { area.at(along, across) }
     };
@@ -56,10 +57,8 @@ pub fn draw(sheet: &mut Sheet, balancer: Rect, servers: &[Server], storage: &Sha
             ),
             ((server.id, STORAGE), side(area, 1.0, 0.5), side(areas.storage, 0.0, across), written),
         ] {
-            let (path, colours) = (
-                s_curve(from, to, is_upright, 24),
-                palette(if ends.1 == STORAGE { tone } else { Tone::Special }),
-            );
+            let path = s_curve(from, to, is_upright, 24);
+            let colours = palette(if ends.1 == STORAGE { tone } else { Tone::Special });
             sheet.lane(
                 ends,
                 &path,
@@ -82,7 +81,8 @@ pub fn draw(sheet: &mut Sheet, balancer: Rect, servers: &[Server], storage: &Sha
         ("vote", tr!("Storage has a vote"), tr!("Storage vote")),
     ];
     for (index, is_on) in storage.switches.into_iter().flatten().enumerate() {
-        let ((param, label, short), area) = (settings[index], areas.switches[index]);
+        let (param, label, short) = settings[index];
+        let area = areas.switches[index];
         sheet.part(&["toggle"], area, |sheet| {
             let knob = xywh(area.left, area.top, area.height() * 1.7, area.height());
             sheet.switch(knob.inset(2.0), is_on);
@@ -115,7 +115,8 @@ fn draw_server(
         (_, None) => (tr!("Standby"), Tone::Quiet),
     };
     sheet.card(area, tone);
-    let (inner, paint) = (area.inset(sheet.pick(24.0, 14.0, 14.0)), palette(tone).text);
+    let inner = area.inset(sheet.pick(24.0, 14.0, 14.0));
+    let paint = palette(tone).text;
     sheet.text(inner.at(0.0, 0.11), &LAB.node_name(server.id), sheet.title_style(Tone::Plain));
     sheet.text(inner.at(0.0, 0.52), role, bold(sheet.pick(46.0, 22.0, 22.0), paint));
     if server.epoch.is_some() {
@@ -126,7 +127,8 @@ fn draw_server(
             paint,
         );
     }
-    let (scene, timeout) = (sheet.scene(), storage.failover_timeout);
+    let scene = sheet.scene();
+    let timeout = storage.failover_timeout;
     let mut timers = scene.nodes.iter().filter(|it| it.id == server.id).flat_map(|it| &it.timers);
     let note = match (server.health, server.epoch) {
         (Health::Crashed { .. }, _) => return,

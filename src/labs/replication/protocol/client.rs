@@ -198,7 +198,8 @@ impl Client {
     fn send_quorum_write(&mut self, cx: &mut Cx<'_, Node>) {
         let Some(write) = &mut self.latest_write else { return };
         let version = Version::written_by(cx.me(), self.highest_write_number + write.write_count);
-        (write.version, self.highest_write_number) = (version, version.number);
+        write.version = version;
+        self.highest_write_number = version.number;
         write.acked_by.clear();
         let some =
             random_replicas(cx.config().effective_write_quorum(), &mut self.rng_position, cx);
@@ -215,7 +216,8 @@ impl Client {
     fn propagate_write(&mut self, cx: &mut Cx<'_, Node>) {
         self.is_propagation_pending = false;
         let Some(WriteAttempt { version, acked_by: has, .. }) = &self.latest_write else { return };
-        let (version, has) = (*version, has.clone());
+        let version = *version;
+        let has = has.clone();
         fire!(cx, PutToRest, version, acks = has.len());
         let others: Vec<NodeId> =
             cx.all('n').iter().copied().filter(|it| !has.contains(it)).collect();
@@ -227,7 +229,9 @@ impl Client {
             return;
         };
         write.retries += 1;
-        let (request, count, version) = (write.request, write.write_count, write.version);
+        let request = write.request;
+        let count = write.write_count;
+        let version = write.version;
         let message = match cx.config().primary {
             true => Msg::Write { request, count },
             false => Msg::Put(version),
@@ -287,7 +291,8 @@ impl Client {
 
     fn on_write_confirmed(&mut self, version: Version, cx: &mut Cx<'_, Node>) {
         if let Some(write) = &mut self.latest_write {
-            (write.is_confirmed, write.version) = (true, version);
+            write.is_confirmed = true;
+            write.version = version;
         }
         self.durable.last_written = version;
         if !cx.config().has(Flaw::ForgetsOwnWrites) {
@@ -365,7 +370,8 @@ impl Client {
         };
         read.answers.retain(|(replica, _)| *replica != from);
         read.answers.push((from, version));
-        let (has, needs) = (read.answers.len(), read.required_answers);
+        let has = read.answers.len();
+        let needs = read.required_answers;
         if has < needs {
             return fire!(cx, WaitForMore::Read, has, needs);
         }

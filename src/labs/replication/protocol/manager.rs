@@ -116,7 +116,8 @@ impl Manager {
             };
         }
         self.replica_versions.push((from, newest));
-        let (has, all) = (self.replica_versions.len(), cx.all('n').len());
+        let has = self.replica_versions.len();
+        let all = cx.all('n').len();
         fire!(cx, CompareStates, from, newest, has, all);
         if has == all || cx.config().has(Flaw::TakesTheFirst) {
             self.choose_primary(cx);

@@ -137,8 +137,8 @@ impl Replica {
                 self.durable.log.begin_epoch(epoch);
             }
             self.save(cx);
-            let (has, replicas) =
-                (self.durable.log.write_count(), usize::from(cx.config().replicas));
+            let has = self.durable.log.write_count();
+            let replicas = usize::from(cx.config().replicas);
             self.primary_state = Some(PrimaryState {
                 replica_progress: vec![(None, 0); replicas],
                 delayed_writes: VecDeque::new(),
@@ -204,7 +204,8 @@ impl Replica {
     /// Sends the log, up to the last shipped write, to all other replicas.
     fn ship_log(&mut self, cx: &mut Cx<'_, Node>) {
         let Some(primary) = &self.primary_state else { return };
-        let (epoch, sent) = (self.durable.epoch, primary.last_shipped);
+        let epoch = self.durable.epoch;
+        let sent = primary.last_shipped;
         fire!(cx, ShipLog, sent);
         cx.broadcast(Msg::Log { epoch, log: self.durable.log.truncated_to(sent) });
     }
@@ -212,7 +213,8 @@ impl Replica {
     /// Resends the log to the replicas that have not acknowledged it.
     fn resend_log(&mut self, cx: &mut Cx<'_, Node>) {
         let Some(primary) = &mut self.primary_state else { return };
-        let (epoch, due) = (self.durable.epoch, primary.expected_acked);
+        let epoch = self.durable.epoch;
+        let due = primary.expected_acked;
         let log = self.durable.log.truncated_to(primary.last_shipped);
         primary.expected_acked = primary.last_shipped;
         let mut behind = Vec::new();
@@ -245,7 +247,8 @@ impl Replica {
         };
         cx.trust(from);
         let (has, unanswered) = &mut primary.replica_progress[usize::from(from.number()) - 1];
-        (*has, *unanswered) = ((*has).max(Some(number)), 0);
+        *has = (*has).max(Some(number));
+        *unanswered = 0;
         self.confirm_replicated_writes(cx);
     }
 
@@ -303,7 +306,8 @@ impl Replica {
             if epoch > self.durable.epoch {
                 self.adopt_epoch(epoch, cx);
             }
-            let (own, new) = (self.durable.log.newest_version(), log.newest_version());
+            let own = self.durable.log.newest_version();
+            let new = log.newest_version();
             let keeps_more = cx.config().has(Flaw::KeepsItsOwn) && own.number > new.number;
             if new.order_key() > own.order_key() && !keeps_more {
                 let dropped = own.number - self.durable.log.common_prefix_len(&log);

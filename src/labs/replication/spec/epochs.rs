@@ -98,7 +98,8 @@ impl EpochHistory {
     pub fn record_takeover(&mut self, id: NodeId, replica: &Replica) -> Result<u64, Broken> {
         let number = replica.durable.epoch;
         let epoch = self.epoch_mut(number);
-        let (reports, before) = (epoch.state_report_count, epoch.primary.replace(id));
+        let reports = epoch.state_report_count;
+        let before = epoch.primary.replace(id);
         if let Some(other) = before.filter(|other| *other != id) {
             let why = tr!("{other} leads epoch {number}, and so does {id}");
             return Err(Broken { invariant: "one-writer-an-epoch", why });
@@ -107,12 +108,13 @@ impl EpochHistory {
             return Ok(0);
         }
         let log = &replica.durable.log;
-        let (lost, common) =
-            (self.writes_lost_if_promoted(log), self.primary_log.common_prefix_len(log));
+        let lost = self.writes_lost_if_promoted(log);
+        let common = self.primary_log.common_prefix_len(log);
         let replicas = self.last_confirmed_by_replica_count.len();
         let must_survive = self.last_confirmed_by_replica_count[replicas - reports];
         self.last_confirmed_by_replica_count.iter_mut().for_each(|held| *held = common.min(*held));
-        (self.newest_epoch, self.primary_log) = (number, log.clone());
+        self.newest_epoch = number;
+        self.primary_log = log.clone();
         if must_survive <= common {
             return Ok(lost);
         }
@@ -147,7 +149,8 @@ impl EpochHistory {
         if replica.durable.epoch != self.newest_epoch || log.is_prefix_of(&self.primary_log) {
             return Ok(0);
         }
-        let (has, common) = (log.write_count(), log.common_prefix_len(&self.primary_log));
+        let has = log.write_count();
+        let common = log.common_prefix_len(&self.primary_log);
         let why = trn!(
             has,
             "{id} has {has} writes, and its primary has only {common} of them",
@@ -172,7 +175,8 @@ impl EpochHistory {
             held.for_each(|held| *held = version.number.max(*held));
             return Ok(0);
         }
-        let (newest, all) = (self.newest_epoch, self.last_confirmed_by_replica_count.len());
+        let newest = self.newest_epoch;
+        let all = self.last_confirmed_by_replica_count.len();
         // A write that is missing at the start of one epoch is also missing from all later ones.
         let later =
             self.epochs.iter().filter(|it| it.number > version.epoch && it.primary.is_some());

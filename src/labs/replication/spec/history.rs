@@ -124,7 +124,8 @@ impl AccessHistory {
     }
 
     fn observe_client(&mut self, id: NodeId, client: &Client, world: &World<Node>) {
-        let (index, now) = (usize::from(id.number() == 2), world.now());
+        let index = usize::from(id.number() == 2);
+        let now = world.now();
         for rule in world.fired() {
             match (rule, &client.latest_write, client.latest_read.as_ref().and_then(|it| it.result))
             {

@@ -127,10 +127,8 @@ impl ReplicationSpec {
                 }
                 Rule::ReadSome => {
                     let reader = &mut self.read_histories[index];
-                    (reader.confirmed_at_start, reader.own_write_at_start) = (
-                        self.newest_confirmed_by_replica_count.clone(),
-                        client.durable.last_written,
-                    );
+                    reader.confirmed_at_start = self.newest_confirmed_by_replica_count.clone();
+                    reader.own_write_at_start = client.durable.last_written;
                     Ok(())
                 }
                 Rule::TakeNewest => self.check_read(id, client, world),
@@ -143,8 +141,8 @@ impl ReplicationSpec {
 
     /// Records a write that has reached its quorum without a primary, and checks it for conflicts.
     fn check_quorum_write(&mut self, client: &Client, world: &World<Node>) -> Result<(), Broken> {
-        let (version, writes_to) =
-            (client.durable.last_written, world.config().effective_write_quorum());
+        let version = client.durable.last_written;
+        let writes_to = world.config().effective_write_quorum();
         let same = |(other, _): &&(Version, usize)| {
             other.number == version.number && other.client != version.client
         };
@@ -198,12 +196,14 @@ impl ReplicationSpec {
         reader.was_last_read_stale = is_older(newest);
         reader.missed_own_write = is_older(reader.own_write_at_start) || own_is_lost;
         reader.violated_monotonic_reads = is_older(reader.last_result);
-        (reader.last_result, reader.last_read_end) = (result, (world.now(), newest));
+        reader.last_result = result;
+        reader.last_read_end = (world.now(), newest);
         let known = reader.newest_seen;
         reader.newest_seen = known.max(result);
         // If more than N − R replicas had a write when it was confirmed, at least one of those replicas is in this
         // read's quorum.
-        let (asked, replicas) = (read.answers.len(), self.newest_confirmed_by_replica_count.len());
+        let asked = read.answers.len();
+        let replicas = self.newest_confirmed_by_replica_count.len();
         let met = reader.confirmed_at_start[replicas - asked];
         self.read_count += 1;
         self.stale_read_count += u64::from(reader.was_last_read_stale);

@@ -208,7 +208,8 @@ impl Spec<Node> for ReplicationSpec {
         let Some(id) = world.last().node.filter(|id| id.letter() == 'c') else { return };
         let index = usize::from(id.number()) - 1;
         let Some(client) = client(world, id) else { return log.withdraw_all(index) };
-        let (read, write) = (2 * index as u64, 2 * index as u64 + 1);
+        let read = 2 * index as u64;
+        let write = 2 * index as u64 + 1;
         let request = |id, retry: Span| Request::new(id, Span(retry.0 * RETRIES_MAX)).client(index);
         for rule in world.fired() {
             match rule {
@@ -222,10 +223,8 @@ impl Spec<Node> for ReplicationSpec {
                 }
                 Rule::TakeNewest => {
                     let asked = client.latest_read.as_ref().map_or(0, |read| read.answers.len());
-                    let (writes_to, all) = (
-                        config.effective_write_quorum(),
-                        self.newest_confirmed_by_replica_count.len(),
-                    );
+                    let writes_to = config.effective_write_quorum();
+                    let all = self.newest_confirmed_by_replica_count.len();
                     match asked + writes_to <= all {
                         true => log.answer_flawed(
                             read,

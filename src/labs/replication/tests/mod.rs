@@ -124,7 +124,8 @@ fn read_repair_reduces_stale_reads() {
         run_for(&mut run, 120_000);
         metric(&run, "outdated reads")
     };
-    let (with, without) = (outdated(1), outdated(0));
+    let with = outdated(1);
+    let without = outdated(0);
     assert!(2 * with < without, "{with} with read repair, {without} without");
 }
 

@@ -8,7 +8,8 @@ use crate::LAB;
 
 impl ClientState {
     pub(crate) fn note(self) -> (String, Tone, Option<Sign>) {
-        let (wrong, right) = (Some(Sign::Wrong), Some(Sign::Right));
+        let wrong = Some(Sign::Wrong);
+        let right = Some(Sign::Right);
         match self {
             ClientState::Down => (tr!("is down").into(), Tone::Bad, None),
             ClientState::Paused => (tr!("is paused").into(), Tone::Bad, None),
@@ -41,7 +42,8 @@ impl ClientState {
 }
 
 pub fn draw(sheet: &mut Sheet, area: Rect, (id, state): (NodeId, ClientState)) {
-    let ((note, tone, sign), title) = (state.note(), sheet.title_style(Tone::Plain));
+    let (note, tone, sign) = state.note();
+    let title = sheet.title_style(Tone::Plain);
     let (person, side, at, title) = if area.height() < 60.0 {
         (area.offset(40.0, 25.0), 36.0, area.offset(72.0, 23.0), title)
     } else {

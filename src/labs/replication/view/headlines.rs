@@ -13,8 +13,10 @@ pub fn claim(spec: &ReplicationSpec, world: &World<Node>, requests: &RequestLog)
     if world.now() == Time::ZERO {
         return None;
     }
-    let (config, down) = (world.config(), crashed_replicas(world));
-    let (quorum, all) = (config.effective_write_quorum(), usize::from(config.replicas));
+    let config = world.config();
+    let down = crashed_replicas(world);
+    let quorum = config.effective_write_quorum();
+    let all = usize::from(config.replicas);
     if all - down.len() < quorum {
         return Some(claim!(too_few_replicas, down));
     }
@@ -43,7 +45,9 @@ pub fn claim(spec: &ReplicationSpec, world: &World<Node>, requests: &RequestLog)
             .or_else(|| stale_read_claim(spec, world, requests))
             .or_else(|| crash_risk_claim(spec, world));
     }
-    let (w, r, n) = (spec.write_quorum_size(world), config.effective_read_quorum(), all);
+    let w = spec.write_quorum_size(world);
+    let r = config.effective_read_quorum();
+    let n = all;
     let is_fresh = spec.read_histories.iter().all(|reader| !reader.was_last_read_stale);
     stale_read_claim(spec, world, requests).or_else(|| match spec.quorums_overlap(world) {
         true => is_fresh.then(|| {
@@ -90,8 +94,10 @@ fn stale_read_claim(
     let stale = readers.filter(|(id, it)| it.was_last_read_stale && !is_stuck(*id));
     let explained = stale.clone().filter(|(id, _)| is_failing(*id)).count();
     let (client, reader) = stale.max_by_key(|(id, it)| (is_failing(*id), it.last_read_end.0))?;
-    let ((at, newest), service) = (reader.last_read_end, requests.service());
-    let (read, newest) = (reader.last_result.number, newest.number);
+    let (at, newest) = reader.last_read_end;
+    let service = requests.service();
+    let read = reader.last_result.number;
+    let newest = newest.number;
     let is_recent = world.now().since(at) < STALE_READ_NOTICE_DURATION
         && (world.config().primary || newest == spec.newest_confirmed().number);
     let is_current = is_failing(client) || !service.failed && is_recent;

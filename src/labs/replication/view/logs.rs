@@ -39,7 +39,8 @@ const UPRIGHT: Areas = Areas {
 };
 
 pub fn draw(sheet: &mut Sheet, facts: &Facts, batch: u64, assigned: Option<NodeId>) {
-    let (areas, count) = (sheet.pick(&WIDE, &COMPACT, &UPRIGHT), facts.replicas.len());
+    let areas = sheet.pick(&WIDE, &COMPACT, &UPRIGHT);
+    let count = facts.replicas.len();
     let gap = sheet.pick(216.0, 153.0, 153.0) / (count * count).max(9) as f64;
     let rows: Vec<(Rect, &ReplicaFacts)> = (0..count)
         .map(|index| areas.replicas.cell(index, (1, count), gap))
@@ -105,7 +106,8 @@ fn caller_path(card: Rect, row: Rect, lane: f64) -> Vec<Point> {
     if card.right < row.left {
         return s_curve(card.at(1.0, 0.5), row.at(0.0, 0.3 + 0.2 * lane), false, 20);
     }
-    let (start, end) = (card.at(0.5, 1.0), row.at(0.0, 0.7 - 0.2 * lane));
+    let start = card.at(0.5, 1.0);
+    let end = row.at(0.0, 0.7 - 0.2 * lane);
     let corner = xy(17.0 + 5.0 * lane, start.y + 5.0 + 3.0 * lane);
     vec![start, xy(start.x, corner.y), corner, xy(corner.x, end.y), end]
 }
@@ -120,7 +122,8 @@ fn draw_copies(sheet: &mut Sheet, rows: &[(Rect, &ReplicaFacts)]) {
             if !accepts_writes(source) && !has_message {
                 continue;
             }
-            let (start, end) = (from.at(1.0, 0.5), to.at(1.0, 0.5).moved(3.0, 0.0));
+            let start = from.at(1.0, 0.5);
+            let end = to.at(1.0, 0.5).moved(3.0, 0.0);
             let bulge = sheet.pick(90.0, 36.0, 24.0)
                 * (0.5 + (start.y - end.y).abs() / sheet.area().height());
             let path =

@@ -329,8 +329,10 @@ impl<'a> StageBuilder<'a> {
     }
 
     fn client_state(&self, id: NodeId, requests: &RequestLog) -> ClientState {
-        let (client, history) = (spec::client(self.world, id), self.read_history(id));
-        let (read, newest) = (history.last_result.number, history.last_read_end.1.number);
+        let client = spec::client(self.world, id);
+        let history = self.read_history(id);
+        let read = history.last_result.number;
+        let newest = history.last_read_end.1.number;
         let written = client.map_or(0, |it| it.durable.last_written.number);
         let has_lost_write = self.config.primary
             && client.is_some_and(|it| {

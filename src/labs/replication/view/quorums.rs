@@ -53,8 +53,8 @@ impl Areas {
 
     /// Returns the path from a client to a replica's seat.
     fn path(&self, operation: Operation, client: NodeId, seat: Rect) -> [Point; 5] {
-        let (card, corner) =
-            (self.clients[usize::from(client.number()) - 1], self.corners[operation as usize]);
+        let card = self.clients[usize::from(client.number()) - 1];
+        let corner = self.corners[operation as usize];
         let side = f64::from(operation as u8);
         let start = card.at(f64::from(card.left < corner.x), 0.35 + 0.3 * side);
         let end = seat.at(0.5, side);
@@ -163,7 +163,8 @@ fn draw_replica(
     facts: &Facts,
     conflict: Option<u64>,
 ) {
-    let (number, confirmed) = (replica.newest.number, facts.confirmed);
+    let number = replica.newest.number;
+    let confirmed = facts.confirmed;
     let (tone, note) = match replica.role {
         Role::Down => (Tone::Bad, tr!("is down").into()),
         Role::Paused => (Tone::Quiet, tr!("is paused").into()),
@@ -175,14 +176,16 @@ fn draw_replica(
         _ if has_newer(&facts.replicas, number) => (Tone::Special, String::new()),
         _ => (Tone::Special, tr!("up to date").into()),
     };
-    let (width, height) = ((seat.width() * 0.8).min(seat.height() * 0.6), seat.height() * 0.54);
+    let width = (seat.width() * 0.8).min(seat.height() * 0.6);
+    let height = seat.height() * 0.54;
     let drum = Rect::from_centre_size(seat.at(0.5, 0.39), width, height);
     let fits = |sheet: &Sheet, text: &str, room: f64| {
         sheet.text_width(text, bold(12.0, Paint::Ink)) <= room
     };
     sheet.node(replica.id, drum, |sheet| {
         sheet.drum(drum, Tone::Plain);
-        let (name, room) = (LAB.node_name(replica.id), seat.width() - sheet.pick(10.0, 5.0, 5.0));
+        let name = LAB.node_name(replica.id);
+        let room = seat.width() - sheet.pick(10.0, 5.0, 5.0);
         let name = if fits(sheet, &name, room) { name } else { replica.id.number().to_string() };
         let has_note = sheet.text_width(&note, sheet.note_style(tone)) <= room - 8.0;
         let style = sheet
@@ -214,7 +217,9 @@ fn write_caption(facts: &Facts, quorums: &Quorums) -> (String, String, Tone) {
         };
         return (title, String::new(), Tone::Quiet);
     };
-    let (number, count, needed) = (write.number, write.answers.len(), facts.write_quorum);
+    let number = write.number;
+    let count = write.answers.len();
+    let needed = facts.write_quorum;
     if write.has_failed {
         let title = trn!(
             needed,
@@ -249,7 +254,8 @@ fn read_caption(quorums: &Quorums) -> (String, String, Tone) {
     let Some(read) = &quorums.read else {
         return (tr!("No read has finished yet").into(), String::new(), Tone::Quiet);
     };
-    let (number, client) = (read.number, read.client.number());
+    let number = read.number;
+    let client = read.client.number();
     let later = quorums.write.as_ref().filter(|it| !it.has_failed).map_or(0, |it| it.number);
     let (title, tone) = match read.answers.len() {
         // The highlighted quorum is not the one that the read has missed.
@@ -286,8 +292,9 @@ fn read_caption(quorums: &Quorums) -> (String, String, Tone) {
 
 /// Draws W + R beside N, or the number of running replicas beside W if they are too few.
 fn draw_rule(sheet: &mut Sheet, area: Rect, facts: &Facts, quorums: &Quorums) {
-    let ((write, read), all, running) =
-        (quorums.sizes, facts.replicas.len(), facts.running_replicas());
+    let (write, read) = quorums.sizes;
+    let all = facts.replicas.len();
+    let running = facts.running_replicas();
     let needed = facts.write_quorum;
     let relation = if write + read == all { '=' } else { '<' };
     let (sum, verdict, tone) = match write + read > all {
@@ -310,8 +317,8 @@ fn draw_rule(sheet: &mut Sheet, area: Rect, facts: &Facts, quorums: &Quorums) {
             Tone::Doubt,
         ),
     };
-    let (large, title) =
-        (bold(sheet.pick(48.0, 22.0, 24.0), palette(tone).text), sheet.title_style(tone));
+    let large = bold(sheet.pick(48.0, 22.0, 24.0), palette(tone).text);
+    let title = sheet.title_style(tone);
     if !sheet.is_wide() {
         sheet.text_in(Rect { right: area.left + 120.0, ..area }, &sum, large);
         sheet.text(area.offset(148.0, 19.0), verdict, title.wrap(area.width() - 148.0));

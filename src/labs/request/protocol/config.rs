@@ -22,8 +22,8 @@ params! {
 impl Config {
     /// Returns a warning if the timeout is so short that the client will suspect a healthy server.
     pub fn timing_warning(&self) -> Option<String> {
-        let (reply, suspect_after) =
-            (self.latency + self.latency, Span(self.timeout.0 * SUSPECT_AFTER_ATTEMPTS));
+        let reply = self.latency + self.latency;
+        let suspect_after = Span(self.timeout.0 * SUSPECT_AFTER_ATTEMPTS);
         (suspect_after <= reply).then(|| {
             tr!("the timeout is {timeout}: a reply takes {reply}, but the client suspects the server after {suspect_after}", timeout = self.timeout)
         })

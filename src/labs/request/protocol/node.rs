@@ -215,7 +215,8 @@ impl Client {
     }
 
     fn on_timeout(&mut self, cx: &mut Cx<'_, Node>) {
-        let (number, sent) = (self.latest_payment, self.attempts);
+        let number = self.latest_payment;
+        let sent = self.attempts;
         match sent {
             1 => fire!(cx, AskAgain, number),
             _ => fire!(cx, AskAgain::Repeatedly, number, sent),

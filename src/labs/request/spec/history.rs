@@ -72,7 +72,9 @@ impl PaymentHistory {
             && world.last().node == Some(SERVER)
             && world.last().happening == StepKind::Start;
         for (flight, msg) in world.last_sent() {
-            let (id, to, sent_at) = (flight.id, flight.to, flight.sent_at);
+            let id = flight.id;
+            let to = flight.to;
+            let sent_at = flight.sent_at;
             let transit = Transit {
                 id,
                 to,
@@ -123,7 +125,8 @@ impl PaymentHistory {
         if let Some(attempt) =
             self.attempts.iter_mut().find(|it| it.request.has_just_arrived(world))
         {
-            (attempt.reply, attempt.charge) = (Some(reply), is_charged.then_some(self.charges));
+            attempt.reply = Some(reply);
+            attempt.charge = is_charged.then_some(self.charges);
         }
     }
 }

@@ -144,7 +144,8 @@ impl Spec<Node> for RequestSpec {
         if node != CLIENT || client(world).is_none() {
             return Vec::new();
         }
-        let (knows, charges) = (self.confirmed_payments, self.charges);
+        let knows = self.confirmed_payments;
+        let charges = self.charges;
         vec![Belief {
             about: "charges",
             believes: knows.into(),

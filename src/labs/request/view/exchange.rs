@@ -21,8 +21,8 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, payment: &Payment) {
     }
     for (index, attempt) in payment.attempts.iter().enumerate() {
         let row = areas.exchange.cell(index, (1, 2), 0.0);
-        let (there, back) =
-            ([row.at(0.0, 0.34), row.at(1.0, 0.34)], [row.at(1.0, 0.72), row.at(0.0, 0.72)]);
+        let there = [row.at(0.0, 0.34), row.at(1.0, 0.34)];
+        let back = [row.at(1.0, 0.72), row.at(0.0, 0.72)];
         for path in [there, back] {
             sheet.arrow(&path, Brush::RESERVED);
             sheet.link_target((CLIENT, SERVER), &path);
@@ -68,7 +68,8 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, payment: &Payment) {
 }
 
 fn draw_message(sheet: &mut Sheet, [from, to]: [Point; 2], transit: &Transit, label: &str) {
-    let (brush, is_reply) = (stroke(Paint::Blue, sheet.pick(4.0, 2.4, 2.4)), transit.to == CLIENT);
+    let brush = stroke(Paint::Blue, sheet.pick(4.0, 2.4, 2.4));
+    let is_reply = transit.to == CLIENT;
     let elapsed = sheet.scene().time.since(transit.sent_at).us() as f64;
     let progress =
         (elapsed / transit.arrives_at.since(transit.sent_at).us().max(1) as f64).min(1.0);
@@ -86,7 +87,8 @@ fn draw_message(sheet: &mut Sheet, [from, to]: [Point; 2], transit: &Transit, la
             (0.95, if is_reply { tr!("Shop was down") } else { tr!("Service was down") })
         }
     };
-    let (tip, size) = (from.towards(to, share.max(0.01)), sheet.pick(44.0, 22.0, 22.0));
+    let tip = from.towards(to, share.max(0.01));
+    let size = sheet.pick(44.0, 22.0, 22.0);
     sheet.arrow(&[from, tip], brush);
     if !matches!(transit.fate, Fate::Travelling | Fate::Delivered) {
         sheet.sign(tip, size, Sign::Wrong);

@@ -33,7 +33,8 @@ pub fn shop_caption(payment: &Payment) -> (&'static str, &'static str, Tone) {
 
 pub fn draw_shop(sheet: &mut Sheet, areas: &Areas, payment: &Payment) {
     draw_machine(sheet, areas.shop, CLIENT);
-    let (centre, radius) = (areas.timer.centre(), areas.timer.width() / 2.0);
+    let centre = areas.timer.centre();
+    let radius = areas.timer.width() / 2.0;
     let (title, note, tone) = shop_caption(payment);
     sheet.circle(centre, radius, fill(palette(tone).tint));
     let glyph = match payment.shop {

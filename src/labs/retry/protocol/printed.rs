@@ -42,8 +42,9 @@ impl Retrier {
         to: NodeId,
         cx: PathCx<Self>,
     ) -> Step<CallContext> {
-        let (timeout, deadline, key) =
-            (cx.config().call_timeout_of(self.me), cx.config().deadline, job.key);
+        let timeout = cx.config().call_timeout_of(self.me);
+        let deadline = cx.config().deadline;
+        let key = job.key;
         let limited = job.class.0 != NO_TIME_LIMIT_CLASS;
         if job.class.0 == WORKER_THREAD_CLASS {
             fire!(cx, PrintedTypeError::WorkerThread);
@@ -89,7 +90,9 @@ impl Retrier {
         result: CallResult<CallContext>,
         cx: PathCx<Self>,
     ) -> AfterCall {
-        let (outcome, key, ended) = (result.outcome, job.key, result.outcome.ended());
+        let outcome = result.outcome;
+        let key = job.key;
+        let ended = result.outcome.ended();
         if outcome.is_good() {
             if job.class.0 != NO_TIME_LIMIT_CLASS {
                 // `signal.alarm(0)` cancels both the call's timeout and the outer deadline.
@@ -115,7 +118,9 @@ impl Retrier {
         pushback: Option<Span>,
         cx: PathCx<Self>,
     ) -> AfterCall {
-        let (key, ended, attempts_made) = (job.key, outcome.ended(), attempts_made(job));
+        let key = job.key;
+        let ended = outcome.ended();
+        let attempts_made = attempts_made(job);
         if attempts_made >= cx.config().attempts {
             fire!(cx, PrintedRaise, key, ended);
             return AfterCall::Answer(path::forwarded_outcome(self.me, outcome));
@@ -141,7 +146,8 @@ impl Retrier {
             fire!(cx, PrintedSleep, key, wait);
         }
         job.note.previous_delay = wait;
-        let (slept, limit) = (job.note.total_delay + wait, job.limit());
+        let slept = job.note.total_delay + wait;
+        let limit = job.limit();
         self.schedule_retry(
             job,
             RetryDecision {
@@ -157,7 +163,8 @@ impl Retrier {
     }
 
     fn set_alarm(&mut self, span: Span, scope: AlarmScope, cx: PathCx<Self>) {
-        (self.alarm.timeout_handler_installed, self.alarm.set_by_unrelated_code) = (true, false);
+        self.alarm.timeout_handler_installed = true;
+        self.alarm.set_by_unrelated_code = false;
         if span == Span::ZERO {
             fire!(cx, PrintedZero);
             self.alarm.fires_at = None;
@@ -176,7 +183,8 @@ impl Retrier {
     /// Sets an alarm on behalf of unrelated code that has its own handler. This works the same in all variants.
     pub fn set_unrelated_alarm(&mut self, span: Span, cx: PathCx<Self>) {
         let fires_at = cx.now() + span;
-        (self.alarm.fires_at, self.alarm.set_by_unrelated_code) = (Some(fires_at), true);
+        self.alarm.fires_at = Some(fires_at);
+        self.alarm.set_by_unrelated_code = true;
         fire!(cx, SetAlarm, fires_at);
         cx.set_timer(Timer::Own, exactly(span));
     }

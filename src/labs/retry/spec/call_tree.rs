@@ -92,7 +92,8 @@ impl CallTree {
 
     /// Returns the number of calls to the database, if the client and a service have both retried.
     pub fn multiplied_calls(&self) -> Option<usize> {
-        let (first, last) = (self.layers.get(1)?, self.layers.last()?);
+        let first = self.layers.get(1)?;
+        let last = self.layers.last()?;
         let has_retry = |layer: &Vec<(CallId, Call)>| layer.iter().any(|(_, call)| call.is_retry);
         let multiplies = has_retry(first) && self.layers[2..].iter().any(has_retry);
         (!self.is_unavailable && multiplies && last.len() > first.len()).then_some(last.len())

@@ -63,7 +63,8 @@ fn run_after_outage(seed: u64, since: Span) -> RetryRun {
 }
 
 fn run_after_outage_with(setup: &Setup, since: Span) -> RetryRun {
-    let (mut run, seed) = (new_run(setup), setup.seed);
+    let mut run = new_run(setup);
+    let seed = setup.seed;
     run_for(&mut run, Span::from_secs(3));
     assert_eq!(run.holds("serving"), Some(true), "seed {seed}: before");
     run.apply(&Input::Pause(DATABASE)).unwrap();
@@ -123,7 +124,8 @@ fn retry_budget_ends_metastable_failure_at_5_percent_but_not_10() {
         };
         (0..seeds).map(after).collect()
     };
-    let (tenth, twentieth) = (served("10", 2, 300), served("5", SEEDS, 150));
+    let tenth = served("10", 2, 300);
+    let twentieth = served("5", SEEDS, 150);
     assert!(tenth.iter().all(|percent| *percent < 10), "{tenth:?} % are served");
     assert!(twentieth.iter().all(|percent| *percent >= 90), "{twentieth:?} % are served");
 }

@@ -290,7 +290,8 @@ fn propagated_deadline_never_exceeds_the_caller_deadline() {
     let mut run = new_run(&setup(1, &[("arrivals", "by-hand"), ("layers", "2")]));
     run_for(&mut run, Span::from_ms(1));
     run.apply(&Input::Command(CLIENT, "request".into())).unwrap();
-    let (mut sent_limits, mut has_events) = (Vec::new(), true);
+    let mut sent_limits = Vec::new();
+    let mut has_events = true;
     while has_events {
         let requests = run.world().last_sent().filter_map(|(flight, msg)| match msg {
             Msg::Request(request) => {
@@ -301,7 +302,8 @@ fn propagated_deadline_never_exceeds_the_caller_deadline() {
         sent_limits.extend(requests);
         has_events = run.skip();
     }
-    let (s1, s2) = (NodeId::new('s', 1), NodeId::new('s', 2));
+    let s1 = NodeId::new('s', 1);
+    let s2 = NodeId::new('s', 2);
     assert_eq!(sent_limits.iter().map(|(to, _)| *to).collect::<Vec<_>>(), [s1, s2, DATABASE]);
     assert!(sent_limits[0].1 <= Span::from_secs(1), "its own timeout is shorter than the deadline");
     // The nodes do not know the network latency and do not subtract it from the time left, so two consecutive time
@@ -353,7 +355,8 @@ fn retries_at_every_layer_multiply_the_database_calls() {
 /// Runs fifty clients that all write the same row. Returns the number of calls and the completion time, each summed
 /// over five seeds.
 fn run_contention_experiment(backoff: &str, jitter: &str) -> (u64, Time) {
-    let (mut calls, mut end) = (0, 0);
+    let mut calls = 0;
+    let mut end = 0;
     for seed in 0..5 {
         let mut run = new_run(&setup(
             seed,
@@ -510,7 +513,8 @@ fn hedging_reduces_tail_latency() {
         let waits = run.world().node(CLIENT).unwrap().waits.served;
         waits[2..].iter().sum::<u32>()
     };
-    let (without, with) = (slow("0"), slow("60"));
+    let without = slow("0");
+    let with = slow("60");
     assert!(with * 2 < without, "slower than 200 ms: {with} with, {without} without");
 }
 

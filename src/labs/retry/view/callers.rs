@@ -21,7 +21,8 @@ pub fn draw_try(sheet: &mut Sheet, at: Point, size: f64, is_retry: bool) {
 impl Facts {
     pub(super) fn draw_users(&self, sheet: &mut Sheet, card: Rect) {
         sheet.node(CLIENT, card, |sheet| {
-            let (body, inside) = (self.users.draw_card(sheet, card), card.inset(sheet.gap() * 0.7));
+            let body = self.users.draw_card(sheet, card);
+            let inside = card.inset(sheet.gap() * 0.7);
             let [_, beside] = inside.columns([5, 6], 0.0);
             let room = sheet.pick(body, body, beside);
             sheet.part(&["backoff"], room, |sheet| {
@@ -59,8 +60,8 @@ impl Facts {
 
     pub(super) fn draw_bands(&self, sheet: &mut Sheet, area: Rect) {
         let Hop { calls, server, .. } = &self.hops[0];
-        let (full, most) =
-            (sheet.pick(66.0, 32.0, 54.0), calls.first_tries.max(calls.retries).max(1));
+        let full = sheet.pick(66.0, 32.0, 54.0);
+        let most = calls.first_tries.max(calls.retries).max(1);
         for (is_retry, count, side) in
             [(true, calls.retries, -1.0), (false, calls.first_tries, 1.0)]
         {
@@ -71,7 +72,8 @@ impl Facts {
             }
             let width = full * (count as f64 / most as f64).max(0.3);
             let edge = |offset: f64| band_line(sheet, area, side, (full, width), offset);
-            let (path, mut outline) = (edge(0.0), edge(-width / 2.0));
+            let path = edge(0.0);
+            let mut outline = edge(-width / 2.0);
             outline.extend(edge(width / 2.0).into_iter().rev());
             match count {
                 0 => sheet.path(&path, Brush::RESERVED),
@@ -157,7 +159,8 @@ impl Facts {
 }
 
 fn draw_lane(sheet: &mut Sheet, hop: &Hop, path: &[Point]) {
-    let (size, is_retry) = (sheet.pick(20.0, 10.0, 8.0), hop.calls.retries > hop.calls.first_tries);
+    let size = sheet.pick(20.0, 10.0, 8.0);
+    let is_retry = hop.calls.retries > hop.calls.first_tries;
     draw_call_lane(
         sheet,
         (hop.caller, hop.server.id),

@@ -16,7 +16,8 @@ const REPLIES_MAX: u64 = 50;
 fn draw_call(sheet: &mut Sheet, place: Rect, call: Call, facts: &Facts) {
     if call.is_abandoned {
         let brush = fill(facts.abandoned_paint(call));
-        let (centre, radius) = (place.centre(), place.width() / 2.0);
+        let centre = place.centre();
+        let radius = place.width() / 2.0;
         sheet.circle(centre, radius, brush.edge(Paint::Line, (radius * 0.09).clamp(0.9, 1.5)));
         sheet.icon(
             "M-7 7L7-7",
@@ -63,7 +64,8 @@ impl Facts {
     }
 
     fn draw_upright_heading(&self, sheet: &mut Sheet, card: Rect) {
-        let (server, inside) = (&self.database().server, sheet.padded(card));
+        let server = &self.database().server;
+        let inside = sheet.padded(card);
         let (note, tone) = match self.capacity {
             0 => server.note_or(tr!("Healthy"), Tone::Good),
             capacity => server.note_or(&tr!("Healthy, can serve {capacity}/s"), Tone::Good),
@@ -143,8 +145,9 @@ impl Facts {
     /// Compares the calls that enter the database with those that leave it.
     fn turnover(&self) -> String {
         let calls = self.database().calls;
-        let (sent, ended, rejected) =
-            (calls.first_tries + calls.retries, calls.answers + calls.errors, calls.rejections);
+        let sent = calls.first_tries + calls.retries;
+        let ended = calls.answers + calls.errors;
+        let rejected = calls.rejections;
         let is_empty = self.pool.queued.is_empty();
         match () {
             () if is_empty && calls.loses_calls && calls.is_calling => tr!("Calls are lost").into(),
@@ -184,7 +187,8 @@ impl Facts {
             .bound
             .filter(|bound| (self.pool.waiting()..DOTS_MAX).contains(bound))
             .unwrap_or(DOTS_MAX) as usize;
-        let (room, is_upright) = (tray.inset(sheet.pick(6.0, 3.0, 3.0)), sheet.is_upright());
+        let room = tray.inset(sheet.pick(6.0, 3.0, 3.0));
+        let is_upright = sheet.is_upright();
         let (columns, rows) = match room.grid_for(count) {
             _ if count <= 6 => (count.max(1), 1),
             (columns, _) if count.is_multiple_of(columns + 1) => {
@@ -220,8 +224,8 @@ impl Facts {
 
     /// Counts the abandoned calls and the others, below the part of the queue that they fill.
     fn draw_queue_notes(&self, sheet: &mut Sheet, tray: Rect, calls: &[(Rect, Call)]) {
-        let (abandoned, mut free) =
-            (self.pool.abandoned(), tray.below(sheet.pick(44.0, 21.0, 18.0)));
+        let abandoned = self.pool.abandoned();
+        let mut free = tray.below(sheet.pick(44.0, 21.0, 18.0));
         if let each @ 2.. = self.pool.calls_per_mark() {
             let place = sheet.pick(Place::BottomLeft, Place::BottomLeft, Place::BottomRight);
             free = free.after(
@@ -253,7 +257,9 @@ impl Facts {
             let Some((span, label)) = places.reduce(|a, b| a.union(&b)).zip(label) else {
                 continue;
             };
-            let (left, right, top) = (span.left, span.right.min(limit), tray.bottom + 8.0);
+            let left = span.left;
+            let right = span.right.min(limit);
+            let top = tray.bottom + 8.0;
             if sheet.is_wide() && left < right {
                 sheet.path(
                     &[xy(left, top), xy(left, top + 8.0), xy(right, top + 8.0), xy(right, top)],

@@ -27,10 +27,8 @@ impl Facts {
         let from_stopwatch =
             sheet.pick("M420 66H140q-44 0-44 44V187", "M130 38H86q-20 0-20 20V90", path);
         sheet.arrow(&svg_path(if self.is_database_in_loop { path } else { from_stopwatch }), brush);
-        let (timeout, radius) = (
-            format!("{seconds} s", seconds = self.timeout.us() as f64 / 1e6),
-            sheet.pick(40.0, 21.0, 20.0),
-        );
+        let timeout = format!("{seconds} s", seconds = self.timeout.us() as f64 / 1e6);
+        let radius = sheet.pick(40.0, 21.0, 20.0);
         let half =
             sheet.text_width(&timeout, bold(f64::min(radius * 0.7, 21.0), Paint::Seen)) / 2.0 + 6.0;
         sheet.stopwatch(

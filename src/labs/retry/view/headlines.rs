@@ -28,7 +28,8 @@ pub struct History<'a> {
 }
 
 pub fn claims(world: &RetryWorld, requests: &RequestLog, history: &History) -> Vec<Claim> {
-    let (service, mut claims) = (requests.service(), Vec::new());
+    let service = requests.service();
+    let mut claims = Vec::new();
     if requests.serves_everybody(world.now()) && requests.damage().is_none() {
         // The counts cover the last second, during which the path may have broken.
         let path = nodes_in_call_order(world);

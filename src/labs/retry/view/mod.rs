@@ -78,7 +78,8 @@ impl Facts {
         tree: &CallTree,
         is_budget_empty: bool,
     ) -> Facts {
-        let (config, path) = (world.config(), nodes_in_call_order(world));
+        let config = world.config();
+        let path = nodes_in_call_order(world);
         let hop = |path: &[NodeId]| Hop {
             caller: path[path.len() - 2],
             server: Server::of(world, &LAB, path[path.len() - 1]),

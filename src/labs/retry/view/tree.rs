@@ -28,11 +28,13 @@ struct Layer {
 
 impl Layer {
     fn new(sheet: &Sheet, area: Rect, index: usize, last: usize) -> Layer {
-        let (is_last, is_upright) = (index == last, sheet.is_upright());
+        let is_last = index == last;
+        let is_upright = sheet.is_upright();
         let total = last as f64 * (CALLER + GAP) + DATABASE;
         let from = index as f64 * (CALLER + GAP) / total;
         let to = from + if is_last { DATABASE } else { CALLER } / total;
-        let (from, to) = (area.at(from, from), area.at(to, to));
+        let from = area.at(from, from);
+        let to = area.at(to, to);
         let card = if is_upright {
             Rect { top: from.y, bottom: to.y, ..area }
         } else {
@@ -47,10 +49,8 @@ impl Layer {
     /// Returns the point at which the line of one of `count` calls ends.
     fn entry(&self, call: usize, count: usize) -> Point {
         let share = (call as f64 + 0.5) / count.max(1) as f64;
-        let (spread, depth) = (
-            self.room.at(share, share),
-            if self.is_last { self.card.at(0.0, 0.0) } else { self.room.centre() },
-        );
+        let spread = self.room.at(share, share);
+        let depth = if self.is_last { self.card.at(0.0, 0.0) } else { self.room.centre() };
         if self.is_upright { xy(spread.x, depth.y) } else { xy(depth.x, spread.y) }
     }
 
@@ -119,7 +119,8 @@ impl Facts {
             Look::Failed | Look::Rejected => Some(Sign::Wrong),
             Look::Waits | Look::Abandoned => None,
         });
-        let (at, side) = (layers[0].entry(0, 1), sheet.pick(76.0, 44.0, 36.0));
+        let at = layers[0].entry(0, 1);
+        let side = sheet.pick(76.0, 44.0, 36.0);
         sheet.circle(at, side * 0.66, fill(Paint::Surface));
         sheet.person(at, side, Paint::Ink, sign);
     }
@@ -127,7 +128,8 @@ impl Facts {
 
 /// Draws the calls from one layer to the next, and the factor by which they multiply if it is whole.
 fn draw_branches(sheet: &mut Sheet, pair: &[Layer], calls: &[Vec<Call>]) {
-    let (parents, count) = (calls[0].len(), calls[1].len());
+    let parents = calls[0].len();
+    let count = calls[1].len();
     let width = (sheet.pick(9.0, 6.0, 6.0) / (count as f64).sqrt()).clamp(0.8, 4.5);
     for (index, call) in calls[1].iter().enumerate() {
         let line = s_curve(
@@ -139,7 +141,8 @@ fn draw_branches(sheet: &mut Sheet, pair: &[Layer], calls: &[Vec<Call>]) {
         sheet.path(&line, stroke(if call.is_retry { Paint::Doubt } else { Paint::Blue }, width));
     }
     if count > parents && count.is_multiple_of(parents) {
-        let (from, to) = (pair[0].card, pair[1].card);
+        let from = pair[0].card;
+        let to = pair[1].card;
         let gap = match sheet.is_upright() {
             true => {
                 Rect { top: from.bottom + 3.0, bottom: to.top, right: from.left + 140.0, ..from }

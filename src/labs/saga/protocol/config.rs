@@ -52,7 +52,8 @@ impl Config {
 
     /// Returns a warning if the timeout is so short that the transfer service abandons or suspects healthy steps.
     pub fn timeout_warning(&self) -> Option<String> {
-        let (answer, timeout) = (self.latency + self.latency, self.timeout);
+        let answer = self.latency + self.latency;
+        let timeout = self.timeout;
         let is_too_short = |timeouts: u64| Span(timeout.0 * timeouts) <= answer;
         let tries = if self.is_printed() { 1 } else { self.tries };
         // A choreography never abandons a step, and a node suspects its successor after the first timeout.

@@ -114,7 +114,8 @@ impl Coordinator {
         if !self.journal.phase.is_finished() {
             return fire!(cx, OneAtATime, transfer = self.journal.transfer_number);
         }
-        let (transfer, step) = (self.journal.transfer_number + 1, Coordinator::step_range(cx).0);
+        let transfer = self.journal.transfer_number + 1;
+        let step = Coordinator::step_range(cx).0;
         fire!(cx, Begin, transfer);
         cx.cancel_timer(Timer::Next);
         self.enter_phase(TransferPhase::Executing, step, transfer, cx);
@@ -216,8 +217,8 @@ impl Coordinator {
     }
 
     fn on_timeout(&mut self, cx: &mut Cx<'_, Node>) {
-        let (Journal { transfer_number: transfer, phase, step_index: step }, target) =
-            (self.journal, self.current_node());
+        let Journal { transfer_number: transfer, phase, step_index: step } = self.journal;
+        let target = self.current_node();
         self.consecutive_timeouts += 1;
         cx.time_out(target, Span(cx.config().timeout.0 * self.consecutive_timeouts));
         let tries = if cx.config().is_printed() { 1 } else { cx.config().tries };

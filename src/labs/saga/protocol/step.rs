@@ -93,7 +93,8 @@ impl NodeRole<Node> for Step {
             Command::Mend => {
                 let spent = std::mem::take(&mut self.record.total_spent);
                 self.record.balance += spent;
-                (self.refuses_step, self.refuses_undo) = (false, false);
+                self.refuses_step = false;
+                self.refuses_undo = false;
                 fire!(cx, Mend, spent);
                 self.save(cx);
             }

@@ -103,13 +103,13 @@ impl Spec<Node> for SagaSpec {
             match rule {
                 Rule::Begin => self.last_progress_at = world.now(),
                 Rule::AllDone => {
-                    (self.committed_transfers, self.last_progress_at) =
-                        (self.committed_transfers + 1, world.now())
+                    self.committed_transfers = self.committed_transfers + 1;
+                    self.last_progress_at = world.now();
                 }
                 Rule::TakenBack => {
                     self.last_undone_transfer = Some(journal(world).transfer_number);
-                    (self.undone_transfers, self.last_progress_at) =
-                        (self.undone_transfers + 1, world.now())
+                    self.undone_transfers = self.undone_transfers + 1;
+                    self.last_progress_at = world.now();
                 }
                 Rule::CannotUndo => {
                     self.failed_undos += 1;
@@ -249,7 +249,8 @@ impl Spec<Node> for SagaSpec {
         let Some(journal) = live_journal(world).filter(|_| node == COORDINATOR) else {
             return Vec::new();
         };
-        let (over, missing) = (journal.phase.is_finished(), missing_money(world));
+        let over = journal.phase.is_finished();
+        let missing = missing_money(world);
         let truth = match missing {
             0 => "nothing is missing".to_string(),
             1.. => format!("${missing} is in neither account"),
@@ -319,7 +320,8 @@ fn check_finished_transfer(world: &World<Node>, journal: Journal) -> Result<(), 
     };
     // The course's code has only the steps of the two banks.
     let steps = if world.config().is_printed() { 1..3 } else { 0..STEP_COUNT };
-    let (done, all) = (steps.clone().filter(is_done).count(), steps.len());
+    let done = steps.clone().filter(is_done).count();
+    let all = steps.len();
     if done == 0 || done == all {
         return Ok(());
     }

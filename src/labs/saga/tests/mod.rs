@@ -94,7 +94,8 @@ fn run_with_faults(
     if refuses {
         run.apply(&Input::Fault(BENS_BANK, "refuse".into())).unwrap();
     }
-    let (mut sent, end) = (0, Time::ZERO + Span::from_secs(40));
+    let mut sent = 0;
+    let end = Time::ZERO + Span::from_secs(40);
     let mut crashed = None;
     while run.next_at().is_some_and(|next| next <= end) {
         if crashed.is_some_and(|at| run.now().since(at) > Span::from_secs(2)) {

@@ -32,7 +32,8 @@ pub fn suggested(world: &World<Node>, journal: Journal) -> Vec<SuggestedAction> 
         // in the next transfer.
         let early = journal.phase == TransferPhase::Executing && journal.step_index < 2;
         let next = journal.transfer_number + u64::from(!early);
-        let (payer, payee) = (node_for_step(1, next), node_for_step(2, next));
+        let payer = node_for_step(1, next);
+        let payee = node_for_step(2, next);
         let fault = |node, what: &str| Input::Fault(node, what.into());
         actions.push(SuggestedAction::new(
             tr!("Let Ben's bank refuse"),

@@ -14,7 +14,8 @@ use crate::protocol::variants::Flaw;
 use crate::spec::{SagaSpec, journal, missing_money, record};
 
 pub fn claim(spec: &SagaSpec, world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
-    let (journal, amount) = (journal(world), missing_money(world));
+    let journal = journal(world);
+    let amount = missing_money(world);
     let in_transit = amount > 0 && spec.lost_money == 0 && !journal.phase.is_finished();
     match world.condition(COORDINATOR)? {
         // Once the credit is requested, the crash is not what keeps the money from arriving.

@@ -106,8 +106,8 @@ impl Transfer<'_> {
         let neighbour = if self.undoing().is_some() { Some(step + 1) } else { step.checked_sub(1) };
         let neighbour =
             neighbour.filter(|it| *it < STEP_COUNT && self.world.config().is_choreography());
-        let (caller, service) =
-            (neighbour.map_or(COORDINATOR, |it| self.node(it)), self.node(step));
+        let caller = neighbour.map_or(COORDINATOR, |it| self.node(it));
+        let service = self.node(step);
         self.world.reaches(caller, service) && self.world.reaches(service, caller)
     }
 
@@ -141,8 +141,8 @@ impl Transfer<'_> {
             && self.spec.last_undone_transfer != Some(transfer_number)
             && (0..STEP_COUNT).all(|it| self.state(it) == StepState::NotRequested);
         let node = node_for_step(index, transfer_number + u64::from(is_new));
-        let (account, refuses_undo) =
-            (record(self.world, node), has_refusal_fault(self.world, node, true));
+        let account = record(self.world, node);
+        let refuses_undo = has_refusal_fault(self.world, node, true);
         let cannot_undo = refuses_undo || index == CREDIT && account.balance < TRANSFER_AMOUNT;
         let has_failed = self.spec.last_failed_undo == Some((node, transfer_number));
         let progress = self.progress(index);
@@ -193,8 +193,9 @@ impl Facts {
     pub fn new(spec: &SagaSpec, world: &World<Node>) -> Facts {
         let transfer = Transfer { spec, world, journal: journal(world) };
         let steps: [Step; STEP_COUNT] = std::array::from_fn(|index| transfer.step(index));
-        let (payer, payee, is_choreography) =
-            (&steps[DEBIT], &steps[CREDIT], world.config().is_choreography());
+        let payer = &steps[DEBIT];
+        let payee = &steps[CREDIT];
+        let is_choreography = world.config().is_choreography();
         let is_in_transit = payer.progress == Progress::Done
             && !matches!(payee.progress, Progress::Done | Progress::Confirmed)
             && !transfer.journal.phase.is_finished();

@@ -18,14 +18,16 @@ const COINS_PER_BANK_MAX: u64 = 60;
 pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     // Coins are numbered from Anna's side to Ben's, so that each keeps its identity and glides when it moves.
     let [anna, ben] = facts.banks().map(|it| (it.balance / COIN_VALUE).min(COINS_PER_BANK_MAX));
-    let (pipe, between) = (areas.pipe, facts.missing.max(0) as u64 / COIN_VALUE);
+    let pipe = areas.pipe;
+    let between = facts.missing.max(0) as u64 / COIN_VALUE;
     let whole = match sheet.is_upright() {
         true => xywh(4.0, pipe.top - 6.0, 350.0, 112.0),
         false => Rect { top: 4.0, bottom: areas.banks[0].bottom, ..pipe },
     };
     sheet.part(&["transit"], whole, |sheet| {
         if sheet.is_upright() {
-            let (top, y) = (areas.banks[0].bottom - 10.0, pipe.centre().y);
+            let top = areas.banks[0].bottom - 10.0;
+            let y = pipe.centre().y;
             sheet.path(
                 &[xy(36.0, top), xy(36.0, y), xy(322.0, y), xy(322.0, top)],
                 stroke(Paint::Sunken, pipe.height()),
@@ -97,7 +99,8 @@ fn draw_coin(sheet: &mut Sheet, centre: Point, radius: f64, tone: Tone) {
 }
 
 fn bank_status(sheet: &Sheet, facts: &Facts, bank: &Step) -> (String, Tone) {
-    let (owner, is_payer) = (account_owner(bank.node), bank.node == facts.steps[DEBIT].node);
+    let owner = account_owner(bank.node);
+    let is_payer = bank.node == facts.steps[DEBIT].node;
     match (sheet.condition(bank.node), bank.progress) {
         (Condition::Down, _) => (tr!("Is down").into(), Tone::Bad),
         (Condition::Paused, _) => (tr!("Is paused").into(), Tone::Bad),
@@ -160,7 +163,8 @@ fn draw_gate(sheet: &mut Sheet, facts: &Facts, bank: &Step, pipe: Rect) {
         (_, Progress::Failed) => (tr!("Timed out"), Tone::Bad),
         _ => return,
     };
-    let (size, colours) = (pipe.height(), palette(tone));
+    let size = pipe.height();
+    let colours = palette(tone);
     if is_moving {
         sheet.arrow(&[at(0.26), at(0.05)], stroke(colours.line, sheet.pick(4.0, 2.6, 2.6)));
     } else {
@@ -185,8 +189,8 @@ fn draw_sum(sheet: &mut Sheet, facts: &Facts, pipe: Rect) {
         _ => (tr!("${amount} came from nowhere"), Tone::Bad),
     };
     let [anna, ben] = facts.banks();
-    let (sum, total) =
-        (anna.balance + ben.balance, TOTAL_MONEY.saturating_sub(anna.spent + ben.spent));
+    let sum = anna.balance + ben.balance;
+    let total = TOTAL_MONEY.saturating_sub(anna.spent + ben.spent);
     let (size, y) = sheet.pick((38.0, 66.0), (18.0, 38.0), (18.0, 239.0));
     let at = xy(pipe.centre().x, y);
     sheet.text(at, &title, bold(size, palette(tone).text).centred().fit(pipe.width() - 16.0));

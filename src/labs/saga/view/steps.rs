@@ -46,12 +46,13 @@ fn undo_label(undo: Undo) -> (&'static str, Tone) {
 }
 
 pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
-    let (service, gap) = (areas.service, sheet.pick(96.0, 20.0, 13.0));
+    let service = areas.service;
+    let gap = sheet.pick(96.0, 20.0, 13.0);
     let card = |index| areas.steps.cell(index, (STEP_COUNT, 1), gap);
     sheet.node(COORDINATOR, service, |sheet| {
         sheet.card(service, Tone::Plain);
-        let (at, (note, tone)) =
-            (service.at(sheet.pick(0.49, 0.46, 0.43), 0.63), &facts.service_status);
+        let at = service.at(sheet.pick(0.49, 0.46, 0.43), 0.63);
+        let (note, tone) = &facts.service_status;
         sheet.text(at, &LAB.node_name(COORDINATOR), sheet.title_style(Tone::Plain).right());
         sheet.text(at.moved(14.0, 0.0), note, sheet.note_style(*tone));
     });
@@ -132,7 +133,8 @@ fn draw_step(sheet: &mut Sheet, facts: &Facts, index: usize, card: Rect) {
 
 /// Draws a compensation as an arc from the following step back to the step that it undoes.
 fn draw_undo(sheet: &mut Sheet, undo: Undo, following: Rect, card: Rect) {
-    let ((label, tone), depth) = (undo_label(undo), sheet.pick(52.0, 26.0, 24.0));
+    let (label, tone) = undo_label(undo);
+    let depth = sheet.pick(52.0, 26.0, 24.0);
     let [from, to] = [following.at(0.36, 1.0), card.at(0.64, 1.0)].map(|it| it.moved(0.0, 7.0));
     let [first, second] = [0.15, 0.85].map(|share| from.towards(to, share).moved(0.0, depth));
     let brush = stroke(palette(tone).line, sheet.pick(3.0, 2.0, 2.0));

@@ -70,7 +70,8 @@ impl Customers {
 
     /// Returns the first customers that fit into `budget`, and subtracts their number from it.
     pub fn take(self, budget: &mut u32) -> Customers {
-        let (count, allowed) = (self.len(), *budget);
+        let count = self.len();
+        let allowed = *budget;
         *budget = allowed.saturating_sub(count);
         if count <= allowed { self } else { self.iter().take(allowed as usize).collect() }
     }

@@ -99,11 +99,13 @@ pub fn ring_points(
 
 fn ring_table(points: u64, live: Servers, flaw: Option<Flaw>) -> Table {
     // Find the first point between each customer and the next one. Customers without one share their successor's.
-    let (mut table, mut nearest) = ([0; CUSTOMERS], [f64::MAX; CUSTOMERS]);
+    let mut table = [0; CUSTOMERS];
+    let mut nearest = [f64::MAX; CUSTOMERS];
     for (position, server) in ring_points(points, live, flaw) {
         let customer = position as usize;
         if position < nearest[customer] {
-            (table[customer], nearest[customer]) = (1 << server, position);
+            table[customer] = 1 << server;
+            nearest[customer] = position;
         }
     }
     let first = table.iter().copied().find(|owner| *owner != 0);
@@ -134,7 +136,8 @@ pub struct Routes {
 
 impl Routes {
     pub fn new(scheme: Scheme, first: Servers, live: Servers, flaw: Option<Flaw>) -> Routes {
-        let (original, current) = (scheme.table(first, flaw), scheme.table(live, flaw));
+        let original = scheme.table(first, flaw);
+        let current = scheme.table(live, flaw);
         let mut rounds =
             vec![[Customers::NONE; SERVERS]; scheme.shard_size().map_or(1, |_| ROTATION)];
         for (customer, servers) in current.iter().enumerate() {

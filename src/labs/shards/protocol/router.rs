@@ -54,7 +54,8 @@ impl Router {
     }
 
     fn mark_harmful_customers(&mut self) {
-        (self.hot, self.poisonous) = (Customers::NONE, Customers::NONE);
+        self.hot = Customers::NONE;
+        self.poisonous = Customers::NONE;
         for (_, fault) in &self.faults {
             match *fault {
                 Fault::Hot(Customer(customer)) => self.hot.insert(customer),
@@ -89,7 +90,8 @@ impl Router {
                 cx.suspect(server_id(server));
             }
         }
-        let (scheme, cluster) = (cx.config().scheme(), cx.config().cluster());
+        let scheme = cx.config().scheme();
+        let cluster = cx.config().cluster();
         let live = self.trusted & cluster;
         if (scheme, live) != (self.routes.scheme, self.routes.live) {
             let first = if scheme == self.routes.scheme { self.routes.first } else { cluster };
@@ -118,7 +120,8 @@ impl Router {
 
     /// Returns a server's customers in this round, and the additional requests of the hot ones.
     fn demand_on(&self, server: usize) -> (Customers, u32) {
-        let (mut customers, mut extra) = (self.routes.customers_of(server, self.round), 0);
+        let mut customers = self.routes.customers_of(server, self.round);
+        let mut extra = 0;
         for hot in self.hot.iter().filter(|hot| includes(self.routes.current[*hot], server)) {
             let shares = self.routes.current[hot].count_ones();
             let remainder = if customers.contains(hot) { HOT_REQUESTS % shares } else { 0 };

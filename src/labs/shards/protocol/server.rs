@@ -64,8 +64,8 @@ impl Server {
     /// Loads the server's original customers at once, as an operator would before a planned change.
     fn preload(&mut self, cx: &Cx<'_, Node>) {
         self.scheme = cx.config().scheme();
-        let (table, me) =
-            (self.scheme.table(cx.config().cluster(), cx.config().flaw), server_index(cx.me()));
+        let table = self.scheme.table(cx.config().cluster(), cx.config().flaw);
+        let me = server_index(cx.me());
         self.loaded = self.loaded | Customers::matching(|customer| includes(table[customer], me));
         self.recent.push_front(self.loaded);
     }
@@ -81,7 +81,8 @@ impl Server {
             return;
         }
         self.loaded = self.loaded & self.recent.iter().fold(Customers::NONE, |all, it| all | *it);
-        let (missing, mut budget) = ((customers - self.loaded).len(), cx.config().loads_per_round);
+        let missing = (customers - self.loaded).len();
+        let mut budget = cx.config().loads_per_round;
         if missing > budget {
             self.workload.state = State::Loading;
         }
@@ -124,7 +125,8 @@ impl Server {
 impl NodeRole<Node> for Server {
     fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
         let Msg::Batch(batch) = msg else { return };
-        let (requests, capacity) = (batch.size(), cx.config().capacity);
+        let requests = batch.size();
+        let capacity = cx.config().capacity;
         self.workload = Workload {
             state: State::Serving,
             round: batch.round,

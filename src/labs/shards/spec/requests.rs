@@ -36,7 +36,8 @@ pub struct Requests {
 
 impl Requests {
     pub fn record(&mut self, world: &World<Node>, log: &mut RequestLog) {
-        let (now, last_rule) = (world.now(), world.fired().last());
+        let now = world.now();
+        let last_rule = world.fired().last();
         if last_rule == Some(Rule::ForwardAnswers)
             && let Some(router) = router(world)
         {

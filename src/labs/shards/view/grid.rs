@@ -16,7 +16,8 @@ impl Cluster {
             true => self.draw_triangle_frame(sheet, area, &shards),
             false => self.draw_row_frame(sheet, area, shards.len()),
         };
-        let (mut places, mut pips) = (Vec::new(), [const { Vec::new() }; 3]);
+        let mut places = Vec::new();
+        let mut pips = [const { Vec::new() }; 3];
         for (shard, cell) in shards.iter().zip(cells) {
             let brush = match shard[0] & self.down {
                 0 => fill(Paint::Surface).edge(Paint::Wire, 1.0),
@@ -51,7 +52,8 @@ impl Cluster {
         area: Rect,
         shards: &[&[Servers]],
     ) -> Vec<Rect> {
-        let (gap, aside) = (sheet.pick(8.0, 3.0, 3.0), sheet.pick(44.0, 28.0, 28.0));
+        let gap = sheet.pick(8.0, 3.0, 3.0);
+        let aside = sheet.pick(44.0, 28.0, 28.0);
         let cell =
             |column: usize, row: usize| area.cell(row * SERVERS + column, (SERVERS, SERVERS), gap);
         self.draw_count(sheet, area.at(0.76, 0.11));
@@ -108,7 +110,8 @@ impl Cluster {
 
     /// Draws the count, and the servers in a row below it. Returns the cells.
     fn draw_row_frame(&self, sheet: &mut Sheet, area: Rect, count: usize) -> Vec<Rect> {
-        let (unit, gap) = (sheet.pick(46.0, 26.0, 25.0), sheet.pick(8.0, 3.0, 3.0));
+        let unit = sheet.pick(46.0, 26.0, 25.0);
+        let gap = sheet.pick(8.0, 3.0, 3.0);
         self.draw_count(sheet, area.at(0.5, 0.0).moved(0.0, unit));
         let body = Rect { top: area.top + 4.1 * unit, ..area };
         for server in 0..SERVERS {

@@ -15,7 +15,8 @@ fn ids(servers: Servers) -> Vec<NodeId> {
 
 pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
     let is_up = |node| world.condition(node) == Some(Condition::Up);
-    let (workloads, up) = (workloads(world), servers_where(|it| is_up(server_id(it))));
+    let workloads = workloads(world);
+    let up = servers_where(|it| is_up(server_id(it)));
     let [loading, overloaded, exhausted, poisoned] =
         [State::Loading, State::Overloaded, State::Exhausted, State::Poisoned]
             .map(|state| servers_where(|server| workloads[server].state == state));
@@ -29,9 +30,12 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
         return Vec::new();
     };
     let connected = connected_servers(world);
-    let (loading, overloaded) = (loading & connected, overloaded & connected);
-    let (routes, harmed) = (&spec.routes, spec.requests.harmed.len());
-    let (moved, has_poison) = (routes.moved.len(), router.poisonous.len() == 1);
+    let loading = loading & connected;
+    let overloaded = overloaded & connected;
+    let routes = &spec.routes;
+    let harmed = spec.requests.harmed.len();
+    let moved = routes.moved.len();
+    let has_poison = router.poisonous.len() == 1;
     let is_served = requests.serves_everybody(world.now())
         && spec.requests.waiting(world.now()).is_empty()
         && routes.live & !connected == 0
@@ -39,7 +43,8 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
     let is_contained = has_poison
         && poisoned == spec.down
         && poisoned == routes.original_servers(router.poisonous);
-    let (lagging, unloaded) = (lagging_servers(world) & routes.live, unloaded_customers(world));
+    let lagging = lagging_servers(world) & routes.live;
+    let unloaded = unloaded_customers(world);
     // A server that has come back fails its own customers even at full speed.
     let slow = lagging & !(loading & routes.original_servers(unloaded - routes.moved));
     let is_hot_to_blame =
@@ -121,7 +126,8 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
 
 /// Returns the servers whose latest batch would have been within capacity without the only hot customer.
 fn hot_servers(hot: Customers, world: &World<Node>) -> Servers {
-    let (batches, capacity) = (workloads(world).map(|it| it.customers), world.config().capacity);
+    let batches = workloads(world).map(|it| it.customers);
+    let capacity = world.config().capacity;
     servers_where(|it| {
         hot.len() == 1 && batches[it].len() <= capacity && !(batches[it] & hot).is_empty()
     })

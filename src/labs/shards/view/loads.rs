@@ -118,7 +118,8 @@ impl Cluster {
             .count();
         let overloaded = members(!self.down).filter(|it| self.loads[*it].total > self.capacity);
         let strain = worst.filter(|_| overloaded.count() <= 1).and_then(|index| {
-            let (server, load) = (server_id(index), self.loads[index]);
+            let server = server_id(index);
+            let load = self.loads[index];
             match (FATAL_OVERLOADS - load.overloads, load.total - load.own - load.hot) {
                 // A server that does not keep up has a share, too.
                 (FATAL_OVERLOADS, _) if self.routes.live & !self.prompt != 0 => None,
@@ -178,7 +179,8 @@ impl Cluster {
     }
 
     fn draw_tank(&self, sheet: &mut Sheet, tanks: &Tanks, server: usize) {
-        let (load, radius) = (self.loads[server], sheet.pick(9.0, 4.0, 4.0));
+        let load = self.loads[server];
+        let radius = sheet.pick(9.0, 4.0, 4.0);
         let whole = tanks.slice(server, 0, load.total);
         if includes(self.down, server) {
             let size = whole.width() * 0.3;
@@ -290,8 +292,8 @@ impl Cluster {
         for server in 0..SERVERS {
             let from = xy(tanks.slice(server, 0, 0).centre().x, card.top);
             let paint = if includes(self.suspected, server) { Paint::Wire } else { Paint::Special };
-            let (id, path) =
-                (server_id(server), [from, from.moved(0.0, -sheet.pick(30.0, 22.0, 18.0))]);
+            let id = server_id(server);
+            let path = [from, from.moved(0.0, -sheet.pick(30.0, 22.0, 18.0))];
             sheet.lane((ROUTER, id), &path, stroke(paint, 4.0));
             let is_open = [ROUTER, id].map(|it| sheet.condition(it)) == [Condition::Up; 2]
                 && !sheet.scene().is_cut(ROUTER, id);

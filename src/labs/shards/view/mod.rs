@@ -93,7 +93,8 @@ impl Cluster {
         };
         let (hot, poisonous, suspected) =
             router(world).map(|it| (it.hot, it.poisonous, !it.trusted)).unwrap_or_default();
-        let (harmed, waiting) = (spec.requests.harmed, spec.waiting(world));
+        let harmed = spec.requests.harmed;
+        let waiting = spec.waiting(world);
         Cluster {
             routes: Rc::clone(&spec.routes),
             flaw: world.config().flaw,
@@ -138,7 +139,8 @@ impl Cluster {
 
     /// Draws a server as a disc. A cracked disc has no room for the name, which then goes to `label`.
     fn draw_server(&self, sheet: &mut Sheet, server: usize, centre: Point, label: Point) {
-        let (id, radius) = (server_id(server), sheet.pick(26.0, 15.0, 14.0));
+        let id = server_id(server);
+        let radius = sheet.pick(26.0, 15.0, 14.0);
         let tone = match self.loads[server].state {
             State::Overloaded => Tone::Doubt,
             _ if includes(self.spare, server) => Tone::Pending,

@@ -87,7 +87,8 @@ impl Cluster {
     fn draw_points(&self, sheet: &mut Sheet, area: Rect, points: u64) {
         let mut live: Vec<_> = ring_points(points, self.routes.live, self.flaw).collect();
         if points > POINTS_WITH_ARCS_MAX {
-            let (selected, size) = (selected_server(sheet), sheet.pick(1.3, 0.8, 0.8));
+            let selected = selected_server(sheet);
+            let size = sheet.pick(1.3, 0.8, 0.8);
             let ticks = |size: f64, test: &dyn Fn(usize) -> bool| {
                 let chosen = live.iter().filter(|(_, server)| test(*server));
                 chosen

@@ -41,7 +41,8 @@ const WARMUP_SAMPLES: u64 = 10;
 
 impl AdaptiveLimit {
     pub fn new(kind: LimitAlgorithm, timeout: Span, min: u32, max: u32) -> AdaptiveLimit {
-        let (min, max) = (f64::from(min.min(max)), f64::from(max));
+        let min = f64::from(min.min(max));
+        let max = f64::from(max);
         let limit = INITIAL_LIMIT.max(min).min(max);
         AdaptiveLimit {
             kind,

@@ -31,8 +31,8 @@ pub fn facts(view: &Viewpoint<PathNode<Shedder>>) -> Option<Facts> {
         }
         (_, Some(Timer::Work), SheddingPolicy::DropExpired) => {
             let job = node.jobs.get(*queue.front()?)?;
-            let (left, needed) =
-                (ms(job.left(now)?), ms(config.work_time + config.latency + config.latency));
+            let left = ms(job.left(now)?);
+            let needed = ms(config.work_time + config.latency + config.latency);
             // Equal figures would hide which one is larger.
             (left != needed).then(|| {
                 view.facts("dequeue")

@@ -13,7 +13,9 @@ use super::shedder::{AdmissionDecision, Shedder};
 
 impl Shedder {
     fn printed_should_shed(&mut self, class: u8, cx: PathCx<Self>) -> printed::PrintedDecision {
-        let (now, threads, bound) = (cx.now(), cx.config().threads, cx.config().bound);
+        let now = cx.now();
+        let threads = cx.config().threads;
+        let bound = cx.config().bound;
         self.cpu_meter.advance(now, self.printed_shedder.current_queue_size, threads);
         let cpu = self.cpu_meter.utilization_percent;
         let mut chance = |share: u64| cx.pick(1_000_000) < share;
@@ -32,11 +34,9 @@ impl Shedder {
             Admit, ShedForCpu, ShedForPriority, ShedForQueueSize, TypeError,
         };
         let verdict = self.printed_should_shed(class, cx);
-        let (size, cpu, bound) = (
-            self.printed_shedder.current_queue_size,
-            self.cpu_meter.utilization_percent,
-            cx.config().bound,
-        );
+        let size = self.printed_shedder.current_queue_size;
+        let cpu = self.cpu_meter.utilization_percent;
+        let bound = cx.config().bound;
         let important = class >= LOWEST_IMPORTANT_CLASS;
         match verdict {
             Admit if late => fire!(cx, PrintedNoAge, class, size, cpu),
@@ -69,8 +69,8 @@ impl Shedder {
 
     pub(crate) fn printed_peek(&mut self, cx: PathCx<Self>) {
         let verdict = self.printed_should_shed(HIGHEST_CLASS, cx);
-        let (total, cpu) =
-            (self.printed_shedder.total_requests, self.cpu_meter.utilization_percent);
+        let total = self.printed_shedder.total_requests;
+        let cpu = self.cpu_meter.utilization_percent;
         if verdict == printed::PrintedDecision::ShedForCpu && cpu >= 100 {
             fire!(cx, PrintedEverything::HealthCheck, cpu);
         }
@@ -137,7 +137,8 @@ pub struct CpuMeter {
 impl CpuMeter {
     /// Advances the measurement to `now`. `busy` is the number of threads that have been busy since the last update.
     fn advance(&mut self, now: Time, busy: u32, threads: u32) {
-        let (busy, most) = (u64::from(busy), u64::from(threads) * 1_000_000);
+        let busy = u64::from(busy);
+        let most = u64::from(threads) * 1_000_000;
         let second = now.0 / 1_000_000;
         if second > self.current_second {
             let end = Time((self.current_second + 1) * 1_000_000);
@@ -147,8 +148,9 @@ impl CpuMeter {
                 self.busy_us + busy * end.since(self.updated_at).us()
             };
             self.utilization_percent = (whole * 100 / most.max(1)).min(100);
-            (self.current_second, self.busy_us, self.updated_at) =
-                (second, 0, Time(second * 1_000_000));
+            self.current_second = second;
+            self.busy_us = 0;
+            self.updated_at = Time(second * 1_000_000);
         }
         self.busy_us += busy * now.since(self.updated_at).us();
         self.updated_at = now;

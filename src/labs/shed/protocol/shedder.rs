@@ -89,7 +89,8 @@ impl Mechanism for Shedder {
     }
 
     fn before(&mut self, job: &mut Job<()>, cx: PathCx<Self>) -> Step<()> {
-        let (now, user_timeout) = (cx.now(), cx.config().user_timeout);
+        let now = cx.now();
+        let user_timeout = cx.config().user_timeout;
         // A service never waits longer than its own caller does.
         let known = time_to_answer(job, cx).filter(|_| cx.config().checks_deadlines());
         let left = known.map_or(user_timeout, |left| left.min(user_timeout));

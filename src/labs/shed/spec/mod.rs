@@ -290,7 +290,8 @@ impl AdmissionLog {
             return violation("counted-once", why);
         }
         if service.tally.spent_well > self.thread_time.available {
-            let (spent, time) = (service.tally.spent_well, self.thread_time.available);
+            let spent = service.tally.spent_well;
+            let time = self.thread_time.available;
             return violation(
                 "goodput-within-capacity",
                 tr!("requests that were served in time used {spent} of {time}"),
@@ -338,7 +339,8 @@ impl AdmissionLog {
         } = last_decision;
         let set = (config.policy, config.threads, config.bound);
         if std::mem::replace(&mut self.settings, set) != set {
-            (self.min_shed_load, self.max_admitted_load) = ([u32::MAX; CLASSES], [0; CLASSES]);
+            self.min_shed_load = [u32::MAX; CLASSES];
+            self.max_admitted_load = [0; CLASSES];
         }
         if shed
             && in_service < config.threads.min(config.bound)

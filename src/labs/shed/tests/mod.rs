@@ -84,12 +84,14 @@ fn codel_drops_nothing_while_the_shortest_delay_is_within_the_target() {
 
 #[test]
 fn codel_rarely_drops_requests_at_60_percent_load() {
-    let (mut came, mut dropped) = (0, 0);
+    let mut came = 0;
+    let mut dropped = 0;
     for seed in 0..10 {
         let mut run = start_run(seed, &[("policy", "codel"), ("rate", "60"), ("work", "constant")]);
         run_to_second(&mut run, 60);
         let tally = run.world().node(SERVICE).unwrap().tally;
-        (came, dropped) = (came + tally.arrived, dropped + tally.refused);
+        came = came + tally.arrived;
+        dropped = dropped + tally.refused;
     }
     assert!(dropped * 500 < came, "{dropped} of {came} are dropped");
 }
@@ -141,9 +143,10 @@ fn expired_requests_make_clients_throttle() {
         [("policy", "bounded"), ("bound", "2000"), ("throttle", "on"), ("k_percent", "110")];
     let mut run = start_run(1, &[&params[..], &[("rate", "200")]].concat());
     run_to_second(&mut run, 60);
-    let (client, service) =
-        (run.world().node(NodeId::client(1)).unwrap(), run.world().node(SERVICE).unwrap());
-    let (asked, sent) = (client.tally.issued, service.tally.arrived);
+    let client = run.world().node(NodeId::client(1)).unwrap();
+    let service = run.world().node(SERVICE).unwrap();
+    let asked = client.tally.issued;
+    let sent = service.tally.arrived;
     assert_eq!(service.tally.refused + service.tally.turned, 0);
     assert!(sent * 10 < asked * 8, "{sent} of {asked} are sent");
 }
@@ -431,7 +434,8 @@ fn the_goodput_curve_collapses_only_without_shedding() {
         assert!(points.len() > 15, "{points:?}");
         points.last().unwrap().1
     };
-    let (none, bounded) = (at_most_load("none"), at_most_load("bounded"));
+    let none = at_most_load("none");
+    let bounded = at_most_load("bounded");
     assert!(none < 5 && bounded > 85, "{none} and {bounded} a second");
 }
 

@@ -57,17 +57,20 @@ pub struct Facts {
 
 impl Facts {
     pub fn of(world: &ShedWorld, requests: &RequestLog, traffic: &Traffic, last: Counts) -> Facts {
-        let (config, ids) = (world.config(), world.roster().all(SERVICE.letter()));
-        let (path, policy) =
-            ([&[CLIENT], ids].concat(), (!config.is_printed()).then_some(config.policy));
+        let config = world.config();
+        let ids = world.roster().all(SERVICE.letter());
+        let path = [&[CLIENT], ids].concat();
+        let policy = (!config.is_printed()).then_some(config.policy);
         let services: Vec<Server> = ids.iter().map(|id| Server::of(world, &LAB, *id)).collect();
         let mut pool = Pool::of(world, SERVICE, 0, PEOPLE_MAX);
         pool.bound = policy.and(pool.bound);
         let limit =
             policy.and(world.node(SERVICE)).and_then(|it| it.mech.admission.limit.current());
-        let (mut waiting, mut threads) = (pool.waiting(), pool.threads);
+        let mut waiting = pool.waiting();
+        let mut threads = pool.threads;
         for usage in ids[1..].iter().map(|id| stage::pool_usage(world, *id, 0)) {
-            (waiting, threads) = (waiting + usage.waiting, threads.min(usage.threads));
+            waiting = waiting + usage.waiting;
+            threads = threads.min(usage.threads);
         }
         let nodes = ids.iter().filter_map(|id| world.node(*id));
         let per_call = nodes.fold(config.work_time, |sum, node| sum + node.health.slow);
@@ -160,8 +163,8 @@ impl Subject for Facts {
             let lift = areas.chain.height() + 14.0;
             areas.card.bottom -= lift;
             areas.queue.bottom -= lift;
-            (areas.threads, areas.wait) =
-                (areas.threads.moved(0.0, -lift), areas.wait.moved(0.0, -lift));
+            areas.threads = areas.threads.moved(0.0, -lift);
+            areas.wait = areas.wait.moved(0.0, -lift);
         }
         if self.has_brief_heading(sheet) {
             areas.queue.top -= 14.0;

@@ -35,8 +35,10 @@ impl Lane {
     fn new(sheet: &Sheet, area: Rect, places: usize) -> Lane {
         let rows =
             if places <= SHORT_LANE_MAX { sheet.pick(3, 3, 6) } else { sheet.pick(5, 7, 10) };
-        let (columns, pitch) = (places.div_ceil(rows).max(2), area.height() / rows as f64);
-        let (turn, gaps) = (pitch * 0.92, (columns - 1) as f64);
+        let columns = places.div_ceil(rows).max(2);
+        let pitch = area.height() / rows as f64;
+        let turn = pitch * 0.92;
+        let gaps = (columns - 1) as f64;
         let step = ((area.width() - 2.0 * turn) / gaps).min(sheet.pick(36.0, 20.0, 22.0));
         let bounds = xywh(
             area.right - turn - step * gaps,
@@ -123,8 +125,8 @@ impl Facts {
                 }
             }
             for row in (1..lane.rows).filter(|_| lane.pitch > 30.0) {
-                let (end, is_late) =
-                    (lane.place(row * lane.columns - 1), row * lane.columns < gone);
+                let end = lane.place(row * lane.columns - 1);
+                let is_late = row * lane.columns < gone;
                 let side = (end.x - lane.bounds.centre().x).signum();
                 sheet.chevron(
                     end.moved(side * lane.pitch * 0.52, 4.0 - lane.pitch / 2.0),
@@ -202,7 +204,8 @@ impl Facts {
             false => gate,
         };
         self.draw_rejected(sheet, lane, areas, start);
-        let (ends, half) = ([start, gate], lane.pitch * 0.415);
+        let ends = [start, gate];
+        let half = lane.pitch * 0.415;
         let right = if is_direct { end.x + sheet.pick(24.0, 12.0, 0.0) } else { lane.bounds.left };
         sheet.circle(start, half, fill(Paint::Sunken));
         sheet.rect(
@@ -290,8 +293,8 @@ impl Facts {
         if count == 0 {
             return;
         }
-        let (has_crashed, patience) =
-            (self.users.condition == Condition::Down, brief(self.patience));
+        let has_crashed = self.users.condition == Condition::Down;
+        let patience = brief(self.patience);
         if sheet.is_upright() {
             let label = match has_crashed {
                 true => trn!(count, "1 user is gone", "{count} users are gone"),
@@ -301,8 +304,8 @@ impl Facts {
                     "{count} users have given up after {patience}"
                 ),
             };
-            let (centre, label) =
-                (xy(179.0, lane.bounds.bottom - lane.pitch * 1.5), boxes::label(label, Tone::Bad));
+            let centre = xy(179.0, lane.bounds.bottom - lane.pitch * 1.5);
+            let label = boxes::label(label, Tone::Bad);
             let width = (sheet.width_of(&label) + 32.0).min(300.0);
             let callout = Rect::from_centre_size(centre, width, 28.0);
             sheet.rect(callout, 14.0, fill(Paint::Surface).edge(Paint::Bad, 1.5));

@@ -47,7 +47,8 @@ impl Facts {
     }
 
     pub(super) fn draw_results(&self, sheet: &mut Sheet, area: Rect) {
-        let (answers, served) = (self.throughput(), self.users.served);
+        let answers = self.throughput();
+        let served = self.users.served;
         let period = if self.is_steady { tr!("per second") } else { tr!("in the last 1 s") };
         let tone = match self.users.label().1 {
             Tone::Bad if served > 0 && self.users.get_answers && 10 * served >= 9 * answers => {
@@ -98,7 +99,8 @@ impl Facts {
 
     /// Says whether the answers are of use, and how many of three are late.
     pub fn answers_label(&self) -> (&'static str, Tone, u8) {
-        let (late, lost) = (self.door.late_answers, self.door.lost_replies);
+        let late = self.door.late_answers;
+        let lost = self.door.lost_replies;
         match self.pool.wasted() {
             _ if self.door.answers == 0 && self.users.served == 0 => {
                 (tr!("No answers"), Tone::Pending, 0)
@@ -149,7 +151,8 @@ impl Facts {
     fn draw_answers(&self, sheet: &mut Sheet, area: Rect) {
         let (label, tone, late) = self.answers_label();
         let [envelopes, words] = area.rows([3, 2], 0.0);
-        let (at, scale) = (envelopes.at(0.0, 0.6), area.width() / 154.0);
+        let at = envelopes.at(0.0, 0.6);
+        let scale = area.width() / 154.0;
         if sheet.is_wide() {
             sheet.arrow(&[at.moved(-34.0, 0.0), at.moved(-12.0, 0.0)], stroke(Paint::Line, 2.5));
         }

@@ -13,7 +13,8 @@ use crate::protocol::config::SheddingPolicy;
 
 impl Facts {
     pub(super) fn draw_service(&self, sheet: &mut Sheet, areas: &Areas) {
-        let (service, card) = (&self.services[0], areas.card);
+        let service = &self.services[0];
+        let card = areas.card;
         service.draw_card(sheet, card, &|sheet| {
             let note = if self.has_brief_heading(sheet) {
                 String::new()

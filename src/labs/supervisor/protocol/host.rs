@@ -97,7 +97,8 @@ impl NodeRole<Node> for Host {
             },
             Command::Mend => {
                 self.is_mended |= self.has_bad_config;
-                (self.leaks_memory, self.has_bad_config) = (false, false);
+                self.leaks_memory = false;
+                self.has_bad_config = false;
                 fire!(cx, Mend);
             }
             Command::Reset => fire!(cx, NotItsBusiness::NotSupervisor),
@@ -148,12 +149,12 @@ impl Host {
             fire!(cx, MachineIsBack);
             cx.send(SUPERVISOR, Msg::Exited { incarnation: newest });
         }
-        let (process, failed) = (None, wanted);
+        let failed = wanted;
         Host {
             me,
             newest_incarnation: newest,
             should_run: wanted,
-            process,
+            process: None,
             leaks_memory: false,
             has_bad_config: false,
             has_failed: failed,
@@ -184,7 +185,8 @@ impl Host {
         if incarnation <= self.newest_incarnation {
             return fire!(cx, RefuseOldOrder, incarnation, newest = self.newest_incarnation);
         }
-        (self.newest_incarnation, self.should_run) = (incarnation, true);
+        self.newest_incarnation = incarnation;
+        self.should_run = true;
         self.save(cx);
         cx.cancel_timer(Timer::Beat);
         self.has_failed = false;
@@ -211,7 +213,8 @@ impl Host {
 
     fn stop_process(&mut self, before: Incarnation, cx: &mut Cx<'_, Node>) {
         if self.newest_incarnation < before {
-            (self.newest_incarnation, self.should_run) = (before - 1, false);
+            self.newest_incarnation = before - 1;
+            self.should_run = false;
             self.save(cx);
         }
         match self.process {
@@ -233,8 +236,9 @@ impl Host {
     fn on_start_timer(&mut self, cx: &mut Cx<'_, Node>) {
         let now = cx.now();
         let process = self.process.as_mut().expect("the timer is set only while a process exists");
-        let (incarnation, waited, needed) =
-            (process.incarnation, now.since(process.started_at), cx.config().start);
+        let incarnation = process.incarnation;
+        let waited = now.since(process.started_at);
+        let needed = cx.config().start;
         if waited < needed {
             fire!(cx, NotYet, waited, needed);
             return cx.set_timer(Timer::Up, exactly(faultline_sim::Span(needed.0 - waited.0)));
@@ -267,7 +271,8 @@ impl Host {
     /// Ends the process as a failure, and reports the exit to the supervisor.
     fn fail_process(&mut self, incarnation: Incarnation, cx: &mut Cx<'_, Node>) {
         self.end_process(cx);
-        (self.has_failed, self.is_mended) = (true, false);
+        self.has_failed = true;
+        self.is_mended = false;
         cx.send(SUPERVISOR, Msg::Exited { incarnation });
     }
 

@@ -170,7 +170,8 @@ impl PrintedSupervisor {
             .session_partner_of(index, count)
             .map_or(0, |tied| self.managers[tied].incarnation);
         let manager = &mut self.managers[index];
-        (manager.incarnation, manager.has_exited) = (self.incarnation, false);
+        manager.incarnation = self.incarnation;
+        manager.has_exited = false;
         cx.send(manager.node, Msg::Start { incarnation: self.incarnation, tie });
         cx.set_timer(Timer::Ready(manager.node), exactly(cx.config().readiness_timeout()));
     }
@@ -183,7 +184,8 @@ impl PrintedSupervisor {
             return;
         }
         let node = manager.node;
-        (manager.is_up, manager.last_heartbeat) = (true, now);
+        manager.is_up = true;
+        manager.last_heartbeat = now;
         cx.cancel_timer(Timer::Ready(node));
         // The process sends no heartbeats until it is ready, so extend the first timeout by the time that the process
         // needs to start.
@@ -230,7 +232,8 @@ impl PrintedSupervisor {
 
     fn attempt_recovery(&mut self, index: usize, cx: &mut Cx<'_, Node>) {
         let current_time = self.wall_clock(cx);
-        let (window, max) = (cx.config().window.0 as i64, cx.config().restarts_max as usize);
+        let window = cx.config().window.0 as i64;
+        let max = cx.config().restarts_max as usize;
         let beat = exactly(cx.config().beat);
         let manager = &mut self.managers[index];
         let node = manager.node;

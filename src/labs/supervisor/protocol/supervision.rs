@@ -159,7 +159,8 @@ impl Supervisor {
     }
 
     fn save(&self, cx: &mut Cx<'_, Node>) {
-        let (incarnation, escalations) = (self.newest_incarnation, self.escalation_count);
+        let incarnation = self.newest_incarnation;
+        let escalations = self.escalation_count;
         let forgets = cx.config().has(Flaw::ForgetsRecord);
         let record = if forgets { RestartLog::default() } else { self.restart_log.clone() };
         let given_up = match self.activity {
@@ -195,8 +196,10 @@ impl Supervisor {
                 child => child.incarnation,
             }
         });
-        let (now, child) = (cx.now(), &mut self.children[index]);
-        (child.incarnation, child.is_up) = (incarnation, false);
+        let now = cx.now();
+        let child = &mut self.children[index];
+        child.incarnation = incarnation;
+        child.is_up = false;
         let node = child.node;
         cx.cancel_timer(Timer::Silent(node));
         fire!(cx, StartChild, node, incarnation);
@@ -214,7 +217,8 @@ impl Supervisor {
             return fire!(cx, IgnoreOldLife, incarnation, from);
         }
         let child = &mut self.children[index];
-        (child.is_up, child.last_heartbeat) = (true, cx.now());
+        child.is_up = true;
+        child.last_heartbeat = cx.now();
         cx.cancel_timer(Timer::Ready(from));
         cx.set_timer(Timer::Silent(from), exactly(cx.config().heartbeat_timeout()));
         cx.trust(from);
@@ -245,7 +249,8 @@ impl Supervisor {
 
     fn on_readiness_timeout(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
         let SupervisorActivity::Starting { since, .. } = self.activity else { return };
-        let (waited, max) = (cx.now().since(since), cx.config().readiness_timeout());
+        let waited = cx.now().since(since);
+        let max = cx.config().readiness_timeout();
         if waited < max {
             return rearm_early_timer(waited, max, Timer::Ready(node), cx);
         }
@@ -319,7 +324,8 @@ impl Supervisor {
 
     /// Schedules a restart of child `failed` after the backoff, or gives up if the restart limit is reached.
     fn schedule_restart(&mut self, failed: usize, cx: &mut Cx<'_, Node>) {
-        let (now, max) = (cx.now(), cx.config().restarts_max);
+        let now = cx.now();
+        let max = cx.config().restarts_max;
         let window = cx.config().window;
         let recent = match cx.config().has(Flaw::HalfOpenWindow) {
             true => self.restart_log.count_in_half_open_window(now, window),
@@ -328,7 +334,8 @@ impl Supervisor {
         if recent >= max {
             return self.give_up(recent, cx);
         }
-        let (base, longest) = (cx.config().backoff, cx.config().backoff_max);
+        let base = cx.config().backoff;
+        let longest = cx.config().backoff_max;
         let wait = match cx.config().has(Flaw::NoBackoff) {
             true => Span::from_us(1),
             false => backoff_delay(base, longest, recent),
@@ -359,7 +366,8 @@ impl Supervisor {
         };
         self.newest_incarnation += 1;
         self.is_restart_attempt = true;
-        let (incarnation, node) = (self.newest_incarnation, self.children[failed].node);
+        let incarnation = self.newest_incarnation;
+        let node = self.children[failed].node;
         if !cx.config().has(Flaw::CountsSuccesses) {
             self.restart_log.record_attempt(cx.now(), cx.config().window);
         }

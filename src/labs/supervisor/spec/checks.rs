@@ -66,9 +66,13 @@ impl SupervisorSpec {
         for rule in world.fired() {
             match rule {
                 Rule::GiveUp => {
-                    (self.has_given_up, self.escalations) = (true, self.escalations + 1)
+                    self.has_given_up = true;
+                    self.escalations = self.escalations + 1;
                 }
-                Rule::Reset => (self.has_given_up, self.is_page_open) = (false, false),
+                Rule::Reset => {
+                    self.has_given_up = false;
+                    self.is_page_open = false;
+                }
                 Rule::CallOperator => {
                     self.operator_pages += 1;
                     self.is_page_open = self.has_given_up;

@@ -97,7 +97,8 @@ pub fn track(
     node: NodeId,
     attempts_in_window: &dyn Fn() -> u64,
 ) {
-    let (status, fired) = (Status::of(world, node), |rule| world.fired().any(|it| it == rule));
+    let status = Status::of(world, node);
+    let fired = |rule| world.fired().any(|it| it == rule);
     let is_backing_off = supervisor(world).is_some_and(|it| {
         matches!(it.activity, SupervisorActivity::BackingOff { failed_child, .. } if it.children[failed_child].node == node)
     });
@@ -126,7 +127,8 @@ pub fn track(
     // The first restart repairs a real failure, even if a false alarm has scheduled it.
     let has_crashed = matches!(status, Status::Crashed | Status::MachineDown);
     if outage.cause == Status::Unheard && outage.attempts.is_empty() && has_crashed {
-        (outage.cause, outage.waiting_since) = (status, world.now());
+        outage.cause = status;
+        outage.waiting_since = world.now();
         outage.was_scheduled = is_backing_off;
     }
     // Giving up marks every process as down, even one that was confirmed in the same step.

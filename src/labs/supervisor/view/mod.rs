@@ -58,7 +58,8 @@ impl Process {
     fn new(world: &World<Node>, requests: &RequestLog, index: usize) -> Process {
         let workers = world.roster().all('w');
         let node = workers[index];
-        let (host, status) = (host_unless_crashed(world, node), Status::of(world, node));
+        let host = host_unless_crashed(world, node);
+        let status = Status::of(world, node);
         let running = host.and_then(|it| it.process);
         let partner =
             world.config().ties.session_partner_of(index, workers.len()).map(|it| workers[it]);
@@ -87,11 +88,12 @@ impl Process {
 
 impl Facts {
     pub fn new(spec: &SupervisorSpec, world: &World<Node>, requests: &RequestLog) -> Facts {
-        let (config, condition) =
-            (world.config(), world.condition(SUPERVISOR).unwrap_or(Condition::Up));
+        let config = world.config();
+        let condition = world.condition(SUPERVISOR).unwrap_or(Condition::Up);
         let outages =
             spec.outages.iter().enumerate().filter_map(|(index, it)| Some((index, it.as_ref()?)));
-        let (decisive, workers) = (spec.obstacles.decisive, world.roster().all('w'));
+        let decisive = spec.obstacles.decisive;
+        let workers = world.roster().all('w');
         // Show the outage that made the supervisor give up, or else prefer the ongoing one that it has worked on last.
         let focus = outages
             .filter(|(index, _)| decisive.is_none_or(|it| it.0 == workers[*index]))

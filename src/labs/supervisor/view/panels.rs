@@ -32,7 +32,8 @@ impl SupervisorSpec {
     /// ready, and 0 otherwise.
     pub(crate) fn uptime_chart(&self, now: Time) -> Panel {
         let line = |worker: &WorkerHistory| {
-            let (mut points, mut before) = (Vec::new(), 0);
+            let mut points = Vec::new();
+            let mut before = 0;
             for &(at, incarnation) in worker.readiness_changes.iter() {
                 points.extend([(at, before), (at, incarnation)]);
                 before = incarnation;

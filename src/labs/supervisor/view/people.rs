@@ -63,10 +63,12 @@ pub fn draw_operator(sheet: &mut Sheet, facts: &Facts) {
 
 fn draw_phone(sheet: &mut Sheet, phone: Rect, is_ringing: bool) {
     const BELL: &str = "M-12 8Q-9 4-9-3a9 9 0 0 1 18 0Q9 4 12 8zM-2 13H2";
-    let (scale, line) = (phone.width() / 124.0, sheet.pick(4.0, 2.0, 2.0));
+    let scale = phone.width() / 124.0;
+    let line = sheet.pick(4.0, 2.0, 2.0);
     sheet.rect(phone, 20.0 * scale, fill(Paint::Surface).edge(Paint::Ink, line));
     sheet.path(&[phone.at(0.39, 0.08), phone.at(0.61, 0.08)], stroke(Paint::Ink, line));
-    let (bell, size) = (phone.at(0.5, sheet.pick(0.37, 0.5, 0.5)), sheet.pick(1.0, 0.62, 0.48));
+    let bell = phone.at(0.5, sheet.pick(0.37, 0.5, 0.5));
+    let size = sheet.pick(1.0, 0.62, 0.48);
     let (disc, ink) =
         if is_ringing { (Paint::Bad, Paint::OnBlue) } else { (Paint::Sunken, Paint::Soft) };
     sheet.circle(bell, 28.0 * size, fill(disc));

@@ -52,7 +52,8 @@ impl Process {
 
 pub fn draw(sheet: &mut Sheet, process: &Process, card: Rect) {
     sheet.card(card, Tone::Plain);
-    let (name, (state, tone)) = (LAB.node_name(process.node), process.label());
+    let name = LAB.node_name(process.node);
+    let (state, tone) = process.label();
     let is_roomy = sheet.is_wide() && card.width() > 180.0;
     let radius = sheet.pick(48.0_f64, 27.0, 29.0).min(card.width() * 0.38);
     let disc = card
@@ -138,7 +139,8 @@ pub fn draw_disc(sheet: &mut Sheet, centre: Point, radius: f64, status: Status, 
             }
         }
         (Status::Running | Status::Starting, _) => {
-            let (angle, ring) = (sheet.seconds() * TAU, radius * 0.5);
+            let angle = sheet.seconds() * TAU;
+            let ring = radius * 0.5;
             sheet.icon("M-4-6L7 0L-4 6z", centre, radius / 20.0, fill(paint));
             sheet.path(
                 &arc_points(centre, (ring * 1.5, ring * 1.5), angle, angle + 1.6),

@@ -144,9 +144,10 @@ impl<'a> Sequence<'a> {
     }
 
     fn draw_wait(&self, sheet: &mut Sheet, index: usize) {
-        let (slot, before) = (&self.slots[index], self.slots[..index].last());
-        let (clearance, height) =
-            (self.radius + sheet.pick(6.0, 3.0, 3.0), sheet.pick(9.0, 6.0, 6.0));
+        let slot = &self.slots[index];
+        let before = self.slots[..index].last();
+        let clearance = self.radius + sheet.pick(6.0, 3.0, 3.0);
+        let height = sheet.pick(9.0, 6.0, 6.0);
         let left = before.map_or(self.first_disc, |it| it.centre).x + clearance;
         let bar = xywh(
             left,
@@ -196,7 +197,8 @@ impl<'a> Sequence<'a> {
     }
 
     fn draw_configuration(&self, sheet: &mut Sheet) {
-        let (card, is_bad) = (self.card, self.process.has_bad_config);
+        let card = self.card;
+        let is_bad = self.process.has_bad_config;
         let scale = sheet.pick(if is_bad { 1.38 } else { 1.0 }, 0.7, 0.62);
         let near_middle = self.slots.iter().map(|it| it.centre.x).rfind(|x| {
             is_bad && (x - card.centre().x).abs() < sheet.pick(60.0, 68.0, 60.0) * scale
@@ -204,15 +206,17 @@ impl<'a> Sequence<'a> {
         let x = near_middle.unwrap_or(card.centre().x);
         let file =
             Rect::from_centre_size(xy(x, card.bottom - 43.0 * scale), 68.0 * scale, 76.0 * scale);
-        let (tip, y) =
-            (card.top + sheet.pick(176.0, 107.0, 126.0), file.top + sheet.pick(42.0, 10.0, 6.0));
+        let tip = card.top + sheet.pick(176.0, 107.0, 126.0);
+        let y = file.top + sheet.pick(42.0, 10.0, 6.0);
         let readers =
             self.slots.iter().filter(|it| is_bad && it.result == Some(Status::CannotStart));
         for to in readers.clone().map(|it| xy(it.centre.x, tip)) {
             let side = (to.x - x).signum();
-            let (from, corner) = (xy(x + side * file.width() / 2.0, y), xy(to.x, y));
+            let from = xy(x + side * file.width() / 2.0, y);
+            let corner = xy(to.x, y);
             let bend = ((y - tip) * 0.66).min((to.x - from.x).abs());
-            let (start, end) = (corner.moved(-side * bend, 0.0), corner.moved(0.0, -bend));
+            let start = corner.moved(-side * bend, 0.0);
+            let end = corner.moved(0.0, -bend);
             let curve = bezier_points(
                 [start, start.towards(corner, 0.67), end.towards(corner, 0.67), end],
                 14,
@@ -225,8 +229,8 @@ impl<'a> Sequence<'a> {
             sheet.arrow(&path, stroke(Paint::Bad, sheet.pick(3.0, 2.0, 2.0)));
         }
         draw_file(sheet, file.centre(), scale, is_bad);
-        let (baseline, gap) =
-            (card.bottom - sheet.pick(27.0, 26.0, 24.0), sheet.pick(11.0, 7.0, 4.0));
+        let baseline = card.bottom - sheet.pick(27.0, 26.0, 24.0);
+        let gap = sheet.pick(11.0, 7.0, 4.0);
         let (title, tone) = self.process.config_label();
         let style = if is_bad { sheet.title_style(tone) } else { sheet.note_style(tone) };
         let room = file.left - card.left - 2.0 * gap;
@@ -302,12 +306,14 @@ fn spread(slots: &mut [Slot], length: f64, (disc_width, label_width): (f64, f64)
         let doubled = waits.last().map_or(1.0, |it| it * 2.0);
         waits.push(slot.wait.map_or(doubled, |it| it.0.us().max(1) as f64));
     }
-    let (count, sum) = (slots.len().max(1) as f64, waits.iter().sum::<f64>());
+    let count = slots.len().max(1) as f64;
+    let sum = waits.iter().sum::<f64>();
     let pitch = |base: f64, wait: f64| base + (length - base * count) * wait / sum;
     let has_room = waits.iter().all(|it| pitch(disc_width, *it) >= label_width);
     let base = if has_room { disc_width } else { label_width.min(length / count) };
     let longest = waits.iter().copied().fold(1.0, f64::max);
-    let (mut offset, mut least) = (0.0, f64::INFINITY);
+    let mut offset = 0.0;
+    let mut least = f64::INFINITY;
     for (slot, wait) in slots.iter_mut().zip(waits) {
         offset += pitch(base, wait);
         least = least.min(pitch(base, wait));

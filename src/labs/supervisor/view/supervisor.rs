@@ -63,11 +63,12 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, card: Rect, focus: Option<&Sequenc
         );
     }
     sheet.card(card, Tone::Plain);
-    let (name, (note, tone)) = (LAB.node_name(SUPERVISOR), status(facts));
+    let name = LAB.node_name(SUPERVISOR);
+    let (note, tone) = status(facts);
     let limit =
         trn!(max, "At most 1 restart in any {window}", "At most {max} restarts in any {window}");
-    let (title_style, limit_style) =
-        (sheet.title_style(Tone::Plain), sheet.note_style(Tone::Quiet).right());
+    let title_style = sheet.title_style(Tone::Plain);
+    let limit_style = sheet.note_style(Tone::Quiet).right();
     let at = card.offset(24.0, sheet.pick(37.0, 22.0, 22.0));
     let note_end = at.x + sheet.text_width(&note, sheet.note_style(tone));
     let is_beside = |x: f64| {
@@ -107,7 +108,8 @@ fn draw_token(sheet: &mut Sheet, mut area: Rect, number: u64, is_used: bool) {
         false => (Brush::RESERVED, Paint::Soft),
     };
     sheet.rect(area, area.height() * 0.27, brush);
-    let (style, icon) = (bold(sheet.pick(18.0, 13.0, 13.0), ink), sheet.pick(32.0, 18.0, 18.0));
+    let style = bold(sheet.pick(18.0, 13.0, 13.0), ink);
+    let icon = sheet.pick(32.0, 18.0, 18.0);
     // Translators: a noun: the first, second or third restart.
     let long = tr!("Restart {number}");
     // The digit 1 is narrow, but all tokens should get the same kind of label.

@@ -76,7 +76,8 @@ impl Config {
 
     /// Returns a warning if members would suspect healthy nodes, because an answer may take longer than a period.
     pub fn warning(&self) -> Option<String> {
-        let (latency, period) = (self.network.latency.1, self.period);
+        let latency = self.network.latency.1;
+        let period = self.period;
         let answer = latency + latency;
         (!self.all_to_all && period <= answer).then(|| {
             tr!("the period is {period}, but with a latency of up to {latency} an answer may take \

@@ -16,8 +16,9 @@ impl Node {
     pub fn suspect(&mut self, target: NodeId, cx: &mut Cx<'_, Node>) {
         let Some(member) = self.member(target) else { return };
         let raised = u64::from(cx.config().has(Flaw::SpeaksForOthers));
-        let (status, incarnation) = (MemberStatus::Suspect, member.incarnation + raised);
-        let update = Update { node: target, status, incarnation, origin: self.me };
+        let incarnation = member.incarnation + raised;
+        let update =
+            Update { node: target, status: MemberStatus::Suspect, incarnation, origin: self.me };
         if cx.config().has(Flaw::NoSuspicion) {
             return self.declare_without_suspicion(update, cx);
         }
@@ -56,7 +57,8 @@ impl Node {
 
     /// Handles an update about this node: refutes a suspicion or a declared failure, and ignores an alive status.
     fn apply_update_about_self(&mut self, update: Update, cx: &mut Cx<'_, Node>) {
-        let (me, by) = (self.me, update.origin);
+        let me = self.me;
+        let by = update.origin;
         if update.status == MemberStatus::Alive {
             return;
         }
@@ -77,9 +79,11 @@ impl Node {
 
     pub fn revive(&mut self, index: usize, update: Update, cx: &mut Cx<'_, Node>) {
         let member = &mut self.members[index];
-        let (node, incarnation) = (member.node, update.incarnation);
+        let node = member.node;
+        let incarnation = update.incarnation;
         let before = std::mem::replace(&mut member.status, MemberStatus::Alive);
-        (member.incarnation, member.suspicion) = (incarnation, None);
+        member.incarnation = incarnation;
+        member.suspicion = None;
         if cx.config().all_to_all {
             cx.set_timer(Timer::Suspect(node), exactly(cx.config().heartbeat_timeout()));
             self.members[index].last_heartbeat = cx.now();
@@ -95,14 +99,15 @@ impl Node {
 
     fn begin_suspicion(&mut self, index: usize, update: Update, cx: &mut Cx<'_, Node>) {
         let suspicion = Suspicion::new(update.origin, cx.now());
-        let ((least, most), needed) =
-            (cx.config().suspicion_range(), cx.config().required_confirmations());
+        let (least, most) = cx.config().suspicion_range();
+        let needed = cx.config().required_confirmations();
         let timeout = suspicion.timeout(needed, least, most);
         let member = &mut self.members[index];
         member.status = MemberStatus::Suspect;
         member.incarnation = update.incarnation;
         member.suspicion = Some(suspicion);
-        let (node, by) = (update.node, update.origin);
+        let node = update.node;
+        let by = update.origin;
         cx.doubt(node);
         fire!(cx, Suspect, by, node, timeout);
         cx.set_timer(Timer::Suspect(node), exactly(timeout));
@@ -110,8 +115,8 @@ impl Node {
     }
 
     fn confirm_suspicion(&mut self, index: usize, update: Update, cx: &mut Cx<'_, Node>) {
-        let ((least, most), needed) =
-            (cx.config().suspicion_range(), cx.config().required_confirmations());
+        let (least, most) = cx.config().suspicion_range();
+        let needed = cx.config().required_confirmations();
         let suspicion = self.members[index]
             .suspicion
             .as_mut()
@@ -119,9 +124,10 @@ impl Node {
         if !suspicion.confirm(update.origin, needed) {
             return;
         }
-        let (timeout, elapsed) =
-            (suspicion.timeout(needed, least, most), cx.now().since(suspicion.since));
-        let (node, by) = (update.node, update.origin);
+        let timeout = suspicion.timeout(needed, least, most);
+        let elapsed = cx.now().since(suspicion.since);
+        let node = update.node;
+        let by = update.origin;
         fire!(cx, Confirm, by, node, timeout);
         cx.set_timer(Timer::Suspect(node), exactly(remaining_wait(timeout, elapsed)));
         self.enqueue_gossip(update, cx);
@@ -130,8 +136,8 @@ impl Node {
     /// Declares a suspect failed if it has not refuted the suspicion in time. With the all-to-all detector, the same
     /// timer signals that a member's heartbeats have stopped.
     pub fn on_suspicion_timeout(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
-        let ((least, most), needed) =
-            (cx.config().suspicion_range(), cx.config().required_confirmations());
+        let (least, most) = cx.config().suspicion_range();
+        let needed = cx.config().required_confirmations();
         let Some(member) = self.member(node) else { return };
         if member.status == MemberStatus::Failed && cx.config().has(Flaw::DeclaresAgain) {
             return fire!(cx, Declare::Again, node);
@@ -156,7 +162,8 @@ impl Node {
             true => fire!(cx, Declare::NoHeartbeats, node, missed = cx.config().missed),
             false => fire!(cx, Declare::Unrefuted, node),
         }
-        let (by, incarnation) = (self.me, member.incarnation);
+        let by = self.me;
+        let incarnation = member.incarnation;
         self.declare_failed(
             Update { node, status: MemberStatus::Failed, incarnation, origin: by },
             cx,
@@ -166,7 +173,8 @@ impl Node {
     pub fn declare_failed(&mut self, update: Update, cx: &mut Cx<'_, Node>) {
         let Some(index) = self.index_of(update.node) else { return };
         let member = &mut self.members[index];
-        (member.status, member.suspicion) = (MemberStatus::Failed, None);
+        member.status = MemberStatus::Failed;
+        member.suspicion = None;
         member.incarnation = update.incarnation;
         let node = update.node;
         cx.cancel_timer(Timer::Suspect(node));

@@ -80,7 +80,9 @@ impl Protocol for Node {
     type Rule = Rule;
 
     fn start(durable: Durable, cx: &mut Cx<'_, Node>) -> Node {
-        let (me, now, incarnation) = (cx.me(), cx.now(), durable.incarnation + 1);
+        let me = cx.me();
+        let now = cx.now();
+        let incarnation = durable.incarnation + 1;
         cx.save(Durable { incarnation });
         let member = |&node: &NodeId| Member {
             node,
@@ -152,7 +154,8 @@ impl Protocol for Node {
     }
 
     fn on_fault(&mut self, Fault::Slander(node): Fault, cx: &mut Cx<'_, Node>) {
-        let (me, incarnation) = (self.me, self.member(node).map_or(0, |member| member.incarnation));
+        let me = self.me;
+        let incarnation = self.member(node).map_or(0, |member| member.incarnation);
         fire!(cx, Slander, node);
         self.enqueue_gossip(
             Update { node, status: MemberStatus::Failed, incarnation, origin: me },
@@ -218,8 +221,9 @@ impl Node {
         cx.set_timer(Timer::Period, exactly(period));
         // If the period was just shortened, each member's next heartbeat may still come after the old, longer period.
         let due = next_beat_within(before[0], period);
-        let (now, needed, all_to_all) =
-            (cx.now(), cx.config().required_confirmations(), cx.config().all_to_all);
+        let now = cx.now();
+        let needed = cx.config().required_confirmations();
+        let all_to_all = cx.config().all_to_all;
         for member in &self.members {
             let left = match (&member.suspicion, member.status) {
                 (Some(suspicion), _) => remaining_wait(
@@ -377,7 +381,8 @@ impl Node {
                 origin: self.me,
             };
             fire!(cx, IgnoreOldNews::Heartbeat, from);
-            let (incarnation, news) = (self.incarnation, vec![update]);
+            let incarnation = self.incarnation;
+            let news = vec![update];
             return cx.send(from, Msg { kind: MessageKind::Ping(0), incarnation, updates: news });
         }
         member.last_heartbeat = cx.now();

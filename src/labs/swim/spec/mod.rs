@@ -273,7 +273,8 @@ impl Spec<Node> for SwimSpec {
 impl SwimSpec {
     /// Tracks the most recent outage, and when members learn of it.
     fn track_outage(&mut self, world: &World<Node>) {
-        let (last, now) = (world.last(), world.now());
+        let last = world.last();
+        let now = world.now();
         // The all-to-all detector has no suspicion phase, so its first declaration of failure counts as the first
         // suspicion.
         let first = if world.config().all_to_all { Rule::Declare } else { Rule::Suspect };

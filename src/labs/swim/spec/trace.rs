@@ -134,7 +134,8 @@ impl GossipTrace {
             self.informed = Rc::new(
                 knowing.map(|it| self.doubt(world, *it, id).map_or(direct(*it), early)).collect(),
             );
-            (self.subject, self.indirect_probe) = (Some(about), None);
+            self.subject = Some(about);
+            self.indirect_probe = None;
             return;
         }
         let Some(about) = self.subject.filter(|about| about.node != id) else { return };

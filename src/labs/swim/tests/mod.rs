@@ -27,9 +27,12 @@ fn the_suspicion_timeout_matches_memberlist() {
         (5, 4, 500),
     ] {
         let mut config = Config::new(&Setup::new(&LAB, 1));
-        (config.nodes, config.suspicion_mult, config.most_mult) = (peers + 1, 5, 2);
+        config.nodes = peers + 1;
+        config.suspicion_mult = 5;
+        config.most_mult = 2;
         config.period = Span::from_ms(100);
-        let ((least, most), needed) = (config.suspicion_range(), config.required_confirmations());
+        let (least, most) = config.suspicion_range();
+        let needed = config.required_confirmations();
         let mut suspicion = Suspicion::new(NodeId::server(1), Time::ZERO);
         for from in 0..confirmations {
             suspicion.confirm(NodeId::server(2 + from), needed);

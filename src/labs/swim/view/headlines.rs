@@ -26,8 +26,8 @@ pub fn claims(world: &World<Node>, requests: &RequestLog, trace: &GossipTrace) -
     let running_with = |status| -> Vec<NodeId> {
         running.iter().copied().filter(|node| votes(*node, status) > 0).collect()
     };
-    let (suspected, declared) =
-        (running_with(MemberStatus::Suspect), running_with(MemberStatus::Failed));
+    let suspected = running_with(MemberStatus::Suspect);
+    let declared = running_with(MemberStatus::Failed);
     let restarted = trace.restarted_member(world).filter(|_| running.len() > 1);
     let mut claims = Vec::new();
     let is_undisputed = stopped.is_empty() && suspected.is_empty() && declared.is_empty();
@@ -110,7 +110,8 @@ pub fn claims(world: &World<Node>, requests: &RequestLog, trace: &GossipTrace) -
 
 /// Returns whether a member that is neither slow nor cut off was falsely reported as failed in the last ten periods.
 fn was_slandered(world: &World<Node>, node: NodeId) -> bool {
-    let (fault, recent) = (format!("slander {node}"), Span(10 * world.config().period.0));
+    let fault = format!("slander {node}");
+    let recent = Span(10 * world.config().period.0);
     world.is_prompt(node)
         && !world.roster().ids().iter().any(|it| world.is_cut(node, *it))
         && world

@@ -90,7 +90,8 @@ impl Ring {
 
     /// Returns the path between two members. It bends inwards, away from the members between them.
     fn path(&self, from: NodeId, to: NodeId) -> Vec<Point> {
-        let (from, to) = (self.seats[index_of(from)], self.seats[index_of(to)]);
+        let from = self.seats[index_of(from)];
+        let to = self.seats[index_of(to)];
         let bend = from
             .towards(to, 0.5)
             .towards(self.centre, if self.seats.len() > SMALL_CLUSTER { 0.6 } else { 0.1 });
@@ -104,11 +105,12 @@ impl Ring {
         let has_few_cuts = cuts().count() <= CUTS_MAX;
         let is_connected = |id| cuts().filter(|it| it.from == id || it.to == id).count() < CUTS_MAX;
         let is_small = facts.members.len() <= SMALL_CLUSTER;
-        let (mut mesh, paint) =
-            (Vec::new(), if facts.is_all_to_all { Paint::Blue } else { Paint::Wire });
+        let mut mesh = Vec::new();
+        let paint = if facts.is_all_to_all { Paint::Blue } else { Paint::Wire };
         for (index, one) in facts.members.iter().enumerate() {
             for other in &facts.members[..index] {
-                let (from, to) = (one.node, other.node);
+                let from = one.node;
+                let to = other.node;
                 let is_cut = || scene.is_cut(from, to) || scene.is_cut(to, from);
                 if (has_few_cuts || is_small && is_connected(from) && is_connected(to)) && is_cut()
                 {
@@ -138,12 +140,14 @@ impl Ring {
     }
 
     fn draw_detour(&mut self, sheet: &mut Sheet, detour: &IndirectProbe) {
-        let (width, direct) = (sheet.pick(3.5, 2.4, 2.4), self.path(detour.prober, detour.target));
+        let width = sheet.pick(3.5, 2.4, 2.4);
+        let direct = self.path(detour.prober, detour.target);
         sheet.arrow(&direct, stroke(Paint::Bad, width).dashed());
-        let (mut requests, mut answers) = (Vec::new(), Vec::new());
+        let mut requests = Vec::new();
+        let mut answers = Vec::new();
         for &(helper, has_answered) in &detour.helpers {
-            let (request, ping) =
-                (self.path(detour.prober, helper), self.path(helper, detour.target));
+            let request = self.path(detour.prober, helper);
+            let ping = self.path(helper, detour.target);
             sheet.arrow(&request, stroke(Paint::DoubtLine, width));
             sheet.arrow(
                 &ping,
@@ -158,7 +162,8 @@ impl Ring {
     }
 
     fn draw_member(&mut self, sheet: &mut Sheet, member: &Member, has_label: bool) {
-        let (seat, name) = (self.seats[index_of(member.node)], LAB.node_name(member.node));
+        let seat = self.seats[index_of(member.node)];
+        let name = LAB.node_name(member.node);
         let accuser = member.accuser.map(|it| LAB.node_name(it)).unwrap_or_default();
         let (text, tone) =
             match (sheet.condition(member.node), member.declared_by, member.suspected_by) {
@@ -174,8 +179,8 @@ impl Ring {
         draw_numbered_node(sheet, member.node, seat, self.radius, tone);
         if !text.is_empty() && has_label && self.seats.len() <= SMALL_CLUSTER {
             let size = pill_area(sheet, seat, &text);
-            let (below, beside) =
-                (self.radius + size.height() / 2.0 + 1.0, self.radius + size.width() / 2.0 + 1.0);
+            let below = self.radius + size.height() / 2.0 + 1.0;
+            let beside = self.radius + size.width() / 2.0 + 1.0;
             let places = [
                 seat.moved(0.0, below.copysign(self.centre.y - seat.y)),
                 seat.moved(beside.copysign(self.centre.x - seat.x), 0.0),

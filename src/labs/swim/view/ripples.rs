@@ -32,8 +32,8 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, subject: &Member, area: Rect) {
         0 => Tone::Doubt,
         _ => Tone::Seen,
     };
-    let (mut seats, mut radius) =
-        (vec![origin; facts.members.len()], sheet.pick(32.0_f64, 19.0, 18.0));
+    let mut seats = vec![origin; facts.members.len()];
+    let mut radius = sheet.pick(32.0_f64, 19.0, 18.0);
     let bands = bands(sheet, facts, area);
     for band in bands.iter().rev() {
         if band.rank != UNAWARE {
@@ -113,7 +113,8 @@ fn bands<'a>(sheet: &Sheet, facts: &'a Facts, area: Rect) -> Vec<Band<'a>> {
     let weight = |band: &Band| {
         if sheet.is_upright() { band.lines as f64 + 0.8 } else { band.lines.max(3) as f64 }
     };
-    let (total, mut share) = (bands.iter().map(weight).sum::<f64>(), sheet.pick(0.18, 0.18, 0.15));
+    let total = bands.iter().map(weight).sum::<f64>();
+    let mut share = sheet.pick(0.18, 0.18, 0.15);
     let unit = (1.0 - share) / total;
     for band in &mut bands {
         let start = area.at(share, share);
@@ -144,7 +145,8 @@ fn wave(area: Rect, band: Rect, is_upright: bool) -> Vec<Point> {
 }
 
 fn draw_heading(sheet: &mut Sheet, facts: &Facts, band: &Band, tone: Tone) {
-    let (all, unaware) = (band.members.len(), facts.unaware_count());
+    let all = band.members.len();
+    let unaware = facts.unaware_count();
     let early = band.members.iter().filter(|it| it.informed.is_some_and(|it| it.is_early)).count();
     let (count, note, tone) = match band.rank {
         // Translators: each heading tells how a group of members learned that a node failed or is back.

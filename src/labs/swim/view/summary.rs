@@ -98,7 +98,8 @@ fn caption(facts: &Facts) -> (String, String, Tone) {
             Tone::Special,
         );
     };
-    let (prober, target) = (LAB.node_name(detour.prober), LAB.node_in_sentence(detour.target));
+    let prober = LAB.node_name(detour.prober);
+    let target = LAB.node_in_sentence(detour.target);
     let note = match detour.helpers.iter().any(|(_, has_answered)| *has_answered) {
         true => tr!("It asked others, and {target} answered."),
         false => tr!("It asked others to ping {target}."),

@@ -50,10 +50,11 @@ impl Balancer {
             Some(Value::Keyword("deep")) => Some(Purpose::Deep),
             _ => None,
         };
-        (self.check_interval, self.unhealthy_threshold, self.healthy_threshold) =
-            (values.span("every"), values.count("down"), values.count("up"));
-        (rotation.picks_least_busy, rotation.panic_threshold) =
-            (values.has_keyword("pick", "least"), values.share("panic"));
+        self.check_interval = values.span("every");
+        self.unhealthy_threshold = values.count("down");
+        self.healthy_threshold = values.count("up");
+        rotation.picks_least_busy = values.has_keyword("pick", "least");
+        rotation.panic_threshold = values.share("panic");
         rotation.ramp = values.span("ramp");
         self.scaler = Scaler::start(values, rotation, self.checks.is_empty(), cx);
         self.checks = vec![HealthCheckState::default(); rotation.targets.len()];
@@ -120,13 +121,14 @@ impl Balancer {
         rotation: &mut Rotation,
         cx: &mut Context<'_>,
     ) {
-        let (target, streak) =
-            (&mut rotation.targets[index], &mut self.checks[index].contrary_streak);
+        let target = &mut rotation.targets[index];
+        let streak = &mut self.checks[index].contrary_streak;
         *streak = if passed == target.is_healthy { 0 } else { *streak + 1 };
         if *streak < if passed { self.healthy_threshold } else { self.unhealthy_threshold } {
             return;
         }
-        let (node, checks) = (target.node, std::mem::take(streak));
+        let node = target.node;
+        let checks = std::mem::take(streak);
         target.is_healthy = passed;
         if passed {
             target.joined_at = Some(cx.now());

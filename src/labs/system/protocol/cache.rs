@@ -42,7 +42,8 @@ impl Cache {
     /// Returns an empty cache, or a full cache if `is_full` is true. The entries of a full cache expire at times that
     /// are spread evenly over the `ttl`.
     pub fn new(values: &SettingValues, is_full: bool) -> Cache {
-        let (keys, ttl) = (values.count("keys"), values.span("ttl"));
+        let keys = values.count("keys");
+        let ttl = values.span("ttl");
         let stored_at =
             (0..keys).map(|key| is_full.then(|| -((ttl.us() * key / keys) as i64))).collect();
         let merges_misses = values.has_keyword("misses", "merged");
@@ -58,8 +59,8 @@ impl Cache {
 
     /// Applies changed settings. Changing the number of keys empties the cache.
     pub fn configure(&mut self, values: &SettingValues) {
-        (self.ttl, self.merges_misses) =
-            (values.span("ttl"), values.has_keyword("misses", "merged"));
+        self.ttl = values.span("ttl");
+        self.merges_misses = values.has_keyword("misses", "merged");
         if values.count("keys") != self.stored_at.len() as u64 {
             self.stored_at = Cache::new(values, false).stored_at;
             self.merged.call_by_key = BTreeMap::default();
@@ -68,8 +69,8 @@ impl Cache {
 
     /// Answers a request from memory, lets it wait for a call for the same key, or makes a call.
     pub fn on_request(&mut self, request: Request, base: &mut BaseState, cx: &mut Context<'_>) {
-        let (key, keeps_all) =
-            (self.key(request.item), cx.config().flaw == Some(Flaw::ServesExpired));
+        let key = self.key(request.item);
+        let keeps_all = cx.config().flaw == Some(Flaw::ServesExpired);
         let merged = &self.merged;
         let call = merged.call_by_key.get(&key).copied().filter(|_| merged.count < CONNECTIONS_MAX);
         if let Some(age) = self.age(key, cx.now()).filter(|age| *age < self.ttl || keeps_all) {
@@ -109,7 +110,8 @@ impl Cache {
             // The misses explain the timeout only if the callee has answered some, and the cache is still cold.
             let (fresh, keys) = self.occupancy(cx.now());
             if (1..keys / 2).contains(&fresh) {
-                let (by, suspect_id) = (cx.me(), base.caller.routes[0].callee);
+                let by = cx.me();
+                let suspect_id = base.caller.routes[0].callee;
                 cx.detect_fault(Some(flush), tr!("{by} times out waiting for {suspect_id}"));
             }
         }

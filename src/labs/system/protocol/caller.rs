@@ -137,7 +137,8 @@ impl Caller {
     /// Replaces the clauses of a route, and resets the state of its policies.
     pub fn replace_clauses(&mut self, index: usize, clauses: Clauses) {
         let route = &mut self.routes[index];
-        (route.clauses, route.first_stack) = (clauses, self.layer_stacks.len());
+        route.clauses = clauses;
+        route.first_stack = self.layer_stacks.len();
         let deadline = route.clauses.passes_deadline.then_some(PolicyLayer::Deadline);
         let stack = Vec::from_iter(
             deadline.into_iter().chain(route.clauses.policies.iter().map(PolicyLayer::new)),
@@ -202,7 +203,8 @@ impl Caller {
         request: Request,
         cx: &mut Context<'_>,
     ) -> u64 {
-        let (id, Route { clauses, first_stack, .. }) = (self.next_id(), &self.routes[route]);
+        let id = self.next_id();
+        let Route { clauses, first_stack, .. } = &self.routes[route];
         let call = OpenCall {
             request,
             route_index: route,
@@ -235,7 +237,8 @@ impl Caller {
         }
         let Some(mut call) = self.calls.remove(&attempt.call) else { return };
         let WaitingFor::Answer { copies, .. } = &mut call.waiting_for else { return };
-        let (answered, has_other) = (copies[copy].take(), copies[1 - copy].is_some());
+        let answered = copies[copy].take();
+        let has_other = copies[1 - copy].is_some();
         if let Some(sent) = answered {
             self.end_copy(call.route_index, attempt, sent, outcome.into(), cx);
             let meter = &mut self.routes[call.route_index].meter;
@@ -272,7 +275,8 @@ impl Caller {
     /// Handles the expiry of the earliest timeout.
     pub fn on_timeout(&mut self, cx: &mut Context<'_>) {
         let Some(entry) = self.timeout_deadlines.take(cx.now(), true) else { return };
-        let (id, layer) = (entry / LAYERS_MAX as u64, (entry % LAYERS_MAX as u64) as usize);
+        let id = entry / LAYERS_MAX as u64;
+        let layer = (entry % LAYERS_MAX as u64) as usize;
         let Some(mut call) = self.calls.remove(&id) else { return };
         cx.resume(call.trace);
         fire!(cx, TimeOut, id, callee = self.routes[call.route_index].callee);
@@ -282,7 +286,8 @@ impl Caller {
                 Msg::Reply { attempt: call.request.attempt, outcome: Outcome::Failed, threads: 0 },
             );
         }
-        let (route, waiting_for) = (call.route_index, call.waiting_for);
+        let route = call.route_index;
+        let waiting_for = call.waiting_for;
         self.routes[route].fire(Mechanism::Timeout, cx.now());
         self.abandon_layers(id, &mut call, layer + 1, SpanOutcome::TimedOut, cx);
         self.unwind_layers(id, call, Outcome::TimedOut, cx);
@@ -321,7 +326,8 @@ impl Caller {
     }
 
     fn enter_layers(&mut self, id: u64, mut call: OpenCall, cx: &mut Context<'_>) {
-        let (now, route) = (cx.now(), &mut self.routes[call.route_index]);
+        let now = cx.now();
+        let route = &mut self.routes[call.route_index];
 
         while let Some(layer) = self.layer_stacks[call.stack_index].get_mut(call.layers_entered) {
             match layer {
@@ -376,12 +382,14 @@ impl Caller {
         target: usize,
         cx: &mut Context<'_>,
     ) -> SentCopy {
-        let (now, route) = (cx.now(), &mut self.routes[call.route_index]);
+        let now = cx.now();
+        let route = &mut self.routes[call.route_index];
         route.rotation.targets[target].add_attempts(1, now);
         route.meter.record(now, |counts| counts.calls += 1);
         call.tried_replicas |= 1 << target;
-        let (node, origin, item) =
-            (route.rotation.targets[target].node, call.origin(), call.request.item);
+        let node = route.rotation.targets[target].node;
+        let origin = call.origin();
+        let item = call.request.item;
         let left =
             call.deadlines.into_iter().min().map_or(Span::ZERO, |deadline| deadline.since(now));
         self.tracer.begin_attempt(attempt.span(cx.me()), origin, call.request.span, node);
@@ -403,8 +411,8 @@ impl Caller {
 
     /// Fails an attempt without sending it.
     fn reject(&mut self, id: u64, call: OpenCall, why: SpanOutcome, cx: &mut Context<'_>) {
-        let (span, callee) =
-            (call.attempt_id(id).span(cx.me()), self.routes[call.route_index].callee);
+        let span = call.attempt_id(id).span(cx.me());
+        let callee = self.routes[call.route_index].callee;
         self.tracer.begin_attempt(span, call.origin(), call.request.span, callee);
         self.tracer.end(span, why);
         let outcome =

@@ -97,7 +97,8 @@ impl Deployment {
             }
             ("policies", "designed") => {
                 let index = design.index_of(self.part.id).expect("the part is from this design");
-                (self.calls, self.check_timeout) = (Deployment::new(design, index).calls, None);
+                self.calls = Deployment::new(design, index).calls;
+                self.check_timeout = None;
             }
             ("policies", _) => return Err("expected `policies=designed`".into()),
             ("drain" | "undrain", _) => {
@@ -118,7 +119,8 @@ impl Deployment {
     }
 
     fn apply(&mut self, design: &Design, change: &str) -> Result<(), ColumnError> {
-        let (words, part) = (syntax::tokenize(change), &mut self.part);
+        let words = syntax::tokenize(change);
+        let part = &mut self.part;
         if let [callee, colon, clauses @ ..] = &words[..]
             && colon.text == ":"
         {

@@ -45,7 +45,8 @@ impl Meter {
     pub fn record(&mut self, now: Time, change: impl Fn(&mut RequestCounts)) {
         if now.0 / 1_000_000 != self.current_second {
             self.previous = self.last_second(now);
-            (self.current_second, self.current) = (now.0 / 1_000_000, RequestCounts::default());
+            self.current_second = now.0 / 1_000_000;
+            self.current = RequestCounts::default();
         }
         change(&mut self.current);
         let errors = self.total.errors;

@@ -214,7 +214,8 @@ impl Node {
     }
 
     fn on_request(&mut self, request: Request, cx: &mut Context<'_>) {
-        let (base, now) = (&mut self.base, cx.now());
+        let base = &mut self.base;
+        let now = cx.now();
         base.received_count += 1;
         if request.purpose == Purpose::Request {
             base.meter.record(now, |counts| counts.calls += 1);
@@ -272,10 +273,8 @@ impl Node {
             }
             Role::Users(_) | Role::Balancer(_) | Role::Cache(_) => (None, None, None, None),
         };
-        let (timeout, retry) = (
-            self.base.caller.timeout_deadlines.earliest(),
-            self.base.caller.retry_deadlines.earliest(),
-        );
+        let timeout = self.base.caller.timeout_deadlines.earliest();
+        let retry = self.base.caller.retry_deadlines.earliest();
         let wanted = [
             (Timer::Timeout, timeout),
             (Timer::Retry, retry),
@@ -317,7 +316,8 @@ impl Node {
         }
         self.deployment = Rc::new(deployment);
         self.apply_runtime_settings();
-        let (values, mut jobs) = (&self.deployment.part.values, JobStore::default());
+        let values = &self.deployment.part.values;
+        let mut jobs = JobStore::default();
         self.base.threads = values.count("threads") as u16;
         match &mut self.role {
             Role::Users(users) => users.configure(values),

@@ -151,11 +151,13 @@ impl Protocol for Node {
     fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
         self.run_handler(cx, |node, cx| match (command, &mut node.role) {
             (Command::Mend, Role::Server(server)) => {
-                (server.health, server.is_refusing) = (Health::default(), false);
+                server.health = Health::default();
+                server.is_refusing = false;
                 server.start_waiting_requests(&mut node.base, cx);
             }
             (Command::Mend, Role::Users(users)) => {
-                (users.surge_percent, users.admitted_share) = (100, Ppm::ALWAYS)
+                users.surge_percent = 100;
+                users.admitted_share = Ppm::ALWAYS;
             }
             (Command::Admit(share), Role::Users(users)) => users.admitted_share = share,
             (Command::Change(change), _) => {
@@ -197,7 +199,8 @@ impl Protocol for Node {
     }
 
     fn accepts_fault_now(&self, fault: &Fault) -> Result<(), String> {
-        let (name, kind) = (&self.deployment.part.name, self.kind());
+        let name = &self.deployment.part.name;
+        let kind = self.kind();
         let keyword = kind.keyword();
         Err(match fault {
             Fault::Flush if kind == DesignPartKind::Cache => return Ok(()),

@@ -132,11 +132,11 @@ impl Queue {
 
     /// Applies changed settings.
     pub fn configure(&mut self, values: &SettingValues) {
-        (self.max_jobs, self.redelivery_timeout) =
-            (values.count("limit") as usize, values.span("redeliver"));
+        self.max_jobs = values.count("limit") as usize;
+        self.redelivery_timeout = values.span("redeliver");
         self.redelivery_delay = values.span("delay");
-        (self.deliveries_max, self.is_newest_first) =
-            (values.count("deliveries"), values.has_keyword("order", "newest"));
+        self.deliveries_max = values.count("deliveries");
+        self.is_newest_first = values.has_keyword("order", "newest");
     }
 
     /// Returns the number of jobs that are waiting, delayed or delivered.
@@ -242,7 +242,9 @@ impl Queue {
                 self.waiting.pop_front()
             }
         {
-            let (job, call, now) = (self.store.get(id), base.caller.next_id(), cx.now());
+            let job = self.store.get(id);
+            let call = base.caller.next_id();
+            let now = cx.now();
             let attempt = Attempt { call, number: job.failed_deliveries as u8 + 1 };
             let route = &mut base.caller.routes[0];
             route.rotation.targets[target].in_flight += 1;
@@ -259,7 +261,8 @@ impl Queue {
                 },
             );
             self.deadlines.add(now + self.redelivery_timeout, call);
-            let (node, origin) = (route.rotation.targets[target].node, Origin::root(cx.me(), id));
+            let node = route.rotation.targets[target].node;
+            let origin = Origin::root(cx.me(), id);
             base.caller.tracer.begin_attempt(attempt.span(cx.me()), origin, job_span(id, cx), node);
             fire!(cx, DeliverJob, callee = node);
             cx.send(
@@ -293,7 +296,8 @@ impl Queue {
         else {
             return;
         };
-        let (now, route) = (cx.now(), &mut base.caller.routes[0]);
+        let now = cx.now();
+        let route = &mut base.caller.routes[0];
         self.deadlines.remove(due, call);
         route.rotation.targets[target].in_flight -= 1;
         route.meter.count_completion(now, sent, outcome.is_served());

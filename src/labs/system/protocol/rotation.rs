@@ -41,7 +41,8 @@ impl Target {
     /// Changes the number of open attempts. Those beyond the number of threads only wait.
     pub fn add_attempts(&mut self, count: i64, now: Time) {
         self.busy_time += Span(self.in_flight.min(self.threads) * now.since(self.measured_at).us());
-        (self.in_flight, self.measured_at) = (self.in_flight.saturating_add_signed(count), now);
+        self.in_flight = self.in_flight.saturating_add_signed(count);
+        self.measured_at = now;
     }
 
     /// Returns whether the replica takes its turn. During a slow start it takes a share of its turns that rises
@@ -143,7 +144,8 @@ impl Rotation {
             if self.targets[index].takes_turn(self.ramp, now) {
                 break index;
             }
-            (turn, avoided) = (index + 1, avoided | 1 << index);
+            turn = index + 1;
+            avoided = avoided | 1 << index;
         };
         if attempts == 0 {
             self.next_turn = picked + 1;

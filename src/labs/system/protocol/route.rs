@@ -72,8 +72,8 @@ impl PolicyLayer {
                 }
             }
             Policy::Breaker(values) => {
-                let (size, permits) =
-                    (values.count("window") as u32, values.count("probes") as u32);
+                let size = values.count("window") as u32;
+                let permits = values.count("probes") as u32;
                 let settings = breaker::Settings {
                     window: breaker::WindowKind::Count,
                     size,

@@ -239,7 +239,8 @@ impl Server {
             Outcome::Good => {}
             Outcome::Degraded => job.outcome = Outcome::Degraded,
             outcome if finished.is_optional => {
-                (job.outcome, self.last_fallback_at) = (Outcome::Degraded, Some(cx.now()));
+                job.outcome = Outcome::Degraded;
+                self.last_fallback_at = Some(cx.now());
                 fire!(cx, FallBack, call_id = finished.call_id, outcome = outcome.label());
             }
             _ => return self.finish_job(id, Outcome::Failed, base, cx),
@@ -274,7 +275,8 @@ impl Server {
     }
 
     fn start_job(&mut self, request: Request, base: &mut BaseState, cx: &mut Context<'_>) {
-        let (now, id) = (cx.now(), base.caller.next_id());
+        let now = cx.now();
+        let id = base.caller.next_id();
         let drawn =
             self.settings.work_distribution.draw(self.settings.work_time, &mut || draw_uniform(cx));
         let factor = (1_000_000

@@ -91,7 +91,8 @@ impl Tracer {
 
     /// Begins the span of an attempt.
     pub fn begin_attempt(&mut self, id: SpanId, origin: Origin, parent: SpanId, callee: NodeId) {
-        let (trace, parent) = (origin.trace, Some(parent));
+        let trace = origin.trace;
+        let parent = Some(parent);
         self.spans.push(SpanEvent::Began { id, trace, parent, callee: Some(callee) });
         self.need(origin, callee);
     }

@@ -37,7 +37,8 @@ pub struct Users {
 impl Users {
     /// Returns users who are about to send their first request.
     pub fn start(values: &SettingValues, cx: &mut Context<'_>) -> Users {
-        let (draws, last_id) = (cx.now().0, cx.unique());
+        let draws = cx.now().0;
+        let last_id = cx.unique();
         let mut users = Users {
             rate: 1,
             has_constant_arrivals: false,
@@ -54,8 +55,8 @@ impl Users {
 
     /// Applies changed settings.
     pub fn configure(&mut self, values: &SettingValues) {
-        (self.rate, self.has_constant_arrivals) =
-            (values.count("rate"), values.has_keyword("arrivals", "constant"));
+        self.rate = values.count("rate");
+        self.has_constant_arrivals = values.has_keyword("arrivals", "constant");
     }
 
     /// Returns the current number of requests per second.
@@ -66,11 +67,9 @@ impl Users {
     /// Sends the next user's request.
     pub fn on_arrival(&mut self, base: &mut BaseState, cx: &mut Context<'_>) {
         self.last_id += 1;
-        let (id, now, item) = (
-            self.last_id,
-            cx.now(),
-            cx.pick_for_users(&mut self.random_stream_position, ITEM_COUNT) as u32,
-        );
+        let id = self.last_id;
+        let now = cx.now();
+        let item = cx.pick_for_users(&mut self.random_stream_position, ITEM_COUNT) as u32;
         let attempt = Attempt { call: id, number: 1 };
         let request = Request {
             id,

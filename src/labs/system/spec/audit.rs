@@ -106,13 +106,15 @@ fn check_budget(given: &Design, actual: &Design, extra: u64) -> Result<(), Strin
     }
     let calls = |design: &Design| {
         let call = |call: &crate::protocol::language::Call| {
-            let (clauses, to) = (&call.clauses, &design.parts[call.to]);
+            let clauses = &call.clauses;
+            let to = &design.parts[call.to];
             let copies = if clauses.calls_each_replica { to.replicas() } else { 1 };
             (design.parts[call.from].id, to.id, clauses.is_optional, copies, clauses.share)
         };
         design.calls.iter().map(call).collect::<Vec<_>>()
     };
-    let (old, new) = (calls(given), calls(actual));
+    let old = calls(given);
+    let new = calls(actual);
     let changed = old.iter().chain(&new).filter(|it| !old.contains(it) || !new.contains(it));
     if let Some((from, to, ..)) = changed.min() {
         return Err(tr!(

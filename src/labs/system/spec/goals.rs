@@ -107,10 +107,8 @@ impl GoalTracker {
             .filter(|entry| entry.started_at + within < now)
         {
             self.window_tally.add(entry.is_in_time);
-            let (seconds, second) = (
-                Rc::make_mut(&mut self.tallies_by_second),
-                (entry.started_at.0 / 1_000_000) as usize,
-            );
+            let seconds = Rc::make_mut(&mut self.tallies_by_second);
+            let second = (entry.started_at.0 / 1_000_000) as usize;
             seconds.resize(seconds.len().max(second + 1), Tally::default());
             seconds[second].add(entry.is_in_time);
         }

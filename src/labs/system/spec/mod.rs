@@ -75,9 +75,8 @@ pub enum Symptom {
 impl Symptom {
     /// Returns the symptom of a node, if it has one. `now` is the time on the node's own clock.
     pub fn detect(node: &Node, now: Time) -> Option<Symptom> {
-        let (caller, is_recent) = (&node.base.caller, |at: Option<Time>| {
-            at.is_some_and(|at| now.since(at) < RECENT_WINDOW)
-        });
+        let caller = &node.base.caller;
+        let is_recent = |at: Option<Time>| at.is_some_and(|at| now.since(at) < RECENT_WINDOW);
         match &node.role {
             Role::Balancer(_) if caller.routes[0].rotation.ejected().next().is_some() => {
                 Some(Symptom::EjectedReplica)
@@ -228,7 +227,8 @@ impl SystemSpec {
     ) -> Result<(), Broken> {
         let broken = |invariant, why: String| Err(Broken { invariant, why });
         let has_fired = |rule| world.fired().any(|fired| fired == rule);
-        let (received, unanswered) = (node.base.received_count, node.unanswered_requests() as u64);
+        let received = node.base.received_count;
+        let unanswered = node.unanswered_requests() as u64;
         match &node.role {
             _ if answers + unanswered > received => broken(
                 "answered-once",
@@ -290,7 +290,8 @@ impl SystemSpec {
                         + queue.store.completed_count
                         + queue.store.dead_letter_count =>
             {
-                let (store, backlog) = (&queue.store, queue.backlog());
+                let store = &queue.store;
+                let backlog = queue.backlog();
                 broken(
                     "jobs-accounted-for",
                     trn!(
@@ -343,7 +344,8 @@ impl Spec<Node> for SystemSpec {
     }
 
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
-        let (now, design) = (world.now(), &world.config().design);
+        let now = world.now();
+        let design = &world.config().design;
         self.trackers.iter_mut().for_each(|tracker| tracker.advance(now));
         let is_event = matches!(world.last().happening, StepKind::Deliver { .. } | StepKind::Timer);
         if matches!(world.last().happening, StepKind::Start | StepKind::Asked | StepKind::Disturbed)
@@ -380,8 +382,8 @@ impl Spec<Node> for SystemSpec {
             let erased = if queue.store.is_blank() { stored } else { 0 };
             let dropped = erased + world.fired().filter(|rule| *rule == Rule::DropJob).count();
             if dropped > 0 {
-                (self.dropped_jobs, self.dropped_at) =
-                    (self.dropped_jobs + dropped as u64, Some(now));
+                self.dropped_jobs = self.dropped_jobs + dropped as u64;
+                self.dropped_at = Some(now);
             }
         }
         self.check_invariants(world, id, node, self.nodes[slot].answers_sent)

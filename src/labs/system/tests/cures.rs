@@ -156,8 +156,8 @@ fn each_cure_helps_in_one_example_and_hurts_or_fails_in_the_other() {
             false,
         ),
     ] {
-        let (helped, harmed) =
-            (gain(helps, cure, plain, helps_in), gain(other, cure, plain, other_in));
+        let helped = gain(helps, cure, plain, helps_in);
+        let harmed = gain(other, cure, plain, other_in);
         assert!(helped > 10.0, "{helps}: {helped}");
         assert!(if hurts { harmed < -10.0 } else { harmed == 0.0 }, "{other}: {harmed}");
     }

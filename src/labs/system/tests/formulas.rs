@@ -99,10 +99,8 @@ fn fan_out_request_misses_the_deadline_if_any_shard_is_slow() {
 
 #[test]
 fn three_attempts_fail_with_probability_p_cubed() {
-    let (design, fault) = (
-        "users people; database db; people -> db: retry attempts=3 backoff=0ms",
-        "0s fault db failing 50%",
-    );
+    let design = "users people; database db; people -> db: retry attempts=3 backoff=0ms";
+    let fault = "0s fault db failing 50%";
     let served = |run: &SystemRun| {
         ratio(total_counts(run, "people").served, total_counts(run, "people").calls)
     };

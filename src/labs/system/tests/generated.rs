@@ -97,7 +97,8 @@ fn arb_design() -> impl Strategy<Value = String> {
         )
     });
     prop::collection::vec(part, 0..=NAMES.len() - 1).prop_map(|parts| {
-        let (mut lines, mut names) = (String::from("database store\n"), vec!["store"]);
+        let mut lines = String::from("database store\n");
+        let mut names = vec!["store"];
         let whole = |lines: &str, last: &str| {
             format!("users people rate=40 # the crowd\n{lines}people -> {last}\n")
         };

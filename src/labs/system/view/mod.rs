@@ -22,7 +22,8 @@ pub use actions::suggested_actions;
 
 /// Returns the diagram.
 pub fn drawing(world: &World<Node>, spec: &SystemSpec) -> Drawing {
-    let (design, traffic) = (&world.config().design, &Traffic::of(world));
+    let design = &world.config().design;
+    let traffic = &Traffic::of(world);
     let slot = |place| match place {
         Slot::Part(index) => {
             let mut group = node_group(world, traffic, &design.parts[index]);
@@ -31,8 +32,8 @@ pub fn drawing(world: &World<Node>, spec: &SystemSpec) -> Drawing {
             }
             if !group.is_crowd && design.calls_to(index).next().is_none() {
                 for card in group.cards.iter_mut().filter(|card| card.tone != Tone::Bad) {
-                    (card.notes, card.tone) =
-                        (vec![tr!("nothing calls it").into(), tr!("unused").into()], Tone::Doubt);
+                    card.notes = vec![tr!("nothing calls it").into(), tr!("unused").into()];
+                    card.tone = Tone::Doubt;
                 }
             }
             GraphSlot::Group(group)
@@ -80,7 +81,8 @@ fn mark_troubled_replicas(world: &World<Node>, part: &Part, cards: &mut [NodeCar
         let routes = world.node(card.node).into_iter().flat_map(|it| &it.base.caller.routes);
         let failing = routes.filter(|it| !it.meter.has_recovered(now));
         if failing.flat_map(|it| it.meter.recent(now)).any(|it| it.errors > it.served) {
-            (card.tone, card.gauge) = (Tone::Plain, None);
+            card.tone = Tone::Plain;
+            card.gauge = None;
         }
     }
 }
@@ -120,7 +122,8 @@ fn node_card(world: &World<Node>, traffic: &Traffic, part: &Part, id: NodeId) ->
         true => vec![tr!("gets {rate} req/s", rate = counts.calls), format!("{}/s", counts.calls)],
         false => Vec::new(),
     };
-    (card.requests_per_second, card.tone) = (calls, Tone::Special);
+    card.requests_per_second = calls;
+    card.tone = Tone::Special;
     match &node.role {
         Role::Users(users) => {
             card.notes = vec![tr!("{rate} req/s", rate = users.rate())];
@@ -142,7 +145,8 @@ fn node_card(world: &World<Node>, traffic: &Traffic, part: &Part, id: NodeId) ->
             // The balancer may not have noticed a fault yet, so the note says what it does, and not what is healthy.
             let all = route.rotation.targets.len();
             let used = route.rotation.members().count();
-            (card.notes, card.details) = (vec![tr!("uses {used} of {all}")], rate);
+            card.notes = vec![tr!("uses {used} of {all}")];
+            card.details = rate;
             if route.rotation.ejected().next().is_some() {
                 card.tone = Tone::Doubt;
             }
@@ -176,8 +180,11 @@ fn node_card(world: &World<Node>, traffic: &Traffic, part: &Part, id: NodeId) ->
     }
     // A slowed node measures only what it gets round to, and slowed users do not reach their configured rate.
     if world.processing_delay(id).us() > 0 {
-        (card.notes, card.details, card.gauge) = (vec![tr!("slowed").into()], Vec::new(), None);
-        (card.requests_per_second, card.tone) = (traffic.rate_sent_to(world, id), Tone::Bad);
+        card.notes = vec![tr!("slowed").into()];
+        card.details = Vec::new();
+        card.gauge = None;
+        card.requests_per_second = traffic.rate_sent_to(world, id);
+        card.tone = Tone::Bad;
     }
     show_status(&mut card, world, node, part);
     card
@@ -185,9 +192,15 @@ fn node_card(world: &World<Node>, traffic: &Traffic, part: &Part, id: NodeId) ->
 
 fn call_edge(world: &World<Node>, traffic: &Traffic, call: &Call) -> Edge {
     let design = &world.config().design;
-    let (from, to) = (&design.parts[call.from], &design.parts[call.to]);
-    let (mut clauses, mut calls, mut errors, mut is_open) = (&call.clauses, 0, 0, false);
-    let (mut attempts, mut served, mut fired) = (0, 0, Vec::new());
+    let from = &design.parts[call.from];
+    let to = &design.parts[call.to];
+    let mut clauses = &call.clauses;
+    let mut calls = 0;
+    let mut errors = 0;
+    let mut is_open = false;
+    let mut attempts = 0;
+    let mut served = 0;
+    let mut fired = Vec::new();
     for (id, node) in from.nodes().filter_map(|id| Some((id, world.node(id)?))) {
         let caller = &node.base.caller;
         let Some(route) = caller.routes.iter().find(|route| route.callee == to.id) else {
@@ -320,15 +333,14 @@ fn show_flush(card: &mut NodeCard, world: &World<Node>, id: NodeId) {
 }
 
 fn show_threads(card: &mut NodeCard, server: &Server, now: Time) {
-    let (busy, threads, waiting) =
-        (server.busy_threads(), server.usable_threads(), server.waiting.len());
-    (card.notes, card.gauge) = (
-        vec![
-            trn!(threads, "{busy} of {threads} threads", "{busy} of {threads} threads"),
-            ratio(busy, threads),
-        ],
-        Some((busy as u64, threads as u64)),
-    );
+    let busy = server.busy_threads();
+    let threads = server.usable_threads();
+    let waiting = server.waiting.len();
+    card.notes = vec![
+        trn!(threads, "{busy} of {threads} threads", "{busy} of {threads} threads"),
+        ratio(busy, threads),
+    ];
+    card.gauge = Some((busy as u64, threads as u64));
     if waiting > 0 {
         card.notes = vec![
             tr!("{busy} busy, {waiting} waiting"),
@@ -337,7 +349,8 @@ fn show_threads(card: &mut NodeCard, server: &Server, now: Time) {
         ];
     }
     if server.has_abandoned_request(now) {
-        (card.tone, card.sign) = (Tone::Bad, Some(Sign::Alert));
+        card.tone = Tone::Bad;
+        card.sign = Some(Sign::Alert);
     } else if waiting > threads || busy >= threads && threads > 8 {
         card.tone = Tone::Doubt;
     }
@@ -345,7 +358,8 @@ fn show_threads(card: &mut NodeCard, server: &Server, now: Time) {
 
 /// Compares the `calls` of the last second with the server's capacity, if they exceed it.
 fn show_overload(card: &mut NodeCard, server: &Server, calls: u64, part: &Part) {
-    let (busy, threads) = (server.busy_threads(), server.usable_threads());
+    let busy = server.busy_threads();
+    let threads = server.usable_threads();
     let work_us = server.mean_work_time().us();
     let capacity = threads as u64 * 1_000_000 / work_us;
     if busy >= threads && !card.details.is_empty() && (1..calls).contains(&capacity) {
@@ -376,7 +390,8 @@ fn show_status(card: &mut NodeCard, world: &World<Node>, node: &Node, part: &Par
         .peekable();
     if node.unanswered_requests() == 0 && is_held_back.peek().is_some() && is_held_back.all(|it| it)
     {
-        (card.notes, card.tone) = (vec![tr!("standby").into()], Tone::Pending);
+        card.notes = vec![tr!("standby").into()];
+        card.tone = Tone::Pending;
     }
     if faultline_sim::Protocol::has_active_fault(node) {
         card.sign = Some(Sign::Fault);
@@ -384,7 +399,8 @@ fn show_status(card: &mut NodeCard, world: &World<Node>, node: &Node, part: &Par
         card.sign = Some(Sign::Seen);
         let has_room = card.gauge.is_some_and(|(busy, all)| busy < all);
         if has_room && !routes().flat_map(|it| it.rotation.members()).any(|it| it == card.node) {
-            (card.notes, card.gauge) = (vec![tr!("taken out").into()], None);
+            card.notes = vec![tr!("taken out").into()];
+            card.gauge = None;
         }
     }
 }

@@ -48,7 +48,8 @@ impl Bank {
             .charged_purchases
             .entry(Bank::purchase_of(key))
             .or_insert_with(|| (now, Vec::new()));
-        let (charged_at, first) = (*charged_at, keys.is_empty());
+        let charged_at = *charged_at;
+        let first = keys.is_empty();
         if keys.contains(&key) && !cx.config().is_printed() {
             fire!(cx, KnowCharge, key, charged_at);
             return Step::Answer(Outcome::Ok);

@@ -14,7 +14,8 @@ impl Shop {
     /// Ends a period of the dimmer, which is the brownout controller. The dimmer may then turn one feature off or
     /// restore one feature.
     pub fn end_dimmer_period(&mut self, cx: PathCx<Self>) {
-        let (config, gateway) = (cx.config(), &mut self.gateway);
+        let config = cx.config();
+        let gateway = &mut self.gateway;
         let order = turn_off_order(config);
         let level = gateway.dimmer.disabled_feature_count;
         let shown = |feature: &Feature| !gateway.toggles[feature.index()].dimmed;
@@ -26,7 +27,8 @@ impl Shop {
             DimmerDecision::NoChange => {}
             DimmerDecision::TurnOffOne => {
                 let feature = order[level];
-                let (name, saved) = (feature.name(), config.added_thread_time(feature));
+                let name = feature.name();
+                let saved = config.added_thread_time(feature);
                 if config.has(Flaw::BestFirst) {
                     fire!(cx, BestFirst, name, saved);
                 } else {

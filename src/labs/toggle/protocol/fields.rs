@@ -92,13 +92,15 @@ pub fn page_panel(gateway: &Gateway) -> Panel {
 
 /// Returns a feature's block of the page.
 pub fn page_block(gateway: &Gateway, feature: Feature, service_answers: bool) -> Block {
-    let ((full, simple), (whole, less)) = (feature.value_points(), feature.labels());
+    let (full, simple) = feature.value_points();
+    let (whole, less) = feature.labels();
     let form = gateway.form(feature, service_answers);
     let (shows, worth) = match form {
         Form::Full => (whole, full),
         Form::Simple => (less, simple),
         Form::Gone => (msg!("an error"), 0),
     };
-    let (name, why) = (feature.name(), gateway.status_text(feature));
+    let name = feature.name();
+    let why = gateway.status_text(feature);
     Block { name, form, shows, why, worth: (worth, full) }
 }

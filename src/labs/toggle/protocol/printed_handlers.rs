@@ -31,8 +31,11 @@ impl Shop {
         job: &Job<RequestState>,
         cx: PathCx<Self>,
     ) {
-        let (took, limit) = (result.took, cx.config().timeout);
-        let (key, name, ended) = (job.key, feature.name(), result.outcome.ended());
+        let took = result.took;
+        let limit = cx.config().timeout;
+        let key = job.key;
+        let name = feature.name();
+        let ended = result.outcome.ended();
         if took > limit {
             fire!(cx, PrintedWaits, name, took, key);
         }

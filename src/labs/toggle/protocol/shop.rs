@@ -337,7 +337,9 @@ impl Shop {
     }
 
     fn admit_by_toggle(&mut self, feature: Feature, cx: PathCx<Self>) -> Option<Ticket> {
-        let (now, settings, name) = (cx.now(), cx.config().toggle_settings(), feature.name());
+        let now = cx.now();
+        let settings = cx.config().toggle_settings();
+        let name = feature.name();
         let toggle = &mut self.gateway.toggles[feature.index()];
         let source = toggle.admit(now, &settings);
         match source {
@@ -382,7 +384,9 @@ impl Shop {
         failed: Option<Outcome>,
         cx: PathCx<Self>,
     ) -> Result<(), Outcome> {
-        let (key, name, fallback) = (job.key, feature.name(), feature.labels().1);
+        let key = job.key;
+        let name = feature.name();
+        let fallback = feature.labels().1;
         if let Some(printed) = &self.gateway.printed_manager {
             if !printed.has_fallback(name) {
                 fire!(cx, PrintedFalsy, name, key);
@@ -426,10 +430,13 @@ impl Shop {
         if failed == Some(true) {
             self.gateway.last_failure_causes[feature.index()] = Some(result.outcome);
         }
-        let (now, settings) = (cx.now(), cx.config().toggle_settings());
+        let now = cx.now();
+        let settings = cx.config().toggle_settings();
         let toggle = &mut self.gateway.toggles[feature.index()];
         let decision = toggle.record_result(now, ticket, failed, &settings);
-        let (key, name, ended) = (job.key, feature.name(), result.outcome.ended());
+        let key = job.key;
+        let name = feature.name();
+        let ended = result.outcome.ended();
         match decision {
             HealthDecision::Counted if failed == Some(true) => {
                 fire!(cx, RecordFailure, name, ended)
@@ -465,7 +472,9 @@ impl Shop {
     // ---- the operator ----
 
     fn on_operator_command(&mut self, command: &Command, feature: Feature, cx: PathCx<Self>) {
-        let (now, settings, name) = (cx.now(), cx.config().toggle_settings(), feature.name());
+        let now = cx.now();
+        let settings = cx.config().toggle_settings();
+        let name = feature.name();
         let toggle = &mut self.gateway.toggles[feature.index()];
         let wanted = match command {
             Command::Off(_) => false,

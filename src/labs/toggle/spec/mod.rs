@@ -415,7 +415,8 @@ fn check_calls(world: &ToggleWorld, node: &PathNode<Shop>) -> Result<(), Broken>
 
 /// Checks the invariants on the state of the gateway's toggles.
 fn check_toggles(world: &ToggleWorld, node: &PathNode<Shop>) -> Result<(), Broken> {
-    let (config, shop) = (world.config(), &node.mech.gateway);
+    let config = world.config();
+    let shop = &node.mech.gateway;
     let off = |rule| {
         use Rule::{OneFailure, PrintedException, SwitchOff};
         matches!(rule, PathRule::Own(OneFailure | PrintedException | SwitchOff))
@@ -423,8 +424,8 @@ fn check_toggles(world: &ToggleWorld, node: &PathNode<Shop>) -> Result<(), Broke
     if let Some(feature) = shop.last_disabled
         && world.fired().any(off)
     {
-        let (failures, needed) =
-            (shop.failure_counts[feature.index()], config.toggle_settings().failures_needed());
+        let failures = shop.failure_counts[feature.index()];
+        let needed = config.toggle_settings().failures_needed();
         if failures < needed {
             let why = trn!(
                 failures,

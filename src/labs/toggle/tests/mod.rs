@@ -62,7 +62,9 @@ fn value_served_with_capacity(order: &str, left: Ppm, seed: u64) -> u64 {
 fn disabling_features_by_value_per_ms_preserves_the_most_value() {
     for seed in 0..5 {
         let worth = |order| value_served_with_capacity(order, Ppm::percent(60), seed);
-        let (best, wrong, none) = (worth("worth-per-ms"), worth("worth"), worth("nothing"));
+        let best = worth("worth-per-ms");
+        let wrong = worth("worth");
+        let none = worth("nothing");
         assert!(best >= 82, "seed {seed}: {best}");
         assert!(best > wrong + 5 && best > none + 5, "seed {seed}: {best} {wrong} {none}");
     }
@@ -96,10 +98,8 @@ fn a_feature_outage_causes_no_errors_and_the_feature_recovers() {
         run_for(&mut run, Span::from_secs(5));
         assert_eq!(run.holds("recommends"), Some(true), "seed {seed}");
         let client = run.world().node(NodeId::client(1)).unwrap();
-        let (quick, slow) = (
-            client.mech.counts.good[QUICKLY_SERVED_USERS_INDEX],
-            client.mech.counts.bad[QUICKLY_SERVED_USERS_INDEX],
-        );
+        let quick = client.mech.counts.good[QUICKLY_SERVED_USERS_INDEX];
+        let slow = client.mech.counts.bad[QUICKLY_SERVED_USERS_INDEX];
         assert_eq!(client.tally.bad, 0, "seed {seed}");
         assert!(slow * 100 <= quick + slow, "seed {seed}: {slow} of {} are slow", quick + slow);
     }

@@ -15,7 +15,8 @@ pub fn suggested_actions(world: &ToggleWorld) -> Vec<SuggestedAction> {
     let Some(gateway) = world.node(GATEWAY) else { return acts };
     // A running gateway is repaired without a restart, which would reset its switches.
     acts.retain(|action| !action.inputs.contains(&Input::Crash(GATEWAY)));
-    let (is_rest_healthy, room) = (acts.is_empty(), stage::pool_usage(world, GATEWAY, 0));
+    let is_rest_healthy = acts.is_empty();
+    let room = stage::pool_usage(world, GATEWAY, 0);
     if room.lost > 0 || !gateway.health.is_healthy() {
         acts.push(SuggestedAction::new(
             if room.lost > 0 { tr!("Give the threads back") } else { tr!("Repair the gateway") },

@@ -63,7 +63,8 @@ impl Facts {
 
     /// Compares the threads that are needed, or else those that are busy, with those that the gateway has.
     fn draw_demand(&self, sheet: &mut Sheet, mut area: Rect) {
-        let (threads, busy) = (self.pool.threads as f64, self.pool.busy() as f64);
+        let threads = self.pool.threads as f64;
+        let busy = self.pool.busy() as f64;
         let (needed, with_all) = self.demand.unwrap_or((busy, busy));
         let tone = if needed > threads
             || self.pool.is_stuck()
@@ -127,7 +128,8 @@ impl Row {
             width * 0.56,
         );
         sheet.switch(switch, self.is_on);
-        let (name, style) = (self.feature.name(), bold(sheet.pick(20.0, 13.0, 13.0), Paint::Ink));
+        let name = self.feature.name();
+        let style = bold(sheet.pick(20.0, 13.0, 13.0), Paint::Ink);
         let (note, baseline) = if self.is_on { ("", 0.61) } else { (self.status.as_str(), 0.41) };
         sheet.caption(
             xy(switch.right + margin, area.at(0.0, baseline).y),
@@ -144,10 +146,8 @@ impl Row {
                     (format!("on {name}"), tr!("Turn on {feature}", feature = translate(name)))
                 }
             };
-            let (key, action) = (
-                Key("feature", self.feature.index() as u64),
-                ClickAction::Do(Input::Command(GATEWAY, command)),
-            );
+            let key = Key("feature", self.feature.index() as u64);
+            let action = ClickAction::Do(Input::Command(GATEWAY, command));
             sheet.control(key, Rect { right: area.at(0.6, 0.0).x, ..area }, action, &label);
         }
     }

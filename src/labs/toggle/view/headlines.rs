@@ -46,7 +46,8 @@ pub fn claims(
     let Some(gateway) = world.node(GATEWAY).filter(|_| is_connected) else { return Vec::new() };
     let shop = &gateway.mech.gateway;
     let off: Vec<Feature> = ALL_FEATURES.into_iter().filter(|it| !shop.is_on(*it)).collect();
-    let (features, lost) = (list(off.iter().copied()), blamed_threads(world, requests));
+    let features = list(off.iter().copied());
+    let lost = blamed_threads(world, requests);
     let is_allowed = |feature: &Feature| shop.enabled_by_operator[feature.index()];
     let is_dimmed = |feature: &Feature| shop.is_off_for_threads(*feature);
     // Saving threads is the whole reason only for a feature that could otherwise be served.
@@ -102,8 +103,8 @@ pub fn claims(
         _ if !off.iter().any(is_allowed) => claim!(turned_off, features),
         [feature] if has_failed(&feature) => {
             let service = feature.service();
-            let (then, now @ [.., is_faulty]) =
-                (causes[feature.index()].unwrap_or_default(), faults_of(world, service));
+            let then = causes[feature.index()].unwrap_or_default();
+            let now @ [.., is_faulty] = faults_of(world, service);
             match std::array::from_fn(|it| then[it] && now[it]) {
                 [true, _, _, _] => claim!(service_crashed, service, features),
                 [_, true, _, _] => claim!(service_paused, service, features),

@@ -69,7 +69,8 @@ impl Facts {
         worth: (u64, u64),
         double_charges: u64,
     ) -> Facts {
-        let (config, node) = (world.config(), world.node(GATEWAY));
+        let config = world.config();
+        let node = world.node(GATEWAY);
         let shop = node.map(|gateway| &gateway.mech.gateway);
         let mut users = Users::of(world, requests, answers(world, CLIENT, GATEWAY));
         users.get_answers &= users.served > 0 || users.failed + users.waiting == 0;
@@ -99,7 +100,8 @@ impl Facts {
                 .map(|shop| fields::page_block(shop, feature, delivers(world, shop, feature)))
                 .filter(|it| feature != Feature::Wallet || it.form != Form::Simple || takes_cards),
         });
-        let (gateway, bank) = (Server::of(world, &LAB, GATEWAY), Server::of(world, &LAB, BANK));
+        let gateway = Server::of(world, &LAB, GATEWAY);
+        let bank = Server::of(world, &LAB, BANK);
         let door = traffic.passage(world, &[CLIENT, GATEWAY]);
         let client_faults = world.ledger().faults_from(|it| it.nodes().contains(&CLIENT));
         let sends_since = client_faults.filter_map(|it| it.ended).max().unwrap_or(Time::ZERO);
@@ -181,7 +183,8 @@ impl Facts {
         if gap > self.door.first_tries / 4 + 8 || self.door.loses_calls {
             return;
         }
-        let (x, width) = (areas.services.centre().x, areas.services.width());
+        let x = areas.services.centre().x;
+        let width = areas.services.width();
         let label = trn!(
             self.door.first_tries,
             "1 request in 1 s",

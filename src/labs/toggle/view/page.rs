@@ -44,7 +44,8 @@ impl Facts {
             sheet.panel(area, Tone::Pending);
             return sheet.text_in(area, tr!("No page loads"), sheet.title_style(Tone::Bad));
         }
-        let (photo, scale) = (Rect { right: area.at(0.34, 0.0).x, ..area }, area.height() / 104.0);
+        let photo = Rect { right: area.at(0.34, 0.0).x, ..area };
+        let scale = area.height() / 104.0;
         sheet.panel(photo, Tone::Quiet);
         sheet.icon(
             "M-30 6V-4a30 30 0 0 1 60 0V6",

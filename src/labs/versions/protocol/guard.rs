@@ -196,7 +196,8 @@ impl Guard {
 
     /// Runs the acceptance test on a version's result.
     fn run_acceptance_test(&mut self, version: usize, cx: &mut Cx<'_, Node>) {
-        let (test, node) = (cx.config().test, VERSIONS[version]);
+        let test = cx.config().test;
+        let node = VERSIONS[version];
         let answer = match &self.attempts[version] {
             VersionAttempt::Answered(answer) => answer.clone(),
             VersionAttempt::Threw(left) => {

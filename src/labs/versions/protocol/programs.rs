@@ -257,7 +257,8 @@ mod tests {
                     .wrapping_add(1_442_695_040_888_963_407);
                 (state >> 33) % below
             };
-            let (mut each, mut all_or_two) = ([0; 3], 0);
+            let mut each = [0; 3];
+            let mut all_or_two = 0;
             for _ in 0..10_000 {
                 let numbers = generate_request(10, common, &mut pick);
                 let wrong = Program::ALL.map(|it| it.sort(&numbers) != numbers.sorted());

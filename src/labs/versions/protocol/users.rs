@@ -62,7 +62,8 @@ impl Users {
 
     /// Generates and sends the next request.
     fn send_next_request(&mut self, cx: &mut Cx<'_, Node>) {
-        let (errs, common) = (cx.config().errs, cx.config().common);
+        let errs = cx.config().errs;
+        let common = cx.config().common;
         let drawn = &mut self.rng_position;
         let numbers = generate_request(errs, common, &mut |below| cx.pick_for_users(drawn, below));
         self.send_request(numbers, cx);

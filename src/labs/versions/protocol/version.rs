@@ -95,7 +95,8 @@ impl Version {
         if let Some(before) = self.bugs_injected_at {
             cx.cure_dormant_fault(before);
         }
-        (self.program, self.bugs_injected_at) = (program, Some(cx.unique()));
+        self.program = program;
+        self.bugs_injected_at = Some(cx.unique());
         match program {
             Program::Set => fire!(cx, NewProgram::Set),
             Program::Text => fire!(cx, NewProgram::Text),

@@ -311,7 +311,8 @@ impl Spec<Node> for VersionsSpec {
     }
 
     fn metrics(&self, _: &World<Node>) -> Vec<Metric> {
-        let (requests, failed) = (self.requests, self.failed_requests);
+        let requests = self.requests;
+        let failed = self.failed_requests;
         let share = (failed * 1_000 + requests / 2).checked_div(requests).unwrap_or(0);
         vec![
             Metric { name: msg!("requests"), unit: "", value: requests },
@@ -363,7 +364,8 @@ impl VersionsSpec {
     fn reset_tally_if_settings_changed(&mut self, world: &World<Node>) {
         let now = error_rate_settings(world.config());
         if now != self.settings {
-            (self.settings, self.tally) = (now, Tally::EMPTY);
+            self.settings = now;
+            self.tally = Tally::EMPTY;
         }
     }
 }

@@ -28,7 +28,8 @@ pub fn claim(world: &World<Node>, requests: &RequestLog, spec: &VersionsSpec) ->
     if !is_connected(USERS) || requests.waiting(world.now()) > 0 {
         return None;
     }
-    let (guard, config) = (guard_state(world)?, world.config());
+    let guard = guard_state(world)?;
+    let config = world.config();
     let is_complete = VERSIONS.into_iter().all(is_connected);
     let is_sporadic = requests.service().failed
         && can_answer(world)
@@ -77,7 +78,8 @@ fn has_test(config: &Config) -> bool {
 
 fn statistics_claim(world: &World<Node>, tally: &Tally) -> Option<Claim> {
     let config = world.config();
-    let (failures, alone) = (tally.failures_per_thousand(), config.errs * 10);
+    let failures = tally.failures_per_thousand();
+    let alone = config.errs * 10;
     let method = match config.method() {
         ToleranceMethod::Vote => msg!("vote"),
         ToleranceMethod::RecoveryBlock => msg!("recovery block"),
@@ -119,7 +121,8 @@ fn request_claim(
     is_failing: bool,
 ) -> Option<Claim> {
     let users = users_state(world).filter(|it| it.pending.is_none())?;
-    let (last, config) = (users.last_finished.as_ref()?, world.config());
+    let last = users.last_finished.as_ref()?;
+    let config = world.config();
     let answer = match &guard.decision {
         Decision::Pending => return None,
         Decision::Answer(answer) => Some(answer),

@@ -91,7 +91,8 @@ impl Ballot {
         let guard = guard_state(world)
             .filter(|guard| guard.request_id == spec.absences.request_id)
             .unwrap_or(&idle);
-        let (config, is_vote) = (world.config(), guard.method == ToleranceMethod::Vote);
+        let config = world.config();
+        let is_vote = guard.method == ToleranceMethod::Vote;
         let versions = VERSIONS.map(|id| VersionView::new(world, guard, id, spec.absences));
         let has_bugs = versions.iter().any(|it| it.has_bug);
         Ballot {
@@ -167,8 +168,10 @@ impl Received {
 
 impl VersionView {
     fn new(world: &World<Node>, guard: &Guard, id: NodeId, absences: Absences) -> VersionView {
-        let (index, state) = (version_index(id), version_state(world, id));
-        let (attempt, input) = (&guard.attempts[index], &guard.inputs[index]);
+        let index = version_index(id);
+        let state = version_state(world, id);
+        let attempt = &guard.attempts[index];
+        let input = &guard.inputs[index];
         let is_asked = *attempt != VersionAttempt::NotStarted;
         VersionView {
             id,

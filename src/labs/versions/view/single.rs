@@ -102,7 +102,9 @@ fn draw_input(sheet: &mut Sheet, areas: &Areas, ballot: &Ballot) {
 
 /// Draws the way to a version and back. `side` is -1, 0 or 1, from the first version to the last.
 fn draw_wires(sheet: &mut Sheet, areas: &Areas, (card, side): (Rect, f64), version: &VersionView) {
-    let (inlet, outlet, checker) = (card.at(0.0, 0.5), card.at(1.0, 0.5), areas.checker);
+    let inlet = card.at(0.0, 0.5);
+    let outlet = card.at(1.0, 0.5);
+    let checker = areas.checker;
     let around =
         |from: Point, x, to: Point| bezier_points([from, xy(x, from.y), xy(x, to.y), to], 20);
     let (request, reply) = match sheet.is_upright() {
@@ -129,14 +131,15 @@ fn draw_wires(sheet: &mut Sheet, areas: &Areas, (card, side): (Rect, f64), versi
 }
 
 fn draw_version(sheet: &mut Sheet, card: Rect, ballot: &Ballot, version: &VersionView) {
-    let (answer, (verdict, verdict_tone)) =
-        (ballot.tiles(version.answer.as_ref()), &version.verdict);
+    let answer = ballot.tiles(version.answer.as_ref());
+    let (verdict, verdict_tone) = &version.verdict;
     let is_wrong = answer.iter().any(|(_, is_mistake)| *is_mistake);
     sheet.card(card, if is_wrong { Tone::Bad } else { Tone::Plain });
     let (note, tone) = version.note(sheet, ballot.input.as_slice().iter().any(|it| *it < 0));
     // A bug that this input does not trigger is not part of the story.
     let is_harmless = !is_wrong && stopped_note(sheet, version.id).is_none();
-    let (name, tone) = (LAB.node_name(version.id), if is_harmless { Tone::Quiet } else { tone });
+    let name = LAB.node_name(version.id);
+    let tone = if is_harmless { Tone::Quiet } else { tone };
     let row = if sheet.is_wide() {
         let caption = sheet.caption(
             card.offset(24.0, 62.0),
@@ -209,7 +212,8 @@ fn draw_checker(sheet: &mut Sheet, disc: Rect, ballot: &Ballot) {
             (tr!("{count} of 3", count = counted.iter().filter(|it| **it).count()), Tone::Special)
         }
     };
-    let (radius, paint) = (disc.width() / 2.0, palette(tone).on_solid);
+    let radius = disc.width() / 2.0;
+    let paint = palette(tone).on_solid;
     sheet.process(disc.centre(), radius, tone, "");
     let style = sheet.title_style(Tone::Plain).centred().wrap(sheet.pick(130.0, 84.0, 100.0));
     sheet.caption(

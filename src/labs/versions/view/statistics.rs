@@ -168,7 +168,8 @@ fn draw_rates(sheet: &mut Sheet, area: Rect, tally: &Tally, alone: Option<u64>) 
         (tr!("Expected with one alone"), alone, Tone::Quiet),
     ];
     for (index, (label, rate, tone)) in rows.into_iter().enumerate() {
-        let (row, colours) = (area.cell(index, (1, 2), 0.0), palette(tone));
+        let row = area.cell(index, (1, 2), 0.0);
+        let colours = palette(tone);
         sheet.text(row.at(0.0, 0.48), label, sheet.title_style(tone));
         let text = match rate {
             None => "–".into(),

@@ -52,10 +52,8 @@ pub fn draw(sheet: &mut Sheet, area: Rect, tiles: &[Tile], tone: Tone) {
         return sheet.text_in(area, &texts.join(" "), sheet.title_style(tone));
     }
     for (index, ((number, is_mistake), text)) in tiles.iter().zip(texts).enumerate() {
-        let (cell, colours) = (
-            row.cell(index, (tiles.len(), 1), pitch * 0.1),
-            palette(if *is_mistake { Tone::Bad } else { tone }),
-        );
+        let cell = row.cell(index, (tiles.len(), 1), pitch * 0.1);
+        let colours = palette(if *is_mistake { Tone::Bad } else { tone });
         let brush = match (number, is_mistake) {
             (None, false) => Brush::RESERVED,
             (None, true) => stroke(Paint::Bad, 2.0).dashed(),

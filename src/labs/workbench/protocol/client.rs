@@ -68,7 +68,9 @@ impl NodeRole<Node> for Client {
             true => fire!(cx, Served::Answer, value),
             false => fire!(cx, NotServed::Answer, value),
         }
-        (self.answer, self.is_waiting, self.was_served) = (Some(value), false, Some(is_served));
+        self.answer = Some(value);
+        self.is_waiting = false;
+        self.was_served = Some(is_served);
         // After an error the client waits longer before its next request. The wait also limits the number of writes
         // whose outcome is unknown.
         cx.set_timer(Timer::Wake, if is_served { THINK_TIME } else { exactly(REQUEST_TIMEOUT) });
@@ -77,7 +79,8 @@ impl NodeRole<Node> for Client {
     fn on_timer(&mut self, _: Timer, cx: Context<'_, '_>) {
         if let Some(request) = self.request.filter(|_| self.is_waiting) {
             fire!(cx, NotServed::RequestTimeout, to = request.to);
-            (self.is_waiting, self.was_served) = (false, Some(false));
+            self.is_waiting = false;
+            self.was_served = Some(false);
             return cx.set_timer(Timer::Wake, THINK_TIME);
         }
         // Derive the value from the seed and the step, so that a program cannot guess it.
@@ -101,7 +104,9 @@ impl NodeRole<Node> for Client {
         fire!(cx, Request, msg, to);
         cx.send(to, msg);
         cx.set_timer(Timer::Wake, exactly(REQUEST_TIMEOUT));
-        (self.request, self.answer, self.is_waiting) = (Some(request), None, true);
+        self.request = Some(request);
+        self.answer = None;
+        self.is_waiting = true;
         self.request_count += 1;
     }
 }
@@ -135,8 +140,8 @@ impl Client {
 impl ClientRequest {
     /// Returns the message that carries this request.
     pub fn to_message(self) -> Msg {
-        let (number, key) =
-            (|n: u64| MontyObject::Int(n as i64), |key: char| MontyObject::String(key.into()));
+        let number = |n: u64| MontyObject::Int(n as i64);
+        let key = |key: char| MontyObject::String(key.into());
         let (kind, value) = match self.operation {
             Operation::Broadcast(value) => ("broadcast", number(value)),
             Operation::Read => ("read", MontyObject::None),

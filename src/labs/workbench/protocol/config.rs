@@ -148,7 +148,8 @@ impl Config {
 
     /// Returns a warning if no answer can arrive in time.
     pub fn warning(&self) -> Option<String> {
-        let (answer, timeout) = (self.latency + self.latency, self.call_timeout);
+        let answer = self.latency + self.latency;
+        let timeout = self.call_timeout;
         let makes_calls = self.class.is_election()
             || matches!(self.class, ProgramClass::Breaker | ProgramClass::Retry);
         (makes_calls && timeout <= answer).then(|| {

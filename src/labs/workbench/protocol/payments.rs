@@ -66,7 +66,8 @@ impl PaymentService {
     }
 
     fn set_failure_rate(&mut self, share: Ppm) {
-        (self.failure_rate, self.success_credit) = (share, 0);
+        self.failure_rate = share;
+        self.success_credit = 0;
     }
 
     fn charge(

@@ -41,7 +41,9 @@ impl ReportedState {
         nodes: &[NodeId],
         names: &mut NameInterner,
     ) -> (ReportedState, Option<String>) {
-        let (mut state, mut entries, mut error) = (ReportedState::default(), Vec::new(), None);
+        let mut state = ReportedState::default();
+        let mut entries = Vec::new();
+        let mut error = None;
         let MontyObject::Dict(pairs) = result else {
             let found = format_truncated(&result, 40);
             return (state, Some(format!("show() has to return a dictionary, not {found}")));

@@ -79,7 +79,8 @@ impl User {
     }
 
     fn finish_order(&mut self, is_served: bool, cx: Context<'_, '_>) {
-        (self.pending_order, self.was_served) = (None, Some(is_served));
+        self.pending_order = None;
+        self.was_served = Some(is_served);
         cx.set_timer(Timer::Wake, THINK_TIME);
     }
 

@@ -48,7 +48,8 @@ impl BroadcastChecker {
             (Operation::Read, RequestProgress::Served) => {
                 let mut read = BTreeSet::new();
                 for item in client.answer.iter().flat_map(|answer| answer.items()).flatten() {
-                    let (node, shown) = (request.to, || format_truncated(item, 40));
+                    let node = request.to;
+                    let shown = || format_truncated(item, 40);
                     let why = match item {
                         MontyObject::Int(value) if self.sent_values.contains(&(*value as u64)) => {
                             if read.insert(*value as u64) {
@@ -106,7 +107,8 @@ impl BroadcastChecker {
             });
         };
         let lacking: Vec<NodeId> = nodes().filter(|it| lacks(it, *value)).collect();
-        let (nodes, time) = (format_list(&lacking), format_time(*time));
+        let nodes = format_list(&lacking);
+        let time = format_time(*time);
         Some(trn!(
             lacking.len(),
             "{nodes} lacks the number {value}, which {origin} acknowledged at {time}",

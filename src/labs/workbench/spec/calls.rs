@@ -179,7 +179,8 @@ impl ClassChecker for ServiceCallChecker {
         }
         self.served_orders += world.fired().filter(|rule| *rule == Rule::Served).count() as u64;
         self.failed_orders += world.fired().filter(|rule| *rule == Rule::NotServed).count() as u64;
-        let (last, now) = (world.last(), world.now());
+        let last = world.last();
+        let now = world.now();
         if last.happening == StepKind::Timer && world.fired().any(|rule| rule == Rule::NotServed) {
             let user = users(world).find(|(id, _)| Some(*id) == last.node);
             self.unanswered_user = self.unanswered_user.or(user.map(|(id, it)| (id, it.shop)));
@@ -190,7 +191,8 @@ impl ClassChecker for ServiceCallChecker {
             self.had_quiet_period |=
                 now.since(start) >= QUIET_SERVICE_CALL_LIMIT.1 && self.is_service_quiet(now);
         } else {
-            (self.outage_start, self.had_quiet_period) = (Some(now), false);
+            self.outage_start = Some(now);
+            self.had_quiet_period = false;
         }
         match (last.node.and_then(|node| world.node(node)), last.happening) {
             (Some(Node::Payments(payments)), StepKind::Deliver { from, .. }) => {

@@ -101,7 +101,8 @@ impl ClassChecker for ElectionChecker {
         // A restart continues the term, so the votes that are on their way still count.
         let reported = computer.reported_state.term;
         if reported.is_some() && *term != reported {
-            (*term, *heard) = (reported, BTreeSet::new());
+            *term = reported;
+            *heard = BTreeSet::new();
             self.newest_before_term.insert(me, self.newest_message);
         } else if world.last().happening == StepKind::Start {
             heard.clear();
@@ -207,7 +208,8 @@ impl ClassChecker for ElectionChecker {
 
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
         let Some(computer) = world.node(node).and_then(Node::computer) else { return Vec::new() };
-        let (believes, truth) = (computer.reported_state.leader, acting_leader(world));
+        let believes = computer.reported_state.leader;
+        let truth = acting_leader(world);
         let value = |node: Option<NodeId>| node.map_or(Value::None, Value::Node);
         vec![Belief {
             about: "leader",
@@ -251,7 +253,8 @@ fn describe_dissent(leader: Option<NodeId>, world: &World<Node>) -> Option<Strin
         }
     }
     let clauses = followers.iter().map(|(followed, nodes)| {
-        let (count, nodes) = (nodes.len(), format_list(nodes));
+        let count = nodes.len();
+        let nodes = format_list(nodes);
         match followed {
             None => trn!(count, "{nodes} has no leader", "{nodes} have no leader"),
             Some(other) if world.node(*other).is_none() => trn!(

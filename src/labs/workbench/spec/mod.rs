@@ -322,12 +322,12 @@ impl Spec<Node> for WorkbenchSpec {
             ProgramClass::Custom => AnyClassChecker::Custom(CustomClassChecker),
             class => AnyClassChecker::Workload(WorkloadChecker::new(class)),
         };
-        let (invariants, console) = (ProgramInvariants::of_learner(world), Console::default());
+        let invariants = ProgramInvariants::of_learner(world);
         WorkbenchSpec {
             class_checker: judge,
             invariants,
             assignment_invariants: ProgramInvariants::of_assignment(world),
-            console,
+            console: Console::default(),
             new_violations: Vec::new(),
             reported_invariants: Vec::new(),
         }

@@ -109,8 +109,8 @@ impl ClassChecker for HeartbeatMonitorChecker {
     }
 
     fn service(&self, world: &World<Node>) -> Service {
-        let (failing, total) =
-            (self.undetected_workers(world).count() as u32, workers(world).count() as u32);
+        let failing = self.undetected_workers(world).count() as u32;
+        let total = workers(world).count() as u32;
         Service { users: "users of the nodes", failing, total, failed: failing > 0 }
     }
 

@@ -67,7 +67,8 @@ impl StoreChecker {
             Operation::Get(key) => (key, RegisterOp::Get),
             _ => return Ok(()),
         };
-        let (time, op) = (world.now(), OpId { client: id, number: request.id });
+        let time = world.now();
+        let op = OpId { client: id, number: request.id };
         let node = request.to;
         // A request that fails, or whose client crashes, may still take effect later.
         if let Some((op, key)) =
@@ -100,7 +101,9 @@ impl StoreChecker {
     /// provably newer, and had taken effect before the read began.
     fn explain_last_read(&self) -> Option<String> {
         let read = *self.log.last()?;
-        let (value, key, client) = (read.value_read(), read.key, read.op.client);
+        let value = read.value_read();
+        let key = read.key;
+        let client = read.op.client;
         let shown = value.map_or("None".into(), |value| value.to_string());
         let node = read.node;
         let is_its_put = |it: &&HistoryEntry| it.value_put().is_some_and(|put| Some(put) == value);
@@ -134,7 +137,9 @@ impl StoreChecker {
         let ((_, end), newer) = ended
             .filter(|((ended, _), other)| *ended < read_began && is_newer(*other))
             .max_by_key(|((ended, _), _)| *ended)?;
-        let (newer, other, time) = (newer?, end.op.client, format_time(end.time));
+        let newer = newer?;
+        let other = end.op.client;
+        let time = format_time(end.time);
         let witness = end.node;
         Some(match end.value_read() {
             Some(_) => tr!(
@@ -186,7 +191,8 @@ impl StoreChecker {
         let read: BTreeSet<u64> = self.log.iter().filter_map(HistoryEntry::value_read).collect();
         let abandoned = self.log.iter().filter(|entry| matches!(entry.event, Event::Abandon));
         let abandoned: BTreeSet<u64> = abandoned.map(|entry| entry.op.number).collect();
-        let (mut omitted, mut result) = (BTreeMap::new(), Ok(()));
+        let mut omitted = BTreeMap::new();
+        let mut result = Ok(());
         self.history = Store::default();
         for entry in self.log.iter() {
             let number = entry.op.number;

@@ -116,7 +116,8 @@ fn explain_failure(
     request: &ClientRequest,
     world: &World<Node>,
 ) -> ProgramError {
-    let (node, asked) = (request.to, request.to_message());
+    let node = request.to;
+    let asked = request.to_message();
     let computer = world.node(node).and_then(Node::computer);
     let calls = computer.map_or(0, |it| it.unfinished_calls());
     let message = match &client.answer {

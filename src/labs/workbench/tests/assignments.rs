@@ -43,7 +43,8 @@ fn describe_step(step: &Step) -> Vec<String> {
 
 #[test]
 fn known_flaws_in_the_course_programs_are_reproduced() {
-    let (mut wrong, mut cases) = (Vec::new(), 0);
+    let mut wrong = Vec::new();
+    let mut cases = 0;
     for (class, file) in FLAW_CASES {
         for case in format!("\n{file}").split("\n== ").skip(1) {
             let (title, rest) = case.split_once('\n').unwrap();

@@ -328,7 +328,8 @@ fn a_random_schedule_finds_what_the_script_misses_and_can_be_replayed() {
 
 #[test]
 fn a_goal_earns_points_only_if_it_holds_in_every_run_unless_the_submission_is_older() {
-    let (id, mut grading) = ("retry-without-harm", Grading::default());
+    let id = "retry-without-harm";
+    let mut grading = Grading::default();
     let text = text_of(id).unwrap();
     let points = [
         include_str!("programs/retry-right.py"),

@@ -15,7 +15,8 @@ fn run_program(text: &str, nodes: u64, seconds: u64) -> ProgramState {
     let mut setup = Setup::new(&LAB, 1);
     setup.set_param("nodes", nodes).unwrap();
     setup.set_program(text).unwrap();
-    let (mut run, end) = (setup.start().unwrap(), Time::ZERO + Span::from_secs(seconds));
+    let mut run = setup.start().unwrap();
+    let end = Time::ZERO + Span::from_secs(seconds);
     while run.next_at().is_some_and(|at| at <= end) && run.violations().is_empty() && run.skip() {}
     run.program().unwrap()
 }
@@ -185,7 +186,8 @@ fn a_run_restored_from_snapshots_has_the_same_digest() {
             let mut setup = Setup::new(&LAB, 7);
             setup.set_param("class", class).unwrap();
             setup.set_variant(variant.name).unwrap();
-            let (mut whole, mut copied) = (setup.start().unwrap(), setup.start().unwrap());
+            let mut whole = setup.start().unwrap();
+            let mut copied = setup.start().unwrap();
             for _ in 0..effort(12, 300) {
                 whole.skip();
                 copied = copied.snapshot();

@@ -63,7 +63,8 @@ impl<'a> Style<'a> {
             preferred_columns: if count > 15 { 10 } else { self.by_orientation(5, 10) },
         };
         Frame::tiles(tiles, 3).with_background(move |canvas, area| {
-            let (colours, value) = (palette(coins.tone), coins.value.to_string());
+            let colours = palette(coins.tone);
+            let value = coins.value.to_string();
             let (fill, paint) = if coins.tone == Tone::Special {
                 (colours.tint, colours.text)
             } else {
@@ -123,7 +124,8 @@ impl<'a> Style<'a> {
 impl Canvas<'_> {
     /// Draws a cell. `label` is the accessible name of its click action.
     pub(super) fn draw_cell(&mut self, cell: &Cell, area: Rect, label: &str) {
-        let (colours, side) = (palette(cell.tone), area.height());
+        let colours = palette(cell.tone);
+        let side = area.height();
         let (fill, pen, paint) = match cell.tone {
             Tone::Pending => (Paint::None, Pen::thin(Paint::Line).dashed(true), Paint::Soft),
             Tone::Gone => (Paint::PaleBad, Pen::thin(Paint::Bad).dashed(true), Paint::BadInk),

@@ -23,7 +23,8 @@ fn caption_side(index: usize, count: usize) -> Side {
 impl<'a> Style<'a> {
     /// Returns a frame with the figures arranged clockwise from the top. Parts that are not figures are left out.
     pub(super) fn circle_frame(self, parts: &'a [Part]) -> Frame<'a> {
-        let (count, size) = (parts.len(), self.scaled(self.by_orientation(80.0, 56.0)).max(34.0));
+        let count = parts.len();
+        let size = self.scaled(self.by_orientation(80.0, 56.0)).max(34.0);
         let seat = |(index, part): (usize, &'a Part)| {
             let PartKind::Figure(figure) = &part.what else { return None };
             let side = caption_side(index, count);

@@ -96,7 +96,8 @@ impl<'a> Chart<'a> {
 impl Canvas<'_> {
     fn draw_curve(&mut self, curve: &Curve, area: Rect) {
         let chart = Chart::new(curve, area, self.style);
-        let (Chart { axis, plot, .. }, line) = (chart, chart.line());
+        let Chart { axis, plot, .. } = chart;
+        let line = chart.line();
         self.draw_suspicion_plot(&chart, &line);
         self.draw_polyline(&[axis.at(0.0, 1.0), axis.at(1.0, 1.0)], Pen::thin(Paint::Line));
         if curve.now.0 > curve.until {
@@ -138,7 +139,8 @@ impl Canvas<'_> {
 
     /// Draws the levels and the curve, which is solid up to the present.
     fn draw_suspicion_plot(&mut self, chart: &Chart<'_>, line: &[Point]) {
-        let (Chart { curve, axis, plot, threshold, .. }, now) = (*chart, chart.now());
+        let Chart { curve, axis, plot, threshold, .. } = *chart;
+        let now = chart.now();
         let past: Vec<Point> =
             line.iter().copied().filter(|point| point.x < now.x).chain([now]).collect();
         self.draw_polygon(
@@ -165,7 +167,8 @@ impl Canvas<'_> {
     /// Marks the present on the curve, with the level above it and the length of the silence at `labels_y`.
     fn draw_current_suspicion(&mut self, chart: &Chart<'_>, labels_y: f64) {
         let Chart { curve, area, axis, threshold, .. } = *chart;
-        let (now, is_suspected) = (chart.now(), curve.now.1 >= threshold);
+        let now = chart.now();
+        let is_suspected = curve.now.1 >= threshold;
         self.draw_polyline(&[now, Point { y: axis.bottom, ..now }], Pen::new(Paint::Seen, 2.0));
         let size = self.scaled(34.0).max(18.0);
         if is_suspected {
@@ -178,7 +181,8 @@ impl Canvas<'_> {
         let below = Point { x: now.x.min(area.right - half).max(area.left + half), y: labels_y };
         self.draw_pill(below, silence, (Tone::Seen, !is_suspected), None);
         // Lift the value above the threshold line if the line would cross it.
-        let (above, level) = (now.y - size * 0.85, chart.y(threshold));
+        let above = now.y - size * 0.85;
+        let level = chart.y(threshold);
         let above = if (above - level).abs() < size * 0.4 { level - size * 0.4 } else { above };
         self.try_draw_text(
             Point { y: above, ..now },
@@ -190,7 +194,8 @@ impl Canvas<'_> {
 
     fn draw_level_labels(&mut self, chart: &Chart<'_>, line: &[Point]) {
         let Chart { curve, area, axis, names_width, threshold, .. } = *chart;
-        let (note, label) = (self.style.note_font(Tone::Quiet), self.style.label_font(Tone::Plain));
+        let note = self.style.note_font(Tone::Quiet);
+        let label = self.style.label_font(Tone::Plain);
         for (value, name, meaning) in curve.levels.iter().rev() {
             let y = chart.y(*value);
             let font = if *value == threshold { label } else { note };
@@ -214,7 +219,8 @@ impl Canvas<'_> {
 
     fn draw_timeout_label(&mut self, chart: &Chart<'_>) {
         let Some((timeout, text)) = &chart.curve.timeout else { return };
-        let (x, area) = (chart.x(*timeout), chart.area);
+        let x = chart.x(*timeout);
+        let area = chart.area;
         let font = self.style.label_font(Tone::Doubt);
         let beside = |side: f64, y: f64| Point { x: x + side * (font.width(text) / 2.0 + 8.0), y };
         let row = chart.plot.bottom + font.size * 1.1;

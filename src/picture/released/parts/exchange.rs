@@ -38,14 +38,16 @@ impl<'a> Style<'a> {
 
 impl Canvas<'_> {
     fn draw_transmission(&mut self, message: &Transmission, strip: Rect) {
-        let (scene, size) = (self.style.scene, self.scaled(36.0).max(20.0));
-        let (left, right) = (strip.at(0.0, 0.58), strip.at(1.0, 0.58).moved(-size * 1.1, 0.0));
+        let scene = self.style.scene;
+        let size = self.scaled(36.0).max(20.0);
+        let left = strip.at(0.0, 0.58);
+        let right = strip.at(1.0, 0.58).moved(-size * 1.1, 0.0);
         let (from, to) = if message.is_reply { (right, left) } else { (left, right) };
         let duration = message.arrives_at.since(message.sent_at).us().max(1) as f64;
         let reach = if message.loss.is_some() { 0.66 } else { 1.0 };
         let progress = (scene.time.since(message.sent_at).us() as f64 / duration).min(1.0);
-        let (tip, pen) =
-            (from.towards(to, progress * reach), Pen::new(Paint::Blue, self.scaled(2.8).max(1.8)));
+        let tip = from.towards(to, progress * reach);
+        let pen = Pen::new(Paint::Blue, self.scaled(2.8).max(1.8));
         self.draw_polyline(&[tip, to], Pen::thin(Paint::Line).dashed(true));
         let note = self.style.note_font(message.reason.1);
         let above = left.moved(note.width(&message.reason.0) / 2.0 + 6.0, -note.size * 1.9);

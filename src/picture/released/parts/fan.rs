@@ -27,15 +27,14 @@ impl<'a> Style<'a> {
 
 impl Canvas<'_> {
     fn draw_fan(&mut self, fan: &Fan, area: Rect) {
-        let (is_upright, last) = (self.style.is_upright, fan.layers.len().saturating_sub(1));
+        let is_upright = self.style.is_upright;
+        let last = fan.layers.len().saturating_sub(1);
         // Relative sizes: 1.1 for a service, 0.7 for a gap, and 1.9 for the store.
         let total = last as f64 * 1.8 + 1.9;
         let (mut before, mut lines, mut dots): (Vec<Point>, Vec<_>, Vec<_>) = Default::default();
         for (index, layer) in fan.layers.iter().enumerate() {
-            let (from, to) = (
-                index as f64 * 1.8 / total,
-                (index as f64 * 1.8 + if index == last { 1.9 } else { 1.1 }) / total,
-            );
+            let from = index as f64 * 1.8 / total;
+            let to = (index as f64 * 1.8 + if index == last { 1.9 } else { 1.1 }) / total;
             let slot = match is_upright {
                 true => Rect { top: area.at(0.0, from).y, bottom: area.at(0.0, to).y, ..area },
                 false => Rect { left: area.at(from, 0.0).x, right: area.at(to, 0.0).x, ..area },
@@ -97,7 +96,8 @@ impl Canvas<'_> {
 
     /// Shows the factor by which the calls grow between two layers, at the fraction `along` of the flow through `area`.
     fn draw_amplification(&mut self, caller: &Layer, layer: &Layer, area: Rect, along: f64) {
-        let (calls, is_upright) = (caller.calls.len(), self.style.is_upright);
+        let calls = caller.calls.len();
+        let is_upright = self.style.is_upright;
         if calls == 0 || layer.calls.len() <= calls {
             return;
         }
@@ -161,13 +161,11 @@ impl Canvas<'_> {
             if is_client { "request" } else { "call" },
             if count == 1 { "" } else { "s" }
         );
-        let (title, large) = (
-            self.style.title_font(Tone::Plain),
-            self.style.font(
-                self.style.by_orientation(30.0, 22.0),
-                true,
-                self.style.title_font(tone).paint,
-            ),
+        let title = self.style.title_font(Tone::Plain);
+        let large = self.style.font(
+            self.style.by_orientation(30.0, 22.0),
+            true,
+            self.style.title_font(tone).paint,
         );
         let height = title.line_height() + large.line_height();
         let (at, inside) = match self.style.is_upright {

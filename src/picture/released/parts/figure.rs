@@ -94,7 +94,9 @@ impl<'a> Style<'a> {
 
 impl Canvas<'_> {
     fn draw_symbol(&mut self, figure: &Figure, area: Rect) {
-        let (centre, size, colours) = (area.centre(), area.width(), palette(figure.tone));
+        let centre = area.centre();
+        let size = area.width();
+        let colours = palette(figure.tone);
         let is_down = self.style.is_node_down(self.current_key) || figure.tone == Tone::Gone;
         let is_round = matches!(figure.shape, Shape::Disc | Shape::Sign)
             || is_down && figure.shape != Shape::Drum;
@@ -151,7 +153,8 @@ impl Canvas<'_> {
             Shape::BankCard => self.draw_bank_card(figure, area),
         }
         if let Some(percent) = figure.timer.filter(|_| !is_down) {
-            let (radius, end) = (size / 2.0 + 1.0, -PI / 2.0 + TAU * f64::from(percent) / 100.0);
+            let radius = size / 2.0 + 1.0;
+            let end = -PI / 2.0 + TAU * f64::from(percent) / 100.0;
             self.draw_polyline(
                 &arc_points(centre, (radius, radius), -PI / 2.0, end),
                 Pen::new(Paint::Special, self.scaled(5.0)),
@@ -163,7 +166,9 @@ impl Canvas<'_> {
     }
 
     fn draw_drum_name(&mut self, figure: &Figure, area: Rect) {
-        let (centre, size, colours) = (area.centre(), area.width(), palette(figure.tone));
+        let centre = area.centre();
+        let size = area.width();
+        let colours = palette(figure.tone);
         let at = centre.moved(0.0, self.drum_lid_half_height(area) * 0.7);
         let font = self
             .style

@@ -62,7 +62,8 @@ impl<'a> Style<'a> {
             let bar = Frame::fixed(self.scaled(160.0), self.scaled(24.0))
                 .fill_width(4.0)
                 .with_background(move |canvas, area| {
-                    let (colours, half) = (palette(level_tone(range.tone)), area.height() / 2.0);
+                    let colours = palette(level_tone(range.tone));
+                    let half = area.height() / 2.0;
                     let x = |value| {
                         area.left + half + (area.width() - 2.0 * half) * fraction(value, ranges.max)
                     };
@@ -190,7 +191,8 @@ impl<'a> Style<'a> {
 impl Canvas<'_> {
     fn draw_tank(&mut self, tank: &Tank, area: Rect) {
         self.set_symbol_area(area, false);
-        let (round, colours) = (self.scaled(20.0), palette(level_tone(tank.tone)));
+        let round = self.scaled(20.0);
+        let colours = palette(level_tone(tank.tone));
         let corner = |x: f64, from: f64| {
             arc_points(Point { x, y: area.bottom - round }, (round, round), from, from + PI / 2.0)
         };
@@ -225,8 +227,8 @@ impl Canvas<'_> {
         // The first word is the reading. The reading is written inside the liquid if the liquid is deep enough, and
         // otherwise above the liquid.
         let (figure, rest) = tank.text.split_once(' ').unwrap_or((&tank.text, ""));
-        let (large, small) =
-            (self.style.font(38.0, true, Paint::Ink), self.style.note_font(Tone::Plain));
+        let large = self.style.font(38.0, true, Paint::Ink);
+        let small = self.style.note_font(Tone::Plain);
         let lines = crate::text_metrics::wrap_lines(
             rest,
             small.size,
@@ -254,7 +256,8 @@ impl Canvas<'_> {
     /// Draws a horizontal bar, which is red if it exceeds the limit.
     fn draw_meter(&mut self, tank: &Tank, area: Rect) {
         let x = |value| area.left + area.width() * fraction(value, tank.max);
-        let (limit, round) = (tank.limit.as_ref().map(|(at, _)| *at), area.height());
+        let limit = tank.limit.as_ref().map(|(at, _)| *at);
+        let round = area.height();
         let is_over = limit.is_some_and(|limit| tank.value > limit);
         match tank.tone {
             Tone::Pending => {
@@ -293,10 +296,8 @@ impl Canvas<'_> {
 
     /// Draws two stacked series as steps.
     fn draw_plot(&mut self, plot: &Plot, area: Rect) {
-        let (count, most) = (
-            plot.bars.len().max(1) as f64,
-            plot.bars.iter().map(|[low, high]| low + high).max().unwrap_or(1),
-        );
+        let count = plot.bars.len().max(1) as f64;
+        let most = plot.bars.iter().map(|[low, high]| low + high).max().unwrap_or(1);
         let steps = |of: fn(&[u64; 2]) -> u64| -> Vec<Point> {
             let step = |(index, bar): (usize, &[u64; 2])| {
                 [0.0, 1.0]

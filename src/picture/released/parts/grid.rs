@@ -38,8 +38,8 @@ fn is_check_row(row: &GridRow, is_framed: bool) -> bool {
 impl<'a> Style<'a> {
     /// Returns the grid, in several pieces if its columns do not fit side by side.
     pub(super) fn grid_frame(self, key: Key, grid: &'a Grid) -> Frame<'a> {
-        let (font, is_framed) =
-            (self.label_font(Tone::Plain), grid.columns.iter().any(|column| column.framed));
+        let font = self.label_font(Tone::Plain);
+        let is_framed = grid.columns.iter().any(|column| column.framed);
         let widest = |texts: &mut dyn Iterator<Item = &String>| {
             texts.map(|text| font.width(text)).fold(0.0, f64::max)
         };
@@ -52,10 +52,8 @@ impl<'a> Style<'a> {
             .fold(0.0, f64::max);
         let heads =
             widest(&mut grid.columns.iter().flat_map(|column| [&column.head, &column.note]));
-        let (before, notes) = (
-            widest(&mut grid.rows.iter().map(|row| &row.text)),
-            widest(&mut grid.rows.iter().map(|row| &row.note)),
-        );
+        let before = widest(&mut grid.rows.iter().map(|row| &row.text));
+        let notes = widest(&mut grid.rows.iter().map(|row| &row.note));
         let has_signs = grid.rows.iter().any(|row| row.sign.is_some());
         let line = font.line_height();
         let dimensions = GridDimensions {
@@ -75,12 +73,10 @@ impl<'a> Style<'a> {
                 self.scaled(8.0)
             },
         };
-        let (count, room) = (
-            grid.columns.len().max(1),
-            self.width * self.by_orientation(0.7, 1.0)
-                - dimensions.left_label_width
-                - dimensions.right_label_width,
-        );
+        let count = grid.columns.len().max(1);
+        let room = self.width * self.by_orientation(0.7, 1.0)
+            - dimensions.left_label_width
+            - dimensions.right_label_width;
         let across =
             count.div_ceil(count.div_ceil(((room / dimensions.min_column_width) as usize).max(1)));
         let piece = |from: usize| {
@@ -141,8 +137,10 @@ impl Canvas<'_> {
     /// Draws a column. A framed column is drawn as a disk with a caption below it. For any other column, only the
     /// heading is drawn.
     fn draw_column(&mut self, column: &Column, area: Rect, foot: f64) {
-        let (font, note) = (self.style.label_font(Tone::Plain), self.style.note_font(column.tone));
-        let (line, is_down) = (font.line_height(), self.style.is_node_down(self.current_key));
+        let font = self.style.label_font(Tone::Plain);
+        let note = self.style.note_font(column.tone);
+        let line = font.line_height();
+        let is_down = self.style.is_node_down(self.current_key);
         let caption = match column.framed {
             true => {
                 let gap = area.width() * 0.07;
@@ -242,11 +240,10 @@ impl Canvas<'_> {
         strip: Rect,
         dimensions: GridDimensions,
     ) {
-        let (pitch, is_band) = (
-            strip.width() / columns.len().max(1) as f64,
-            is_check_row(row, dimensions.has_disk_columns),
-        );
-        let (font, middle) = (self.style.label_font(Tone::Plain), strip.centre().y);
+        let pitch = strip.width() / columns.len().max(1) as f64;
+        let is_band = is_check_row(row, dimensions.has_disk_columns);
+        let font = self.style.label_font(Tone::Plain);
+        let middle = strip.centre().y;
         let tone = match row.sign {
             Some(Sign::Seen) => Tone::Seen,
             Some(Sign::Right) => Tone::Good,

@@ -51,15 +51,14 @@ impl<'a> Style<'a> {
             Frame::column(streams.iter().map(text).collect(), 0.0).with_align(Align::Stretch)
         };
         let (first, others) = lane.streams.split_at(lane.streams.len().min(1));
-        let (before, after) = (labels(first, anchors[0]), labels(others, anchors[1]));
+        let before = labels(first, anchors[0]);
+        let after = labels(others, anchors[1]);
         let paint = move |canvas: &mut Canvas<'_>, area| canvas.draw_tracks(lane, area);
         if self.is_upright {
             let side = |labels: Frame<'a>| {
                 let mut side = Frame::column(vec![labels], 0.0).with_align(Align::Stretch);
-                (side.width.minimum, side.width.ideal) = (
-                    self.scaled(110.0).max(72.0),
-                    (self.width - breadth) / 2.0 - self.scaled(14.0),
-                );
+                side.width.minimum = self.scaled(110.0).max(72.0);
+                side.width.ideal = (self.width - breadth) / 2.0 - self.scaled(14.0);
                 side
             };
             let tracks = Frame::fixed(breadth, self.scaled(64.0))
@@ -106,8 +105,8 @@ impl<'a> Style<'a> {
     /// Returns the frame of a knife switch of this length. The switch is closed when its arm lies flat, and open when
     /// the arm is raised.
     fn knife_switch_frame(self, lever: BreakerState, length: f64, caption: Frame<'a>) -> Frame<'a> {
-        let (is_small, length) =
-            (length < 135.0 && !(self.is_upright && length > 100.0), self.scaled(length));
+        let is_small = length < 135.0 && !(self.is_upright && length > 100.0);
+        let length = self.scaled(length);
         let rise = length * 0.42;
         let paint = move |canvas: &mut Canvas<'_>, area| canvas.draw_switch(lever, area, length);
         if self.is_upright {
@@ -179,7 +178,8 @@ impl<'a> Style<'a> {
 
 impl Canvas<'_> {
     fn draw_tracks(&mut self, lane: &Lane, area: Rect) {
-        let (is_upright, half) = (self.style.is_upright, self.scaled(TRACK_WIDTH) / 2.0);
+        let is_upright = self.style.is_upright;
+        let half = self.scaled(TRACK_WIDTH) / 2.0;
         let (start, end) = if is_upright {
             (area.top + half * 0.3, area.bottom - half * 0.3)
         } else {
@@ -194,7 +194,8 @@ impl Canvas<'_> {
             }
         };
         let turns = lane.streams.get(1).is_some_and(|stream| stream.back) && !is_upright;
-        let (radius, pen) = (self.scaled(TRACK_PITCH) / 2.0, Pen::new(Paint::Sunken, 2.0 * half));
+        let radius = self.scaled(TRACK_PITCH) / 2.0;
+        let pen = Pen::new(Paint::Sunken, 2.0 * half);
         let turn = point(end - radius - half * 0.7, 0.5);
         let paths: Vec<[Point; 2]> = (0..lane.streams.len())
             .map(|track| {
@@ -273,9 +274,11 @@ impl Canvas<'_> {
             Rect { left: ends[0].x, top: ends[0].y, right: ends[1].x, bottom: ends[1].y },
             false,
         );
-        let (arm, thick) = (length * 0.62, (length * 0.05).clamp(3.0, self.scaled(14.0)));
+        let arm = length * 0.62;
+        let thick = (length * 0.05).clamp(3.0, self.scaled(14.0));
         let margin = (1.0 - arm / ends[0].distance(ends[1])) / 2.0;
-        let (pivot, contact) = (ends[0].towards(ends[1], margin), ends[1].towards(ends[0], margin));
+        let pivot = ends[0].towards(ends[1], margin);
+        let contact = ends[1].towards(ends[0], margin);
         let (raised, knob, beyond) = match lever {
             BreakerState::Closed => (0.0, Paint::Good, Paint::Ink),
             BreakerState::HalfOpen => (18.0, Paint::Doubt, Paint::Line),
@@ -319,7 +322,8 @@ impl Canvas<'_> {
             .iter_mut()
             .rfind(|spot| spot.key == self.current_key && self.current_key != Key::NONE)
         {
-            (spot.symbol_area, spot.area_with_caption) = (body, body);
+            spot.symbol_area = body;
+            spot.area_with_caption = body;
         }
         if let Some(sign) = barrier.sign {
             self.draw_sign(centre, self.scaled(44.0), sign);

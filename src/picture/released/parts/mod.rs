@@ -195,7 +195,8 @@ impl<'a> Style<'a> {
                     | PartKind::Exchange(_)
             )
         };
-        let (mut frames, mut needs_gap) = (Vec::new(), false);
+        let mut frames = Vec::new();
+        let mut needs_gap = false;
         for part in self.visible_parts(parts) {
             if needs_gap && !joins(part) {
                 frames.push(match self.is_upright {

@@ -23,7 +23,8 @@ impl<'a> Style<'a> {
         .fill_width(8.0)
         .with_height_slack(self.scaled(18.0) * rows);
         frame.with_background(move |canvas, area| {
-            let (height, gap) = (area.height() / rows, self.scaled(16.0));
+            let height = area.height() / rows;
+            let gap = self.scaled(16.0);
             let line = if self.is_upright { area.left + 82.0 } else { area.at(0.44, 0.0).x };
             let head = Point { x: line, y: area.top + height / 2.0 };
             let left = &race.heads.0;
@@ -73,10 +74,8 @@ impl<'a> Style<'a> {
 
 impl Canvas<'_> {
     fn draw_error_count(&mut self, count: u64, row: Rect) {
-        let (size, font) = (
-            row.height().min(self.scaled(30.0)),
-            self.style.label_font(if count == 0 { Tone::Good } else { Tone::Bad }),
-        );
+        let size = row.height().min(self.scaled(30.0));
+        let font = self.style.label_font(if count == 0 { Tone::Good } else { Tone::Bad });
         let room = ((row.width() - font.width("000") - 6.0) / (size * 1.12)).max(1.0) as u64;
         let (shown, text) = match count {
             0 => (0, "none".to_string()),
@@ -92,7 +91,8 @@ impl Canvas<'_> {
     /// Draws a competitor's bar. The time label is placed to the right of both the bar and the competitors' names,
     /// whose width is `names`.
     fn draw_competitor_bar(&mut self, runner: &Runner, row: Rect, most: u64, names: f64) {
-        let (size, font) = (row.height(), self.style.label_font(Tone::Plain));
+        let size = row.height();
+        let font = self.style.label_font(Tone::Plain);
         let room = row.width() - font.width("0000 ms") - size;
         let end = row.left + room * runner.time.us() as f64 / most as f64;
         self.draw_rect(Rect { right: end, ..row }, size * 0.2, Paint::PaleSeen, Pen::NONE);

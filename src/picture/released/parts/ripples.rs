@@ -91,10 +91,8 @@ impl Canvas<'_> {
     fn draw_caption(&mut self, text: &str, tone: Tone, area: Rect) -> Rect {
         let font = self.style.label_font(tone);
         let lines = text_metrics::wrap_lines(text, font.size, true, area.width() - 8.0);
-        let (rows, top) = (
-            if area.width() > font.size * 16.0 { lines.len() } else { lines.len().max(2) },
-            area.top + self.scaled(6.0),
-        );
+        let rows = if area.width() > font.size * 16.0 { lines.len() } else { lines.len().max(2) };
+        let top = area.top + self.scaled(6.0);
         for (index, line) in lines.iter().enumerate() {
             self.try_draw_text(
                 Point { y: top + (index as f64 + 0.5) * font.line_height(), ..area.centre() },
@@ -119,8 +117,8 @@ impl Canvas<'_> {
 
     /// Draws the members while no update is spreading. Each side of a partition is drawn separately.
     fn draw_idle_cluster(&mut self, (nodes, text): &(Vec<NodeId>, String), area: Rect) {
-        let (area, sides) =
-            (self.draw_caption(text, Tone::Quiet, area), separated_sides(self.style.scene));
+        let area = self.draw_caption(text, Tone::Quiet, area);
+        let sides = separated_sides(self.style.scene);
         let side =
             |node: &NodeId| sides.iter().find(|(id, _)| id == node).map(|(_, letter)| *letter);
         let mut nodes = nodes.clone();
@@ -182,7 +180,8 @@ impl Canvas<'_> {
             for &other in members[index + 1..].iter().filter(is_cut) {
                 let spots = [node, other].map(|it| self.bounds_of(Key::node(it)));
                 let [Some(from), Some(to)] = spots else { continue };
-                let (a, b) = (from.symbol_area.centre(), to.symbol_area.centre());
+                let a = from.symbol_area.centre();
+                let b = to.symbol_area.centre();
                 let gap = |spot: Rect| spot.width() / 2.0 / a.distance(b).max(1.0);
                 let line = [a.towards(b, gap(from.symbol_area)), b.towards(a, gap(to.symbol_area))];
                 self.paint_underneath(|canvas| {
@@ -203,7 +202,8 @@ impl Canvas<'_> {
         (subject, text): &(NodeId, String),
         area: Rect,
     ) {
-        let (all, is_upright) = (self.style.scene.nodes.len(), self.style.is_upright);
+        let all = self.style.scene.nodes.len();
+        let is_upright = self.style.is_upright;
         // In a portrait picture, each group needs at least the height of its two-line caption, even if it has few
         // members.
         let least = if is_upright { 2.2 } else { 1.0 };
@@ -218,7 +218,8 @@ impl Canvas<'_> {
         let ends: Vec<f64> = ends.collect();
         ends.iter().rev().for_each(|end| self.draw_ripple(area, *end));
         self.draw_update_subject(*subject, text, self.slice_along_flow(area, 0.0, first));
-        let (mut start, is_crowded) = (first, self.is_crowded());
+        let mut start = first;
+        let is_crowded = self.is_crowded();
         for (hop, end) in ripples.hops.iter().zip(ends) {
             let room = self.draw_group_caption(
                 &hop.title,
@@ -316,7 +317,8 @@ impl Canvas<'_> {
         };
         let each = count.div_ceil(lines);
         for (index, node) in nodes.iter().enumerate() {
-            let (line, stagger) = (index % lines, if lines > 1 { 0.5 } else { 0.0 });
+            let line = index % lines;
+            let stagger = if lines > 1 { 0.5 } else { 0.0 };
             let across = ((index / lines) as f64 + 0.5 + stagger * (line % 2) as f64)
                 / (each as f64 + stagger);
             let along = (line as f64 + 0.5) / lines as f64;
@@ -332,7 +334,8 @@ impl Canvas<'_> {
             let spots = [flight.message.from, flight.message.to]
                 .map(|node| self.bounds_of(Key::node(node)));
             let [Some(from), Some(to)] = spots else { continue };
-            let (a, b) = (from.symbol_area.centre(), to.symbol_area.centre());
+            let a = from.symbol_area.centre();
+            let b = to.symbol_area.centre();
             let distance = a.distance(b).max(1.0);
             let path = [
                 a.towards(b, from.symbol_area.width() / 2.0 / distance),

@@ -97,7 +97,8 @@ impl Canvas<'_> {
             ),
             PlaceKind::Slots | PlaceKind::Bare => tiles.cell_area(area, place),
         };
-        let (side, usable_slots) = (tiles.cell_size.0, slot_count(places));
+        let side = tiles.cell_size.0;
+        let usable_slots = slot_count(places);
         let all: Vec<Rect> = (0..usable_slots).map(cell).collect();
         match places.kind {
             PlaceKind::Slots => {
@@ -150,7 +151,8 @@ impl Canvas<'_> {
     }
 
     fn draw_request(&mut self, places: &Places, dot: &Dot, place: Rect) {
-        let (at, side) = (place.centre(), place.width());
+        let at = place.centre();
+        let side = place.width();
         match (places.kind, dot.look) {
             (PlaceKind::Slots, Look::Waits) if places.tone == Tone::Bad => {
                 self.draw_rect(place, side * 0.26, Paint::PaleBad, Pen::thin(Paint::Bad));

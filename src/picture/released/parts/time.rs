@@ -18,7 +18,8 @@ impl<'a> Style<'a> {
     }
 
     pub(super) fn timeline_frame(self, timeline: &'a Timeline) -> Frame<'a> {
-        let (bar, line) = (self.scaled(38.0).max(24.0), self.note_font(Tone::Plain).line_height());
+        let bar = self.scaled(38.0).max(24.0);
+        let line = self.note_font(Tone::Plain).line_height();
         let frame =
             Frame::fixed(self.scaled(300.0), bar + line + self.scaled(16.0)).fill_width(8.0);
         frame.with_background(move |canvas, area| canvas.draw_timeline(timeline, area, bar))
@@ -28,7 +29,8 @@ impl<'a> Style<'a> {
 impl Canvas<'_> {
     /// Draws a pulse for each heartbeat, with the present at the right end.
     fn draw_heartbeat_trace(&mut self, ticks: &Ticks, area: Rect) {
-        let (base, height) = (area.at(0.0, 0.66).y, area.height().min(self.scaled(70.0)));
+        let base = area.at(0.0, 0.66).y;
+        let height = area.height().min(self.scaled(70.0));
         let width = self.scaled(18.0).min(area.width() / 30.0);
         let x = |ago: Span| {
             area.right
@@ -48,7 +50,8 @@ impl Canvas<'_> {
         let shortened = || ticks.heard.iter().map(|ago| Span(ago.us() - skipped));
         let mut heard: Vec<Span> = shortened().filter(|ago| *ago < ticks.span).collect();
         heard.sort_by(|a, b| b.cmp(a));
-        let (newest, is_silent) = (shortened().min(), !ticks.silence.is_empty());
+        let newest = shortened().min();
+        let is_silent = !ticks.silence.is_empty();
         let since = heard.last().map_or(area.left, |ago| x(*ago) + width);
         let limit =
             ticks.limit.zip(newest).and_then(|(limit, newest)| newest.us().checked_sub(limit.us()));
@@ -123,7 +126,8 @@ impl Canvas<'_> {
     }
 
     fn draw_timeline(&mut self, timeline: &Timeline, area: Rect, bar: f64) {
-        let (size, all) = (bar * 1.15, timeline.until.since(timeline.from).us().max(1) as f64);
+        let size = bar * 1.15;
+        let all = timeline.until.since(timeline.from).us().max(1) as f64;
         let x = |time: Time| {
             area.left
                 + size / 2.0

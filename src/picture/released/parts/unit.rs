@@ -31,7 +31,8 @@ impl<'a> Style<'a> {
         let inner = Style { width: self.width - 2.0 * pad, ..self };
         let is_down = self.is_node_down(key);
         let head = inner.unit_header_frame(unit, corner, is_down);
-        let (mut frames, content) = (vec![head], inner.part_frames(inside));
+        let mut frames = vec![head];
+        let content = inner.part_frames(inside);
         let widths = content.iter().map(|frame| frame.width);
         let (grow, is_flexible) = widths.fold((1.0_f64, false), |(grow, any), it| {
             (grow.max(it.grow_weight), any || it.grow_weight > 1.0)
@@ -160,13 +161,15 @@ impl<'a> Style<'a> {
     /// Returns a row of parts in which each bracket's group of parts is highlighted by a coloured band. The brackets'
     /// captions go below the row.
     pub(super) fn row_with_bands(self, parts: &'a [Part], brackets: &'a [Bracket]) -> Frame<'a> {
-        let (pad, count) = (self.scaled(self.by_orientation(20.0, 10.0)), parts.len());
+        let pad = self.scaled(self.by_orientation(20.0, 10.0));
+        let count = parts.len();
         let frames = self.part_frames(parts);
         let pitch = frames.iter().map(|frame| frame.width.minimum).fold(0.0, f64::max)
             + self.scaled(self.by_orientation(30.0, 6.0));
         let slot = |frame| {
             let mut slot = Frame::column(vec![frame], 0.0).with_growth(2.0, self.scaled(110.0));
-            (slot.width.minimum, slot.width.ideal) = (pitch, pitch);
+            slot.width.minimum = pitch;
+            slot.width.ideal = pitch;
             slot
         };
         let row =

@@ -34,8 +34,9 @@ struct Strip {
 
 impl Canvas<'_> {
     fn draw_work_strip(&mut self, Pieces { saved, done, most }: Pieces, area: Rect) {
-        let (most, saved, slots) =
-            (most.max(done), saved.min(done), self.style.by_orientation(90_u64, 40));
+        let most = most.max(done);
+        let saved = saved.min(done);
+        let slots = self.style.by_orientation(90_u64, 40);
         // Let each slot represent several work items if necessary, so that both the checkpoint and the crash fit on
         // the strip.
         let each = ((most - saved) * 3 / 2).div_ceil(slots).next_power_of_two();
@@ -51,7 +52,8 @@ impl Canvas<'_> {
         self.draw_work_slots(Pieces { saved, done, most }, &strip);
         let size = self.scaled(44.0);
         let post = |x: f64, rise: f64| [Point { x, y: bottom }, Point { x, y: top - rise }];
-        let (flag, crash) = (post(x(saved), size * 1.1), post(x(most), size * 0.8));
+        let flag = post(x(saved), size * 1.1);
+        let crash = post(x(most), size * 0.8);
         if saved > 0 {
             self.draw_checkpoint_flag(flag, size, area);
         }
@@ -96,7 +98,8 @@ impl Canvas<'_> {
             };
             self.draw_rects(&(0..count).map(slot).collect::<Vec<_>>(), pitch * 0.25, fill, pen);
             if count > 0 && !text.is_empty() {
-                let (y, tick) = (bottom + self.scaled(16.0), self.scaled(6.0));
+                let y = bottom + self.scaled(16.0);
+                let tick = self.scaled(6.0);
                 let corners = [
                     (left + 1.0, y - tick),
                     (left + 1.0, y),
@@ -131,8 +134,8 @@ impl Canvas<'_> {
     fn draw_rollback(&mut self, crash: [Point; 2], flag: Point, text: &str, size: f64, area: Rect) {
         self.draw_polyline(&crash, Pen::new(Paint::Bad, 2.2));
         self.draw_sign(crash[1], size * 0.85, Sign::Fault);
-        let (from, to) =
-            (crash[1].moved(-size * 0.3, -size * 0.5), flag.moved(size * 0.5, -size * 0.6));
+        let from = crash[1].moved(-size * 0.3, -size * 0.5);
+        let to = flag.moved(size * 0.5, -size * 0.6);
         let lifted = |point: Point| Point { y: area.top, ..point };
         let back = bezier_points(
             [from, lifted(from.towards(to, 0.2)), lifted(from.towards(to, 0.8)), to],

@@ -86,7 +86,8 @@ impl Axis {
             distributions.iter().filter_map(|distribution| distribution.values().first()).min()?;
         let most =
             distributions.iter().filter_map(|distribution| distribution.values().last()).max()?;
-        let (least, most) = (*least, (*most).max(least + 1));
+        let most = (*most).max(least + 1);
+        let least = *least;
         let logarithmic = least > 0 && most / least >= MIN_RATIO_FOR_LOG_AXIS;
         Some(Axis { min: least, max: most, logarithmic })
     }
@@ -130,7 +131,8 @@ fn histogram_path(bins: &[usize], tallest: usize) -> String {
     let mut path = String::new();
     let width = SIDE as usize / BIN_COUNT;
     for (index, count) in bins.iter().enumerate().filter(|(_, count)| **count > 0) {
-        let (left, height) = (index * width, count * SIDE as usize / tallest);
+        let left = index * width;
+        let height = count * SIDE as usize / tallest;
         path.push_str(&format!("M{left} {SIDE}v-{height}h{width}v{height}z"));
     }
     path
@@ -142,8 +144,8 @@ fn cumulative_path(distribution: &Distribution, axis: Axis) -> String {
     let mut last = None;
     let all = distribution.runs().max(1);
     for (index, value) in distribution.values().iter().enumerate() {
-        let (x, y) =
-            (axis.to_coordinate(*value), SIDE as usize - (index + 1) * SIDE as usize / all);
+        let x = axis.to_coordinate(*value);
+        let y = SIDE as usize - (index + 1) * SIDE as usize / all;
         if last != Some(x) {
             path.push_str(&format!("H{x}"));
         }

@@ -120,7 +120,6 @@ impl Batch {
         MeasureRecorder::new(&measures, script.setup.lab()).check(&*run).map_err(refuse)?;
         let runs = 0..seeds as usize * setups.len();
         let script = Script { digest: None, ..script };
-        let (played, playing) = (Vec::new(), None);
         Ok(Batch {
             script,
             setups,
@@ -128,8 +127,8 @@ impl Batch {
             measures,
             run_indexes: runs,
             limits,
-            results: played,
-            current_run: playing,
+            results: Vec::new(),
+            current_run: None,
         })
     }
 
@@ -234,7 +233,8 @@ impl Batch {
 
     /// Returns the setup index and the seed of the next run.
     fn next_setup_and_seed(&self) -> (usize, u64) {
-        let (done, setups) = (self.run_indexes.start + self.results.len(), self.setups.len());
+        let done = self.run_indexes.start + self.results.len();
+        let setups = self.setups.len();
         (done % setups, self.script.setup.seed.wrapping_add((done / setups) as u64))
     }
 

@@ -77,10 +77,8 @@ impl Job for Batch {
     type Task = BatchPart;
 
     fn upcoming(&self) -> impl Iterator<Item = BatchPart> {
-        let (length, end) = (
-            (self.total_runs() / TARGET_PART_COUNT).clamp(1, RUNS_PER_PART_MAX),
-            self.run_indexes.end,
-        );
+        let length = (self.total_runs() / TARGET_PART_COUNT).clamp(1, RUNS_PER_PART_MAX);
+        let end = self.run_indexes.end;
         (self.run_indexes.start + self.results.len()..end).step_by(length).map(move |first| {
             BatchPart {
                 runs: first..end.min(first + length),
@@ -99,8 +97,8 @@ impl Job for Batch {
             invariants.iter().find(|it| it.name == name).map_or("an invariant", |it| it.name)
         };
         for PartResult { values, violations, problems, steps, time } in results {
-            let ((setup, seed), violations) =
-                (self.next_setup_and_seed(), violations.iter().map(declared).collect());
+            let (setup, seed) = self.next_setup_and_seed();
+            let violations = violations.iter().map(declared).collect();
             self.results.push(RunResult { setup, seed, values, violations, problems, steps, time });
         }
     }
@@ -137,7 +135,8 @@ impl TryFrom<SerializedPart> for BatchPart {
     fn try_from(
         SerializedPart { runs, script, setups, measures, limits }: SerializedPart,
     ) -> Result<BatchPart, String> {
-        let (figures, (steps, settle, wait)) = (figures(&script.setup)?, limits);
+        let figures = figures(&script.setup)?;
+        let (steps, settle, wait) = limits;
         let measures =
             measures.iter().map(|text| Measure::read(text, script.setup.lab(), &figures));
         Ok(BatchPart {

@@ -129,11 +129,13 @@ impl Curves {
         let up = linear_axis(0, &[&y_values[..], &expected].concat());
         let right = linear_axis(if over.is_some() { 0 } else { *values.first()? }, &x_values);
         let line = |(y_values, x_values): (&[Option<u64>], &[Option<u64>])| {
-            let (mut path, mut crosses) = (String::new(), String::new());
+            let mut path = String::new();
+            let mut crosses = String::new();
             for (median, place) in y_values.iter().zip(x_values) {
                 let (Some(median), Some(place)) = (median, place) else { continue };
                 let verb = if path.is_empty() { 'M' } else { 'L' };
-                let (x, y) = (right.to_coordinate(*place), SIDE - up.to_coordinate(*median));
+                let x = right.to_coordinate(*place);
+                let y = SIDE - up.to_coordinate(*median);
                 path.push_str(&format!("{verb}{x} {y}"));
                 if over.is_some() {
                     crosses.push_str(&format!("M{x} {y}m-6 0h12m-6 -15v30"));

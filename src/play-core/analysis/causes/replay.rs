@@ -79,11 +79,12 @@ impl Experiment {
         let mut replay = Replay { experiment: self, run: self.start.snapshot(), worst: None };
         let mut lines = Vec::new();
         for (input, events) in &self.inputs {
-            let (mut step, mut is_crowded) = (input.step, input.crowded);
+            let mut step = input.step;
+            let mut is_crowded = input.crowded;
             if step >= self.start.next_step() {
                 replay.advance(input.time, *events).await?;
-                (step, is_crowded) =
-                    (replay.run.next_step(), replay.run.next_at() == Some(input.time));
+                step = replay.run.next_step();
+                is_crowded = replay.run.next_at() == Some(input.time);
                 // The run refuses to repair a fault that was left out.
                 if omitted.iter().any(|it| it.steps.contains(&input.step))
                     || replay.run.apply(&input.input).is_err()

@@ -104,9 +104,10 @@ impl Side {
     /// Applies the valid inputs of an action, and describes the result. Each input is paired with the message that it
     /// targets, if any.
     fn act(&mut self, inputs: &[(&Input, Option<&Envelope>)]) -> Result<String, InputError> {
-        let (run, fork_point) =
-            (self.session.run_id(), (self.session.position(), self.session.clock()));
-        let (mut sentences, mut refused) = (Vec::new(), None);
+        let run = self.session.run_id();
+        let fork_point = (self.session.position(), self.session.clock());
+        let mut sentences = Vec::new();
+        let mut refused = None;
         for (input, message) in inputs {
             let acted = match message {
                 Some(message) => self.session.act_like(input, message),

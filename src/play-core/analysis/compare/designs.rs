@@ -110,8 +110,11 @@ impl Comparison {
 
         let [old, new] = self.decisive_goal()?;
         let scene = self.sides[1].session.scene();
-        let (before, now) = (format_share(old.share_ppm()?), format_share(new.share_ppm()?));
-        let (part, old_limit, limit) = (new.part, old.time_limit, new.time_limit);
+        let before = format_share(old.share_ppm()?);
+        let now = format_share(new.share_ppm()?);
+        let part = new.part;
+        let old_limit = old.time_limit;
+        let limit = new.time_limit;
         let is_queue = scene.nodes.iter().any(|it| it.id == part && it.view.look != Look::Client);
         Some(if old_limit != limit {
             tr!(

@@ -33,7 +33,8 @@ impl Difference {
     /// Describes the difference, using `first` and `other` as the names of the runs.
     pub fn sentence(&self, first: &str, other: &str) -> String {
         let [here, there] = &self.told;
-        let (step, when) = (self.step, format_clock(self.time));
+        let step = self.step;
+        let when = format_clock(self.time);
         tr!("First difference: step {step} at {when}. {first}: {here} {other}: {there}")
     }
 }
@@ -110,8 +111,8 @@ pub(super) fn find_difference(first: &mut Side, other: &mut Side) {
     while other.matching_steps < both {
         let until = both.min(other.matching_steps + 256);
         let range = other.matching_steps..until;
-        let (ours, theirs) =
-            (first.session.steps(range.clone()), other.session.steps(range.clone()));
+        let ours = first.session.steps(range.clone());
+        let theirs = other.session.steps(range.clone());
         match ours.iter().zip(&theirs).position(|(one, two)| !steps_match(one, two)) {
             Some(index) => {
                 other.matching_steps += index as StepIndex;
@@ -142,7 +143,8 @@ fn describe_difference(first: &mut Side, other: &mut Side) -> Option<Difference>
     let describe = |step: Option<&Step>, side: &Side| match step {
         Some(step) if step.time == time => side.session.sentence(step),
         Some(step) => {
-            let (next, when) = (side.session.sentence(step), format_clock(step.time));
+            let next = side.session.sentence(step);
+            let when = format_clock(step.time);
             tr!("Nothing happens then. The next event is at {when}: {next}")
         }
         None => tr!("Nothing happens then.").to_string(),

@@ -206,8 +206,8 @@ fn lab_metric_rows<'a>(
     scenes: &[Scene],
     common: bool,
 ) -> Vec<Figure> {
-    let (mut figures, mut listed) =
-        (Vec::new(), std::collections::BTreeSet::from([WRITES_LOST_METRIC]));
+    let mut figures = Vec::new();
+    let mut listed = std::collections::BTreeSet::from([WRITES_LOST_METRIC]);
     for (metric, name) in named_metrics.filter(|(it, _)| listed.insert(it.name)) {
         let name = tr!("Lab: {metric}", metric = translate(name));
         let own = |scene: &Scene| {
@@ -260,7 +260,8 @@ fn format_signed_difference(first: u64, value: u64, unit: MetricUnit) -> String 
 }
 
 fn describe_service(scene: &Scene) -> String {
-    let (total, users) = (scene.service.total, translate(scene.service.users));
+    let total = scene.service.total;
+    let users = translate(scene.service.users);
     match (scene.service.failed, scene.service.failing) {
         (true, 0) => tr!("the service" => "fails").into(),
         (false, 0) => tr!("the service" => "works").into(),

@@ -121,7 +121,8 @@ impl Comparison {
     /// Puts all runs into the current language, and takes their new names from `parts`.
     pub fn retranslate(&mut self, parts: &[SideSetup]) {
         for (side, part) in self.sides.iter_mut().zip(parts) {
-            (side.name, side.what) = (part.name.clone(), part.what.clone());
+            side.name = part.name.clone();
+            side.what = part.what.clone();
         }
         self.sides.iter_mut().for_each(|side| side.session.retranslate());
         let Some((first, others)) = self.sides.split_first_mut() else { return };
@@ -300,8 +301,15 @@ impl Side {
     }
 
     fn from_session(name: String, what: String, session: Session) -> Side {
-        let (track, other_tracks) = (OutcomeHistory::default(), Vec::new());
-        Side { name, what, session, track, other_tracks, matching_steps: 0, first_difference: None }
+        Side {
+            name,
+            what,
+            session,
+            track: OutcomeHistory::default(),
+            other_tracks: Vec::new(),
+            matching_steps: 0,
+            first_difference: None,
+        }
     }
 
     /// Returns this side's session.

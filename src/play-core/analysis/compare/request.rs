@@ -63,7 +63,8 @@ impl Request {
         labs: &[&'static Lab],
     ) -> Result<Request, String> {
         let (opened, arrival) = unseal(query);
-        let (address, query) = ((id.to_string(), query.to_vec()), &opened[..]);
+        let address = (id.to_string(), query.to_vec());
+        let query = &opened[..];
         let lab = labs.iter().copied().find(|lab| lab.id == id);
         let mut request = match (find_pair(id), lab) {
             (Some(pair), _) => parse_pair_request(pair, query, labs)?,
@@ -130,8 +131,15 @@ impl Request {
             .zip(SIDE_PARAMS)
             .map(|(part, side)| query_pair(side, part.script.to_string()));
         let address = (session.lab().id.to_string(), seal(query.collect()));
-        let (story, notices, is_other) = (None, Vec::new(), false);
-        Some(Request { kind: Kind::Runs, parts, at, story, notices, is_other, address })
+        Some(Request {
+            kind: Kind::Runs,
+            parts,
+            at,
+            story: None,
+            notices: Vec::new(),
+            is_other: false,
+            address,
+        })
     }
 
     /// Compares one script under several setups of its lab.
@@ -168,8 +176,15 @@ impl Request {
                 .collect();
         }
         let address = (script.setup.lab().id.to_string(), seal(query));
-        let (at, story, notices, is_other) = (None, None, Vec::new(), false);
-        Request { kind: Kind::Setups, parts, at, story, notices, is_other, address }
+        Request {
+            kind: Kind::Setups,
+            parts,
+            at: None,
+            story: None,
+            notices: Vec::new(),
+            is_other: false,
+            address,
+        }
     }
 }
 
@@ -272,8 +287,15 @@ fn request_from_scripts(lab: &'static Lab, sides: &[&str]) -> Result<Request, St
             .iter_mut()
             .for_each(|part| part.name = distinguishing_name(&part.script.setup, &setups));
     }
-    let (at, story, notices, address) = (None, None, Vec::new(), Default::default());
-    Ok(Request { kind, parts, at, story, notices, is_other: false, address })
+    Ok(Request {
+        kind,
+        parts,
+        at: None,
+        story: None,
+        notices: Vec::new(),
+        is_other: false,
+        address: Default::default(),
+    })
 }
 
 /// Returns the script that all setups share.
@@ -448,7 +470,8 @@ fn parse_pair_request(
             script,
         });
     }
-    let (kind, story) = (Kind::Labs(pair), own.is_none().then_some(story.id));
+    let kind = Kind::Labs(pair);
+    let story = own.is_none().then_some(story.id);
     Ok(Request { kind, parts, at: None, story, notices, is_other, address: Default::default() })
 }
 

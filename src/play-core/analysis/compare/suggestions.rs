@@ -47,7 +47,8 @@ pub fn suggestions(setup: &Setup) -> Vec<Suggestion> {
     });
     let mut suggestions: Vec<Suggestion> = variants.take(SUGGESTIONS_MAX).collect();
     let doubled = lab.tunable_params().filter(|param| param.choices.is_empty()).find_map(|param| {
-        let (mut other, value) = (setup.clone(), setup.param(param.name).checked_mul(2)?);
+        let mut other = setup.clone();
+        let value = setup.param(param.name).checked_mul(2)?;
         other
             .set_param(param.name, value)
             .ok()
@@ -58,10 +59,8 @@ pub fn suggestions(setup: &Setup) -> Vec<Suggestion> {
     });
     let mut reseeded = setup.clone();
     reseeded.seed = setup.seed.wrapping_add(1);
-    let (title, shows) = (
-        tr!("Another random seed").into(),
-        tr!("The same actions, with different random timing.").into(),
-    );
+    let title = tr!("Another random seed").into();
+    let shows = tr!("The same actions, with different random timing.").into();
     suggestions.extend(doubled);
     suggestions.push(Suggestion { title, shows, setup: reseeded, witness: None });
     suggestions.truncate(SUGGESTIONS_MAX);

@@ -160,7 +160,8 @@ impl Sweep {
                 self.runs_for(usual, lab).filter_map(|(_, observation)| observation.recovery_time);
             median(&sorted(times.map(Span::us).collect())).map(Span)
         };
-        let (first, second) = (median(0)?, median(1)?);
+        let first = median(0)?;
+        let second = median(1)?;
         let words = aspect.words.map(|it| translate(it).to_lowercase());
         (first > second).then(|| {
             tr!(
@@ -187,7 +188,8 @@ impl Sweep {
     }
 
     fn summarize_measure(&self, measure: Measure) -> Measured {
-        let (mut figures, mut runs) = ([String::new(), String::new()], [Vec::new(), Vec::new()]);
+        let mut figures = [String::new(), String::new()];
+        let mut runs = [Vec::new(), Vec::new()];
         for lab in 0..2 {
             let own: Vec<(&PlannedRun, &RunObservation)> = self.runs_for(measure, lab).collect();
             figures[lab] = if own.is_empty() {

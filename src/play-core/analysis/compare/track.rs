@@ -114,7 +114,8 @@ impl OutcomeHistory {
     /// Records each start or end of a service failure that has occurred since the last step. Such a change is caused by
     /// a deadline passing, not by a step.
     fn record_deadline_failures(&mut self, session: &Session) {
-        let (failures, lasts) = (session.failures(), session.service().failed);
+        let failures = session.failures();
+        let lasts = session.service().failed;
         let since = self.samples.last().map_or(Time::ZERO, |sample| sample.time);
         let first = failures.partition_point(|(_, until)| *until <= since).saturating_sub(1);
         let changes =

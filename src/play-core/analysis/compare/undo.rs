@@ -61,7 +61,8 @@ impl Comparison {
     pub fn undo_edit(&mut self) -> Result<Reversal<RunEdit>, InputError> {
         if let Some(session) = self.single_session() {
             let undone = session.undo_edit()?;
-            let (what, kept) = (undone.what, Some(undone.kept));
+            let what = undone.what;
+            let kept = Some(undone.kept);
             return Ok(Reversal { what, kept, refused: undone.refused });
         }
         self.undo_in_all()

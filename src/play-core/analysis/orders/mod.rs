@@ -85,7 +85,8 @@ impl OrderSearch {
             Verdict::Safe => Ok(Conclusion::Safe),
             _ => Ok(Conclusion::Incomplete),
         };
-        let (states, deliveries) = (self.search.states(), self.search.deliveries());
+        let states = self.search.states();
+        let deliveries = self.search.deliveries();
         Some(conclusion.map(|conclusion| Report {
             conclusion,
             states,
@@ -96,7 +97,8 @@ impl OrderSearch {
 
     /// Describes how far the search has come.
     pub fn progress(&self) -> String {
-        let (states, deliveries) = (grouped(self.search.states()), self.search.deliveries());
+        let states = grouped(self.search.states());
+        let deliveries = self.search.deliveries();
         tr!("States checked: {states}. Deliveries per run: up to {deliveries}.")
     }
 
@@ -120,7 +122,8 @@ impl OrderSearch {
 impl Report {
     /// States the result.
     pub fn summary(&self) -> String {
-        let (states, deliveries) = (grouped(self.states), self.deliveries);
+        let states = grouped(self.states);
+        let deliveries = self.deliveries;
         match self.conclusion {
             Conclusion::Broken(_) => trn!(
                 deliveries,

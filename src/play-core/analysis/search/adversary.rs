@@ -73,15 +73,15 @@ impl Adversary {
     /// Creates an adversary. One adversary in three uses every action kind. The other adversaries use about half of the
     /// kinds.
     pub fn new(setup: &Setup, seed: u64, attack: Attack) -> Adversary {
-        let (lab, liars) = (setup.lab(), Vec::new());
-        let (kinds, liars_max) = (Vec::new(), (lab.liars_max)(setup));
+        let lab = setup.lab();
+        let liars_max = (lab.liars_max)(setup);
         let mut new = Adversary {
             lab,
             seed,
             random_draws: 0,
             attack,
-            weighted_kinds: kinds,
-            faulty_nodes: liars,
+            weighted_kinds: Vec::new(),
+            faulty_nodes: Vec::new(),
             faulty_nodes_max: liars_max,
             spares_clients: false,
             follow_up: None,
@@ -224,7 +224,8 @@ impl Adversary {
     fn set_random_param(&mut self) -> Option<Input> {
         let live: Vec<&Param> = live_params(self.lab).collect();
         let param = *self.pick(&live)?;
-        let ((least, greatest), usual) = (param.range, param.default);
+        let (least, greatest) = param.range;
+        let usual = param.default;
         let value = match param.choices {
             [] if usual == 0 => least + self.random_below(greatest - least + 1),
             [] => usual / 2 + self.random_below(usual * 3 / 2 + 1),

@@ -41,7 +41,8 @@ impl CoverageArchive {
             if let Some(entry) = self.0.get_mut(&feature) {
                 entry.visits += 1;
                 if point.action_count <= entry.point.action_count {
-                    (entry.trace, entry.point) = (trace.clone(), point);
+                    entry.trace = trace.clone();
+                    entry.point = point;
                 }
             } else if self.0.len() < FEATURES_MAX {
                 self.0.insert(feature, ArchiveEntry { trace: trace.clone(), point, visits: 1 });

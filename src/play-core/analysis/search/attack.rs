@@ -81,7 +81,8 @@ impl AttackResult {
             at = at + adversary.next_delay();
             run_until(&mut *self.run, at.min(end));
             if let Some(violation) = self.run.violations().first().cloned() {
-                let (setup, acts) = (setup.clone(), self.acts.clone());
+                let setup = setup.clone();
+                let acts = self.acts.clone();
                 self.failure = Some(Failure { setup, acts, violation });
                 return;
             }

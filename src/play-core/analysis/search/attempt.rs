@@ -159,7 +159,8 @@ impl<'a> Attacker<'a> {
     }
 
     async fn make_move(&mut self, monitored: &mut MonitoredRun<'_>) -> Result<(), StopReason> {
-        let (scene, before) = (monitored.run.outline(), monitored.trace.acts.len());
+        let scene = monitored.run.outline();
+        let before = monitored.trace.acts.len();
         for _ in 0..MOVE_TRIES_MAX {
             let chosen =
                 if self.adversary.has_follow_up() || self.rng.below(100) >= self.tactic_percent {
@@ -223,8 +224,9 @@ impl<'a> Attacker<'a> {
         &mut self,
         monitored: &mut MonitoredRun<'_>,
     ) -> Result<(), StopReason> {
-        let (now, step, notable) =
-            (monitored.run.now(), monitored.run.next_step(), monitored.notable_steps);
+        let now = monitored.run.now();
+        let step = monitored.run.next_step();
+        let notable = monitored.notable_steps;
         let any = random_one_of(
             &mut self.rng,
             [

@@ -75,7 +75,8 @@ impl Search {
         let plan = Plan { setup, target, lasts: promise.min_duration, wipe: false, runs };
         let index = lab.promises.iter().position(|known| known == promise);
         let mut objective = SearchObjective::new(&plan);
-        (objective.promise, objective.needs_comparison) = (index, false);
+        objective.promise = index;
+        objective.needs_comparison = false;
         Search::with_objective(plan, objective, promise.assumption)
     }
 
@@ -261,7 +262,8 @@ Assumption::WithoutSettings(settings) => tr!("The promise held in {runs} runs wi
 
     fn discard_rounds(&mut self) {
         self.pending_rounds.clear();
-        (self.planned_runs, self.current_round) = (self.runs, None);
+        self.planned_runs = self.runs;
+        self.current_round = None;
     }
 
     fn record_finding(&mut self, finding: FailingTrace) {
@@ -294,7 +296,8 @@ Assumption::WithoutSettings(settings) => tr!("The promise held in {runs} runs wi
     fn drop_assumption(&mut self, assumption: Assumption) {
         match assumption {
             Assumption::DisksSurvive => {
-                (self.plan.wipe, self.objective.allows_wipes) = (true, true)
+                self.plan.wipe = true;
+                self.objective.allows_wipes = true;
             }
             Assumption::LiarsWithinLimit => self.objective.faulty_nodes_max += 1,
             Assumption::WithoutSettings(settings) => {
@@ -305,7 +308,8 @@ Assumption::WithoutSettings(settings) => tr!("The promise held in {runs} runs wi
                 {
                     return;
                 }
-                (self.plan.setup, self.archive) = (setup, CoverageArchive::default());
+                self.plan.setup = setup;
+                self.archive = CoverageArchive::default();
             }
         }
         self.dropped_assumption = Some((assumption, self.runs));
@@ -320,7 +324,8 @@ Assumption::WithoutSettings(settings) => tr!("The promise held in {runs} runs wi
             self.counterexample = Some(Counterexample::new(best, &self.objective));
             self.walkthrough = Some(Walkthrough::new(best, &self.objective));
         } else if let Some(FailingTrace { trace, broken }) = self.fallback_finding.take() {
-            (self.objective.needs_comparison, self.objective.spared_nodes) = (false, Vec::new());
+            self.objective.needs_comparison = false;
+            self.objective.spared_nodes = Vec::new();
             self.pending_rounds.push_back(self.new_round(RoundKind::Shrink(broken.time), trace));
         }
     }

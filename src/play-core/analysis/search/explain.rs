@@ -44,8 +44,8 @@ pub struct Walkthrough {
 
 impl Walkthrough {
     pub(super) fn new(finding: &FailingTrace, objective: &SearchObjective) -> Walkthrough {
-        let (lab, (phrases, effect)) =
-            (finding.trace.setup.lab(), describe_run(finding, objective));
+        let lab = finding.trace.setup.lab();
+        let (phrases, effect) = describe_run(finding, objective);
         let groups = phrases.chunk_by(|one, next| one.singular == next.singular);
         let causes = groups.map(|group| (group[0].time, capitalized(&merge_phrases(group))));
         let steps = causes.chain([(finding.broken.time, tr!("The result: {effect}"))]);
@@ -92,7 +92,8 @@ fn describe_run(
 ) -> (Vec<ActionPhrase>, String) {
     let lab = trace.setup.lab();
     let mut run = trace.setup.start().expect("the setup has started before");
-    let (causes, mut phrases) = (trace.non_repair_indexes(), Vec::new());
+    let causes = trace.non_repair_indexes();
+    let mut phrases = Vec::new();
     for (index, act) in trace.acts.iter().enumerate() {
         advance_past_violations(run.as_mut(), act.at);
         let Some(step) = run.apply(&act.input).ok().filter(|_| causes.contains(&index)) else {

@@ -86,8 +86,9 @@ impl<'a> MonitoredRun<'a> {
     }
 
     pub fn snapshot(&self) -> MonitoredRun<'a> {
-        let (trace, repairs, coverage) =
-            (self.trace.clone(), self.pending_repairs.clone(), self.coverage.clone());
+        let trace = self.trace.clone();
+        let repairs = self.pending_repairs.clone();
+        let coverage = self.coverage.clone();
         MonitoredRun {
             run: self.run.snapshot(),
             trace,
@@ -170,12 +171,14 @@ impl<'a> MonitoredRun<'a> {
     fn observe(&mut self) {
         self.steps_since_notable += 1;
         self.check_target();
-        let (run, Trace { setup, acts }) = (self.run.as_ref(), &self.trace);
+        let run = self.run.as_ref();
+        let Trace { setup, acts } = &self.trace;
         if let Some(node) =
             self.coverage.as_mut().and_then(|it| it.observe(run, setup.lab(), acts.len()))
         {
             self.last_notable_node = Some(node);
-            (self.notable_steps, self.steps_since_notable) = (self.notable_steps + 1, 0);
+            self.notable_steps = self.notable_steps + 1;
+            self.steps_since_notable = 0;
         }
     }
 

@@ -172,7 +172,8 @@ fn degrade(node: NodeId, peer: NodeId, scene: &Scene, rng: &mut Rng) -> Input {
 }
 
 fn partition_isolating(node: NodeId, scene: &Scene, rng: &mut Rng) -> Input {
-    let (servers, clients) = (random_one_of(rng, [0, 0, 25, 40]), random_one_of(rng, [0, 50]));
+    let servers = random_one_of(rng, [0, 0, 25, 40]);
+    let clients = random_one_of(rng, [0, 50]);
     let (near, far): (Vec<&SceneNode>, Vec<&SceneNode>) = scene.nodes.iter().partition(|other| {
         other.id == node
             || rng.below(100) < if other.view.look == Look::Client { clients } else { servers }

@@ -80,10 +80,8 @@ impl SearchRound {
     /// Finds the single points of failure: nodes that are the only one of their kind, and whose crash alone breaks the
     /// target.
     async fn find_single_points_of_failure(&self, events: &Cell<u64>) -> RoundReport {
-        let (mut report, end) = (
-            RoundReport::default(),
-            PROBE_CRASH_TIME + PROBE_CRASH_TIMEOUT + self.objective.failure_duration,
-        );
+        let mut report = RoundReport::default();
+        let end = PROBE_CRASH_TIME + PROBE_CRASH_TIMEOUT + self.objective.failure_duration;
         let mut undisturbed = self.start_monitored_run(&self.trace.setup, events);
         if let Err(StopReason::Breach(broken)) = undisturbed.advance_to(end).await {
             return RoundReport {
@@ -129,7 +127,8 @@ impl SearchRound {
         };
         base.last_notable_node = from.map(|point| point.node);
 
-        let (mut report, mut finished) = (RoundReport::default(), Vec::new());
+        let mut report = RoundReport::default();
+        let mut finished = Vec::new();
         for seed in (0..runs).map(|run| seed.wrapping_add(run)) {
             pause().await;
             let attempt = Attacker::new(&self.trace.setup, &self.objective, seed);

@@ -141,7 +141,8 @@ impl Shrinker<'_> {
     async fn remove_actions(&mut self) {
         let mut size = self.best.trace.acts.len().div_ceil(2).max(1);
         loop {
-            let (before, mut start) = (self.best.trace.acts.len(), 0);
+            let before = self.best.trace.acts.len();
+            let mut start = 0;
             while start < self.best.trace.acts.len() {
                 let mut acts = self.best_actions();
                 acts.drain(start..(start + size).min(acts.len()));
@@ -219,7 +220,8 @@ impl Shrinker<'_> {
     }
 
     async fn repair_fault_early(&mut self, index: usize, begin: Time, repair: Input) {
-        let (mut others, mut latest) = (self.best_actions(), self.best.broken.time);
+        let mut others = self.best_actions();
+        let mut latest = self.best.broken.time;
         if let Some(end) = self.best.trace.repair_index(index) {
             latest = others.remove(end).at;
         }

@@ -69,7 +69,8 @@ impl Meter {
         }
         let finish = |(node, (metrics, mut latencies)): (NodeId, (SecondMetrics, Vec<Span>))| {
             latencies.sort_unstable();
-            let (p50, p99) = (percentile(&latencies, 50), percentile(&latencies, 99));
+            let p50 = percentile(&latencies, 50);
+            let p99 = percentile(&latencies, 99);
             (node, SecondMetrics { p50, p99, ..metrics })
         };
         self.nodes.into_iter().map(finish).collect()

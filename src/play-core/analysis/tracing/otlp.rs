@@ -39,7 +39,8 @@ pub fn write_otlp_lines(
     end: Time,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let (export, mut line) = (Export::new(log, run_id, end), Vec::new());
+    let export = Export::new(log, run_id, end);
+    let mut line = Vec::new();
     for trace in export.traces() {
         for spans in trace.chunks(SPANS_PER_LINE_MAX) {
             if line.len() + spans.len() > SPANS_PER_LINE_MAX {

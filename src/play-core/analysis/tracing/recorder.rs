@@ -129,7 +129,8 @@ impl Recorder {
             *self = Recorder::new(setup)?;
         }
         if playhead > self.target {
-            (self.target, self.inputs) = (playhead, before(inputs, playhead).to_vec());
+            self.target = playhead;
+            self.inputs = before(inputs, playhead).to_vec();
         }
         self.playhead = playhead;
         Ok(())

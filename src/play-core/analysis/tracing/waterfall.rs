@@ -75,7 +75,8 @@ impl Waterfall {
         let longest = end(trace.root()) + end(trace.root());
         let ends = trace.spans.iter().map(|span| end(span).min(longest));
         let axis = ends.chain(time_limit.filter(|it| *it <= longest)).fold(Span(1), Span::max);
-        let (mut rows, mut stack) = (Vec::new(), vec![(0, 0)]);
+        let mut rows = Vec::new();
+        let mut stack = vec![(0, 0)];
         while let Some((index, depth)) = stack.pop() {
             let span = trace.spans[index];
             let text = describe(trace, index, time_limit);
@@ -114,7 +115,8 @@ fn children(trace: &Trace, parent: usize) -> impl DoubleEndedIterator<Item = (us
 /// Returns the name and the label of a span's row, or `None` if the span needs no row.
 fn describe(trace: &Trace, index: usize, time_limit: Option<Span>) -> Option<(String, String)> {
     let span = &trace.spans[index];
-    let (node, outcome) = (span.node, span.end.map(|(_, outcome)| outcome));
+    let node = span.node;
+    let outcome = span.end.map(|(_, outcome)| outcome);
     let time = span.duration().map(format_duration).unwrap_or_default();
     Some(match span.id.kind {
         SpanKind::Request | SpanKind::Job => {
@@ -163,7 +165,8 @@ fn describe(trace: &Trace, index: usize, time_limit: Option<Span>) -> Option<(St
 
 fn describe_attempt(trace: &Trace, index: usize) -> String {
     let span = &trace.spans[index];
-    let (caller, callee) = (span.node, span.callee.unwrap_or(span.node));
+    let caller = span.node;
+    let callee = span.callee.unwrap_or(span.node);
     let attempt = match span.id.kind {
         SpanKind::Hedge => tr!("The hedge").into(),
         _ => tr!("Try {number}", number = span.id.attempt),
@@ -188,7 +191,8 @@ fn describe_attempt(trace: &Trace, index: usize) -> String {
         (SpanOutcome::Crashed, _) => tr!("{attempt} was lost: {caller} crashed"),
         (SpanOutcome::Refused, _) | (SpanOutcome::Failed, Some(SpanOutcome::Refused)) => {
             let source = refusal_source(trace, index);
-            let (node, refuser) = (source.node, source.callee.unwrap_or(callee));
+            let node = source.node;
+            let refuser = source.callee.unwrap_or(callee);
             match source.end.map(|(_, outcome)| outcome) {
                 Some(SpanOutcome::BreakerOpen) => {
                     tr!("{attempt} failed: the breaker of {node} is open")

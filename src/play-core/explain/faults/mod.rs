@@ -117,7 +117,8 @@ fn setting_changes(
     scene: &Scene,
     presses: &Presses,
 ) -> BTreeMap<StepIndex, Option<Time>> {
-    let (mut changes, mut latest) = (BTreeMap::new(), BTreeMap::new());
+    let mut changes = BTreeMap::new();
+    let mut latest = BTreeMap::new();
     let inputs = presses.all().iter().flat_map(|press| &press.inputs);
     for recorded in inputs.take_while(|it| it.step < scene.next_step) {
         let Input::Set(name, value) = &recorded.input else { continue };

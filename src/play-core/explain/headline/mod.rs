@@ -239,8 +239,8 @@ fn true_claims(
     all.extend(general::claims(lab, scene).map(|it| completed(entry_of(&it), &it)));
     match run.filter(|run| !run.headlines().is_empty()) {
         Some(run) => {
-            let (file, facts) =
-                (HeadlineFile::cached(run.headlines()), Facts::new(Some(run), scene));
+            let file = HeadlineFile::cached(run.headlines());
+            let facts = Facts::new(Some(run), scene);
             all.extend(run.claims().iter().filter_map(|claim| {
                 let entry = file.entry(claim.id).filter(|it| it.may_be_shown(claim, &facts))?;
                 Some(CheckedHeadline { is_from_lab: true, ..completed(entry, claim) })

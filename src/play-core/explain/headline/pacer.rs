@@ -151,7 +151,9 @@ mod tests {
             frames in collection::vec((sample::subsequence(&["a", "b", "c"][..], 1..=3), 1..300_u32), 1..60),
         ) {
             let mut pacer = HeadlinePacer::default();
-            let (mut now, mut last, mut changed_at) = (0.0, "", 0.0);
+            let mut now = 0.0;
+            let mut last = "";
+            let mut changed_at = 0.0;
             for (ids, elapsed) in frames {
                 now += f64::from(elapsed);
                 let shown = show(&mut pacer, &ids, now);

@@ -137,8 +137,9 @@ mod tests {
     fn a_step_has_a_label_actions_and_alternative_points() {
         let text =
             "# Why.\r\npress: A: b\ndo: crash n1\ndo: heal all\nafter: 1.5 s\npoint: x | y\n";
-        let (actions, point, after) =
-            (vec!["crash n1", "heal all"], vec!["x", "y"], Span::from_ms(1_500));
+        let actions = vec!["crash n1", "heal all"];
+        let point = vec!["x", "y"];
+        let after = Span::from_ms(1_500);
         let step = StoryStep { label: "A: b", actions, point, after, ..StoryStep::default() };
         assert_eq!(Story::parse(text).unwrap().steps, [step]);
     }

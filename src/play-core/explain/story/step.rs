@@ -130,7 +130,8 @@ impl StoryStep {
     /// Plays a copy of the run from the press to its point. If the point does not come, the copy ends after the least
     /// time, and shows what has happened instead.
     pub(super) fn at_point(&self, session: &Session) -> Session {
-        let (mut copy, earliest) = (session.copy(), session.clock() + self.after);
+        let mut copy = session.copy();
+        let earliest = session.clock() + self.after;
         copy.play_through(earliest);
         for _ in 0..LOOKS_MAX {
             if self

@@ -5,7 +5,8 @@ use faultline_sim::{Metric, Span, Time, tr};
 
 /// Formats parts per million as a percentage: 5000 is "+0.5 %". Avoids floats, whose formatting code is large.
 pub(crate) fn format_percent(ppm: i32) -> String {
-    let (sign, parts) = (if ppm < 0 { '-' } else { '+' }, ppm.unsigned_abs());
+    let sign = if ppm < 0 { '-' } else { '+' };
+    let parts = ppm.unsigned_abs();
     let text = format!("{sign}{}.{:04}", parts / 10_000, parts % 10_000);
     format!("{} %", text.trim_end_matches('0').trim_end_matches('.'))
 }

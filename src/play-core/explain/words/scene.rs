@@ -38,7 +38,8 @@ fn summarize(scene: &Scene, served: &str) -> String {
         0 => tr!("No message is in flight.").into(),
         count => trn!(count, "{count} message is in flight.", "{count} messages are in flight."),
     };
-    let (time, nodes) = (format_clock(scene.time), scene.nodes.len());
+    let time = format_clock(scene.time);
+    let nodes = scene.nodes.len();
     let state = tr!("{time}: {up} of {nodes} nodes up.");
     join_sentences(&[state, tr!("{clause}.", clause = served), error.unwrap_or_default(), flying])
 }

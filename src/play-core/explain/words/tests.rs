@@ -6,7 +6,8 @@ use faultline_sim::fixtures::*;
 use faultline_sim::{Condition, FaultId, NodeId, Scene, Span, Time};
 
 fn cut_link(scene: &mut Scene, from: u8, to: u8) {
-    let (from, to) = (NodeId::server(from), NodeId::server(to));
+    let from = NodeId::server(from);
+    let to = NodeId::server(to);
     scene.links.push(faultline_sim::view::SceneLink { from, to, cut: true, settings: None });
 }
 
@@ -30,7 +31,8 @@ fn node_label_includes_role_and_faults() {
 #[test]
 fn link_label_states_which_directions_are_cut() {
     let mut scene = scene(3);
-    let (a, b) = (NodeId::server(1), NodeId::server(2));
+    let a = NodeId::server(1);
+    let b = NodeId::server(2);
     assert_eq!(link_name(&scene, a, b), "Link 1 to 2, open");
     cut_link(&mut scene, 2, 1);
     assert_eq!(link_name(&scene, a, b), "Link 1 to 2, cut from 2 to 1");
@@ -44,9 +46,9 @@ fn add_partition(scene: &mut Scene, what: &str, first: u8) {
         cut_link(scene, one, other);
         cut_link(scene, other, one);
     }
-    let (id, what) = (FaultId(1), what.to_string());
+    let what = what.to_string();
     scene.faults.push(FaultRecord {
-        id,
+        id: FaultId(1),
         what,
         present: true,
         ended: None,

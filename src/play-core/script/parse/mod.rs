@@ -59,7 +59,8 @@ pub(super) fn parse_script(text: &str, labs: &[&'static Lab]) -> Result<Script, 
             add_to_design();
             continue;
         }
-        let (number, words) = (line.number, line.words());
+        let number = line.number;
+        let words = line.words();
         let code = without_slash_comment(&words);
         let Some(first) = code.first() else { continue };
         let on = |parse_error: ParseError| parse_error.on_line(number);

@@ -94,7 +94,8 @@ impl ActiveEveryLine {
         run: &dyn Run,
         pending: &mut VecDeque<PendingFiring>,
     ) -> bool {
-        let (line, count) = (self.line, pending.len());
+        let line = self.line;
+        let count = pending.len();
         let Some(trigger) = &triggers[line] else { return false };
         let held = std::mem::replace(&mut self.condition_held, trigger.holds(run));
         let messages =

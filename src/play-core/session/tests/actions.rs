@@ -10,7 +10,8 @@ use super::{assert_reproducible, new_session, position_and_clock, server};
 fn action_after_a_rewind_forks_and_preserves_the_original_run() {
     let mut session = new_session();
     session.play_for(Span::from_secs(2), 10_000);
-    let (old_end, old_digest) = (session.end(), session.digest());
+    let old_end = session.end();
+    let old_digest = session.digest();
     session.seek_time(ms(800));
     let at = position_and_clock(&session);
     let acted = session.act(Input::Crash(server(1))).unwrap();
@@ -47,7 +48,8 @@ fn a_rejected_action_changes_nothing() {
     let mut session = new_session();
     session.play_for(Span::from_secs(1), 10_000);
     session.seek_time(ms(500));
-    let (at, digest) = (position_and_clock(&session), session.digest());
+    let at = position_and_clock(&session);
+    let digest = session.digest();
     for input in [
         Input::Restart(server(1)),
         Input::Crash(server(9)),
@@ -70,7 +72,8 @@ fn check_input_predicts_a_rejection_without_side_effects() {
     let mut session = new_session();
     session.play_for(Span::from_ms(500), 10_000);
     session.act(Input::Crash(server(1))).unwrap();
-    let (at, digest) = (position_and_clock(&session), session.digest());
+    let at = position_and_clock(&session);
+    let digest = session.digest();
     let refused = session.check_input(&Input::Crash(server(1))).unwrap_err();
     assert_eq!(refused.to_string(), "n1 is already down");
     assert_eq!(session.check_input(&Input::Crash(server(2))), Ok(()));
@@ -145,7 +148,8 @@ fn opening_a_run_preserves_existing_runs_and_can_be_undone() {
     session.act(Input::Crash(server(1))).unwrap();
     session.play_for(Span::from_secs(1), 10_000);
     session.seek_time(ms(1_500));
-    let (there, old) = (position_and_clock(&session), session.script());
+    let there = position_and_clock(&session);
+    let old = session.script();
     let text = "lab ring seed=9\n0.300s crash n2\n1s stop\n";
     let before = session.open_run(&parse_ring_script(text).unwrap(), "found".into()).unwrap();
     assert_eq!((position_and_clock(&session), session.setup().seed), ((0, Time::ZERO), 9));

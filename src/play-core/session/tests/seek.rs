@@ -44,7 +44,8 @@ fn seeking_backward_and_forward_reproduces_steps_and_digests() {
     session.play_for(Span::from_secs(200), 50_000);
     let (end, time) = session.end();
     assert!(end > 7_000, "{end}");
-    let (digest, last) = (session.digest(), session.steps(end - 300..end));
+    let digest = session.digest();
+    let last = session.steps(end - 300..end);
 
     // Replay the run step by step.
     session.seek_step(0);

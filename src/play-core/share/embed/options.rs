@@ -455,7 +455,8 @@ fn parse_speed(name: &str, value: &str) -> Result<Span, String> {
 }
 
 fn format_ms(us: u64) -> String {
-    let (whole, rest) = (us / 1_000, us % 1_000);
+    let whole = us / 1_000;
+    let rest = us % 1_000;
     if rest == 0 { whole.to_string() } else { format!("{whole}.{rest:03}") }
 }
 
@@ -584,7 +585,8 @@ mod tests {
     #[test]
     fn embed_forbids_disabled_actions_or_all_actions_when_locked() {
         let node = faultline_sim::NodeId::server(1);
-        let (crash, cut) = (Input::Crash(node), Input::Cut(node, faultline_sim::NodeId::server(2)));
+        let crash = Input::Crash(node);
+        let cut = Input::Cut(node, faultline_sim::NodeId::server(2));
         let forbids = |query: &str, input| parse_query(query).embed.forbids(input);
         assert_eq!(forbids("", &crash), None);
         assert_eq!(forbids("actions=kill", &crash), None);

@@ -119,7 +119,8 @@ fn reveal_js_slide(frame: &Frame) -> String {
 fn open_edx_problem(frame: &Frame) -> String {
     let (page, hash) = frame.url.split_once('#').unwrap_or((&frame.url, ""));
     let folder = page.rsplit_once('/').map_or("", |(folder, _)| folder);
-    let (url, title) = (format!("{folder}/jsinput.html#{hash}"), escape_html(&frame.title));
+    let url = format!("{folder}/jsinput.html#{hash}");
+    let title = escape_html(&frame.title);
     format!(
         r#"<problem>
 <script type="loncapa/python">

@@ -30,7 +30,8 @@ pub fn write(lines: &[Line]) -> String {
 
 /// Decodes script lines. Returns the valid lines, and a notice for each invalid line.
 pub fn read(text: &str, lab: &'static Lab) -> (Vec<Line>, Vec<String>) {
-    let (mut lines, mut notices) = (Vec::new(), Vec::new());
+    let mut lines = Vec::new();
+    let mut notices = Vec::new();
     for (index, piece) in split_escaped(text).into_iter().enumerate() {
         if index == LINES_MAX {
             notices.push(tr!("the link has more than {LINES_MAX} actions; the rest are left out"));
@@ -112,7 +113,8 @@ fn encode_input(input: &Input) -> Option<String> {
 
 /// Formats microseconds as milliseconds, without trailing zeros.
 fn format_ms(us: u64) -> String {
-    let (whole, rest) = (us / 1_000, us % 1_000);
+    let whole = us / 1_000;
+    let rest = us % 1_000;
     if rest == 0 {
         return whole.to_string();
     }

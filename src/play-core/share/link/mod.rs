@@ -370,7 +370,8 @@ impl Reading {
             "speed" => {
                 let speed = values::span(value, "ms")?;
                 if !SPEEDS.contains(&speed) {
-                    let (least, most) = (SPEEDS.start(), SPEEDS.end());
+                    let least = SPEEDS.start();
+                    let most = SPEEDS.end();
                     return Err(format!(
                         "`speed` must be from {least} to {most} per second, not {speed}"
                     ));
@@ -421,7 +422,8 @@ pub fn is_packed(query: &[(String, String)]) -> bool {
 
 /// Decompresses the parameters `z` and `zp`. Returns the new query, and a notice for each damaged value.
 pub fn unpack(query: &[(String, String)]) -> (Vec<(String, String)>, Vec<String>) {
-    let (mut pairs, mut notices) = (Vec::new(), Vec::new());
+    let mut pairs = Vec::new();
+    let mut notices = Vec::new();
     for (name, value) in query {
         if name == PACKED_PROGRAM_PARAM {
             match packed::unpack(value) {

@@ -5,7 +5,8 @@ use super::*;
 /// Returns a history of three clients with arbitrary answers, up to its first violation.
 fn arbitrary_store(seed: u64) -> Store<char> {
     let mut rng = Rng::new(seed, Purpose::Outside(1), 0);
-    let (mut store, mut open) = (Store::default(), [None; 3]);
+    let mut store = Store::default();
+    let mut open = [None; 3];
     for number in 0..20 {
         store.now = Time(number);
         let client = rng.below(3) as usize;
@@ -38,7 +39,8 @@ fn assert_explains(order: &[&Operation<Register>]) {
 
 #[test]
 fn the_search_agrees_with_the_online_checker() {
-    let (mut orders, mut contradicted_replies) = (0, 0);
+    let mut orders = 0;
+    let mut contradicted_replies = 0;
     for seed in 0..2_000 {
         let store = arbitrary_store(seed);
         let all: Vec<_> = store.operations(&'x').collect();

@@ -32,7 +32,8 @@ impl Core {
             (true, true) => self.flights.blank_envelope(index, nodes),
         };
         let flight = self.flights.get(index).expect("the message is in flight");
-        let ((from, to), parent) = (flight.slots(), Some(flight.parent));
+        let (from, to) = flight.slots();
+        let parent = Some(flight.parent);
         let Flight { id, fault, from: sender, origin, .. } = *flight;
         let link = self.link_index(from, to);
         let receiver = &self.slots[to];

@@ -23,7 +23,8 @@ impl Core {
         range: Range<Span>,
         name: &dyn Display,
     ) {
-        let (parent, origin) = (self.last_step.index, self.origin);
+        let parent = self.last_step.index;
+        let origin = self.origin;
         let Slot { id, timers, clock, random_draws: draws, .. } = &mut self.slots[slot];
         let wait = if range.end.0 > range.start.0 + 1 {
             let mut rng = Rng::new(self.seed, Purpose::Node(*id), *draws);

@@ -25,7 +25,8 @@ const CHART_SIZE: f64 = 1_000.0;
 
 impl FigurePage {
     pub(super) fn render(&self, ctx: &Context<FigurePage>) -> Html {
-        let (figure, offers) = (&self.figure, &ctx.props().block.offers);
+        let figure = &self.figure;
+        let offers = &ctx.props().block.offers;
         let (icon, name) = match (self.is_playing, figure.has_ended()) {
             (true, _) => (Icon::Pause, tr!("Pause")),
             (false, true) => (Icon::Restart, tr!("Replay")),
@@ -61,9 +62,11 @@ impl FigurePage {
     }
 
     fn render_picture(&self) -> Html {
-        let (view, lab) = (&self.view, self.figure.session.lab());
+        let view = &self.view;
+        let lab = self.figure.session.lab();
         let spotlight = self.channel.spotlight(&self.figure.session);
-        let (node_ref, dispatch) = (view.node_refs.0.clone(), self.dispatch.clone());
+        let node_ref = view.node_refs.0.clone();
+        let dispatch = self.dispatch.clone();
         let stage = match &view.picture {
             Some(picture) => html! {
                 <CustomStage {lab} run_name={AttrValue::default()} scene={view.scene.clone()} picture={picture.clone()}
@@ -92,7 +95,8 @@ impl FigurePage {
                 html! { <RingStage ..props /> }
             }
         };
-        let (least, ideal) = (self.heights.0.ceil(), self.heights.1.ceil());
+        let least = self.heights.0.ceil();
+        let ideal = self.heights.1.ceil();
         let style =
             format!("--least:{least}px;--ideal:{ideal}px;--nodes:{}", view.scene.nodes.len());
         let class = classes!("figure-picture", view.picture.is_none().then_some("figure-ring"));
@@ -101,9 +105,11 @@ impl FigurePage {
 
     /// Renders the stages that the incident has reached.
     fn render_chain(&self) -> Html {
-        let (lab, scene) = (self.figure.session.lab(), &*self.view.scene);
+        let lab = self.figure.session.lab();
+        let scene = &*self.view.scene;
         let steps = incident_chain(lab, scene, &self.view.panel_data.faults).into_iter().map(|step| {
-            let (is_reached, icon) = (step.reached.is_some(), Icon::for_fault_stage(step.stage));
+            let is_reached = step.reached.is_some();
+            let icon = Icon::for_fault_stage(step.stage);
             html! {
                 <li class={is_reached.then_some("reached")} data-stage-name={step.stage.word().replace(' ', "-")}>
                     <span class="sign">{ icon.html() }</span>
@@ -156,8 +162,10 @@ impl FigurePage {
     }
 
     fn render_slider(&self, ctx: &Context<FigurePage>, slider: &Slider) -> Html {
-        let (param, stops) = (slider.param, slider.stops.clone());
-        let (value, last) = (self.figure.session.param(param.name), stops.len() - 1);
+        let param = slider.param;
+        let stops = slider.stops.clone();
+        let value = self.figure.session.param(param.name);
+        let last = stops.len() - 1;
         let index = stops.partition_point(|stop| *stop < value).min(last);
         let text = match param.choices.is_empty() {
             true => labels::setting_label(param, value),

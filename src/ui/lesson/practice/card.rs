@@ -20,7 +20,8 @@ use crate::widgets::{Icon, render_prose};
 type Link = Scope<Practice>;
 
 pub fn render(state: &Practice, page: &LessonProps, link: &Link) -> Html {
-    let (position, total) = (state.position, state.round.questions.len());
+    let position = state.position;
+    let total = state.round.questions.len();
     html! {
         <section class="lesson-card" role={state.wording.is_none().then_some("main")} aria-label={tr!("Be the node")}>
             if state.classroom.is_some() {
@@ -42,8 +43,9 @@ pub fn render(state: &Practice, page: &LessonProps, link: &Link) -> Html {
 
 /// Returns the question in the form on which a class votes.
 pub fn class_question(state: &Practice) -> Option<QuestionView> {
-    let (question, choices, chosen) =
-        (state.question()?, &state.wording.as_ref()?.choices, state.chosen(state.position));
+    let question = state.question()?;
+    let choices = &state.wording.as_ref()?.choices;
+    let chosen = state.chosen(state.position);
     let outcome = chosen.map(|it| Outcome {
         is_right: it == question.answer,
         said: choices.get(it).cloned().unwrap_or_default(),

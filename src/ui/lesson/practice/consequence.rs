@@ -36,10 +36,8 @@ pub struct ConsequenceProps {
 #[component]
 pub fn Consequence(props: &ConsequenceProps) -> Html {
     let host = Some(HostRef(use_memo((), |()| props.clone())));
-    let (
-        LessonProps { lab, settings, set_settings, .. },
-        Question { script, mistake, step, time, .. },
-    ) = (props.page.clone(), &props.question);
+    let LessonProps { lab, settings, set_settings, .. } = props.page.clone();
+    let Question { script, mistake, step, time, .. } = &props.question;
     if props.trap.is_none() {
         let query = vec![("script".into(), script.to_string()), ("at".into(), step.to_string())];
         return player::render_lab(
@@ -121,8 +119,8 @@ impl PageHost for ConsequenceProps {
     }
 
     fn render_stages(&self, stage: &dyn Fn(usize) -> Html, now: Time) -> Option<Html> {
-        let (mistake, node) =
-            (self.question.mistake, self.page.lab.node_in_sentence(self.question.facts.me));
+        let mistake = self.question.mistake;
+        let node = self.page.lab.node_in_sentence(self.question.facts.me);
         let Some(trap) = self.trap else {
             return Some(
                 html! { <><p class="say">{ tr!("This is how the run goes on if {node} decides correctly.") }</p>{ stage(0) }</> },

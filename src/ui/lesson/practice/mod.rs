@@ -42,7 +42,8 @@ pub struct PracticeChunk(pub fn((String, LessonProps)) -> Html);
 #[component]
 fn Opening(page: &LessonProps) -> Html {
     let round = use_memo((), |()| {
-        let (hash, lab) = (browser::hash(), page.lab);
+        let hash = browser::hash();
+        let lab = page.lab;
         let (path, query) = hash.split_at(hash.find('?').unwrap_or(hash.len()));
         if practice_hash(lab.id).as_deref() != Some(path) || page.learner.is_some() {
             return Some(
@@ -167,7 +168,10 @@ impl Component for Practice {
             (Msg::Answer(choice), _) | (Msg::Press(ClassroomMsg::AddVote(choice)), None) => {
                 self.answer(choice)
             }
-            (Msg::Show(stage), _) => (self.stage, self.needs_focus) = (stage, true),
+            (Msg::Show(stage), _) => {
+                self.stage = stage;
+                self.needs_focus = true;
+            }
             (Msg::ToggleRules, _) => self.shows_rules = !self.shows_rules,
             (Msg::Press(ClassroomMsg::Back), _) => self.go_to(self.position.saturating_sub(1)),
             (Msg::Press(ClassroomMsg::Next), _) if open.is_none() => self.go_to(self.position + 1),
@@ -198,7 +202,8 @@ impl Component for Practice {
     }
 
     fn view(&self, ctx: &Context<Practice>) -> Html {
-        let (page, link) = (&ctx.props().page, ctx.link());
+        let page = &ctx.props().page;
+        let link = ctx.link();
         let menu = html! {
             <>
                 { MenuItem::new(Icon::Send, tr!("Submit")).into_button(link.callback(|_| Msg::Submission(LessonMsg::SetSubmitDialogOpen(true)))) }
@@ -321,7 +326,9 @@ impl Practice {
     }
 
     fn show_and_save(&mut self) {
-        (self.stage, self.shows_rules, self.needs_focus) = (self.stage_of_answer(), false, true);
+        self.stage = self.stage_of_answer();
+        self.shows_rules = false;
+        self.needs_focus = true;
         if self.classroom.is_some() {
             return classroom::store_position(Some(self.position + 1));
         }

@@ -56,7 +56,8 @@ fn render_action(
     index: usize,
     send: &Callback<Msg>,
 ) -> Html {
-    let ((label, takes), is_open) = (&dashboard.actions[index], state.focus.action == Some(index));
+    let (label, takes) = &dashboard.actions[index];
+    let is_open = state.focus.action == Some(index);
     let running = dashboard
         .issued_actions
         .last()

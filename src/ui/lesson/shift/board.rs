@@ -16,7 +16,8 @@ use crate::design::chart::{Charts, CursorMove};
 use crate::design::waterfall::{render_request_list, render_requests};
 
 pub fn render_board(state: &OnCallPage, dashboard: &Dashboard, look: &Callback<FocusMsg>) -> Html {
-    let (briefing, open) = (&state.briefing, state.focus.dashboard);
+    let briefing = &state.briefing;
+    let open = state.focus.dashboard;
     let has_only_map =
         state.system.is_some() && matches!(&dashboard.charts[..], [chart] if chart.shows_failures);
     let mut names = vec![tr!("Overview")];
@@ -73,7 +74,8 @@ struct Investigation<'a> {
 impl Investigation<'_> {
     fn render(&self) -> Option<Html> {
         let Investigation { state, dashboard, map, recorder, look } = *self;
-        let (node, last) = (state.selected_node()?, recorder.seconds().checked_sub(1)?);
+        let node = state.selected_node()?;
+        let last = recorder.seconds().checked_sub(1)?;
         let part = recorder.parts().iter().find(|part| part.id == node.group())?;
         let minute = state.focus.pinned.unwrap_or(last).min(last);
         let cursor = state.focus.hovered.unwrap_or(minute).min(last);
@@ -151,7 +153,8 @@ impl Investigation<'_> {
 fn describe_part(part: &MapPart, setup: &Setup) -> String {
     let mut facts = Vec::new();
     if part.is_server() {
-        let (threads, work) = (part.threads, part.work);
+        let threads = part.threads;
+        let work = part.work;
         facts.push(trn!(
             threads,
             "{threads} thread per server, {work} of work per request",

@@ -84,7 +84,8 @@ struct CauseFormProps {
 #[component]
 fn CauseForm(CauseFormProps { text, parts, causes, send }: &CauseFormProps) -> Html {
     let marked = use_state(|| (None::<NodeId>, None::<usize>));
-    let (send, (part, chosen)) = (send.clone(), *marked);
+    let send = send.clone();
+    let (part, chosen) = *marked;
     let onsubmit = move |event: SubmitEvent| {
         event.prevent_default();
         chosen.into_iter().for_each(|choice| send.emit(Msg::SubmitCause(choice)));

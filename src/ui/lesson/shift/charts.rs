@@ -36,8 +36,8 @@ pub fn position_style(share: f64) -> String {
 
 /// Returns the minutes of the run, up to `end`, at which the displayed time of day is a round number.
 pub fn tick_minutes(dashboard: &Dashboard, end: u64) -> impl Iterator<Item = u64> {
-    let (start, step) =
-        (dashboard.start_minute, [5, 10, 15, 30, 60].into_iter().find(|it| end / it <= 5));
+    let start = dashboard.start_minute;
+    let step = [5, 10, 15, 30, 60].into_iter().find(|it| end / it <= 5);
     (0..=end).filter(move |minute| (start + minute).is_multiple_of(step.unwrap_or(60)))
 }
 
@@ -50,7 +50,8 @@ pub fn line_and_area_paths(values: &[Option<u64>], end: u64, top: u64) -> (Strin
         ))
     };
     let points: Vec<Option<(f64, f64)>> = values.iter().enumerate().map(point).collect();
-    let (mut line, mut area) = (String::new(), String::new());
+    let mut line = String::new();
+    let mut area = String::new();
     for segment in points.split(Option::is_none) {
         let segment: Vec<(f64, f64)> = segment.iter().flatten().copied().collect();
         if let (Some(first), Some(last)) = (segment.first(), segment.last()) {
@@ -78,11 +79,10 @@ fn render_chart(
     numbers_actions: bool,
     is_lit: bool,
 ) -> Html {
-    let (end, top) = (dashboard.now.max(1), series.axis_top());
-    let (across, up) = (
-        |minute: u64| position_style(minute as f64 / end as f64),
-        |value: u64| position_style(value as f64 / top as f64),
-    );
+    let end = dashboard.now.max(1);
+    let top = series.axis_top();
+    let across = |minute: u64| position_style(minute as f64 / end as f64);
+    let up = |value: u64| position_style(value as f64 / top as f64);
     let done =
         dashboard.issued_actions.iter().enumerate().filter(|(_, order)| order.done_at <= end);
     let is_bad = series.shows_failures && dashboard.is_failing;

@@ -53,8 +53,8 @@ pub fn DebriefPage(props: &DebriefProps) -> Html {
     let runs = &runs[..2 + usize::from(outage.has_counterfactual())];
     let end = runs.iter().map(|(_, run)| run.failed_percent.len()).max().unwrap_or(1) as u64;
     let row = |(index, (name, run)): (usize, &(&'static str, &RunSummary))| {
-        let (show, failed) =
-            (shown.setter(), run.failed_percent.iter().copied().map(Some).collect::<Vec<_>>());
+        let show = shown.setter();
+        let failed = run.failed_percent.iter().copied().map(Some).collect::<Vec<_>>();
         let is_good = run.duration.is_none() || run.end == Some(ShiftEnd::Restored);
         html! {
             <button type="button" class="run-summary" aria-pressed={(*shown == Some(index)).to_string()} onclick={move |_| show.set(Some(index))}>
@@ -64,7 +64,8 @@ pub fn DebriefPage(props: &DebriefProps) -> Html {
             </button>
         }
     };
-    let (layout, hide) = (if shown.is_some() { "lesson" } else { "shift" }, shown.setter());
+    let layout = if shown.is_some() { "lesson" } else { "shift" };
+    let hide = shown.setter();
     html! {
         <div class={classes!(layout, "in-debrief", is_framed().then_some("framed"))}>
             <section class="lesson-card debrief" aria-label={tr!("Debrief")}>

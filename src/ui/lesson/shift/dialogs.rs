@@ -68,8 +68,8 @@ pub fn submit_dialog(state: &OnCallPage, send: &Callback<Msg>) -> Html {
 }
 
 fn render_runbook(outage: &Outage, has_par: bool) -> Html {
-    let (share, minutes) =
-        (outage.availability_goal.to_string().replace('%', " %"), outage.hold_seconds);
+    let share = outage.availability_goal.to_string().replace('%', " %");
+    let minutes = outage.hold_seconds;
     let goal = trn!(
         minutes,
         "Serve at least {share} of all requests over {minutes} minute, before the error budget is gone.",

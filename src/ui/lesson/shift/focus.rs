@@ -45,7 +45,8 @@ pub enum FocusMsg {
 impl Focus {
     /// Makes the charts and the traces follow the clock again.
     pub fn show_latest(&mut self) {
-        (self.pinned, self.hovered) = (None, None);
+        self.pinned = None;
+        self.hovered = None;
     }
 
     /// Returns whether the page must render again. `now` is `None` once the shift is over.
@@ -53,7 +54,8 @@ impl Focus {
         match msg {
             FocusMsg::Dashboard(index) => self.dashboard = index,
             FocusMsg::Node(node) => {
-                (self.node, self.action) = (Some(node), None);
+                self.node = Some(node);
+                self.action = None;
                 if let Some(now) = now {
                     self.opened_at.entry(node.group()).or_insert(now);
                 }
@@ -62,9 +64,13 @@ impl Focus {
                 return std::mem::replace(&mut self.hovered, minute) != minute;
             }
             FocusMsg::Cursor(CursorMove::Pin(minute)) => {
-                (self.pinned, self.hovered) = (minute, None)
+                self.pinned = minute;
+                self.hovered = None;
             }
-            FocusMsg::Trace(minute, id) => (self.pinned, self.trace) = (Some(minute), Some(id)),
+            FocusMsg::Trace(minute, id) => {
+                self.pinned = Some(minute);
+                self.trace = Some(id);
+            }
             FocusMsg::Feed(feed) => self.feed = Some(feed),
             FocusMsg::Action(action) => self.action = action,
         }

@@ -51,9 +51,11 @@ impl MapView<'_> {
     }
 
     fn render_call(&self, from: &MapPart, to: &MapPart) -> Html {
-        let (left, right) = ((from.depth + 1) * CELL - GAP, to.depth * CELL);
+        let left = (from.depth + 1) * CELL - GAP;
+        let right = to.depth * CELL;
         let [start, end] = [from, to].map(|part| self.row(part) * CELL + CELL / 2);
-        let (out, into) = (left + GAP / 2, right - GAP / 2);
+        let out = left + GAP / 2;
+        let into = right - GAP / 2;
         let d = match out == into {
             true => format!("M{left} {start}C{out} {start} {into} {end} {right} {end}"),
             // A call that skips a column runs between two rows of cards.
@@ -93,7 +95,8 @@ impl MapView<'_> {
     }
 
     fn render_card(&self, part: &MapPart) -> Html {
-        let (id, (status, is_bad)) = (part.id, self.status(part));
+        let id = part.id;
+        let (status, is_bad) = self.status(part);
         let requests = self.recorder.metrics(id, self.recorder.seconds() - 1).requests;
         let callees: Vec<String> = part.callees.iter().map(NodeId::to_string).collect();
         let kind = if part.replicas.len() > 1 {

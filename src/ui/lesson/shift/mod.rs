@@ -304,7 +304,8 @@ impl OnCallPage {
 
     fn start_action(&mut self, action: usize) {
         if self.shift.issue_action(action).is_ok() {
-            (self.is_acknowledged, self.focus.action) = (true, None);
+            self.is_acknowledged = true;
+            self.focus.action = None;
             self.pending_focus = Some(".operation.running");
             self.on_shift_changed();
             self.send_progress();
@@ -380,7 +381,8 @@ impl OnCallPage {
 
     fn open_debrief(&mut self, ctx: &Context<OnCallPage>) {
         self.review = Some(Review::start(self, ctx.link()));
-        (self.ticker, self.dialog) = (None, None);
+        self.ticker = None;
+        self.dialog = None;
         match Debrief::new(&self.shift) {
             Ok(debrief) => self.debrief = Some(Rc::new(debrief)),
             Err(why) => self.notice = Some(tr!("The debrief cannot be played: {why}.")),
@@ -392,14 +394,20 @@ impl OnCallPage {
     fn restart_shift(&mut self, ctx: &Context<OnCallPage>) {
         self.shift = OnCallShift::new(self.outage.clone()).expect("this outage has started before");
         self.record.restart(&self.shift);
-        (self.dashboard, self.debrief, self.ticker, self.dialog) = (None, None, None, None);
-        (self.is_acknowledged, self.review, self.focus) = (false, None, Focus::default());
+        self.dashboard = None;
+        self.debrief = None;
+        self.ticker = None;
+        self.dialog = None;
+        self.is_acknowledged = false;
+        self.review = None;
+        self.focus = Focus::default();
         self.system = start_recording(&self.outage, &self.briefing);
         self.catching_up = Some((0, schedule_slice(ctx)));
     }
 
     fn copy_link(&self, ctx: &Context<OnCallPage>) {
-        let (seed, orders) = (self.outage.setup.seed, self.shift.issued_actions().to_vec());
+        let seed = self.outage.setup.seed;
+        let orders = self.shift.issued_actions().to_vec();
         let query = ShiftLink { seed, issued_actions: orders, now: self.shift.now() }.query();
         let hash = outage_route(ctx.props());
         copy_route(ctx, &format!("{hash}{}{query}", if hash.contains('?') { '&' } else { '?' }));
@@ -428,7 +436,8 @@ fn outage_route(props: &LessonProps) -> String {
 
 fn copy_route(ctx: &Context<OnCallPage>, hash: &str) {
     let url = browser::absolute_url(hash);
-    let (link, fallback) = (ctx.link().clone(), tr!("Copy this link: {url}"));
+    let link = ctx.link().clone();
+    let fallback = tr!("Copy this link: {url}");
     browser::copy_to_clipboard(&url, move |is_copied| {
         let notice = if is_copied { tr!("Link copied.").into() } else { fallback };
         link.send_message(Msg::SetNotice(Some(notice)));

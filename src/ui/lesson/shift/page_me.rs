@@ -74,7 +74,8 @@ pub fn opens_first_trace() -> bool {
 }
 
 fn start_generating(lab: &'static Lab, number: &str) -> Result<PageMe, String> {
-    let ((id, level), mut design) = (design_and_level(), Setup::new(lab, 1));
+    let (id, level) = design_and_level();
+    let mut design = Setup::new(lab, 1);
     match query_param("text") {
         Some(text) => design.set_program(&text)?,
         None => {
@@ -116,7 +117,8 @@ impl Component for PageMe {
 
     fn update(&mut self, ctx: &Context<PageMe>, (): ()) -> bool {
         let PageMe::Generating(work, timer) = self else { return false };
-        let (link, deadline) = (ctx.link().clone(), browser::now_ms() + SLICE_MS);
+        let link = ctx.link().clone();
+        let deadline = browser::now_ms() + SLICE_MS;
         let result = work.advance(|| browser::now_ms() > deadline);
         if let Some(Ok(incident)) = &result {
             upgrade_link(incident);
@@ -193,7 +195,8 @@ struct IncidentFormProps {
 
 #[component]
 fn IncidentForm(IncidentFormProps { lab, .. }: &IncidentFormProps) -> Html {
-    let (design, level) = (use_state(|| design_and_level().0), use_state(|| design_and_level().1));
+    let design = use_state(|| design_and_level().0);
+    let level = use_state(|| design_and_level().1);
     let number = use_state(|| (1_000 + (js_sys::Math::random() * 9_000.0) as u32).to_string());
     let is_writing = query_param("write").is_some();
     let target = route(&design, &level, &number) + if is_writing { "&write=1" } else { "" };
@@ -243,7 +246,8 @@ struct OutageEditorProps {
 fn OutageEditor(OutageEditorProps { lab, text: given, .. }: &OutageEditorProps) -> Html {
     let text = use_state(|| given.clone());
     let error = lesson::read(&text, &[lab]).err().map(|why| why.to_string());
-    let (edit, file) = (text.setter(), text.clone());
+    let edit = text.setter();
+    let file = text.clone();
     html! {
         <>
             <p>{ tr!("Edit the fault, the messages and the actions.") }</p>

@@ -122,7 +122,9 @@ impl ShiftRecord {
     /// Records the cause that the learner names, which ends the shift.
     pub fn record_chosen_cause(&mut self, choice: usize, shift: &OnCallShift) {
         self.work.entry(QUESTION_CARD).or_insert(CardWork::Answered(choice));
-        (self.chosen_cause, self.is_in_debrief, self.knows_solution) = (Some(choice), true, true);
+        self.chosen_cause = Some(choice);
+        self.is_in_debrief = true;
+        self.knows_solution = true;
         self.save(shift);
         if self.store.is_some()
             && !is_framed()
@@ -134,7 +136,8 @@ impl ShiftRecord {
     }
 
     pub fn restart(&mut self, shift: &OnCallShift) {
-        (self.is_in_debrief, self.is_committed) = (false, false);
+        self.is_in_debrief = false;
+        self.is_committed = false;
         self.save(shift);
     }
 

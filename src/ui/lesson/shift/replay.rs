@@ -106,7 +106,8 @@ pub fn RunReplay(props: &RunReplayProps) -> Html {
         Some(HostRef(host.clone())),
     );
     let control = Callback::from(move |msg| host.player.borrow().emit(Msg::from(msg)));
-    let ((minute, is_playing), end) = (*playback, run.failed_percent.len() as u64);
+    let (minute, is_playing) = *playback;
+    let end = run.failed_percent.len() as u64;
     let oninput = control.reform(move |event: InputEvent| {
         let minute = browser::target_value(&event).parse().unwrap_or(0);
         PlaybackMsg::Seek(Time::ZERO + Span::from_secs(end.min(minute)))

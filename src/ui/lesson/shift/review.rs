@@ -52,7 +52,8 @@ impl Review {
 
     /// Works for one slice of time, and schedules the next. Returns whether the review is complete.
     pub fn advance(&mut self, link: &Scope<OnCallPage>) -> bool {
-        let (link, deadline) = (link.clone(), browser::now_ms() + SLICE_MS);
+        let link = link.clone();
+        let deadline = browser::now_ms() + SLICE_MS;
         while let Some(grading) = self.grading.as_mut().filter(|_| browser::now_ms() <= deadline) {
             if let Some(result) = grading.advance() {
                 self.points = result.ok().map(|_| (grading.points().got, grading.points().of));
@@ -145,7 +146,8 @@ pub fn render_review(state: &OnCallPage, dashboard: &Dashboard, send: &Callback<
 }
 
 fn render_par(state: &OnCallPage) -> Option<Html> {
-    let (par, shift) = (state.lesson.par()?, &state.shift);
+    let par = state.lesson.par()?;
+    let shift = &state.shift;
     let reached = par.goals_reached(shift);
     let texts = [
         if reached[0] {

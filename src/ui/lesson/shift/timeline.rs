@@ -21,8 +21,9 @@ const LENGTH_STEP_MINUTES: u64 = 30;
 const BAR_HEIGHT_MAX: f64 = 14.0;
 
 pub fn render_footer(state: &OnCallPage, dashboard: &Dashboard, send: &Callback<Msg>) -> Html {
-    let (is_over, is_playing, pace) =
-        (state.is_over(), state.ticker.is_some(), state.ms_per_minute);
+    let is_over = state.is_over();
+    let is_playing = state.ticker.is_some();
+    let pace = state.ms_per_minute;
     let (icon, word) =
         if is_playing { (Icon::Pause, tr!("Pause")) } else { (Icon::Play, tr!("Play")) };
     let skip = match dashboard.issued_actions.last().filter(|_| dashboard.is_action_in_progress) {
@@ -90,7 +91,8 @@ fn render_fault_chain(dashboard: &Dashboard, counts_jobs: bool) -> Html {
         }
     };
     let latest = dashboard.traffic.last().copied().unwrap_or_default();
-    let (served, all) = (latest.served, latest.served + latest.failed);
+    let served = latest.served;
+    let all = latest.served + latest.failed;
     let status = match counts_jobs {
         true => tr!("{served} of {all} requests and jobs served"),
         false => tr!("{served} of {all} requests served"),
@@ -116,7 +118,8 @@ pub fn render_traffic_track(dashboard: &Dashboard) -> Html {
     let across = |minute: u64| position_style(minute as f64 / end as f64);
     let most =
         dashboard.traffic.iter().map(|it| it.served.max(it.failed)).max().unwrap_or(0).max(1);
-    let (mut served, mut failed) = (String::new(), String::new());
+    let mut served = String::new();
+    let mut failed = String::new();
     for (minute, traffic) in dashboard.traffic.iter().enumerate() {
         for (bars, count, sign) in
             [(&mut served, traffic.served, -1.0), (&mut failed, traffic.failed, 1.0)]

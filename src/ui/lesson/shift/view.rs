@@ -21,7 +21,8 @@ pub fn on_click(send: &Callback<Msg>, msg: Msg) -> Callback<MouseEvent> {
 }
 
 pub fn render_page(state: &OnCallPage, ctx: &Context<OnCallPage>) -> Html {
-    let (props, send) = (ctx.props(), ctx.link().callback(|msg| msg));
+    let props = ctx.props();
+    let send = ctx.link().callback(|msg| msg);
     let Some(dashboard) = &state.dashboard else {
         return html! { <div class="later" role="status"><p>{ tr!("Loading the dashboards…") }</p><div class="later-bar" aria-hidden="true" /></div> };
     };
@@ -37,8 +38,10 @@ pub fn render_page(state: &OnCallPage, ctx: &Context<OnCallPage>) -> Html {
     let footer = timeline::render_footer(state, dashboard, &send);
     let key = props.settings.language_changes;
     if let Some(debrief) = state.debrief.clone() {
-        let (lesson, chosen_cause) = (state.lesson.clone(), state.record.chosen_cause());
-        let (page, can_submit) = (props.clone(), state.record.submission().is_some());
+        let lesson = state.lesson.clone();
+        let chosen_cause = state.record.chosen_cause();
+        let page = props.clone();
+        let can_submit = state.record.submission().is_some();
         let review = review::render_review(state, dashboard, &send);
         let board = html! { <>{ evidence }{ footer }{ dialogs::current_dialog(state, dashboard, &send) }</> };
         return html! {
@@ -111,7 +114,8 @@ fn render_top_bar(state: &OnCallPage, props: &LessonProps, send: &Callback<Msg>)
 /// Returns the alert, or the result once the shift has ended.
 fn render_alert(state: &OnCallPage, dashboard: &Dashboard, send: &Callback<Msg>) -> Html {
     let (paged_at, alert) = dashboard.alert.clone().unwrap_or_default();
-    let (now, minutes) = (dashboard.time_of_day(dashboard.now), dashboard.now - paged_at);
+    let now = dashboard.time_of_day(dashboard.now);
+    let minutes = dashboard.now - paged_at;
     let (eyebrow, title) = match dashboard.end {
         None if state.is_over() => {
             (tr!("You ended your shift at {now}"), tr!("The incident was still open.").into())
@@ -181,9 +185,11 @@ pub fn failed_percent(dashboard: &Dashboard) -> u64 {
 }
 
 fn describe_service(state: &OnCallPage, dashboard: &Dashboard) -> String {
-    let (shift, percent) = (&state.shift, failed_percent(dashboard));
+    let shift = &state.shift;
+    let percent = failed_percent(dashboard);
     let latest = dashboard.traffic.last().copied().unwrap_or_default();
-    let (away, all) = (shift.turned_away(), latest.served + latest.failed);
+    let away = shift.turned_away();
+    let all = latest.served + latest.failed;
     if away > 0 {
         let percent_of = |count: u64, total: u64| (100 * count + total / 2).checked_div(total);
         let share = percent_of(away, all).unwrap_or(100);

@@ -29,7 +29,8 @@ fn wait_for_lab_or_reload_advice(page: &Page) -> bool {
 #[test]
 fn a_missing_file_gives_the_advice_to_reload() {
     let site = site::copy_site("uploading");
-    let (page, url) = (Page::blank(), browser::serve(&site));
+    let page = Page::blank();
+    let url = browser::serve(&site);
     page.send_cdp_command("Network.enable", serde_json::json!({}));
     page.send_cdp_command("Network.setBypassServiceWorker", serde_json::json!({ "bypass": true }));
     make_second_build(&site);

@@ -225,7 +225,8 @@ fn the_scrubber_and_the_diagram_show_the_same_time() {
     let marked = page.eval(
         "document.querySelector('[data-chip]').parentNode.offsetLeft / document.querySelector('.track').clientWidth * document.querySelector('.scrubber').max / 1000",
     );
-    let (marked, time) = (marked.as_f64().unwrap(), page.first_action_ms());
+    let marked = marked.as_f64().unwrap();
+    let time = page.first_action_ms();
     assert!((marked - time).abs() < 5.0, "{marked} ms is not {time} ms");
 }
 
@@ -320,7 +321,8 @@ fn arrow_keys_follow_the_orientation_of_the_vertical_diagram() {
     page.eval("document.querySelector('.diagram-surface').focus()");
     page.press_key("ArrowUp");
     let node = "document.querySelector('.lane-id.selected').textContent";
-    let (first, before) = (page.eval(node), page.position());
+    let first = page.eval(node);
+    let before = page.position();
     page.press_key("ArrowDown");
     assert!(page.position() > before, "down is later");
     assert_eq!(page.eval(node), first);

@@ -19,7 +19,8 @@ fn choose_language(page: &Page, name: &str) {
 
 /// Drops PO files, given their names and their entries.
 fn drop_files(page: &Page, files: &[(&str, &str)]) {
-    let (header, files) = (json!(HEADER), json!(files));
+    let header = json!(HEADER);
+    let files = json!(files);
     page.eval_async(&format!(
         "const dataTransfer = new DataTransfer();
         for (const [name, entries] of {files}) dataTransfer.items.add(new File([{header}, entries], name));

@@ -23,7 +23,8 @@ fn the_site_downloads_the_licences_only_on_request() {
 
 #[test]
 fn the_single_file_contains_the_licences() {
-    let (page, file) = (Page::blank(), browser::dist_dir().join("faultline.html"));
+    let page = Page::blank();
+    let file = browser::dist_dir().join("faultline.html");
     page.goto_url(&format!("{}#/about", browser::file_url(&file)));
     assert_about_page_shows_the_licences(&page);
 }

@@ -30,7 +30,8 @@ fn cached_urls(page: &Page) -> Vec<String> {
 
 #[test]
 fn a_visit_keeps_only_its_lab_which_then_works_offline() {
-    let (network, page) = (Proxy::start(&browser::base_url()), Page::blank());
+    let network = Proxy::start(&browser::base_url());
+    let page = Page::blank();
     play(&page, &network, "raft");
     wait_until_cached(&page, &["inside.wasm"]);
     let size = |url: &String| {
@@ -52,7 +53,8 @@ fn a_visit_keeps_only_its_lab_which_then_works_offline() {
 #[test]
 fn an_update_that_drops_a_file_is_shown_and_what_is_opened_next_is_kept() {
     let site = copy_site("updated-site");
-    let (network, page) = (Proxy::start(&browser::serve(&site)), Page::blank());
+    let network = Proxy::start(&browser::serve(&site));
+    let page = Page::blank();
     play(&page, &network, "bully");
     wait_until_cached(&page, &[]);
     make_second_build(&site);
@@ -67,7 +69,8 @@ fn an_update_that_drops_a_file_is_shown_and_what_is_opened_next_is_kept() {
 #[test]
 fn a_full_copy_is_replaced_only_by_a_complete_one() {
     let site = copy_site("saved-site");
-    let (network, page) = (Proxy::start(&browser::serve(&site)), Page::blank());
+    let network = Proxy::start(&browser::serve(&site));
+    let page = Page::blank();
     let wait_for = |state| {
         page.wait_until(state, &format!("document.querySelector('[data-offline={state}]')"))
     };
@@ -79,7 +82,8 @@ fn a_full_copy_is_replaced_only_by_a_complete_one() {
     wait_for("saved");
 
     make_second_build(&site);
-    let (file, aside) = (site.join(SECOND_BUILD_DIR).join("ecc.wasm"), site.join("aside"));
+    let file = site.join(SECOND_BUILD_DIR).join("ecc.wasm");
+    let aside = site.join("aside");
     fs::rename(&file, &aside).unwrap();
     open_new_visit(&page, &about);
     wait_for("failed");

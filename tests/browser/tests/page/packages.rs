@@ -54,7 +54,8 @@ struct Learner {
 impl Learner {
     fn new(opener: &str, mut files: FilesByName) -> Learner {
         files.insert(String::new(), opener.as_bytes().to_vec());
-        let (page, course) = (Page::blank(), MockLms::start(files));
+        let page = Page::blank();
+        let course = MockLms::start(files);
         page.goto_url(&course.url);
         Learner { page, lms: course }
     }

@@ -129,7 +129,8 @@ fn batch_compares_detectors_across_a_parameter_sweep_and_multiple_seeds() {
             |cell: &String| if cell.contains('s') { parse_ms(cell) } else { cell.parse().unwrap() };
         (0..3).map(|index| summary_row(&page, index)[1..].iter().map(figure).collect()).collect()
     };
-    let (slow, wrong) = (measure("Mean detection"), measure("False alarms"));
+    let slow = measure("Mean detection");
+    let wrong = measure("False alarms");
     for detector in 0..2 {
         let of = |figures: &[Vec<f64>]| figures.iter().map(|row| row[detector]).collect::<Vec<_>>();
         assert!(of(&slow).is_sorted_by(|a, b| a < b), "{slow:?}");

@@ -281,7 +281,8 @@ fn the_exported_diagram_has_the_displayed_zoom_level() {
         page.eval(span).as_f64().expect("there are moments")
     };
     let wide = saved("Zoom out");
-    let (near, nearer) = (saved("Zoom in"), saved("Zoom in"));
+    let near = saved("Zoom in");
+    let nearer = saved("Zoom in");
     assert!(wide > 2.0 * near && near > 2.0 * nearer, "{wide} s, {near} s, {nearer} s");
 }
 

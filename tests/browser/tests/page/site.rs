@@ -29,7 +29,9 @@ impl Proxy {
         let up = Arc::new(AtomicBool::new(true));
         let open = Arc::new(Mutex::new(Vec::new()));
         let host = Arc::new(Mutex::new(Some(host.to_owned())));
-        let (is_up, opened, target) = (up.clone(), open.clone(), host.clone());
+        let is_up = up.clone();
+        let opened = open.clone();
+        let target = host.clone();
         thread::spawn(move || {
             for browser in listener.incoming().flatten() {
                 if is_up.load(Ordering::SeqCst) {
@@ -113,7 +115,8 @@ pub fn copy_site(name: &str) -> PathBuf {
 fn copy_folder(from: &Path, to: &Path) {
     fs::create_dir_all(to).expect("a folder can be made");
     for entry in fs::read_dir(from).expect("it can be read").flatten() {
-        let (from, to) = (entry.path(), to.join(entry.file_name()));
+        let from = entry.path();
+        let to = to.join(entry.file_name());
         if from.is_dir() {
             copy_folder(&from, &to);
         } else if !matches!(from.extension().and_then(|end| end.to_str()), Some("br" | "gz")) {

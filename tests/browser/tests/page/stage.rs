@@ -100,10 +100,8 @@ fn no_node_moves_when_faults_are_injected() {
 #[test]
 fn clicking_anywhere_along_a_network_link_selects_the_link() {
     let page = Page::open(crate::RAFT_AFTER_ELECTION);
-    let (from, to) = (
-        page.centre_of("document.querySelector('[data-node=n5]')"),
-        page.centre_of("document.querySelector('[data-node=n2]')"),
-    );
+    let from = page.centre_of("document.querySelector('[data-node=n5]')");
+    let to = page.centre_of("document.querySelector('[data-node=n2]')");
     for share in [0.25, 0.7] {
         page.click("Node 1…");
         let at = (from.0 + (to.0 - from.0) * share, from.1 + (to.1 - from.1) * share);

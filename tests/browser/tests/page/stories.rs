@@ -139,10 +139,8 @@ fn a_choice_in_the_dock_replays_the_actions_under_that_choice() {
     page.wait_until("the main button", MAIN_BUTTON);
     page.eval(&format!("{MAIN_BUTTON}.click()"));
     page.wait_for_next_frame();
-    let (fault, picture) = (
-        page.text_of(".chain li"),
-        page.eval("document.querySelector('.parts-picture').textContent"),
-    );
+    let fault = page.text_of(".chain li");
+    let picture = page.eval("document.querySelector('.parts-picture').textContent");
     page.click("Refuse");
     assert_ne!(page.eval("document.querySelector('.parts-picture').textContent"), picture);
     assert_eq!(page.text_of(".chain li"), fault);

@@ -39,7 +39,8 @@ fn assert_translated(tours: impl IntoIterator<Item = (String, &'static str)>) {
     page.set_viewport_size(1440, 900);
     // A whole tour is one script.
     page.set_timeout(Duration::from_secs(180));
-    let (mut findings, mut reported) = (Vec::new(), BTreeSet::new());
+    let mut findings = Vec::new();
+    let mut reported = BTreeSet::new();
     for (route, tour) in tours {
         open(&page, &route, "qps");
         let result =

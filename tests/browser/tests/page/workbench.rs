@@ -150,9 +150,10 @@ fn a_small_laptop_shows_twenty_lines_and_the_editor_can_be_resized() {
     };
     let lines = size("#editor-code", "height") / size(".cm-line", "height");
     assert!(lines >= 20.0, "{lines}");
-    let (width, divider) =
-        (size(".workbench", "width"), ".editor-divider[aria-orientation=vertical]");
-    let (x, y) = (size(divider, "x") + 6.0, size(divider, "y") + 6.0);
+    let width = size(".workbench", "width");
+    let divider = ".editor-divider[aria-orientation=vertical]";
+    let x = size(divider, "x") + 6.0;
+    let y = size(divider, "y") + 6.0;
     page.send_mouse_event("mousePressed", (x, y));
     page.send_mouse_event("mouseMoved", (x + 150.0, y));
     page.send_mouse_event("mouseReleased", (x + 150.0, y));

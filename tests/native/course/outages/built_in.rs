@@ -42,7 +42,8 @@ fn outage_catalogue_matches_the_outage_files_and_simulation_results() {
     let entries = catalogue::outages();
     let ids: Vec<String> = entries.iter().map(|entry| entry.exercise.id.to_string()).collect();
     assert_eq!(ids, (1..=8).map(|number| format!("outage-{number}")).collect::<Vec<_>>());
-    let (mut cards, mut expected) = (Vec::new(), Vec::new());
+    let mut cards = Vec::new();
+    let mut expected = Vec::new();
     for entry in entries {
         let lesson = read(outage_text(entry), ALL).unwrap();
         let outage = parse_outage(outage_text(entry));
@@ -65,7 +66,8 @@ fn outage_catalogue_matches_the_outage_files_and_simulation_results() {
 #[test]
 fn every_outage_has_a_citation_an_unbiased_question_and_progressive_hints() {
     for entry in catalogue::outages() {
-        let (id, lesson) = (entry.exercise.id, read(outage_text(entry), ALL).unwrap());
+        let id = entry.exercise.id;
+        let lesson = read(outage_text(entry), ALL).unwrap();
         assert_eq!(giveaway_warnings(&lesson), [], "{id}");
         let Prompt::Ask(question) = &lesson.cards[1].then else { panic!("{id} has no question") };
         assert!(matches!(&question.offers, Offers::Choices(choices) if choices.len() >= 4), "{id}");
@@ -108,8 +110,8 @@ fn dashboard_and_link_match_a_healthy_run_before_the_fault() {
 #[test]
 fn dashboard_never_reveals_the_script_root_cause_or_company_name() {
     for entry in catalogue::outages() {
-        let (lesson, outage) =
-            (read(outage_text(entry), ALL).unwrap(), parse_outage(outage_text(entry)));
+        let lesson = read(outage_text(entry), ALL).unwrap();
+        let outage = parse_outage(outage_text(entry));
         let every_action = (1..=outage.actions.len()).map(|number| format!("{number} >"));
         let dashboard = play_shift(&outage, &every_action.collect::<String>()).dashboard();
         let hints: Vec<&String> = outage.hints.iter().map(|hint| &hint.text).collect();

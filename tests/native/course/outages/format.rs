@@ -176,7 +176,8 @@ proptest! {
     ) {
         let mut lines: Vec<String> = documented_text().lines().map(str::to_string).collect();
         for (one, other, kind) in edits {
-            let (index, other_index) = (one.index(lines.len()), other.index(lines.len()));
+            let index = one.index(lines.len());
+            let other_index = other.index(lines.len());
             match kind {
                 0 => drop(lines.remove(index)),
                 1 => lines.swap(index, other_index),

@@ -54,7 +54,8 @@ fn lazy_diagnosis(text: &str) -> String {
     let outage = parse_outage(text);
     let mut recorder = Recorder::new(&outage.setup).unwrap();
     shift_at_alert(&outage).update_recorder(&mut recorder);
-    let (map, now) = (outage.setup.start().unwrap().system_map().unwrap(), recorder.seconds() - 1);
+    let map = outage.setup.start().unwrap().system_map().unwrap();
+    let now = recorder.seconds() - 1;
     let red = map.parts.iter().rfind(|part| {
         let metrics = recorder.metrics(part.id, now);
         part.is_users()
@@ -73,8 +74,9 @@ fn lazy_diagnosis(text: &str) -> String {
 fn causes_vary_and_the_rightmost_red_part_does_not_give_them_away() {
     for (id, _) in &DESIGNS[..effort(1, DESIGNS.len())] {
         for &level in effort(&[Level::Misleading][..], Level::ALL) {
-            let (mut causes, mut lazy_wins, count) =
-                (BTreeMap::<String, u32>::new(), 0, effort(16, 60));
+            let mut causes = BTreeMap::<String, u32>::new();
+            let mut lazy_wins = 0;
+            let count = effort(16, 60);
             for number in 1..=count {
                 let incident = generate(&design(id), level, number).finish().unwrap();
                 *causes.entry(incident.cause.split_once(':').unwrap().1.into()).or_default() += 1;
@@ -157,8 +159,8 @@ fn defects_and_draining_survive_a_restart() {
 #[test]
 fn the_charts_of_the_parts_show_the_run_of_the_shift() {
     let outage = parse_outage(&documented_text().replace(": db waiting", ": web2 errors"));
-    let (mut shift, mut recorder) =
-        (shift_at_alert(&outage), Recorder::new(&outage.setup).unwrap());
+    let mut shift = shift_at_alert(&outage);
+    let mut recorder = Recorder::new(&outage.setup).unwrap();
     for action in [0, 1] {
         shift.issue_action(action).unwrap();
         for _ in 0..8 {

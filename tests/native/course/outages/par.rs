@@ -26,7 +26,8 @@ pub fn points(text: &str, shift: &OnCallShift, was_shown: bool) -> u64 {
 
 #[test]
 fn slow_shifts_and_needless_actions_lose_points() {
-    let (text, outage) = (documented_text(), parse_outage(documented_text()));
+    let text = documented_text();
+    let outage = parse_outage(documented_text());
     let plans = ["2", "1 > 2", "wait 17s > 2", "wait 14s > 1 > 2", "1"];
     assert_eq!(plans.map(|plan| points(text, &play_shift(&outage, plan), false)), [4, 2, 2, 1, 0]);
     assert_eq!(points(text, &play_shift(&outage, "2"), true), 0);

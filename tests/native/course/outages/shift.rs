@@ -17,7 +17,8 @@ fn the_alert_fires_after_sustained_failures_at_a_seed_dependent_time() {
             shift_at_alert(&parse_outage(&example_text().replace("seed=1", seed))).dashboard();
         (dashboard.alert.unwrap().0, dashboard.failing_since.unwrap())
     };
-    let ((at, since), (later, _)) = (alert("seed=1"), alert("seed=4"));
+    let (at, since) = alert("seed=1");
+    let (later, _) = alert("seed=4");
     assert!(since > 16 && (since + 2..=since + 4).contains(&at), "since {since}, paged at {at}");
     assert_eq!(later, at + 3);
 }

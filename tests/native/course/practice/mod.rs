@@ -21,10 +21,8 @@ fn round(line: &str, number: u64) -> Round {
 }
 
 fn assert_harm(question: &Question, harm: Harm) {
-    let (measure, scripts) = (
-        question.mistake.measure,
-        [question.mistake.seeded_into(&question.script), question.script.clone()],
-    );
+    let measure = question.mistake.measure;
+    let scripts = [question.mistake.seeded_into(&question.script), question.script.clone()];
     let outcomes = scripts.map(|it| run_script(&it, Limits::default()).unwrap());
     assert_eq!(
         (&outcomes[1].problems, &outcomes[1].violations),
@@ -61,14 +59,16 @@ fn shape(Question { facts, .. }: &Question) -> Vec<String> {
 }
 
 fn assert_fair(lab: &str) {
-    let (book, rules) = (Book::of(find(lab).unwrap()), find(lab).unwrap().rulebook().rules);
+    let book = Book::of(find(lab).unwrap());
+    let rules = find(lab).unwrap().rulebook().rules;
     for decision in &book.decisions {
         for name in decision.rules.iter().chain(decision.choices.iter().flat_map(|it| &it.0)) {
             assert!(rules.iter().any(|it| it.name == *name), "{name}");
         }
     }
     let mut shapes = BTreeMap::from_iter(book.mistakes.iter().map(|it| (it.id, BTreeSet::new())));
-    let (mut blind_points, mut possible) = ([0; 4], 0);
+    let mut blind_points = [0; 4];
+    let mut possible = 0;
     for number in 0..effort(40, 200) {
         let Round { mistakes, questions, .. } = round(&format!("practice {lab}"), number);
         for question in &questions {
@@ -139,7 +139,8 @@ fn homework(name: &str, mistake: &str) -> String {
 
 #[test]
 fn the_grader_generates_each_round_again_and_groups_the_answers_by_mistake() {
-    let (ada, mut grading) = (homework("Ada", ""), Grading::default());
+    let ada = homework("Ada", "");
+    let mut grading = Grading::default();
     for text in [
         ada.replacen("=name ", "=name 0", 1),
         ada.replacen(": answer ", ": answer 9", 1),

@@ -9,7 +9,8 @@ fn numbers(text: &str) -> Vec<u64> {
 /// Returns the index of the choice. Fields are taken by their position on the screen.
 pub fn solve(lab: &str, facts: &Facts, mistake: &str) -> usize {
     let texts = |fields: &[(&str, String)]| Vec::from_iter(fields.iter().map(|it| it.1.clone()));
-    let (event, memory) = (texts(&facts.event), texts(&facts.memory));
+    let event = texts(&facts.event);
+    let memory = texts(&facts.memory);
     let number = |text: &str| numbers(text).first().copied();
     // “Entry 5 of term 1” and “number 5 of incarnation 1” are ordered by their last number first.
     let pair = |text: &str| {
@@ -17,12 +18,14 @@ pub fn solve(lab: &str, facts: &Facts, mistake: &str) -> usize {
     };
     let tiles = facts.panel.as_ref().map_or(&[][..], |it| &it.1);
     let tile = |position: u64| number(&tiles.get((position as usize).checked_sub(1)?)?[0]);
-    let (from, me) =
-        (facts.from.map(|it| u64::from(it.number())), Some(u64::from(facts.me.number())));
+    let from = facts.from.map(|it| u64::from(it.number()));
+    let me = Some(u64::from(facts.me.number()));
     let first = |conditions: &[bool]| conditions.iter().take_while(|it| !**it).count();
     match (lab, facts.decision) {
         ("raft", "vote") => {
-            let (term, own, length) = (number(&event[0]), number(&memory[1]), tiles.len() as u64);
+            let term = number(&event[0]);
+            let own = number(&memory[1]);
+            let length = tiles.len() as u64;
             let is_free = [None, from].contains(&number(&memory[2]))
                 || term > own && mistake != "keeps-old-vote"
                 || mistake == "two-votes";
@@ -34,7 +37,8 @@ pub fn solve(lab: &str, facts: &Facts, mistake: &str) -> usize {
             first(&[term >= own && is_free && is_current])
         }
         ("raft", "append") => {
-            let ((term, index), (previous_term, previous)) = (pair(&event[1]), pair(&event[2]));
+            let (term, index) = pair(&event[1]);
+            let (previous_term, previous) = pair(&event[2]);
             let fits = previous == 0
                 || tile(previous)
                     .is_some_and(|it| it == previous_term || mistake == "no-consistency-check");
@@ -44,8 +48,8 @@ pub fn solve(lab: &str, facts: &Facts, mistake: &str) -> usize {
             ])
         }
         ("raft", "commit") => {
-            let ((term, index), others) =
-                (pair(&event[0]), tiles.iter().filter(|it| number(&it[2]) != from));
+            let (term, index) = pair(&event[0]);
+            let others = tiles.iter().filter(|it| number(&it[2]) != from);
             let copies = 2 + others.clone().filter(|it| number(&it[0]) >= Some(index)).count();
             let servers = 2 + others
                 .filter(|it| mistake != "majority-of-the-living" || number(&it[1]) < Some(300))

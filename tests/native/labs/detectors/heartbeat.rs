@@ -93,8 +93,8 @@ fn shorter_intervals_raise_fewer_false_alarms_at_the_same_detection_time() {
         }
         alarms
     };
-    let (short, long) =
-        (watch("interval_ms=500 threshold=4"), watch("interval_ms=1000 threshold=2"));
+    let short = watch("interval_ms=500 threshold=4");
+    let long = watch("interval_ms=1000 threshold=2");
     assert!(short <= 4, "{short} in ten hours, expected 0.45");
     // An alarm needs two losses after a delivered heartbeat, so 0.05² · 0.95 of the 36,000 heartbeats raise an alarm.
     // Four standard deviations are 37 alarms.

@@ -63,8 +63,10 @@ fn every_detector_gives_bounded_leader_crash_detection_in_bully_and_raft() {
     ] {
         let lab = faultline::labs::find(name).expect("it is in the catalogue");
         let of = |param| lab.param(param).expect("the parameter exists").default as f64 * 1_000.0;
-        let (heartbeat, [least, most]) = (of("heartbeat_ms"), bounds.map(of));
-        let (latency, near) = (of("latency_ms_max"), 1_000.0);
+        let heartbeat = of("heartbeat_ms");
+        let [least, most] = bounds.map(of);
+        let latency = of("latency_ms_max");
+        let near = 1_000.0;
         for seed in 0..20 {
             for detector in ALL_DETECTORS {
                 let took = detection_time_us(name, detector, seed) as f64;
@@ -84,7 +86,8 @@ fn raft_election_timeout_is_randomized_with_every_detector() {
     for detector in ALL_DETECTORS {
         let times: std::collections::BTreeSet<u64> =
             (0..12).map(|seed| detection_time_us("raft", detector, seed)).collect();
-        let (first, last) = (times.first().expect("twelve"), times.last().expect("twelve"));
+        let first = times.first().expect("twelve");
+        let last = times.last().expect("twelve");
         assert!(times.len() > 8 && last - first > 10_000, "{detector}: {times:?}");
     }
 }

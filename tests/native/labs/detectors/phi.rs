@@ -45,7 +45,8 @@ fn exponential_phi_matches_the_cassandra_formula() {
 
 /// Computes the tail of the normal distribution with Simpson's rule, independently of any `erf`.
 fn normal_tail(y: f64) -> f64 {
-    let (steps, end) = (20_000, y + 12.0);
+    let steps = 20_000;
+    let end = y + 12.0;
     let width = (end - y) / f64::from(steps);
     let density = |x: f64| (-x * x / 2.0).exp();
     let inner: f64 = (1..steps)

@@ -19,7 +19,8 @@ fn confirmed_suspicion(confirmations: u8, needed: u32) -> Suspicion {
 
 #[test]
 fn memberlist_remaining_suspicion_time() {
-    let (least, most) = (Span::from_secs(2), Span::from_secs(30));
+    let least = Span::from_secs(2);
+    let most = Span::from_secs(30);
     // (confirmations, elapsed ms, remaining ms). Confirmations beyond the required number do not count.
     for (count, elapsed, remaining) in [
         (0, 0, 30_000),
@@ -36,8 +37,13 @@ fn memberlist_remaining_suspicion_time() {
 
 #[test]
 fn memberlist_suspicion_timer() {
-    let (least, most) = (Span::from_ms(500), Span::from_secs(2));
-    let (me, foo, bar, baz, zoo) = (1, 2, 3, 4, 5);
+    let least = Span::from_ms(500);
+    let most = Span::from_secs(2);
+    let me = 1;
+    let foo = 2;
+    let bar = 3;
+    let baz = 4;
+    let zoo = 5;
     let cases: [(&[(u8, bool)], u64); 6] = [
         (&[], 2_000),
         (&[(me, false), (foo, true)], 1_250),

@@ -84,8 +84,13 @@ impl LessonParser<'_> {
         card.script = script.clone();
         match verb {
             "ask" => {
-                let (offers, answer) = (Offers::Choices(Vec::new()), Vec::new());
-                card.then = Prompt::Ask(Question { line, text, offers, until: script, answer });
+                card.then = Prompt::Ask(Question {
+                    line,
+                    text,
+                    offers: Offers::Choices(Vec::new()),
+                    until: script,
+                    answer: Vec::new(),
+                });
             }
             "try" => {
                 card.then = Prompt::Try(Task::new(line, text, script));

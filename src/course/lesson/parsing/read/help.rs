@@ -8,7 +8,9 @@ use crate::lesson::{Button, Card, Hint, PANELS};
 
 impl LessonParser<'_> {
     pub(super) fn parse_help_line(&mut self, verb: &str, words: &[Word<'_>]) -> ParseResult<()> {
-        let (text, line, column) = (text_after_keyword(words)?, self.line_number, words[0].column);
+        let text = text_after_keyword(words)?;
+        let line = self.line_number;
+        let column = words[0].column;
         let syntax = join_words(&words[1..]);
         let (label, explanation) = text.split_once([':', '：']).unwrap_or_default();
         let halves = |example: &str| match syntax.split_once(':') {

@@ -75,7 +75,8 @@ impl LessonParser<'_> {
     /// Stores the program whose lines have just ended, if any.
     pub(super) fn finish_program(&mut self) -> Result<(), IncompleteError> {
         let Some((purpose, lines)) = self.program.take() else { return Ok(()) };
-        let (line, text) = (self.line_number, lines.join("\n"));
+        let line = self.line_number;
+        let text = lines.join("\n");
         match (purpose, &mut self.current_run, self.card.as_mut().map(|card| &mut card.then)) {
             (ProgramPurpose::Run, _, _) if text.is_empty() => {}
             (ProgramPurpose::Run, Some((setup, _)), _) => {

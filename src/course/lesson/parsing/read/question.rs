@@ -16,7 +16,9 @@ impl LessonParser<'_> {
         text: String,
         first: Word<'_>,
     ) -> ParseResult<()> {
-        let (lab, line, column) = (self.lab(first)?, self.line_number, first.column);
+        let lab = self.lab(first)?;
+        let line = self.line_number;
+        let column = first.column;
         check_placeholders(&text, lab).map_err(|message| ParseError { column, message })?;
         match self.current_question(column)? {
             question if !question.answer.is_empty() => {
@@ -33,7 +35,8 @@ impl LessonParser<'_> {
     }
 
     pub(super) fn parse_feedback(&mut self, words: &[Word<'_>]) -> ParseResult<()> {
-        let (text, column) = (text_after_keyword(words)?, words[0].column);
+        let text = text_after_keyword(words)?;
+        let column = words[0].column;
         let choice = match self.current_question(column)? {
             Question { offers: Offers::Choices(choices), .. } => choices.last_mut(),
             Question { offers: Offers::Rule(_), .. } => None,

@@ -24,7 +24,9 @@ impl LessonParser<'_> {
     }
 
     pub(super) fn parse_goal(&mut self, words: &[Word<'_>]) -> ParseResult<()> {
-        let (lab, line, column) = (self.lab(words[0])?, self.line_number, words[0].column);
+        let lab = self.lab(words[0])?;
+        let line = self.line_number;
+        let column = words[0].column;
         let (criterion, text) = parse_criterion_and_text(words, lab)?;
         self.current_task("goal", column)?.goals.push(Goal { line, proof: criterion, text });
         Ok(())
@@ -123,7 +125,8 @@ impl LessonParser<'_> {
         words: &[Word<'_>],
         first: Word<'_>,
     ) -> ParseResult<SolutionStep> {
-        let (lab, line) = (self.lab(first)?, self.line_number);
+        let lab = self.lab(first)?;
+        let line = self.line_number;
         if words.is_empty() {
             return error_at_column(end_column(&[first]), "expected an action such as `crash n1`");
         }

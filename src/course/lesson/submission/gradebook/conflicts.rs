@@ -20,7 +20,8 @@ pub(super) fn resolve<'a>(
     for credit in credits.iter().filter(|(row, _)| row.points.is_some()) {
         by_task.entry(&credit.0.task).or_default().push(*credit);
     }
-    let (mut rows, mut notes) = (Vec::new(), Vec::new());
+    let mut rows = Vec::new();
+    let mut notes = Vec::new();
     for (task, mut credits) in by_task {
         let own_teams = teams(credits.iter().filter(|it| is_own(student, it)));
         if has_namesakes(name, &credits) {

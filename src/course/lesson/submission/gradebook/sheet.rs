@@ -29,7 +29,8 @@ pub(super) fn fill_in(
         remarks.extend(notes.iter().map(|note| format!("{}: {note}", student.name)));
         students.push(rows);
     }
-    let (mut sheet, options) = (Sheet::new(class, marks.out_of), marks.options);
+    let mut sheet = Sheet::new(class, marks.out_of);
+    let options = marks.options;
     let single = sheet.single_grade_column(options.column.as_deref())?;
     if single.is_some() && options.tasks.is_empty() {
         marks.keep_most_submitted_task(&students)?;
@@ -81,7 +82,8 @@ struct Sheet<'a> {
 
 impl<'a> Sheet<'a> {
     fn new(class: &'a ClassList, out_of: Option<Maximum>) -> Sheet<'a> {
-        let (rows, headers) = (class.sheet.rows.clone(), &class.sheet.rows[class.header_row]);
+        let rows = class.sheet.rows.clone();
+        let headers = &class.sheet.rows[class.header_row];
         let moodle_columns =
             find_column(headers, &["grade"]).zip(find_column(headers, &["maximumgrade"]));
         let points_row = (class.header_row..rows.len()).find(|row| is_points_row(&rows[*row]));

@@ -18,7 +18,8 @@ pub(super) fn write(marks: &Marks<'_>, remarks: &mut Vec<String>) -> (String, bo
         |it: Fraction| marks.out_of.map_or(it.got.to_string(), |most| most.grade(share(it)));
     let header = ["name", "id", "attempts"].map(String::from).into_iter().chain(tasks);
     let header = header.chain(["note".into()]).collect();
-    let (mut lines, mut is_complete) = (Vec::new(), true);
+    let mut lines = Vec::new();
+    let mut is_complete = true;
     let mut by_loose_name = BTreeMap::new();
     for ((id, _), rows) in rows_by_person(marks.rows) {
         let name = rows

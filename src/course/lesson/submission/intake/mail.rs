@@ -36,7 +36,9 @@ impl DocumentReader {
             return source.single_document(Err("this email is damaged: save it again".into()));
         };
         let source = with_sender(source, &mail);
-        let (mut text, mut problem, mut others) = (String::new(), None, Vec::new());
+        let mut text = String::new();
+        let mut problem = None;
+        let mut others = Vec::new();
         for part in &mail.parts {
             let attached = source.nested(part.attachment_name().unwrap_or("attachment"));
             let mut inside = match &part.body {

@@ -33,7 +33,8 @@ pub fn html_text(html: &str) -> String {
 
 /// Returns the text of a Word or OpenDocument body without tracked deletions, or `None` if it is not valid XML.
 pub fn office_text(xml: &[u8]) -> Option<String> {
-    let (mut reader, mut text) = (Reader::from_reader(xml), String::new());
+    let mut reader = Reader::from_reader(xml);
+    let mut text = String::new();
     loop {
         match reader.read_event().ok()? {
             Event::Start(tag)

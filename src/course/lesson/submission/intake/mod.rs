@@ -60,7 +60,8 @@ impl DocumentSource {
     /// `path` identifies another student. Inside a student's upload to Moodle, the student chose the paths, so they
     /// identify nobody.
     fn nested(&self, path: &str) -> DocumentSource {
-        let (own, place) = (DocumentSource::from_path(path), format!("{}/{path}", self.place));
+        let own = DocumentSource::from_path(path);
+        let place = format!("{}/{path}", self.place);
         if own.id.is_empty() || self.is_moodle_upload() {
             DocumentSource { place, ..self.clone() }
         } else {

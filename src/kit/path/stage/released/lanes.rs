@@ -16,7 +16,8 @@ pub(super) fn users_lane<M: Mechanism>(
     last: Counts,
     path: &[NodeId],
 ) -> Part {
-    let (client, first) = (path[0], path[1]);
+    let client = path[0];
+    let first = path[1];
     let is_sending = world.condition(client) == Some(Condition::Up);
     let text = match () {
         () if !is_sending => "No calls",

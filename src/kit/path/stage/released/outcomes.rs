@@ -9,7 +9,8 @@ use crate::path::flow::{Counts, Flow};
 /// Returns a row of up to `most` dots that shows the ratio of served (`good`) to failed (`bad`) requests, with the
 /// exact numbers above it.
 pub fn outcome_dots(key: Key, (good, bad): (u64, u64), most: u64) -> Part {
-    let (all, shown) = (good + bad, (good + bad).min(most));
+    let all = good + bad;
+    let shown = (good + bad).min(most);
     let looks = (0..shown)
         .map(|rank| if (rank + 1) * all <= good * shown { Look::Served } else { Look::Failed });
     let text = if all == 0 {
@@ -19,7 +20,8 @@ pub fn outcome_dots(key: Key, (good, bad): (u64, u64), most: u64) -> Part {
     };
     let mut part = Places::outcomes(key, looks, text);
     if let PartKind::Places(places) = &mut part.what {
-        (places.places, places.tone) = (Some(most), if bad > 0 { Tone::Bad } else { Tone::Good });
+        places.places = Some(most);
+        places.tone = if bad > 0 { Tone::Bad } else { Tone::Good };
     }
     part
 }
@@ -34,8 +36,8 @@ pub fn history_plot(
     of: fn(&Counts) -> [u64; 2],
 ) -> Plot {
     let (width, counts) = flow.over_time();
-    let (points, reach) =
-        ((now.0 / width.us()) as usize, window.us().div_ceil(width.us()).max(1) as usize);
+    let points = (now.0 / width.us()) as usize;
+    let reach = window.us().div_ceil(width.us()).max(1) as usize;
     let bar = |point: usize| {
         let first = (point + 1).saturating_sub(reach);
         let sum = (first..=point)

@@ -126,7 +126,9 @@ pub fn waiting<M: Mechanism>(
     // Do not draw a large queue limit until the queue's length has reached a quarter of that limit.
     let wall = bound.filter(|bound| *bound <= QUEUE_DOTS_MAX || total * 4 >= *bound);
     let each = items_per_square(total.max(wall.unwrap_or(0)).max(1));
-    let (mut dots, mut abandoned, mut rank) = (Vec::new(), 0, 0);
+    let mut dots = Vec::new();
+    let mut abandoned = 0;
+    let mut rank = 0;
     for (number, job) in node.into_iter().flat_map(|node| node.jobs.iter()) {
         if job.pool != pool_index || job.began.is_some() {
             continue;

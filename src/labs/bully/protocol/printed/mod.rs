@@ -234,7 +234,8 @@ impl PrintedNode {
             };
         }
         let to = remaining.remove(0);
-        let (call, round) = (self.allocate_call_id(), info.round);
+        let call = self.allocate_call_id();
+        let round = info.round;
         fire!(cx, PrintedAsk, to);
         match self.send(to, Msg::Election { call, round }, cx) {
             Ok(()) => self.block_on_call(
@@ -292,7 +293,8 @@ impl PrintedNode {
             return self.finish_thread(info, cx);
         }
         let to = remaining.remove(0);
-        let (call, leader) = (self.allocate_call_id(), self.me);
+        let call = self.allocate_call_id();
+        let leader = self.me;
         fire!(cx, PrintedAnnounce, leader, to);
         match self.send(to, Msg::Coordinator { call, leader }, cx) {
             Ok(()) => self.block_on_call(info, BlockedAt::Announcing { to, call, remaining }, cx),

@@ -316,8 +316,8 @@ impl Branch {
             return fire!(cx, NotRunning::SnapshotPending);
         };
         state.pending_branches = [vec![INITIATOR], others].concat();
-        let (snapshot_id, last) =
-            (self.durable.last_started_snapshot + 1, self.durable.last_complete_snapshot);
+        let snapshot_id = self.durable.last_started_snapshot + 1;
+        let last = self.durable.last_complete_snapshot;
         self.durable_mut().last_started_snapshot = snapshot_id;
         fire!(cx, BeginCut, snapshot_id);
         self.record_local_snapshot(snapshot_id, last, None, cx);
@@ -379,7 +379,8 @@ impl Branch {
         else {
             return;
         };
-        let (snapshot_id, all) = (snapshot.id, snapshot.total());
+        let snapshot_id = snapshot.id;
+        let all = snapshot.total();
         self.durable_mut().snapshots.push(snapshot);
         self.persist(cx);
         fire!(cx, EndShare, snapshot_id, total = all);

@@ -133,7 +133,8 @@ impl PrintedServer {
             }
             return self.become_follower();
         }
-        let (role, own) = (self.server.role.name(), self.server.term());
+        let role = self.server.role.name();
+        let own = self.server.term();
         if own != term || !matches!(self.server.role, Role::Candidate { .. }) {
             fire!(cx, CountRegardless, term, role, own);
         }
@@ -162,7 +163,8 @@ impl PrintedServer {
     /// Implements the course's `send_heartbeat`: starts a round of AppendEntries calls, to one peer at a time.
     pub(super) fn send_heartbeat(&mut self, cx: &mut Cx<'_, Node>) {
         if self.server.is_leader() {
-            let (peers, term) = (cx.peers().len(), self.server.term());
+            let peers = cx.peers().len();
+            let term = self.server.term();
             fire!(cx, SendHeartbeat, term, peers);
             self.call_next_peer(0, 0, cx);
         }
@@ -177,9 +179,12 @@ impl PrintedServer {
             return self.finish_heartbeat_round(answered, cx);
         };
         let log = &self.server.disk.log;
-        let (callee, last) = (follower.id, log.last_index());
-        (follower.last_sent, follower.next_index) = (last, last.next());
-        let (commit, term) = (self.server.commit_index, self.server.disk.term);
+        let callee = follower.id;
+        let last = log.last_index();
+        follower.last_sent = last;
+        follower.next_index = last.next();
+        let commit = self.server.commit_index;
+        let term = self.server.disk.term;
         self.call_count += 1;
         self.heartbeat_thread = HeartbeatThread::AwaitingReply {
             callee,
@@ -218,7 +223,8 @@ impl PrintedServer {
                 return drop_late_reply(from, cx);
             }
         };
-        let (role, own) = (self.server.role.name(), self.server.term());
+        let role = self.server.role.name();
+        let own = self.server.term();
         if reply_term > own {
             fire!(cx, IgnoreTermOfAck, from, reply_term, role, own);
         }

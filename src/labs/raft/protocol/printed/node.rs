@@ -148,7 +148,8 @@ impl PrintedServer {
             self.update_term(term, cx);
             self.become_follower();
         }
-        let (own, voted_for) = (self.server.term(), self.server.disk.voted_for);
+        let own = self.server.term();
+        let voted_for = self.server.disk.voted_for;
         let other = voted_for.filter(|other| *other != candidate);
         let mine = self.server.log().last();
         let granted = term == own && other.is_none() && is_up_to_date(last, mine);
@@ -180,7 +181,8 @@ impl PrintedServer {
         request: &AppendEntries,
         cx: &mut Cx<'_, Node>,
     ) -> bool {
-        let (term, own) = (request.term, self.server.term());
+        let term = request.term;
+        let own = self.server.term();
         if self.server.is_leader() && term == own {
             fire!(cx, LeaderFollowsEqual, leader, term);
         }
@@ -195,7 +197,8 @@ impl PrintedServer {
         self.server.leader = Some(leader);
         self.last_heartbeat = cx.now();
         fire!(cx, FollowLeader, leader, term);
-        let (prev, entries) = (request.prev, request.entries.len());
+        let prev = request.prev;
+        let entries = request.entries.len();
         if entries > 0 || self.server.log().term(prev.index) != Some(prev.term) {
             let mine = self.server.log().last();
             fire!(cx, AcknowledgeUnread, entries, prev, log_end = mine.describe_end());
@@ -273,8 +276,8 @@ impl PrintedServer {
         let disk = &mut self.server.disk;
         disk.term = Term(disk.term.0 + 1);
         disk.voted_for = Some(me);
-        let (votes, refusals) = (ServerSet::singleton(me), ServerSet::default());
-        self.server.role = Role::Candidate { votes, refusals };
+        let votes = ServerSet::singleton(me);
+        self.server.role = Role::Candidate { votes, refusals: ServerSet::default() };
         disk.term
     }
 
@@ -336,7 +339,8 @@ impl PrintedServer {
     }
 
     pub(super) fn report_timeout_not_restarted(&self, cx: &mut Cx<'_, Node>) {
-        let (heard, timeout) = (self.last_heartbeat, self.election_timeout);
+        let heard = self.last_heartbeat;
+        let timeout = self.election_timeout;
         fire!(cx, KeepOldClock, timeout, heard);
     }
 

@@ -107,7 +107,8 @@ impl NodeRole<Node> for Array {
 impl Array {
     pub fn start(saved: Option<Rc<ArrayDurable>>, cx: &mut Cx<'_, Node>) -> Array {
         let config = cx.config();
-        let (stripes, records) = (usize::from(config.stripes), usize::from(config.record_count()));
+        let stripes = usize::from(config.stripes);
+        let records = usize::from(config.record_count());
         let fresh = || ArrayDurable {
             disks: vec![
                 DiskState {

@@ -158,7 +158,8 @@ impl Array {
         self.save(cx);
         let waits = !writing.is_empty();
         if let Some(task) = &mut self.tasks[usize::from(stripe)] {
-            (task.id, task.unconfirmed_writes) = (number, writing);
+            task.id = number;
+            task.unconfirmed_writes = writing;
         }
         match waits {
             true => cx.set_timer(Timer::DiskTimeout(stripe), exactly(cx.config().disk_timeout)),

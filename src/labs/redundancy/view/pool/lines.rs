@@ -97,7 +97,8 @@ impl Card<'_> {
     fn draw_line(&self, sheet: &mut Sheet, path: &[Point], line: usize) {
         let colours =
             palette(if self.is_broken() { Tone::Bad } else { self.line_tone(self.slot_of(line)) });
-        let (id, width) = (self.server.id, sheet.pick(3.0, 1.7, 1.3));
+        let id = self.server.id;
+        let width = sheet.pick(3.0, 1.7, 1.3);
         sheet.keyed(
             Key(
                 if self.line_count() > 0 { "stream" } else { "unused" },

@@ -48,7 +48,8 @@ pub fn draw(sheet: &mut Sheet, balancer: Rect, cluster: &Cluster) {
 
 /// Stacks the cards. A crashed server that the balancer has dropped leaves half of its room to the others.
 fn arrange<'a>(sheet: &Sheet, column: Rect, cluster: &'a Cluster) -> Vec<Card<'a>> {
-    let (count, gap) = (cluster.servers.len(), sheet.pick(14.0, 7.0, 7.0));
+    let count = cluster.servers.len();
+    let gap = sheet.pick(14.0, 7.0, 7.0);
     let weight = |it: &Server| {
         if count <= 4 && !it.is_used && matches!(it.health, Health::Crashed { .. }) {
             0.533
@@ -93,7 +94,8 @@ impl Card<'_> {
 
     /// Returns the slot at which a line ends. At half speed, the same lines fill more slots.
     fn slot_of(&self, line: usize) -> usize {
-        let (line, count) = (line.min(SLOTS), self.line_count().min(SLOTS + 1));
+        let line = line.min(SLOTS);
+        let count = self.line_count().min(SLOTS + 1);
         let filled = (self.slots_for(self.server.arriving).ceil() as usize).min(SLOTS + 1);
         ((line + 1) * filled).checked_div(count).map_or(line, |end| end - 1)
     }
@@ -115,7 +117,8 @@ impl Card<'_> {
     }
 
     fn draw_broken(&self, sheet: &mut Sheet) {
-        let (area, name) = (self.area, LAB.node_name(self.server.id));
+        let area = self.area;
+        let name = LAB.node_name(self.server.id);
         sheet.rect(area, sheet.pick(20.0, 14.0, 14.0), fill(Paint::PaleBad).edge(Paint::Bad, 1.6));
         let radius = (area.height() * 0.36).min(sheet.pick(40.0, 20.0, 18.0));
         let centre = area.at(0.1, 0.5);
@@ -174,7 +177,9 @@ impl Card<'_> {
     }
 
     fn draw_running(&self, sheet: &mut Sheet) {
-        let (server, body, rate) = (self.server, self.body, self.server.arriving);
+        let server = self.server;
+        let body = self.body;
+        let rate = self.server.arriving;
         let is_healthy = server.health == Health::Working;
         sheet.card(self.area, if is_healthy { Tone::Plain } else { Tone::Bad });
         let y = body.top - if self.is_large { 15.0 } else { 6.0 };
@@ -220,7 +225,8 @@ impl Card<'_> {
         let dropped: Vec<&Server> = self.cluster.servers.iter().filter(|it| !it.is_used).collect();
         let filled = self.slots_for(self.server.accepted());
         for index in 0..=SLOTS {
-            let (slot, share) = (self.slot(index), (filled - index as f64).min(1.0));
+            let slot = self.slot(index);
+            let share = (filled - index as f64).min(1.0);
             let radius = slot.height() * 0.35;
             sheet.rect(
                 slot,
@@ -255,12 +261,15 @@ impl Card<'_> {
 
     /// Draws the limit, what is answered within it, and the excess that flows into the memory.
     fn draw_limit(&self, sheet: &mut Sheet, memory_left: f64, is_new_rate: bool) {
-        let (server, within, beyond) =
-            (self.server, self.slot(0).union(&self.slot(SLOTS - 1)), self.slot(SLOTS));
-        let (y, x) = ((within.bottom + beyond.top) / 2.0, within.right + sheet.pick(8.0, 5.0, 5.0));
+        let server = self.server;
+        let within = self.slot(0).union(&self.slot(SLOTS - 1));
+        let beyond = self.slot(SLOTS);
+        let y = (within.bottom + beyond.top) / 2.0;
+        let x = within.right + sheet.pick(8.0, 5.0, 5.0);
         let width = if self.is_large { 3.0 } else { 1.6 };
         sheet.path(&[xy(within.left - (x - within.right), y), xy(x, y)], stroke(Paint::Ink, width));
-        let (limit, excess) = (server.limit, server.excess());
+        let limit = server.limit;
+        let excess = server.excess();
         let omits_number = self.is_large && server.answered == limit;
         let label = if omits_number { tr!("Limit").into() } else { tr!("Limit {limit}") };
         let baseline = (y + 5.0).min(beyond.centre().y - 5.0);
@@ -317,10 +326,11 @@ impl Card<'_> {
     }
 
     fn draw_memory(&self, sheet: &mut Sheet, area: Rect, title: Point) {
-        let (queued, capacity) = (self.server.queued, self.cluster.capacity);
+        let queued = self.server.queued;
+        let capacity = self.cluster.capacity;
         let tone = if queued * 4 > capacity { Tone::Doubt } else { Tone::Quiet };
-        let (corner, style) =
-            (xy(self.body.right, title.y), bold(sheet.pick(18.0, 13.0, 13.0), palette(tone).text));
+        let corner = xy(self.body.right, title.y);
+        let style = bold(sheet.pick(18.0, 13.0, 13.0), palette(tone).text);
         if sheet.is_wide() {
             // A slow server may not have read the requests that wait for it.
             if queued > 0 || self.server.health != Health::Slow {
@@ -340,7 +350,8 @@ impl Card<'_> {
         }
         sheet.rect(area, sheet.pick(14.0, 6.0, 6.0), fill(Paint::Sunken));
         sheet.rect(Rect { left: self.body.at(0.987, 0.0).x, ..self.body }, 4.0, fill(Paint::Bad));
-        let (count, tray) = (capacity.min(MEMORY_DOTS), area.inset(sheet.pick(7.0, 2.0, 2.0)));
+        let count = capacity.min(MEMORY_DOTS);
+        let tray = area.inset(sheet.pick(7.0, 2.0, 2.0));
         let rows = if self.is_large { 5 } else { tray.grid_for(count as usize).1 };
         let columns = (count as usize).div_ceil(rows);
         let radius = (tray.width() / columns as f64).min(tray.height() / rows as f64) * 0.43;

@@ -146,9 +146,12 @@ impl Design {
         clauses: &[Clause],
         line: usize,
     ) -> Result<(), ColumnError> {
-        let (caller, callee) = (self.resolve_part_name(from)?, self.resolve_part_name(to)?);
-        let (kind, target) = (self.parts[caller].kind, self.parts[callee].kind);
-        let (name, other) = (&from.text, &to.text);
+        let caller = self.resolve_part_name(from)?;
+        let callee = self.resolve_part_name(to)?;
+        let kind = self.parts[caller].kind;
+        let target = self.parts[callee].kind;
+        let name = &from.text;
+        let other = &to.text;
         if kind == DesignPartKind::Database {
             return from.error(format!("a database makes no calls; declare `{name}` as a service"));
         }
@@ -220,7 +223,8 @@ impl Design {
 }
 
 fn read_name(name: &Token) -> Result<NodeId, ColumnError> {
-    let (text, shown) = (name.text.as_str(), truncate_word(&name.text));
+    let text = name.text.as_str();
+    let shown = truncate_word(&name.text);
     let letters: String = text.chars().filter(|letter| letter.is_alphabetic()).collect();
     if RESERVED_NAMES.contains(&text) {
         return name.error(format!("`{text}` is a reserved word in scripts; choose another name"));

@@ -50,7 +50,8 @@ impl Part {
     /// Iterates over the ids of the part's nodes. If the part has only one node, that node has the part's name.
     /// Otherwise the nodes are numbered.
     pub fn nodes(&self) -> impl Iterator<Item = NodeId> + use<> {
-        let (id, count) = (self.id, self.replicas() as u8);
+        let id = self.id;
+        let count = self.replicas() as u8;
         (1..=count).map(move |number| if count == 1 { id } else { id.replica(number) })
     }
 

@@ -312,7 +312,9 @@ impl Setting {
         let suggestion = self
             .with_likely_unit(text)
             .or_else(|| closest_match(text, keywords()).map(String::from));
-        let (name, allowed, text) = (self.name, self.describe_allowed(), truncate_word(text));
+        let name = self.name;
+        let allowed = self.describe_allowed();
+        let text = truncate_word(text);
         Err(match suggestion {
             Some(suggestion) => {
                 format!("`{name}` cannot be `{text}`; did you mean `{suggestion}`?")

@@ -98,7 +98,9 @@ pub fn tokenize(code: &str) -> Vec<Token> {
     };
     let letters: Vec<char> = code.chars().map(plain).collect();
     let is_digit = |index: usize| letters.get(index).is_some_and(char::is_ascii_digit);
-    let (mut words, mut index, mut is_open) = (Vec::<Token>::new(), 0, false);
+    let mut words = Vec::<Token>::new();
+    let mut index = 0;
+    let mut is_open = false;
     while index < letters.len() {
         let (sign, length) = match letters[index..] {
             ['-', '-', '>', ..] => (Some("->"), 3),
@@ -109,7 +111,8 @@ pub fn tokenize(code: &str) -> Vec<Token> {
             ['=', ..] => (Some("="), 1),
             _ => (None, 1),
         };
-        let (letter, column) = (letters[index], index + 1);
+        let letter = letters[index];
+        let column = index + 1;
         match (sign, words.last_mut()) {
             (Some(sign), _) => words.push(Token { text: sign.into(), column }),
             _ if letter.is_whitespace() => {}

@@ -82,11 +82,15 @@ impl Cure {
 
     /// Returns the change, with the diagnosis as its explanation, or `None` if it does not apply to the design.
     pub fn advice(self, search: &Search) -> Option<Advice> {
-        let (design, text) = (&*search.design, search.setup.program().unwrap_or_default());
+        let design = &*search.design;
+        let text = search.setup.program().unwrap_or_default();
         let call = &design.calls[usize::from(self.call)];
         let editor = Editor { design, text: &text, call };
-        let (from, to) = (&design.parts[call.from], &design.parts[call.to]);
-        let (caller, callee, limit) = (&from.name, &to.name, design.shortest_time_limit());
+        let from = &design.parts[call.from];
+        let to = &design.parts[call.to];
+        let caller = &from.name;
+        let callee = &to.name;
+        let limit = design.shortest_time_limit();
         let timeouts = || {
             call.clauses
                 .policies
@@ -94,7 +98,8 @@ impl Cure {
                 .filter_map(|it| if let Policy::Timeout(time) = it { Some(*time) } else { None })
         };
         let timeout = timeouts().min()?;
-        let (threads, work) = (to.values.count("threads"), to.values.count("work").max(1));
+        let threads = to.values.count("threads");
+        let work = to.values.count("work").max(1);
         let whole_ms = |us: u64| Span::from_ms((us / 1_000).max(1));
         let wasted = || {
             tr!("Most threads of {callee} work on requests whose callers have already given up.")

@@ -163,7 +163,8 @@ struct Trial<'a> {
 
 impl Trial<'_> {
     fn judge(&self, goal: usize) -> Judgement {
-        let (end, seconds) = (self.fault.end_second(&self.search.candidates), self.run.seconds());
+        let end = self.fault.end_second(&self.search.candidates);
+        let seconds = self.run.seconds();
         let mut missed = (1..=seconds - WINDOW_SECONDS).filter(|at| {
             let window = *at..at + WINDOW_SECONDS;
             is_harmed(&self.search.design, self.run, self.baseline, self.baselines, goal, window)

@@ -230,7 +230,8 @@ impl Measurer {
     /// Continues the run, subtracting each event from the budget `events`. Returns the measurement once it is complete.
     pub fn advance(&mut self, events: &mut u64) -> Option<Measurement> {
         loop {
-            let (second, watched) = (self.next_second, &mut self.watched);
+            let second = self.next_second;
+            let watched = &mut self.watched;
             let is_open = (FAULT_START_SECOND + 1..=self.watched_until).contains(&second);
             if !play_observed(&mut self.run, second, events, |run| {
                 watch_requests(watched, run, is_open)
@@ -253,7 +254,9 @@ impl Measurer {
     }
 
     fn sample(&mut self, second: u64) {
-        let (world, spec, end) = (self.run.world(), self.run.spec(), self.fault_end());
+        let world = self.run.world();
+        let spec = self.run.spec();
+        let end = self.fault_end();
         let measurement = &mut self.measurement;
         if second == FAULT_START_SECOND {
             self.dropped_before = spec.dropped_jobs;
@@ -293,8 +296,10 @@ impl Measurer {
     }
 
     fn is_finished(&self) -> bool {
-        let (world, spec) = (self.run.world(), self.run.spec());
-        let (evaluated, end) = (self.evaluated_seconds(), self.fault_end());
+        let world = self.run.world();
+        let spec = self.run.spec();
+        let evaluated = self.evaluated_seconds();
+        let end = self.fault_end();
         let seconds = match self.ending {
             Ending::After(seconds) => return evaluated >= seconds,
             Ending::Recovery { seconds } => seconds,
@@ -328,7 +333,8 @@ impl Measurer {
     }
 
     fn finish(&mut self) -> Measurement {
-        let (spec, seconds) = (self.run.spec(), self.evaluated_seconds());
+        let spec = self.run.spec();
+        let seconds = self.evaluated_seconds();
         let group = |requests: &WatchedRequests| {
             let mut groups = BTreeMap::<u64, Tally>::default();
             for (needs, is_in_time) in requests.values() {

@@ -125,7 +125,8 @@ impl Search {
         &self,
         keys: impl IntoIterator<Item = RunKey>,
     ) -> Result<Vec<&Measurement>, Needed> {
-        let (mut found, mut missing) = (Vec::new(), Vec::new());
+        let mut found = Vec::new();
+        let mut missing = Vec::new();
         for key in keys {
             match self.measurements.get(&key) {
                 Some(measurement) => found.push(measurement),

@@ -145,11 +145,9 @@ fn describe_weakness(
     let script = Some(format!("{setup}\n{BASELINE_SECONDS}s stop\n"));
     match weakness {
         Weakness::MissedGoal(index, tally) => {
-            let (share, requests, goal) = (
-                format_served(tally),
-                search.counted_by(index),
-                search.design.goals[index].describe(),
-            );
+            let share = format_served(tally);
+            let requests = search.counted_by(index);
+            let goal = search.design.goals[index].describe();
             // Translators: In this file, {requests} is "the requests" or "the jobs", {fault} is a clause, and "it" is the design.
             let description = tr!(
                 "It misses its goal without a fault: over {SEEDS} runs, {share} of {requests} are served in time, and the goal is {goal}."
@@ -157,10 +155,8 @@ fn describe_weakness(
             (tr!("Misses its goal without a fault"), description, script)
         }
         Weakness::GrowingBacklog(index) => {
-            let (part, size) = (
-                &search.design.parts[index].name,
-                search.measurements[&Plan::Baseline.with_seed(0)].backlogs[index][3],
-            );
+            let part = &search.design.parts[index].name;
+            let size = search.measurements[&Plan::Baseline.with_seed(0)].backlogs[index][3];
             let description = tr!(
                 "It is overloaded without a fault: the backlog of {part} keeps growing, and is {size} after {BASELINE_SECONDS} s."
             );
@@ -175,12 +171,14 @@ fn describe_finding(
     timed: TimedFault,
 ) -> (&'static str, String) {
     let key = search.decisive_run(timed);
-    let (judged, run, fault) =
-        (search.judgements[&key], &search.measurements[&key], timed.describe(&search.candidates));
-    let (requests, goal) =
-        (search.counted_by(judged.goal), search.design.goals[judged.goal].describe());
+    let judged = search.judgements[&key];
+    let run = &search.measurements[&key];
+    let fault = timed.describe(&search.candidates);
+    let requests = search.counted_by(judged.goal);
+    let goal = search.design.goals[judged.goal].describe();
     let last = run.tally(judged.goal, run.seconds() - HOLD_SECONDS..run.seconds());
-    let (share, minutes) = (format_served(last), LONG_TRIAL_SECONDS / 60);
+    let share = format_served(last);
+    let minutes = LONG_TRIAL_SECONDS / 60;
     match (verdict, judged.recovery_seconds) {
         (Verdict::StaysDown, _) if last.served_in_time == 0 => (
             tr!("Stays down"),
@@ -209,10 +207,8 @@ fn describe_finding(
         (Verdict::Spreads, _) if judged.verdict == Verdict::Spreads => {
             let faults = timed.candidates(&search.candidates);
             let either = |first, second| tr!("{first} or {second}");
-            let (parts, share) = (
-                faults.map(|it| it.target.to_string()).reduce(either).unwrap_or_default(),
-                format_share(judged.collateral_ppm),
-            );
+            let parts = faults.map(|it| it.target.to_string()).reduce(either).unwrap_or_default();
+            let share = format_share(judged.collateral_ppm);
             (
                 tr!("Spreads"),
                 tr!(
@@ -326,7 +322,8 @@ fn replay_script(search: &Search, fault: TimedFault) -> String {
     } else {
         fault.trial(0)
     };
-    let (judged, run) = (search.judgements[&key], &search.measurements[&key]);
+    let judged = search.judgements[&key];
+    let run = &search.measurements[&key];
     let inputs = fault.inputs(&search.candidates).into_iter();
     let mut lines: Vec<(u64, String)> =
         inputs.map(|(second, it)| (second, it.to_string())).collect();

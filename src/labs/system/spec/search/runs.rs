@@ -77,7 +77,8 @@ impl RunKey {
     /// Starts the run. The run's result is a list that begins with the number of events processed. The measurement
     /// follows, unless the run reached the event limit.
     pub fn start(self, search: &Search) -> DesignRun {
-        let (mut setup, design) = (search.setup.clone(), &search.design);
+        let mut setup = search.setup.clone();
+        let design = &search.design;
         setup.seed = setup.seed.wrapping_add(self.seed.into());
         if let Some(cured) = self.cure.and_then(|cure| cure.advice(search)) {
             setup.set_program(&cured.design).expect("a cure keeps the design valid");
@@ -103,7 +104,8 @@ impl RunKey {
         };
         let run = start_run(&setup).expect("the design has started before");
         let mut measurer = Measurer::new(run, inputs, ending, watched_seconds);
-        let (mut total, events_max) = (0, search.events_max);
+        let mut total = 0;
+        let events_max = search.events_max;
         Box::new(move |events| {
             let granted = events.min(events_max - total);
             let mut left = granted;

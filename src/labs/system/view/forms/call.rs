@@ -18,7 +18,8 @@ const POLICY_SWITCHES: [(&str, &str); 3] = [
 
 /// Returns the form of a call. Its policies are listed in their order, outermost first.
 pub fn form(design: &Design, text: &str, call: &Call) -> Form {
-    let (from, to) = (&design.parts[call.from], &design.parts[call.to]);
+    let from = &design.parts[call.from];
+    let to = &design.parts[call.to];
     let mut form = Form {
         eyebrow: tr!("Selected call").into(),
         title: format!("{} → {}", from.name, to.name),
@@ -87,7 +88,8 @@ fn worst_case_attempts_diagram(design: &Design, policies: &[Policy]) -> Control 
                 attempts.iter_mut().for_each(|(_, end)| *end = (*end).min(*limit));
             }
             Policy::Retry(values) => {
-                let (length, mut wait) = (attempts[0].1, values.span("backoff"));
+                let length = attempts[0].1;
+                let mut wait = values.span("backoff");
                 for _ in 1..values.count("attempts") {
                     let start = attempts[attempts.len() - 1].1 + wait.min(values.span("cap"));
                     attempts.push((start, start + length));
@@ -122,7 +124,8 @@ fn policy_sections(design: &Design, call: &Call, index: usize) -> [Section; 2] {
             )
         }
         Policy::Retry(values) => {
-            let (attempts, rate) = (values.count("attempts"), design.baseline_call_rate(call));
+            let attempts = values.count("attempts");
+            let rate = design.baseline_call_rate(call);
             let warning = tr!(
                 "If every attempt fails, {rate:.0} calls a second become {most:.0}.",
                 most = rate * attempts as f64

@@ -15,7 +15,8 @@ pub struct Document {
 
 /// Returns the call, in either direction, between the parts to which two nodes belong.
 pub fn call_between(design: &Design, from: NodeId, to: NodeId) -> Option<&Call> {
-    let (one, other) = (design.index_of(from)?, design.index_of(to)?);
+    let one = design.index_of(from)?;
+    let other = design.index_of(to)?;
     design.calls.iter().find(|call| [(one, other), (other, one)].contains(&(call.from, call.to)))
 }
 

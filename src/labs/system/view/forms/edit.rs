@@ -21,7 +21,8 @@ const OUTDATED_CONTROL_ERROR: &str =
 pub fn edit(text: &str, subject: FormSubject, key: &str, value: &str) -> Result<FormEdit, String> {
     let design = Design::parse(text).map_err(|error| error.to_string())?;
     let value = parse_value(key, value)?;
-    let (mut document, words) = (Document::new(text), key.split(' ').collect::<Vec<_>>());
+    let mut document = Document::new(text);
+    let words = key.split(' ').collect::<Vec<_>>();
     let (part, call) = match subject {
         FormSubject::Whole => (None, None),
         FormSubject::Part(node) => (design.index_of(node), None),

@@ -169,7 +169,8 @@ fn part_link(part: &Part) -> Control {
 }
 
 fn call_link(design: &Design, call: &crate::protocol::language::Call) -> Control {
-    let (from, to) = (&design.parts[call.from], &design.parts[call.to]);
+    let from = &design.parts[call.from];
+    let to = &design.parts[call.to];
     let detail = if from.kind == DesignPartKind::Queue {
         tr!("jobs").into()
     } else {

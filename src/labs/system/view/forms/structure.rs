@@ -192,7 +192,8 @@ fn declare_and_connect(
             .map(|index| &parts[index].name)
             .ok_or(tr!("add a service first"))
     };
-    let (mut declarations, mut calls) = (vec![format!("{} {name}", kind.keyword())], Vec::new());
+    let mut declarations = vec![format!("{} {name}", kind.keyword())];
+    let mut calls = Vec::new();
     // Inserts the new part in front of an existing part. All calls to the existing part are redirected to the new part,
     // and the new part calls the existing part.
     let mut intercept = |index: usize| {

@@ -25,7 +25,8 @@ pub fn bulkhead_effect(world: &World<Node>, part: &Part, is_goal_met: bool) -> O
     if !route.clauses.policies.iter().any(|it| matches!(it, Policy::Bulkhead(_))) {
         return None;
     }
-    let (cache, callee) = (part.id, route.callee);
+    let cache = part.id;
+    let callee = route.callee;
     let calls_succeed = last.served + current.served > 4 * (last.errors + current.errors);
     match (is_goal_met, fill_percent(world, part)?) {
         (true, 50..) => Some(claim!(met_with_bulkhead, cache, callee)),
@@ -37,7 +38,8 @@ pub fn bulkhead_effect(world: &World<Node>, part: &Part, is_goal_met: bool) -> O
 /// Says that a cold cache overloads its callee. Beside another fault, it names a recent flush, because that fault
 /// would otherwise seem to have emptied the cache.
 pub fn cold_cache(world: &World<Node>, caller: NodeId, callee: NodeId) -> Claim {
-    let (ledger, flushes) = (world.ledger(), |it: &Input| it.injects(caller, "flush"));
+    let ledger = world.ledger();
+    let flushes = |it: &Input| it.injects(caller, "flush");
     let emptied_by = ledger.faults_from(|it| flushes(it) || *it == Input::Crash(caller)).last();
     let is_flushed = emptied_by.is_some_and(|it| {
         ledger.input(it.id).is_some_and(flushes)

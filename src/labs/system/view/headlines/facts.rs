@@ -22,7 +22,8 @@ pub fn fact(
 }
 
 fn of_run(name: &str, world: &World<Node>, spec: &SystemSpec) -> Option<Fact> {
-    let (tracker, design) = (spec.displayed_tracker(), &world.config().design);
+    let tracker = spec.displayed_tracker();
+    let design = &world.config().design;
     let injected = || world.ledger().faults_from(|_| true);
     Some(match name {
         "goals" => design.goals.len().into(),

@@ -20,7 +20,8 @@ const RECOVERY_GRACE_PERIOD: Span = Span::from_secs(3);
 
 /// Returns the headline: whether the goals are met, and if not, where requests fail.
 pub fn claim(world: &World<Node>, spec: &SystemSpec, requests: &RequestLog) -> Option<Claim> {
-    let (tracker, service) = (spec.displayed_tracker(), requests.service());
+    let tracker = spec.displayed_tracker();
+    let service = requests.service();
     if !spec.all_goals_met() {
         return Some(missed_goal(world, tracker));
     }
@@ -82,8 +83,10 @@ fn tolerated_symptom(world: &World<Node>) -> Option<Claim> {
 }
 
 fn missed_goal(world: &World<Node>, tracker: &GoalTracker) -> Claim {
-    let (goal, now) = (&tracker.goal, world.now());
-    let (part, limit) = (&world.config().design.parts[goal.part], goal.time_limit);
+    let goal = &tracker.goal;
+    let now = world.now();
+    let part = &world.config().design.parts[goal.part];
+    let limit = goal.time_limit;
     if part.kind == DesignPartKind::Queue {
         return claim!(jobs_late, queue = part.id, limit);
     }
@@ -103,7 +106,8 @@ fn missed_goal(world: &World<Node>, tracker: &GoalTracker) -> Claim {
     if running(world, part).next().is_none() || !world.is_prompt(part.id) {
         return claim!(missed, limit);
     }
-    let (latest, pending) = (tracker.latest_tally(now), tracker.pending_tally());
+    let latest = tracker.latest_tally(now);
+    let pending = tracker.pending_tally();
     let is_unmeasured = has_unmeasured_fault(world, limit);
     if latest.total > 0 && goal.is_met_by(latest.served_in_time, latest.total) {
         let may_relapse = is_unmeasured || injected().count() > 1 && uses_faulty_replica(world);
@@ -144,7 +148,8 @@ fn uses_faulty_replica(world: &World<Node>) -> bool {
 
 /// Says what keeps the system down after all faults have ended. `hop` is the end of the failing path.
 fn stays_down(world: &World<Node>, hop: &Hop) -> Claim {
-    let (caller, callee) = (hop.caller.id, hop.callee.id);
+    let caller = hop.caller.id;
+    let callee = hop.callee.id;
     let wasted = running(world, hop.callee).map(|(node, now)| match &node.role {
         Role::Server(server) => (server.wasted_threads(now), server.usable_threads()),
         Role::Users(_) | Role::Balancer(_) | Role::Cache(_) | Role::Queue(_) => (0, 0),
@@ -164,7 +169,9 @@ fn stays_down(world: &World<Node>, hop: &Hop) -> Claim {
 /// Describes the end of the failing path.
 fn failing_call(path: &[Hop], has_several_faults: bool) -> Option<Claim> {
     let hop = path.last()?;
-    let (caller, callee, replicas) = (hop.caller.id, hop.callee.id, hop.crashed.clone());
+    let caller = hop.caller.id;
+    let callee = hop.callee.id;
+    let replicas = hop.crashed.clone();
     let is_all_down = replicas.len() == hop.callee.replicas();
     Some(match path.iter().rfind(|hop| hop.holds_threads) {
         _ if hop.is_breaker_open => claim!(breaker_open, caller, callee),

@@ -39,7 +39,8 @@ pub fn is_cut_either_way(world: &World<Node>, from: NodeId, to: NodeId) -> bool 
 /// users do not wait for its jobs.
 pub fn failing_path<'a>(world: &'a World<Node>, goal: &Goal) -> Vec<Hop<'a>> {
     let design = &world.config().design;
-    let (mut path, mut part): (Vec<Hop>, _) = (Vec::new(), goal.part);
+    let mut path: Vec<Hop> = Vec::new();
+    let mut part = goal.part;
     // The calls form no cycle, so this ends.
     while design.parts[part].kind != DesignPartKind::Queue {
         let upstream = path.last().map_or(0, |hop| hop.harmed);
@@ -64,8 +65,12 @@ pub fn failing_path<'a>(world: &'a World<Node>, goal: &Goal) -> Vec<Hop<'a>> {
 
 impl<'a> Hop<'a> {
     fn measure(world: &World<Node>, caller: &'a Part, callee: &'a Part, goal: &Goal) -> Hop<'a> {
-        let (mut harmed, mut in_flight, mut threads) = (0, 0, 0);
-        let (mut is_breaker_open, mut has_no_replica, mut is_optional) = (false, false, false);
+        let mut harmed = 0;
+        let mut in_flight = 0;
+        let mut threads = 0;
+        let mut is_breaker_open = false;
+        let mut has_no_replica = false;
+        let mut is_optional = false;
         let mut ejected: Vec<NodeId> = Vec::new();
         for (node, now) in running(world, caller) {
             let Some(route) = node.base.caller.routes.iter().find(|it| it.callee == callee.id)

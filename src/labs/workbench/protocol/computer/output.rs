@@ -64,7 +64,8 @@ impl Output {
             fire!(cx, Print, line);
         }
         if self.step != cx.unique() {
-            (self.lines, self.step) = (Rc::default(), cx.unique());
+            self.lines = Rc::default();
+            self.step = cx.unique();
         }
         Rc::make_mut(&mut self.lines).push(line.into());
     }

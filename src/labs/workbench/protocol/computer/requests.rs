@@ -151,7 +151,8 @@ impl Computer {
         timeout: Option<Span>,
         cx: Context<'_, '_>,
     ) -> HostResult {
-        let (to, value) = (resolve_receiver(to, cx)?, PlainValue::new(value)?);
+        let to = resolve_receiver(to, cx)?;
+        let value = PlainValue::new(value)?;
         let text = PlainValue::new(word)?.value().to_string();
         if text.len() > MAX_MESSAGE_KIND_BYTES {
             let why = format!(
@@ -191,7 +192,8 @@ impl Computer {
             return Err(invalid_request_error());
         };
         let [to, Int(call)] = &parts[..] else { return Err(invalid_request_error()) };
-        let (to, value) = (resolve_receiver(to, cx)?, PlainValue::new(value)?);
+        let to = resolve_receiver(to, cx)?;
+        let value = PlainValue::new(value)?;
         fire!(cx, Answer, value);
         self.transmit(to, Msg::Answer { value, call: *call as u64 }, cx);
         Ok(MontyObject::None)
@@ -222,7 +224,8 @@ impl Computer {
                 self.database.in_doubt_transactions().map(|it| Int(it as i64)).collect(),
             ));
         }
-        let (transaction, log) = (transaction as u64, &mut self.disk.transaction_log);
+        let transaction = transaction as u64;
+        let log = &mut self.disk.transaction_log;
         let is_refused = cx.config().votes_against(self.me, transaction);
         let status = self.database.apply(operation, transaction, is_refused, log)?;
         fire!(cx, Database, transaction, status);

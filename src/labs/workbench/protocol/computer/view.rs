@@ -102,7 +102,8 @@ impl Computer {
 
     /// Returns this node's current line, error and warning, for the editor.
     pub fn program_status(&self) -> NodeProgram {
-        let (error, warning) = (self.error().cloned(), self.warning.clone());
+        let error = self.error().cloned();
+        let warning = self.warning.clone();
         NodeProgram { node: self.me, line: self.current_line(), error, warning }
     }
 

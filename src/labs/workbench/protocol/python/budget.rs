@@ -48,7 +48,8 @@ impl Budget {
         if available >= MAX_BURST_WORK_UNITS / 2 {
             self.half_full_at = now;
         }
-        (self.refilled_at, self.memory_bytes) = (now, memory);
+        self.refilled_at = now;
+        self.memory_bytes = memory;
         self.is_exceeded = memory > MAX_MEMORY_BYTES || work > available;
         if memory > MAX_MEMORY_BYTES {
             let limit = MAX_MEMORY_BYTES / 1_000_000;

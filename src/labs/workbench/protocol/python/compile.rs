@@ -82,14 +82,16 @@ impl CompiledProgram {
             .filter(|(name, _)| name == "invariant" || name.starts_with("invariant_"));
         let invariants: String =
             invariants.map(|(name, line)| format!("('{name}', {line}, {name}), ")).collect();
-        let (prologue, epilogue) = (prologue(&facts), format!("__main([{invariants}])\n"));
+        let prologue = prologue(&facts);
+        let epilogue = format!("__main([{invariants}])\n");
         let is_wanted = |name: &str| {
             facts.attributes.contains(name) || facts.read_variables.contains("getattr")
         };
         let before =
             library::link(&[&*prologue, &learner_code, &epilogue].concat(), &is_wanted) + &prologue;
 
-        let (offset, generated_lines) = (before.lines().count(), LineIndex::new(&learner_code));
+        let offset = before.lines().count();
+        let generated_lines = LineIndex::new(&learner_code);
         let reparsed = parse_module(&learner_code).map_err(|error| Failure {
             message: format!("SyntaxError: {}", error.error),
             frames: Vec::new(),
@@ -106,7 +108,8 @@ impl CompiledProgram {
         let run =
             MontyRun::new([before, learner_code, epilogue].concat(), "program.py", inputs, options)
                 .map_err(|error| map_error(&error, &map, end))?;
-        let (has_invariants, warning) = (!invariants.is_empty(), hook_warning(&functions, &facts));
+        let has_invariants = !invariants.is_empty();
+        let warning = hook_warning(&functions, &facts);
         let show_line = functions.iter().rfind(|(name, _)| name == "show").map(|(_, line)| *line);
         Ok(CompiledProgram {
             monty_run: run,
@@ -196,7 +199,8 @@ fn hook_warning(functions: &[(String, usize)], facts: &ProgramFacts) -> Option<F
 /// Returns whether `name` differs from `hook` only in letter case, in an `on_` prefix, or by about one letter.
 fn is_misspelling(name: &str, hook: &str) -> bool {
     let name = name.to_lowercase();
-    let (name, hook) = (name.trim_start_matches("on_"), hook.trim_start_matches("on_"));
+    let name = name.trim_start_matches("on_");
+    let hook = hook.trim_start_matches("on_");
     let same = |pair: &(u8, u8)| pair.0 == pair.1;
     let prefix = name.bytes().zip(hook.bytes()).take_while(same).count();
     let suffix = name.bytes().rev().zip(hook.bytes().rev()).take_while(same).count();

@@ -242,7 +242,8 @@ pub fn link(program: &str, is_wanted: &dyn Fn(&str) -> bool) -> String {
     // The keys sort the definitions into execution order: native built-ins, the runtime, module contents, and then
     // module objects.
     let mut linked: BTreeMap<(usize, &str, usize), String> = BTreeMap::new();
-    let (mut seen, mut pending) = (BTreeSet::new(), vec![program.to_string()]);
+    let mut seen = BTreeSet::new();
+    let mut pending = vec![program.to_string()];
     while let Some(code) = pending.pop() {
         let words = code.split(|character: char| !character.is_alphanumeric() && character != '_');
         for word in words.filter(|word| word.starts_with("__") && seen.insert(word.to_string())) {

@@ -141,7 +141,8 @@ impl Clone for Program {
             let progress = self.progress.as_ref().expect("a clone has a snapshot");
             Rc::new(Snapshot::capture(progress, &self.compiled))
         });
-        let (compiled, origin) = (self.compiled.clone(), self.last_caught.clone());
+        let compiled = self.compiled.clone();
+        let origin = self.last_caught.clone();
         Program { compiled, progress: None, snapshot: snapshot.clone().into(), last_caught: origin }
     }
 }
@@ -212,9 +213,14 @@ impl HostBridge<'_> {
                         Some(name) => {
                             let request = (name.to_string(), std::mem::take(&mut call.args));
                             let progress = Some(Box::new(RunProgress::FunctionCall(call)));
-                            let (snapshot, origin) = (OnceCell::new(), self.last_caught.take());
+                            let origin = self.last_caught.take();
                             return Ok((
-                                Program { compiled, progress, snapshot, last_caught: origin },
+                                Program {
+                                    compiled,
+                                    progress,
+                                    snapshot: OnceCell::new(),
+                                    last_caught: origin,
+                                },
                                 request,
                             ));
                         }

@@ -25,7 +25,8 @@ impl Snapshot {
         let bytes = dump("", None, SessionRef::Running(progress)).expect("a run can be serialized");
         let reference = compiled.reference_snapshot.get_or_init(|| bytes.clone());
         let anchor = |bytes: &[u8]| memchr::memmem::find(bytes, CODE_ANCHOR).unwrap_or_default();
-        let (here, there) = (anchor(&bytes), anchor(reference));
+        let here = anchor(&bytes);
+        let there = anchor(reference);
         let same = |pair: &(&u8, &u8)| pair.0 == pair.1;
         let before = bytes[..here].iter().rev().zip(reference[..there].iter().rev());
         let before = before.take_while(same).count();

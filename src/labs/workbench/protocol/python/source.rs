@@ -48,7 +48,8 @@ pub fn parse(text: &str) -> Result<(Suite, LineIndex), Failure> {
             classes.push(class);
         }
     });
-    let (mut renamed, mut copied) = (String::new(), 0);
+    let mut renamed = String::new();
+    let mut copied = 0;
     for token in parsed.tokens().iter().filter(|token| token.kind() == TokenKind::Name) {
         let name = &text[token.range()];
         // Python normalizes some non-ASCII characters to an underscore.
@@ -83,7 +84,10 @@ fn find_overlong_expression(text: &str) -> Option<usize> {
         let depth = levels.len() - 1;
         match token {
             TokenKind::EndOfFile => return None,
-            TokenKind::Newline => (levels, line) = (vec![(0, 0)], line + 1),
+            TokenKind::Newline => {
+                levels = vec![(0, 0)];
+                line = line + 1;
+            }
             TokenKind::NonLogicalNewline => line += 1,
             TokenKind::Lpar | TokenKind::Lsqb | TokenKind::Lbrace => levels.push((1, 0)),
             TokenKind::Rpar | TokenKind::Rsqb | TokenKind::Rbrace if depth > 0 => {

@@ -33,7 +33,8 @@ fn a_message_can_be_selected_in_the_diagram_and_dropped() {
     let at = (at[0].as_f64().expect("a message arrow is unobscured"), at[1].as_f64().unwrap());
     page.send_mouse_event("mousePressed", at);
     // A pointer that slips during the click must not move the run.
-    let (clock, slipped) = (text_content(&page, ".clock"), (at.0 + 6.0, at.1 - 6.0));
+    let clock = text_content(&page, ".clock");
+    let slipped = (at.0 + 6.0, at.1 - 6.0);
     page.send_mouse_event("mouseMoved", slipped);
     page.send_mouse_event("mouseReleased", slipped);
     assert_eq!(text_content(&page, ".clock"), clock);
@@ -54,7 +55,8 @@ fn a_message_can_be_selected_in_the_diagram_and_dropped() {
 fn action_marker_can_be_dragged_in_the_diagram() {
     let page = Page::open(crate::RAFT_AFTER_ELECTION);
     open_run_with_crashed_leader(&page);
-    let (clock, before) = (text_content(&page, ".clock"), page.first_action_ms());
+    let clock = text_content(&page, ".clock");
+    let before = page.first_action_ms();
     let (x, y) = page.centre_of("document.querySelector('.point.input')");
     page.send_mouse_event("mousePressed", (x, y));
     page.send_mouse_event("mouseMoved", (x, y + 30.0));

@@ -69,7 +69,8 @@ impl CallRewriter<'_> {
 
     /// Returns whether calling this attribute needs no helper.
     fn can_call_directly(&self, method: &ExprAttribute) -> bool {
-        let (facts, name) = (self.0, method.attr.as_str());
+        let facts = self.0;
+        let name = method.attr.as_str();
         let is_cheap = match method_metering(name) {
             Some(metering) => metering == Metering::Free,
             None => facts.uses_only_basic_features && facts.methods.contains(name),

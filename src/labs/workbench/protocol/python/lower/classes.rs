@@ -24,8 +24,10 @@ pub fn lower(body: &mut Suite, temporaries: &TemporaryNames) {
 
 /// Replaces a method's decorators with explicit calls, whose result is assigned to the method's name.
 fn lower_method(mut function: StmtFunctionDef, temporaries: &TemporaryNames) -> Suite {
-    let (origin, own) = (function.range, name_expr(&function.name));
-    let (mut lowered, mut decorated) = (Suite::new(), own.clone());
+    let origin = function.range;
+    let own = name_expr(&function.name);
+    let mut lowered = Suite::new();
+    let mut decorated = own.clone();
     let decorators = std::mem::take(&mut function.decorator_list);
     // `@x.setter` has to be evaluated before `def x` replaces the property.
     for decorator in decorators.iter().rev() {
@@ -51,13 +53,15 @@ fn lower_class(mut class: StmtClassDef, temporaries: &TemporaryNames) -> Suite {
     // module.
     let token =
         string_expr(&format!("{}{}", class.name, temporaries.fresh_name().trim_matches('_')));
-    let (mut lowered, mut members) = (Suite::new(), Vec::new());
+    let mut lowered = Suite::new();
+    let mut members = Vec::new();
     for mut stmt in std::mem::take(&mut class.body) {
         match &mut stmt {
             Stmt::FunctionDef(method) => resolve_super(method, &token),
             // The interpreter does not support nested classes, so define the inner class before the outer one.
             Stmt::ClassDef(inner) => {
-                let (origin, member) = (inner.range, name_expr(&inner.name));
+                let origin = inner.range;
+                let member = name_expr(&inner.name);
                 inner.name.id = temporaries.fresh_name().into();
                 let alias = stmts_from_template(
                     origin,

@@ -22,7 +22,8 @@ pub fn lower(body: &mut Suite, temporaries: &TemporaryNames) {
             }
             Stmt::Try(it) => merge_handlers(it, temporaries),
             Stmt::With(it) => {
-                let (origin, body) = (it.range, std::mem::take(&mut it.body));
+                let origin = it.range;
+                let body = std::mem::take(&mut it.body);
                 let guard = |body, item: &WithItem| lower_with(item, body, origin, temporaries);
                 return it.items.iter().rev().fold(body, guard);
             }
@@ -35,7 +36,8 @@ pub fn lower(body: &mut Suite, temporaries: &TemporaryNames) {
 /// Replaces all `except` clauses with a single one that catches everything, and then tests the exception against each
 /// original clause's class.
 fn merge_handlers(stmt: &mut StmtTry, temporaries: &TemporaryNames) {
-    let (origin, error) = (stmt.range, temporaries.fresh_name());
+    let origin = stmt.range;
+    let error = temporaries.fresh_name();
     let mut cases = Vec::new();
     for ExceptHandler::ExceptHandler(handler) in std::mem::take(&mut stmt.handlers) {
         let mut body = Suite::new();

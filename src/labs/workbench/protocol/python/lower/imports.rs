@@ -84,7 +84,8 @@ fn resolve_attributes(
     body: &mut Suite,
     facts: &mut ProgramFacts,
 ) -> Result<(), UnsupportedConstruct> {
-    let (refusals, functions) = (RefCell::new(Vec::new()), RefCell::new(Vec::new()));
+    let refusals = RefCell::new(Vec::new());
+    let functions = RefCell::new(Vec::new());
     rewrite_expressions(body, &|expr| {
         let Expr::Attribute(it) = &*expr else { return };
         let module =

@@ -77,7 +77,8 @@ fn meter_statement(stmt: &mut Stmt) -> usize {
     }
     let mut nodes = 1;
     inspect_own_expressions(stmt, &mut |_| nodes += 1);
-    let (origin, header) = (stmt.range(), nodes);
+    let origin = stmt.range();
+    let header = nodes;
     let repeats = matches!(stmt, Stmt::FunctionDef(_) | Stmt::For(_) | Stmt::While(_));
     let is_class = stmt.is_class_def_stmt();
     for (index, block) in nested_blocks(stmt).into_iter().enumerate() {

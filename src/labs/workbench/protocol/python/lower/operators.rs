@@ -119,7 +119,8 @@ fn lower_comparison(
     let mut left = take_expr(&mut chain.left);
     let mut tests = Vec::new();
     for (index, (operator, right)) in chain.ops.iter().zip(&mut chain.comparators).enumerate() {
-        let (mut right, is_last) = (take_expr(right), index + 1 == chain.ops.len());
+        let mut right = take_expr(right);
+        let is_last = index + 1 == chain.ops.len();
         let mut next = name_expr("None");
         if !is_last && (right.is_name_expr() || right.is_literal_expr()) {
             next = right.clone();

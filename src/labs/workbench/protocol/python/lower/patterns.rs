@@ -69,7 +69,8 @@ fn match_condition(pattern: &Pattern, subject: Expr, temporaries: &TemporaryName
             destructure(parts, it.patterns.iter().collect(), it.rest.as_ref())
         }
         Pattern::MatchClass(it) => {
-            let (positional, keywords) = (&it.arguments.patterns, &it.arguments.keywords);
+            let positional = &it.arguments.patterns;
+            let keywords = &it.arguments.keywords;
             let names = list_expr(keywords.iter().map(|keyword| string_expr(&keyword.attr)));
             let parts = format!("__match_class(_0, _1, {}, _2)", positional.len());
             let inner = positional.iter().chain(keywords.iter().map(|keyword| &keyword.pattern));

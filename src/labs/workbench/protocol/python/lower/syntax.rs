@@ -37,13 +37,18 @@ pub fn as_identifier(expr: &Expr) -> Option<&str> {
 
 /// Builds a reference to a variable.
 pub fn name_expr(id: &str) -> Expr {
-    let (range, node_index) = (TextRange::default(), AtomicNodeIndex::default());
-    Expr::Name(ExprName { node_index, range, id: id.into(), ctx: ExprContext::Load })
+    Expr::Name(ExprName {
+        node_index: AtomicNodeIndex::default(),
+        range: TextRange::default(),
+        id: id.into(),
+        ctx: ExprContext::Load,
+    })
 }
 
 /// Builds a string literal.
 pub fn string_expr(text: &str) -> Expr {
-    let (range, node_index) = (TextRange::default(), AtomicNodeIndex::default);
+    let range = TextRange::default();
+    let node_index = AtomicNodeIndex::default;
     let flags = StringLiteralFlags::empty();
     let literal = StringLiteral { range, node_index: node_index(), value: text.into(), flags };
     let value = ruff_python_ast::StringLiteralValue::single(literal);
@@ -58,8 +63,13 @@ pub fn call_expr(function: &str, args: impl IntoIterator<Item = Expr>) -> Expr {
         args: args.into_iter().collect(),
         keywords: Default::default(),
     };
-    let (node_index, func) = (AtomicNodeIndex::default(), Box::new(name_expr(function)));
-    Expr::Call(ExprCall { node_index, range_start: TextSize::default(), func, arguments })
+    let func = Box::new(name_expr(function));
+    Expr::Call(ExprCall {
+        node_index: AtomicNodeIndex::default(),
+        range_start: TextSize::default(),
+        func,
+        arguments,
+    })
 }
 
 /// Builds a list literal.

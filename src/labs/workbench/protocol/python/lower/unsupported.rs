@@ -71,7 +71,8 @@ pub fn missing_attribute_message(module: &Module, attribute: &str) -> String {
 /// Checks that a program uses only supported Python. The error describes the first unsupported construct.
 pub fn check_supported(body: &[Stmt]) -> Result<(), UnsupportedConstruct> {
     let facts = super::facts::ProgramFacts::collect(body);
-    let (mut found, mut guarded) = (Vec::new(), Vec::<TextRange>::new());
+    let mut found = Vec::new();
+    let mut guarded = Vec::<TextRange>::new();
     inspect_all(body, &mut |node| match node {
         AstNode::Stmt(Stmt::Try(it)) if !it.is_star => {
             guarded.extend(it.body.iter().map(Ranged::range))
