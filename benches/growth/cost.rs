@@ -154,7 +154,7 @@ impl Workload {
             play_until(&mut session, end);
         });
         let steps = session.position();
-        let kept = counting::bytes_in_use() - before;
+        let retained_bytes = counting::bytes_in_use() - before;
 
         let showing = measure_cost(|| drop(black_box((session.scene(), session.chips()))));
         let seeking = measure_cost(|| {
@@ -162,7 +162,7 @@ impl Workload {
                 session.seek_step(steps * seek / SEEKS_PER_RUN);
             }
         });
-        RunCost { steps, phases: [running, recording, seeking, showing], retained_bytes: kept }
+        RunCost { steps, phases: [running, recording, seeking, showing], retained_bytes }
     }
 }
 

@@ -349,7 +349,6 @@ fn in_flight_arrow(message: &Envelope, fate: DeliveryOutcome, ahead: bool) -> Me
     let Envelope { id, from, to, kind, sent_at, arrives_at, .. } = *message;
     let text = message.text.clone();
     let end = ArrowEnd::Flying(fate);
-    let ends_at = arrives_at;
     MessageArrow {
         id,
         kind,
@@ -357,7 +356,7 @@ fn in_flight_arrow(message: &Envelope, fate: DeliveryOutcome, ahead: bool) -> Me
         from,
         to,
         sent_at,
-        ends_at,
+        ends_at: arrives_at,
         end,
         sent_in: None,
         step: None,

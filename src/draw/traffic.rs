@@ -403,15 +403,10 @@ impl FlightPath {
             | DeliveryOutcome::Dropped
             | DeliveryOutcome::Corrupted => 1.0,
         };
-        let limits = (inset.min(end), end.min(1.0 - inset));
-        let times = (message.sent_at, message.arrives_at);
+        let path_fraction_range = (inset.min(end), end.min(1.0 - inset));
+        let send_and_arrival_times = (message.sent_at, message.arrives_at);
         let is_waiting = flight.fate == DeliveryOutcome::Waiting;
-        FlightPath {
-            endpoints: way,
-            send_and_arrival_times: times,
-            path_fraction_range: limits,
-            is_waiting,
-        }
+        FlightPath { endpoints: way, send_and_arrival_times, path_fraction_range, is_waiting }
     }
 
     /// Like [`FlightPath::new`], but a message that waits at a slow node or in the manual network stands still.

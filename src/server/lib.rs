@@ -76,7 +76,7 @@ impl Server {
         let listener = TcpListener::bind(("127.0.0.1", port))?;
         let address = listener.local_addr()?;
         let own_prefix = prefix.to_owned();
-        let accepting = thread::spawn(move || {
+        let accept_thread = thread::spawn(move || {
             for connection in listener.incoming().flatten() {
                 let site = site.clone();
                 let prefix = own_prefix.clone();
@@ -86,7 +86,7 @@ impl Server {
                 });
             }
         });
-        Ok(Server { accept_thread: accepting, address, prefix: prefix.to_owned() })
+        Ok(Server { accept_thread, address, prefix: prefix.to_owned() })
     }
 
     /// Returns the site's root URL.

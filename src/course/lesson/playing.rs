@@ -105,7 +105,7 @@ impl LessonPlayer {
         programs: BTreeMap<usize, String>,
     ) -> Result<(LessonPlayer, Session), String> {
         let card_index = lesson.cards.iter().position(|card| card.step >= step).unwrap_or(0);
-        let record = WorkRecorder::default();
+        let recorder = WorkRecorder::default();
         let card = lesson.cards[card_index].clone();
         let mut playing = LessonPlayer {
             lesson: Rc::new(lesson),
@@ -114,7 +114,7 @@ impl LessonPlayer {
             program: None,
             texts: Vec::new(),
             phase: Phase::Reading,
-            recorder: record,
+            recorder,
             programs,
             answers: BTreeMap::new(),
             first_answer_results: BTreeMap::new(),

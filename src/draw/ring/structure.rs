@@ -41,14 +41,15 @@ impl LayoutStructure {
         let chain = chain && !nodes.iter().any(peers);
         let clients = clients.clone();
         let columns = columns.into_iter().filter(|column| chain && !column.is_empty()).collect();
-        let calls = nodes.iter().filter_map(|node| Some((node.id, node.calls.clone()?))).collect();
+        let declared_callees =
+            nodes.iter().filter_map(|node| Some((node.id, node.calls.clone()?))).collect();
         let mut panels = nodes.iter().flat_map(|node| &node.panels);
         let has_logs = panels.any(|panel| matches!(panel, Panel::Log { .. }));
         LayoutStructure {
             members,
             clients,
             columns,
-            declared_callees: calls,
+            declared_callees,
             partition_sides: Vec::new(),
             has_logs,
             keeps_logs: false,

@@ -100,14 +100,14 @@ impl Slide {
         let scene = session.scene();
         let last = session.position().checked_sub(1).and_then(|last| session.step_at(last));
         let last = last.filter(|step| step.time == scene.time && step.time > Time::ZERO);
-        let event = last.as_ref().map_or_else(String::new, |step| session.sentence(step));
+        let event_sentence = last.as_ref().map_or_else(String::new, |step| session.sentence(step));
         Slide {
             labels: session.lab().labels,
             headline: CheckedHeadline::of(session.lab(), session.run(), &scene).into(),
             scene,
             position: session.position(),
             step: last,
-            event_sentence: event,
+            event_sentence,
             script_caption: AuthorText::new(session.caption(&[]).unwrap_or_default()).to_plain(),
         }
     }
@@ -140,7 +140,7 @@ pub fn series(script: &Script, moments: Moments) -> Result<(Vec<Slide>, usize), 
         last = sentence;
         count += 1;
         if slides.len() < PICTURES_MAX {
-            let event =
+            let event_sentence =
                 if turns { lab.with_node_names(&narrator.sentence(step)) } else { String::new() };
             slides.push(Slide {
                 labels: lab.labels,
@@ -148,7 +148,7 @@ pub fn series(script: &Script, moments: Moments) -> Result<(Vec<Slide>, usize), 
                 headline: headline.into(),
                 position: step.index + 1,
                 step: Some(Rc::new(step.clone())),
-                event_sentence: event,
+                event_sentence,
                 script_caption: String::new(),
             });
         }

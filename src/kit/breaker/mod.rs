@@ -195,9 +195,8 @@ impl Breaker {
             return false;
         }
         let all = settings.permits;
-        let needed = settings.probes_needed();
-        let probes =
-            Probes { permits: all, results_needed: needed, free: all, ..Probes::default() };
+        let results_needed = settings.probes_needed();
+        let probes = Probes { permits: all, results_needed, free: all, ..Probes::default() };
         self.transition(State::HalfOpen(probes));
         true
     }

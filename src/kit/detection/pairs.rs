@@ -134,15 +134,15 @@ impl Pairs {
         };
         let list: Vec<MonitoringPair> =
             roster.all(watchers).iter().copied().flat_map(pair).collect();
-        let each = list.len() / roster.all(watchers).len().max(1);
-        let changes = (0, 0);
+        let pairs_per_watcher = list.len() / roster.all(watchers).len().max(1);
+        let suspicion_changes = (0, 0);
         Pairs {
             pairs: list,
             tally: Tally::default(),
-            suspicion_changes: changes,
+            suspicion_changes,
             newly_suspected: None,
             timeout_bound: None,
-            pairs_per_watcher: each,
+            pairs_per_watcher,
             watcher_letter: watchers,
             watched_letter: watched,
             has_suspected_or_unreachable_node: false,

@@ -203,9 +203,9 @@ impl Phi {
         let longest = settings.longest.max(settings.first_due());
         let mut worst = Phi::default();
         let wide = Settings { window: 2, ..*settings };
-        let deviation = Span(longest.0 / 2).max(settings.deviation_min);
+        let deviation_min = Span(longest.0 / 2).max(settings.deviation_min);
         worst.record(longest.0, &wide);
-        let wide = Settings { deviation_min: deviation, ..wide };
+        let wide = Settings { deviation_min, ..wide };
         worst.timeout(threshold, &wide)
     }
 

@@ -145,10 +145,10 @@ impl PoolTraffic {
         let (recent, whole) = self.recent_buckets(started_at, now, LONG_WINDOW_SECS);
         let mut sum = TransitStats::default();
         recent.for_each(|second| sum.add(&second.transits[location as usize]));
-        let inside = div_rounded(sum.time_inside.us() * 10, whole * SECOND_US)?;
+        let occupancy_tenths = div_rounded(sum.time_inside.us() * 10, whole * SECOND_US)?;
         let in_ten_seconds = div_rounded(sum.entered * 10, whole)?;
-        let passing = sum.mean_stay().map(|held| Demand { in_ten_seconds, held });
-        Some(LittlesLawSample { demand: passing, occupancy_tenths: inside })
+        let demand = sum.mean_stay().map(|held| Demand { in_ten_seconds, held });
+        Some(LittlesLawSample { demand, occupancy_tenths })
     }
 }
 

@@ -100,12 +100,12 @@ impl Client {
         if memory.pending_write.is_some() {
             cx.set_timer(ClientTimer::Answer.into(), exactly(settings.patience));
         }
-        let written = memory.pending_write.map_or(0, |writing| writing.record);
+        let last_written_record = memory.pending_write.map_or(0, |writing| writing.record);
         Client {
             durable: memory,
             pending_read: None,
             last_read_record: 0,
-            last_written_record: written,
+            last_written_record,
             last_read_result: None,
             random_stream_position: memory.last_request_number,
         }

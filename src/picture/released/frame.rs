@@ -245,17 +245,17 @@ impl<'a> Frame<'a> {
         let longest =
             text_metrics::unbreakable_words(text).map(|word| font.width(word)).fold(0.0, f64::max);
         // Limit how narrow the text can get: it would otherwise wrap into too many lines to be readable.
-        let least = longest.max(ideal.min(font.size * 5.5));
-        let width = WidthConstraints { minimum: least, ideal, ..WidthConstraints::default() };
+        let minimum = longest.max(ideal.min(font.size * 5.5));
+        let width = WidthConstraints { minimum, ideal, ..WidthConstraints::default() };
         Frame { content: Content::Text(text.into(), font, anchor), width, ..Frame::default() }
     }
 
     /// Returns a grid of tiles that wraps when space is short, but keeps at least `fewest` tiles per row.
     pub fn tiles(tiles: Tiles, fewest: usize) -> Frame<'a> {
         let across = tiles.preferred_columns.min(tiles.count);
-        let least = tiles.width_of(fewest.min(across));
+        let minimum = tiles.width_of(fewest.min(across));
         let ideal = tiles.width_of(across);
-        let width = WidthConstraints { minimum: least, ideal, ..WidthConstraints::default() };
+        let width = WidthConstraints { minimum, ideal, ..WidthConstraints::default() };
         Frame { content: Content::Tiles(tiles), width, ..Frame::default() }
     }
 

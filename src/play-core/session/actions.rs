@@ -154,15 +154,11 @@ impl Session {
         let last = step.checked_sub(1).and_then(|last| self.step_at(last));
         let kept = &self.runs[self.current_index];
         let following = kept.script_progress.as_ref();
-        let following =
+        let script_progress =
             following.map(|following| following.fork(self.run.as_ref(), last.as_deref()));
-        let refused =
+        let rejected_actions =
             kept.rejected_actions.iter().filter(|refused| refused.time <= time).cloned().collect();
-        Fork {
-            history: kept.history.fork(step, time),
-            script_progress: following,
-            rejected_actions: refused,
-        }
+        Fork { history: kept.history.fork(step, time), script_progress, rejected_actions }
     }
 
     /// Stores a fork as a new run and switches to it. Returns the previous run's id.
@@ -185,13 +181,13 @@ impl Session {
             self.runs.remove(oldest.expect("there are several"));
         }
         let origin = Some(Origin { from, step, time, what: description });
-        let left_at = (step, time);
+        let saved_position = (step, time);
         self.runs.push(SavedRun {
             id,
             history,
             script_progress: following,
             origin,
-            saved_position: left_at,
+            saved_position,
             rejected_actions: refused,
             undo_target: None,
             action_numbers,

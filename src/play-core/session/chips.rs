@@ -83,10 +83,10 @@ impl Session {
         // Show the action in canonical syntax, however it was typed.
         let words = &self.read_input(words)?.to_string();
         let message = old.message.or_else(|| self.message_of_step(old.step?));
-        let same_message = message.filter(|_| message_id_in(&old.text) == message_id_in(words));
+        let message = message.filter(|_| message_id_in(&old.text) == message_id_in(words));
         // If the time is unchanged, keep the action's position among the events at that time.
         let at = old.step.filter(|_| *time == old.time);
-        let action = ScheduledAction { time: *time, text: words.clone(), message: same_message };
+        let action = ScheduledAction { time: *time, text: words.clone(), message };
         self.rerun_with_edits(
             &[index],
             vec![(action, at)],
@@ -364,7 +364,7 @@ impl Session {
     /// Records the run that undo returns to. If the same chip is edited repeatedly, only the run from before the first
     /// edit is kept, not one run per edit.
     fn record_edit(&mut self, old: RunId, kept: RunId, chip: Option<usize>) {
-        let since = self.end().0;
+        let first_step_after_edit = self.end().0;
         if old != kept
             && let Some(index) = self.runs.iter().position(|run| run.id == old)
         {
@@ -379,7 +379,7 @@ impl Session {
             }
         }
         self.runs[self.current_index].undo_target =
-            Some(UndoTarget { run: kept, first_step_after_edit: since, edited_chip: chip });
+            Some(UndoTarget { run: kept, first_step_after_edit, edited_chip: chip });
     }
 
     /// After an undo, copies the undo target of the run `old` to the current run. `from` is the first step that the

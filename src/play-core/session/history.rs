@@ -106,12 +106,8 @@ struct StepBlock {
 
 impl Keyframe {
     fn capture(run: &dyn Run) -> Keyframe {
-        let messages = run.snapshot_weight();
-        Keyframe {
-            position: run.next_step(),
-            message_count: messages,
-            run: Rc::from(run.snapshot()),
-        }
+        let message_count = run.snapshot_weight();
+        Keyframe { position: run.next_step(), message_count, run: Rc::from(run.snapshot()) }
     }
 }
 

@@ -150,16 +150,16 @@ impl Session {
     ) -> Session {
         let narrator = Narrator::new(setup.lab());
         let history = History::new(setup, run.as_ref());
-        let left_at = (0, Time::ZERO);
-        let refused = Vec::new();
+        let saved_position = (0, Time::ZERO);
+        let rejected_actions = Vec::new();
         let id = RunId(0);
         let first = SavedRun {
             id,
             history,
             script_progress: following,
             origin: None,
-            saved_position: left_at,
-            rejected_actions: refused,
+            saved_position,
+            rejected_actions,
             undo_target: None,
             action_numbers: Vec::new(),
         };

@@ -60,15 +60,15 @@ impl Session {
     /// `description` names the script's source. Returns the previous run, which undo switches back to.
     pub fn open_run(&mut self, script: &Script, description: String) -> Result<RunId, ScriptError> {
         let run = runner::start_run(script)?;
-        let following = Some(ScriptProgress::new(script.clone(), run.as_ref()));
+        let script_progress = Some(ScriptProgress::new(script.clone(), run.as_ref()));
         let history = History::new(script.setup.clone(), run.as_ref());
         let here = self.current_position();
         let left = std::mem::replace(&mut self.run, run);
         self.history_mut().save_tip(left);
-        let refused = Vec::new();
+        let rejected_actions = Vec::new();
         let start = (0, Time::ZERO);
         let before = self.switch_to_fork(
-            Fork { history, script_progress: following, rejected_actions: refused },
+            Fork { history, script_progress, rejected_actions },
             start,
             RunEdit::Named(description),
         );

@@ -183,12 +183,12 @@ impl<K: Ord + Clone + Display> Store<K> {
                 }
             })?;
         let all: Vec<_> = checked.operations().collect();
-        let last = all.last()?.op;
+        let answer = all.last()?.op;
         let history = ClientHistory::check(all, &register_label);
         let finding = match (checked.verdict(), history.finding) {
             (Verdict::Explained, found @ Finding::Order(_))
             | (Verdict::Broken, found @ Finding::Contradiction { .. }) => found,
-            (Verdict::Broken, _) => Finding::Contradiction { answer: last, since: None },
+            (Verdict::Broken, _) => Finding::Contradiction { answer, since: None },
             (Verdict::Explained | Verdict::Unknown, _) => Finding::Undecided,
         };
         Some(ClientHistory { key: Some(key.to_string()), finding, ..history })

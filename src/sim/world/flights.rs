@@ -197,7 +197,7 @@ impl Flights {
 impl Clone for Flights {
     fn clone(&self) -> Flights {
         let entries = self.entries.clone();
-        let free = self.free_indices.clone();
-        Flights { entries, free_indices: free, ..Flights::default() }
+        let free_indices = self.free_indices.clone();
+        Flights { entries, free_indices, ..Flights::default() }
     }
 }

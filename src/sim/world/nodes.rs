@@ -159,7 +159,7 @@ impl<P: Protocol> ProtocolNodes<P> {
     }
 
     fn run_handler(&mut self, core: &mut Core, slot: usize, call: HandlerCall) {
-        let recording = core.full_record().is_some();
+        let is_recording = core.full_record().is_some();
         let core_slot = &mut core.slots[slot];
         let mut cx = Cx {
             me: core_slot.id,
@@ -175,7 +175,7 @@ impl<P: Protocol> ProtocolNodes<P> {
             world_time: core.now,
             origin: core.origin,
             effects: &mut self.effects,
-            is_recording: recording,
+            is_recording,
         };
         let Slot { node, durable, timers } = &mut self.slots[slot];
         let Some(node) = node else {

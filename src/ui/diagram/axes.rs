@@ -94,26 +94,26 @@ impl Axes {
         let (long, across) =
             if down { (height - top, width) } else { (width - left, height - TIME_LABEL_HEIGHT) };
         let long = long.max(1.0);
-        let across = across.max(1.0);
+        let breadth = across.max(1.0);
         let span = diagram.to.since(diagram.from).us().max(1);
-        let anchor = Time(
+        let origin_time = Time(
             diagram.from.0 / (WINDOWS_PER_ORIGIN_SHIFT * span) * (WINDOWS_PER_ORIGIN_SHIFT * span),
         );
-        let per_us = long / span as f64;
+        let px_per_us = long / span as f64;
         let window = (diagram.from, diagram.to);
         Axes {
             is_vertical: down,
             length: long,
-            breadth: across,
+            breadth,
             left,
             top,
             text_scale: unit,
             lane_offset: lead,
             lane_labels: names,
             lane_count: lanes,
-            origin_time: anchor,
+            origin_time,
             window,
-            px_per_us: per_us,
+            px_per_us,
         }
     }
 

@@ -128,17 +128,11 @@ impl SearchForm {
             }
             SearchObjective::Target(target) => target,
         };
-        let duration = match target.lasts() {
+        let lasts = match target.lasts() {
             true => values::span(duration, "s").map_err(|why| tr!("for at least: {why}"))?,
             false => DEFAULT_FAILURE_DURATION,
         };
-        Search::new(Plan {
-            setup,
-            target,
-            lasts: duration,
-            wipe: self.may_wipe_disks,
-            runs: RUNS_MAX,
-        })
+        Search::new(Plan { setup, target, lasts, wipe: self.may_wipe_disks, runs: RUNS_MAX })
     }
 
     fn render_option_group(&self, group: usize, lab: &Lab) -> Html {

@@ -59,15 +59,10 @@ impl WorkerPool {
         let url = browser::build_file_url(WORKER_SCRIPT);
         // The single-file build has no worker script, and a sandboxed frame may not start a worker from its own site.
         let has_failed = Cell::new(url == WORKER_SCRIPT || window.origin() == "null");
-        let size = (window.navigator().hardware_concurrency() as usize).clamp(1, WORKERS_MAX);
+        let max_workers =
+            (window.navigator().hardware_concurrency() as usize).clamp(1, WORKERS_MAX);
         let inbox = Rc::new(Inbox { replies: RefCell::default(), has_failed, on_wake: wake });
-        WorkerPool {
-            script_url: url,
-            max_workers: size,
-            workers: Vec::new(),
-            last_task_id: 0,
-            inbox,
-        }
+        WorkerPool { script_url: url, max_workers, workers: Vec::new(), last_task_id: 0, inbox }
     }
 
     /// Returns the maximum number of workers.

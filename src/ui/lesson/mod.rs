@@ -251,7 +251,7 @@ impl Component for Lesson {
         let guide =
             Rc::new(Guide::new(exercise, store.clone(), items, playing, session, on_change));
         let class = classroom::is_enabled().then(Classroom::default);
-        let clicks = class.is_some().then(|| {
+        let _key_listener = class.is_some().then(|| {
             let guide = guide.clone();
             classroom::listen_for_presenter_keys(
                 move || guide.host.has_open_question(),
@@ -280,7 +280,7 @@ impl Component for Lesson {
             source,
             classroom: class,
             score_report: None,
-            _key_listener: clicks,
+            _key_listener,
         }
     }
 

@@ -194,7 +194,7 @@ impl Player {
             let own = read_with(scenario.script, &[lab]);
             own.is_ok_and(|own| own.setup == *session.setup())
         };
-        let begun = match (scenario.filter(is_own), session.followed()) {
+        let initial_link = match (scenario.filter(is_own), session.followed()) {
             (Some(scenario), _) => Link::of_scenario(lab, scenario),
             (None, Some(script)) => Link::of_script(script, None),
             (None, None) => Link::new(session.setup().clone()),
@@ -211,7 +211,7 @@ impl Player {
             },
             position: session.position(),
             window: (window, window + self.controller.playback().pace.diagram_span()),
-            initial_link: begun,
+            initial_link,
             title: match scenario {
                 Some(scenario) => tr!(
                     "{label}: {value}",

@@ -231,13 +231,13 @@ struct FiringIndex {
 
 fn record_firings(last: &mut BTreeMap<&'static str, RuleFiring>, step: &Step, now: bool) {
     for firing in &step.fired {
-        let because = firing.because.clone();
+        let reason = firing.because.clone();
         let time = step.time;
         let node = step.node;
         let step = step.index;
         last.insert(
             firing.rule,
-            RuleFiring { rule: firing.rule, reason: because, step, time, node, is_current: now },
+            RuleFiring { rule: firing.rule, reason, step, time, node, is_current: now },
         );
     }
 }

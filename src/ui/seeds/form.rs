@@ -44,8 +44,8 @@ impl FormValues {
     pub fn read(event: &Event) -> FormValues {
         let field = |name| browser::field_value(event, name);
         let seeds = field("seeds");
-        let versus = field("versus");
-        FormValues { seeds, other_setups: versus, sweep: field("across"), script: field("script") }
+        let other_setups = field("versus");
+        FormValues { seeds, other_setups, sweep: field("across"), script: field("script") }
     }
 
     /// Builds the batch. It records the standard measures, plus those that the study needs.

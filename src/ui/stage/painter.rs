@@ -63,13 +63,13 @@ impl Painter {
             browser::query_selector_all(root, "[data-mover]").into_iter().filter_map(|picture| {
                 let id = MsgId(picture.get_attribute("data-mover")?.parse().ok()?);
                 let flight = scene.messages.iter().find(|flight| flight.message.id == id)?;
-                let hit = find(format!("[data-hit='{id}']"))
+                let button_style = find(format!("[data-hit='{id}']"))
                     .and_then(|hit| Some(hit.dyn_ref::<HtmlElement>()?.style()));
                 let trail = find(format!("[data-trail='{}']", id.0));
                 Some(AnimatedMessage {
                     element: picture,
                     trail,
-                    button_style: hit,
+                    button_style,
                     path: FlightPath::in_scene(flight, ring, scene),
                 })
             });

@@ -99,10 +99,10 @@ pub fn answer_key(card: &Card, question: &Question) -> Result<AnswerKey, String>
         }
         Offers::Rule(node) => rule_options(&question.until, *node, &rules),
     };
-    let answer = question.answer.iter().map(name).collect();
+    let explanation = question.answer.iter().map(name).collect();
     let (offers, right): (Vec<AnswerOption>, _) = options();
     // The English texts decide the order, so that a class can mix languages.
-    let order = shuffled_order(
+    let display_order = shuffled_order(
         &question.text,
         in_english(options).0.iter().map(|offer| offer.text.as_str()),
     );
@@ -110,10 +110,10 @@ pub fn answer_key(card: &Card, question: &Question) -> Result<AnswerKey, String>
     Ok(AnswerKey {
         options: offers,
         correct_indexes: right,
-        explanation: answer,
+        explanation,
         time_to_answer: now.since(asked.0),
         text,
-        display_order: order,
+        display_order,
     })
 }
 
@@ -243,12 +243,12 @@ impl Attempt {
         if task.assignment.is_some() {
             watch.start_counting();
         }
-        let copy = begin.snapshot();
+        let replay_run = begin.snapshot();
         Attempt {
             task: task.clone(),
             tracker: watch,
             audits: DesignAudits::new(task),
-            replay_run: copy,
+            replay_run,
             run_id: session.run_id(),
             initial_run: begin,
             solved_before: None,

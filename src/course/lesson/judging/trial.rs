@@ -37,12 +37,12 @@ impl TaskTrial {
         session.forbid(action_filter(task));
         let named = latest_goal_deadline(task).unwrap_or_default().since(session.clock());
         let settle = task.time.unwrap_or(SETTLE_TIME.max(named + CHECK_INTERVAL));
-        let due = session.clock() + actions.first().map_or(settle, |action| action.after);
+        let next_due_at = session.clock() + actions.first().map_or(settle, |action| action.after);
         Ok(TaskTrial {
             session,
             attempt,
             pending_actions: actions.iter().cloned().collect(),
-            next_due_at: due,
+            next_due_at,
             settle_time: settle,
         })
     }

@@ -135,7 +135,7 @@ impl LessonPlayer {
         let goals = task.goals.iter().zip(attempt.reached_goals());
         let goals =
             goals.map(|(goal, is_reached)| GoalView { text: goal.text.clone(), is_reached });
-        let limit_message = match attempt.exceeded_limits(session) {
+        let trouble = match attempt.exceeded_limits(session) {
             _ if reached || seed_test.is_some() => None,
             (0, false) => None,
             (0, true) => Some(tr!("The time is up.").to_string()),
@@ -179,7 +179,7 @@ impl LessonPlayer {
                 .as_ref()
                 .map(|checks| checks.report.view(self.displayed_failed_goal)),
             done: task.done.iter().filter(|_| reached).map(name).collect(),
-            trouble: limit_message,
+            trouble,
             missed: if is_late { attempt.missed_goal(session) } else { None },
         })
     }

@@ -209,12 +209,12 @@ impl CheckReport {
         let failures = self.goals.iter().map(|it| {
             (it.failed_runs, it.first_failure.as_ref().and_then(why).unwrap_or_default())
         });
-        let explained = watched.or(self.main_failure_goal_index());
+        let explained_goal = watched.or(self.main_failure_goal_index());
         ChecksView {
             finished_runs: self.finished_runs,
             total_runs: self.total_runs,
             failures: failures.collect(),
-            explained_goal: explained,
+            explained_goal,
         }
     }
 

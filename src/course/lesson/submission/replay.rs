@@ -367,13 +367,13 @@ impl TaskReplay {
         // A program is graded on the whole run, even if the learner watched only part of that run.
         let until =
             tried.program.and(latest_goal_deadline(&task)).unwrap_or_default().max(tried.until);
-        let left = tried.acts.into();
+        let pending_actions = tried.acts.into();
         Ok(TaskReplay {
             card,
             task,
             session,
             attempt,
-            pending_actions: left,
+            pending_actions,
             until,
             seed_test: None,
             checks: None,

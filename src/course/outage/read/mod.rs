@@ -222,8 +222,8 @@ impl OutageFile {
         match entry.keyword {
             "chart" => {
                 let (title, metric) = split_at_colon(entry, "chart Failed requests: failed")?;
-                let metric = OutageMetric::read(metric, &outage.setup, &self.scene)?;
-                let chart = Chart { line, title: title.into(), figure: metric, mark: None };
+                let figure = OutageMetric::read(metric, &outage.setup, &self.scene)?;
+                let chart = Chart { line, title: title.into(), figure, mark: None };
                 push_within_limit(&mut outage.charts, chart, CHARTS_MAX, "charts")
             }
             "mark" => {

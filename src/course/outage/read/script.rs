@@ -101,11 +101,11 @@ pub(super) fn split_outage_lines(
         error.column = entry.map_or(error.column, |entry| entry.column);
         error
     })?;
-    let hidden = assign_script_lines(script.lines, &mut entries)?;
+    let hidden_lines = assign_script_lines(script.lines, &mut entries)?;
     Ok(OutageLines {
         setup: script.setup,
         lab_line: lab_line.unwrap_or(1),
-        hidden_lines: hidden,
+        hidden_lines,
         keyword_lines: entries,
     })
 }

@@ -15,9 +15,9 @@ pub fn load_unchecked(disk: &Disk, version: ProgramVersion) -> LoadResult {
         Some([first, middle, last]) => {
             let mixed = first.work_done != middle.work_done || first.work_done != last.work_done;
             // The file records which program version wrote it, but the course's code does not check that version.
-            let done = version.to_pieces(first.work_done);
+            let pieces_done = version.to_pieces(first.work_done);
             LoadResult::Loaded(
-                LoadedCheckpoint { number: first.checkpoint_number, pieces_done: done },
+                LoadedCheckpoint { number: first.checkpoint_number, pieces_done },
                 mixed,
             )
         }

@@ -100,13 +100,13 @@ impl PendingCheckpoint {
         disk: &mut Disk,
     ) -> WriteStep {
         let PendingCheckpoint { number, name: last, version, .. } = *self;
-        let done = self.pieces_done * version.units_per_piece();
+        let work_done = self.pieces_done * version.units_per_piece();
         let name = if steps.contains(&WriteStep::Rename) { FileName::Temporary } else { last };
         let step = steps[self.steps_done];
         match step {
             WriteStep::Create => disk.create(name),
             WriteStep::Write => {
-                disk.append(name, Block { checkpoint_number: number, work_done: done, version })
+                disk.append(name, Block { checkpoint_number: number, work_done, version })
             }
             WriteStep::SyncFile => disk.sync_file(name),
             WriteStep::Rename => disk.rename(name, last),
@@ -135,9 +135,9 @@ pub fn parse_complete_checkpoint(blocks: &[Option<Block>]) -> Option<LoadedCheck
     let first = blocks.first().copied().flatten()?;
     let same = |block: &Option<Block>| *block == Some(first);
     let number = first.checkpoint_number;
-    let done = first.version.to_pieces(first.work_done);
+    let pieces_done = first.version.to_pieces(first.work_done);
     (blocks.len() == BLOCKS_PER_CHECKPOINT && blocks.iter().all(same))
-        .then_some(LoadedCheckpoint { number, pieces_done: done })
+        .then_some(LoadedCheckpoint { number, pieces_done })
 }
 
 /// Returns the newest complete checkpoint.

@@ -325,7 +325,7 @@ impl DetectorsSpec {
                 !detector_suspects(world, kind, setting, *node) && has_helper(world, *node)
             };
             let false_alarms = score.false_alarms;
-            let noticed = score.mean_detection_time();
+            let mean_detection_time = score.mean_detection_time();
             view::DetectorResult {
                 kind,
                 false_alarms,
@@ -335,7 +335,7 @@ impl DetectorsSpec {
                     .last_wrong_suspicion_times
                     .iter()
                     .any(Option::is_some),
-                mean_detection_time: noticed,
+                mean_detection_time,
                 hears_indirectly: kind == DetectorKind::Probe && silent.iter().any(is_reached),
             }
         };

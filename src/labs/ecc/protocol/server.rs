@@ -116,11 +116,10 @@ impl NodeRole<Node> for Server {
                 }
             }
             Fault::Tamper(record, value) => {
-                let write = self.record_mut(record).write_number;
-                let bits = cx.config().forge_record(
-                    value,
-                    RecordLabel { record_number: record, write_number: write },
-                );
+                let write_number = self.record_mut(record).write_number;
+                let bits = cx
+                    .config()
+                    .forge_record(value, RecordLabel { record_number: record, write_number });
                 let stored = self.record_mut(record);
                 stored.bits = bits;
                 stored.is_damaged = true;
@@ -228,11 +227,10 @@ impl Server {
 
     /// Reads a record, and writes any correction back to memory.
     fn read_record(&mut self, record: u8, cx: &mut Cx<'_, Node>) -> DecodeResult {
-        let write = self.record_mut(record).write_number;
+        let write_number = self.record_mut(record).write_number;
         let mut bits = self.record_mut(record).bits.clone();
-        let reading = cx
-            .config()
-            .decode(&mut bits, RecordLabel { record_number: record, write_number: write });
+        let reading =
+            cx.config().decode(&mut bits, RecordLabel { record_number: record, write_number });
         if self.record_mut(record).is_damaged {
             cx.activate_fault(format!("flip {record}"));
             cx.activate_fault(format!("tamper {record}"));

@@ -141,8 +141,8 @@ impl Balancer {
     pub fn start(cx: &mut Cx<'_, Node>) -> Balancer {
         let now = cx.now();
         fire!(cx, BeginChecking);
-        let every = cx.config().check;
-        let floor = cx.config().floor;
+        let check_interval = cx.config().check;
+        let panic_threshold = cx.config().floor;
         let status = |&node: &NodeId| ServerStatus {
             node,
             liveness: CheckStatus::new(now),
@@ -162,17 +162,17 @@ impl Balancer {
         let servers: Vec<ServerStatus> = cx.all('s').iter().map(status).collect();
         cx.set_timer(Timer::Sweep, exactly(cx.config().check_timeout()));
         // Initialize the counters from the clock, so that they keep increasing across a crash of the balancer.
-        let round = now.0;
-        let orders = now.0;
+        let last_check_round = now.0;
+        let restart_sequence = now.0;
         let balancer = Balancer {
             servers,
             pending_requests: Vec::new(),
             step_check_results: Vec::new(),
             next_server_index: 0,
-            last_check_round: round,
-            restart_sequence: orders,
-            check_interval: every,
-            panic_threshold: floor,
+            last_check_round,
+            restart_sequence,
+            check_interval,
+            panic_threshold,
         };
         balancer.schedule_staggered_checks(cx);
         balancer

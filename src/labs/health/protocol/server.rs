@@ -399,15 +399,15 @@ impl Server {
     ) -> u64 {
         self.last_token += 1;
         let token = self.last_token;
-        let since = cx.now();
-        let database = !needs_database;
+        let started_at = cx.now();
+        let database_ok = !needs_database;
         self.pending_work.push(PendingWork {
             token,
             kind,
-            started_at: since,
+            started_at,
             missing_answers: 0,
             dependency_failed: false,
-            database_ok: database,
+            database_ok,
         });
         cx.set_timer(Timer::Work(token), exactly(cx.config().query_timeout()));
         token

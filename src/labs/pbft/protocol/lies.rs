@@ -170,11 +170,8 @@ impl LieTable {
                 Msg::ViewChange(Rc::new(forge_certificates(&change, state)))
             }
             (Lie::Forgery, Msg::ViewChange(change)) => {
-                let prepared = Vec::new();
-                Msg::ViewChange(Rc::new(ViewChange {
-                    prepared_certificates: prepared,
-                    ..(*change).clone()
-                }))
+                let prepared_certificates = Vec::new();
+                Msg::ViewChange(Rc::new(ViewChange { prepared_certificates, ..(*change).clone() }))
             }
             (Lie::Forgery | Lie::ConflictingRequest, Msg::NewView(new)) => {
                 Msg::NewView(Rc::new(with_null_proposals(&new)))

@@ -59,7 +59,7 @@ impl Replica {
         let certificates = state.slots.iter().filter_map(|(number, slot)| {
             slot.prepared_certificate.clone().map(|certificate| (*number, certificate))
         });
-        let prepared = match cx.config().has(Flaw::NoCertificates) {
+        let prepared_certificates = match cx.config().has(Flaw::NoCertificates) {
             true => Vec::new(),
             false => certificates.collect(),
         };
@@ -67,7 +67,7 @@ impl Replica {
             from: me,
             view,
             stable_checkpoint: state.stable_checkpoint.clone(),
-            prepared_certificates: prepared,
+            prepared_certificates,
         });
         state.view_changes.insert(me, change.clone());
         self.broadcast(&Msg::ViewChange(change), cx);

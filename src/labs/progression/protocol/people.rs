@@ -47,14 +47,10 @@ impl People {
     pub fn start(cx: &mut Cx<'_, Node>) -> People {
         // Start the visit numbers at the current time in milliseconds. There is less than one visit per millisecond on
         // average, so no number is reused after a restart.
-        let last = cx.now().0 / 1_000;
-        let each = [Person { pending_visit: None, was_served: true }; PERSON_COUNT];
-        let people = People {
-            last_visit_number: last,
-            persons: each,
-            latest_visit: None,
-            rng_position: cx.now().0,
-        };
+        let last_visit_number = cx.now().0 / 1_000;
+        let persons = [Person { pending_visit: None, was_served: true }; PERSON_COUNT];
+        let people =
+            People { last_visit_number, persons, latest_visit: None, rng_position: cx.now().0 };
         people.schedule_visit(cx);
         people
     }

@@ -181,7 +181,7 @@ mod tests {
         let w1 = NodeId::new('w', 1);
         let voters = ServerSet::first_n(3);
         let free = Record::Free { holder: w1, token: 9 };
-        let last = Position { index: Index(9), term: Term(1) };
+        let last_included = Position { index: Index(9), term: Term(1) };
         let members = Membership::from_voters(voters);
         let items = vec![SnapshotItem::Record(free)];
         let mut server = Server::new(Durable::default(), voters);
@@ -189,7 +189,7 @@ mod tests {
             .job_state
             .record(Record::Grant { holder: w1, token: 5, asked: Time::ZERO }, Time::ZERO);
         server.disk.snapshot =
-            Some(Rc::new(Snapshot { last_included: last, fingerprint: 0, members, items }));
+            Some(Rc::new(Snapshot { last_included, fingerprint: 0, members, items }));
         server.restore_from_snapshot(Time::ZERO);
         assert_eq!(server.job_state, LeaderState::default());
     }

@@ -160,8 +160,8 @@ impl Log {
     /// Returns a copy of this log that also exposes the compacted entries that are still in the arena. Only the
     /// invariant checks use this method.
     pub fn uncompacted(&self) -> Log {
-        let base = self.arena.borrow().origin.index;
-        Log { compacted_index: base, ..self.clone() }
+        let compacted_index = self.arena.borrow().origin.index;
+        Log { compacted_index, ..self.clone() }
     }
 
     /// Returns an empty log that continues after a snapshot.

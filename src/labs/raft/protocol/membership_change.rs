@@ -199,7 +199,7 @@ impl Server {
         let took = cx.now().since(since);
         let quick = cx.config().election_min;
         let last = self.disk.log.last_index();
-        let now = cx.now();
+        let round_started_at = cx.now();
         // A new server may be ahead of the round's target index. If that server has the whole log, no further round is
         // needed.
         let behind = newcomers.iter().any(|id| self.match_index(id) < last);
@@ -208,7 +208,7 @@ impl Server {
             extensions.pending_change = Some(PendingChange {
                 voters,
                 target_index: last,
-                round_started_at: now,
+                round_started_at,
                 round: round + 1,
             });
             return fire!(cx, CatchUpRound, round, took, quick, last);
@@ -277,8 +277,8 @@ impl Server {
         let members = self.members;
         if members.is_joint() {
             fire!(cx, LeaveJoint, members_index = self.members_index);
-            let outgoing = ServerSet::default();
-            return self.append_members(Membership { outgoing_voters: outgoing, ..members }, cx);
+            let outgoing_voters = ServerSet::default();
+            return self.append_members(Membership { outgoing_voters, ..members }, cx);
         }
         if !members.voters.contains(cx.me()) {
             fire!(cx, StepDownRemoved, members);

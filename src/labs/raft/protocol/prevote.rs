@@ -19,8 +19,8 @@ impl Server {
         fire!(cx, StartPreVote, term, next);
         self.role = Role::PreCandidate { votes: ServerSet::singleton(cx.me()) };
         self.reset_election_timer(cx);
-        let last = self.disk.log.last();
-        self.send_to_voters(Msg::PreVote(PreVote { next_term: next, last_log_entry: last }), cx);
+        let last_log_entry = self.disk.log.last();
+        self.send_to_voters(Msg::PreVote(PreVote { next_term: next, last_log_entry }), cx);
         self.count_pre_votes(cx);
     }
 

@@ -65,7 +65,7 @@ impl Server {
         let (Some(term), Some(fingerprint)) = (log.term(index), log.fingerprint(index)) else {
             return;
         };
-        let last = Position { index, term };
+        let last_included = Position { index, term };
         let items = self.store.snapshot_items();
         seeded_bug!(
             config,
@@ -75,8 +75,7 @@ impl Server {
         let from = log.compacted_index().next();
         let count = items.len();
         let members = self.members_at(index);
-        self.disk.snapshot =
-            Some(Rc::new(Snapshot { last_included: last, fingerprint, members, items }));
+        self.disk.snapshot = Some(Rc::new(Snapshot { last_included, fingerprint, members, items }));
         self.disk.log.compact(index);
         self.save(cx);
         fire!(cx, TakeSnapshot, count, from, index);
@@ -216,9 +215,9 @@ impl Server {
         cx: &mut Cx<'_, Node>,
     ) {
         let term = self.disk.term;
-        let last = chunk.last_included.index;
+        let last_included_index = chunk.last_included.index;
         let stamp = chunk.stamp;
-        let reply = InstallSnapshotReply { term, last_included_index: last, received, stamp };
+        let reply = InstallSnapshotReply { term, last_included_index, received, stamp };
         cx.send(to, Msg::InstallSnapshotReply(reply));
     }
 

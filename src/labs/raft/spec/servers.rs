@@ -65,14 +65,14 @@ impl RaftSpec {
             let ObservedServer { term, role: was, leader, .. } = self.servers[node_index(id)];
             let from = RoleState { term, role: was, leader };
             let to = RoleState { term: server.term(), role, leader: server.leader };
-            let alone = server.members.majority_size() == 1;
+            let is_sole_voter = server.members.majority_size() == 1;
             let config = world.config();
-            let resigns = config.check_quorum || config.changes != Changes::Off;
+            let may_step_down = config.check_quorum || config.changes != Changes::Off;
             verdict = verdict.and(check_transition(
                 id,
                 from,
                 to,
-                ExtraTransitions { is_sole_voter: alone, may_step_down: resigns },
+                ExtraTransitions { is_sole_voter, may_step_down },
             ));
         }
         if server.log().compacted_index() > self.servers[node_index(id)].log.compacted_index() {

@@ -142,12 +142,12 @@ impl Config {
     pub fn checksummed_sector(&self, stripe: Stripe, disk: NodeId, chunk: Chunk) -> Sector {
         let bytes = [chunk[0], chunk[1], stripe, disk.number()];
         // CRC-16 (CCITT).
-        let sum = bytes.iter().fold(u16::MAX, |rest, &byte| {
+        let checksum = bytes.iter().fold(u16::MAX, |rest, &byte| {
             (0..8).fold(rest ^ u16::from(byte) << 8, |rest, _| {
                 rest << 1 ^ if rest & 0x8000 == 0 { 0 } else { 0x1021 }
             })
         });
-        Sector { chunk, checksum: sum }
+        Sector { chunk, checksum }
     }
 
     /// Returns the client's workload and timeout.

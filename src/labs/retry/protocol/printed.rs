@@ -79,8 +79,8 @@ impl Retrier {
         }
         let own_limit = (timeout > Span::ZERO).then_some(timeout);
         let left = job.left(cx.now());
-        let limit = own_limit.or(left).filter(|_| limited);
-        let ticket = CallContext { time_limit: limit, cost_paid: Default::default() };
+        let time_limit = own_limit.or(left).filter(|_| limited);
+        let ticket = CallContext { time_limit, cost_paid: Default::default() };
         Step::Call { to, timeout: None, left: None, ticket, again: None }
     }
 
@@ -146,8 +146,8 @@ impl Retrier {
             fire!(cx, PrintedSleep, key, wait);
         }
         job.note.previous_delay = wait;
-        let slept = job.note.total_delay + wait;
-        let limit = job.limit();
+        let total_delay = job.note.total_delay + wait;
+        let request_time_limit = job.limit();
         self.schedule_retry(
             job,
             RetryDecision {
@@ -156,8 +156,8 @@ impl Retrier {
                 delay: wait,
                 previous_delay: before,
                 pushback,
-                total_delay: slept,
-                request_time_limit: limit,
+                total_delay,
+                request_time_limit,
             },
         )
     }

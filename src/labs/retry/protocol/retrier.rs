@@ -221,9 +221,9 @@ impl Mechanism for Retrier {
             self.time_needed.record(cx.now().since(began));
         }
         if job.caller.is_none() {
-            let took = cx.now().since(job.came);
+            let duration = cx.now().since(job.came);
             self.last_request_completion =
-                Some(Completion { outcome, duration: took, time_limit: job.limit() });
+                Some(Completion { outcome, duration, time_limit: job.limit() });
         }
     }
 
@@ -341,11 +341,11 @@ impl Retrier {
         };
         let cost_paid = std::mem::take(&mut job.note.cost_paid);
         let sent_limit = limit.into_iter().chain(left_for_callee).min();
-        let sent_limit = sent_limit.filter(|_| cx.config().propagate);
+        let left = sent_limit.filter(|_| cx.config().propagate);
         Step::Call {
             to,
             timeout: limit,
-            left: sent_limit,
+            left,
             ticket: CallContext { time_limit: limit, cost_paid },
             again: hedge_after,
         }

@@ -50,11 +50,11 @@ impl Shedder {
             ShedForCpu => fire!(cx, PrintedShed, class, size, cpu),
             TypeError => fire!(cx, PrintedTypeError, class, size, cpu),
         }
-        let shed = verdict != Admit;
+        let was_shed = verdict != Admit;
         self.last_decision = Some(AdmissionDecision {
             class,
             in_service,
-            was_shed: shed,
+            was_shed,
             shed_by_load_threshold: verdict == ShedForCpu,
         });
         match verdict {

@@ -149,7 +149,6 @@ impl Host {
             fire!(cx, MachineIsBack);
             cx.send(SUPERVISOR, Msg::Exited { incarnation: newest });
         }
-        let failed = wanted;
         Host {
             me,
             newest_incarnation: newest,
@@ -157,7 +156,7 @@ impl Host {
             process: None,
             leaks_memory: false,
             has_bad_config: false,
-            has_failed: failed,
+            has_failed: wanted,
             is_mended: false,
         }
     }
@@ -198,13 +197,13 @@ impl Host {
             fire!(cx, CannotStart, incarnation);
             return cx.send(SUPERVISOR, Msg::Exited { incarnation });
         }
-        let since = cx.now();
+        let started_at = cx.now();
         self.process = Some(Process {
             incarnation,
             partner_incarnation,
             state: ProcessState::Starting,
             memory_percent: 5,
-            started_at: since,
+            started_at,
         });
         fire!(cx, RunProcess, incarnation);
         cx.send(SUPERVISOR, Msg::Spawned { incarnation });

@@ -105,9 +105,8 @@ impl NodeRole<Node> for Supervisor {
 
 impl Supervisor {
     pub fn start(durable: Durable, cx: &mut Cx<'_, Node>) -> Supervisor {
-        let now = cx.now();
-        let child =
-            |&node: &NodeId| Child { node, incarnation: 0, is_up: false, last_heartbeat: now };
+        let last_heartbeat = cx.now();
+        let child = |&node: &NodeId| Child { node, incarnation: 0, is_up: false, last_heartbeat };
         let children = cx.all('w').iter().map(child).collect();
         let (incarnation, record, escalations, given_up) = match durable {
             Durable::Supervisor {
@@ -121,14 +120,14 @@ impl Supervisor {
             }
         };
         let activity = SupervisorActivity::Monitoring;
-        let restarting = false;
+        let is_restart_attempt = false;
         let mut supervisor = Supervisor {
             children,
             restart_log: record,
             activity,
             newest_incarnation: incarnation,
             escalation_count: escalations,
-            is_restart_attempt: restarting,
+            is_restart_attempt,
         };
         match given_up {
             Some(noted) => {
@@ -162,8 +161,8 @@ impl Supervisor {
         let incarnation = self.newest_incarnation;
         let escalations = self.escalation_count;
         let forgets = cx.config().has(Flaw::ForgetsRecord);
-        let record = if forgets { RestartLog::default() } else { self.restart_log.clone() };
-        let given_up = match self.activity {
+        let restart_log = if forgets { RestartLog::default() } else { self.restart_log.clone() };
+        let page_acknowledged_after_giving_up = match self.activity {
             SupervisorActivity::GivenUp { acknowledged: noted } => Some(noted),
             SupervisorActivity::Monitoring
             | SupervisorActivity::BackingOff { .. }
@@ -171,9 +170,9 @@ impl Supervisor {
         };
         cx.save(Durable::Supervisor {
             incarnation,
-            restart_log: record,
+            restart_log,
             escalations,
-            page_acknowledged_after_giving_up: given_up,
+            page_acknowledged_after_giving_up,
         });
     }
 
@@ -196,7 +195,7 @@ impl Supervisor {
                 child => child.incarnation,
             }
         });
-        let now = cx.now();
+        let since = cx.now();
         let child = &mut self.children[index];
         child.incarnation = incarnation;
         child.is_up = false;
@@ -205,7 +204,7 @@ impl Supervisor {
         fire!(cx, StartChild, node, incarnation);
         cx.send(node, Msg::Start { incarnation, tie });
         cx.set_timer(Timer::Ready(node), exactly(cx.config().readiness_timeout()));
-        self.activity = SupervisorActivity::Starting { child: index, end, since: now };
+        self.activity = SupervisorActivity::Starting { child: index, end, since };
     }
 
     fn on_ready(&mut self, from: NodeId, incarnation: Incarnation, cx: &mut Cx<'_, Node>) {

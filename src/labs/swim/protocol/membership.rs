@@ -162,12 +162,9 @@ impl Node {
             true => fire!(cx, Declare::NoHeartbeats, node, missed = cx.config().missed),
             false => fire!(cx, Declare::Unrefuted, node),
         }
-        let by = self.me;
+        let origin = self.me;
         let incarnation = member.incarnation;
-        self.declare_failed(
-            Update { node, status: MemberStatus::Failed, incarnation, origin: by },
-            cx,
-        );
+        self.declare_failed(Update { node, status: MemberStatus::Failed, incarnation, origin }, cx);
     }
 
     pub fn declare_failed(&mut self, update: Update, cx: &mut Cx<'_, Node>) {

@@ -81,7 +81,7 @@ impl Protocol for Node {
 
     fn start(durable: Durable, cx: &mut Cx<'_, Node>) -> Node {
         let me = cx.me();
-        let now = cx.now();
+        let last_heartbeat = cx.now();
         let incarnation = durable.incarnation + 1;
         cx.save(Durable { incarnation });
         let member = |&node: &NodeId| Member {
@@ -89,7 +89,7 @@ impl Protocol for Node {
             status: MemberStatus::Alive,
             incarnation: 0,
             suspicion: None,
-            last_heartbeat: now,
+            last_heartbeat,
         };
         let mut node = Node {
             me,
@@ -154,13 +154,10 @@ impl Protocol for Node {
     }
 
     fn on_fault(&mut self, Fault::Slander(node): Fault, cx: &mut Cx<'_, Node>) {
-        let me = self.me;
+        let origin = self.me;
         let incarnation = self.member(node).map_or(0, |member| member.incarnation);
         fire!(cx, Slander, node);
-        self.enqueue_gossip(
-            Update { node, status: MemberStatus::Failed, incarnation, origin: me },
-            cx,
-        );
+        self.enqueue_gossip(Update { node, status: MemberStatus::Failed, incarnation, origin }, cx);
     }
 
     /// Returns the node's view. This method runs after every step, so it avoids formatting text.
@@ -382,8 +379,8 @@ impl Node {
             };
             fire!(cx, IgnoreOldNews::Heartbeat, from);
             let incarnation = self.incarnation;
-            let news = vec![update];
-            return cx.send(from, Msg { kind: MessageKind::Ping(0), incarnation, updates: news });
+            let updates = vec![update];
+            return cx.send(from, Msg { kind: MessageKind::Ping(0), incarnation, updates });
         }
         member.last_heartbeat = cx.now();
         fire!(cx, HearHeartbeat, from);

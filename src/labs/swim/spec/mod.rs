@@ -116,11 +116,11 @@ impl Spec<Node> for SwimSpec {
         let mut pairs = Pairs::new(world, 'n', 'n');
         pairs.asks_others = !world.config().all_to_all;
         let periods = PeriodCounter::new(world.config().period);
-        let reached = vec![0; world.roster().ids().len()];
+        let max_incarnations = vec![0; world.roster().ids().len()];
         SwimSpec {
             pairs,
             suspicions: BTreeMap::new(),
-            max_incarnations: reached,
+            max_incarnations,
             suspicion_count: 0,
             periods,
             last_outage: None,

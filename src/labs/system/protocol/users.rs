@@ -37,7 +37,7 @@ pub struct Users {
 impl Users {
     /// Returns users who are about to send their first request.
     pub fn start(values: &SettingValues, cx: &mut Context<'_>) -> Users {
-        let draws = cx.now().0;
+        let random_stream_position = cx.now().0;
         let last_id = cx.unique();
         let mut users = Users {
             rate: 1,
@@ -45,7 +45,7 @@ impl Users {
             surge_percent: 100,
             admitted_share: Ppm::ALWAYS,
             turned_away: 0,
-            random_stream_position: draws,
+            random_stream_position,
             last_id,
         };
         users.configure(values);

@@ -112,10 +112,10 @@ impl Mechanism for Shop {
     type Note = RequestState;
 
     fn new(me: NodeId, config: &Config, _: Time) -> Shop {
-        let printed = (config.is_printed() && me == GATEWAY).then(initial_printed_manager);
+        let printed_manager = (config.is_printed() && me == GATEWAY).then(initial_printed_manager);
         let gateway = Gateway {
             toggles: ALL_FEATURES.map(|_| Toggle::new()),
-            printed_manager: printed,
+            printed_manager,
             dimmer: Dimmer::default(),
             timer_started: false,
             last_failure_causes: [None; FEATURE_COUNT],

@@ -114,14 +114,8 @@ impl NodeRole<Node> for Client {
 impl Client {
     pub fn start(cx: Context<'_, '_>) -> Client {
         cx.set_timer(Timer::Wake, Span::from_ms(1)..THINK_TIME.start);
-        let count = usize::from(cx.me().number()) - 1;
-        Client {
-            request: None,
-            answer: None,
-            is_waiting: false,
-            was_served: None,
-            request_count: count,
-        }
+        let request_count = usize::from(cx.me().number()) - 1;
+        Client { request: None, answer: None, is_waiting: false, was_served: None, request_count }
     }
 
     pub fn view(&self) -> NodeView {

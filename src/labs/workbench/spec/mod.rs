@@ -311,7 +311,7 @@ impl Spec<Node> for WorkbenchSpec {
     ];
 
     fn new(world: &World<Node>) -> WorkbenchSpec {
-        let judge = match world.config().class {
+        let class_checker = match world.config().class {
             ProgramClass::Bully | ProgramClass::Raft => {
                 AnyClassChecker::Election(ElectionChecker::default())
             }
@@ -324,7 +324,7 @@ impl Spec<Node> for WorkbenchSpec {
         };
         let invariants = ProgramInvariants::of_learner(world);
         WorkbenchSpec {
-            class_checker: judge,
+            class_checker,
             invariants,
             assignment_invariants: ProgramInvariants::of_assignment(world),
             console: Console::default(),

@@ -118,14 +118,14 @@ impl Batch {
         }
         let run = crate::script::started_run(&script.setup).map_err(refuse)?;
         MeasureRecorder::new(&measures, script.setup.lab()).check(&*run).map_err(refuse)?;
-        let runs = 0..seeds as usize * setups.len();
+        let run_indexes = 0..seeds as usize * setups.len();
         let script = Script { digest: None, ..script };
         Ok(Batch {
             script,
             setups,
             sweep: None,
             measures,
-            run_indexes: runs,
+            run_indexes,
             limits,
             results: Vec::new(),
             current_run: None,

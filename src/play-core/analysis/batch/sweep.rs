@@ -170,8 +170,8 @@ fn find_formula(batch: &Batch, measure: &Measure) -> Option<&'static Formula> {
 
 /// Returns a linear axis from `least` to the largest of `values`.
 fn linear_axis(least: u64, values: &[Option<u64>]) -> Axis {
-    let most = values.iter().flatten().copied().max().unwrap_or(0).max(least + 1);
-    Axis { min: least, max: most, logarithmic: false }
+    let max = values.iter().flatten().copied().max().unwrap_or(0).max(least + 1);
+    Axis { min: least, max, logarithmic: false }
 }
 
 /// Returns ticks at round values, labelled in the measure's unit.

@@ -149,9 +149,9 @@ fn describe_difference(first: &mut Side, other: &mut Side) -> Option<Difference>
         }
         None => tr!("Nothing happens then.").to_string(),
     };
-    let describe = [describe(ours.as_deref(), first), describe(theirs.as_deref(), other)];
+    let told = [describe(ours.as_deref(), first), describe(theirs.as_deref(), other)];
     let node = [ours.and_then(|step| step.node), theirs.and_then(|step| step.node)];
-    Some(Difference { step, time, told: describe, node, acts })
+    Some(Difference { step, time, told, node, acts })
 }
 
 /// Returns whether two steps are externally equal: same node, time, cause, notable changes, and kinds and recipients of

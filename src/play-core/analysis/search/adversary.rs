@@ -74,7 +74,7 @@ impl Adversary {
     /// kinds.
     pub fn new(setup: &Setup, seed: u64, attack: Attack) -> Adversary {
         let lab = setup.lab();
-        let liars_max = (lab.liars_max)(setup);
+        let faulty_nodes_max = (lab.liars_max)(setup);
         let mut new = Adversary {
             lab,
             seed,
@@ -82,7 +82,7 @@ impl Adversary {
             attack,
             weighted_kinds: Vec::new(),
             faulty_nodes: Vec::new(),
-            faulty_nodes_max: liars_max,
+            faulty_nodes_max,
             spares_clients: false,
             follow_up: None,
         };

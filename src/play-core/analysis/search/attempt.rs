@@ -66,12 +66,12 @@ impl<'a> Attacker<'a> {
         let chosen = TACTIC_WEIGHTS.into_iter().filter(|_| has_all || rng.below(2) == 0);
         let tactics =
             chosen.flat_map(|(tactic, weight)| std::iter::repeat_n(tactic, weight)).collect();
-        let tactical = if objective.promise.is_some() {
+        let tactic_percent = if objective.promise.is_some() {
             100
         } else {
             random_one_of(&mut rng, [0, 0, 50, 80, 100, 100])
         };
-        let wait = random_one_of(
+        let wait_strategy = random_one_of(
             &mut rng,
             [
                 Some(WaitStrategy::RandomTime),
@@ -82,15 +82,15 @@ impl<'a> Attacker<'a> {
                 None,
             ],
         );
-        let rhythm = random_one_of(&mut rng, [2, 8, 30, 120]);
+        let mean_wait_events = random_one_of(&mut rng, [2, 8, 30, 120]);
         Attacker {
             objective,
             rng,
             adversary,
             tactics,
-            tactic_percent: tactical,
-            wait_strategy: wait,
-            mean_wait_events: rhythm,
+            tactic_percent,
+            wait_strategy,
+            mean_wait_events,
         }
     }
 

@@ -69,8 +69,8 @@ impl Counterexample {
     /// Returns the script with an opening caption that explains the failure.
     pub fn story(&self) -> Script {
         let mut story = self.script();
-        let say = Action::Say(self.why.replace('{', "{{").replace('}', "}}"));
-        story.lines.insert(0, Line { number: 2, trigger: Trigger::At(Time::ZERO), act: say });
+        let act = Action::Say(self.why.replace('{', "{{").replace('}', "}}"));
+        story.lines.insert(0, Line { number: 2, trigger: Trigger::At(Time::ZERO), act });
         for (index, line) in story.lines.iter_mut().enumerate() {
             line.number = index + 2;
         }

@@ -87,15 +87,9 @@ impl<'a> MonitoredRun<'a> {
 
     pub fn snapshot(&self) -> MonitoredRun<'a> {
         let trace = self.trace.clone();
-        let repairs = self.pending_repairs.clone();
+        let pending_repairs = self.pending_repairs.clone();
         let coverage = self.coverage.clone();
-        MonitoredRun {
-            run: self.run.snapshot(),
-            trace,
-            pending_repairs: repairs,
-            coverage,
-            ..*self
-        }
+        MonitoredRun { run: self.run.snapshot(), trace, pending_repairs, coverage, ..*self }
     }
 
     /// Processes all events due by `time`.

@@ -121,12 +121,12 @@ impl RunnerState {
 
 impl ScriptRunner {
     pub fn new(script: Rc<Script>, run: &dyn Run) -> ScriptRunner {
-        let listens = contains_sent_trigger(&script);
+        let has_sent_trigger = contains_sent_trigger(&script);
         let mut runner = ScriptRunner {
             triggers: trigger_predicates(&script),
             script,
             state: RunnerState::default(),
-            has_sent_trigger: listens,
+            has_sent_trigger,
         };
         runner.evaluate_next_condition(run);
         runner

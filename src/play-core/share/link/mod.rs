@@ -138,8 +138,8 @@ impl Link {
 
     /// Creates a link to one of a lab's scenarios.
     pub fn of_scenario(lab: &'static Lab, scenario: &Scenario) -> Link {
-        let id = lab.scenario(scenario.id).map(|scenario| scenario.id);
-        Link { scenario: id, ..Link::new(Setup::new(lab, 1)) }
+        let scenario = lab.scenario(scenario.id).map(|scenario| scenario.id);
+        Link { scenario, ..Link::new(Setup::new(lab, 1)) }
     }
 
     /// Returns the link's own script, or `None` if it has no lines.

@@ -35,7 +35,7 @@ impl Core {
         };
         let due = self.now + clock.global_span(wait);
         let seq = self.queue.allocate_seq();
-        let event = match index.map(|index| timers[index].queued_event) {
+        let queued_event = match index.map(|index| timers[index].queued_event) {
             Some(event) if event.0 <= due => event,
             Some(_) | None => {
                 let kind = EventKind::Timer(slot as u16);
@@ -45,7 +45,7 @@ impl Core {
         };
         let range = (range.start, Span(range.end.0.saturating_sub(1)).max(range.start));
         let pending =
-            PendingTimer { range, set_at: self.now, due, seq, queued_event: event, parent, origin };
+            PendingTimer { range, set_at: self.now, due, seq, queued_event, parent, origin };
         match index {
             Some(index) => timers[index] = pending,
             None => timers.push(pending),

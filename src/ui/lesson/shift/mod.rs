@@ -407,8 +407,8 @@ impl OnCallPage {
 
     fn copy_link(&self, ctx: &Context<OnCallPage>) {
         let seed = self.outage.setup.seed;
-        let orders = self.shift.issued_actions().to_vec();
-        let query = ShiftLink { seed, issued_actions: orders, now: self.shift.now() }.query();
+        let issued_actions = self.shift.issued_actions().to_vec();
+        let query = ShiftLink { seed, issued_actions, now: self.shift.now() }.query();
         let hash = outage_route(ctx.props());
         copy_route(ctx, &format!("{hash}{}{query}", if hash.contains('?') { '&' } else { '?' }));
     }

@@ -35,14 +35,14 @@ impl Task for GradingTask {
 
     async fn run(self) -> GradingOutput {
         let last = LAST_GRADER.take();
-        let keys = if last.custom_lessons == self.custom_lessons {
+        let answer_keys = if last.custom_lessons == self.custom_lessons {
             last.answer_keys
         } else {
             Default::default()
         };
         let mut grading = Grading {
             custom_lessons: self.custom_lessons,
-            answer_keys: keys,
+            answer_keys,
             waiting: [self.pending].into(),
             ..Grading::default()
         };

@@ -337,9 +337,10 @@ impl Branch {
         let money = state.balance;
         let others = cx.peers().to_vec();
         let alone = cx.config().has(Flaw::SavesAlone);
-        let open = others.iter().copied().filter(|it| Some(*it) != first && !alone).collect();
+        let awaited_markers =
+            others.iter().copied().filter(|it| Some(*it) != first && !alone).collect();
         let snapshot = LocalSnapshot { id: snapshot_id, balance: money, in_transit: Vec::new() };
-        state.recording = Some(SnapshotInProgress { snapshot, awaited_markers: open });
+        state.recording = Some(SnapshotInProgress { snapshot, awaited_markers });
         self.durable_mut().snapshots.retain(|snapshot| snapshot.id >= last);
         self.persist(cx);
         fire!(cx, SaveBalance, money);

@@ -36,7 +36,7 @@ pub fn form(text: &str, subject: FormSubject) -> Form {
     };
     let form = own.unwrap_or_else(|| overview_form(&design));
     let users = design.parts.iter().find(|part| part.kind == DesignPartKind::Users);
-    let load = users.map(|part| Slider {
+    let load_slider = users.map(|part| Slider {
         label: tr!("Load"),
         ..setting_slider(
             "load".into(),
@@ -44,7 +44,7 @@ pub fn form(text: &str, subject: FormSubject) -> Form {
             Value::Number(part.values.count("rate")),
         )
     });
-    Form { load_slider: load, add_part_buttons: buttons_for_adding_parts(), ..form }
+    Form { load_slider, add_part_buttons: buttons_for_adding_parts(), ..form }
 }
 
 fn buttons_for_adding_parts() -> Vec<Control> {
@@ -203,11 +203,11 @@ fn overview_form(design: &Design) -> Form {
             sliders.chain(remove).collect(),
         ));
     }
-    let header = vec![button("blank", tr!("Start from scratch"))];
+    let header_buttons = vec![button("blank", tr!("Start from scratch"))];
     Form {
         eyebrow: tr!("Select a part or a call to change it").into(),
         title: tr!("Your design").into(),
-        header_buttons: header,
+        header_buttons,
         sections,
         ..Form::default()
     }
@@ -251,7 +251,7 @@ fn part_form(design: &Design, index: usize, node: faultline_sim::NodeId) -> Form
     let may_have_goal = matches!(part.kind, DesignPartKind::Users | DesignPartKind::Queue)
         && !has_goal
         && design.goals.len() < GOALS_MAX;
-    let header = may_have_goal
+    let header_buttons = may_have_goal
         .then(|| button("add-goal", tr!("Add a goal")))
         .into_iter()
         .chain([button("remove", tr!("Remove"))])
@@ -268,7 +268,7 @@ fn part_form(design: &Design, index: usize, node: faultline_sim::NodeId) -> Form
         eyebrow: selection_title(part.kind).into(),
         title: part.name.clone(),
         line: Some(part.line),
-        header_buttons: header,
+        header_buttons,
         sections,
         ..Form::default()
     }

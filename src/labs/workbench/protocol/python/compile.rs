@@ -105,19 +105,19 @@ impl CompiledProgram {
 
         let options = CompileOptions { assert_message_annotations: AssertMessageAnnotations::Off };
         let inputs = INPUT_VARIABLES.map(str::to_string).to_vec();
-        let run =
+        let monty_run =
             MontyRun::new([before, learner_code, epilogue].concat(), "program.py", inputs, options)
                 .map_err(|error| map_error(&error, &map, end))?;
         let has_invariants = !invariants.is_empty();
-        let warning = hook_warning(&functions, &facts);
+        let hook_warning = hook_warning(&functions, &facts);
         let show_line = functions.iter().rfind(|(name, _)| name == "show").map(|(_, line)| *line);
         Ok(CompiledProgram {
-            monty_run: run,
+            monty_run,
             line_map: map,
             epilogue_line: end,
             has_invariants,
             show_line,
-            hook_warning: warning,
+            hook_warning,
             reference_snapshot: OnceCell::new(),
         })
     }

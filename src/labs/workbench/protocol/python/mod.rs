@@ -142,8 +142,8 @@ impl Clone for Program {
             Rc::new(Snapshot::capture(progress, &self.compiled))
         });
         let compiled = self.compiled.clone();
-        let origin = self.last_caught.clone();
-        Program { compiled, progress: None, snapshot: snapshot.clone().into(), last_caught: origin }
+        let last_caught = self.last_caught.clone();
+        Program { compiled, progress: None, snapshot: snapshot.clone().into(), last_caught }
     }
 }
 
@@ -213,13 +213,13 @@ impl HostBridge<'_> {
                         Some(name) => {
                             let request = (name.to_string(), std::mem::take(&mut call.args));
                             let progress = Some(Box::new(RunProgress::FunctionCall(call)));
-                            let origin = self.last_caught.take();
+                            let last_caught = self.last_caught.take();
                             return Ok((
                                 Program {
                                     compiled,
                                     progress,
                                     snapshot: OnceCell::new(),
-                                    last_caught: origin,
+                                    last_caught,
                                 },
                                 request,
                             ));
