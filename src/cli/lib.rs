@@ -524,7 +524,7 @@ fn load_script(name: &str) -> Result<Script, String> {
 
 /// Fails with one line for each error of a file.
 fn reject_errors(file: &str, errors: &[ScriptError]) -> Result<(), String> {
-    let lines = Vec::from_iter(errors.iter().map(|error| format_located_error(file, error)));
+    let lines: Vec<_> = errors.iter().map(|error| format_located_error(file, error)).collect();
     if lines.is_empty() { Ok(()) } else { Err(lines.join("\n")) }
 }
 

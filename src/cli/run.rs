@@ -172,9 +172,9 @@ fn parse_and_warn(text: &str, args: &RunArgs) -> Result<(Script, Vec<usize>), St
     let in_file = |error: &ScriptError| format_located_error(&args.script, error);
     let script = apply_overrides(text.parse().map_err(|error| in_file(&error))?, args)?;
     let findings = script::find(&script, text).map_err(|error| in_file(&error))?;
-    let invalid = BTreeSet::from_iter(script::condition_errors(&script).iter().map(|it| it.line));
+    let invalid: BTreeSet<_> = script::condition_errors(&script).iter().map(|it| it.line).collect();
     let fatal = findings.iter().filter(|it| it.is_fatal || invalid.contains(&it.error.line));
-    reject_errors(&args.script, &Vec::from_iter(fatal.map(|it| it.error.clone())))?;
+    reject_errors(&args.script, &fatal.map(|it| it.error.clone()).into_iter().collect::<Vec<_>>())?;
     for Finding { error: ScriptError { line, column, message }, .. } in &findings {
         eprintln!("{}:{line}:{column}: warning: {message}", display_name(&args.script));
     }
@@ -306,7 +306,8 @@ fn print_summary(
     let Outcome { steps, time, digest, violations, problems, goals, .. } = outcome;
     let lab = script.setup.lab();
     let run = &*outcome.run;
-    let unchecked = Vec::from_iter(unchecked(lab.goals, run).chain(unchecked(lab.invariants, run)));
+    let unchecked: Vec<_> =
+        unchecked(lab.goals, run).chain(unchecked(lab.invariants, run)).collect();
     if args.json {
         let scene = outcome.scene();
         let CheckedHeadline { id, added, sentence, more, .. } =

@@ -75,7 +75,7 @@ impl Vocabulary {
             let names = group.iter().map(|NodeEntry { id, name, .. }| {
                 if id.to_string() == *name { name.clone() } else { format!("{id} ({name})") }
             });
-            writeln!(out, "  {}", Vec::from_iter(names).join(", "))?;
+            writeln!(out, "  {}", names.into_iter().collect::<Vec<_>>().join(", "))?;
             for (field, values) in &group[0].fields {
                 writeln!(out, "    {field:<22} {values}")?;
             }
@@ -83,7 +83,7 @@ impl Vocabulary {
                 writeln!(
                     out,
                     "    Timers in the scenarios: {}",
-                    Vec::from_iter(group[0].timers.clone()).join(", ")
+                    group[0].timers.clone().into_iter().collect::<Vec<_>>().join(", ")
                 )?;
             }
         }

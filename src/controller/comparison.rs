@@ -291,7 +291,7 @@ impl Controller {
     /// Starts the background runs that fill in the table comparing a pair of labs.
     fn start_table_measurement(&mut self) {
         let Kind::Labs(pair) = self.runs.kind else { return };
-        let labs = Vec::from_iter(self.runs.sides().iter().map(|side| side.session().lab()));
+        let labs: Vec<_> = self.runs.sides().iter().map(|side| side.session().lab()).collect();
         match (Sweep::new(pair, &labs), &mut self.comparison) {
             (Ok(sweep), Some(comparison)) => comparison.sweep = Some(sweep),
             (Ok(_), None) => return,
@@ -329,7 +329,7 @@ fn retranslate(controller: &mut Controller, opened: Option<&Request>) {
     }
 
     let parts = &comparison.request.parts;
-    let setups = Vec::from_iter(parts.iter().map(|part| part.script.setup.clone()));
+    let setups: Vec<_> = parts.iter().map(|part| part.script.setup.clone()).collect();
     let request = match controller.runs.kind {
         Kind::Runs => Request::of_runs(session),
         Kind::Setups | Kind::Labs(_) => Some(Request::of_setups(&parts[0].script, &setups)),

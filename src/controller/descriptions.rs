@@ -33,7 +33,7 @@ impl Controller {
                 tr!("{label}: {value}", label = join_phrases(&names), value = descriptions)
             }
         };
-        join_sentences(&Vec::from_iter(groups.into_iter().map(text)))
+        join_sentences(&groups.into_iter().map(text).collect::<Vec<_>>())
     }
 
     /// Announces what happened at the current time. In a comparison with no event at this time, announces each run's
@@ -74,7 +74,7 @@ pub fn describe_invalid_actions(lab: &Lab, refused: &[(String, String)]) -> Stri
         let why = with_quotation_marks(&note_with_names(lab, &with_setting_labels(lab, why)));
         tr!("“{action}” no longer applies: {why}.", action = action_label(lab, words))
     };
-    join_sentences(&Vec::from_iter(refused.iter().map(describe)))
+    join_sentences(&refused.iter().map(describe).collect::<Vec<_>>())
 }
 
 /// Capitalizes a clause and ends it with a full stop, unless it has final punctuation.

@@ -66,7 +66,8 @@ impl Controller {
             let why = told.as_ref().err()?;
             Some(tr!("{run} refuses {what}: {why}.", run = side.name))
         });
-        let refusals = with_quotation_marks(&join_sentences(&Vec::from_iter(refusals)));
+        let refusals =
+            with_quotation_marks(&join_sentences(&refusals.into_iter().collect::<Vec<_>>()));
         let results = self.merge_descriptions(acted.told.into_iter().map(Result::ok).collect());
         let mut announcement = join_sentences(&[&*results, &refusals]);
 

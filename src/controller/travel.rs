@@ -78,10 +78,13 @@ impl Controller {
 
         let point = self.story_point().filter(|it| direction.pick(*it > now, *it < now));
         let runs = self.displays.iter_mut().zip(self.runs.sides());
-        let mut arrivals = Vec::from_iter(runs.map(|(display, side)| match direction {
-            Direction::Forward => Some(display.moments.next(side.session())),
-            Direction::Back => display.moments.previous(side.session()),
-        }));
+        let mut arrivals: Vec<_> = runs
+            .map(|(display, side)| match direction {
+                Direction::Forward => Some(display.moments.next(side.session())),
+                Direction::Back => display.moments.previous(side.session()),
+            })
+            .into_iter()
+            .collect();
 
         let times = arrivals.iter().flatten().map(|it| it.time).chain(point).chain(end);
         let time = times.min_by_key(|it| it.0.abs_diff(now.0)).unwrap_or(Time::ZERO);

@@ -129,7 +129,7 @@ impl Input {
                 vec![*from, *to]
             }
             Input::Partition(groups) => groups.concat(),
-            _ => Vec::from_iter(self.node()),
+            _ => self.node().into_iter().collect::<Vec<_>>(),
         }
     }
 

@@ -24,7 +24,7 @@ pub fn check_run(script: &Script) {
     let mut session = session_after(script);
     check_experiment(&session, Question::Failure);
     check_experiment(&session, Question::Damage);
-    let mut times = Vec::from_iter(session.inputs().map(|it| it.time));
+    let mut times: Vec<_> = session.inputs().map(|it| it.time).into_iter().collect();
     times.dedup();
     for time in times.into_iter().flat_map(|it| [it, it + Span::from_ms(1_300)]) {
         session.seek_time(time);
@@ -51,7 +51,7 @@ pub fn check_observations(session: &Session) {
 
     let faults = Fault::all(session.setup(), &scene, &Presses::of(session));
     let steps = incident_chain(lab, &scene, &faults);
-    let times = Vec::from_iter(steps.iter().filter_map(IncidentStep::time));
+    let times: Vec<_> = steps.iter().filter_map(IncidentStep::time).collect();
     assert!(times.is_sorted() && times.iter().all(|it| *it <= scene.time), "{steps:?}\n{script}");
 
     let has = |stage| steps.iter().any(|it| it.stage == stage && it.reached.is_some());

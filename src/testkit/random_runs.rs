@@ -62,7 +62,7 @@ pub fn overlapping_faults_pass_every_check(suite: &Suite) {
             headlines.check_expiry(faults);
         }
     }
-    let problems = Vec::from_iter(headlines.problems());
+    let problems: Vec<_> = headlines.problems().into_iter().collect();
     assert!(problems.is_empty(), "{}", problems.join("\n\n"));
 }
 

@@ -40,9 +40,9 @@ pub fn each_press_of_the_story_makes_its_point(Suite { lab, .. }: &Suite) {
             let id = CheckedHeadline::of(lab, run, &scene).id;
             assert!(step.point.contains(&id), "“{}” ends with `{id}`:\n{script}", step.label);
             let figures = [("figure", number), ("previous", number - 1)].into_iter();
-            let figures = Vec::from_iter(
-                figures.filter_map(|(name, it)| Some((name, progress.figure(it)?.value.clone()))),
-            );
+            let figures: Vec<_> = figures
+                .filter_map(|(name, it)| Some((name, progress.figure(it)?.value.clone())))
+                .collect();
             if let Some(condition) = step.expectation {
                 let result = Facts::new(Some(run), &scene).evaluate(condition, figures.clone());
                 assert_eq!(

@@ -46,7 +46,7 @@ pub fn find_language(wanted: &str) -> Option<&'static str> {
 
 /// Returns the script that a tag names or implies. Only Chinese regions imply one; for others, `latn` stands for the usual script.
 fn script(tag: &str) -> String {
-    match Vec::from_iter(tag.to_ascii_lowercase().split('-'))[..] {
+    match tag.to_ascii_lowercase().split('-').collect::<Vec<_>>()[..] {
         [_, script, ..] if script.len() == 4 => script,
         ["zh", "tw" | "hk" | "mo", ..] => "hant",
         ["zh", ..] => "hans",

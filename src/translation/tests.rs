@@ -115,7 +115,7 @@ proptest! {
         let mut characters: Vec<char> = POLISH.chars().collect();
         let at = at.index(characters.len());
         characters.splice(at..=at, junk.chars());
-        let file = String::from_iter(characters);
+        let file: String = characters.into_iter().collect();
         if let Err(problem) = read(file.as_bytes()) {
             assert!((1..=file.lines().count()).contains(&problem.line));
         } else {

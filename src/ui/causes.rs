@@ -112,7 +112,7 @@ impl Component for Replays {
 impl ReplaysProps {
     /// Renders the answer, with a chip for each number.
     fn render_sentence(&self, answer: &Answer) -> Html {
-        let characters = Vec::from_iter(answer.verdict.sentence(self.question).chars());
+        let characters: Vec<_> = answer.verdict.sentence(self.question).chars().collect();
         let parts = characters.chunk_by(|one, next| one.is_ascii_digit() == next.is_ascii_digit());
         let render = |part: String| {
             let fault = self.experiment.varied.iter().find(|it| it.number == part.parse().ok());

@@ -19,7 +19,7 @@ pub fn render_link_targets(
             event.stop_propagation();
             Msg::from(SelectionMsg::Select(Selection::Link(a, b)))
         });
-        let d = svg_polyline_path(&Vec::from_iter(path.iter().map(|at| (at.x, at.y))));
+        let d = svg_polyline_path(&path.iter().map(|at| (at.x, at.y)).collect::<Vec<_>>());
         html! { <path class={classes!(width, selection.is_link(a, b).then_some("selected"))} {d} {onclick} /> }
     };
     let bands = ["wide", "narrow"]

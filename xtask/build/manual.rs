@@ -88,7 +88,7 @@ fn render_contents(pages: &[Page], current: &Page, root: &str) -> String {
         format!(
             "<h2>{}</h2>{}",
             escape_html(&pages[0].section),
-            String::from_iter(pages.iter().map(link))
+            pages.iter().map(link).collect::<String>()
         )
     };
     pages.chunk_by(|page, next| page.section == next.section).map(section).collect()
@@ -100,7 +100,7 @@ fn render_article(text: &str, root: &str) -> String {
     let mut events = Vec::new();
     while let Some(mut event) = source.next() {
         let mut contents =
-            |end| Vec::from_iter(source.by_ref().take_while(|it| *it != Event::End(end)));
+            |end| source.by_ref().take_while(|it| *it != Event::End(end)).collect::<Vec<_>>();
         match &mut event {
             Event::Start(Tag::Image { dest_url, .. }) => {
                 *dest_url = format!("{root}manual/{dest_url}").into()
@@ -144,11 +144,13 @@ mod tests {
     #[test]
     fn every_link_within_the_manual_leads_to_a_page_and_its_heading() {
         let pages = read_pages().unwrap();
-        let articles = Vec::from_iter(pages.iter().map(|it| render_article(&it.markdown, "ROOT")));
+        let articles: Vec<_> =
+            pages.iter().map(|it| render_article(&it.markdown, "ROOT")).collect();
         let links = articles.iter().flat_map(|it| it.split("href=\"ROOT").skip(1));
-        let links = Vec::from_iter(
-            links.filter_map(|it| it.split('"').next()).filter(|it| it.starts_with("manual/")),
-        );
+        let links: Vec<_> = links
+            .filter_map(|it| it.split('"').next())
+            .filter(|it| it.starts_with("manual/"))
+            .collect();
         assert!(links.contains(&"manual/first_class/"));
         for link in links {
             let (address, anchor) = link.split_once('#').unwrap_or((link, ""));

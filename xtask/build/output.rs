@@ -134,7 +134,7 @@ mod tests {
         let out = folder_with("checkout", &[".git/HEAD", "CNAME", "program/mine.txt"]);
         replace_site(&folder_with("first", &["index.html", "program/a/page.js"]), &out).unwrap();
         replace_site(&folder_with("second", &["index.html", "program/b/page.js"]), &out).unwrap();
-        let files = Vec::from_iter(relative_files(&out).unwrap());
+        let files: Vec<_> = relative_files(&out).unwrap().into_iter().collect();
         let expected =
             [".git/HEAD", "CNAME", "index.html", "program/b/page.js", "program/mine.txt"];
         assert_eq!(files, [&[LIST_FILE_NAME][..], &expected].concat());
@@ -146,7 +146,10 @@ mod tests {
     fn another_site_with_a_service_worker_is_left_as_it_is() {
         let out = folder_with("other", &["sw.js", ".git/HEAD"]);
         assert!(replace_site(&folder_with("third", &["index.html", "sw.js"]), &out).is_err());
-        assert_eq!(Vec::from_iter(relative_files(&out).unwrap()), [".git/HEAD", "sw.js"]);
+        assert_eq!(
+            relative_files(&out).unwrap().into_iter().collect::<Vec<_>>(),
+            [".git/HEAD", "sw.js"]
+        );
         assert_eq!(fs::read_to_string(out.join("sw.js")).unwrap(), "other");
     }
 

@@ -147,7 +147,7 @@ pub fn assemble(
 fn with_asset_links(html: &str, program: &str, preload: &str, head: &str) -> Result<String> {
     let mut styled = false;
     let languages =
-        Vec::from_iter(faultline_translation::SHIPPED.iter().map(|it| it.tag)).join(" ");
+        faultline_translation::SHIPPED.iter().map(|it| it.tag).collect::<Vec<_>>().join(" ");
     index::rewrite_links(html, |link| match link {
         TrunkLink::Css(..) if std::mem::replace(&mut styled, true) => String::new(),
         TrunkLink::Css(..) => {

@@ -91,7 +91,7 @@ fn find_part(name: &str) -> Result<Part> {
             lab_page::resolve_lab_id(name).map(|lab| Part::Native(Some(lab))).with_context(|| {
                 format!(
                     "a part is {} or a lab",
-                    Vec::from_iter(PARTS.iter().map(|it| it.0)).join(", ")
+                    PARTS.iter().map(|it| it.0).collect::<Vec<_>>().join(", ")
                 )
             })
         }
@@ -121,7 +121,7 @@ mod workflow_tests {
     fn the_scheduled_workflow_runs_every_part() {
         let workflow = include_str!("../../.github/workflows/full.yml");
         let listed = workflow.lines().find_map(|line| line.trim().strip_prefix("part: "));
-        let names = Vec::from_iter(PARTS.iter().map(|(name, _)| *name));
+        let names: Vec<_> = PARTS.iter().map(|(name, _)| *name).collect();
         assert_eq!(listed, Some(format!("[{}]", names.join(", ")).as_str()));
     }
 }

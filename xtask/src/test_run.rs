@@ -90,10 +90,10 @@ fn passed_test(line: &str) -> Option<(&str, Duration)> {
 
 /// Runs all programs, even after a failure. Two run at a time, so that the cores stay busy during a program's last test.
 pub fn run_all(runs: impl IntoIterator<Item = TestRun>, stages: &Stages) -> Result<()> {
-    let queue = Mutex::new(Vec::from_iter(runs).into_iter());
+    let queue = Mutex::new(runs.into_iter().collect::<Vec<_>>().into_iter());
     let work = || {
         let runs = std::iter::from_fn(|| queue.lock().expect("the lock is not poisoned").next());
-        Ok(Vec::from_iter(runs.filter_map(|mut run| (!run.passes(stages)).then_some(run.name))))
+        Ok(runs.filter_map(|mut run| (!run.passes(stages)).then_some(run.name)).collect::<Vec<_>>())
     };
     let failed = <[_; 2]>::from(in_parallel(work, work)?).concat();
     ensure!(failed.is_empty(), "tests failed in {}", failed.join(", "));

@@ -50,7 +50,8 @@ pub fn default(stages: &Stages) -> Result<()> {
 pub fn matching(filters: &[String], stages: &Stages) -> Result<()> {
     setup::ensure_lint_tools()?;
     let build = stages.run("compile and lint", TestBuild::everything)?;
-    let native = Vec::from_iter(build.native_tests().filter(|it| it.has_match(filters)));
+    let native: Vec<_> =
+        build.native_tests().filter(|it| it.has_match(filters)).into_iter().collect();
     let browser = Some(build.program("page")?).filter(|it| it.has_match(filters));
     ensure!(
         !native.is_empty() || browser.is_some(),
@@ -71,7 +72,7 @@ pub fn matching(filters: &[String], stages: &Stages) -> Result<()> {
 pub fn cases(lab: Option<&str>, update: bool, stages: &Stages) -> Result<()> {
     setup::ensure_lint_tools()?;
     let labs = lab.map_or_else(sources::lab_ids, |lab| Ok(vec![lab_page::resolve_lab_id(lab)?]))?;
-    let packages = Vec::from_iter(labs.iter().map(|lab| format!("faultline-{lab}")));
+    let packages: Vec<_> = labs.iter().map(|lab| format!("faultline-{lab}")).collect();
     let build = stages.run("compile and lint", || TestBuild::of(&packages, &["--lib"]))?;
     let runs = build
         .tests

@@ -35,7 +35,7 @@ pub struct Page<'a> {
 
 impl<'a> Page<'a> {
     pub fn parse(markdown: &'a str) -> Page<'a> {
-        let prose = Vec::from_iter(markdown.lines());
+        let prose: Vec<_> = markdown.lines().collect();
         let is_fence = |line: &usize| {
             fence(prose[line - 1]).is_some_and(|(_, info)| language(info) == Some("faultline"))
         };
@@ -47,7 +47,7 @@ impl<'a> Page<'a> {
 
     /// Reads a part of the page that begins in `first_line`.
     fn read(&mut self, text: &str, first_line: usize, depth: usize) {
-        let line_ends = Vec::from_iter(text.match_indices('\n').map(|(at, _)| at));
+        let line_ends: Vec<_> = text.match_indices('\n').map(|(at, _)| at).collect();
         let line_at = |at: usize| first_line + line_ends.partition_point(|end| *end < at);
         let mut events = Parser::new(text).into_offset_iter().take_while(|_| depth < DEPTH_MAX);
         while let Some((event, bytes)) = events.next() {
@@ -60,7 +60,7 @@ impl<'a> Page<'a> {
                     let texts = events.by_ref().map_while(|(it, _)| {
                         if let Event::Text(text) = it { Some(text.into_string()) } else { None }
                     });
-                    let content = String::from_iter(texts);
+                    let content: String = texts.into_iter().collect();
                     match kind {
                         CodeBlockKind::Indented => self.read(&content, lines.start, depth + 1),
                         CodeBlockKind::Fenced(info) if language(&info).is_none() => {

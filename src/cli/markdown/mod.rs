@@ -70,7 +70,7 @@ fn fence_warning(code: &CodeBlock) -> Option<ScriptError> {
 
 /// Returns the lines inside elements of the class `no-faultline`, whose blocks the page leaves as code.
 fn excluded_lines(prose: &str, tags: &[Tag]) -> BTreeSet<usize> {
-    let line_ends = Vec::from_iter(prose.match_indices('\n').map(|(at, _)| at));
+    let line_ends: Vec<_> = prose.match_indices('\n').map(|(at, _)| at).collect();
     let line_at = |at: usize| 1 + line_ends.partition_point(|end| *end < at);
     let is_excluded = |tag: &&Tag| {
         tag.attribute("class").is_some_and(|all| all.split(' ').any(|it| it == "no-faultline"))

@@ -40,8 +40,8 @@ impl Passages {
     /// Returns the passages that contain the query as a phrase or, if none does, all of its words. Those that have it
     /// in their title come first, and then those that have it most often.
     pub fn search(&self, query: &str) -> Vec<&Passage> {
-        let query = String::from_iter(query.chars().take(QUERY_LENGTH_MAX));
-        let stems = Vec::from_iter(words(&query).map(|word| stem(&word).to_owned()));
+        let query: String = query.chars().take(QUERY_LENGTH_MAX).collect();
+        let stems: Vec<_> = words(&query).map(|word| stem(&word).to_owned()).into_iter().collect();
         let find = |phrase_length: usize| {
             let count = |words: &[String]| {
                 let times = |phrase: &[String]| {
@@ -54,11 +54,11 @@ impl Passages {
                 };
                 stems.chunks(phrase_length).map(times).min().unwrap_or(0)
             };
-            let mut found = Vec::from_iter(self.0.iter().filter(|it| count(&it.1) > 0));
+            let mut found: Vec<_> = self.0.iter().filter(|it| count(&it.1) > 0).collect();
             found.sort_by_cached_key(|it| {
-                Reverse((count(&Vec::from_iter(words(&it.0.title))), count(&it.1)))
+                Reverse((count(&words(&it.0.title).into_iter().collect::<Vec<_>>()), count(&it.1)))
             });
-            Vec::from_iter(found.into_iter().take(RESULTS_MAX).map(|it| &it.0))
+            found.into_iter().take(RESULTS_MAX).map(|it| &it.0).collect::<Vec<_>>()
         };
         [stems.len().max(1), 1].into_iter().map(find).find(|it| !it.is_empty()).unwrap_or_default()
     }

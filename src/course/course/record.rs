@@ -50,7 +50,7 @@ impl Record {
     /// Parses exported progress, ignoring any surrounding text. The error is a one-sentence message.
     pub fn read(text: &str) -> Result<Record, String> {
         let mut record = Record::default();
-        let ids = Vec::from_iter(Record::items().map(Item::id));
+        let ids: Vec<_> = Record::items().map(Item::id).into_iter().collect();
         for line in clean::lines(text) {
             let words = line.words();
             let mut words = words.iter().map(|word| word.text.to_lowercase());
@@ -59,7 +59,7 @@ impl Record {
             else {
                 continue;
             };
-            let rest = Vec::from_iter(words).join(" ");
+            let rest = words.into_iter().collect::<Vec<_>>().join(" ");
             let place = rest.replace("mastered", "done").parse().map_err(|()| {
                 tr!("line {number}: expected `{id}: done` or `{id}: step 2`", number = line.number)
             })?;

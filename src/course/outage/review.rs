@@ -210,7 +210,7 @@ pub fn post_mortem(
         spent = format_budget(shift.budget_spent()),
         budget = outage.budget_seconds,
         title = escape_markdown(title),
-        cause = Vec::from_iter(cause.iter().map(markdown)).join("\n\n"),
+        cause = cause.iter().map(markdown).collect::<Vec<_>>().join("\n\n"),
         timeline = timeline.join("\n"),
     );
     if outage.has_counterfactual() {

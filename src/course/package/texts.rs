@@ -53,6 +53,9 @@ mod tests {
     fn exactly_the_texts_of_the_scripts_are_listed() {
         let scripts = concat!(include_str!("lms.js"), include_str!("lesson.js"));
         let used = scripts.split("tr(\"").skip(1).filter_map(|rest| rest.split('"').next());
-        assert_eq!(BTreeSet::from_iter(used), BTreeSet::from_iter(SCRIPT_TEXTS.iter().copied()));
+        assert_eq!(
+            used.into_iter().collect::<BTreeSet<_>>(),
+            SCRIPT_TEXTS.iter().copied().collect::<BTreeSet<_>>()
+        );
     }
 }

@@ -111,7 +111,7 @@ impl Round {
         let number = number.or(request.number).unwrap_or(1);
         let stream = |index| Rng::new(number, Purpose::Outside(index), 0);
         let named = request.mistakes.iter().map(|(id, at)| {
-            let known = Vec::from_iter(book.mistakes.iter().map(|it| it.id)).join(", ");
+            let known = book.mistakes.iter().map(|it| it.id).collect::<Vec<_>>().join(", ");
             book.mistakes.iter().copied().find(|it| it.id == id).ok_or_else(|| {
                 error_at(*at, format!("there is no mistake `{id:.40}`; there are {known}"))
             })

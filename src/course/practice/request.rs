@@ -102,7 +102,7 @@ impl Request {
 
 impl fmt::Display for Request {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let mistakes = String::from_iter(self.mistakes.iter().flat_map(|it| [" ", &it.0]));
+        let mistakes: String = self.mistakes.iter().flat_map(|it| [" ", &it.0]).collect();
         write!(
             f,
             "practice {}{mistakes} number={}",

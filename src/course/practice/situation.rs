@@ -28,7 +28,7 @@ pub(super) fn draw(lines: &[&str], lab: &'static Lab, rng: &mut Rng) -> Script {
         (line.replace("; ", "\n") + "\n").repeat(count)
     });
     let mut counter = 1..;
-    let text = replace(&String::from_iter(repeated), |_| counter.next());
+    let text = replace(&repeated.into_iter().collect::<String>(), |_| counter.next());
     let mut script = read_with(&text, &[lab]).unwrap_or_else(|why| panic!("{why}:\n{text}"));
     script.setup.seed = rng.below(1_000_000);
     script

@@ -254,6 +254,7 @@ fn is_name(typed: &str, name: &str) -> bool {
 }
 
 pub(super) fn quoted_list<'a>(names: impl Iterator<Item = &'a str>) -> String {
-    let names = std::collections::BTreeSet::from_iter(names.map(|name| format!("`{name}`")));
-    Vec::from_iter(names).join(", ")
+    let names: std::collections::BTreeSet<_> =
+        names.map(|name| format!("`{name}`")).into_iter().collect();
+    names.into_iter().collect::<Vec<_>>().join(", ")
 }

@@ -86,9 +86,11 @@ impl MessagePattern {
         if fewest == 0 {
             return Ok(closest.map(|it| it.id).collect());
         }
-        let closest = Vec::from_iter(
-            closest.take(LISTED_MAX).map(|it| format!("`{}`", MessagePattern::from(it))),
-        );
+        let closest: Vec<_> = closest
+            .take(LISTED_MAX)
+            .map(|it| format!("`{}`", MessagePattern::from(it)))
+            .into_iter()
+            .collect();
         Err(format!("no such message is in flight; the most similar: {}", closest.join(", ")))
     }
 

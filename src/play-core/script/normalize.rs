@@ -314,7 +314,7 @@ fn normalize_message_pattern(tokens: &[Token]) -> Vec<Token> {
     let is_filler = |token: &Token| ["from", "to", "->", "→"].iter().any(|it| token.is_word(it));
     let count = usize::from(tokens[0].is_word("all") || tokens[0].is_word("oldest"));
     let mut rest = tokens[count..].iter().cloned();
-    let kind = Vec::from_iter(rest.next());
+    let kind: Vec<_> = rest.next().into_iter().collect();
     let ends: Vec<Token> = rest.by_ref().filter(|it| !is_filler(it)).take(2).collect();
     [normalize_nodes(&tokens[..count]), kind, normalize_nodes(&ends), rest.collect()].concat()
 }

@@ -18,7 +18,7 @@ impl Party {
     #[doc(hidden)]
     pub fn check(self, run: &dyn Run) -> Result<(), String> {
         let Party::Node(name) = self else { return Ok(()) };
-        let nodes = Vec::from_iter(run.outline().nodes.iter().map(|node| node.id));
+        let nodes: Vec<_> = run.outline().nodes.iter().map(|node| node.id).collect();
         if nodes.iter().any(|node| name.covers(*node)) {
             return Ok(());
         }

@@ -133,7 +133,7 @@ impl Session {
             .inputs()
             .map(|it| it.input.clone())
             .filter(|it| matches!(it, faultline_sim::Input::Set(own, _) if own == name));
-        let changes = Vec::from_iter(changes.map(|it| it.to_string()));
+        let changes: Vec<_> = changes.map(|it| it.to_string()).into_iter().collect();
         let time = self.clock();
         let mut actions = self.learner_actions();
         actions.retain(|it| !changes.contains(&it.text));

@@ -46,7 +46,9 @@ impl RunEdit {
             RunEdit::Action(action) => tr!("“{text}”", text = action_label(lab, action)),
             RunEdit::At(edit, time) => tr!("{actions} at {time}", actions = edit.label(lab)),
             RunEdit::Without(edit) => tr!("without {actions}", actions = edit.label(lab)),
-            RunEdit::All(edits) => Vec::from_iter(edits.iter().map(|it| it.label(lab))).join(", "),
+            RunEdit::All(edits) => {
+                edits.iter().map(|it| it.label(lab)).collect::<Vec<_>>().join(", ")
+            }
             RunEdit::Named(name) => note_with_names(lab, name),
         }
     }
@@ -59,7 +61,7 @@ impl fmt::Display for RunEdit {
             RunEdit::At(edit, time) => write!(f, "{edit} at {time}"),
             RunEdit::Without(edit) => write!(f, "without {edit}"),
             RunEdit::All(edits) => {
-                f.write_str(&Vec::from_iter(edits.iter().map(RunEdit::to_string)).join(", "))
+                f.write_str(&edits.iter().map(RunEdit::to_string).collect::<Vec<_>>().join(", "))
             }
         }
     }

@@ -129,7 +129,7 @@ fn find_order<O: Object>(
     starts: &[u64],
     count: usize,
 ) -> Result<Vec<usize>, Stop> {
-    let mut waiting = Vec::from_iter(0..all.len());
+    let mut waiting: Vec<_> = (0..all.len()).collect();
     waiting.sort_by_key(|id| std::cmp::Reverse((starts[*id], *id)));
     let mut frontier = Frontier::new();
     let mut moves = Vec::new();

@@ -196,7 +196,7 @@ impl<O: Object> History<O> {
         let past = self.abandoned.range(ended.abandoned_before..self.abandoned.len());
         let past = past.chain(self.answered.range(responses.clone())).map(|it| (it, None));
         let awaited = self.awaited.iter_mut().map(|it| (&it.entry, Some(&mut it.frontier_before)));
-        let mut later = Vec::from_iter(past.chain(awaited).filter(|it| it.0.id > ended.entry.id));
+        let mut later: Vec<_> = past.chain(awaited).filter(|it| it.0.id > ended.entry.id).collect();
         later.sort_by_key(|(entry, _)| std::cmp::Reverse(entry.id));
         let mut frontier = ended.frontier_before.clone();
         frontier.begin(&ended.entry);

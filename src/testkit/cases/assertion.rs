@@ -117,9 +117,10 @@ impl Assertion {
             Subject::Anything => candidates.count(),
             Subject::Shape(kind) => candidates.filter(|it| it.kind == *kind).count(),
             // The texts are joined, because a phrase may be wrapped over several lines.
-            Subject::Words(words) => {
-                occurrences(words, &Vec::from_iter(candidates.map(|it| it.text.as_str())).join(" "))
-            }
+            Subject::Words(words) => occurrences(
+                words,
+                &candidates.map(|it| it.text.as_str()).into_iter().collect::<Vec<_>>().join(" "),
+            ),
         }
     }
 }
@@ -135,7 +136,7 @@ fn split_at_subject(line: &str) -> Result<(Vec<&str>, Subject, Vec<&str>), Strin
         return Ok((before, Subject::Words(words.into()), after.split_whitespace().collect()));
     }
 
-    let mut before = Vec::from_iter(line.split_whitespace());
+    let mut before: Vec<_> = line.split_whitespace().collect();
     let after = before.split_off(before.iter().position(|it| *it == "in").unwrap_or(before.len()));
     let noun = before.pop().unwrap_or_default();
     let is_named = |kind: &Kind| matches!(noun.strip_prefix(kind.noun()), Some("" | "s" | "es"));
@@ -183,8 +184,8 @@ impl Place {
         }
 
         let drawn = played.drawn();
-        let marks =
-            Vec::from_iter(drawn.marks().iter().filter(|mark| self.has(mark.key.0, &drawn.scene)));
+        let marks: Vec<_> =
+            drawn.marks().iter().filter(|mark| self.has(mark.key.0, &drawn.scene)).collect();
         let may_be_absent =
             matches!(self, Place::Part(name, _) if MOVING_PARTS.contains(&name.as_str()));
         if marks.is_empty() && !may_be_absent {
@@ -223,6 +224,9 @@ fn describe_parts(drawn: &Drawn) -> String {
     }
 
     let visible = parts.iter().filter(|(_, elements)| !elements.is_empty());
-    Vec::from_iter(visible.map(|(name, elements)| format!("  {name}: {}", describe(elements))))
+    visible
+        .map(|(name, elements)| format!("  {name}: {}", describe(elements)))
+        .into_iter()
+        .collect::<Vec<_>>()
         .join("\n")
 }

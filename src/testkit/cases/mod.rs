@@ -91,7 +91,7 @@ pub fn read_runs(case: &str) -> Result<Vec<CaseRun<'_>>, String> {
         return Err("Start the case with a `#` comment that gives its reason.".into());
     }
 
-    let lines = Vec::from_iter(case.lines());
+    let lines: Vec<_> = case.lines().collect();
     lines.split(|line| line.trim() == RUN_MARK).map(CaseRun::read).collect()
 }
 
@@ -140,9 +140,8 @@ impl<'a> CaseRun<'a> {
     fn with_results(&self, vocabulary: &Vocabulary) -> Result<String, String> {
         let played = PlayedCase::new(&self.script)?;
         let failures = self.assertions.iter().filter_map(|it| it.check(&played, vocabulary).err());
-        let failures = Vec::from_iter(
-            failures.chain(self.tellings.iter().filter_map(|it| it.check(&played).err())),
-        );
+        let failures: Vec<_> =
+            failures.chain(self.tellings.iter().filter_map(|it| it.check(&played).err())).collect();
         if !failures.is_empty() {
             return Err(failures.join("\n"));
         }

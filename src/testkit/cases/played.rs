@@ -108,7 +108,7 @@ fn narration_line((time, sentence): &(String, String)) -> Result<String, String>
 
 fn describe_fault(fault: &FaultRecord) -> String {
     let stages = fault.history.iter().map(|it| format!("{} {}", it.stage.word(), it.time));
-    format!("{}: {}", fault.what, Vec::from_iter(stages).join(", "))
+    format!("{}: {}", fault.what, stages.into_iter().collect::<Vec<_>>().join(", "))
 }
 
 /// Counts the signs and the requests by their meaning, and the other shapes by their colour.
@@ -133,6 +133,6 @@ fn count_shapes(marks: &[Mark]) -> Vec<String> {
         };
         *counts.entry(name).or_default() += count;
     }
-    let counts = Vec::from_iter(counts.iter().map(|(name, count)| format!("{count} {name}")));
+    let counts: Vec<_> = counts.iter().map(|(name, count)| format!("{count} {name}")).collect();
     wrap(counts.iter().map(String::as_str))
 }

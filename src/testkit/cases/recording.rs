@@ -25,8 +25,9 @@ pub fn compare(file: &Path, expected: &str, actual: &str) -> Result<(), String> 
 
 /// Returns the lines that differ, other than by blank lines and trailing spaces.
 fn differences(expected: &str, actual: &str) -> String {
-    let [expected, actual] = [expected, actual]
-        .map(|text| Vec::from_iter(text.lines().map(str::trim_end).filter(|it| !it.is_empty())));
+    let [expected, actual] = [expected, actual].map(|text| {
+        text.lines().map(str::trim_end).filter(|it| !it.is_empty()).collect::<Vec<_>>()
+    });
     let describe = |change| match change {
         diff::Result::Left(line) => format!("- {line}\n"),
         diff::Result::Right(line) => format!("+ {line}\n"),

@@ -54,7 +54,7 @@ fn without_values(text: &str) -> String {
         let bare = word.trim_matches(|it: char| !it.is_alphanumeric());
         if bare.contains(char::is_numeric) { word.replace(bare, ANY_VALUE) } else { word.into() }
     };
-    Vec::from_iter(text.split_whitespace().map(replace)).join(" ").to_lowercase()
+    text.split_whitespace().map(replace).collect::<Vec<_>>().join(" ").to_lowercase()
 }
 
 /// Counts the places where a text has the phrase as whole words and whole numbers. All white space is alike.

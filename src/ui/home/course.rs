@@ -43,7 +43,7 @@ pub fn Course(CourseProps { path, progress }: &CourseProps) -> Html {
     let steps = path.steps();
     let done = steps.iter().filter(|it| progress.is_finished(**it)).count();
     // `assets/stills.js` learns from this list which labs exist.
-    let lab_ids = Vec::from_iter(catalogue::listing().iter().map(|it| it.id)).join(" ");
+    let lab_ids = catalogue::listing().iter().map(|it| it.id).collect::<Vec<_>>().join(" ");
     html! {
         <section class="wrap section" id="course" tabindex="-1" aria-labelledby="course-title" data-lab-ids={lab_ids}>
             <header>

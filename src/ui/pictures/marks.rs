@@ -41,7 +41,7 @@ impl MarkLayer {
 
     /// Removes, adds and reorders elements, until each mark has its own.
     fn arrange(&mut self, marks: &[Mark]) {
-        let wanted = BTreeSet::from_iter(marks.iter().map(identity));
+        let wanted: BTreeSet<_> = marks.iter().map(identity).collect();
         self.shapes
             .extract_if(.., |it| !wanted.contains(&identity(&it.mark)))
             .for_each(|it| it.element.remove());

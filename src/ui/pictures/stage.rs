@@ -139,8 +139,8 @@ impl CustomStageProps {
         let links = self.picture.links().iter().filter(|((a, b), _)| {
             self.picture.touches.iter().all(|it| it.touch != ClickAction::Link(*a, *b))
         });
-        let paths =
-            BTreeMap::from_iter(links.map(|link @ ((a, b), _)| ((a.min(b), a.max(b)), link)));
+        let paths: BTreeMap<_, _> =
+            links.map(|link @ ((a, b), _)| ((a.min(b), a.max(b)), link)).into_iter().collect();
         let button = |(pair, &((a, b), ref path)): (_, &DrawnLink)| {
             let name = describe_link(self.lab, &self.scene, a, b);
             let area = Rect::around(point_along(path, 0.5).0, 15.0);

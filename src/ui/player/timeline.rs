@@ -111,7 +111,7 @@ impl Player {
         let upcoming =
             planned.skip(session.inputs().len()).map(|(time, words)| (*time, words.clone()));
         // A host's marks replace the actions, which would crowd them out.
-        let marks = Vec::from_iter(self.host.iter().flat_map(|it| it.0.marks()));
+        let marks: Vec<_> = self.host.iter().flat_map(|it| it.0.marks()).collect();
         Markers {
             lab: session.lab(),
             scene: self.views[0].panel_data.scene.clone(),

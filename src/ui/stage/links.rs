@@ -36,12 +36,14 @@ pub fn Links(props: &LinksProps) -> Html {
     pairs.retain(|&(a, b)| {
         !props.ring.are_in_different_regions(a, b) || props.selection == Selection::Link(a, b)
     });
-    let clients =
-        Vec::from_iter(props.scene.nodes.iter().filter_map(|node| client_link(props, node)));
+    let clients: Vec<_> =
+        props.scene.nodes.iter().filter_map(|node| client_link(props, node)).collect();
     let line = |&(a, b): &(NodeId, NodeId)| rim_to_rim(&props.ring, a, b);
-    let targets = Vec::from_iter(
-        clients.iter().chain(&pairs).map(|it| (*it, <[Point; 2]>::from(line(it)).to_vec())),
-    );
+    let targets: Vec<_> = clients
+        .iter()
+        .chain(&pairs)
+        .map(|it| (*it, <[Point; 2]>::from(line(it)).to_vec()))
+        .collect();
     let notes = link_notes(&props.scene, &props.ring);
     html! {
         <g class="ties">

@@ -21,7 +21,7 @@ pub fn rendered(markdown: &str) -> String {
 fn commands_give_their_listed_results() {
     let mut wrong = Vec::new();
     for case in include_str!("../../authoring/commands.txt").lines().skip(1) {
-        let [args, input, status, pattern] = Vec::from_iter(case.split('|').map(str::trim))[..]
+        let [args, input, status, pattern] = case.split('|').map(str::trim).collect::<Vec<_>>()[..]
         else {
             panic!("{case}")
         };
@@ -30,9 +30,9 @@ fn commands_give_their_listed_results() {
                 .filter(|it| Path::new(it).exists())
                 .unwrap_or(arg.into())
         };
-        let args = Vec::from_iter(args.split(' ').map(path));
+        let args: Vec<_> = args.split(' ').map(path).collect();
         let output = run_faultline(
-            &Vec::from_iter(args.iter().map(String::as_str)),
+            &args.iter().map(String::as_str).collect::<Vec<_>>(),
             &input.replace("; ", "\n"),
         );
         let text = stdout_of(&output) + &String::from_utf8_lossy(&output.stderr);

@@ -79,7 +79,7 @@ fn prose_must_fit_the_figure_that_it_names() {
         ("<input data-lab=pay data-act='set timeout_ms' value=80 max=90000>", Some(1)),
         ("1 < 2 ` <b data-lab=other data-value=time>", Some(9)),
     ] {
-        let expected = Vec::from_iter(column.map(|column| (6, column)));
+        let expected: Vec<_> = column.map(|column| (6, column)).into_iter().collect();
         assert_eq!(errors("prose", &format!("{FIGURE}{prose}\n")), expected, "{prose}");
     }
 }

@@ -51,7 +51,7 @@ fn a_selected_message_can_be_dropped() {
 
     let flights = player.controller.display(0).scene.messages.iter();
     let dropped = flights.filter(|it| it.fate == DeliveryOutcome::Dropped).map(|it| it.message.id);
-    assert_eq!(Vec::from_iter(dropped), [id]);
+    assert_eq!(dropped.into_iter().collect::<Vec<_>>(), [id]);
     assert_eq!(player.controller.selection().selection, Selection::Message(id));
 }
 

@@ -301,7 +301,7 @@ fn find_failure(target: &str, seed: u64) -> Option<String> {
     // A scene lists only the nodes that have started.
     let mut started = Session::new(player.session().setup().clone()).unwrap();
     started.seek_time(Time(1_000));
-    let nodes = Vec::from_iter(started.scene().nodes.iter().map(|node| node.id));
+    let nodes: Vec<_> = started.scene().nodes.iter().map(|node| node.id).collect();
 
     let rng = Rng::new(seed, Purpose::Outside(1), 0);
     let mut monkey = Monkey { player, lesson, nodes, rng, log: Vec::new() };

@@ -34,7 +34,7 @@ fn a_part_shows_only_its_moments_and_each_for_long_enough_to_read_it() {
         player.frame_after(50.0);
     }
 
-    assert_eq!(Vec::from_iter(shown.iter().map(|it| it.0)), ONE_WRITE);
+    assert_eq!(shown.iter().map(|it| it.0).collect::<Vec<_>>(), ONE_WRITE);
     for (id, words, held_ms) in &shown[..5] {
         assert_eq!(*held_ms, 1_000.0 + 250.0 * *words as f64, "{id}");
     }

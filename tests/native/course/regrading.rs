@@ -41,7 +41,7 @@ fn a_corrected_lesson_marks_what_the_students_chose() {
         let rows = graded(&[&ATTEMPTS, lessons].concat()).rows();
         assert!(rows.iter().all(|row| !row.note.is_empty()));
         (
-            Option::<Vec<u64>>::from_iter(rows.iter().map(|row| Some(row.points?.got))),
+            rows.iter().map(|row| Some(row.points?.got)).collect::<Option<Vec<u64>>>(),
             rows[1].is_as_claimed,
         )
     };

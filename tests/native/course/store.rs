@@ -99,7 +99,7 @@ impl Tab {
 
     /// Returns the draft, followed by its other versions.
     fn texts(&self) -> Vec<String> {
-        let mut texts = Vec::from_iter(self.draft.value().map(String::from));
+        let mut texts: Vec<_> = self.draft.value().map(String::from).into_iter().collect();
         texts.extend(self.store.versions(self.store.desk(), &draft()));
         texts
     }
@@ -230,10 +230,10 @@ proptest! {
 
         for person in &people {
             let tab = browser.tab_of(&person.name);
-            prop_assert_eq!(&tab.work, &answered(&Vec::from_iter(person.first_answers.clone())));
+            prop_assert_eq!(&tab.work, &answered(&person.first_answers.clone().into_iter().collect::<Vec<_>>()));
 
             let texts = tab.texts().concat();
-            let mut lines = Vec::from_iter(texts.lines());
+            let mut lines: Vec<_> = texts.lines().collect();
             lines.sort_by_key(|it| it[5..].parse::<usize>().unwrap());
             lines.dedup();
             prop_assert_eq!(lines, person.lines.clone());

@@ -15,7 +15,7 @@ const RESTART: &str = "raft seed=1 reads_percent=0; 1500ms crash n2; 12130ms res
 const STAGES: [(f64, f64); 4] = [(1_376.0, 536.0), (960.0, 470.0), (640.0, 320.0), (358.0, 446.0)];
 
 fn columns(logs: &Logs) -> String {
-    Vec::from_iter(logs.table.columns.iter().map(column_label)).join(" ")
+    logs.table.columns.iter().map(column_label).collect::<Vec<_>>().join(" ")
 }
 
 fn ring(scene: &Scene, (width, height): (f64, f64)) -> Ring {

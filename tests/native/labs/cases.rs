@@ -29,7 +29,7 @@ fn cases_in(lab_folder: &Path) -> Vec<(PathBuf, String)> {
 
 #[test]
 fn every_run_of_a_built_in_case_has_an_assertion_and_records_no_picture() {
-    let cases = Vec::from_iter(ALL.iter().flat_map(|lab| cases_in(&lab_folder(lab.id))));
+    let cases: Vec<_> = ALL.iter().flat_map(|lab| cases_in(&lab_folder(lab.id))).collect();
     assert!(cases.len() > ALL.len());
 
     let mut problems = Vec::new();
@@ -62,7 +62,7 @@ fn released_cases_still_run_and_keep_their_sections() {
     assert_eq!(cases.len(), 15);
 
     let headings = |text: &str| {
-        Vec::from_iter(text.lines().filter(|it| it.starts_with("--- ")).map(String::from))
+        text.lines().filter(|it| it.starts_with("--- ")).map(String::from).collect::<Vec<_>>()
     };
     for (file, released) in cases {
         let today = with_actual_results(&released, &Vocabulary::of(&folder));
@@ -155,8 +155,8 @@ fn of_two_opposite_assertions_an_update_accepts_at_most_one() {
     for seed in 0..300 {
         let mut rng = Rng::new(seed, Purpose::Outside(1), 0);
         let length = 1 + rng.below(3);
-        let rest =
-            Vec::from_iter((0..length).map(|_| words[rng.below(words.len() as u64) as usize]));
+        let rest: Vec<_> =
+            (0..length).map(|_| words[rng.below(words.len() as u64) as usize]).collect();
         let rest = rest.join(" ");
 
         let [shows, never] = ["shows", "never"]

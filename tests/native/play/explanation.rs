@@ -21,12 +21,12 @@ fn causes(file: &str, input: &str) -> Value {
 #[test]
 fn every_case_has_its_answer() {
     for line in include_str!("../../explanation/causes/expected.tsv").lines().skip(1) {
-        let [file, question, kind, sets, _] = Vec::from_iter(line.split('\t'))[..] else {
+        let [file, question, kind, sets, _] = line.split('\t').collect::<Vec<_>>()[..] else {
             panic!("{line}")
         };
         let set =
-            |text: &str| Vec::from_iter(text.split('+').filter_map(|it| it.parse::<u8>().ok()));
-        let sets = Vec::from_iter(sets.split(" | ").filter(|_| kind != "none").map(set));
+            |text: &str| text.split('+').filter_map(|it| it.parse::<u8>().ok()).collect::<Vec<_>>();
+        let sets: Vec<_> = sets.split(" | ").filter(|_| kind != "none").map(set).collect();
         let answer = &causes(&format!("tests/explanation/causes/{file}"), "")[question];
         assert_eq!([&answer["kind"], &answer["sets"]], [&json!(kind), &json!(sets)], "{file}");
     }
@@ -104,9 +104,8 @@ fn trouble_after_a_recovery_does_not_move_that_recovery() {
 fn a_setting_is_a_change_until_it_is_restored() {
     let session = session_at("shed rate=30; 1s set rate 40; 2s set rate 40; 3s set rate 30", 4_000);
     let faults = Fault::all(session.setup(), &session.scene(), &Presses::of(&session));
-    let facts = Vec::from_iter(
-        faults.iter().map(|it| (it.number, it.is_change(), it.ended.map(|it| it.0))),
-    );
+    let facts: Vec<_> =
+        faults.iter().map(|it| (it.number, it.is_change(), it.ended.map(|it| it.0))).collect();
     assert_eq!(facts, [(Some(1), true, Some(3_000_000))]);
 }
 

@@ -29,7 +29,7 @@ fn walk_of(script: &Script, end: Time) -> Vec<Moment> {
 }
 
 fn listed(moments: &[Moment]) -> String {
-    Vec::from_iter(moments.iter().map(describe_moment)).join("\n")
+    moments.iter().map(describe_moment).collect::<Vec<_>>().join("\n")
 }
 
 fn chain_of(session: &Session, presses: &Presses) -> [IncidentStep; 5] {
@@ -40,7 +40,7 @@ fn chain_of(session: &Session, presses: &Presses) -> [IncidentStep; 5] {
 /// Returns a random fault of one node, and its repair.
 fn random_fault(lab: &str, rng: &mut Rng) -> (String, String) {
     let scene = Story::opening(labs::find(lab).unwrap(), 1).unwrap().scene();
-    let mut nodes = Vec::from_iter(scene.nodes.iter().map(|it| it.id.to_string()));
+    let mut nodes: Vec<_> = scene.nodes.iter().map(|it| it.id.to_string()).collect();
     let node = nodes.remove(rng.below(nodes.len() as u64) as usize);
     let other = nodes.remove(rng.below(nodes.len() as u64) as usize);
 
@@ -77,8 +77,7 @@ fn random_runs_of(
         lines.sort();
 
         let end = lines[lines.len() - 1].0 + 25_000;
-        let lines =
-            String::from_iter(lines.iter().map(|(ms, action)| format!("{ms}ms {action}\n")));
+        let lines: String = lines.iter().map(|(ms, action)| format!("{ms}ms {action}\n")).collect();
         let script = format!("lab {lab} seed={seed}\n{lines}{end}ms stop\n");
         (script.parse().unwrap(), Time(end * 1_000))
     })
@@ -369,7 +368,7 @@ fn looking_ahead_leaves_the_future_open_and_an_action_changes_it() {
 fn the_command_line_prints_a_walk_as_json() {
     let script = "lab raft seed=1 load=0\n1500ms command c1 put x 1\n3s stop";
     let output = stdout_of(&run_faultline(&["run", "-", "--moments", "--json"], script));
-    let moments = Vec::from_iter(output.lines().map(|line| line.parse::<Value>().unwrap()));
+    let moments: Vec<_> = output.lines().map(|line| line.parse::<Value>().unwrap()).collect();
 
     let commit = moments.iter().find(|it| it["id"] == "commit").unwrap();
     assert_eq!([&commit["source"], &commit["nodes"]], [&json!("decision"), &json!(["n4"])]);
@@ -390,7 +389,7 @@ fn each_press_of_a_clicker_shows_a_caption_with_its_event() {
             Moment::caption(&session).unwrap().headline.claim()[..1].parse().unwrap();
         shown.push((number, session.inputs().len()));
     }
-    assert_eq!(shown, Vec::from_iter((1..).zip([0, 0, 1, 1, 2, 2, 4, 5])));
+    assert_eq!(shown, (1..).zip([0, 0, 1, 1, 2, 2, 4, 5]).collect::<Vec<_>>());
 }
 
 #[test]

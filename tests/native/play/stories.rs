@@ -34,7 +34,7 @@ fn every_press_of_every_lab_has_a_checked_figure() {
 #[test]
 fn the_points_survive_any_exploring_and_a_reload() {
     let (mut progress, mut session) = begin("bully");
-    let expected = Vec::from_iter((0..5).map(|_| press(&mut progress, &mut session)));
+    let expected: Vec<_> = (0..5).map(|_| press(&mut progress, &mut session)).collect();
     for seed in 0..6 {
         let (mut progress, mut session) = begin("bully");
         let mut rng = Rng::new(seed, Purpose::Outside(0), 0);

@@ -160,7 +160,10 @@ fn the_export_conforms_to_otlp() {
             spans.insert((id(&span["traceId"], 32), id(&span["spanId"], 16)), span);
         }
     }
-    assert_eq!(Vec::from_iter(services), ["db", "items", "jobs", "lb", "people", "web", "worker"]);
+    assert_eq!(
+        services.into_iter().collect::<Vec<_>>(),
+        ["db", "items", "jobs", "lb", "people", "web", "worker"]
+    );
     assert_eq!(spans.len(), span_count, "the ids are unique");
     for ((trace, _), span) in &spans {
         let time = |key: &str| text(&span[key]).parse::<u64>().unwrap();

@@ -254,7 +254,7 @@ fn released_rounds_keep_their_questions_and_answers() {
         let (link, released) = row.split_once('\t').unwrap();
         let round = Round::read(link.replace('/', " ").trim(), ALL, None).unwrap();
         let today = round.questions.iter().map(|it| format!("{}:{}", it.mistake.id, it.answer));
-        assert_eq!(Vec::from_iter(today).join(" "), released, "{link}");
+        assert_eq!(today.into_iter().collect::<Vec<_>>().join(" "), released, "{link}");
     }
 }
 
@@ -264,7 +264,7 @@ fn released_incident_links_generate_the_same_task() {
     assert_eq!(table.lines().count(), 1 + 2);
     for row in table.lines().skip(1) {
         let (link, released) = row.split_once('\t').unwrap();
-        let query = BTreeMap::from_iter(pairs(link.split_once('?').unwrap().1));
+        let query: BTreeMap<_, _> = pairs(link.split_once('?').unwrap().1).into_iter().collect();
         let design = built_in_design(find("system").unwrap(), &query["design"]).unwrap();
         let level = query["level"].parse().unwrap();
 

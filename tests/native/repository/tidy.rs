@@ -54,7 +54,12 @@ fn every_lab_has_the_same_entries_and_says_where_to_start_reading() {
         let folder = Path::new(REPO_ROOT).join("src/labs").join(lab.id);
         let names =
             fs::read_dir(&folder).unwrap().map(|it| it.unwrap().file_name().display().to_string());
-        let names = Vec::from_iter(BTreeSet::from_iter(names.filter(|it| !it.starts_with('.'))));
+        let names: Vec<_> = names
+            .filter(|it| !it.starts_with('.'))
+            .into_iter()
+            .collect::<BTreeSet<_>>()
+            .into_iter()
+            .collect();
         assert_eq!(
             names,
             ["Cargo.toml", "content", "lib.rs", "protocol", "spec", "tests", "view"],
@@ -75,11 +80,22 @@ fn a_protocol_imports_nothing_about_checking_or_drawing() {
     let forbidden = Regex::new(r"(crate|super)::(\{[^;]*)?\b(spec|view)\b|faultline_(picture|draw)|::stage\b|\b(Spec|World)\b").unwrap();
     let files =
         rust_sources("labs").into_iter().filter(|(path, _)| path.iter().any(|it| it == "protocol"));
-    let found = Vec::from_iter(files.filter_map(|(path, text)| {
-        let code =
-            text.split("#[cfg(test)]\nmod ").next()?.lines().filter_map(|it| it.split("//").next());
-        Some((path, forbidden.find(&Vec::from_iter(code).join("\n"))?.as_str().to_owned()))
-    }));
+    let found: Vec<_> = files
+        .filter_map(|(path, text)| {
+            let code = text
+                .split("#[cfg(test)]\nmod ")
+                .next()?
+                .lines()
+                .filter_map(|it| it.split("//").next());
+            Some((
+                path,
+                forbidden
+                    .find(&code.into_iter().collect::<Vec<_>>().join("\n"))?
+                    .as_str()
+                    .to_owned(),
+            ))
+        })
+        .collect();
     assert_eq!(found, []);
 }
 

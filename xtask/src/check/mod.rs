@@ -105,11 +105,14 @@ fn compile(checks: &BTreeSet<Check>) -> Result<TestBuild> {
     if checks.contains(&Check::Workspace) {
         return test_build::check_npm_installer().and_then(|()| TestBuild::everything());
     }
-    let packages = Vec::from_iter(checks.iter().filter_map(|check| match check {
-        Check::Crate(name) | Check::Lab(name) => Some(format!("faultline-{name}")),
-        Check::SampleLab(name) => Some(format!("faultline-{name}")),
-        _ => None,
-    }));
+    let packages: Vec<_> = checks
+        .iter()
+        .filter_map(|check| match check {
+            Check::Crate(name) | Check::Lab(name) => Some(format!("faultline-{name}")),
+            Check::SampleLab(name) => Some(format!("faultline-{name}")),
+            _ => None,
+        })
+        .collect();
     // A shared crate may have integration tests, and its change must not break the browser tests.
     let is_shared = checks.iter().any(|check| matches!(check, Check::Crate(_) | Check::Journey));
     TestBuild::of(&packages, &["--lib", if is_shared { "--test=*" } else { "--test=native" }])
@@ -121,7 +124,7 @@ fn planned_run(program: &TestProgram, checks: &BTreeSet<Check>) -> Option<TestRu
             Check::Native(filter) => Some(filter),
             _ => None,
         });
-        return Some(program.with_args(&Vec::from_iter(filters)));
+        return Some(program.with_args(&filters.into_iter().collect::<Vec<_>>()));
     }
     let is_in = |folder: &str| program.folder.starts_with(repo_root().join(folder));
     checks.iter().find_map(|check| match check {

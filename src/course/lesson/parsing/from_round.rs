@@ -53,7 +53,7 @@ fn card(question: &practice::Question, step: usize) -> Card {
     let practice::Question { facts, decision, mistake, .. } = question;
     let script = Script { lines: vec![line_at(0, Action::Stop)], ..question.script.clone() };
     let list = |fields: &[(&str, String)]| {
-        String::from_iter(fields.iter().map(|(label, value)| format!(" {label}: {value}.")))
+        fields.iter().map(|(label, value)| format!(" {label}: {value}.")).collect::<String>()
     };
     let say = decision.say.replace("{from}", &facts.from.unwrap_or(facts.me).to_string());
     let mut texts = vec![format!("You are {}.{}", facts.me, list(&facts.memory))];
@@ -61,7 +61,7 @@ fn card(question: &practice::Question, step: usize) -> Card {
         let tiles = tiles.iter().map(|[value, detail, caption]| {
             format!("[{}]", format!("{caption}: {value}, {detail}").trim_matches([':', ',', ' ']))
         });
-        format!("{title}: {}", Vec::from_iter(tiles).join(" "))
+        format!("{title}: {}", tiles.into_iter().collect::<Vec<_>>().join(" "))
     }));
     texts.push(say + &list(&facts.event));
     // The same words for every sender let a teacher count the answers of a class.

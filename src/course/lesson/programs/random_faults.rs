@@ -83,10 +83,13 @@ impl RandomFaults {
     ) -> RandomFaults {
         let mut rng = Rng::new(task.meanwhile.setup.seed, Purpose::Outside(47), 0);
         let lines = task.meanwhile.lines.split_off(kept);
-        let inputs = Vec::from_iter(lines.iter().filter_map(|line| match &line.act {
-            Action::Input(template) => template.fixed(),
-            _ => None,
-        }));
+        let inputs: Vec<_> = lines
+            .iter()
+            .filter_map(|line| match &line.act {
+                Action::Input(template) => template.fixed(),
+                _ => None,
+            })
+            .collect();
         let mut kinds = fault_kinds(&inputs);
         // One kind of fault can hide the effect of another, as a restart does for a stuck timer.
         while kinds.len() > 2 && rng.below(3) > 0 {
@@ -223,7 +226,8 @@ fn repair(fault: &Input, inputs: &[&Input]) -> Option<Input> {
 
 /// Moves a fault to other nodes, as far as the `vary` lines allow.
 fn with_other_nodes(fault: &Input, variations: &[Variation], rng: &mut Rng) -> Input {
-    let swaps = Vec::from_iter(variations.iter().flat_map(|it| it.swaps(|limit| rng.below(limit))));
+    let swaps: Vec<_> =
+        variations.iter().flat_map(|it| it.swaps(|limit| rng.below(limit))).collect();
     let mut fault = fault.clone();
     for node in nodes_of(&mut fault) {
         *node = swaps.iter().find(|(old, _)| old == node).map_or(*node, |(_, new)| *new);

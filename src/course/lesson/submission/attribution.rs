@@ -123,8 +123,11 @@ impl ClassList {
 
     /// Credits the sender and the authors, once it is known that they do not contradict each other.
     fn credit(&self, sender: Option<usize>, authors: &[(&str, &[usize])]) -> Attribution {
-        let mut found =
-            Attribution { credited: Vec::from_iter(sender), sender, ..Attribution::default() };
+        let mut found = Attribution {
+            credited: sender.into_iter().collect(),
+            sender,
+            ..Attribution::default()
+        };
         let is_joint = authors.len() > 1;
         for &(name, students) in authors {
             let note = match students {

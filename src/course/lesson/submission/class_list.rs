@@ -298,8 +298,8 @@ pub(super) fn is_points_row(row: &[String]) -> bool {
 /// Returns whether every line has the same several columns. Two may be `Müller, Zoë`, unless every student has a number
 /// or an email address.
 fn has_columns(sheet: &Table) -> bool {
-    let rows =
-        Vec::from_iter(sheet.rows.iter().filter(|row| row.iter().any(|it| !it.trim().is_empty())));
+    let rows: Vec<_> =
+        sheet.rows.iter().filter(|row| row.iter().any(|it| !it.trim().is_empty())).collect();
     let Some((header, students)) = rows.split_first() else { return false };
     let has_id =
         |row: &&Vec<String>| row.concat().contains(|it: char| it.is_ascii_digit() || it == '@');

@@ -44,12 +44,12 @@ pub fn name_key(name: &str) -> String {
     let words =
         name.rsplit(',').flat_map(|part| part.split(|it: char| it.is_whitespace() || it == '-'));
     let words = words.map(|word| lowercase_alphanumerics(word).collect::<String>());
-    Vec::from_iter(words.filter(|word| !word.is_empty())).join(" ")
+    words.filter(|word| !word.is_empty()).into_iter().collect::<Vec<_>>().join(" ")
 }
 
 /// Like [`name_key`], but without accents and word order. Two people may share it.
 pub fn loose_name_key(name: &str) -> String {
-    let mut words = Vec::from_iter(name_key(name).split(' ').map(squash));
+    let mut words: Vec<_> = name_key(name).split(' ').map(squash).collect();
     words.sort();
     words.concat()
 }

@@ -25,7 +25,8 @@ impl ChoiceText {
     fn new(text: &str) -> ChoiceText {
         let words = text.split_whitespace().flat_map(|word| word.chars().chain([' ']));
         ChoiceText(
-            without_brackets(&String::from_iter(words.take(CHOICE_CHARS_MAX))).to_lowercase(),
+            without_brackets(&words.take(CHOICE_CHARS_MAX).into_iter().collect::<String>())
+                .to_lowercase(),
         )
     }
 
@@ -57,7 +58,7 @@ pub(super) fn with_revised_choices(
     for (card, done) in &mut work {
         if let CardWork::Answered(choice) = done {
             let choices = (0..).map_while(|at| Some(ChoiceText::new(key.choice(*card, at)?.0)));
-            *choice = texts.next()?.find(&Vec::from_iter(choices), *choice)?;
+            *choice = texts.next()?.find(&choices.into_iter().collect::<Vec<_>>(), *choice)?;
         }
     }
     (questions as u64 == submission.claims.answers.of).then_some(work)

@@ -92,7 +92,7 @@ pub fn check_parsed_lesson(lesson: &Lesson) -> Vec<ScriptError> {
         [own, check_spotlights_and_buttons(card)].concat()
     });
     // The cards of a step share the beginning of their script.
-    let mut errors = Vec::from_iter(errors);
+    let mut errors: Vec<_> = errors.into_iter().collect();
     errors.sort_by_key(|it| it.line);
     errors.dedup();
     errors

@@ -46,7 +46,7 @@ pub(super) fn well_before(onset: u64, rng: &mut Rng) -> u64 {
 /// Returns the cause's lines among harmless changes, in the order of time. Above level 1, a change to another part
 /// coincides with the onset, and the part at fault often has an earlier one.
 pub(super) fn timeline(cause: &Cause, level: Level, map: &SystemMap, rng: &mut Rng) -> Vec<Event> {
-    let parts = Vec::from_iter(map.parts.iter().filter(|part| !part.is_users()));
+    let parts: Vec<_> = map.parts.iter().filter(|part| !part.is_users()).collect();
     let (guilty, others): (Vec<&MapPart>, Vec<_>) =
         parts.iter().partition(|it| cause.parts.contains(&it.id));
     let mut events = cause.events.clone();

@@ -87,7 +87,7 @@ impl Draft {
             ),
             format!("\nask {QUESTION}"),
         ];
-        let mut right = Vec::from_iter(cause.parts.iter().map(|part| (cause.story, *part)));
+        let mut right: Vec<_> = cause.parts.iter().map(|part| (cause.story, *part)).collect();
         right.extend(cause.eager_caller.map(|part| (Story::BadSetting, part)));
         right.extend(retrying_callers(self, proof).map(|part| (Story::BadSetting, part)));
         right.extend(proof.bottleneck.map(|part| (Story::Overload, part)));

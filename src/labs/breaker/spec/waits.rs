@@ -23,7 +23,7 @@ impl Waits {
 
     /// Returns the median wait of the last second, and whether that request was served.
     pub fn median(&self) -> Option<(Span, bool)> {
-        let mut waits = Vec::from_iter(self.0.iter().map(|(_, wait)| *wait));
+        let mut waits: Vec<_> = self.0.iter().map(|(_, wait)| *wait).collect();
         waits.sort();
         waits.get(waits.len() / 2).copied()
     }

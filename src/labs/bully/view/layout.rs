@@ -52,7 +52,7 @@ impl Layout {
         let pitch = members.width().max(members.height()) / count as f64;
         let groups = partition_groups(sheet.scene());
         let side = |id| groups.iter().find(|it| it.0 == id).map(|it| it.1);
-        let mut order = Vec::from_iter(facts.members.iter().map(|it| (it.id, side(it.id))));
+        let mut order: Vec<_> = facts.members.iter().map(|it| (it.id, side(it.id))).collect();
         order.sort_by_key(|(_, own)| facts.members.iter().rposition(|it| side(it.id) == *own));
         Layout {
             order,

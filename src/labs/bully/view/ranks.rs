@@ -63,11 +63,11 @@ fn camp_tone(facts: &Facts, leader: NodeId) -> Tone {
 fn draw_camps(sheet: &mut Sheet, layout: &Layout, facts: &Facts) {
     let members =
         layout.order.iter().filter_map(|(id, _)| facts.members.iter().find(|it| it.id == *id));
-    for camp in Vec::from_iter(members).chunk_by(|a, b| a.camp == b.camp) {
+    for camp in members.into_iter().collect::<Vec<_>>().chunk_by(|a, b| a.camp == b.camp) {
         let area = layout.cell(camp[0].id).union(&layout.cell(camp[camp.len() - 1].id));
         sheet.panel(area.inset(1.0), camp[0].camp.map_or(Tone::Quiet, |it| camp_tone(facts, it)));
     }
-    let ids = Vec::from_iter(layout.order.iter().map(|it| it.0));
+    let ids: Vec<_> = layout.order.iter().map(|it| it.0).collect();
     for (index, pair) in layout.order.windows(2).enumerate() {
         if pair[0].1.zip(pair[1].1).is_some_and(|(one, other)| one != other) {
             sheet.record_rift(&ids[..=index], &ids[index + 1..]);

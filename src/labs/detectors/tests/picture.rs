@@ -96,7 +96,7 @@ fn a_slowdown_does_not_take_over_the_silence_of_another_fault() {
 fn the_mean_time_leaves_out_detections_that_another_fault_has_shifted() {
     let means = |lines| {
         let drawn = after(&format!("1s crash n1; {lines}; 9s stop"));
-        Vec::from_iter(drawn.subject::<Facts>().results.iter().map(|it| it.mean_detection_time))
+        drawn.subject::<Facts>().results.iter().map(|it| it.mean_detection_time).collect::<Vec<_>>()
     };
     let expected = means("3s crash m1");
     assert!(expected.iter().all(Option::is_some));

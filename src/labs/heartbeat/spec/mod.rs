@@ -260,8 +260,8 @@ impl Spec<Node> for HeartbeatSpec {
         {
             return vec![claim!(starting_up)];
         }
-        let unserved =
-            Vec::from_iter(self.shards.iter().filter(|it| !it.is_served).map(|it| it.shard_id));
+        let unserved: Vec<_> =
+            self.shards.iter().filter(|it| !it.is_served).map(|it| it.shard_id).collect();
         headlines::claims(world, requests, &self.taken_over(), &self.replaced_alive(), &unserved)
     }
 

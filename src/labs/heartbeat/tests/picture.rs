@@ -109,7 +109,7 @@ fn a_partly_healed_isolation_marks_only_the_isolated_node() {
     let drawn = after("1s partition n2 | n1 n3 m1 m2 s1 r1; 2s heal n2 m1; 3s stop");
     let nodes = drawn.scene.nodes.iter().map(|it| it.id);
     let marked = nodes.filter(|it| drawn.has_badge(*it, faultline_picture::Sign::Cut));
-    assert_eq!(Vec::from_iter(marked), [NodeId::new('n', 2)]);
+    assert_eq!(marked.into_iter().collect::<Vec<_>>(), [NodeId::new('n', 2)]);
 }
 
 #[test]

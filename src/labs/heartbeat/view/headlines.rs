@@ -37,7 +37,11 @@ pub fn claims(
     let suspected = judged(monitor, true);
     if suspected == nodes && is_isolated(world, MONITOR) {
         // A slow monitor may have fenced shards before it was cut off.
-        return Vec::from_iter(world.is_prompt(MONITOR).then(|| claim!(monitor_cut_off)));
+        return world
+            .is_prompt(MONITOR)
+            .then(|| claim!(monitor_cut_off))
+            .into_iter()
+            .collect::<Vec<_>>();
     }
     // A suspicion does not explain the failure of another node's shard.
     if has_failed && !suspected.is_empty() && !suspected.iter().any(|it| unserved.contains(it)) {

@@ -100,12 +100,12 @@ fn draw_trace(sheet: &mut Sheet, facts: &Facts, row: &Row, cell: Rect) {
     // A cut link looks exactly like a crash, as it does to the monitor.
     // On a trace that has stopped, old losses would look recent.
     if row.state != NodeState::CutOff && (row.state.is_running() || skipped == 0.0) {
-        draw_lost_heartbeats(sheet, area, &Vec::from_iter(row.lost.iter().map(x)), reach);
+        draw_lost_heartbeats(sheet, area, &row.lost.iter().map(x).collect::<Vec<_>>(), reach);
     }
     draw_heartbeats(
         sheet,
         Rect { left, right, ..area },
-        &Vec::from_iter(row.heard.iter().map(x)),
+        &row.heard.iter().map(x).collect::<Vec<_>>(),
         reach,
     );
     if skipped > 0.0 {

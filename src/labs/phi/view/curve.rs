@@ -145,7 +145,7 @@ impl Chart<'_> {
             .enumerate()
             .map(point)
             .chain([self.gaps.at(1.0, 1.0), self.gaps.at(0.0, 1.0)]);
-        sheet.path(&Vec::from_iter(outline), fill(Paint::PaleBlue));
+        sheet.path(&outline.into_iter().collect::<Vec<_>>(), fill(Paint::PaleBlue));
     }
 
     /// Piles up a dot for each measured gap in the monitor's window.
@@ -177,7 +177,7 @@ impl Chart<'_> {
                 .zip(&gaps)
                 .filter(|(_, gap)| (**gap > self.facts.fixed_timeout.us()) == is_late);
             sheet.rects(
-                &Vec::from_iter(own.map(|(place, _)| dot(place))),
+                &own.map(|(place, _)| dot(place)).into_iter().collect::<Vec<_>>(),
                 pitch * 0.44,
                 fill(paint),
             );

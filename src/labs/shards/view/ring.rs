@@ -59,7 +59,7 @@ impl Cluster {
             let rays = (0..CUSTOMERS)
                 .filter(|it| includes(table[*it], owner))
                 .flat_map(|it| [hub, dot(it)]);
-            sheet.path(&Vec::from_iter(rays), stroke(paint, 0.7).opacity(0.5));
+            sheet.path(&rays.into_iter().collect::<Vec<_>>(), stroke(paint, 0.7).opacity(0.5));
         }
 
         self.draw_customers(sheet, &(0..CUSTOMERS).map(dot).collect::<Vec<_>>(), radius * 0.0085);

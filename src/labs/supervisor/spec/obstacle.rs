@@ -102,7 +102,7 @@ impl Obstacles {
 
     /// Returns the processes for which the latest restarts were made, each once.
     pub fn restarted(&self) -> Fact {
-        Fact::Nodes(BTreeSet::from_iter(self.restarted.iter().copied()).into_iter().collect())
+        Fact::Nodes(self.restarted.iter().copied().collect::<BTreeSet<_>>().into_iter().collect())
     }
 
     /// Returns the obstacle of most restarts, or else that of the last one.

@@ -140,9 +140,10 @@ impl Caller {
         route.clauses = clauses;
         route.first_stack = self.layer_stacks.len();
         let deadline = route.clauses.passes_deadline.then_some(PolicyLayer::Deadline);
-        let stack = Vec::from_iter(
-            deadline.into_iter().chain(route.clauses.policies.iter().map(PolicyLayer::new)),
-        );
+        let stack: Vec<_> = deadline
+            .into_iter()
+            .chain(route.clauses.policies.iter().map(PolicyLayer::new))
+            .collect();
         self.layer_stacks.extend(std::iter::repeat_n(stack, route.fan_out()));
     }
 

@@ -8,7 +8,7 @@ use crate::protocol::{Node, Role};
 
 pub fn system_map(world: &World<Node>) -> SystemMap {
     let design = &world.config().design;
-    let mut parts = Vec::from_iter((0..design.parts.len()).map(|index| map_part(world, index)));
+    let mut parts: Vec<_> = (0..design.parts.len()).map(|index| map_part(world, index)).collect();
     parts.sort_by_key(|part| part.depth);
     let sources = || {
         parts

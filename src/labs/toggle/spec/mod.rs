@@ -191,12 +191,11 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
         }
         if ALL_FEATURES.iter().any(off) {
             let is_missing = |it: &Feature| off(it) || shop.is_on(*it) && !is_available(world, *it);
-            let feature = Vec::from_iter(
-                ALL_FEATURES
-                    .into_iter()
-                    .filter(is_missing)
-                    .map(|it| Phrase::key(it.english_name())),
-            );
+            let feature: Vec<_> = ALL_FEATURES
+                .into_iter()
+                .filter(is_missing)
+                .map(|it| Phrase::key(it.english_name()))
+                .collect();
             return Some(match world.reaches(GATEWAY, client) {
                 true => phrase!("the page omits {feature}"),
                 false => phrase!("the gateway omits {feature}"),

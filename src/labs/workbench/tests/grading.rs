@@ -103,7 +103,7 @@ fn the_seed_varies_the_crash_time_and_the_crashed_node() {
     };
     let (times, victims): (BTreeSet<_>, BTreeSet<_>) = (0..=20).map(crash).unzip();
     assert!(times.len() > 15, "{times:?}");
-    assert_eq!(Vec::from_iter(victims), ["n2", "n3", "n4"]);
+    assert_eq!(victims.into_iter().collect::<Vec<_>>(), ["n2", "n3", "n4"]);
 }
 
 #[test]

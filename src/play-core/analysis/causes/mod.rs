@@ -87,11 +87,15 @@ impl Experiment {
             None => session.setup().start()?,
         };
         let mut after_previous = 0;
-        let inputs = Vec::from_iter(inputs().map(|it| {
-            let first_event = session.marks().between(it.time, it.time).start.max(after_previous);
-            after_previous = it.step + 1;
-            (it.clone(), if it.crowded { it.step - first_event } else { StepIndex::MAX })
-        }));
+        let inputs: Vec<_> = inputs()
+            .map(|it| {
+                let first_event =
+                    session.marks().between(it.time, it.time).start.max(after_previous);
+                after_previous = it.step + 1;
+                (it.clone(), if it.crowded { it.step - first_event } else { StepIndex::MAX })
+            })
+            .into_iter()
+            .collect();
         Ok(Experiment {
             question,
             setup: session.setup().clone(),
@@ -118,7 +122,7 @@ impl Experiment {
             progress(rows.len());
         }
         let verdict =
-            Verdict::of(&Vec::from_iter(rows.iter().map(|it| (it.faults.clone(), it.harm))));
+            Verdict::of(&rows.iter().map(|it| (it.faults.clone(), it.harm)).collect::<Vec<_>>());
         rows.sort_by_key(|it| {
             (std::cmp::Reverse((it.harm.ppm(), it.faults.len())), it.faults.clone())
         });

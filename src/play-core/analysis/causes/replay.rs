@@ -73,9 +73,11 @@ pub struct Row {
 
 impl Experiment {
     pub(super) async fn replay(&self, faults: Vec<usize>) -> Result<Row, String> {
-        let omitted = Vec::from_iter(
-            self.varied.iter().filter(|it| it.number.is_some_and(|it| !faults.contains(&it))),
-        );
+        let omitted: Vec<_> = self
+            .varied
+            .iter()
+            .filter(|it| it.number.is_some_and(|it| !faults.contains(&it)))
+            .collect();
         let mut replay = Replay { experiment: self, run: self.start.snapshot(), worst: None };
         let mut lines = Vec::new();
         for (input, events) in &self.inputs {

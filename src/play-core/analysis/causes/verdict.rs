@@ -43,9 +43,11 @@ impl Verdict {
             return Verdict::default();
         };
         let enough = || rows.iter().filter(|(_, harm)| is_enough(*harm, *full)).map(|(set, _)| set);
-        let mut sets = Vec::from_iter(
-            enough().filter(|set| !enough().any(|it| it != *set && includes(set, it))).cloned(),
-        );
+        let mut sets: Vec<_> = enough()
+            .filter(|set| !enough().any(|it| it != *set && includes(set, it)))
+            .cloned()
+            .into_iter()
+            .collect();
         sets.sort_by_key(|it| (it.len(), it.clone()));
         let kind = match &sets[..] {
             [set] if set.is_empty() => Kind::Without,
@@ -112,14 +114,15 @@ mod tests {
 
     #[test]
     fn three_of_four_equal_parts_are_not_enough() {
-        let verdict = Verdict::of(&table(&Vec::from_iter((0..16).map(u32::count_ones))));
+        let verdict = Verdict::of(&table(&(0..16).map(u32::count_ones).collect::<Vec<_>>()));
         assert_eq!(verdict, Verdict { kind: Kind::AddsUp, sets: vec![vec![1, 2, 3, 4]] });
     }
 
     #[test]
     fn the_verdict_is_true_of_every_table_of_three_faults() {
         for code in 0..3_usize.pow(8) {
-            let failing = Vec::from_iter((0..8).map(|row| [0, 2, 4][code / 3_usize.pow(row) % 3]));
+            let failing: Vec<_> =
+                (0..8).map(|row| [0, 2, 4][code / 3_usize.pow(row) % 3]).collect();
             let rows = table(&failing);
             let verdict = Verdict::of(&rows);
             assert_eq!(verdict.kind == Kind::None, failing[7] == 0);

@@ -30,7 +30,7 @@ pub(crate) fn describe(lab: &Lab, inputs: &[&Input]) -> String {
         }
         (_, count) => trn!(count, "{count} link cut", "{count} links cut"),
     });
-    note_with_names(lab, &comma_list(&Vec::from_iter(parts)))
+    note_with_names(lab, &comma_list(&parts.into_iter().collect::<Vec<_>>()))
 }
 
 fn describe_one(lab: &Lab, input: &Input) -> String {
@@ -61,7 +61,7 @@ fn describe_one(lab: &Lab, input: &Input) -> String {
 }
 
 fn describe_partition(groups: &[Vec<NodeId>]) -> String {
-    match Vec::from_iter(groups.iter().map(Vec::as_slice))[..] {
+    match groups.iter().map(Vec::as_slice).collect::<Vec<_>>()[..] {
         [[node], others] | [others, [node]] => match others.len() {
             ..3 => tr!("{node} cut off from {others}", others = format_list(others)),
             count => {

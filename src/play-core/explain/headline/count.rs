@@ -38,14 +38,14 @@ impl CountText {
         let states =
             states.into_iter().filter(|it| it.0 > 0).map(|(_, state, text)| (Some(state), text));
         let silence = silence.map(format_span).map(|time| (None, tr!("last served {time} ago")));
-        let parts = Vec::from_iter(states.chain(silence));
+        let parts: Vec<_> = states.chain(silence).collect();
         (!parts.is_empty()).then_some(CountText { label, parts })
     }
 }
 
 impl fmt::Display for CountText {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let value = comma_list(&Vec::from_iter(self.parts.iter().map(|(_, text)| text)));
+        let value = comma_list(&self.parts.iter().map(|(_, text)| text).collect::<Vec<_>>());
         f.write_str(&tr!("{label}: {value}", label = self.label))
     }
 }

@@ -42,20 +42,22 @@ pub(super) fn claims(lab: &Lab, scene: &Scene) -> impl Iterator<Item = Claim> {
 
 /// Names the present faults, if they were all injected at one time.
 fn only_fault(lab: &Lab, scene: &Scene) -> Option<Claim> {
-    let present = Vec::from_iter(scene.faults_from(|it| it.is_fault()).filter(|it| it.present));
+    let present: Vec<_> =
+        scene.faults_from(|it| it.is_fault()).filter(|it| it.present).into_iter().collect();
     let first = present
         .first()
         .filter(|first| present.iter().all(|it| it.introduced().time == first.introduced().time))?;
-    let inputs = Vec::from_iter(present.iter().filter_map(|it| scene.fault_input(it.id)));
+    let inputs: Vec<_> = present.iter().filter_map(|it| scene.fault_input(it.id)).collect();
     let stopped = |condition| {
         let nodes =
             scene.nodes.iter().filter(|node| node.condition == condition).map(|node| node.id);
-        let nodes = Vec::from_iter(nodes.filter(|node| inputs.iter().any(|it| it.stops(*node))));
+        let nodes: Vec<_> =
+            nodes.filter(|node| inputs.iter().any(|it| it.stops(*node))).into_iter().collect();
         (!nodes.is_empty()).then_some(nodes)
     };
     let delayed = |node: NodeId, delay: fn(&faultline_sim::view::SceneNode) -> Span| {
         let nodes = scene.nodes.iter().filter(|it| node.covers(it.id) && delay(it) > Span::ZERO);
-        Some(Vec::from_iter(nodes.map(|it| it.id))).filter(|it| !it.is_empty())
+        Some(nodes.map(|it| it.id).into_iter().collect::<Vec<_>>()).filter(|it| !it.is_empty())
     };
     match inputs[0] {
         Input::Crash(_) => stopped(Condition::Down).map(|nodes| claim!(crashed, nodes)),
@@ -72,7 +74,7 @@ fn only_fault(lab: &Lab, scene: &Scene) -> Option<Claim> {
 
 /// Describes the cut links as precisely as one short sentence can.
 fn cut_links(scene: &Scene) -> Option<Claim> {
-    let cuts = Vec::from_iter(scene.links.iter().filter(|it| it.cut).map(|it| (it.from, it.to)));
+    let cuts: Vec<_> = scene.links.iter().filter(|it| it.cut).map(|it| (it.from, it.to)).collect();
     let &(from, to) = cuts.first()?;
     let cut_off = |node: NodeId| {
         let is_cut =

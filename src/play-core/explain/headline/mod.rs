@@ -153,7 +153,7 @@ impl CheckedHeadline {
             return self.clone();
         }
 
-        let text = join_sentences(&Vec::from_iter(parts.iter().map(|it| it.claim())));
+        let text = join_sentences(&parts.iter().map(|it| it.claim()).collect::<Vec<_>>());
         let offset = text.find(self.claim());
         let emphasis = &self.sentence.emphasis;
         let mut sentence = Sentence::plain(text);

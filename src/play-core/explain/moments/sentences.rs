@@ -27,7 +27,8 @@ pub(super) fn caption(session: &Session) -> Option<CheckedHeadline> {
     let due = captions
         .iter()
         .filter(|((step, time), _)| *time == session.clock() && *step <= session.position());
-    let texts = Vec::from_iter(due.map(|(_, text)| AuthorText::new(translate(text)).to_plain()));
+    let texts: Vec<_> =
+        due.map(|(_, text)| AuthorText::new(translate(text)).to_plain()).into_iter().collect();
     (!texts.is_empty()).then(|| CheckedHeadline::notice("say", &join_sentences(&texts)))
 }
 
@@ -65,7 +66,7 @@ pub(super) fn action(session: &Session, steps: &[Rc<Step>]) -> CheckedHeadline {
         let mut sentences: Vec<String> = match faults[..] {
             [] => Vec::new(),
             [only] => vec![own_sentence(only)],
-            _ => vec![sentence(&describe(lab, &Vec::from_iter(faults.iter().map(|it| it.1))))],
+            _ => vec![sentence(&describe(lab, &faults.iter().map(|it| it.1).collect::<Vec<_>>()))],
         };
         sentences.extend(others.iter().copied().map(own_sentence));
         sentences.truncate(count);

@@ -97,7 +97,7 @@ fn render_choices(state: &Practice, question: &Question, link: &Link) -> Html {
                     }
                 </div>
             }
-            if state.shows_rules { <pre class="deciding-rule open" lang="en">{ Vec::from_iter(rules.map(|it| it.code.join("\n"))).join("\n") }</pre> }
+            if state.shows_rules { <pre class="deciding-rule open" lang="en">{ rules.map(|it| it.code.join("\n")).into_iter().collect::<Vec<_>>().join("\n") }</pre> }
             <nav class="lesson-ways" aria-label={tr!("Lesson navigation")}>
                 <button type="button" class="button quiet" aria-expanded={state.shows_rules.to_string()} onclick={link.callback(|_| Msg::ToggleRules)}>{ toggle }</button>
                 if state.classroom.is_some() { { next_button(link) } }
@@ -173,9 +173,9 @@ fn render_score(
 ) -> Html {
     let mistakes = &state.round.mistakes;
     if state.classroom.is_some() {
-        return classroom::render_recap(&Vec::from_iter(
-            mistakes.iter().map(|it| translate(it.harm).into()),
-        ));
+        return classroom::render_recap(
+            &mistakes.iter().map(|it| translate(it.harm).into()).collect::<Vec<_>>(),
+        );
     }
     let points = mistakes.iter().filter(|it| state.results(it) == [true, true]).count();
     let is_free = !is_framed() && learner.is_none();

@@ -142,7 +142,7 @@ impl PageHost for ConsequenceProps {
             <>
                 <p class="say">{ condition }<span class="is-fault">{ harm }</span></p>
                 <p class="subtitle">{ tr!("The two runs are the same up to the decision of {node}.") }</p>
-                <BothRuns sides={Vec::from_iter(sides)} />
+                <BothRuns sides={sides.into_iter().collect::<Vec<_>>()} />
             </>
         })
     }

@@ -61,7 +61,7 @@ fn Opening(page: &LessonProps) -> Html {
             None => 1,
             Some(true) => 2 + random(),
         });
-        let ids = String::from_iter(due.iter().take(MISTAKES_MAX).flat_map(|it| ["/", it.id]));
+        let ids: String = due.iter().take(MISTAKES_MAX).flat_map(|it| ["/", it.id]).collect();
         let route = format!("{path}{ids}/number={}{query}", random());
         Timeout::new(0, move || browser::redirect(&route)).forget();
         None

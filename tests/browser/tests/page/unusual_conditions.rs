@@ -87,7 +87,7 @@ fn front_page_shows_a_path_or_the_results_of_a_search() {
     let tiles = "[...document.querySelectorAll('.tile[id]')].map(it => it.id.slice(7)).join()";
     assert_eq!(page.eval(tiles), "progression,bully,raft,breaker,retry,shed,detectors");
     page.click("All labs…");
-    let all = Vec::from_iter(faultline::labs::LISTING.iter().map(|it| it.id)).join(",");
+    let all = faultline::labs::LISTING.iter().map(|it| it.id).collect::<Vec<_>>().join(",");
     page.wait_until("all labs", &format!("{tiles} === '{all}'"));
     page.eval("document.querySelector('.course-search input').focus()");
     page.type_text("crdt");

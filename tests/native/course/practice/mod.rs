@@ -66,7 +66,8 @@ fn assert_fair(lab: &str) {
             assert!(rules.iter().any(|it| it.name == *name), "{name}");
         }
     }
-    let mut shapes = BTreeMap::from_iter(book.mistakes.iter().map(|it| (it.id, BTreeSet::new())));
+    let mut shapes: BTreeMap<_, _> =
+        book.mistakes.iter().map(|it| (it.id, BTreeSet::new())).collect();
     let mut blind_points = [0; 4];
     let mut possible = 0;
     for number in 0..effort(40, 200) {
@@ -131,9 +132,13 @@ fn homework(name: &str, mistake: &str) -> String {
     let answer = |it: &Question| {
         if it.mistake.id == mistake { it.trap.map_or(it.answer, |it| it.choice) } else { it.answer }
     };
-    let work = Work::from_iter(
-        round(&text, seed).questions.iter().map(answer).map(CardWork::Answered).enumerate(),
-    );
+    let work: Work = round(&text, seed)
+        .questions
+        .iter()
+        .map(answer)
+        .map(CardWork::Answered)
+        .enumerate()
+        .collect();
     submission::write(name, &key, &work, &Replay::new(key.clone(), work.clone()).finish().unwrap())
 }
 
@@ -153,12 +158,12 @@ fn the_grader_generates_each_round_again_and_groups_the_answers_by_mistake() {
     let rows = grading.rows();
     let marks = rows.iter().map(|it| (it.points.map(|it| (it.got, it.of)), it.note.is_empty()));
     assert_eq!(
-        Vec::from_iter(marks),
+        marks.into_iter().collect::<Vec<_>>(),
         [(None, false), (None, false), (Some((2, 2)), true), (Some((1, 2)), true)]
     );
     let table = submission::questions(&rows);
     assert_eq!(
-        Vec::from_iter(table.iter().map(|it| (it.answered, it.wrong > 0))),
+        table.iter().map(|it| (it.answered, it.wrong > 0)).collect::<Vec<_>>(),
         [(4, true), (4, false)]
     );
     assert_eq!(table[0].question, round("practice raft two-votes", 1).mistakes[0].title);

@@ -8,7 +8,8 @@ fn numbers(text: &str) -> Vec<u64> {
 
 /// Returns the index of the choice. Fields are taken by their position on the screen.
 pub fn solve(lab: &str, facts: &Facts, mistake: &str) -> usize {
-    let texts = |fields: &[(&str, String)]| Vec::from_iter(fields.iter().map(|it| it.1.clone()));
+    let texts =
+        |fields: &[(&str, String)]| fields.iter().map(|it| it.1.clone()).collect::<Vec<_>>();
     let event = texts(&facts.event);
     let memory = texts(&facts.memory);
     let number = |text: &str| numbers(text).first().copied();

@@ -31,10 +31,10 @@ pub(super) fn write(marks: &Marks<'_>, remarks: &mut Vec<String>) -> (String, bo
         let similar = by_loose_name
             .insert(loose_name_key(name), name)
             .filter(|it| name_key(it) != name_key(name));
-        let mut notes = Vec::from_iter(
-            similar
-                .map(|it| format!("{it} has a similar name, and was taken to be another student")),
-        );
+        let mut notes: Vec<_> = similar
+            .map(|it| format!("{it} has a similar name, and was taken to be another student"))
+            .into_iter()
+            .collect();
         let points = marks.of_student(&rows, &mut notes);
         remarks.extend(notes.iter().map(|note| format!("{name}: {note}")));
         notes.extend(rows.iter().map(|row| row.note.clone()).filter(|note| !note.is_empty()));
