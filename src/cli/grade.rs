@@ -147,9 +147,10 @@ fn read_bytes(file: &Path) -> Result<Vec<u8>, String> {
 /// Reads at most one byte more than `limit`.
 fn read_start(file: &Path, limit: u64) -> Result<Vec<u8>, String> {
     let mut bytes = Vec::new();
-    let read = match file == Path::new("-") {
-        true => io::stdin().lock().take(limit + 1).read_to_end(&mut bytes),
-        false => fs::File::open(file).and_then(|open| open.take(limit + 1).read_to_end(&mut bytes)),
+    let read = if file == Path::new("-") {
+        io::stdin().lock().take(limit + 1).read_to_end(&mut bytes)
+    } else {
+        fs::File::open(file).and_then(|open| open.take(limit + 1).read_to_end(&mut bytes))
     };
     read.map(|_| bytes).map_err(|error| format!("cannot read it: {error}"))
 }

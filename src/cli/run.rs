@@ -22,7 +22,7 @@ use super::history::History;
 use super::{ExitStatus, RunArgs, display_name, format_located_error, read_text, reject_errors};
 
 pub(super) fn run(args: &RunArgs, out: &mut impl Write) -> io::Result<ExitStatus> {
-    let built_in = lesson::text_of(&args.script).filter(|_| args.program.is_some());
+    let built_in = if args.program.is_some() { lesson::text_of(&args.script) } else { None };
     let text = built_in.map_or_else(|| script_text(args), |text| Ok(text.to_string()));
     if let (Some(name), Some(file)) = (&args.submit, &args.program) {
         let text = text.map_err(|why| with_assignment_hint(why, args));
@@ -59,7 +59,7 @@ pub(super) fn run(args: &RunArgs, out: &mut impl Write) -> io::Result<ExitStatus
 fn script_text(args: &RunArgs) -> Result<String, String> {
     let listing = script::lab_named(&args.script);
     let Some(id) = &args.scenario else {
-        let lab = listing.ok().filter(|_| args.program.is_none());
+        let lab = if args.program.is_none() { listing.ok() } else { None };
         return read_text(&args.script).or_else(|why| Ok(format!("lab {}", lab.ok_or(why)?.id)));
     };
     let lab = catalogue::find(listing?.id).expect("every listed lab is loaded");
@@ -174,7 +174,7 @@ fn parse_and_warn(text: &str, args: &RunArgs) -> Result<(Script, Vec<usize>), St
     let findings = script::find(&script, text).map_err(|error| in_file(&error))?;
     let invalid: BTreeSet<_> = script::condition_errors(&script).iter().map(|it| it.line).collect();
     let fatal = findings.iter().filter(|it| it.is_fatal || invalid.contains(&it.error.line));
-    reject_errors(&args.script, &fatal.map(|it| it.error.clone()).into_iter().collect::<Vec<_>>())?;
+    reject_errors(&args.script, &fatal.map(|it| it.error.clone()).collect::<Vec<_>>())?;
     for Finding { error: ScriptError { line, column, message }, .. } in &findings {
         eprintln!("{}:{line}:{column}: warning: {message}", display_name(&args.script));
     }

@@ -25,7 +25,8 @@ pub(super) fn search(args: &BreakArgs, out: &mut impl Write) -> io::Result<ExitS
             Ok(design_search::run_design_search(&plan.setup, search.as_mut(), args.json, out))
         }
         _ => {
-            let promise = Search::default_promise(&plan.setup).filter(|_| !wants_adversary);
+            let promise =
+                if !wants_adversary { Search::default_promise(&plan.setup) } else { None };
             let mut search = match promise {
                 Some(promise) => Search::for_promise(plan.setup, promise, plan.runs)?,
                 None => Search::new(plan)?,

@@ -78,10 +78,10 @@ fn run_batch(batch: &mut Batch, args: &RunArgs, out: &mut impl Write) -> io::Res
     progress::run_and_print_results(batch, &bar, |batch| {
         let new = &batch.played()[std::mem::replace(&mut printed, batch.played().len())..];
         bar.set_position(printed as u64);
-        match args.json {
-            true => bar
-                .suspend(|| new.iter().try_for_each(|played| write_json_line(out, "run", played))),
-            false => Ok(()),
+        if args.json {
+            bar.suspend(|| new.iter().try_for_each(|played| write_json_line(out, "run", played)))
+        } else {
+            Ok(())
         }
     })?;
     match (args.json, &args.measure[..]) {

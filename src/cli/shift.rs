@@ -56,7 +56,8 @@ pub(super) fn run_shift_command(args: &ShiftArgs, out: &mut impl Write) -> io::R
 }
 
 fn play_shift(args: &ShiftArgs) -> Result<OnCallShift, String> {
-    let built_in = lesson::text_of(&args.outage).filter(|_| !Path::new(&args.outage).exists());
+    let built_in =
+        if !Path::new(&args.outage).exists() { lesson::text_of(&args.outage) } else { None };
     let text = built_in.map_or_else(|| read_text(&args.outage), |text| Ok(text.into()))?;
     let lesson = lesson::read(&text, &catalogue::labs())
         .map_err(|it| format_located_error(&args.outage, &it))?;

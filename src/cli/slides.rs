@@ -42,30 +42,25 @@ fn write_file(args: &SlidesArgs) -> Result<String, String> {
         _ => return Err(format!("the output file must be a .zip or an .svg, not {file}")),
     };
     let script = load_script(&args.script)?;
-    let (slides, all) = match args.at.is_empty() {
-        true if args.moments => match moment_series(&script).map_err(|error| error.to_string())? {
+    let (slides, all) = if !args.at.is_empty() {
+        let slides = slides_at(&script, &args.at)?;
+        let count = slides.len();
+        (slides, count)
+    } else if args.moments {
+        match moment_series(&script).map_err(|error| error.to_string())? {
             (_, 0) => return Err("the run has no moments: add an action to the script".into()),
             found => found,
-        },
-        true if args.captions => {
-            match caption_series(&script).map_err(|error| error.to_string())? {
-                (_, 0) => {
-                    return Err(
-                        "the script reaches no `say` line: add one, or omit --captions".into()
-                    );
-                }
-                found => found,
+        }
+    } else if args.captions {
+        match caption_series(&script).map_err(|error| error.to_string())? {
+            (_, 0) => {
+                return Err("the script reaches no `say` line: add one, or omit --captions".into());
             }
+            found => found,
         }
-        true => {
-            let moments = if args.sentences { Moments::Sentences } else { Moments::Changes };
-            series(&script, moments).map_err(|error| error.to_string())?
-        }
-        false => {
-            let slides = slides_at(&script, &args.at)?;
-            let count = slides.len();
-            (slides, count)
-        }
+    } else {
+        let moments = if args.sentences { Moments::Sentences } else { Moments::Changes };
+        series(&script, moments).map_err(|error| error.to_string())?
     };
     let pictures = pictures(script.setup.lab().id, &slides);
     let bytes = match &pictures[..] {

@@ -351,9 +351,10 @@ fn first_differences(sides: &[Side]) -> Vec<Option<(Time, String)>> {
 /// Returns the message shown after a comparison's actions are applied to the lab's run. It lists any actions that are
 /// now invalid, whether they were taken in the comparison or in the lab.
 fn carry_over_message(lab: &Lab, changed: &EditResult) -> String {
-    let done = match changed.refused.is_empty() {
-        true => tr!("The run now has what you did in the comparison."),
-        false => tr!("The run now has what you did in the comparison, where it applies."),
+    let done = if changed.refused.is_empty() {
+        tr!("The run now has what you did in the comparison.")
+    } else {
+        tr!("The run now has what you did in the comparison, where it applies.")
     };
     join_sentences(&[done, &describe_invalid_actions(lab, &changed.refused)])
 }

@@ -53,7 +53,9 @@ impl Controller {
         self.notifier.toast = None;
 
         let what = RunEdit::of(inputs).label(lab);
-        if let (true, Err(why)) = (acted.is_refused(), &acted.told[side]) {
+        if acted.is_refused()
+            && let Err(why) = &acted.told[side]
+        {
             let why = with_setting_labels(lab, &why.to_string());
             return self.notifier.show_error(&if self.runs.has_single_side() {
                 lab.with_node_names(&why)

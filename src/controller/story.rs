@@ -254,8 +254,11 @@ impl Controller {
     pub(crate) fn turn_story(&mut self, direction: Direction) -> bool {
         let now = self.runs.clock();
         let earlier = self.story.moments().iter().rfind(|it| it.time < now);
-        let earlier =
-            earlier.filter(|_| direction == Direction::Back && self.story_point() >= Some(now));
+        let earlier = if direction == Direction::Back && self.story_point() >= Some(now) {
+            earlier
+        } else {
+            None
+        };
         if let Some(moment) = earlier.cloned() {
             self.travel(vec![moment.time], Purpose::Step(direction), vec![Some(moment)]);
             return true;

@@ -71,7 +71,7 @@ impl Controller {
         }
 
         let now = self.runs.clock();
-        let end = self.end_of_talk().filter(|_| direction == Direction::Forward);
+        let end = if direction == Direction::Forward { self.end_of_talk() } else { None };
         if end == Some(now) {
             return self.notifier.announce(tr!("The run ends here."));
         }
@@ -83,7 +83,6 @@ impl Controller {
                 Direction::Forward => Some(display.moments.next(side.session())),
                 Direction::Back => display.moments.previous(side.session()),
             })
-            .into_iter()
             .collect();
 
         let times = arrivals.iter().flatten().map(|it| it.time).chain(point).chain(end);

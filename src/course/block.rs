@@ -87,9 +87,10 @@ impl Block {
         let text = query.iter().find(|(name, _)| name == "text");
         let mut block = Block::parse_lines(text.map_or("", |(_, text)| text.as_str()))?;
         for (name, value) in query.iter().filter(|(name, _)| name != "text").cloned() {
-            match is_option(&name) {
-                true => block.set_option(BlockOption { line: 1, name, value }),
-                false => block.run.push((name, value)),
+            if is_option(&name) {
+                block.set_option(BlockOption { line: 1, name, value })
+            } else {
+                block.run.push((name, value))
             }
         }
         let run = pairs(block.option("run").unwrap_or_default());
@@ -215,7 +216,9 @@ impl Block {
         for (content, line) in text.trim_start_matches('\u{feff}').lines().zip(1..) {
             if let Some(options) = options_in(content) {
                 parse_options(options, line)?.into_iter().for_each(|it| block.set_option(it));
-            } else if let Some(offer) = offer_in(content).filter(|_| block.kind == Kind::Script) {
+            } else if let Some(offer) = offer_in(content)
+                && block.kind == Kind::Script
+            {
                 block.offers.push(parse_offer(offer, line)?);
             } else {
                 block.text.push_str(content);

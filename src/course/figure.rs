@@ -264,11 +264,10 @@ impl Figure {
         }
         excerpt::check_targets(&self.shown, self.session.lab(), &whole)?;
         // An excerpt always has the part that marks it.
-        match self.preview.iter().any(|scene| scene.stage.parts.len() > 1) {
-            true => Ok(()),
-            false => {
-                Err("this lab cannot draw these parts by themselves: remove `show`".to_string())
-            }
+        if self.preview.iter().any(|scene| scene.stage.parts.len() > 1) {
+            Ok(())
+        } else {
+            Err("this lab cannot draw these parts by themselves: remove `show`".to_string())
         }
     }
 }

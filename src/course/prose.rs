@@ -127,12 +127,13 @@ pub(crate) fn check_value(lab: &Lab, scenes: &[Scene], name: &str) -> Result<(),
     if fields.contains(&field) {
         return Ok(());
     }
-    Err(match fields.is_empty() {
-        true => format!(
+    Err(if fields.is_empty() {
+        format!(
             "there is no value `{name}`; use `time`, a parameter, a role, a node and its field, or one of the metrics {}",
             scenes.last().map(metric_names).unwrap_or_default()
-        ),
-        false => format!("`{owner}` has no field `{field}`; it has {}", fields.join(", ")),
+        )
+    } else {
+        format!("`{owner}` has no field `{field}`; it has {}", fields.join(", "))
     })
 }
 

@@ -209,9 +209,10 @@ fn detail_alternatives(scene: &Scene, node: &SceneNode, card: &NodeCard) -> (Vec
     let skips_suspicion = !is_suspicion && !scene.suspected_by(node.id).is_empty();
     if let Some(state) = card.states.get(usize::from(skips_suspicion)) {
         let first_word = state.split([' ', ',']).next().unwrap_or_default();
-        let forms = match is_suspicion {
-            true => vec![state.clone(), tr!("suspected").into()],
-            false => with_english_abbreviation(state.clone(), first_word.into()),
+        let forms = if is_suspicion {
+            vec![state.clone(), tr!("suspected").into()]
+        } else {
+            with_english_abbreviation(state.clone(), first_word.into())
         };
         return (forms, Paint::BadInk);
     }

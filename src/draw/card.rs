@@ -149,7 +149,10 @@ fn membership_label(node: &SceneNode) -> Option<&'static str> {
 
 /// Returns a node's main belief. A node that is down has none.
 fn main_belief(node: &SceneNode) -> Option<BeliefCrown> {
-    let belief = node.beliefs.first().filter(|_| node.condition != Condition::Down)?;
+    let belief = node.beliefs.first()?;
+    if node.condition == Condition::Down {
+        return None;
+    }
     if node.beliefs.len() > 1 && belief.about != "leader" {
         return Some(monitor_summary(node));
     }

@@ -37,11 +37,13 @@ pub fn link_notes(scene: &Scene, ring: &Ring) -> Vec<LinkNote> {
         let own = settings_text(scene, link);
         let other = back.and_then(|back| settings_text(scene, back));
         let Some(text) = own.clone() else { continue };
-        let text = match own == other {
+        let text = if own != other {
+            format!("{}→{} {text}", link.from, link.to)
+        } else if link.from > link.to {
             // Both directions have the same settings, so only one of them gets a label.
-            true if link.from > link.to => continue,
-            true => text,
-            false => format!("{}→{} {text}", link.from, link.to),
+            continue;
+        } else {
+            text
         };
         let (from, to) = line(ring, link.from.min(link.to), link.from.max(link.to));
         let place = |(side, share): (f64, f64)| {

@@ -40,9 +40,10 @@ impl DiagramReader {
         let events = range.end - range.start;
         self.is_dense =
             events >= if self.is_dense { LEAVE_DENSE_MODE_EVENTS } else { ENTER_DENSE_MODE_EVENTS };
-        match self.is_dense {
-            true => self.read_dense(session, scene, (from, to), range),
-            false => self.read_each(session, scene, (from, to), range),
+        if self.is_dense {
+            self.read_dense(session, scene, (from, to), range)
+        } else {
+            self.read_each(session, scene, (from, to), range)
         }
     }
 
@@ -54,9 +55,10 @@ impl DiagramReader {
         window: (Time, Time),
         steps: Range<StepIndex>,
     ) -> Diagram {
-        match steps.end - steps.start > PRINTED_EVENTS_MAX {
-            true => self.read_dense(session, scene, window, steps),
-            false => self.read_each(session, scene, window, steps),
+        if steps.end - steps.start > PRINTED_EVENTS_MAX {
+            self.read_dense(session, scene, window, steps)
+        } else {
+            self.read_each(session, scene, window, steps)
         }
     }
 

@@ -115,7 +115,7 @@ impl Sequence {
     pub fn new(lab: &Lab, scene: &Scene, steps: &[Rc<Step>], options: SequenceOptions) -> Sequence {
         let (past, future) =
             steps.split_at(steps.partition_point(|step| step.index < scene.next_step));
-        let only = options.selected_node.filter(|_| scene.nodes.len() > COLUMNS_MAX);
+        let only = if scene.nodes.len() > COLUMNS_MAX { options.selected_node } else { None };
         let rows_of = |steps: &[Rc<Step>]| {
             let runs = steps.chunk_by(|one, next| is_routine_step(one) && is_routine_step(next));
             let rows = runs.flat_map(|run| match folded_row(run, options) {
@@ -206,7 +206,7 @@ fn folded_row(steps: &[Rc<Step>], options: SequenceOptions) -> Option<SequenceRo
     {
         return None;
     }
-    let sender = first.node.filter(|_| rounds.iter().all(|step| step.node == first.node));
+    let sender = if rounds.iter().all(|step| step.node == first.node) { first.node } else { None };
     let count = rounds.len();
     let text = match sender {
         Some(node) => trn!(

@@ -143,7 +143,9 @@ pub fn silent_outages(scene: &Scene) -> Vec<(Time, Time)> {
         let limit = harm.map_or(scene.time, |gap| start_of(index + 1 + gap));
         let failure =
             scene.failures.iter().find(|it| it.0 <= from && from + WINDOW < it.1.min(limit));
-        if let Some((_, end)) = failure.filter(|_| has_several_clients) {
+        if let Some((_, end)) = failure
+            && has_several_clients
+        {
             return Some((from, limit.min(*end)));
         }
         let gap = counts[index + 1..].iter().position(|it| it.served() + it.harmed() > 0);

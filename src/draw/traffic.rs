@@ -227,7 +227,8 @@ pub fn traffic(
         }
         let fate = visible_status(if is_queued { DeliveryOutcome::Waiting } else { flight.fate });
         let note = fate.map(str::to_string).or_else(|| is_chosen.then(|| format_kind(message)));
-        let label = note.filter(|_| !in_flow).and_then(|note| place_label(ring, at, note, &taken));
+        let label =
+            if !in_flow { note.and_then(|note| place_label(ring, at, note, &taken)) } else { None };
         taken.extend(label.iter().map(|(_, rect)| *rect));
         let tag = if has_words { text.into() } else { String::new() };
         let label = label.map(|(it, _)| it);

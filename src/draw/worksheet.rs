@@ -135,9 +135,10 @@ fn question_html(mut question: PaperQuestion, edition: Edition, has_figure: bool
 }
 
 fn choice_html(choice: &PaperChoice, edition: Edition) -> String {
-    let code = match choice.code.is_empty() {
-        true => String::new(),
-        false => format!("<pre>{}</pre>", escape_html(&choice.code.join("\n"))),
+    let code = if choice.code.is_empty() {
+        String::new()
+    } else {
+        format!("<pre>{}</pre>", escape_html(&choice.code.join("\n")))
     };
     let text = AuthorText::new(&choice.text).to_html();
     match (edition, choice.is_right, &choice.but) {

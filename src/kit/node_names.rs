@@ -30,7 +30,7 @@ impl Lab {
         let mut is_code = false;
         for piece in text.split_inclusive(is_boundary) {
             let word = piece.trim_end_matches(is_boundary);
-            let node = word.parse().ok().filter(|_| !is_code);
+            let node = if !is_code { word.parse().ok() } else { None };
             match node.and_then(|node| self.name_forms(node)) {
                 Some((_, name)) if is_sentence_start(&named) => named += &capitalized(&name),
                 Some((_, name)) => named += &name,

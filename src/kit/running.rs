@@ -375,7 +375,9 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
         let mut digest = faultline_sim::Digest::default();
         // Hashing zeros leaves the empty digest unchanged, so prefix each rule with 1. Otherwise an enum's first
         // variant, whose discriminant is zero, would not change the digest.
-        rules.for_each(|rule| std::hash::Hash::hash(&(1u8, rule), &mut digest));
+        for rule in rules {
+            std::hash::Hash::hash(&(1u8, rule), &mut digest);
+        }
         Some((node, digest.value()))
     }
 

@@ -91,9 +91,10 @@ pub fn find<'a>(
     let own = definitions.iter().map(|definition| format!("`{}`", definition.example()));
     let known: Vec<_> = besides.iter().map(|keyword| format!("`{keyword}`")).chain(own).collect();
     let known = format_list(&known);
-    Err(match is_command {
-        true => format!("there is no command `{text}`; this lab has {known}"),
-        false => format!("this lab has no fault `{text}`; it has {known}"),
+    Err(if is_command {
+        format!("there is no command `{text}`; this lab has {known}")
+    } else {
+        format!("this lab has no fault `{text}`; it has {known}")
     })
 }
 

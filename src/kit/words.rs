@@ -122,8 +122,11 @@ pub fn kind_label(kind: &str) -> String {
 /// Names a kind of message in a sentence: by its label if that has a translation, and otherwise as the protocol does.
 pub fn kind_name(kind: &str) -> String {
     // `ORDER` is a purchase in one lab and a command in another, so no translation fits both.
-    let label =
-        faultline_sim::language::current().filter(|_| kind != "ORDER").map(|_| kind_label(kind));
+    let label = if kind != "ORDER" {
+        faultline_sim::language::current().map(|_| kind_label(kind))
+    } else {
+        None
+    };
     label.filter(|it| *it != capitalized(&kind_in_words(kind))).unwrap_or_else(|| kind.into())
 }
 

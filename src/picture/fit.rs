@@ -8,9 +8,10 @@ use crate::render::{drawing_height_range, fit_drawing_to_area, render};
 use crate::{Picture, graph, released, subject_of};
 
 fn content<'a>(lab: &'a Lab, scene: &'a Scene) -> Content<'a> {
-    match released::HAS_ALL_PARTS && scene.drawing().is_none() {
-        true => released::content(lab, scene),
-        false => graph::content(lab, scene),
+    if released::HAS_ALL_PARTS && scene.drawing().is_none() {
+        released::content(lab, scene)
+    } else {
+        graph::content(lab, scene)
     }
 }
 

@@ -37,9 +37,12 @@ struct Views([Option<Rect>; 3]);
 
 impl Views {
     fn of(lab: &Lab, scene: &Scene) -> Views {
-        Views(Layout::ALL.map(|layout| match shown_keys(scene).is_some() {
-            true => Sheet::drawn(lab, scene, layout, layout.least_scale(), false).excerpt_area(),
-            false => Some(whole_sheet(layout)),
+        Views(Layout::ALL.map(|layout| {
+            if shown_keys(scene).is_some() {
+                Sheet::drawn(lab, scene, layout, layout.least_scale(), false).excerpt_area()
+            } else {
+                Some(whole_sheet(layout))
+            }
         }))
     }
 
@@ -126,8 +129,8 @@ fn scale_shape(shape: &mut MarkShape, by: f64) {
             *thick *= by;
         }
         MarkShape::Arm { length, thick, .. } => {
-            *length = *length * by;
-            *thick = *thick * by;
+            *length *= by;
+            *thick *= by;
         }
         // Rounding keeps the smallest text at exactly its limit.
         MarkShape::Text { size, .. } => *size = (*size * by * 100.0).round() / 100.0,

@@ -73,11 +73,12 @@ impl<'a> Style<'a> {
     /// Returns the accessible name of a node's part: its `description`, with the node's name unless it has it already.
     pub fn describe_node(&self, node: NodeId, description: String) -> String {
         let name = self.lab.node_name(node);
-        match description.is_empty() {
-            true if self.has_name(node) => name,
-            true => tr!("Node {node}"),
-            false if description.to_lowercase().contains(&name.to_lowercase()) => description,
-            false => tr!("{description} ({name})"),
+        if description.is_empty() {
+            if self.has_name(node) { name } else { tr!("Node {node}") }
+        } else if description.to_lowercase().contains(&name.to_lowercase()) {
+            description
+        } else {
+            tr!("{description} ({name})")
         }
     }
 

@@ -275,7 +275,10 @@ fn write_dot(svg: &mut String, (x, y): (f64, f64), size: f64, look: Look, letter
             ),
         ),
     }
-    if let Some(letter) = letter.filter(|_| look == Look::Waits && size >= 16.0) {
+    if let Some(letter) = letter
+        && look == Look::Waits
+        && size >= 16.0
+    {
         let font = (size * 0.62).max(12.0);
         let text = letter.to_string();
         let ink = MarkShape::Text {
@@ -319,14 +322,15 @@ fn write_glyph(svg: &mut String, (x, y): (f64, f64), size: f64, glyph: Glyph, pa
             "<path transform=\"translate({cx:.1} {cy:.1}) scale({scale:.3})\" d=\"{path}\" "
         ),
     );
-    match thick > 0.0 {
-        true => append(
+    if thick > 0.0 {
+        append(
             svg,
             format_args!(
                 "fill=\"none\" stroke=\"{colour}\" stroke-width=\"{thick}\" {ROUND_STROKE_ATTRIBUTES}/>"
             ),
-        ),
-        false => append(svg, format_args!("fill=\"{colour}\" fill-rule=\"evenodd\"/>")),
+        )
+    } else {
+        append(svg, format_args!("fill=\"{colour}\" fill-rule=\"evenodd\"/>"))
     }
 }
 

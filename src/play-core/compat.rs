@@ -137,7 +137,7 @@ impl CheckedHeadline {
 /// Returns the text of [`CheckedHeadline::other_faults`].
 pub(crate) fn other_faults(lab: &Lab, scene: &Scene) -> String {
     let present = scene.faults.iter().filter(|it| it.present && scene.faults.len() > 1);
-    present.map(|it| fault_label(lab, &it.what)).into_iter().collect::<Vec<_>>().join("; ")
+    present.map(|it| fault_label(lab, &it.what)).collect::<Vec<_>>().join("; ")
 }
 
 /// Some numbers of [`Run::user_count`].

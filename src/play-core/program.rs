@@ -142,11 +142,10 @@ pub fn changes<'a>(old: &'a str, new: &'a str) -> Vec<DiffLine<'a>> {
     let lines = |text: &'a str| text.trim_end().lines().map(str::trim_end).collect::<Vec<_>>();
     let old = lines(old);
     let new = lines(new);
-    let compared = match old.len().saturating_mul(new.len()) <= DIFF_COMPARISONS_MAX {
-        true => diff::slice(&old, &new),
-        false => {
-            old.iter().map(diff::Result::Left).chain(new.iter().map(diff::Result::Right)).collect()
-        }
+    let compared = if old.len().saturating_mul(new.len()) <= DIFF_COMPARISONS_MAX {
+        diff::slice(&old, &new)
+    } else {
+        old.iter().map(diff::Result::Left).chain(new.iter().map(diff::Result::Right)).collect()
     };
     let mut shown = Vec::new();
     let mut number = 0;

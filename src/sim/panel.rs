@@ -443,9 +443,10 @@ impl Panel {
                 let last = counts.len() as u64;
                 let row = |(count, bucket): (&u64, u64)| {
                     let from = first + bucket * width;
-                    let range = match *open && bucket + 1 == last {
-                        true => format!("{} and more", scale.text(from)),
-                        false => format!("{} to {}", scale.digits(from), scale.text(from + width)),
+                    let range = if *open && bucket + 1 == last {
+                        format!("{} and more", scale.text(from))
+                    } else {
+                        format!("{} to {}", scale.digits(from), scale.text(from + width))
                     };
                     vec![range.into(), (*count).into()]
                 };

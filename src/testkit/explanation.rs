@@ -24,7 +24,7 @@ pub fn check_run(script: &Script) {
     let mut session = session_after(script);
     check_experiment(&session, Question::Failure);
     check_experiment(&session, Question::Damage);
-    let mut times: Vec<_> = session.inputs().map(|it| it.time).into_iter().collect();
+    let mut times: Vec<_> = session.inputs().map(|it| it.time).collect();
     times.dedup();
     for time in times.into_iter().flat_map(|it| [it, it + Span::from_ms(1_300)]) {
         session.seek_time(time);

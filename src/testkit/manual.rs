@@ -46,7 +46,7 @@ fn make_random_move(session: &mut Session, rng: &mut Rng) {
         Input::Set(NETWORK.name.into(), 1)
     };
     let must_be_accepted = input.message().is_some() || matches!(input, Input::FireTimer(..));
-    let refusal = session.act(input).err().filter(|_| must_be_accepted);
+    let refusal = if must_be_accepted { session.act(input).err() } else { None };
     assert_eq!(refusal, None, "{}", session.script());
     session.finish_move();
 }

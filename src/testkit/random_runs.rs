@@ -62,7 +62,7 @@ pub fn overlapping_faults_pass_every_check(suite: &Suite) {
             headlines.check_expiry(faults);
         }
     }
-    let problems: Vec<_> = headlines.problems().into_iter().collect();
+    let problems: Vec<_> = headlines.problems().collect();
     assert!(problems.is_empty(), "{}", problems.join("\n\n"));
 }
 

@@ -98,8 +98,11 @@ pub fn problem_without_faults(setup: &Setup) -> Option<String> {
     while run.next_step() < STEPS_MAX && run.now() < Time(3_600_000_000) && run.skip() {}
     let scene = run.scene();
     let violated = scene.violations.first().map(|it| format!("{it:?}"));
-    let alarm =
-        scene.false_alarms.first().filter(|_| !has_initial_fault).map(|it| format!("{it:?}"));
+    let alarm = if !has_initial_fault {
+        scene.false_alarms.first().map(|it| format!("{it:?}"))
+    } else {
+        None
+    };
     let restarted = run.holds("no-restart") == Some(false);
     let restarted = restarted.then(|| "a server is restarted".to_string());
     violated.or(alarm).or(restarted).or_else(|| fault_strip_contradiction(&scene))

@@ -58,7 +58,10 @@ impl Formula<'_> {
         if !self.take("?") {
             return Some(condition);
         }
-        let then = self.conditional().filter(|_| self.take(":"))?;
+        let then = self.conditional()?;
+        if !self.take(":") {
+            return None;
+        }
         let otherwise = self.conditional()?;
         Some(if condition == 0 { otherwise } else { then })
     }

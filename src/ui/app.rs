@@ -186,9 +186,10 @@ impl Component for App {
             AppMsg::ShowError(why) => self.import_error = why,
             AppMsg::SetSettings(mut settings) => {
                 // A theme from the URL is not stored, and applies only until the user picks another theme.
-                match self.route.theme() == Some(settings.theme) {
-                    true => settings.theme = self.settings.theme,
-                    false => self.route.clear_theme(),
+                if self.route.theme() == Some(settings.theme) {
+                    settings.theme = self.settings.theme
+                } else {
+                    self.route.clear_theme()
                 }
                 if !self.route.is_embedded() {
                     settings.save();

@@ -278,8 +278,8 @@ pub fn fit_into_window(root: &Element, selector: &str) {
     let rect = element.get_bounding_client_rect();
     let width = f64::from(page.client_width());
     let shift = (width - MARGIN - rect.right()).min(0.0).max(MARGIN - rect.left());
-    if let Some(element) =
-        element.dyn_ref::<HtmlElement>().filter(|_| rect.width() < width - 2.0 * MARGIN)
+    if let Some(element) = element.dyn_ref::<HtmlElement>()
+        && rect.width() < width - 2.0 * MARGIN
     {
         let _ = element.style().set_property("translate", &format!("{shift}px"));
     }

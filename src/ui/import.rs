@@ -62,9 +62,10 @@ fn handle_transfer(event: &Event, data: Option<DataTransfer>, report_error: &Cal
     event.prevent_default();
     let report_error = report_error.clone();
     spawn_local(async move {
-        match SHARE.fetch().await {
-            true => (SHARE.get().import)(imported, report_error),
-            false => report_error.emit(LOAD_ERROR_MESSAGE.to_string()),
+        if SHARE.fetch().await {
+            (SHARE.get().import)(imported, report_error)
+        } else {
+            report_error.emit(LOAD_ERROR_MESSAGE.to_string())
         }
     });
 }

@@ -178,10 +178,11 @@ pub fn custom_lesson_hash(text: &str) -> String {
     if let Ok(round) = faultline_course::practice::Request::read(text) {
         return format!("/{}", round.id());
     }
-    match outline(text).is_outage {
+    if outline(text).is_outage {
         // Encode an outage's text, because a readable URL would reveal the outage's cause.
-        true => format!("/learn?outage={}", pack_text(text)),
-        false => format!("/learn?script={}", browser::percent_encode(text)),
+        format!("/learn?outage={}", pack_text(text))
+    } else {
+        format!("/learn?script={}", browser::percent_encode(text))
     }
 }
 

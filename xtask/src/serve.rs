@@ -119,7 +119,7 @@ fn changed_source(event: &Event) -> Option<PathBuf> {
             && SOURCE_FOLDERS.iter().chain(&SOURCE_FILES).any(|source| path.starts_with(source))
     };
     let mut paths = event.paths.iter().filter_map(|path| path.strip_prefix(repo_root()).ok());
-    paths.find(is_source).filter(|_| !event.kind.is_access()).map(Path::to_owned)
+    if !event.kind.is_access() { paths.find(is_source).map(Path::to_owned) } else { None }
 }
 
 /// The unoptimized development build of the page, with all labs or with a single one.

@@ -50,8 +50,7 @@ pub fn default(stages: &Stages) -> Result<()> {
 pub fn matching(filters: &[String], stages: &Stages) -> Result<()> {
     setup::ensure_lint_tools()?;
     let build = stages.run("compile and lint", TestBuild::everything)?;
-    let native: Vec<_> =
-        build.native_tests().filter(|it| it.has_match(filters)).into_iter().collect();
+    let native: Vec<_> = build.native_tests().filter(|it| it.has_match(filters)).collect();
     let browser = Some(build.program("page")?).filter(|it| it.has_match(filters));
     ensure!(
         !native.is_empty() || browser.is_some(),

@@ -41,7 +41,7 @@ impl Passages {
     /// in their title come first, and then those that have it most often.
     pub fn search(&self, query: &str) -> Vec<&Passage> {
         let query: String = query.chars().take(QUERY_LENGTH_MAX).collect();
-        let stems: Vec<_> = words(&query).map(|word| stem(&word).to_owned()).into_iter().collect();
+        let stems: Vec<_> = words(&query).map(|word| stem(&word).to_owned()).collect();
         let find = |phrase_length: usize| {
             let count = |words: &[String]| {
                 let times = |phrase: &[String]| {
@@ -56,7 +56,7 @@ impl Passages {
             };
             let mut found: Vec<_> = self.0.iter().filter(|it| count(&it.1) > 0).collect();
             found.sort_by_cached_key(|it| {
-                Reverse((count(&words(&it.0.title).into_iter().collect::<Vec<_>>()), count(&it.1)))
+                Reverse((count(&words(&it.0.title).collect::<Vec<_>>()), count(&it.1)))
             });
             found.into_iter().take(RESULTS_MAX).map(|it| &it.0).collect::<Vec<_>>()
         };

@@ -50,7 +50,7 @@ impl Record {
     /// Parses exported progress, ignoring any surrounding text. The error is a one-sentence message.
     pub fn read(text: &str) -> Result<Record, String> {
         let mut record = Record::default();
-        let ids: Vec<_> = Record::items().map(Item::id).into_iter().collect();
+        let ids: Vec<_> = Record::items().map(Item::id).collect();
         for line in clean::lines(text) {
             let words = line.words();
             let mut words = words.iter().map(|word| word.text.to_lowercase());
@@ -59,18 +59,19 @@ impl Record {
             else {
                 continue;
             };
-            let rest = words.into_iter().collect::<Vec<_>>().join(" ");
+            let rest = words.collect::<Vec<_>>().join(" ");
             let place = rest.replace("mastered", "done").parse().map_err(|()| {
                 tr!("line {number}: expected `{id}: done` or `{id}: step 2`", number = line.number)
             })?;
             record.places.entry(id.clone()).or_default().add(place);
             record.mastered.extend(rest.contains("mastered").then(|| id.clone()));
         }
-        match record.places.is_empty() {
-            true => Err(tr!("this text names no lesson or challenge: expected lines such as \
+        if record.places.is_empty() {
+            Err(tr!("this text names no lesson or challenge: expected lines such as \
                 `leader-in-the-minority: done`")
-            .into()),
-            false => Ok(record),
+            .into())
+        } else {
+            Ok(record)
         }
     }
 }

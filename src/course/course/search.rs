@@ -103,7 +103,7 @@ fn has_stem(words: &[String], stem: &str, percent: usize) -> bool {
     }
     let mut is_found = vec![false; letters.len()];
     for (index, pair) in letters.windows(2).enumerate() {
-        if has(&pair.into_iter().collect::<String>()) {
+        if has(&pair.iter().collect::<String>()) {
             is_found[index..index + 2].fill(true);
         }
     }

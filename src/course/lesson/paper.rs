@@ -124,7 +124,7 @@ fn paper_question(
     let choices = key.display_order.iter().map(|&index| {
         let offer = key.options[index].clone();
         let is_right = key.correct_indexes.contains(&index);
-        let but = offer.feedback.filter(|_| !is_right);
+        let but = if !is_right { offer.feedback } else { None };
         PaperChoice { text: offer.text, code: offer.code, is_right, but }
     });
     Ok(PaperQuestion {

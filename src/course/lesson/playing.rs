@@ -306,12 +306,11 @@ impl LessonPlayer {
             Phase::TestingSeeds(attempt, mut seed_test) => {
                 seed_test.advance(&self.card);
                 let more = !seed_test.is_over();
-                self.phase = match seed_test.passed_seeds == seed_test.total_seeds {
-                    true => {
-                        self.recorder.reached(self.card_index);
-                        Phase::GoalsReached(attempt)
-                    }
-                    false => Phase::TestingSeeds(attempt, seed_test),
+                self.phase = if seed_test.passed_seeds == seed_test.total_seeds {
+                    self.recorder.reached(self.card_index);
+                    Phase::GoalsReached(attempt)
+                } else {
+                    Phase::TestingSeeds(attempt, seed_test)
                 };
                 self.end_work_at_limit();
                 more

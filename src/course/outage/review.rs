@@ -173,9 +173,12 @@ pub fn post_mortem(
     let outage = &shift.outage;
     let markdown = |text: &String| AuthorText::new(text).to_markdown();
     let mut events: Vec<(u64, String)> = Vec::new();
-    events.extend(shift.posts().map(|it| match it.from.is_empty() {
-        true => (it.at, markdown(&it.text)),
-        false => (it.at, format!("{}: {}", escape_markdown(&it.from), markdown(&it.text))),
+    events.extend(shift.posts().map(|it| {
+        if it.from.is_empty() {
+            (it.at, markdown(&it.text))
+        } else {
+            (it.at, format!("{}: {}", escape_markdown(&it.from), markdown(&it.text)))
+        }
     }));
     events.extend(
         dashboard.failing_since.map(|at| (at, "The service began to miss its goal.".into())),
@@ -199,9 +202,10 @@ pub fn post_mortem(
         .collect();
     let summary = shift.summary();
     let peak = summary.failed_percent.iter().max().unwrap_or(&0);
-    let worst = match shift.counts_jobs() {
-        true => format!("In the worst minute, {peak} % of requests and jobs were late or failed."),
-        false => format!("In the worst minute, {peak} % of requests were late or failed."),
+    let worst = if shift.counts_jobs() {
+        format!("In the worst minute, {peak} % of requests and jobs were late or failed.")
+    } else {
+        format!("In the worst minute, {peak} % of requests were late or failed.")
     };
     let mut text = format!(
         "# Post-mortem: {title}\n\n## Impact\n\n- {result}.\n- {worst}\n\

@@ -156,7 +156,7 @@ fn harm(measure: &str, good: &dyn Run, bad: &dyn Run) -> Option<Harm> {
         let violation = run.violations().iter().find(|it| it.invariant == measure);
         violation.map(|it| it.time).or((run.holds(measure) == Some(false)).then(|| run.now()))
     };
-    broken_at(bad).filter(|_| broken_at(good).is_none()).map(Harm::At)
+    if broken_at(good).is_none() { broken_at(bad).map(Harm::At) } else { None }
 }
 
 /// Counts the displayed values that differ.

@@ -165,7 +165,7 @@ fn is_text(name: &str) -> bool {
 pub(super) fn before_program(name: &str) -> Option<&str> {
     let (task, card) = name.strip_prefix("lesson-")?.rsplit_once("-program-")?;
     // The checksum that ends the id of a teacher's lesson may consist of eight digits.
-    card.parse::<u16>().ok().filter(|_| card.len() < 8).map(|_| task)
+    if card.len() < 8 { card.parse::<u16>().ok().map(|_| task) } else { None }
 }
 
 /// Returns a checksum that ignores trailing white space.

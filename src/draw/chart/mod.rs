@@ -350,7 +350,7 @@ fn layout_legend(chart: &mut Chart) {
         let wide = SAMPLE + 4.0 + text_width(name) + 12.0;
         if x > MARGIN_EDGE && x + wide > WIDTH {
             x = MARGIN_EDGE;
-            y = y + LABEL_ROW_HEIGHT;
+            y += LABEL_ROW_HEIGHT;
         }
         *at = (x, y);
         x += wide;

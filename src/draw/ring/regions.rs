@@ -78,9 +78,10 @@ fn weight(side: &[NodeId]) -> f64 {
 /// Returns the size of a side, and names the split if `width` allows it.
 fn region_label(members: usize, total: usize, width: f64) -> String {
     let long = tr!("Network split: {members} of {total} nodes");
-    match text_metrics::width(&long, LABEL_FONT_SIZE_MAX, true) <= width {
-        true => long,
-        false => tr!("{members} of {total} nodes"),
+    if text_metrics::width(&long, LABEL_FONT_SIZE_MAX, true) <= width {
+        long
+    } else {
+        tr!("{members} of {total} nodes")
     }
 }
 
@@ -96,13 +97,10 @@ impl Ring {
             done += weight(side);
             let x = |share| room.left + room.width() * share;
             let y = |share| room.top + room.height() * share;
-            let (whole, margin) = match is_stacked {
-                true => {
-                    (Rect { top: y(from), bottom: y(to), ..room }, (0.0, BORDER_MARGIN * self.unit))
-                }
-                false => {
-                    (Rect { left: x(from), right: x(to), ..room }, (BORDER_MARGIN * self.unit, 0.0))
-                }
+            let (whole, margin) = if is_stacked {
+                (Rect { top: y(from), bottom: y(to), ..room }, (0.0, BORDER_MARGIN * self.unit))
+            } else {
+                (Rect { left: x(from), right: x(to), ..room }, (BORDER_MARGIN * self.unit, 0.0))
             };
             if from > 0.0 {
                 let (x, y) =
@@ -172,9 +170,10 @@ impl Ring {
             others.all(|it| !mark.is_crossed(self.at(it.a), self.at(it.b)))
                 && self.seats.iter().all(|it| it.at.distance(mark.centre()) > self.radius)
         };
-        let shares: &[f64] = match is_server(from) == is_server(to) {
-            true => &[0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9],
-            false => &[0.2, 0.15, 0.25, 0.1],
+        let shares: &[f64] = if is_server(from) == is_server(to) {
+            &[0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9]
+        } else {
+            &[0.2, 0.15, 0.25, 0.1]
         };
         shares.iter().copied().find(is_clear).unwrap_or(shares[0])
     }

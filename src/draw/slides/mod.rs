@@ -271,9 +271,10 @@ fn render_slide(slide: &Slide, scale: f64) -> String {
          <title>{}</title>\n<rect width=\"{WIDTH}\" height=\"{HEIGHT}\" fill=\"#ffffff\"/>\n",
         escape_html(&caption(slide)),
     ));
-    let (title, subtitle) = match slide.script_caption.is_empty() {
-        true => (&slide.headline.text, &slide.headline.more),
-        false => (&slide.script_caption, &slide.headline.text),
+    let (title, subtitle) = if slide.script_caption.is_empty() {
+        (&slide.headline.text, &slide.headline.more)
+    } else {
+        (&slide.script_caption, &slide.headline.text)
     };
     let below = draw_paragraph(title, 16.0, &[44.0, 38.0, 32.0], true, &mut out);
     draw_paragraph(subtitle, below + 4.0, &[26.0, 22.0], false, &mut out);

@@ -62,12 +62,13 @@ impl SvgWriter {
         let (x, y) = (at.left + r, at.top);
         // Clamp tiny negative lengths, which would put a second minus sign into the path.
         let [w, h] = [wide, high].map(|side| (side - 2.0 * r).max(0.0));
-        let d = match r > 0.0 {
-            true => format!(
+        let d = if r > 0.0 {
+            format!(
                 "M{x:.1} {y:.1}h{w:.1}a{r:.1} {r:.1} 0 0 1 {r:.1} {r:.1}v{h:.1}a{r:.1} {r:.1} 0 0 1 -{r:.1} \
                  {r:.1}h-{w:.1}a{r:.1} {r:.1} 0 0 1 -{r:.1} -{r:.1}v-{h:.1}a{r:.1} {r:.1} 0 0 1 {r:.1} -{r:.1}z"
-            ),
-            false => format!("M{x:.1} {y:.1}h{w:.1}v{h:.1}h-{w:.1}z"),
+            )
+        } else {
+            format!("M{x:.1} {y:.1}h{w:.1}v{h:.1}h-{w:.1}z")
         };
         self.draw_path(&d, fill, edge);
     }
@@ -128,7 +129,7 @@ impl SvgWriter {
             MarkShape::Line { through, paint, thick, dashed, arrow } => {
                 let colour = literal_colour(*paint);
                 self.draw_line(through, (colour, *thick, if *dashed { "2 6" } else { "" }));
-                if let (true, [.., from, to]) = (*arrow, &through[..]) {
+                if *arrow && let [.., from, to] = &through[..] {
                     self.draw_arrowhead(*from, *to, thick * 3.0, colour);
                 }
             }

@@ -194,9 +194,12 @@ impl Breaker {
         if now <= since + wait {
             return false;
         }
-        let all = settings.permits;
-        let results_needed = settings.probes_needed();
-        let probes = Probes { permits: all, results_needed, free: all, ..Probes::default() };
+        let probes = Probes {
+            permits: settings.permits,
+            results_needed: settings.probes_needed(),
+            free: settings.permits,
+            ..Probes::default()
+        };
         self.transition(State::HalfOpen(probes));
         true
     }
@@ -258,20 +261,20 @@ impl Breaker {
         let State::HalfOpen(probes) = self.state else { return Decision::Counted };
         // With the consecutive-failures window, one failed probe reopens the breaker without waiting for the other
         // probes, as in gobreaker.
-        let enough = settings.window == WindowKind::InARow && probes.failed > 0;
-        if probes.completed < probes.results_needed && !enough {
+        let is_decided = settings.window == WindowKind::InARow && probes.failed > 0;
+        if probes.completed < probes.results_needed && !is_decided {
             return self.line.mark(Decision::Counted);
         }
-        let Probes { completed: calls, failed, slow, .. } = probes;
-        let rates = CallCounts { calls, failed, slow };
-        let bad = match settings.window {
+        let Probes { completed, failed, slow, .. } = probes;
+        let rates = CallCounts { calls: completed, failed, slow };
+        let is_unhealthy = match settings.window {
             WindowKind::InARow => failed > 0,
             WindowKind::Count | WindowKind::Time => {
                 rates.failed_at_least(settings.failure_percent)
                     || rates.slow_at_least(settings.slow_percent)
             }
         };
-        if bad {
+        if is_unhealthy {
             self.open(Decision::ProbesFailed, now, settings)
         } else {
             self.close(settings);

@@ -295,9 +295,10 @@ impl Pairs {
     fn update_reachability<P: Protocol>(&mut self, world: &World<P>, touched: Option<NodeId>) {
         let now = world.now();
         for pair in &mut self.pairs {
-            let heard = match self.asks_others {
-                true => can_probe(world, pair.watcher, pair.watched),
-                false => !world.is_cut(pair.watched, pair.watcher),
+            let heard = if self.asks_others {
+                can_probe(world, pair.watcher, pair.watched)
+            } else {
+                !world.is_cut(pair.watched, pair.watcher)
             };
             let lost = world.condition(pair.watched) != Some(Condition::Up) || !heard;
             pair.unreachable_since = match (lost, pair.unreachable_since) {
@@ -395,10 +396,12 @@ impl Pairs {
     /// Describes one wrong opinion, if there is any.
     pub fn current_error<P: Protocol>(&self, world: &World<P>) -> Option<Phrase> {
         let (watcher, of, is_suspected) = self.first_wrong_opinion(world)?;
-        Some(match is_suspected {
-            true if !world.reaches(watcher, of) => phrase!("{watcher} suspects {of}, which is up"),
-            true => phrase!("{watcher} suspects {of}, which is up and reachable"),
-            false => phrase!("{watcher} still trusts {of}, which it cannot hear"),
+        Some(if !is_suspected {
+            phrase!("{watcher} still trusts {of}, which it cannot hear")
+        } else if !world.reaches(watcher, of) {
+            phrase!("{watcher} suspects {of}, which is up")
+        } else {
+            phrase!("{watcher} suspects {of}, which is up and reachable")
         })
     }
 
@@ -435,9 +438,10 @@ impl MonitoringPair {
     /// Returns whether the opinion is wrong. Either opinion is acceptable for a hanging node, which has not answered
     /// yet.
     fn is_wrong<P: Protocol>(&self, world: &World<P>) -> bool {
-        match self.suspected {
-            true => self.unreachable_since.is_none() && world.is_prompt(self.watched),
-            false => self.unreachable_since.is_some(),
+        if self.suspected {
+            self.unreachable_since.is_none() && world.is_prompt(self.watched)
+        } else {
+            self.unreachable_since.is_some()
         }
     }
 

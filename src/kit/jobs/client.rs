@@ -295,7 +295,7 @@ impl JobClient {
         fire!(cx, UseVersion, from, version);
         cx.cancel_timer(JobTimer::Answer.into());
         self.newest = version;
-        self.done = self.done + 1;
+        self.done += 1;
         self.become_idle(cx);
     }
 

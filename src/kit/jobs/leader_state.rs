@@ -81,9 +81,10 @@ impl LeaderState {
             Request::Write(number) => record(Record::Row { writer: from, number }),
             Request::Acquire(asked) => match self.lock {
                 Some(grant) if now.since(grant.granted_at) < jobs.lease => {
-                    match grant.holder == from {
-                        true => record(Record::Grant { holder: from, token: grant.token, asked }),
-                        false => Decision::Answer(Answer::Busy),
+                    if grant.holder == from {
+                        record(Record::Grant { holder: from, token: grant.token, asked })
+                    } else {
+                        Decision::Answer(Answer::Busy)
                     }
                 }
                 Some(_) | None => {

@@ -144,21 +144,21 @@ impl<M: Mechanism> PathNode<M> {
         cx: &mut Cx<'_, Self>,
     ) {
         let Some(attempt) = self.remove_call(call) else { return };
-        let Attempt { job_id: id, to, sent_at: sent, ticket, .. } = attempt;
-        let Some(job) = self.jobs.get_mut(id) else { return };
+        let Attempt { job_id, to, sent_at, ticket, .. } = attempt;
+        let Some(job) = self.jobs.get_mut(job_id) else { return };
         job.open -= 1;
         job.trace = cx.trace();
-        let took = self.clock.since(sent);
+        let took = self.clock.since(sent_at);
         let result = CallResult { call, to, ticket, outcome, pushback, took };
         let verdict = self.mech.after(job, result, cx);
         if let AfterCall::Again(wait) = verdict
             && wait > Span::ZERO
         {
-            self.schedule_recheck(id, wait);
+            self.schedule_recheck(job_id, wait);
         }
         match verdict {
-            AfterCall::Answer(outcome) => self.finish_request(id, outcome, cx),
-            AfterCall::Again(Span::ZERO) => self.advance_request(id, cx),
+            AfterCall::Answer(outcome) => self.finish_request(job_id, outcome, cx),
+            AfterCall::Again(Span::ZERO) => self.advance_request(job_id, cx),
             AfterCall::Again(_) | AfterCall::Stay => {}
         }
     }

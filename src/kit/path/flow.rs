@@ -330,7 +330,9 @@ impl CountHistory {
             self.interval_width = self.interval_width + self.interval_width;
             let pairs = self.points.chunks(2).map(|pair| {
                 let mut sum = pair[0];
-                pair.get(1).iter().for_each(|second| sum.add(second));
+                if let Some(second) = pair.get(1) {
+                    sum.add(second);
+                }
                 sum
             });
             self.points = pairs.collect();

@@ -67,7 +67,9 @@ impl Latencies {
             let mut sum = pair[0].clone();
             if let Some(second) = pair.get(1) {
                 let sum = Rc::make_mut(&mut sum);
-                second.counts.iter().for_each(|(&ms, &count)| sum.add(ms, count));
+                for (&ms, &count) in second.counts.iter() {
+                    sum.add(ms, count);
+                }
             }
             sum
         });
@@ -153,7 +155,9 @@ mod tests {
         let mut latencies = Latencies::default();
         assert_eq!(latencies.percentile(50), None);
         // Add the latencies from 1 ms to 100 ms, in descending order.
-        (1..=100).rev().for_each(|ms| latencies.add(Time::ZERO, Span::from_ms(ms)));
+        for ms in (1..=100).rev() {
+            latencies.add(Time::ZERO, Span::from_ms(ms));
+        }
         let shown = PERCENTILES.map(|(_, percent)| latencies.percentile(percent).unwrap());
         assert_eq!(shown, [50, 95, 99].map(Span::from_ms));
         latencies.add(Time::ZERO, Span::from_secs(9));
@@ -167,7 +171,9 @@ mod tests {
         for second in 0..1_000 {
             // Ten requests per second. The latency of the tenth request grows by 1 ms each second.
             let now = Time(second * 1_000_000);
-            (0..9).for_each(|_| latencies.add(now, Span::from_ms(20)));
+            for _ in 0..9 {
+                latencies.add(now, Span::from_ms(20));
+            }
             latencies.add(now, Span::from_ms(1_000 + second));
         }
         let now = Time(1_000_000_000);

@@ -81,7 +81,9 @@ mod tests {
     #[test]
     fn removal_preserves_the_keys_and_order_of_other_entries() {
         let mut entries = SequenceMap::default();
-        (1..=6).for_each(|key| entries.push(key, key * 10));
+        for key in 1..=6 {
+            entries.push(key, key * 10);
+        }
         assert_eq!(
             (entries.remove(3), entries.remove(3), entries.remove(1)),
             (Some(30), None, Some(10))

@@ -220,8 +220,8 @@ impl<M: Mechanism> PathNode<M> {
             Outcome::Ok => tally.ok += 1,
             Outcome::Degraded => tally.degraded += 1,
             Outcome::Refused => {
-                tally.refused = tally.refused + 1;
-                tally.bad = tally.bad + 1;
+                tally.refused += 1;
+                tally.bad += 1;
             }
             _ => tally.bad += 1,
         }

@@ -144,7 +144,9 @@ impl PoolTraffic {
     ) -> Option<LittlesLawSample> {
         let (recent, whole) = self.recent_buckets(started_at, now, LONG_WINDOW_SECS);
         let mut sum = TransitStats::default();
-        recent.for_each(|second| sum.add(&second.transits[location as usize]));
+        for second in recent {
+            sum.add(&second.transits[location as usize]);
+        }
         let occupancy_tenths = div_rounded(sum.time_inside.us() * 10, whole * SECOND_US)?;
         let in_ten_seconds = div_rounded(sum.entered * 10, whole)?;
         let demand = sum.mean_stay().map(|held| Demand { in_ten_seconds, held });

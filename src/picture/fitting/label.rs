@@ -126,9 +126,10 @@ impl Label {
         for shift in if room.may_move { &SHIFTS[..] } else { &SHIFTS[..1] } {
             for line_count in 1..=self.lines.len() + usize::from(room.may_move) {
                 let height = size * (1.02 + (line_count - 1) as f64 * LINE_HEIGHT);
-                let top = match self.is_centred {
-                    true => self.origin.y - height / 2.0,
-                    false => self.lines[0].at.y - size * 0.8,
+                let top = if self.is_centred {
+                    self.origin.y - height / 2.0
+                } else {
+                    self.lines[0].at.y - size * 0.8
                 } + shift * size * LINE_HEIGHT;
                 let band = Rect { top, bottom: top + height, ..self.areas[0] };
                 slots.push(Slot { area: room.free_width(band, size), line_count });

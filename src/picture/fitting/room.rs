@@ -136,9 +136,10 @@ impl Room {
                 free.right = free.left;
             }
             for it in obstacles.iter().filter(|it| it.top < band.bottom && band.top < it.bottom) {
-                match it.centre().x < self.x {
-                    true => free.left = free.left.max(it.right),
-                    false => free.right = free.right.min(it.left),
+                if it.centre().x < self.x {
+                    free.left = free.left.max(it.right)
+                } else {
+                    free.right = free.right.min(it.left)
                 }
             }
         }

@@ -241,7 +241,9 @@ impl Canvas<'_> {
 /// label.
 fn shown_labels(edge: &Edge, most: usize) -> Vec<String> {
     let mut labels: Vec<String> = edge.labels.iter().take(most).cloned().collect();
-    if let Some(last) = labels.last_mut().filter(|_| edge.labels.len() > most) {
+    if let Some(last) = labels.last_mut()
+        && edge.labels.len() > most
+    {
         *last = format!("{last} +{}", edge.labels.len() - most);
     }
     labels

@@ -45,14 +45,15 @@ impl<'a> Style<'a> {
             .iter()
             .map(|rank| rank.breadth + self.slot_gap() * (rank.slots.len() as f64 - 1.0))
             .fold(0.0, f64::max);
-        let (least_size, ideal_width, slack) = match is_vertical {
-            true => ((breadth, length), breadth, (self.width, gaps * self.scaled(50.0))),
+        let (least_size, ideal_width, slack) = if is_vertical {
+            ((breadth, length), breadth, (self.width, gaps * self.scaled(50.0)))
+        } else {
             // Labels may be placed above and below the cards.
-            false => (
+            (
                 (length, breadth),
                 length + gaps * self.scaled(4.0),
                 (gaps * self.scaled(340.0), self.scaled(520.0)),
-            ),
+            )
         };
         let paint: Painter<'a> = Box::new(move |canvas, room| {
             let area = Rect::from_centre_size(
@@ -95,7 +96,7 @@ impl<'a> Style<'a> {
                     Some(rank) => {
                         rank.slots.push((slot, size));
                         rank.depth = rank.depth.max(depth);
-                        rank.breadth = rank.breadth + breadth;
+                        rank.breadth += breadth;
                     }
                     None => ranks.push(Rank { slots: vec![(slot, size)], depth, breadth }),
                 }
@@ -134,13 +135,10 @@ impl<'a> Style<'a> {
                 let (depth, extent) = flow_extents(size, is_vertical);
                 let depth = if matches!(slot, GraphSlot::Lane(_)) { rank.depth } else { depth };
                 let start = along + (rank.depth - depth) / 2.0;
-                let area = match is_vertical {
-                    true => {
-                        Rect::from_origin_size(area.left + across, area.top + start, extent, depth)
-                    }
-                    false => {
-                        Rect::from_origin_size(area.left + start, area.top + across, depth, extent)
-                    }
+                let area = if is_vertical {
+                    Rect::from_origin_size(area.left + across, area.top + start, extent, depth)
+                } else {
+                    Rect::from_origin_size(area.left + start, area.top + across, depth, extent)
                 };
                 placed.push(PositionedSlot { slot, area, size });
                 across += extent + gap;

@@ -464,7 +464,9 @@ impl<'a> Frame<'a> {
             Content::Column(children, gap) => {
                 let mut places =
                     distribute_height(&self.column_sizes(children, area.width()), *gap, area);
-                if let Some((top, _)) = places.first_mut().filter(|_| self.has_pinned_header) {
+                if let Some((top, _)) = places.first_mut()
+                    && self.has_pinned_header
+                {
                     *top = area.top;
                 }
                 for (child, (top, height)) in children.iter().zip(places) {

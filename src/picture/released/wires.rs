@@ -27,7 +27,9 @@ impl Canvas<'_> {
         }
         for (wire, _, path) in &routed {
             // If the wire has a label, that label represents the message.
-            if let Some(link) = wire.link.filter(|_| wire.label.is_empty()) {
+            if let Some(link) = wire.link
+                && wire.label.is_empty()
+            {
                 self.draw_messages(path, link, wire.stream.is_some(), true);
             }
         }
@@ -94,19 +96,20 @@ impl Canvas<'_> {
             let centre = spot.symbol_area.centre();
             // Longer arcs start closer to the symbol's centre, so that they do not cross shorter arcs.
             let lean = 0.42 * (1.0 - reach) * (1.0 - reach);
-            match is_row {
-                true => centre.moved(
+            if is_row {
+                centre.moved(
                     (other.x - centre.x).signum() * spot.symbol_area.width() * lean,
                     out * (spot.symbol_area.height() / 2.0 + clear),
-                ),
-                false => Point {
+                )
+            } else {
+                Point {
                     x: if is_over {
                         spot.symbol_area.left - clear
                     } else {
                         spot.area_with_caption.right + clear
                     },
                     y: centre.y + (other.y - centre.y).signum() * spot.symbol_area.height() * lean,
-                },
+                }
             }
         };
         let start = end(from, b);
@@ -171,7 +174,9 @@ impl Canvas<'_> {
         }
         // Arcs run close to each other, so a long mark would cross the neighbours.
         self.draw_cut(path, cut, if is_arc { 12.0 } else { 30.0 });
-        if let Some((look, per_second)) = wire.stream.filter(|_| !cut.forward) {
+        if let Some((look, per_second)) = wire.stream
+            && !cut.forward
+        {
             let size = self.scaled(if per_second > 64 { 14.0 } else { 22.0 }).max(8.0);
             self.draw_stream(path, per_second, size, |canvas, at, _| {
                 canvas.draw_moving_dot(at, size, look, wire.tone)
@@ -205,9 +210,10 @@ impl Canvas<'_> {
             let font = self.style.title_font(wire.tone);
             let above = self.scaled(34.0);
             let aside = font.width(&wire.label) / 2.0 + self.scaled(24.0);
-            let places = match (path[0].x - at.x).abs() > (path[0].y - at.y).abs() {
-                true => [at.moved(0.0, -above), at.moved(0.0, above)],
-                false => [at.moved(aside, 0.0), at.moved(-aside, 0.0)],
+            let places = if (path[0].x - at.x).abs() > (path[0].y - at.y).abs() {
+                [at.moved(0.0, -above), at.moved(0.0, above)]
+            } else {
+                [at.moved(aside, 0.0), at.moved(-aside, 0.0)]
             };
             places
                 .into_iter()
@@ -242,11 +248,16 @@ fn side_anchor(spot: PartBounds, other: PartBounds, is_vertical: bool, clearance
     let PartBounds { symbol_area: body, area_with_caption: whole, .. } = spot;
     let has_side_caption = (whole.centre().x - centre.x).abs() > 2.0;
     let (wide, high) = if has_side_caption { (whole, body) } else { (body, whole) };
-    match is_vertical {
-        true if target.y > centre.y => Point { y: high.bottom + clearance, ..centre },
-        true => Point { y: high.top - clearance, ..centre },
-        false if target.x > centre.x => Point { x: wide.right + clearance, ..centre },
-        false => Point { x: wide.left - clearance, ..centre },
+    if is_vertical {
+        if target.y > centre.y {
+            Point { y: high.bottom + clearance, ..centre }
+        } else {
+            Point { y: high.top - clearance, ..centre }
+        }
+    } else if target.x > centre.x {
+        Point { x: wide.right + clearance, ..centre }
+    } else {
+        Point { x: wide.left - clearance, ..centre }
     }
 }
 
@@ -257,14 +268,13 @@ fn border_point(spot: PartBounds, target: Point, clearance: f64) -> Point {
     let half_x = spot.symbol_area.width() / 2.0;
     let half_y = spot.symbol_area.height() / 2.0;
     let distance = centre.distance(target).max(0.01);
-    let reach = match spot.is_round {
-        true => half_x,
-        false => {
-            distance
-                * (half_x / (target.x - centre.x).abs())
-                    .min(half_y / (target.y - centre.y).abs())
-                    .min(1.0)
-        }
+    let reach = if spot.is_round {
+        half_x
+    } else {
+        distance
+            * (half_x / (target.x - centre.x).abs())
+                .min(half_y / (target.y - centre.y).abs())
+                .min(1.0)
     };
     centre.towards(target, (reach + clearance) / distance)
 }

@@ -12,9 +12,10 @@ pub type DrawCall<'a> = &'a dyn Fn(&mut Sheet, Rect, Call);
 pub fn draw_dot(sheet: &mut Sheet, place: Rect, call: Call) {
     let centre = place.centre();
     let size = place.width().min(place.height());
-    match call.is_stuck && !call.is_abandoned {
-        true => sheet.clock(centre, size / 2.0, Paint::DoubtLine),
-        false => sheet.request(centre, size, call.look()),
+    if call.is_stuck && !call.is_abandoned {
+        sheet.clock(centre, size / 2.0, Paint::DoubtLine)
+    } else {
+        sheet.request(centre, size, call.look())
     }
 }
 

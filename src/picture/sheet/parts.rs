@@ -63,9 +63,10 @@ impl Sheet<'_> {
     /// During playback, requests change places too fast to glide. They are then identified by their place within their
     /// part, so that a queue that advances leaves most of the page's elements as they are.
     fn key_for_page(&self, key: Key) -> Key {
-        match key.0 == "request" && self.canvas.style.is_playing {
-            true => Key("place", self.part_marks.len() as u64),
-            false => key,
+        if key.0 == "request" && self.canvas.style.is_playing {
+            Key("place", self.part_marks.len() as u64)
+        } else {
+            key
         }
     }
 

@@ -142,9 +142,10 @@ impl Sheet<'_> {
         let area = write(self);
         self.canvas.text_areas.truncate(texts);
         let is_free = self.canvas.is_area_free(area.inset(-1.0));
-        match is_free {
-            true => self.canvas.text_areas.push(area),
-            false => self.canvas.marks.truncate(marks),
+        if is_free {
+            self.canvas.text_areas.push(area)
+        } else {
+            self.canvas.marks.truncate(marks)
         }
         is_free
     }
@@ -177,9 +178,10 @@ impl Sheet<'_> {
     }
 
     fn font_size(&self, text: &str, style: TextStyle) -> f64 {
-        let size = match style.shrinks {
-            true => style.size.min(style.width / text_metrics::width(text, 1.001, style.is_bold)),
-            false => style.size,
+        let size = if style.shrinks {
+            style.size.min(style.width / text_metrics::width(text, 1.001, style.is_bold))
+        } else {
+            style.size
         };
         size.max(self.canvas.style.least_font)
     }

@@ -43,7 +43,10 @@ impl Sheet<'_> {
     ) {
         self.lane(ends, path, brush);
         let is_inspected = self.selected_node().is_some() || self.scene().is_network_manual();
-        if let Some(link) = self.links.last_mut().filter(|_| per_second > 0 && !is_inspected) {
+        if let Some(link) = self.links.last_mut()
+            && per_second > 0
+            && !is_inspected
+        {
             link.path.clear();
         }
     }

@@ -59,8 +59,8 @@ pub fn run(n: u64, labs: &[&'static Lab]) -> Outcome {
 pub fn setup(n: u64, labs: &[&'static Lab]) -> Setup {
     let first_printed = RUNS_PER_LAB * catalogue::listing().len() as u64;
     let programmed = labs.iter().find(|lab| lab.program.is_some() && lab.designer.is_none());
-    if let Some(lab) =
-        programmed.filter(|_| (first_printed..first_printed + AS_PRINTED_RUNS).contains(&n))
+    if let Some(lab) = programmed
+        && (first_printed..first_printed + AS_PRINTED_RUNS).contains(&n)
     {
         let mut setup = Setup::new(lab, n);
         setup.set_variant("as-printed").expect("its classes are the course's");

@@ -79,9 +79,10 @@ pub(crate) fn inputs_label(lab: &Lab, inputs: &[&Input]) -> String {
     let label = match inputs {
         [Input::Cut(a, b), Input::Cut(c, d)] if (a, b) == (d, c) => cut_label(lab, *a, *b),
         [Input::Heal(a, b), Input::Heal(c, d)] if (a, b) == (d, c) => {
-            match has_name(lab, *a) || has_name(lab, *b) {
-                true => tr!("Heal the link between {a} and {b}"),
-                false => tr!("Heal {a}–{b}"),
+            if has_name(lab, *a) || has_name(lab, *b) {
+                tr!("Heal the link between {a} and {b}")
+            } else {
+                tr!("Heal {a}–{b}")
             }
         }
         [Input::Link(a, b, _), Input::Link(c, d, _)] if (a, b) == (d, c) => {
@@ -111,9 +112,10 @@ pub(crate) fn inputs_label(lab: &Lab, inputs: &[&Input]) -> String {
 
 /// Labels the cut of a link in both directions.
 fn cut_label(lab: &Lab, one: NodeId, other: NodeId) -> String {
-    match has_name(lab, one) || has_name(lab, other) {
-        true => tr!("Cut the link between {one} and {other}"),
-        false => tr!("Cut {one}–{other}"),
+    if has_name(lab, one) || has_name(lab, other) {
+        tr!("Cut the link between {one} and {other}")
+    } else {
+        tr!("Cut {one}–{other}")
     }
 }
 
@@ -334,7 +336,7 @@ pub fn unit_label(param: &Param, value: u64) -> &'static str {
 pub(crate) fn singular_unit(param: &Param) -> Option<&'static str> {
     let is_noun = param.unit.len() > 2 && !param.unit.contains('/');
     let can_be_one = param.range.0 <= 1;
-    param.unit.strip_suffix('s').filter(|_| is_noun && can_be_one)
+    if is_noun && can_be_one { param.unit.strip_suffix('s') } else { None }
 }
 
 /// Returns the label that the lab gave a message. If the lab gave no label, derives a label from the message's kind.

@@ -115,7 +115,7 @@ fn stage_cell(
     reached: Option<HistoryEntry>,
     fault: Option<&FaultRecord>,
 ) -> Cell {
-    let times = reached.as_ref().zip(fault).filter(|_| stage != FaultStage::Introduced);
+    let times = if stage != FaultStage::Introduced { reached.as_ref().zip(fault) } else { None };
     let gap = times.map(|(reached, fault)| reached.time.since(fault.introduced().time));
     let shown_at =
         reached.as_ref().zip(fault).map(|(reached, fault)| reached.step.max(fault.known));
@@ -129,9 +129,10 @@ pub fn describe(fault: &FaultRecord) -> String {
     let reached = fault.history.iter().enumerate().skip(1);
     let last = reached.filter(|(index, it)| later(*index).all(|stage| stage != it.stage));
     let stages: Vec<&str> = last.map(|(_, it)| it.stage.word()).collect();
-    match stages.is_empty() {
-        true => format!("{}: no effect yet", fault.what),
-        false => format!("{}: {}", fault.what, stages.join(", ")),
+    if stages.is_empty() {
+        format!("{}: no effect yet", fault.what)
+    } else {
+        format!("{}: {}", fault.what, stages.join(", "))
     }
 }
 

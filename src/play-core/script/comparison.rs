@@ -254,7 +254,6 @@ fn is_name(typed: &str, name: &str) -> bool {
 }
 
 pub(super) fn quoted_list<'a>(names: impl Iterator<Item = &'a str>) -> String {
-    let names: std::collections::BTreeSet<_> =
-        names.map(|name| format!("`{name}`")).into_iter().collect();
+    let names: std::collections::BTreeSet<_> = names.map(|name| format!("`{name}`")).collect();
     names.into_iter().collect::<Vec<_>>().join(", ")
 }

@@ -86,11 +86,8 @@ impl MessagePattern {
         if fewest == 0 {
             return Ok(closest.map(|it| it.id).collect());
         }
-        let closest: Vec<_> = closest
-            .take(LISTED_MAX)
-            .map(|it| format!("`{}`", MessagePattern::from(it)))
-            .into_iter()
-            .collect();
+        let closest: Vec<_> =
+            closest.take(LISTED_MAX).map(|it| format!("`{}`", MessagePattern::from(it))).collect();
         Err(format!("no such message is in flight; the most similar: {}", closest.join(", ")))
     }
 
@@ -174,9 +171,12 @@ impl Names for PatternChecker<'_> {
 /// Returns the messages that can still be delivered, oldest first.
 pub fn open_messages(run: &dyn Run) -> Vec<Envelope> {
     let scene = run.outline();
-    let is_open = |flight: &&Flight| match scene.is_network_manual() {
-        true => scene.is_waiting(flight.message.id),
-        false => matches!(flight.fate, DeliveryOutcome::Travelling | DeliveryOutcome::Corrupted),
+    let is_open = |flight: &&Flight| {
+        if scene.is_network_manual() {
+            scene.is_waiting(flight.message.id)
+        } else {
+            matches!(flight.fate, DeliveryOutcome::Travelling | DeliveryOutcome::Corrupted)
+        }
     };
     scene.messages.iter().filter(is_open).map(|flight| flight.message.clone()).collect()
 }

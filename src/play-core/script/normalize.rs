@@ -245,7 +245,7 @@ fn normalize_nodes(tokens: &[Token]) -> Vec<Token> {
     let mut index = 0;
     while let Some(token) = tokens.get(index) {
         let called = token.is_node_prefix();
-        let two = tokens.get(index + 1).filter(|_| called);
+        let two = if called { tokens.get(index + 1) } else { None };
         let two = two.and_then(|next| node(&format!("{} {}", token.text, next.text)));
         index += if two.is_some() { 2 } else { 1 };
         let text = two.or_else(|| node(&token.text)).unwrap_or_else(|| token.text.to_lowercase());

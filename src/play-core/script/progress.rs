@@ -97,7 +97,7 @@ impl ScriptProgress {
         let mut changes = self.state_changes.clone();
         changes.truncate(changes.partition_point(past));
         let change = changes.last().expect("the first state is at position 0");
-        let last = last.filter(|_| change.position < here.0);
+        let last = if change.position < here.0 { last } else { None };
         let runner = self.runner.with_restored_state(&change.state, last, run);
         let has_occurred = |problem: &Problem| (problem.step, problem.time) <= here;
         let mut problems = self.problems.clone();

@@ -228,7 +228,9 @@ pub(super) fn diagnose_action(words: &[Word<'_>], lab: &Lab) -> Option<ParseErro
         .iter()
         .take(2)
         .position(|word| definition_for_verb(lab.commands, word.text).is_some());
-    if let Some(command_index) = command_index.filter(|_| !is_verb(first.text)) {
+    if let Some(command_index) = command_index
+        && !is_verb(first.text)
+    {
         let named = first.text.trim_end_matches(':');
         let recipient = if command_index == 1 && is_node(named) {
             named
@@ -243,8 +245,8 @@ pub(super) fn diagnose_action(words: &[Word<'_>], lab: &Lab) -> Option<ParseErro
             format!("`{}` is not an action; did you mean `{suggestion}`?", first.text),
         );
     }
-    if let (true, Some(verb)) =
-        (is_node(first.text), words.get(1).filter(|word| is_verb(word.text)))
+    if is_node(first.text)
+        && let Some(verb) = words.get(1).filter(|word| is_verb(word.text))
     {
         let more = join_words(&words[2..]);
         let suggestion = format!("{} {} {more}", verb.text, first.text);

@@ -38,9 +38,12 @@ pub fn span(text: &str, unit: &str) -> Result<Span, String> {
         ));
     }
     let read = format!("{}{written}", normalize_decimal(number, written)?).parse();
-    read.map_err(|why: String| match why.contains("finer") {
-        true => tr!("`{typed}` is finer than a microsecond"),
-        false => error_message(),
+    read.map_err(|why: String| {
+        if why.contains("finer") {
+            tr!("`{typed}` is finer than a microsecond")
+        } else {
+            error_message()
+        }
     })
 }
 

@@ -186,9 +186,10 @@ impl VerdictCondition {
             | VerdictCondition::FaultCount(_) => {
                 let rows: Vec<String> =
                     run.faults().iter().map(crate::explain::strip::describe).collect();
-                match rows.is_empty() {
-                    true => "there is no fault".into(),
-                    false => format!("the strip shows {}", rows.join("; ")),
+                if rows.is_empty() {
+                    "there is no fault".into()
+                } else {
+                    format!("the strip shows {}", rows.join("; "))
                 }
             }
         }

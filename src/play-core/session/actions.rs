@@ -168,7 +168,7 @@ impl Session {
         (step, time): (StepIndex, Time),
         description: RunEdit,
     ) -> RunId {
-        let Fork { history, script_progress: following, rejected_actions: refused } = fork;
+        let Fork { history, script_progress, rejected_actions: refused } = fork;
         let old = &mut self.runs[self.current_index];
         let from = old.id;
         old.saved_position = (step, time);
@@ -185,7 +185,7 @@ impl Session {
         self.runs.push(SavedRun {
             id,
             history,
-            script_progress: following,
+            script_progress,
             origin,
             saved_position,
             rejected_actions: refused,

@@ -126,8 +126,10 @@ impl Session {
     fn timer_repeats_before(&self, step: StepIndex) -> (u32, Option<StepIndex>) {
         let marks = self.marks();
         let parent = |mark: &Mark| {
-            let alone = mark.kind == MarkKind::Timer && mark.blames.is_none();
-            let before = marks.get(mark.parent.filter(|_| alone)?).copied()?;
+            if mark.kind != MarkKind::Timer || mark.blames.is_some() {
+                return None;
+            }
+            let before = marks.get(mark.parent?).copied()?;
             (before.kind == MarkKind::Timer && before.node == mark.node).then_some(before)
         };
         let mut count = 0;
@@ -159,7 +161,9 @@ fn is_same_cycle_phase(one: &Step, other: &Step) -> bool {
 
 /// Appends the number of earlier repeats to the last link's sentence.
 fn append_repeat_count(chain: &mut [WhyLink], before: u32) {
-    if let (Some(last), true) = (chain.last_mut(), before > 0) {
+    if let Some(last) = chain.last_mut()
+        && before > 0
+    {
         let repeats = trn!(
             before,
             "The same happened once before.",

@@ -83,9 +83,9 @@ impl Session {
         // Show the action in canonical syntax, however it was typed.
         let words = &self.read_input(words)?.to_string();
         let message = old.message.or_else(|| self.message_of_step(old.step?));
-        let message = message.filter(|_| message_id_in(&old.text) == message_id_in(words));
+        let message = if message_id_in(&old.text) == message_id_in(words) { message } else { None };
         // If the time is unchanged, keep the action's position among the events at that time.
-        let at = old.step.filter(|_| *time == old.time);
+        let at = if *time == old.time { old.step } else { None };
         let action = ScheduledAction { time: *time, text: words.clone(), message };
         self.rerun_with_edits(
             &[index],
@@ -133,7 +133,7 @@ impl Session {
             .inputs()
             .map(|it| it.input.clone())
             .filter(|it| matches!(it, faultline_sim::Input::Set(own, _) if own == name));
-        let changes: Vec<_> = changes.map(|it| it.to_string()).into_iter().collect();
+        let changes: Vec<_> = changes.map(|it| it.to_string()).collect();
         let time = self.clock();
         let mut actions = self.learner_actions();
         actions.retain(|it| !changes.contains(&it.text));
@@ -340,10 +340,10 @@ impl Session {
             own_time = own_time.or(is_own.then(|| (self.position(), action.time)));
             if let Err(why) = self.reapply(&action) {
                 refused.push((action.text.clone(), why.0.clone()));
-                let ScheduledAction { time, text: words, message } = action;
+                let ScheduledAction { time, text, message } = action;
                 self.runs[self.current_index].rejected_actions.push(RejectedAction {
                     time,
-                    text: words,
+                    text,
                     message,
                     reason: why.0,
                 });
@@ -449,8 +449,8 @@ impl Session {
 
     /// Makes the followed script skip these lines. For a line that was already rejected, removes its problem instead.
     fn skip_lines(&mut self, dropped: Vec<(usize, Time)>) {
-        let Session { runs, current_index: current, run, .. } = self;
-        let Some(following) = &mut runs[*current].script_progress else { return };
+        let Session { runs, current_index, run, .. } = self;
+        let Some(following) = &mut runs[*current_index].script_progress else { return };
         for (line, time) in dropped {
             if !following.remove_problem(line, time) {
                 following.runner.skip_line(line);

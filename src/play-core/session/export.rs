@@ -50,9 +50,10 @@ impl Session {
                 .iter()
                 .any(|line| line.act != Action::Stop)
         {
-            return match self.is_untouched() {
-                true => following.runner.script().clone(),
-                false => self.resumable(),
+            return if self.is_untouched() {
+                following.runner.script().clone()
+            } else {
+                self.resumable()
             };
         }
         let mut script = self.script();

@@ -75,7 +75,9 @@ impl Finder {
                 let chunk = start.saturating_sub(EVENTS_PER_CHUNK)..start;
                 self.scanned.start = chunk.start;
                 let matching = self.matching_steps(session, chunk);
-                matching.into_iter().rev().for_each(|step| self.matches.push_front(step));
+                for step in matching.into_iter().rev() {
+                    self.matches.push_front(step);
+                }
             } else {
                 return false;
             }

@@ -13,9 +13,9 @@ impl Session {
     /// previous one. An action on a node with a role, such as the leader, targets that role instead. Actions on single
     /// messages are omitted, because another seed produces different messages.
     pub fn story(&self) -> Script {
-        match self.followed().filter(|_| self.is_untouched()) {
-            Some(script) => Script { digest: None, ..script.clone() },
-            None => self.generalized_actions(),
+        match self.followed() {
+            Some(script) if self.is_untouched() => Script { digest: None, ..script.clone() },
+            _ => self.generalized_actions(),
         }
     }
 
@@ -30,7 +30,9 @@ impl Session {
         for (index, line) in story.lines.iter_mut().enumerate() {
             let waits =
                 matches!(line.trigger, Trigger::Every(_) | Trigger::When(Condition::Sent { .. }));
-            if let Some((_, time)) = following.completed_at(index).filter(|_| !waits) {
+            if let Some((_, time)) = following.completed_at(index)
+                && !waits
+            {
                 line.trigger = Trigger::At(time);
             }
         }
@@ -40,17 +42,15 @@ impl Session {
     /// Returns a script with this run's scripted actions at the same times, but with another initial value of a
     /// parameter. It has no expectations, because those describe the original run.
     pub fn script_with_setting(&self, name: &str, value: u64) -> Result<Script, String> {
-        let mut script = match self.is_untouched() {
-            true => self.timed_story(),
-            false => {
-                let inputs =
-                    self.inputs().filter(|it| it.is_scripted() && !targets_message(&it.input));
-                let lines = inputs.map(|it| format!("\n{} {}", it.time.to_script(), it.input));
-                let start = Script { setup: self.setup().clone(), lines: Vec::new(), digest: None };
-                format!("{start}{}", lines.collect::<String>())
-                    .parse::<Script>()
-                    .map_err(|error| error.message)?
-            }
+        let mut script = if self.is_untouched() {
+            self.timed_story()
+        } else {
+            let inputs = self.inputs().filter(|it| it.is_scripted() && !targets_message(&it.input));
+            let lines = inputs.map(|it| format!("\n{} {}", it.time.to_script(), it.input));
+            let start = Script { setup: self.setup().clone(), lines: Vec::new(), digest: None };
+            format!("{start}{}", lines.collect::<String>())
+                .parse::<Script>()
+                .map_err(|error| error.message)?
         };
         script.setup.set_param(name, value)?;
         script.lines.retain(|line| !matches!(line.act, Action::Expect(_)));
@@ -65,7 +65,10 @@ impl Session {
                 .and_then(|node| self.role_of_node(recorded, node));
             let act = role.and_then(|role| with_selector(&recorded.input, role, self.lab()));
             // Before the first action, wait until some node has the role.
-            if let (Some(_), Some(role), true) = (&act, role, lines.is_empty()) {
+            if let Some(_) = &act
+                && let Some(role) = role
+                && lines.is_empty()
+            {
                 last = self.first_resolved_at(role).unwrap_or(last);
                 let some = Condition::MeansSome(role);
                 lines.push(unnumbered_line(Trigger::When(some.clone()), Action::Expect(some)));

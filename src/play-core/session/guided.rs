@@ -27,8 +27,8 @@ impl Session {
     pub fn continue_with(&mut self, script: Script) {
         let (end, time) = self.end();
         self.move_to_computed(end, time);
-        let Session { runs, current_index: current, run, .. } = self;
-        if let Some(following) = &mut runs[*current].script_progress {
+        let Session { runs, current_index, run, .. } = self;
+        if let Some(following) = &mut runs[*current_index].script_progress {
             following.runner.continue_with(Rc::new(script), run.as_ref());
             following.record_state(run.as_ref());
         }

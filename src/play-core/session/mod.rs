@@ -236,10 +236,13 @@ impl Session {
         if let Some(recorded) = self.history().input_at(self.position()) {
             return Some(recorded.time);
         }
-        let scripted = self.script_progress().filter(|_| self.is_at_end());
-        let scripted =
-            scripted.and_then(|following| following.runner.next_due_time(self.run.as_ref()));
-        scripted.or(self.run.next_at())
+        if let Some(progress) = self.script_progress()
+            && self.is_at_end()
+            && let Some(due) = progress.runner.next_due_time(self.run.as_ref())
+        {
+            return Some(due);
+        }
+        self.run.next_at()
     }
 
     /// Returns the problems that the followed script has had so far.
@@ -429,8 +432,8 @@ impl Session {
     }
 
     fn push_step(&mut self, step: Box<Step>, recorded: Option<Recorded>) {
-        let Session { runs, current_index: current, run, .. } = self;
-        runs[*current].history.push(step, recorded, run.as_ref());
+        let Session { runs, current_index, run, .. } = self;
+        runs[*current_index].history.push(step, recorded, run.as_ref());
     }
 
     /// Moves to a computed position, with the clock at the previous step's time.

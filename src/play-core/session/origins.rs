@@ -75,7 +75,7 @@ impl Session {
             .marks()
             .range(0..STEPS_PER_BATCH.min(here))
             .find(|(_, mark)| mark.node == Some(node));
-        first_step.map(|(step, _)| step).filter(|_| first == 0)
+        if first == 0 { first_step.map(|(step, _)| step) } else { None }
     }
 
     /// Returns the indexes of the steps in `range` that satisfy a predicate.

@@ -74,7 +74,7 @@ impl Rhythm {
                 return Some((at + segment.simulated_time_in(left)).since(now));
             }
             at = segment.until;
-            left = left - rest;
+            left -= rest;
         }
         (at > now).then(|| at.since(now))
     }

@@ -50,7 +50,9 @@ impl Session {
 
     /// Puts all runs into the current language. Their positions and the undo history stay as they are.
     pub fn retranslate(&mut self) {
-        self.runs.iter_mut().for_each(|saved| saved.history.retranslate());
+        for saved in &mut self.runs {
+            saved.history.retranslate();
+        }
         let (position, clock) = self.current_position();
         self.run = self.history().run_at(position, clock);
         self.run.wait_until(clock);
@@ -126,7 +128,7 @@ impl Session {
 
     /// Returns the exact script of the current run, up to the end of its computed part.
     pub fn script(&self) -> Script {
-        let tip = self.history().tip().filter(|_| !self.is_at_end());
+        let tip = if !self.is_at_end() { self.history().tip() } else { None };
         self.recording_script(tip.unwrap_or(self.run.as_ref()), self.end().1)
     }
 

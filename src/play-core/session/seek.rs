@@ -327,15 +327,15 @@ impl Session {
 
     /// Processes the next event or script line. `on_step` may receive only the step's outline.
     fn process_next(&mut self, on_step: &mut impl FnMut(&Step) -> SeekControl) -> AdvanceResult {
-        let Session { runs, current_index: current, run, .. } = self;
-        let SavedRun { history, script_progress: following, .. } = &mut runs[*current];
+        let Session { runs, current_index, run, .. } = self;
+        let SavedRun { history, script_progress, .. } = &mut runs[*current_index];
         if run.next_step() < history.len() {
             let step = history.replay_outline(run.as_mut());
             let control = on_step(&step);
             history.remember(step.into());
             return AdvanceResult::Step(control);
         }
-        let runner = following.as_mut().map(|following| &mut following.runner);
+        let runner = script_progress.as_mut().map(|script_progress| &mut script_progress.runner);
         let needs_text = history.is_being_read()
             || runner.as_ref().is_some_and(|runner| runner.needs_step_records());
         let recording = if needs_text { Recording::Full } else { Recording::Outline };
@@ -362,14 +362,16 @@ impl Session {
                 AdvanceResult::Step(go)
             }
             PlaybackEvent::Problem(problem) => {
-                following.iter_mut().for_each(|following| following.add_problem(problem.clone()));
+                if let Some(progress) = script_progress {
+                    progress.add_problem(problem.clone());
+                }
                 AdvanceResult::NoStep
             }
             PlaybackEvent::Stop => {
-                if let Some(following) = following
-                    && let Some(problem) = following.runner.final_problem(run.as_ref())
+                if let Some(script_progress) = script_progress
+                    && let Some(problem) = script_progress.runner.final_problem(run.as_ref())
                 {
-                    following.add_problem(problem);
+                    script_progress.add_problem(problem);
                 }
                 AdvanceResult::ScriptStop
             }
@@ -378,8 +380,8 @@ impl Session {
             }
         };
         history.extend_to(run.now());
-        if let Some(following) = following {
-            following.record_state(run.as_ref());
+        if let Some(script_progress) = script_progress {
+            script_progress.record_state(run.as_ref());
         }
         effect
     }

@@ -40,7 +40,7 @@ impl Session {
                 // A link or a script does not record which inputs were applied together.
                 let presses = Presses::of(self);
                 let is_one_press = |one: &Recorded, next: &Recorded| {
-                    let press = presses.at_step(one.step).filter(|_| one.is_scripted());
+                    let press = if one.is_scripted() { presses.at_step(one.step) } else { None };
                     next.joined
                         || next.is_scripted() && press.is_some_and(|it| it.contains(next.step))
                 };

@@ -340,7 +340,9 @@ impl Ledger {
     fn assess_design_flaw(&mut self, requests: &RequestLog, at: RunPoint) {
         let index = self.design_flaw.and_then(|(id, _)| self.index_of(id));
         let Some(flaw) = requests.active_design_flaw() else {
-            if let Some((id, _)) = self.design_flaw.filter(|_| !requests.has_design_flaw()) {
+            if let Some((id, _)) = self.design_flaw
+                && !requests.has_design_flaw()
+            {
                 self.end_fault(id, at);
             }
             let is_recovered = self.flaw_recovery_due().is_some_and(|due| due <= at.time);
@@ -382,9 +384,10 @@ impl Ledger {
         if self.is_failing || self.is_repairing {
             return None;
         }
-        match fault.has_reached_since_recovery(FaultStage::Failure) {
-            true => Some(self.last_failing_period.1),
-            false => self.error.is_none().then_some(self.last_unhealthy_at),
+        if fault.has_reached_since_recovery(FaultStage::Failure) {
+            Some(self.last_failing_period.1)
+        } else {
+            self.error.is_none().then_some(self.last_unhealthy_at)
         }
     }
 
@@ -441,7 +444,7 @@ impl Ledger {
             note = tr!("{note}; lasting damage: {damage}");
         }
         let time = self.healthy_since(&self.faults[index]).unwrap_or(at.time);
-        let at = RunPoint { time, node: at.node.filter(|_| time == at.time), ..at };
+        let at = RunPoint { time, node: if time == at.time { at.node } else { None }, ..at };
         self.enter_stage(index, FaultStage::Recovered, at, &|| note.clone());
     }
 

@@ -407,14 +407,16 @@ impl Ledger {
             .harmful_intervention(self.settle, at)
             .map(|intervention| self.interventions[intervention].at);
         let is_unexplained = intervention.is_none() && self.is_setup_sound();
-        self.newest_suspect(Weight::Major, &condition)
-            .or_else(|| self.newest_suspect(Weight::Minor, &condition).filter(|_| is_unexplained))
-            .filter(|index| {
-                let fault = &self.faults[*index];
-                intervention.is_none_or(|it| {
-                    it.step < fault.introduced().step || fault.ended == Some(it.time)
-                })
-            })
+
+        let mut suspect = self.newest_suspect(Weight::Major, &condition);
+        if suspect.is_none() && is_unexplained {
+            suspect = self.newest_suspect(Weight::Minor, &condition);
+        }
+        suspect.filter(|index| {
+            let fault = &self.faults[*index];
+            intervention
+                .is_none_or(|it| it.step < fault.introduced().step || fault.ended == Some(it.time))
+        })
     }
 
     /// Returns the newest active delay or loss, if nothing is wrong. It explains a detection better than a later
@@ -444,8 +446,8 @@ impl Ledger {
     /// necessary.
     pub(super) fn fallback_cause(&mut self, settle: Span, at: RunPoint) -> usize {
         let is_recent = |fault: &FaultRecord| fault.is_active(at.time, BLAME_WINDOW);
-        if let Some(index) =
-            self.newest_fault_after_interventions(is_recent, at).filter(|_| self.is_setup_sound())
+        if let Some(index) = self.newest_fault_after_interventions(is_recent, at)
+            && self.is_setup_sound()
         {
             return index;
         }

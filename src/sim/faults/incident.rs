@@ -176,7 +176,10 @@ impl Ledger {
 
     /// Returns the ending of the open incident, if it is due. `has_settled` says whether a fault has just settled.
     fn incident_ending(&self, at: RunPoint, has_settled: bool) -> Option<Ending> {
-        let incident = self.incident.as_ref().filter(|_| !self.is_service_failed())?;
+        let incident = self.incident.as_ref()?;
+        if self.is_service_failed() {
+            return None;
+        }
         let mut faults = self.non_dormant_indices.iter().map(|index| &self.faults[*index]);
         let confirmed = (at.time, at.step);
 

@@ -50,7 +50,7 @@ impl Ledger {
     ) {
         let harmful = self.faults.iter().rfind(|it| it.harms() && it.introduced().time < at.time);
         let new = Intervention {
-            responds_to: harmful.filter(|_| param.is_some()).map(|it| it.id),
+            responds_to: if param.is_some() { harmful.map(|it| it.id) } else { None },
             follows_widespread_failure: self.is_failure_widespread(),
             changes_network: false,
             fault: None,

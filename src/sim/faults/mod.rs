@@ -259,10 +259,10 @@ impl Ledger {
             Rc::make_mut(&mut self.inputs.0).remove(&forgotten);
             self.intermittent_faults.retain(|(id, _)| *id != forgotten);
             self.non_dormant_indices.retain(|index| *index != evicted_index);
-            self.non_dormant_indices
-                .iter_mut()
-                .filter(|index| **index > evicted_index)
-                .for_each(|index| *index -= 1);
+            for index in self.non_dormant_indices.iter_mut().filter(|index| **index > evicted_index)
+            {
+                *index -= 1;
+            }
         }
         let known = at.step;
         let record = FaultRecord {

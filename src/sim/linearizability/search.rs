@@ -80,7 +80,7 @@ impl<O: Object> Frontier<O> {
     pub fn order(&self, moves: &[Move<O::State>]) -> Vec<usize> {
         let path =
             std::iter::successors(self.configurations[0].last_move, |it| moves[*it].previous);
-        let mut order: Vec<_> = path.map(|it| moves[it].id).into_iter().collect();
+        let mut order: Vec<_> = path.map(|it| moves[it].id).collect();
         order.reverse();
         order
     }

@@ -166,7 +166,7 @@ impl Search {
                 continue;
             };
             if self.states[index].cost == cost && !self.is_beaten(self.states.keys()[index], cost) {
-                self.checked = self.checked + 1;
+                self.checked += 1;
                 self.deliveries = cost.deliveries;
                 return Some(index);
             }

@@ -42,7 +42,9 @@ impl Roster {
         let Some(slot) = self.slot(id) else { return self };
         self.ids.remove(slot);
         self.peers.remove(slot);
-        self.peers.iter_mut().for_each(|peers| peers.retain(|peer| *peer != id));
+        for peers in &mut self.peers {
+            peers.retain(|peer| *peer != id);
+        }
         for (start, count) in &mut self.ranges_by_letter {
             *count -= usize::from((*start..*start + *count).contains(&slot));
             *start -= usize::from(*start > slot);

@@ -83,7 +83,7 @@ impl RequestLog {
         };
         let mut states: Vec<_> = (0..self.client_statuses.len()).map(state).collect();
         // Damage counts as a failure without naming a unit. It goes to those that are worst off.
-        let mut worst_first: Vec<_> = (&mut states).into_iter().collect();
+        let mut worst_first: Vec<_> = states.iter_mut().collect();
         worst_first.sort();
         for state in worst_first.into_iter().take(self.service().failing as usize) {
             *state = UserState::Failed;

@@ -377,11 +377,15 @@ impl RequestLog {
     /// Advances the clock to `now`, and counts the requests whose deadline has passed.
     pub fn advance(&mut self, now: Time, is_starting: bool) {
         if self.is_starting {
-            self.open_requests.iter_mut().for_each(|open| open.sent_at = now);
+            for open in &mut self.open_requests {
+                open.sent_at = now;
+            }
             self.next_expiry = self.open_requests.iter().map(Request::expires_at).min();
         } else if self.are_deadlines_frozen {
             let elapsed = now.since(self.now);
-            self.open_requests.iter_mut().for_each(|open| open.timeout += elapsed);
+            for open in &mut self.open_requests {
+                open.timeout += elapsed;
+            }
             self.next_expiry = self.next_expiry.map(|expiry| expiry + elapsed);
         }
         self.now = now;
@@ -500,7 +504,11 @@ impl RequestLog {
 
 /// Removes up to `count` requests with this id from a list, and returns them.
 fn take_requests(requests: &mut VecDeque<Request>, id: u64, count: u64) -> Option<Request> {
-    let index = requests.iter().position(|request| request.id == id).filter(|_| count > 0)?;
+    if count == 0 {
+        return None;
+    }
+
+    let index = requests.iter().position(|request| request.id == id)?;
     let request = &mut requests[index];
     if count < request.count {
         request.count -= count;

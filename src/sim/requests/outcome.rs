@@ -78,7 +78,9 @@ impl OutcomeCounts {
     }
 
     fn plus(mut self, other: &OutcomeCounts) -> OutcomeCounts {
-        Outcome::ALL.into_iter().for_each(|outcome| self.add(outcome, other[outcome]));
+        for outcome in Outcome::ALL {
+            self.add(outcome, other[outcome]);
+        }
         self
     }
 }

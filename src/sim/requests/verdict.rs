@@ -151,9 +151,11 @@ impl RequestLog {
 
     /// Returns the description of the design flaw, if some client's latest answer is wrong because of that flaw.
     pub(crate) fn active_design_flaw(&self) -> Option<&str> {
-        self.design_flaw
-            .as_deref()
-            .filter(|_| self.client_statuses.iter().any(|it| it.is_caused_by_design_flaw))
+        if self.client_statuses.iter().any(|it| it.is_caused_by_design_flaw) {
+            self.design_flaw.as_deref()
+        } else {
+            None
+        }
     }
 
     /// Returns whether the design has allowed a wrong answer, and still does.
@@ -210,13 +212,16 @@ impl RequestLog {
     /// Returns the next time at which the verdict may change even if nothing is reported.
     pub fn next_change(&self) -> Option<Time> {
         let is_crowd = matches!(self.audience, Audience::Crowd(_));
-        let harm_ends = self.last_harm.filter(|_| is_crowd).map(|(at, ..)| at + WINDOW);
+        let harm_ends = if is_crowd { self.last_harm.map(|(at, ..)| at + WINDOW) } else { None };
         let harm_ends = harm_ends.filter(|end| *end > self.now);
-        let oldest =
-            self.crowd_outcomes.front().filter(|_| self.crowd_outcomes.len() <= RARE_OUTCOMES_MAX);
+        let oldest = if self.crowd_outcomes.len() <= RARE_OUTCOMES_MAX {
+            self.crowd_outcomes.front()
+        } else {
+            None
+        };
         let leaves_window = oldest.map(|(at, ..)| *at + WINDOW).filter(|end| *end > self.now);
         let harm_ends = Time::earliest(harm_ends, leaves_window);
-        let expiry = self.next_expiry.filter(|_| !self.are_deadlines_frozen);
+        let expiry = if !self.are_deadlines_frozen { self.next_expiry } else { None };
         let next = Time::earliest(expiry, self.backlog.next_change());
         Time::earliest(next, Time::earliest(harm_ends, self.damage_window_end()))
     }
@@ -258,7 +263,7 @@ impl RequestLog {
 
     /// Returns the index of the client that was harmed last, in a lab with individual clients.
     pub(crate) fn last_harmed_client(&self) -> Option<usize> {
-        self.last_harmed_unit.filter(|_| matches!(self.audience, Audience::Clients(..)))
+        if matches!(self.audience, Audience::Clients(..)) { self.last_harmed_unit } else { None }
     }
 
     /// Returns whether a request sent before `time` is still open, and so could still be harmed.

@@ -231,7 +231,7 @@ impl Core {
     /// Returns the record of the current step, unless it is unrecorded or only an outline.
     #[inline(always)]
     pub fn full_record(&mut self) -> Option<&mut Step> {
-        self.record.as_deref_mut().filter(|_| !self.is_outline)
+        if self.is_outline { None } else { self.record.as_deref_mut() }
     }
 
     pub fn last_step_position(&self) -> RunPoint {
@@ -268,10 +268,13 @@ impl Core {
     pub fn call_handler(&mut self, nodes: &mut dyn Nodes, slot: usize, call: HandlerCall) {
         let cached_view = self.cached_views.get_mut(slot).and_then(Option::take);
         let before = cached_view.or_else(|| self.record.as_ref().and_then(|_| nodes.view(slot)));
-        let hung_by = self.newest_triggered_fault(slot).filter(|_| nodes.has_active_fault(slot));
+        let hung_by =
+            if nodes.has_active_fault(slot) { self.newest_triggered_fault(slot) } else { None };
         nodes.handle(self, slot, call);
         self.obstruct_by_lab_faults(slot, hung_by);
-        if let Some(fault) = hung_by.filter(|_| !nodes.has_active_fault(slot)) {
+        if let Some(fault) = hung_by
+            && !nodes.has_active_fault(slot)
+        {
             self.slots[slot].ended_fault = Some((fault, self.now));
         }
         self.slots[slot].started = true;

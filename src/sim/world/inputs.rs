@@ -216,7 +216,7 @@ impl Core {
         self.set_condition(slot, Condition::Down);
         self.requeue(waiting);
         self.discard_unsent(nodes, slot);
-        if let (true, Some(fault)) = (had_timers, fault) {
+        if had_timers && let Some(fault) = fault {
             let moment = self.last_step_position();
             self.ledger
                 .record_activation(fault, moment, &|| tr!("its pending work is gone").into());
@@ -254,7 +254,7 @@ impl Core {
         let crashed_by = self.slots[slot].down_fault.take();
         self.slots[slot].ended_fault = crashed_by.map(|fault| (fault, self.now));
         let has_crashed_itself = std::mem::take(&mut self.slots[slot].has_crashed_itself);
-        let crashed_by = crashed_by.filter(|_| !has_crashed_itself);
+        let crashed_by = if !has_crashed_itself { crashed_by } else { None };
         if let Some(wiped) = self.slots[slot].wipe_fault.take() {
             let moment = self.last_step_position();
             self.ledger.record_activation(wiped, moment, &|| tr!("{id} starts with an empty disk"));

@@ -319,7 +319,7 @@ impl<P: Protocol> World<P> {
     pub fn node(&self, id: NodeId) -> Option<&P> {
         let slot = self.core.roster.slot(id)?;
         let is_down = self.core.slots[slot].condition == Condition::Down;
-        self.nodes.slots[slot].node.as_ref().filter(|_| !is_down)
+        if is_down { None } else { self.nodes.slots[slot].node.as_ref() }
     }
 
     /// Returns a node's saved state, or `None` if the node does not exist.

@@ -223,9 +223,9 @@ impl Core {
                 match timers.iter_mut().find(|pending| pending.queued_event.1 == seq) {
                     Some(pending) if pending.seq == seq => EventStatus::Due(usize::from(slot)),
                     Some(pending) => {
-                        let PendingTimer { due: time, seq, .. } = *pending;
-                        pending.queued_event = (time, seq);
-                        EventStatus::Rescheduled(Event { time, seq, kind })
+                        let PendingTimer { due, seq, .. } = *pending;
+                        pending.queued_event = (due, seq);
+                        EventStatus::Rescheduled(Event { time: due, seq, kind })
                     }
                     None => EventStatus::Outdated,
                 }

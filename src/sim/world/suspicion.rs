@@ -100,13 +100,19 @@ impl Core {
         }
         // A node that has just been resumed has heard from nobody, because it was not listening.
         let own_pause = self.slots[slot].ended_fault.filter(|(_, ended)| *ended == self.now);
-        let own_pause =
-            own_pause.filter(|_| self.blocking_fault(slot, suspect).is_none() && slot != suspect);
+        let own_pause = if self.blocking_fault(slot, suspect).is_none() && slot != suspect {
+            own_pause
+        } else {
+            None
+        };
         let fault = own_pause.map(|(pause, _)| pause).or(fault);
         if own_pause.is_none() && self.cannot_answer(nodes, suspect, slot) {
-            self.record_detection(fault, slot, suspect, &|| match by == suspect_id {
-                true => tr!("{by} has found a fault in itself"),
-                false => tr!("{by} suspects {suspect_id}"),
+            self.record_detection(fault, slot, suspect, &|| {
+                if by == suspect_id {
+                    tr!("{by} has found a fault in itself")
+                } else {
+                    tr!("{by} suspects {suspect_id}")
+                }
             });
         } else {
             // A step without a fault is a random message loss.
@@ -116,8 +122,11 @@ impl Core {
             // If a message from the suspect has just arrived, the suspicion was caused by that message and not by
             // silence.
             let has_answered = self.links[self.link_index(suspect, slot)].last_delivery == self.now;
-            let fault =
-                fault.or_else(|| self.ledger.newest_harmful_fault().filter(|_| has_answered));
+            let fault = if fault.is_none() && has_answered {
+                self.ledger.newest_harmful_fault()
+            } else {
+                fault
+            };
             self.ledger.record_false_alarm(Alarm { by, of: suspect_id, time, step, fault }, moment);
         }
     }
@@ -179,8 +188,13 @@ impl Core {
             .filter(|id| has_had_effect(id) && (!met_defect || was_present(id)))
             .or_else(|| self.newest_active_lab_fault(suspect))
             .or(self.latest_link_fault_since(slot, suspect, sent_at));
-        let hangs_by =
-            || self.newest_triggered_fault(suspect).filter(|_| nodes.has_active_fault(suspect));
+        let hangs_by = || {
+            if nodes.has_active_fault(suspect) {
+                self.newest_triggered_fault(suspect)
+            } else {
+                None
+            }
+        };
         let Some(fault) = fault.or(recent_fault).or(target.slow_fault).or_else(hangs_by) else {
             return false;
         };
@@ -207,7 +221,9 @@ impl Core {
         if !faults.contains(&fault) {
             faults = vec![fault];
         }
-        faults.into_iter().for_each(|fault| self.ledger.record_detection(fault, by, moment, note));
+        for fault in faults {
+            self.ledger.record_detection(fault, by, moment, note);
+        }
     }
 
     /// Returns the fault that currently prevents `suspect` from answering the node in `slot`. Of several crashes and
@@ -274,7 +290,10 @@ impl Core {
             let is_back =
                 target.ended_fault.is_some_and(|(_, ended)| ended < inbound.last_delivery);
             let is_slow = target.processing_delay >= SIGNIFICANT_DELAY;
-            return caused_by(target.slow_fault.filter(|_| is_back && is_slow).unwrap_or(fault));
+            return match target.slow_fault {
+                Some(slow_fault) if is_back && is_slow => caused_by(slow_fault),
+                _ => caused_by(fault),
+            };
         }
         let lasting = target.slow_fault.or(target.slow_disk_fault).or(target.skew_fault);
         let altered = self.link_settings(suspect, slot).1.or(self.link_settings(slot, suspect).1);

@@ -83,7 +83,9 @@ impl Core {
             if let Some(slot) = self.last_step.node.and_then(|node| self.roster.slot(node)) {
                 let timers = self.slots[slot].timers.iter_mut();
                 let step = self.last_step.index;
-                timers.filter(|it| it.parent == step).for_each(|it| it.origin = origin);
+                for it in timers.filter(|it| it.parent == step) {
+                    it.origin = origin;
+                }
             }
         }
         while let Some((fault, delay)) = self.obstructions.pop() {

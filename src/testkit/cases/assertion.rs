@@ -119,7 +119,7 @@ impl Assertion {
             // The texts are joined, because a phrase may be wrapped over several lines.
             Subject::Words(words) => occurrences(
                 words,
-                &candidates.map(|it| it.text.as_str()).into_iter().collect::<Vec<_>>().join(" "),
+                &candidates.map(|it| it.text.as_str()).collect::<Vec<_>>().join(" "),
             ),
         }
     }
@@ -226,7 +226,6 @@ fn describe_parts(drawn: &Drawn) -> String {
     let visible = parts.iter().filter(|(_, elements)| !elements.is_empty());
     visible
         .map(|(name, elements)| format!("  {name}: {}", describe(elements)))
-        .into_iter()
         .collect::<Vec<_>>()
         .join("\n")
 }

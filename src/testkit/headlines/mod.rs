@@ -153,7 +153,7 @@ impl Checker {
             let has_recovered = !scene.faults.iter().any(is_open)
                 && scene.damage.is_none()
                 && scene.violations.is_empty();
-            Some(CheckedHeadline::of(self.lab, &*run, &scene)).filter(|_| has_recovered)
+            if has_recovered { Some(CheckedHeadline::of(self.lab, &*run, &scene)) } else { None }
         };
         let first = headline_after(EXPIRY);
         let last = headline_after(Span::from_ms(3_700));

@@ -168,15 +168,14 @@ impl BarProps {
         let PlayerContent::Comparison { is_opened_from_lab, .. } = self.subject else {
             return None;
         };
-        Some(match is_opened_from_lab {
-            true => html! {
+        Some(if is_opened_from_lab {
+            html! {
                 <button type="button" class="button quiet" onclick={self.dispatch_on_click(|| Msg::Comparison(ComparisonMsg::Close))}>
                     { Icon::Back.html() }{ tr!("Back to the lab") }
                 </button>
-            },
-            false => {
-                html! { <a class="button quiet" href={format!("#{}", lab_hash(self.lab.id))}>{ tr!("To {lab}", lab = translate(self.lab.title)) }</a> }
             }
+        } else {
+            html! { <a class="button quiet" href={format!("#{}", lab_hash(self.lab.id))}>{ tr!("To {lab}", lab = translate(self.lab.title)) }</a> }
         })
     }
 

@@ -103,9 +103,10 @@ fn latency(percentile: Option<Span>, metrics: SecondMetrics) -> Option<u64> {
 
 /// Returns "at 15:53" or "at 5 s", which some languages say with different words.
 fn at_time(time: &str) -> String {
-    match time.contains(':') {
-        true => faultline_sim::language::format(tr!("time of day" => "at {time}"), &[&time]),
-        false => tr!("at {time}"),
+    if time.contains(':') {
+        faultline_sim::language::format(tr!("time of day" => "at {time}"), &[&time])
+    } else {
+        tr!("at {time}")
     }
 }
 
@@ -172,7 +173,7 @@ impl Charts<'_> {
                 .filter(move |(it, _)| node.covers(**it) == is_chosen)
                 .map(path)
         };
-        let dot = value(node, cursor).filter(|_| part.replicas.contains(&node));
+        let dot = if part.replicas.contains(&node) { value(node, cursor) } else { None };
         let across = (cursor + 1).saturating_sub(seconds.start) as f64 / length as f64;
         let up = dot.unwrap_or(0) as f64 / top as f64;
         let onpointermove = self.on_pointer();

@@ -195,7 +195,10 @@ impl Findings {
 
 /// Returns the callback that plays the run which a search has found. A lesson's task keeps its own run.
 fn replay_callback(editor: &DesignContext, report: &SearchReport) -> Option<Callback<()>> {
-    let script = report.script.clone().filter(|_| !editor.is_lesson_task)?;
+    let script = report.script.clone()?;
+    if editor.is_lesson_task {
+        return None;
+    }
     let lab = editor.setup.lab();
     // Start the replay shortly before the fault is injected.
     Some(
@@ -255,9 +258,10 @@ fn goal_gauge(goal: &GoalStatus, names_part: bool, scene: &Scene) -> Html {
     let figure = ppm.map_or("–".into(), format_share);
     let share = goal.required_fraction;
     let time = goal.time_limit;
-    let title = match names_part {
-        true => tr!("Goal for {part}: {share} within {time}", part = goal.part),
-        false => tr!("Goal: {share} within {time}"),
+    let title = if names_part {
+        tr!("Goal for {part}: {share} within {time}", part = goal.part)
+    } else {
+        tr!("Goal: {share} within {time}")
     };
     html! {
         <div class="goal-gauge">

@@ -47,9 +47,10 @@ pub fn render_request_list(
     let button = |trace: &Trace| {
         let id = trace.id;
         let result = RequestResult::of(trace, time_limit(recorder, trace));
-        let name = match has_several_sources {
-            true => format!("{} {}", id.source, id.number),
-            false => tr!("no. {number}", number = id.number),
+        let name = if has_several_sources {
+            format!("{} {}", id.source, id.number)
+        } else {
+            tr!("no. {number}", number = id.number)
         };
         html! {
             <button type="button" aria-pressed={(Some(id) == shown).to_string()} onclick={on_choose.reform(move |_| id)}>

@@ -136,9 +136,10 @@ fn failure_area(axes: Axes, interval: &Stretch) -> Html {
         (axes.clamped_time_position(interval.from), axes.clamped_time_position(interval.to));
     let wide = along.1 - along.0 > if axes.is_vertical { 22.0 } else { 70.0 * axes.text_scale };
     // The label goes at the start of the interval if time runs down, otherwise below the lanes.
-    let (words_along, words_across) = match axes.is_vertical {
-        true => (along.0 + 14.0, axes.lane_offset + 4.0),
-        false => (along.0 + 6.0, axes.breadth - 6.0),
+    let (words_along, words_across) = if axes.is_vertical {
+        (along.0 + 14.0, axes.lane_offset + 4.0)
+    } else {
+        (along.0 + 6.0, axes.breadth - 6.0)
     };
     html! {
         <g class="failing">

@@ -82,9 +82,12 @@ impl SequenceViewProps {
     fn render_row(&self, row: &SequenceRow, shows_time: bool, is_ahead: bool) -> Html {
         let step = row.step;
         let is_folded = matches!(row.content, RowContent::Folded { .. });
-        let onclick = self.dispatch.reform(move |_: MouseEvent| match is_folded {
-            true => Msg::Panel(PanelMsg::UnfoldRow(step)),
-            false => Msg::from(PlaybackMsg::ToStep(step + 1)),
+        let onclick = self.dispatch.reform(move |_: MouseEvent| {
+            if is_folded {
+                Msg::Panel(PanelMsg::UnfoldRow(step))
+            } else {
+                Msg::from(PlaybackMsg::ToStep(step + 1))
+            }
         });
         let content = match &row.content {
             RowContent::Message { from, to, label, name, travelled } => {

@@ -152,7 +152,7 @@ impl DockProps {
         let (shown, others) =
             self.suggested_actions.split_at(count.min(self.suggested_actions.len()));
         let is_main = |act: &SuggestedAction| self.is_story || action_icon(act) == Icon::Bolt;
-        let breaking = shown.iter().position(is_main).filter(|_| !self.is_task);
+        let breaking = if !self.is_task { shown.iter().position(is_main) } else { None };
         let split = self.on_click(|| Msg::from(Edit::Partition(PartitionEdit::ToggleEditor)));
         let offers_split = self.suggested_actions.iter().any(|act| {
             matches!(act.inputs[..], [Input::Partition(ref groups)] if groups.iter().all(|it| it.len() > 1))

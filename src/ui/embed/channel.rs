@@ -150,7 +150,8 @@ pub fn listen_to_parent(on_message: impl Fn(HostMessage) + 'static) -> EventList
             event.source().is_some_and(|source| js_sys::Object::is(&source, &parent))
         });
         let text = js_sys::JSON::stringify(&event.data()).ok().and_then(|text| text.as_string());
-        if let (true, Some(text)) = (from_parent, text)
+        if from_parent
+            && let Some(text) = text
             && text.contains(NAMESPACE)
         {
             on_message(HostMessage { text, origin: event.origin() });

@@ -246,7 +246,9 @@ impl FigurePage {
     fn update_view(&mut self) {
         let scene = self.figure.sample();
         self.view.show_scene(self.figure.session.lab(), scene);
-        if let Some(picture) = self.view.picture.as_ref().filter(|_| self.view.measured.0) {
+        if let Some(picture) = self.view.picture.as_ref()
+            && self.view.measured.0
+        {
             // The reader's actions can lead to a taller picture than the script does.
             self.heights.0 = self.heights.0.max(picture.needed_height * browser::drawing_scale());
         }

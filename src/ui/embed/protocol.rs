@@ -279,9 +279,10 @@ fn set_language(frame: &Frame, session: &mut Session, name: &str) -> Result<(), 
         format!("the language `{name}` is not available; use one of {}", tags.join(", "))
     })?;
     if tag != language::chosen_tag() {
-        let route = match frame.content.is_comparison {
-            true => browser::hash(),
-            false => frame.options.around(&state_link(session)),
+        let route = if frame.content.is_comparison {
+            browser::hash()
+        } else {
+            frame.options.around(&state_link(session))
         };
         browser::navigate(&link_language::with_language(&route, tag));
     }

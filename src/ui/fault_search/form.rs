@@ -128,9 +128,10 @@ impl SearchForm {
             }
             SearchObjective::Target(target) => target,
         };
-        let lasts = match target.lasts() {
-            true => values::span(duration, "s").map_err(|why| tr!("for at least: {why}"))?,
-            false => DEFAULT_FAILURE_DURATION,
+        let lasts = if target.lasts() {
+            values::span(duration, "s").map_err(|why| tr!("for at least: {why}"))?
+        } else {
+            DEFAULT_FAILURE_DURATION
         };
         Search::new(Plan { setup, target, lasts, wipe: self.may_wipe_disks, runs: RUNS_MAX })
     }

@@ -208,9 +208,12 @@ fn found_run(search: &Search) -> Option<NewRun> {
     let found = search.found()?;
     let walkthrough = search.walkthrough()?.clone();
     let mut remarks = search.remarks();
-    remarks.extend(found.is_survived.map(|survives| match survives {
-        true => tr!("The corrected variant survives the same actions.").into(),
-        false => tr!("The corrected variant breaks in the same way.").into(),
+    remarks.extend(found.is_survived.map(|survives| {
+        if survives {
+            tr!("The corrected variant survives the same actions.").into()
+        } else {
+            tr!("The corrected variant breaks in the same way.").into()
+        }
     }));
     Some(NewRun {
         script: found.story(),

@@ -136,7 +136,7 @@ fn render_optional_items(path: &Path, group: &Group, progress: &Record) -> Html 
         html! { <a href={chapter.address()}>{ icon.html() }<span>{ translate(chapter.title()) }</span></a> }
     };
     let menu_item = |task: &Item| {
-        let lab = task.lab().filter(|_| group.labs.len() > 1);
+        let lab = if group.labs.len() > 1 { task.lab() } else { None };
         sequence::menu_item(*task, progress)
             .with_description(lab.map_or("", |lab| translate(lab.title)))
             .into_link(&task.address()[1..])

@@ -143,13 +143,10 @@ fn section_button(id: &'static str, label: &'static str) -> Html {
 
 /// Renders a lab's thumbnail, given its SVG.
 pub fn thumbnail(svg: &'static str) -> Html {
-    match browser::IS_BROWSER {
-        true => {
-            html! { <div class="thumb" aria-hidden="true" ~innerHTML={translate_thumbnail(svg)} /> }
-        }
-        false => {
-            html! { <div class="thumb" aria-hidden="true">{ Html::from_html_unchecked(svg.into()) }</div> }
-        }
+    if browser::IS_BROWSER {
+        html! { <div class="thumb" aria-hidden="true" ~innerHTML={translate_thumbnail(svg)} /> }
+    } else {
+        html! { <div class="thumb" aria-hidden="true">{ Html::from_html_unchecked(svg.into()) }</div> }
     }
 }
 

@@ -96,7 +96,8 @@ fn notify(change: LanguageChange) {
 
 /// Sets the language in which a route is about to be rendered.
 pub fn apply(route: &Route) {
-    let catalogue = CHOSEN.get().filter(|_| !route.is_english_only()).map(|it| it.catalogue);
+    let catalogue =
+        if !route.is_english_only() { CHOSEN.get().map(|it| it.catalogue) } else { None };
     language::set(catalogue);
     browser::set_root_attribute("lang", Some(catalogue.map_or(ENGLISH, |it| &it.language)));
 }

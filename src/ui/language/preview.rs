@@ -39,9 +39,10 @@ pub fn preview_files(files: &FileList) -> bool {
     let has_any = !files.is_empty() && !is_framed();
     if has_any && store::may_close_work() {
         spawn_local(async move {
-            match PREVIEW.fetch().await {
-                true => PREVIEW.get()(files),
-                false => show_report(&[LOAD_ERROR_MESSAGE.into()], None),
+            if PREVIEW.fetch().await {
+                PREVIEW.get()(files)
+            } else {
+                show_report(&[LOAD_ERROR_MESSAGE.into()], None)
             }
         });
     }
@@ -93,7 +94,9 @@ async fn preview(files: Vec<File>) {
     let has_new_file = problems.len() < files.len();
     let translations = FILES.with_borrow(|files| shown_files(files, &mut problems));
     let previewed = translations.first().map(|it| it.language.as_str());
-    if let Some(name) = previewed.filter(|_| has_new_file) {
+    if let Some(name) = previewed
+        && has_new_file
+    {
         let tag = find_language(name).unwrap_or(ENGLISH);
         let shipped = download(tag).await;
         if shipped.is_none() && tag != ENGLISH {

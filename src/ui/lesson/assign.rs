@@ -136,11 +136,10 @@ impl Component for AssignForm {
                     self.runner.cancel();
                     return false;
                 };
-                self.name_seeds = match self.runner.drive(check) {
-                    true => NameSeedState::Checking(check.passed_seeds),
-                    false => {
-                        check.error.clone().map_or(NameSeedState::On, NameSeedState::Unsupported)
-                    }
+                self.name_seeds = if self.runner.drive(check) {
+                    NameSeedState::Checking(check.passed_seeds)
+                } else {
+                    check.error.clone().map_or(NameSeedState::On, NameSeedState::Unsupported)
                 };
             }
             AssignMsg::Copy => {

@@ -51,7 +51,7 @@ pub fn render_card(
     // The summary of a single task, or beside an editor, shares the task's card.
     let is_at_end =
         lesson.shows_ending || view.steps == 1 || view.task.iter().any(|it| is_program(&it));
-    let ending = view.ending.as_ref().filter(|_| is_at_end && class.is_none());
+    let ending = if is_at_end && class.is_none() { view.ending.as_ref() } else { None };
     let CardView { step, steps, heading, texts, .. } = view;
     let header = html! {
         <>
@@ -179,9 +179,10 @@ fn pending_prediction(question: &QuestionView, chosen: usize, link: &Link) -> Ht
 
 /// Renders the learner's prediction next to the outcome.
 fn outcome_view(question: &QuestionView, outcome: &Outcome, link: &Link) -> Html {
-    let (icon, words) = match outcome.is_right {
-        true => (Icon::Check, tr!("You were right")),
-        false => (Icon::Cross, tr!("Not quite")),
+    let (icon, words) = if outcome.is_right {
+        (Icon::Check, tr!("You were right"))
+    } else {
+        (Icon::Cross, tr!("Not quite"))
     };
     let see = outcome.turned.map(|step| show_step_callback(step, link));
     html! {
@@ -208,9 +209,10 @@ fn task_view(task: &TaskView, lab: &'static Lab, lesson: &Lesson, link: &Link) -
     let stage = lesson.guide.host.try_stage();
     let go = |to: Move| link.callback(move |_: MouseEvent| LessonMsg::Navigate(to));
     let goals = task.goals.iter().map(|goal| {
-        let (icon, word) = match goal.is_reached {
-            true => (Icon::Check, tr!("goal" => "Reached")),
-            false => (Icon::Flag, tr!("goal" => "To reach")),
+        let (icon, word) = if goal.is_reached {
+            (Icon::Check, tr!("goal" => "Reached"))
+        } else {
+            (Icon::Flag, tr!("goal" => "To reach"))
         };
         html! {
             <li class={classes!(goal.is_reached.then_some("reached"))}>{ icon.html() }<span><span class="unseen">{ hints::lead_in(word) }</span>{ render_prose(&goal.text) }</span></li>

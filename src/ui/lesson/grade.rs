@@ -174,7 +174,9 @@ impl GradingView {
         let now = browser::now_ms();
         let missing =
             self.grading.needs().into_iter().filter_map(labs::find).find(|lab| !lab.is_loaded());
-        if let Some(lab) = missing.filter(|_| !self.is_fetching) {
+        if let Some(lab) = missing
+            && !self.is_fetching
+        {
             self.is_fetching = true;
             ctx.link().send_future(async move { GradeMsg::LabFetched(lab.fetch().await) });
         }
@@ -220,9 +222,10 @@ impl GradingView {
                 event.target().and_then(|it| it.dyn_into::<web_sys::HtmlInputElement>().ok());
             if let Some(file) = input.and_then(|input| input.files()?.get(0)) {
                 link.send_future(async move {
-                    GradeMsg::SetClassList(match file.size() > ClassList::BYTES_MAX as f64 {
-                        true => Err(ClassListError::TooLarge.into()),
-                        false => read_bytes(&file).await,
+                    GradeMsg::SetClassList(if file.size() > ClassList::BYTES_MAX as f64 {
+                        Err(ClassListError::TooLarge.into())
+                    } else {
+                        read_bytes(&file).await
                     })
                 });
             }
@@ -258,9 +261,10 @@ impl GradingView {
         let save = ctx.link().callback(|_: MouseEvent| GradeMsg::SaveMarks);
         let clear = ctx.link().callback(|_: MouseEvent| GradeMsg::Clear);
         let matching = self.rows.iter().filter(|row| row.is_as_claimed).count();
-        let state = match done < of {
-            true => format!("Replaying: {done} of {of}"),
-            false => format!("{matching} of {of} match their replay."),
+        let state = if done < of {
+            format!("Replaying: {done} of {of}")
+        } else {
+            format!("{matching} of {of} match their replay.")
         };
         html! {
             <>

@@ -108,12 +108,12 @@ fn page(
 
 /// Renders a lesson, a challenge, an outage or a round of *Be the node*.
 fn render_exercise((key, props): (String, LessonProps)) -> Html {
-    match lesson::outline(lesson_text(props.exercise)).is_outage {
-        true => lazy_render(&SHIFT, |chunk| chunk.outage, (key, props)),
-        false if is_request(lesson_text(props.exercise)) => {
-            lazy_render(&practice::PRACTICE, |page| page.0, (key, props))
-        }
-        false => html! { <Lesson {key} ..props /> },
+    if lesson::outline(lesson_text(props.exercise)).is_outage {
+        lazy_render(&SHIFT, |chunk| chunk.outage, (key, props))
+    } else if is_request(lesson_text(props.exercise)) {
+        lazy_render(&practice::PRACTICE, |page| page.0, (key, props))
+    } else {
+        html! { <Lesson {key} ..props /> }
     }
 }
 
@@ -408,7 +408,9 @@ impl Lesson {
             // Save work only outside classroom mode: a class's answers belong to no learner.
             None => self.save_progress(ctx.props()),
         }
-        if let Some(panel) = self.card.panel.filter(|_| focus == Some(HEADING_SELECTOR)) {
+        if let Some(panel) = self.card.panel
+            && focus == Some(HEADING_SELECTOR)
+        {
             let tab =
                 lesson::PANELS.into_iter().zip(Tab::ALL).find(|it| it.0 == panel).map(|it| it.1);
             tab.into_iter().for_each(|tab| self.guide.send(Msg::Panel(PanelMsg::SelectTab(tab))));
@@ -426,7 +428,7 @@ impl Lesson {
     /// Stores the step and the work, and starts to report the score.
     fn save_progress(&mut self, props: &LessonProps) {
         self.work_store.save(&self.guide.learner_work(), &position_of(&self.card));
-        let task = self.card.task.as_ref().filter(|_| self.card.steps == 1);
+        let task = if self.card.steps == 1 { self.card.task.as_ref() } else { None };
         self.score_report = ScoreReport::start(
             || self.work_store.replay(self.guide.learner_work()),
             self.card.ending.is_some(),
@@ -548,9 +550,10 @@ fn focus_target_after_change(was: &CardView, is: &CardView) -> Option<&'static s
 
 /// Returns the route of the form with which a teacher assigns this lesson.
 fn assign_hash(exercise: &Listed) -> String {
-    match custom::is_custom(exercise) {
-        true => format!("/grade?script={}", browser::percent_encode(lesson_text(exercise))),
-        false => format!("/grade?task={}", exercise.id),
+    if custom::is_custom(exercise) {
+        format!("/grade?script={}", browser::percent_encode(lesson_text(exercise)))
+    } else {
+        format!("/grade?task={}", exercise.id)
     }
 }
 

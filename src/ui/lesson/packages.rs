@@ -36,9 +36,10 @@ pub fn SavePackageButton(
         set_problem.set(None);
         let report_error = Callback::from(move |why| set_problem.set(Some(why)));
         spawn_local(async move {
-            match SHARE.fetch().await {
-                true => (SHARE.get().save_lessons)(lessons, report_error),
-                false => report_error.emit(LOAD_ERROR_MESSAGE.into()),
+            if SHARE.fetch().await {
+                (SHARE.get().save_lessons)(lessons, report_error)
+            } else {
+                report_error.emit(LOAD_ERROR_MESSAGE.into())
             }
         });
     };

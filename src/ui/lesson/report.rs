@@ -28,7 +28,10 @@ impl ScoreReport {
         is_finished: bool,
         has_missed: bool,
     ) -> Option<Rc<RefCell<ScoreReport>>> {
-        let origin = query_param("origin").filter(|_| is_framed())?;
+        let origin = query_param("origin")?;
+        if !is_framed() {
+            return None;
+        }
         post_progress_to_host(&origin, "null");
         let report = ScoreReport {
             replay: replay(),

@@ -165,7 +165,7 @@ impl TaskPage {
         TaskPageProps { exercise, .. }: &TaskPageProps,
         learner: Option<Learner>,
     ) {
-        let owner = learner.as_ref().filter(|_| is_homework(exercise) || !is_framed());
+        let owner = if is_homework(exercise) || !is_framed() { learner.as_ref() } else { None };
         let store =
             TaskStore::new(exercise.id, assignment_of(exercise), owner.map(|it| it.name.clone()));
 

@@ -66,9 +66,10 @@ fn find_flight(scene: &Scene, id: MsgId) -> Option<&Flight> {
 
 /// Returns a node's display name, followed by the id that scripts use.
 fn node_title(lab: &Lab, id: NodeId) -> String {
-    match has_name(lab, id) {
-        true => format!("{} ({id})", lab.node_name(id)),
-        false => spoken_name_in(lab, id),
+    if has_name(lab, id) {
+        format!("{} ({id})", lab.node_name(id))
+    } else {
+        spoken_name_in(lab, id)
     }
 }
 

@@ -170,9 +170,10 @@ fn firing_details(props: &RulesProps, fired: &RuleFiring) -> Html {
     let who =
         fired.node.map_or(tr!("the world").to_string(), |node| props.lab.node_in_sentence(node));
     let ago = format_span(props.clock.since(fired.time));
-    let when = match fired.is_current {
-        true => tr!("fired just now by {who}"),
-        false => tr!("last fired {ago} ago by {who}"),
+    let when = if fired.is_current {
+        tr!("fired just now by {who}")
+    } else {
+        tr!("last fired {ago} ago by {who}")
     };
     let step = fired.step;
     let seek = props.dispatch.reform(move |_: MouseEvent| Msg::from(PlaybackMsg::ToStep(step + 1)));

@@ -27,9 +27,10 @@ impl Player {
                 self.panels.dialog = None;
                 let dispatch = self.dispatch(0);
                 spawn_local(async move {
-                    dispatch.emit(match COMPARE.fetch().await {
-                        true => Msg::Comparison(msg),
-                        false => Msg::Notify(NotifyMsg::ShowError(LOAD_ERROR_MESSAGE.to_string())),
+                    dispatch.emit(if COMPARE.fetch().await {
+                        Msg::Comparison(msg)
+                    } else {
+                        Msg::Notify(NotifyMsg::ShowError(LOAD_ERROR_MESSAGE.to_string()))
                     });
                 });
             }

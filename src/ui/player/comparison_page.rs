@@ -112,7 +112,7 @@ impl Player {
         let fate = if outcome.failed || outcome.broken > 0 { "ill" } else { "well" };
         let difference = comparison_state.differences.get(side).cloned().flatten();
         // An event is a detail that belongs to "Look inside".
-        let difference = difference.filter(|_| self.panels.is_side_panel_open);
+        let difference = if self.panels.is_side_panel_open { difference } else { None };
         html! {
             <section class="compare-side" aria-label={run.name.clone()} tabindex="-1" data-side={side.to_string()} {onpointerover} {onfocusin}>
                 <header class="compare-side-head">

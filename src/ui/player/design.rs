@@ -28,7 +28,10 @@ impl Player {
 
     /// Returns the design editor's panel, which shows the design as forms or as text.
     pub fn design_panel(&self) -> Option<Html> {
-        let editor = self.design_context().filter(|_| !self.is_within_story())?;
+        let editor = self.design_context()?;
+        if self.is_within_story() {
+            return None;
+        }
         let previous = self
             .controller
             .previous_design()
@@ -49,7 +52,10 @@ impl Player {
 
     /// Returns the card that shows the result of the fault search and the status of the design's goal.
     pub fn design_findings(&self) -> Option<Html> {
-        let editor = self.design_context().filter(|_| !self.is_within_story())?;
+        let editor = self.design_context()?;
+        if self.is_within_story() {
+            return None;
+        }
         let scene = self.views[0].scene.clone();
         let searches = self.design_searches;
         Some(lazy_view(vec![&DESIGN], move || {

@@ -160,7 +160,9 @@ impl Player {
             Command::ShowTables => self.open_dialog(Dialog::Table),
             Command::SelectNode(number) => {
                 let node = keyboard_nav::node_by_number(&self.views[side].scene, number);
-                node.into_iter().for_each(|node| self.select_and_focus(side, node));
+                if let Some(node) = node {
+                    self.select_and_focus(side, node);
+                }
             }
             Command::Compare => self.handle_comparison(ComparisonMsg::CompareSavedRuns),
             Command::CycleLinks => {
@@ -175,7 +177,9 @@ impl Player {
             Command::MoveSelection(x, y) => {
                 let ring = &self.views[side].ring;
                 let next = keyboard_nav::nearest_node(ring, own_selection, (x.into(), y.into()));
-                next.into_iter().for_each(|node| self.select_and_focus(side, node));
+                if let Some(node) = next {
+                    self.select_and_focus(side, node);
+                }
             }
             Command::FocusActions => {
                 self.pending_focus = Some(keyboard_nav::FIRST_ACTION_SELECTOR.into());

@@ -155,9 +155,10 @@ impl Component for Player {
     }
 
     fn view(&self, ctx: &Context<Player>) -> Html {
-        match self.has_lab_page() {
-            true => self.lab_page(ctx),
-            false => (COMPARE.get().render_page)(self, ctx),
+        if self.has_lab_page() {
+            self.lab_page(ctx)
+        } else {
+            (COMPARE.get().render_page)(self, ctx)
         }
     }
 

@@ -183,11 +183,11 @@ impl Player {
         let host_shows_captions = self.controller.options().shows_captions;
         let session = self.session(0);
         let scenario = self.controller.scenario_id().and_then(|id| session.lab().scenario(id));
-        let caption = self
-            .controller
-            .caption()
-            .or(scenario.map(|it| translate(it.shows)))
-            .filter(|_| !host_shows_captions);
+        let caption = if !host_shows_captions {
+            self.controller.caption().or(scenario.map(|it| translate(it.shows)))
+        } else {
+            None
+        };
         let network = self.manual_view(|views| views.network_line);
         let plain = AuthorText::new(caption.unwrap_or_default()).to_plain();
         let is_told = caption.is_some() || network.is_some();
@@ -225,7 +225,9 @@ impl Player {
             self.host.as_ref().map(|host| host.0.spotlight(self.session(side))).unwrap_or_default();
         let moment = self.controller.display(side).moment();
         let named = moment.map(|it| it.headline.nodes().to_vec()).unwrap_or_default();
-        if let Some(picture) = view.picture.as_ref().filter(|_| !self.shows_nodes(side)) {
+        if let Some(picture) = view.picture.as_ref()
+            && !self.shows_nodes(side)
+        {
             return html! {
                 <CustomStage
                     lab={self.session(side).lab()}
@@ -287,11 +289,9 @@ impl Player {
             );
         }
         let (mut actions, is_story) = self.controller.offered_actions(side);
-        if let Some(node) = view
-            .scene
-            .nodes
-            .first()
-            .filter(|_| actions.is_empty() && self.controller.are_all_nodes_down())
+        if let Some(node) = view.scene.nodes.first()
+            && actions.is_empty()
+            && self.controller.are_all_nodes_down()
         {
             actions.push(SuggestedAction::new(
                 tr!("Restart {name}", name = session.lab().node_in_sentence(node.id)),
@@ -387,11 +387,15 @@ impl Player {
         let view = &self.views[side];
         let run = &self.controller.runs().sides()[side];
         let differs = run.differs().map(|difference| difference.step);
-        let drag = self.controller.markers().drag.filter(|_| side == 0).map(|(index, time)| {
-            let chip = view.panel_data.markers.get(index);
-            let words = chip.map_or("", |chip| chip.words.as_str());
-            (format!("{words} @ {}", format_clock(time)), time)
-        });
+        let drag = if side == 0 {
+            self.controller.markers().drag.map(|(index, time)| {
+                let chip = view.panel_data.markers.get(index);
+                let words = chip.map_or("", |chip| chip.words.as_str());
+                (format!("{words} @ {}", format_clock(time)), time)
+            })
+        } else {
+            None
+        };
         let description = match run.name.as_str() {
             "" => self.cursor_description(side),
             name => tr!("Messages of {name}, to scale"),

@@ -157,7 +157,8 @@ impl PanelData {
             Some(Tab::Rules) => {
                 self.update_event(session, focus);
                 self.update_firings(session, focus);
-                let step = focus.filter(|_| !wanted.is_playing).and_then(|it| session.step_at(it));
+                let step =
+                    if wanted.is_playing { None } else { focus.and_then(|it| session.step_at(it)) };
                 self.decisions.update(step.map_or_else(Vec::new, |it| decisions(session, &it)));
             }
             // Do not replace the causal chain while the user is hovering over one of its events to locate that event.

@@ -138,9 +138,10 @@ impl Player {
             return self.show_error(tr!("this frame does not have that panel"));
         }
         self.panels.tab = tab;
-        match self.controller.runs().has_single_side() {
-            true => self.set_side_panel_open(true),
-            false => self.open_dialog(Dialog::ComparisonPanels),
+        if self.controller.runs().has_single_side() {
+            self.set_side_panel_open(true)
+        } else {
+            self.open_dialog(Dialog::ComparisonPanels)
         }
     }
 
@@ -156,7 +157,7 @@ impl Player {
     /// Sets the tab and the open state of the "Look inside" panel, from the link, the host or the state stored on the
     /// last visit. `view` is the tab that the link requests.
     pub fn restore_side_panel(&mut self, view: Option<&str>) {
-        let stored = |name| browser::storage_get(name).filter(|_| self.host.is_none());
+        let stored = |name| if self.host.is_none() { browser::storage_get(name) } else { None };
         let tab = |id: &str| Tab::ALL.into_iter().find(|tab| tab.id() == id && self.has_tab(*tab));
         let asked = view.and_then(tab);
         // An embedded page has no option that selects the "Why?" tab, so never use it as the default tab.
@@ -189,7 +190,9 @@ impl Player {
 
     pub fn clear_causal_chains(&mut self) {
         self.panels.explained_step = None;
-        self.views.iter_mut().for_each(|view| view.panel_data.clear_causal_chain());
+        for view in &mut self.views {
+            view.panel_data.clear_causal_chain();
+        }
     }
 
     /// Shows the causal chain of `about`, or of the current event if `about` is `None`.
@@ -205,7 +208,9 @@ impl Player {
             None => None,
         };
         self.send(side, SelectionMsg::SelectRun);
-        self.views.iter_mut().for_each(|view| view.panel_data.clear_causal_chain());
+        for view in &mut self.views {
+            view.panel_data.clear_causal_chain();
+        }
         self.show_tab(Tab::Why);
     }
 

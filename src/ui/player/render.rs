@@ -161,10 +161,11 @@ impl Player {
                     unfolded_step: self.panels.unfolded_step,
                     selected_node: anchor_node(self.controller.selection().selection),
                 }),
-                explained_step: self
-                    .panels
-                    .explained_step
-                    .filter(|_| side == self.controller.selection().selected_run),
+                explained_step: if side == self.controller.selection().selected_run {
+                    self.panels.explained_step
+                } else {
+                    None
+                },
                 hovered_step: self.controller.selection().hovered_step_in(side),
                 is_playing: self.controller.playback().is_playing(),
             };

@@ -64,8 +64,9 @@ impl WindowState {
         }
         let back = self.last_scroll.1 && !is_step_hovered;
         self.last_scroll = (scrolled, is_step_hovered);
-        if let Some(here) =
-            here.filter(|_| !back && browser::query_selector("#panel:hover").is_none())
+        if let Some(here) = here
+            && !back
+            && browser::query_selector("#panel:hover").is_none()
         {
             browser::scroll_into_panel_view(&here);
         }

@@ -30,7 +30,10 @@ impl Player {
         let step = session.position().checked_sub(1)?;
         let kind = session.marks().get(step)?.kind;
         let ended = matches!(kind, MarkKind::Deliver | MarkKind::Undelivered);
-        let step = session.step_at(step).filter(|_| ended)?;
+        let step = session.step_at(step)?;
+        if !ended {
+            return None;
+        }
         match &step.cause {
             Cause::Deliver(message) | Cause::Undelivered { message, .. } => {
                 Some((message.sent_at, step.time))

@@ -42,7 +42,10 @@ impl Player {
 
     /// Renders the story's button for a phone, where it takes the place of the speed.
     pub fn render_story_button(&self) -> Option<Html> {
-        let bar = self.story_bar().filter(|_| self.window_state.layout == Layout::Phone)?;
+        let bar = self.story_bar()?;
+        if self.window_state.layout != Layout::Phone {
+            return None;
+        }
         Some(html! { <div class="pace">{ bar.render_button() }</div> })
     }
 }

@@ -42,7 +42,7 @@ impl Player {
             <footer class="timeline">
                 <section class="stories" id="region-strip" tabindex="-1" aria-label={tr!("From fault to recovery")}>
                     <div>{ for chains }</div>
-                    { undo.clone().filter(|_| !is_phone) }
+                    if !is_phone { { undo.clone() } }
                 </section>
                 <section class="playback" id="region-transport" tabindex="-1" aria-label={tr!("Timeline")}>
                     <Transport
@@ -52,7 +52,7 @@ impl Player {
                         is_at_start={self.clock.position_and_step_count.is_some_and(|(position, _)| position == 0)}
                         dispatch={self.dispatch(0)}
                     />
-                    { undo.filter(|_| is_phone) }
+                    if is_phone { { undo } }
                     if self.controller.plays_by_move() {
                         { self.with_lazy_views(|views| (views.move_track)(self)) }
                     } else {

@@ -159,7 +159,9 @@ impl Player {
         };
         let session = side.session();
         let story = self.controller.story_with_bar();
-        if let (Some(opened), true) = (&self.url_state.initial_hash, session.is_untouched()) {
+        if let Some(opened) = &self.url_state.initial_hash
+            && session.is_untouched()
+        {
             if session.position() == self.controller.playback().initial_position.0 {
                 return Some(opened.clone());
             } else if story.is_none() {
@@ -183,9 +185,10 @@ impl Player {
     /// Returns a link to a run, with all its actions and its current position.
     pub fn current_link(&self, session: &Session) -> Link {
         // A run without actions needs no script.
-        let link = match session.followed().is_none() && session.inputs().len() == 0 {
-            true => Link::new(session.setup().clone()),
-            false => Link::of_script(&session.shared(), None),
+        let link = if session.followed().is_none() && session.inputs().len() == 0 {
+            Link::new(session.setup().clone())
+        } else {
+            Link::of_script(&session.shared(), None)
         };
         Link { at: Some(session.position()), look: self.url_state.display_options.clone(), ..link }
     }

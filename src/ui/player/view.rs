@@ -174,7 +174,7 @@ impl RunView {
         let mut next = fit_to_area_with_names(
             lab,
             &self.scene,
-            self.picture.as_deref().filter(|_| playing),
+            if playing { self.picture.as_deref() } else { None },
             (width / unit, height / unit),
         );
         // A control that a task forbids must not cover the node beneath it.
@@ -205,9 +205,10 @@ impl RunView {
         }
         let position = session.position();
         let clock = session.clock();
-        let since = match options.is_only_run {
-            true => position.saturating_sub(1),
-            false => session.marks().between(clock - RECENT_EVENTS_WINDOW, clock).start,
+        let since = if options.is_only_run {
+            position.saturating_sub(1)
+        } else {
+            session.marks().between(clock - RECENT_EVENTS_WINDOW, clock).start
         };
         session.steps(since.clamp(position.saturating_sub(TRACES_MAX), position)..position)
     }

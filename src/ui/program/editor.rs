@@ -199,8 +199,8 @@ impl Component for Editor {
             EDITOR_TEXT.set(Some(self.text.clone()));
         }
         if self.codemirror.is_none()
-            && let Some(parent) =
-                self.container.cast::<Element>().filter(|_| codemirror::is_loaded())
+            && let Some(parent) = self.container.cast::<Element>()
+            && codemirror::is_loaded()
         {
             let typed = ctx.link().callback(EditorMsg::Edited);
             let run = ctx.link().callback(|()| EditorMsg::Run);
@@ -326,9 +326,10 @@ impl Editor {
     /// Returns the visible tabs. The "Your changes" tab is visible while the text differs from the initial program, or
     /// while that tab is open.
     fn tabs(&self, setup: &Setup) -> Vec<Tab> {
-        match self.tab != Tab::Changes && is_same_text(&self.text, &initial_text(setup)) {
-            true => vec![Tab::Code, Tab::Reference],
-            false => vec![Tab::Code, Tab::Changes, Tab::Reference],
+        if self.tab != Tab::Changes && is_same_text(&self.text, &initial_text(setup)) {
+            vec![Tab::Code, Tab::Reference]
+        } else {
+            vec![Tab::Code, Tab::Changes, Tab::Reference]
         }
     }
 

@@ -254,8 +254,8 @@ impl ShareDialog {
         let Look { theme: colours, speed: tempo, view: panel } = share.display_options.clone();
         let look = Look {
             theme: colours.filter(|_| theme && self.tab != Tab::Embed),
-            speed: tempo.filter(|_| speed),
-            view: panel.filter(|_| view),
+            speed: if speed { tempo } else { None },
+            view: if view { panel } else { None },
         };
         Link { look, ..self.target.link(share) }
     }

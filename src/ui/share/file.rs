@@ -171,7 +171,9 @@ async fn route_for_import(imported: Imported) -> Result<String, String> {
     };
     // A link to a run is accepted as well as a script.
     let is_run = |place: &String| place.starts_with("/lab/") || place.starts_with("/compare/");
-    if let (true, Some(place)) = (is_url(&text), place(&text).filter(is_run)) {
+    if is_url(&text)
+        && let Some(place) = place(&text).filter(is_run)
+    {
         return Ok(place);
     }
     if is_lesson(&text) {

@@ -89,8 +89,11 @@ pub fn RingStage(props: &RingStageProps) -> Html {
     let node = |view: &NodeViewData| html! { <NodePicture key={view.id.to_string()} view={view.clone()} /> };
     let nodes: Html = views.iter().map(node).collect();
     let logs = ring.logs.map(|area| (area, Logs::of(scene)));
-    let log_descriptions =
-        logs.as_ref().filter(|_| !props.is_playing).map(|(_, logs)| logs::describe(scene, logs));
+    let log_descriptions = if !props.is_playing {
+        logs.as_ref().map(|(_, logs)| logs::describe(scene, logs))
+    } else {
+        None
+    };
     let logs = logs.map(|(area, logs)| {
         html! { <logs::LogPicture {logs} {area} unit={ring.unit} named={props.named.clone()} /> }
     });
@@ -197,7 +200,7 @@ fn node_views(props: &RingStageProps) -> Vec<NodeViewData> {
         // A suspicion has its icon, and a label for it would cover the messages.
         let impairment = card.states.get(usize::from(!scene.suspected_by(node.id).is_empty()));
         let trouble = if node.condition == Condition::Up { impairment } else { Some(&card.role) };
-        let trouble = trouble.filter(|_| ring.detail == Detail::Dots);
+        let trouble = if ring.detail == Detail::Dots { trouble } else { None };
         let own = node.caption.as_ref();
         Some(NodeViewData {
             id: node.id,

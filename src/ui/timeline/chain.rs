@@ -84,7 +84,7 @@ impl ChainProps {
             return html! { <li key={step.title()} data-stage-name={stage}><span title={meaning}>{ content }<span class="unseen">{ ": " }{ tr!("not reached") }</span></span></li> };
         };
         let name = with_run_name(&self.run_name, &format!("{} {}", step.title(), step.when()));
-        let event = occurrence.step.filter(|_| self.run_name.is_empty());
+        let event = if self.run_name.is_empty() { occurrence.step } else { None };
         let ask = (step.stage == FaultStage::Failure).then(|| self.ask(Question::Failure));
         html! {
             <li key={step.title()} class="reached" data-stage-name={stage} data-step={event.map(|it| it.to_string())}>

@@ -33,9 +33,12 @@ pub fn SpeedMenu(props: &SpeedMenuProps) -> Html {
     let is_automatic = props.is_automatic == Some(true);
     let name = if is_automatic { tr!("Speed: Auto {word}") } else { tr!("Speed: {word}") };
     let label = html! { <>if is_automatic { <small>{ tr!("Auto") }{ " " }</small> }<span>{ word }</span>{ Icon::Down.html() }</> };
-    let set_mode = play.reform(move |is_automatic| match is_automatic {
-        true => PlaybackMsg::UseAutomaticSpeed(speed),
-        false => PlaybackMsg::SetSpeed(speed),
+    let set_mode = play.reform(move |is_automatic| {
+        if is_automatic {
+            PlaybackMsg::UseAutomaticSpeed(speed)
+        } else {
+            PlaybackMsg::SetSpeed(speed)
+        }
     });
     let oninput = play.reform(move |event: InputEvent| {
         PlaybackMsg::SetSpeed(browser::target_value(&event).parse().unwrap_or(speed))

@@ -84,9 +84,12 @@ pub fn Track(props: &TrackProps) -> Html {
     let onpointermove = {
         let held = held.clone();
         move |event: PointerEvent| {
-            let Some((from, scale)) = held.borrow().filter(|_| event.buttons() & 1 == 1) else {
+            let Some((from, scale)) = *held.borrow() else {
                 return;
             };
+            if event.buttons() & 1 != 1 {
+                return;
+            }
             if (event.client_x() - from).abs() >= DRAG_THRESHOLD_PX
                 || !browser::is_on_button(&event)
             {

@@ -129,9 +129,10 @@ fn render_lab_fault_form(props: &NodeFormProps, fault: &'static Definition) -> H
         )]))
     });
     let is_fixed = !fault.name.contains(' ');
-    let (kind, label) = match is_fixed {
-        true => ("hidden", labels::action_label(props.lab, &format!("fault {id} {}", fault.name))),
-        false => ("text", tr!("Inject into {node}", node = spoken_name_in(props.lab, id))),
+    let (kind, label) = if is_fixed {
+        ("hidden", labels::action_label(props.lab, &format!("fault {id} {}", fault.name)))
+    } else {
+        ("text", tr!("Inject into {node}", node = spoken_name_in(props.lab, id)))
     };
     html! {
         <form class="row" {onsubmit}>

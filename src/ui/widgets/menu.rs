@@ -42,7 +42,7 @@ pub fn Menu(props: &MenuProps) -> Html {
         let root = root.clone();
         let is_open = is_open.clone();
         move |&opened| {
-            let root = root.cast::<Element>().filter(|_| opened);
+            let root = if opened { root.cast::<Element>() } else { None };
             let listeners = root.map(|root| {
                 browser::fit_into_window(&root, ".menu");
                 close_on_outside_events(&root, &is_open)

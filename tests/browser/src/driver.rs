@@ -244,8 +244,11 @@ fn chromium_capabilities(storage: StoragePolicy) -> Value {
     }
     let mut options = json!({ "args": arguments });
     // The shell has no window, and no preferences with which to block storage.
-    let shell = browsers::find_headless_shell()
-        .filter(|_| is_headless() && storage == StoragePolicy::Allowed);
+    let shell = if is_headless() && storage == StoragePolicy::Allowed {
+        browsers::find_headless_shell()
+    } else {
+        None
+    };
     if let Some(program) = shell.or_else(browsers::find_chromium)
         && !is_snap(&program, browsers::find_chromedriver())
     {

@@ -155,7 +155,7 @@ proptest! {
         let mut expected = Vec::new();
         for ((before, prefix, after, is_shown), fence, info, (line, column)) in blocks {
             page += &format!("{before}{prefix}{fence}{info}\n{prefix}lab request\n{prefix}{line}\n");
-            let column = column.filter(|_| is_shown && info != "python");
+            let column = if is_shown && info != "python" { column } else { None };
             expected.extend(column.map(|column| (page.lines().count(), prefix.len() + column)));
             page += &format!("{prefix}{fence}\n{after}\n");
         }

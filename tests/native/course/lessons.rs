@@ -298,7 +298,7 @@ fn missed_questions_are_asked_until_they_are_right_and_the_work_keeps_the_first_
         assert!(choice > 1 || !missed.is_empty());
         while let Some(mut session) = next {
             player.choose(choice, &mut session).unwrap();
-            asked = asked + 1;
+            asked += 1;
             next = player.go(Move::Next).unwrap();
         }
         let work = player.record().work.clone();

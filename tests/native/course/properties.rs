@@ -120,9 +120,10 @@ proptest! {
 
     #[test]
     fn a_submission_survives_email_transfer_encodings(text in arbitrary_submission(), is_base64: bool, width in 15..=19_usize) {
-        let (encoding, body) = match is_base64 {
-            true => ("base64", encode_base64_lines(&text, 4 * width)),
-            false => ("quoted-printable", encode_quoted_printable(&text, 4 * width)),
+        let (encoding, body) = if is_base64 {
+            ("base64", encode_base64_lines(&text, 4 * width))
+        } else {
+            ("quoted-printable", encode_quoted_printable(&text, 4 * width))
         };
         let mail = format!(
             "Subject: Homework\r\nContent-Type: text/plain; charset=utf-8\r\n\

@@ -133,7 +133,7 @@ fn text_elements<'a>(
             let numbers: Vec<f64> =
                 group.split(['(', ')', ' ']).filter_map(|word| word.parse().ok()).collect();
             let [left, top, scale] = numbers[..] else { panic!("{group}") };
-            size = size * scale;
+            size *= scale;
             x = x * scale + left;
             y = y * scale + top;
         }

@@ -45,7 +45,7 @@ fn scenario_playback_duration_matches_the_prediction() {
     let mut frames = 0;
     while let Some(span) = rhythm.passes(now, frame) {
         now = now + span;
-        frames = frames + 1;
+        frames += 1;
     }
     assert_eq!(now, end);
     let took = frames * frame.us();

@@ -157,8 +157,8 @@ fn every_lab_can_be_exported_in_every_format() {
 fn diagram_svg(lab: &str, blank: bool) -> (String, Vec<String>) {
     let mut session = Session::play_script(&script_with_faults(lab)).expect("it starts");
     session.follow_script(100_000);
-    let from = (Time::ZERO + Span::from_ms(900));
-    let to = (Time::ZERO + Span::from_ms(2_300));
+    let from = Time::ZERO + Span::from_ms(900);
+    let to = Time::ZERO + Span::from_ms(2_300);
     let sheet = DiagramOptions { title: "Two & <more>".into(), from, to, blank };
     let here = (session.position(), session.clock());
     let picture = svg::diagram(&mut session, &sheet);

@@ -54,12 +54,8 @@ fn every_lab_has_the_same_entries_and_says_where_to_start_reading() {
         let folder = Path::new(REPO_ROOT).join("src/labs").join(lab.id);
         let names =
             fs::read_dir(&folder).unwrap().map(|it| it.unwrap().file_name().display().to_string());
-        let names: Vec<_> = names
-            .filter(|it| !it.starts_with('.'))
-            .into_iter()
-            .collect::<BTreeSet<_>>()
-            .into_iter()
-            .collect();
+        let names: Vec<_> =
+            names.filter(|it| !it.starts_with('.')).collect::<BTreeSet<_>>().into_iter().collect();
         assert_eq!(
             names,
             ["Cargo.toml", "content", "lib.rs", "protocol", "spec", "tests", "view"],

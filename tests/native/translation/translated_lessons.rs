@@ -121,9 +121,10 @@ fn play_shift(lesson: &Lesson, text: &str, shown: &mut Vec<String>) -> Work {
 fn assert_only_texts_differ(id: Option<&str>, text: &str) {
     let (english, originals) = play(id, text, None);
     // Grading a program takes seconds, so it is repeated only once.
-    let catalogues = match text.contains("allow program") {
-        true => vec![pseudo()],
-        false => effort(vec![chinese(), pseudo()], all().to_vec()),
+    let catalogues = if text.contains("allow program") {
+        vec![pseudo()]
+    } else {
+        effort(vec![chinese(), pseudo()], all().to_vec())
     };
     for catalogue in catalogues {
         let (record, shown) = play(id, text, Some(catalogue));

@@ -172,9 +172,10 @@ fn finished_run(player: ScriptPlayer, script: &Script) -> Result<Box<dyn Run>, S
             let text = script.lines.iter().find(|line| line.number == problem.line);
             let line = problem.line;
             let never = text.is_some_and(|line| matches!(line.act, Action::Say(_) | Action::Stop));
-            Err(match never {
-                true => format!("the trigger of line {line} never fires"),
-                false => format!("line {line}: {}", problem.message),
+            Err(if never {
+                format!("the trigger of line {line} never fires")
+            } else {
+                format!("line {line}: {}", problem.message)
             })
         }
         Some(_) | None => match outcome.late.first() {
@@ -392,11 +393,11 @@ impl Attempt {
             let why = faultline_play_core::explain::labels::note_with_names(session.lab(), &it.why);
             Some((it.step, timed_event(it.time, &why)))
         });
-        let reason = self
-            .audits
-            .failure_reason()
-            .filter(|_| matches!(goal.proof, Criterion::Design(_)))
-            .map(str::to_string);
+        let reason = if matches!(goal.proof, Criterion::Design(_)) {
+            self.audits.failure_reason().map(str::to_string)
+        } else {
+            None
+        };
         // With too many actions, the goals are not tracked.
         let is_tracked = self.exceeded_limits(session).0 == 0;
         let is_program = self.task.assignment.is_some() && session.lab().designer.is_none();

@@ -60,11 +60,10 @@ fn parse_criterion(words: &[Word<'_>], column: usize, lab: &'static Lab) -> Pars
     };
     if is(words.first(), "no") && (is(words.get(1), "violation") || is(words.get(1), "violations"))
     {
-        return match is(words.get(2), "until") {
-            true => Ok(Criterion::Unviolated(time(&words[3..])?)),
-            false => {
-                error_at_column(column, "expected an end time, such as `no violation until 20s`")
-            }
+        return if is(words.get(2), "until") {
+            Ok(Criterion::Unviolated(time(&words[3..])?))
+        } else {
+            error_at_column(column, "expected an end time, such as `no violation until 20s`")
         };
     }
     let invariant = |word: &Word<'_>| {

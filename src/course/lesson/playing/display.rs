@@ -115,7 +115,7 @@ impl LessonPlayer {
             offers: key.display_order.iter().map(|index| offer(&key.options[*index])).collect(),
             chosen: chosen
                 .and_then(|chosen| key.display_order.iter().position(|index| *index == chosen)),
-            outcome: chosen.filter(|_| over).map(|chosen| question_outcome(key, chosen)),
+            outcome: if over { chosen.map(|chosen| question_outcome(key, chosen)) } else { None },
         })
     }
 
@@ -251,7 +251,7 @@ fn question_outcome(key: &AnswerKey, chosen: usize) -> Outcome {
         is_right,
         said: picked.text.clone(),
         so: right_option.text.clone(),
-        reply: picked.feedback.clone().filter(|_| !is_right),
+        reply: if !is_right { picked.feedback.clone() } else { None },
         answer: key.explanation.clone(),
         // If the picked choice's condition never held, the choice counts as refuted at the step where the right choice
         // became true.

@@ -47,7 +47,11 @@ impl LessonPlayer {
         let (Phase::TestingSeeds(attempt, _) | Phase::GoalsReached(attempt)) = &self.phase else {
             return None;
         };
-        attempt.solved_position().filter(|_| self.task().is_some_and(|it| it.assignment.is_none()))
+        if self.task().is_some_and(|it| it.assignment.is_none()) {
+            attempt.solved_position()
+        } else {
+            None
+        }
     }
 
     /// Returns when the run of a design that solves its task has recovered from the task's faults, unless `session` is

@@ -58,9 +58,10 @@ pub(crate) fn parse_program(
                 "replace" => &given,
                 _ => solution.ok_or("`change` edits the solution, so `solution` must come first")?,
             };
-            match text.contains(old) {
-                true => Ok(text.replace(old, new.trim())),
-                false => Err(format!("`{old}` is not in the program")),
+            if text.contains(old) {
+                Ok(text.replace(old, new.trim()))
+            } else {
+                Err(format!("`{old}` is not in the program"))
             }
         }
         _ => Err("expected `variant corrected`, `replace OLD => NEW`, `change OLD => NEW`, or `program` with its lines below, \

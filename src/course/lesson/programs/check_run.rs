@@ -125,12 +125,16 @@ impl CheckRun {
         let run = runner::start_run(&script)?;
         let default_end =
             (begin + DEFAULT_DURATION).max(latest_goal_deadline(&task).unwrap_or_default());
-        let adversary = assignment.adversary.filter(|_| is_varied).map(|time| {
-            let attack = Attack { time, pace: ADVERSARY_INTERVAL, wipe: false };
-            let mut adversary = Adversary::new(&script.setup, script.setup.seed, attack);
-            adversary.spares_clients = true;
-            (adversary, None)
-        });
+        let adversary = if is_varied {
+            assignment.adversary.map(|time| {
+                let attack = Attack { time, pace: ADVERSARY_INTERVAL, wipe: false };
+                let mut adversary = Adversary::new(&script.setup, script.setup.seed, attack);
+                adversary.spares_clients = true;
+                (adversary, None)
+            })
+        } else {
+            None
+        };
         Ok(CheckRun {
             runner: ScriptRunner::new(Rc::new(script.clone()), run.as_ref()),
             ends_at: task.time.map_or(default_end, |limit| begin + limit),
@@ -288,7 +292,8 @@ impl CheckRun {
     fn fail_if_trigger_pending(&mut self) {
         let waiting =
             self.runner.next_line().filter(|line| matches!(line.trigger, Trigger::When(_)));
-        if let Some(line) = waiting.filter(|_| !self.assignment().allows_skipped_faults)
+        if let Some(line) = waiting
+            && !self.assignment().allows_skipped_faults
             && !self.result.has_failed()
         {
             self.record_obstacle(&tr!("a scripted fault could not happen: `{line}` never applied"));

@@ -159,7 +159,8 @@ impl AssignmentChecks {
 
     /// Lists the seed offsets of the runs that can be handed to workers.
     pub(crate) fn upcoming_seed_offsets(&self) -> impl Iterator<Item = u64> {
-        self.remaining_seed_offsets.clone().filter(|_| self.current_run.is_none())
+        let offsets = self.current_run.is_none().then(|| self.remaining_seed_offsets.clone());
+        offsets.into_iter().flatten()
     }
 
     /// Accepts the result of the next scheduled run, which is `None` if the run could not start.

@@ -49,7 +49,9 @@ impl ClassList {
             credited.iter().for_each(|index| has_row[*index] = true);
             disputed.iter().for_each(|index| is_disputed[*index] = true);
             notes.iter().for_each(|note| add_note(row, note));
-            if let ([index], true) = (&credited[..], row.name.is_empty()) {
+            if let [index] = &credited[..]
+                && row.name.is_empty()
+            {
                 row.name = self.students[*index].name.clone();
             }
         }
@@ -57,9 +59,10 @@ impl ClassList {
         rows.extend(missing.map(|(index, student)| Row {
             name: student.name.clone(),
             id: student.id.clone(),
-            note: match is_disputed[index] {
-                true => "a submission may be this student's, but was not assigned".into(),
-                false => "nothing was submitted".into(),
+            note: if is_disputed[index] {
+                "a submission may be this student's, but was not assigned".into()
+            } else {
+                "nothing was submitted".into()
             },
             ..Row::default()
         }));

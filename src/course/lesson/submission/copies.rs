@@ -82,10 +82,15 @@ pub fn mark_copies(rows: &mut [Row], fingerprints: &[&Fingerprint]) {
                 .into_iter()
                 .find(|other| digest(*other) == digest(index))
                 .map(|other| rows[other].name.clone());
-            rows[index].equal_to = names(&equal);
-            rows[index].nearly_equal_to = names(&near);
+            let equal_to = names(&equal);
+            let nearly_equal_to = names(&near);
+
+            rows[index].equal_to = equal_to;
+            rows[index].nearly_equal_to = nearly_equal_to;
             rows[index].group = (people.len() > 1).then_some(groups);
-            if let Some(twin) = twin.filter(|_| rows[index].note.is_empty()) {
+            if let Some(twin) = twin
+                && rows[index].note.is_empty()
+            {
                 rows[index].note = format!("its work is the same as that of {twin}");
             }
         }

@@ -98,11 +98,10 @@ impl Grading {
                 _ if !found.is_empty() => {}
                 Ok(text) if is_lesson(&text) && !outline(&text).labs.is_empty() => {
                     // A lesson that a student sent must not decide how the other students are graded.
-                    match source.id.is_empty() {
-                        true => self.add_lesson(&text),
-                        false => {
-                            self.add_row(ungraded_row(&source, "", STUDENT_LESSON_NOTE.into()))
-                        }
+                    if source.id.is_empty() {
+                        self.add_lesson(&text)
+                    } else {
+                        self.add_row(ungraded_row(&source, "", STUDENT_LESSON_NOTE.into()))
                     }
                 }
                 Ok(_) if source.place.to_lowercase().ends_with(".py") => {
@@ -177,7 +176,7 @@ impl Grading {
 
     /// Returns the ids of the labs that the next submission needs. The caller must pass them to [`Grading::advance`].
     pub fn needs(&self) -> Vec<&'static str> {
-        let pending = self.waiting.front().filter(|_| self.current_replay.is_none());
+        let pending = if self.current_replay.is_none() { self.waiting.front() } else { None };
         pending.map_or_else(Vec::new, |pending| pending.required_labs(&self.custom_lessons))
     }
 
@@ -202,9 +201,10 @@ impl Grading {
         {
             Ok((work, key)) => {
                 let sum = &pending.submission.about.sum;
-                let fitted = match key.about.sum == *sum {
-                    true => Some(work.clone()),
-                    false => with_revised_choices(&pending.submission, &work, &key),
+                let fitted = if key.about.sum == *sum {
+                    Some(work.clone())
+                } else {
+                    with_revised_choices(&pending.submission, &work, &key)
                 };
                 let fits = fitted.is_some();
                 let replay = Replay::of_version(sum, key.clone(), fitted.unwrap_or(work));

@@ -44,7 +44,7 @@ pub fn name_key(name: &str) -> String {
     let words =
         name.rsplit(',').flat_map(|part| part.split(|it: char| it.is_whitespace() || it == '-'));
     let words = words.map(|word| lowercase_alphanumerics(word).collect::<String>());
-    words.filter(|word| !word.is_empty()).into_iter().collect::<Vec<_>>().join(" ")
+    words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ")
 }
 
 /// Like [`name_key`], but without accents and word order. Two people may share it.

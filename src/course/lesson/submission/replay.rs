@@ -490,9 +490,10 @@ impl TimedAction {
                 return Err(format!("`{}` is not an action", self.line.act));
             }
         };
-        let done = match self.joined {
-            true => session.input_of(&words).and_then(|input| session.act_too(input)),
-            false => session.act_from_text(&words),
+        let done = if self.joined {
+            session.input_of(&words).and_then(|input| session.act_too(input))
+        } else {
+            session.act_from_text(&words)
         };
         done.map(drop).map_err(|why| format!("{}: {}", self.line, why.0))
     }

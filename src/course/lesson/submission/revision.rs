@@ -25,8 +25,7 @@ impl ChoiceText {
     fn new(text: &str) -> ChoiceText {
         let words = text.split_whitespace().flat_map(|word| word.chars().chain([' ']));
         ChoiceText(
-            without_brackets(&words.take(CHOICE_CHARS_MAX).into_iter().collect::<String>())
-                .to_lowercase(),
+            without_brackets(&words.take(CHOICE_CHARS_MAX).collect::<String>()).to_lowercase(),
         )
     }
 

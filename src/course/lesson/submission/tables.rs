@@ -231,9 +231,8 @@ pub(super) fn write_csv(separator: u8, rows: impl IntoIterator<Item = Vec<String
 /// with a decimal comma, spreadsheets treat `;` as the cell separator.
 pub(super) fn escape_formula(cell: &str) -> String {
     let formula = ['=', '+', '-', '@', '＝', '＋', '－', '＠'];
-    let part = |part: &str| match part.trim_start().starts_with(formula) {
-        true => format!("'{part}"),
-        false => part.to_string(),
+    let part = |part: &str| {
+        if part.trim_start().starts_with(formula) { format!("'{part}") } else { part.to_string() }
     };
     cell.split(';').map(part).collect::<Vec<_>>().join(";")
 }

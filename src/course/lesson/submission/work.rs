@@ -117,19 +117,18 @@ impl TaskWork {
         let own = session.inputs().filter(|made| !made.is_scripted());
         let made = own.map(|made| {
             // If another event is due at the same time, the time alone is ambiguous, so record the step index instead.
-            let trigger = match made.crowded {
-                true => Trigger::Before(made.step),
-                false => Trigger::At(made.time),
-            };
+            let trigger =
+                if made.crowded { Trigger::Before(made.step) } else { Trigger::At(made.time) };
             let line = Line { number: 1, trigger, act: Action::from(made.input.clone()) };
             TimedAction { line, joined: made.joined }
         });
         let acts: Vec<TimedAction> = made.collect();
         let until = session.end().1;
-        let changed = session
-            .setup()
-            .program()
-            .filter(|_| session.setup().written_program() != given.written_program());
+        let changed = if session.setup().written_program() != given.written_program() {
+            session.setup().program()
+        } else {
+            None
+        };
         let program = changed.map(|text| crate::lesson::learner_program(&text));
         (!acts.is_empty() || program.is_some()).then_some(TaskWork {
             was_reached: false,

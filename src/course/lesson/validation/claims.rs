@@ -26,9 +26,10 @@ pub fn check(text: &str, labs: &[&'static Lab]) -> Vec<ScriptError> {
         || check_parsed_lesson(&lesson),
         |it| outage::check_graded(it, lesson.par(), it.extra_seeds),
     );
-    match lesson.seed_from_name && errors.is_empty() {
-        true => name_seed_error(&lesson).into_iter().collect(),
-        false => errors,
+    if lesson.seed_from_name && errors.is_empty() {
+        name_seed_error(&lesson).into_iter().collect()
+    } else {
+        errors
     }
 }
 

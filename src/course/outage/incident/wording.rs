@@ -138,10 +138,12 @@ fn translate_start<'a>(template: &str, mut text: &'a str) -> Option<(String, &'a
         let (Some(name), Some(next)) = (piece.placeholder, pieces.peek()) else { break };
         let end = if next.text.is_empty() { text.len() } else { text.find(next.text)? };
         let (value, rest) = text.split_at(end);
-        match PHRASES.contains(&name) {
-            true => values.push((name, translate(value))),
-            false if value.contains(' ') => return None,
-            false => values.push((name, value)),
+        if PHRASES.contains(&name) {
+            values.push((name, translate(value)))
+        } else if value.contains(' ') {
+            return None;
+        } else {
+            values.push((name, value))
         }
         text = rest;
     }

@@ -215,11 +215,12 @@ impl Ring {
             let is_stacked = placement == CaptionPlacement::AboveOrBelow
                 || is_shoulder
                 || is_capped && dx.abs() < 0.1;
-            match is_stacked {
-                true if dy < -0.1 => Side::Above,
-                true => Side::Below,
-                false if dx < -0.1 => Side::Left,
-                false => Side::Right,
+            if is_stacked {
+                if dy < -0.1 { Side::Above } else { Side::Below }
+            } else if dx < -0.1 {
+                Side::Left
+            } else {
+                Side::Right
             }
         });
     }

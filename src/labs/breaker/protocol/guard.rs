@@ -192,7 +192,11 @@ impl Mechanism for BreakerGuard {
     }
 
     fn calls(&self) -> Option<Vec<NodeId>> {
-        path::callees_in_chain(self.me, self.chain_length).filter(|_| self.me.letter() != 'c')
+        if self.me.letter() != 'c' {
+            path::callees_in_chain(self.me, self.chain_length)
+        } else {
+            None
+        }
     }
 
     fn fields(&self) -> Vec<Field> {
@@ -201,10 +205,7 @@ impl Mechanism for BreakerGuard {
 }
 
 fn require_breaker(me: NodeId) -> std::result::Result<(), String> {
-    match me == GATEWAY {
-        true => Ok(()),
-        false => Err(tr!("{me} has no breaker; only {GATEWAY} has one")),
-    }
+    if me == GATEWAY { Ok(()) } else { Err(tr!("{me} has no breaker; only {GATEWAY} has one")) }
 }
 
 pub(crate) fn call_step(to: NodeId, timeout: Option<Span>, ticket: CallTicket) -> Step<CallTicket> {
@@ -446,19 +447,20 @@ fn report_count(breaker: &Breaker, result: CallOutcome, is_slow: bool, cx: PathC
     let calls = rates.calls;
     let size = settings.size;
     let minimum = settings.min_calls();
-    let (bad, ended, percent, threshold) = match is_slow {
-        true => (
+    let (bad, ended, percent, threshold) = if is_slow {
+        (
             rates.slow,
             tr!("follows a number of calls" => "were slow"),
             rates.slow_percent(),
             settings.slow_percent,
-        ),
-        false => (
+        )
+    } else {
+        (
             rates.failed,
             tr!("follows a number of calls" => "failed"),
             rates.failed_percent(),
             settings.failure_percent,
-        ),
+        )
     };
     // The three rules have the same cases.
     macro_rules! fire_with_counts {

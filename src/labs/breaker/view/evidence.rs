@@ -126,7 +126,9 @@ impl Evidence {
         let mut marker = share(self.marker());
         if scale > DOTS_MAX || self.window == Some(WindowKind::Time) {
             sheet.meter(bar, share(failed), Paint::Bad, None);
-            if let Some(percent) = self.percent.filter(|_| calls >= self.minimum) {
+            if let Some(percent) = self.percent
+                && calls >= self.minimum
+            {
                 marker = share(calls) * f64::from(percent) / 100.0;
             }
         } else {
@@ -134,13 +136,14 @@ impl Evidence {
             for index in 0..scale {
                 let cell = bar.cell(index as usize, (scale as usize, 1), 0.0);
                 let size = (cell.width() * 0.8).min(cell.height() * 1.2);
-                match index < calls {
-                    true => sheet.request(
+                if index < calls {
+                    sheet.request(
                         cell.centre(),
                         size,
                         if index < failed { Look::Failed } else { Look::Served },
-                    ),
-                    false => sheet.circle(cell.centre(), size / 2.0, Brush::RESERVED),
+                    )
+                } else {
+                    sheet.circle(cell.centre(), size / 2.0, Brush::RESERVED)
                 }
             }
         }

@@ -13,7 +13,10 @@ type PathWorld = World<PathNode<BreakerGuard>>;
 
 pub fn claims(world: &PathWorld, requests: &RequestLog, last: Counts) -> Vec<Claim> {
     let is_up = |node| world.condition(node) == Some(Condition::Up);
-    let Some(gateway) = world.node(GATEWAY).filter(|_| is_up(GATEWAY)) else { return Vec::new() };
+    let Some(gateway) = world.node(GATEWAY) else { return Vec::new() };
+    if !is_up(GATEWAY) {
+        return Vec::new();
+    }
     let client = NodeId::client(1);
     let has_failed = requests.service().failed;
     let is_connected = world.reaches(client, GATEWAY) && world.reaches(GATEWAY, client);
@@ -31,7 +34,8 @@ pub fn claims(world: &PathWorld, requests: &RequestLog, last: Counts) -> Vec<Cla
     let is_reached = world.is_prompt(GATEWAY)
         && world.reaches(GATEWAY, SERVICE)
         && world.reaches(SERVICE, GATEWAY);
-    let hanging = world.roster().all('s').iter().copied().find(hangs).filter(|_| is_reached);
+    let hanging =
+        if is_reached { world.roster().all('s').iter().copied().find(hangs) } else { None };
     let is_healthy =
         world.is_sound() && flow::unhealthy_node(world).is_none() && world.longest_down().is_none();
     let calling = gateway.jobs.values().filter(|job| job.open > 0).count();

@@ -116,9 +116,10 @@ impl Facts {
             };
             if room.height() > 90.0 {
                 let [upper, lower] = room.rows([sheet.pick(7, 4, 4), 6], sheet.gap() / 2.0);
-                let slots = match sheet.is_wide() {
-                    true => label(sheet, upper, pool.threads_caption()),
-                    false => upper,
+                let slots = if sheet.is_wide() {
+                    label(sheet, upper, pool.threads_caption())
+                } else {
+                    upper
                 };
                 pool.draw_threads(sheet, slots, 1.2, &draw_dot);
                 room = lower;

@@ -61,9 +61,10 @@ impl Dependency {
         let card = |index| area.cell(index, (1, self.services.len()), gap);
         let first = &self.services[0];
         let middle = card(0).centre();
-        let path = match sheet.is_upright() {
-            true => [xy(middle.x, gateway.bottom), xy(middle.x, area.top)],
-            false => [xy(gateway.right, middle.y), xy(area.left, middle.y)],
+        let path = if sheet.is_upright() {
+            [xy(middle.x, gateway.bottom), xy(middle.x, area.top)]
+        } else {
+            [xy(gateway.right, middle.y), xy(area.left, middle.y)]
         };
         draw_call_lane(sheet, (GATEWAY, first.id), &path, stroke(Paint::Sunken, size * 1.4));
         sheet.stream(&path, self.calls.flow(), size, Look::Waits);

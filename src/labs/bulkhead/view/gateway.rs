@@ -118,12 +118,13 @@ impl Facts {
         let inside = room.inset(sheet.pick(12.0, 5.0, 4.0));
         let split = inside.at(sheet.pick(0.27, 0.35, 0.0), 0.38);
         let (label, tone) = self.pool_label(pool, pool.threads_caption());
-        let (mut queue, mut threads) = match sheet.is_upright() {
-            true => (Rect { bottom: split.y, ..inside }, Rect { top: split.y + 4.0, ..inside }),
-            false => (
+        let (mut queue, mut threads) = if sheet.is_upright() {
+            (Rect { bottom: split.y, ..inside }, Rect { top: split.y + 4.0, ..inside })
+        } else {
+            (
                 Rect { right: split.x, ..inside },
                 Rect { left: split.x + sheet.pick(20.0, 8.0, 0.0), ..inside },
-            ),
+            )
         };
         let size = sheet.pick(17.0, 13.0, 13.0);
         let (waiting, waiting_tone) = if pool.bound == Some(0) && pool.queued.is_empty() {
@@ -169,9 +170,8 @@ fn draw_call(sheet: &mut Sheet, place: Rect, call: Call, is_held_up: bool) {
         () => (fill(Paint::Blue), Paint::OnBlue),
     };
     sheet.circle(place.centre(), place.width() / 2.0, brush);
-    if let Some(name) = DEPENDENCY_NAMES
-        .get(usize::from(call.class))
-        .filter(|_| place.width() >= sheet.pick(21.0, 15.0, 15.0))
+    if let Some(name) = DEPENDENCY_NAMES.get(usize::from(call.class))
+        && place.width() >= sheet.pick(21.0, 15.0, 15.0)
     {
         sheet.text_in(place, name, bold(place.width() * 0.6, ink));
     }

@@ -280,9 +280,10 @@ impl<P: ElectionParticipant> Spec<P> for BullySpec {
             1 if live_members(world).any(|(id, node)| !has_reachable_leader(world, id, node)) => {
                 let leader = leaders(world).next()?;
                 let is_cut = |(id, _)| world.is_cut(id, leader) || world.is_cut(leader, id);
-                Some(match live_members(world).any(is_cut) {
-                    true => phrase!("the leader has a cut link"),
-                    false => phrase!("not all follow the leader"),
+                Some(if live_members(world).any(is_cut) {
+                    phrase!("the leader has a cut link")
+                } else {
+                    phrase!("not all follow the leader")
                 })
             }
             1 => self.job_monitor.current_error(world),
@@ -508,7 +509,9 @@ impl BullySpec {
             let why = tr!("{id} is waiting without a timer");
             return Err(Broken { invariant: "no-wait-without-timer", why });
         }
-        if let (true, Some(leader)) = (node.is_electing(), followed) {
+        if node.is_electing()
+            && let Some(leader) = followed
+        {
             let why = tr!("{id} holds an election and follows {leader}");
             return Err(Broken { invariant: "elects-leaderless", why });
         }

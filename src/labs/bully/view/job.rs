@@ -39,7 +39,8 @@ impl JobFacts {
         let damage = monitor.metrics(world).get(usize::from(job != Job::Lock))?.value;
         let states = world.user_states(requests);
         let user = |&id: &NodeId| {
-            let node = world.node(id).filter(|_| world.condition(id) == Some(Condition::Up));
+            let node =
+                if world.condition(id) == Some(Condition::Up) { world.node(id) } else { None };
             let client = node.and_then(P::outsider);
             let has_lost_writes = |it: &JobClient| {
                 let mut accepted = (1..=it.newest).rev().take(it.done as usize);
@@ -53,9 +54,12 @@ impl JobFacts {
                 .all('s')
                 .iter()
                 .any(|it| !world.reaches(id, *it) || !world.reaches(*it, id));
-            let setback = client.and_then(|it| match has_lost_writes(it) {
-                true => Some(tr!("lost writes")),
-                false => lacks_storage.then_some(tr!("no storage")),
+            let setback = client.and_then(|it| {
+                if has_lost_writes(it) {
+                    Some(tr!("lost writes"))
+                } else {
+                    lacks_storage.then_some(tr!("no storage"))
+                }
             });
             let (note, sign) = match (client, node.and_then(P::storage)) {
                 (Some(client), _) => {
@@ -96,13 +100,14 @@ impl JobFacts {
             xywh(238.0, 68.0, 98.0, 370.0),
         );
         let count = self.users.len();
-        let card = |index: usize| match sheet.is_upright() {
-            true => Rect::from_centre_size(
-                area.cell(count - 1 - index, (1, count), 0.0).centre(),
-                area.width(),
-                68.0,
-            ),
-            false => {
+        let card = |index: usize| {
+            if sheet.is_upright() {
+                Rect::from_centre_size(
+                    area.cell(count - 1 - index, (1, count), 0.0).centre(),
+                    area.width(),
+                    68.0,
+                )
+            } else {
                 let cell = area.cell(index, (count, 1), 4.0);
                 Rect::from_centre_size(
                     cell.centre(),
@@ -226,21 +231,25 @@ impl User {
 
     fn draw(&self, sheet: &mut Sheet, card: Rect) {
         let is_bad = self.sign == Some(Sign::Wrong) || sheet.condition(self.id) != Condition::Up;
-        let tone = match is_bad {
-            true => Tone::Bad,
-            false if self.has_setback => Tone::Doubt,
-            false => Tone::Quiet,
+        let tone = if is_bad {
+            Tone::Bad
+        } else if self.has_setback {
+            Tone::Doubt
+        } else {
+            Tone::Quiet
         };
         let side = sheet.pick(50.0, 26.0, 22.0);
         sheet.card(card, tone);
-        let ([icon, words], place) = match sheet.is_upright() {
-            true => (card.inset(3.0).rows([2, 3], 0.0), Place::Centre),
-            false => (card.inset(3.0).columns([2, 5], 0.0), Place::Left),
+        let ([icon, words], place) = if sheet.is_upright() {
+            (card.inset(3.0).rows([2, 3], 0.0), Place::Centre)
+        } else {
+            (card.inset(3.0).columns([2, 5], 0.0), Place::Left)
         };
         let icon = icon.centre();
-        match self.is_storage() {
-            true => sheet.drum(Rect::around(icon, side / 2.0), tone),
-            false => sheet.person(icon, side, Paint::Ink, self.sign),
+        if self.is_storage() {
+            sheet.drum(Rect::around(icon, side / 2.0), tone)
+        } else {
+            sheet.person(icon, side, Paint::Ink, self.sign)
         }
         sheet.write(
             words,

@@ -67,17 +67,19 @@ impl Layout {
     /// Returns the area of a member's disc and caption.
     pub fn cell(&self, id: NodeId) -> Rect {
         let rank = 1 + self.order.iter().position(|it| it.0 == id).unwrap_or_default();
-        match self.is_upright {
-            true => self.members.cell(self.count - rank, (1, self.count), 0.0),
-            false => self.members.cell(rank - 1, (self.count, 1), 0.0),
+        if self.is_upright {
+            self.members.cell(self.count - rank, (1, self.count), 0.0)
+        } else {
+            self.members.cell(rank - 1, (self.count, 1), 0.0)
         }
     }
 
     /// Returns the centre and the radius of a member's disc, which grows with its id.
     pub fn disc(&self, id: NodeId) -> (Point, f64) {
-        let centre = match self.is_upright {
-            true => self.cell(id).at(0.0, 0.5).moved(self.radius + 8.0, 0.0),
-            false => self.cell(id).at(0.5, 0.0).moved(0.0, self.radius + HEADROOM),
+        let centre = if self.is_upright {
+            self.cell(id).at(0.0, 0.5).moved(self.radius + 8.0, 0.0)
+        } else {
+            self.cell(id).at(0.5, 0.0).moved(0.0, self.radius + HEADROOM)
         };
         (
             centre,
@@ -89,9 +91,10 @@ impl Layout {
     pub fn caption(&self, id: NodeId) -> Rect {
         let cell = self.cell(id);
         let disc = 2.0 * self.radius + 12.0;
-        match self.is_upright {
-            true => Rect { left: cell.left + disc, ..cell },
-            false => Rect { top: cell.top + disc + HEADROOM - 8.0, ..cell },
+        if self.is_upright {
+            Rect { left: cell.left + disc, ..cell }
+        } else {
+            Rect { top: cell.top + disc + HEADROOM - 8.0, ..cell }
         }
     }
 

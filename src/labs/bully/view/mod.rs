@@ -116,7 +116,7 @@ impl Facts {
 }
 
 fn member<P: ElectionParticipant>(world: &World<P>, id: NodeId, can_fail: bool) -> MemberFacts {
-    let node = world.node(id).filter(|_| world.condition(id) == Some(Condition::Up));
+    let node = if world.condition(id) == Some(Condition::Up) { world.node(id) } else { None };
     let leader = node.and_then(P::known_leader);
     let is_served = |it| leader == leaders(world).last() && has_reachable_leader(world, id, it);
     MemberFacts {

@@ -181,16 +181,18 @@ impl Spec<Node> for CheckpointSpec {
     }
 
     fn drawing(&self, world: &World<Node>, requests: &RequestLog) -> Option<Drawing> {
-        Some(match is_bank(world) {
-            true => drawing(BankFacts::new(world)),
-            false => drawing(Facts::new(self, world, requests)),
+        Some(if is_bank(world) {
+            drawing(BankFacts::new(world))
+        } else {
+            drawing(Facts::new(self, world, requests))
         })
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
-        match is_bank(world) {
-            true => headlines::bank_claims(world),
-            false => headlines::worker_claim(self, world, requests).into_iter().collect(),
+        if is_bank(world) {
+            headlines::bank_claims(world)
+        } else {
+            headlines::worker_claim(self, world, requests).into_iter().collect()
         }
     }
 
@@ -207,9 +209,10 @@ impl Spec<Node> for CheckpointSpec {
     }
 
     fn weakness(&self, world: &World<Node>) -> Option<&'static str> {
-        match world.config().failures > Span::ZERO {
-            true => Some(msg!("random failures of the process")),
-            false => world.default_link().weakness(),
+        if world.config().failures > Span::ZERO {
+            Some(msg!("random failures of the process"))
+        } else {
+            world.default_link().weakness()
         }
     }
 
@@ -372,16 +375,15 @@ fn check_results_used_once(world: &World<Node>) -> Result<(), Broken> {
     else {
         return Ok(());
     };
-    match used <= newest {
-        true => Ok(()),
-        false => {
-            let why = trn!(
-                *used,
-                "{used} results were used, but there are only {newest}",
-                "{used} results were used, but there are only {newest}"
-            );
-            Err(Broken { invariant: "used-once", why })
-        }
+    if used <= newest {
+        Ok(())
+    } else {
+        let why = trn!(
+            *used,
+            "{used} results were used, but there are only {newest}",
+            "{used} results were used, but there are only {newest}"
+        );
+        Err(Broken { invariant: "used-once", why })
     }
 }
 

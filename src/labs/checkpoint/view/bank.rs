@@ -129,9 +129,11 @@ impl BankFacts {
         let expected_total = audit::expected_bank_total(world);
         BankFacts {
             branches,
-            outside_branches: expected_total
-                .checked_sub(held)
-                .filter(|_| audit::is_operational(world)),
+            outside_branches: if audit::is_operational(world) {
+                expected_total.checked_sub(held)
+            } else {
+                None
+            },
             snapshot,
             expected_total,
         }

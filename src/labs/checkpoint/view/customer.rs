@@ -103,10 +103,12 @@ fn draw_envelopes(sheet: &mut Sheet, facts: &Facts, card: Rect) {
     let width = sheet.pick(104.0, 62.0, 66.0);
     let front = Rect::from_centre_size(centre, width, width * 0.73);
     let is_duplicate = facts.last_received.is_some_and(|piece| piece < facts.newest_result);
-    let (brush, edge, ink) = match is_duplicate {
-        _ if facts.newest_result == 0 => (Brush::RESERVED, Paint::Wire, Paint::Ink),
-        true => (fill(Paint::Doubt).edge(Paint::DoubtLine, 1.8), Paint::DoubtLine, Paint::OnBright),
-        false => (fill(Paint::PaleBlue).edge(Paint::Blue, 1.8), Paint::Blue, Paint::Blue),
+    let (brush, edge, ink) = if facts.newest_result == 0 {
+        (Brush::RESERVED, Paint::Wire, Paint::Ink)
+    } else if is_duplicate {
+        (fill(Paint::Doubt).edge(Paint::DoubtLine, 1.8), Paint::DoubtLine, Paint::OnBright)
+    } else {
+        (fill(Paint::PaleBlue).edge(Paint::Blue, 1.8), Paint::Blue, Paint::Blue)
     };
     let count = if is_duplicate { facts.duplicates } else { facts.newest_result };
     for depth in (0..count.clamp(1, 3)).rev() {

@@ -60,12 +60,16 @@ pub fn worker_claim(
         return None;
     }
     if world.condition(WORKER) == Some(Condition::Down) {
-        return Some(match spec.history.has_lost_power_while_down() {
-            true => claim!(power_lost_while_down),
-            false => claim!(power_lost),
+        return Some(if spec.history.has_lost_power_while_down() {
+            claim!(power_lost_while_down)
+        } else {
+            claim!(power_lost)
         });
     }
-    let worker = live_worker(world).filter(|_| is_up(WORKER))?;
+    let worker = live_worker(world)?;
+    if !is_up(WORKER) {
+        return None;
+    }
     let is_printed = world.config().is_printed();
     let Some(process) = worker.process else {
         let files = worker.machine.disk.files();
@@ -94,10 +98,12 @@ pub fn worker_claim(
         };
         let gets_only_duplicates = is_up(CUSTOMER)
             && matches!(world.node(CUSTOMER), Some(Node::Customer(it)) if it.newest_piece > process.pieces_done);
-        return match gets_only_duplicates {
-            true => Some(claim),
-            false if spec.skipped_results > 0 && requests.service().failed => None,
-            false => process.pending_checkpoint.is_none().then(|| claim!(repeating)),
+        return if gets_only_duplicates {
+            Some(claim)
+        } else if spec.skipped_results > 0 && requests.service().failed {
+            None
+        } else {
+            process.pending_checkpoint.is_none().then(|| claim!(repeating))
         };
     }
     if process.pending_checkpoint.is_some() && !is_printed {
@@ -128,9 +134,10 @@ pub fn worker_claim(
 fn missed_results_claim(spec: &CheckpointSpec) -> Claim {
     let count = spec.skipped_results;
     // One result may have been on its way when the customer became unreachable.
-    match spec.history.undeliverable_results + 1 >= count.max(2) {
-        true => claim!(missed_while_unreachable, count),
-        false => claim!(results_missed, count),
+    if spec.history.undeliverable_results + 1 >= count.max(2) {
+        claim!(missed_while_unreachable, count)
+    } else {
+        claim!(results_missed, count)
     }
 }
 
@@ -147,9 +154,10 @@ pub fn bank_claims(world: &World<Node>) -> Vec<Claim> {
         let money = audit::snapshot_total(&shares);
         let total = audit::expected_bank_total(world);
         let in_transit: u64 = shares.iter().map(|(_, share)| share.total() - share.balance).sum();
-        claims.push(match money == total {
-            true => claim!(snapshot_consistent, total, in_transit),
-            false => claim!(snapshot_inconsistent, money, total),
+        claims.push(if money == total {
+            claim!(snapshot_consistent, total, in_transit)
+        } else {
+            claim!(snapshot_inconsistent, money, total)
         });
     }
     let is_recording = |id: &NodeId| {

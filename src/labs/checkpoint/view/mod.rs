@@ -71,7 +71,8 @@ impl Facts {
         let saved = saved.max(logged).min(done);
         let most = spec.max_pieces_done.max(done);
         let back_to = if process.is_some() { restored } else { saved };
-        let crashed_at = spec.history.crashed_at.filter(|_| done < most || saved <= back_to);
+        let crashed_at =
+            if done < most || saved <= back_to { spec.history.crashed_at } else { None };
         let has_failures = world.config().failures > Span::ZERO;
         Facts {
             saved,

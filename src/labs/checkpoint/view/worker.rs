@@ -194,10 +194,12 @@ fn draw_crash(sheet: &mut Sheet, facts: &Facts, tiles: &Tiles, card: Rect) {
     let (at, width) =
         sheet.pick((xy(268.0, 372.0), 264.0), (xy(118.0, 218.0), 100.0), (xy(344.0, 27.0), 200.0));
     let style = bold(sheet.pick(18.0, 14.0, 14.0), Paint::BadInk).right().wrap(width);
-    let title = match facts.has_crashed_again && sheet.is_wide() {
-        _ if piece == 0 => return,
-        true => tr!("Crashed again at piece {piece}"),
-        false => tr!("Crashed at piece {piece}"),
+    let title = if piece == 0 {
+        return;
+    } else if facts.has_crashed_again && sheet.is_wide() {
+        tr!("Crashed again at piece {piece}")
+    } else {
+        tr!("Crashed at piece {piece}")
     };
     sheet.caption(at, &title, style, (&note, Tone::Quiet));
 }

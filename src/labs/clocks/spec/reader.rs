@@ -45,15 +45,13 @@ impl Reader {
         while self.beyond_gap.remove(&(post.author, self.consecutive[post.author] + 1)) {
             self.consecutive[post.author] += 1;
         }
-        let pair = match post.is_answer() {
-            true => {
-                (0..newest).rfind(|it| post.answers(&shown[*it])).map(|question| (question, newest))
-            }
-            false => self
-                .orphans
+        let pair = if post.is_answer() {
+            (0..newest).rfind(|it| post.answers(&shown[*it])).map(|question| (question, newest))
+        } else {
+            self.orphans
                 .extract_if(.., |it| shown[*it].answers(post))
                 .last()
-                .map(|answer| (newest, answer)),
+                .map(|answer| (newest, answer))
         };
         let Some((question, answer)) = pair else {
             self.orphans.extend(post.is_answer().then_some(newest));

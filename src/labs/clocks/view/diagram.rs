@@ -87,9 +87,10 @@ impl<'a> Diagram<'a> {
 
     /// Returns the place of a post after a share of its trip. A slow post lingers between the lines.
     pub fn place_on(&self, trip: &Trip, share: f64) -> Point {
-        let across = match self.is_slow(trip) {
-            true => 0.75 * (1.0 - libm::pow(1.0 - share, 14.0)) + 0.25 * libm::pow(share, 12.0),
-            false => share,
+        let across = if self.is_slow(trip) {
+            0.75 * (1.0 - libm::pow(1.0 - share, 14.0)) + 0.25 * libm::pow(share, 12.0)
+        } else {
+            share
         };
         let time = trip.sent_at + Span((trip.ends_at.since(trip.sent_at).0 as f64 * share) as u64);
         self.place(time, trip.from as f64 + (trip.to as f64 - trip.from as f64) * across)
@@ -116,7 +117,9 @@ impl<'a> Diagram<'a> {
     }
 
     pub fn draw(&self, sheet: &mut Sheet) {
-        if let Some(focus) = self.focus.filter(|_| sheet.is_revealed()) {
+        if let Some(focus) = self.focus
+            && sheet.is_revealed()
+        {
             self.draw_past_and_future(sheet, focus);
         }
         for level in [0.0, 1.0, 2.0] {

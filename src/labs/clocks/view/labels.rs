@@ -61,9 +61,10 @@ fn rows_beside(sheet: &Sheet, phone: usize) -> &'static [f64] {
 
 impl Diagram<'_> {
     pub fn draw_labels(&self, sheet: &mut Sheet) {
-        let bounds = match sheet.is_upright() {
-            true => Rect { top: self.lines.top, ..self.area },
-            false => Rect { left: self.lines.left, ..self.area },
+        let bounds = if sheet.is_upright() {
+            Rect { top: self.lines.top, ..self.area }
+        } else {
+            Rect { left: self.lines.left, ..self.area }
         };
         let origins = self.posts().map(|it| self.place(it.at, it.post.author as f64));
         let arrivals = self
@@ -250,7 +251,10 @@ impl Diagram<'_> {
             &[-42.0, 0.0].map(|x| self.lines.at(1.0, 0.0).moved(x, -67.0)),
             stroke(Paint::Line, 1.4),
         );
-        let Some(focus) = self.focus.filter(|_| sheet.is_revealed()) else { return };
+        let Some(focus) = self.focus else { return };
+        if !sheet.is_revealed() {
+            return;
+        }
         let (before, after) = match focus.post.kind {
             Kind::Question => (tr!("Before the question"), tr!("After the question")),
             Kind::Answer(_) => (tr!("Before the answer"), tr!("After the answer")),

@@ -121,9 +121,10 @@ impl Screen {
             rows.drain(..rows.len().saturating_sub(1));
             rows.extend([
                 Row::Held(post),
-                match config.causal {
-                    true => Row::Counts { needs: post.causes(), has: store.shown_counts() },
-                    false => Row::Due,
+                if config.causal {
+                    Row::Counts { needs: post.causes(), has: store.shown_counts() }
+                } else {
+                    Row::Due
                 },
             ]);
         }
@@ -228,9 +229,12 @@ impl Subject for Chat {
             Row::Due => translate(DUE_NOTE).into(),
             Row::Counts { needs, has } => tr!("Needs {needs:?}, has {has:?}."),
         };
-        let contents = |screen: &Screen| match screen.rows.is_empty() {
-            true => tr!("No posts yet").into(),
-            false => join_sentences(&screen.rows.iter().map(describe).collect::<Vec<_>>()),
+        let contents = |screen: &Screen| {
+            if screen.rows.is_empty() {
+                tr!("No posts yet").into()
+            } else {
+                join_sentences(&screen.rows.iter().map(describe).collect::<Vec<_>>())
+            }
         };
         (0..PHONES)
             .map(|phone| (LAB.node_name(phone_id(phone)), contents(&self.screens[phone])))

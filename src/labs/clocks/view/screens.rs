@@ -185,9 +185,10 @@ impl Screen {
     }
 
     fn more_posts(&self, count: usize) -> String {
-        match self.is_waiting && self.mistake.is_none() {
-            true => trn!(count, "{count} post above", "{count} posts above"),
-            false => trn!(count, "{count} more post", "{count} more posts"),
+        if self.is_waiting && self.mistake.is_none() {
+            trn!(count, "{count} post above", "{count} posts above")
+        } else {
+            trn!(count, "{count} more post", "{count} more posts")
         }
     }
 }

@@ -124,9 +124,10 @@ impl NodeRole<Node> for Bank {
         let Account { balance, transfer, state } = self.account;
         match timer {
             Timer::Read => {
-                match self.account.is_locked() {
-                    true => fire!(cx, HoldRead, transfer),
-                    false => fire!(cx, AnswerRead, balance),
+                if self.account.is_locked() {
+                    fire!(cx, HoldRead, transfer)
+                } else {
+                    fire!(cx, AnswerRead, balance)
                 }
                 await_read(cx);
             }

@@ -127,7 +127,9 @@ impl CommitSpec {
                 Rule::DecideAbort => Some(Outcome::Refused),
                 _ => None,
             });
-            if let Some(outcome) = outcome.filter(|_| self.is_transfer_open) {
+            if let Some(outcome) = outcome
+                && self.is_transfer_open
+            {
                 self.is_transfer_open = false;
                 self.aborted += u64::from(outcome == Outcome::Refused);
                 log.answer(TRANSFER_REQUEST, outcome);

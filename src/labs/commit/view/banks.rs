@@ -18,9 +18,10 @@ const COINS_MAX: u64 = 200;
 pub fn draw(sheet: &mut Sheet, branch: &Branch, card: Rect) {
     let node = BANKS[branch.index];
     let is_wide = sheet.is_wide();
-    let (vault, footer) = match is_wide {
-        true => (xywh(18.0, 110.0, 320.0, 160.0), xywh(18.0, 286.0, 320.0, 42.0)),
-        false => (xywh(7.0, 70.0, 156.0, 86.0), xywh(7.0, 163.0, 156.0, 28.0)),
+    let (vault, footer) = if is_wide {
+        (xywh(18.0, 110.0, 320.0, 160.0), xywh(18.0, 286.0, 320.0, 42.0))
+    } else {
+        (xywh(7.0, 70.0, 156.0, 86.0), xywh(7.0, 163.0, 156.0, 28.0))
     };
     let [vault, footer] = [vault, footer].map(|it| it.moved(card.left, card.top));
     sheet.node(node, card, |sheet| {
@@ -65,14 +66,15 @@ fn lock_note(sheet: &Sheet, branch: &Branch) -> (String, Tone) {
 fn draw_vault(sheet: &mut Sheet, branch: &Branch, vault: Rect) {
     let is_locked = branch.account.is_locked();
     let scale = sheet.pick(1.0, 0.66, 0.66);
-    let (frame, body, ink, shackle) = match is_locked {
-        true => (
+    let (frame, body, ink, shackle) = if is_locked {
+        (
             fill(Paint::Lit).edge(Paint::Ink, 3.2 * scale),
             Paint::Doubt,
             Paint::Ink,
             "M-15-22v-10a15 15 0 0 1 30 0v10",
-        ),
-        false => (Brush::RESERVED, Paint::Surface, Paint::Line, "M15-22v-10a15 15 0 0 1 30 0v6"),
+        )
+    } else {
+        (Brush::RESERVED, Paint::Surface, Paint::Line, "M15-22v-10a15 15 0 0 1 30 0v6")
     };
     sheet.rect(vault, 20.0 * scale, frame);
     let lock = vault.at(sheet.pick(0.5, 0.76, 0.76), 0.0).moved(0.0, -2.0);
@@ -234,9 +236,11 @@ pub fn draw_total(sheet: &mut Sheet, facts: &Facts, at: Point) {
         surplus => (tr!("${amount} is lost", amount = -surplus), Tone::Bad),
     };
     let style = bold(sheet.pick(46.0, 26.0, 14.0), palette(tone).text).centred();
-    match sheet.is_upright() {
-        true if tone == Tone::Bad => sheet.text(at, &note, style),
-        true => sheet.text(at, &tr!("Total: ${total}"), style),
-        false => sheet.caption(at, &format!("${total}"), style, (&note, tone)),
+    if !sheet.is_upright() {
+        sheet.caption(at, &format!("${total}"), style, (&note, tone))
+    } else if tone == Tone::Bad {
+        sheet.text(at, &note, style)
+    } else {
+        sheet.text(at, &tr!("Total: ${total}"), style)
     };
 }

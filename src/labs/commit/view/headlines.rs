@@ -71,7 +71,9 @@ fn ending(transfer: &Transfer, world: &World<Node>) -> Option<Claim> {
         {
             if transfer.is_abandoned {
                 claim!(aborted_after_crash)
-            } else if let Some(bank) = objector.filter(|_| transfer.is_vote_failed) {
+            } else if let Some(bank) = objector
+                && transfer.is_vote_failed
+            {
                 claim!(veto_unheard, bank = BANKS[bank])
             } else {
                 return transfer.is_vote_failed.then(|| claim!(aborted));
@@ -106,23 +108,30 @@ fn doubt(spec: &CommitSpec, world: &World<Node>) -> Option<Claim> {
     let was_sent = (0..2)
         .zip(accounts(world))
         .any(|(index, it)| it.is_locked() && spec.history.get(it.transfer).parts[index].is_told);
-    Some(match must_wait {
-        _ if banks.iter().all(|it| is_stopped(world, *it)) => return None,
-        true if is_stopped(world, COORDINATOR) && BANKS.iter().all(can_be_told) => {
-            claim!(blocked, total = total_money(world))
-        }
-        _ if (must_wait || banks.len() == 1) && is_stopped(world, COORDINATOR) && !was_sent => {
-            claim!(left_in_doubt, banks)
-        }
-        true if BANKS.iter().all(|it| world.is_cut(COORDINATOR, *it)) => claim!(blocked_by_cut),
+    if banks.iter().all(|it| is_stopped(world, *it)) {
+        return None;
+    }
+
+    let is_coordinator_stopped = is_stopped(world, COORDINATOR);
+    if must_wait && is_coordinator_stopped && BANKS.iter().all(can_be_told) {
+        Some(claim!(blocked, total = total_money(world)))
+    } else if (must_wait || banks.len() == 1) && is_coordinator_stopped && !was_sent {
+        Some(claim!(left_in_doubt, banks))
+    } else if must_wait && BANKS.iter().all(|it| world.is_cut(COORDINATOR, *it)) {
+        Some(claim!(blocked_by_cut))
+    } else if spec.history.latest().is_abandoned && banks.iter().any(can_be_told) {
         // The crash explains these locks, and no present fault does.
-        _ if spec.history.latest().is_abandoned && banks.iter().any(can_be_told) => return None,
-        _ => claim!(in_doubt, banks),
-    })
+        None
+    } else {
+        Some(claim!(in_doubt, banks))
+    }
 }
 
 fn wrong_guess(transfer: &Transfer, world: &World<Node>) -> Option<Claim> {
-    let decision = transfer.decision.filter(|_| !transfer.is_split())?;
+    let decision = transfer.decision?;
+    if transfer.is_split() {
+        return None;
+    }
     let banks = banks_where(|index| {
         let account = accounts(world)[index];
         account.transfer == transfer.number

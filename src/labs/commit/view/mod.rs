@@ -106,16 +106,19 @@ impl Branch {
         let waiting_reads = customers.waiting[index].len().min(WAITING_MAX);
         let is_overdue = customers.waiting[index].len() > WAITING_MAX;
         let is_failing = requests.service().failed && !requests.serves_client(index);
-        let experience = match is_failing {
-            true if is_overdue && account.is_locked() && !is_stopped(world, BANKS[index]) => {
-                Experience::LockedOut
-            }
-            true if is_overdue => Experience::Unanswered,
-            true if customers.was_refused[index] => Experience::Refused,
-            _ if spec.cannot_pay[index] => Experience::Refused,
-            _ if world.user_states(requests)[index] == UserState::Waiting => Experience::Waiting,
-            _ if requests.serves_client(index) && !is_closed => Experience::Served,
-            _ => Experience::New,
+        let is_locked_out = is_overdue && account.is_locked() && !is_stopped(world, BANKS[index]);
+        let experience = if is_failing && is_locked_out {
+            Experience::LockedOut
+        } else if is_failing && is_overdue {
+            Experience::Unanswered
+        } else if (is_failing && customers.was_refused[index]) || spec.cannot_pay[index] {
+            Experience::Refused
+        } else if world.user_states(requests)[index] == UserState::Waiting {
+            Experience::Waiting
+        } else if requests.serves_client(index) && !is_closed {
+            Experience::Served
+        } else {
+            Experience::New
         };
         let part = transfer.parts[index];
         let is_outdated = transfer.decision == Some(Decision::Abort)

@@ -47,9 +47,10 @@ pub fn draw(sheet: &mut Sheet, branch: &Branch, areas: &Areas) {
             (_, Experience::Served) => sheet.sign(corner, size, Sign::Right),
             _ => {}
         }
-        let at = match sheet.is_upright() {
-            true => card.at(1.2 - 1.4 * side, 0.55),
-            false => card.at(side, 1.0).moved(0.0, sheet.pick(34.0, 22.0, 0.0)),
+        let at = if sheet.is_upright() {
+            card.at(1.2 - 1.4 * side, 0.55)
+        } else {
+            card.at(side, 1.0).moved(0.0, sheet.pick(34.0, 22.0, 0.0))
         };
         let style = sheet.title_style(branch.tone()).anchor([Anchor::Start, Anchor::End][index]);
         sheet.caption(

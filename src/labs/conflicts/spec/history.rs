@@ -125,7 +125,7 @@ impl History {
     }
 
     fn check(&self) -> Consistency {
-        let all: Vec<_> = self.operations().into_iter().collect();
+        let all: Vec<_> = self.operations().collect();
         let mut history = ClientHistory::check(all.clone(), &|it| it.act.command.label());
         let mut short_labels = Vec::new();
         let mut endings = Vec::new();

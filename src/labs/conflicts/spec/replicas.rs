@@ -71,7 +71,7 @@ pub fn disk_of(world: &World<Node>, id: NodeId) -> Option<&Disk> {
 /// Returns the request that a replica executed in the last step, and its answer.
 pub fn executed(world: &World<Node>) -> Option<(Request, Answer)> {
     let Node::Replica(replica) = world.node(world.last().node?)? else { return None };
-    replica.last_executed.filter(|_| world.fired().any(|rule| rule == Rule::Execute))
+    if world.fired().any(|rule| rule == Rule::Execute) { replica.last_executed } else { None }
 }
 
 impl Replicas {

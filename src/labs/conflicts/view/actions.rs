@@ -11,12 +11,11 @@ use crate::spec::ConflictsSpec;
 
 pub fn suggested_actions(spec: &ConflictsSpec, world: &World<Node>) -> Vec<SuggestedAction> {
     let nodes = || REPLICAS.into_iter().chain(CLIENTS);
-    let network = match nodes().any(|from| nodes().any(|to| from != to && world.is_cut(from, to))) {
-        true => SuggestedAction::new(tr!("Heal the network"), vec![Input::HealAll]),
-        false => {
-            let groups = [0, 1].map(|side| vec![REPLICAS[side], CLIENTS[side]]);
-            SuggestedAction::new(tr!("Split the network"), vec![Input::Partition(groups.into())])
-        }
+    let network = if nodes().any(|from| nodes().any(|to| from != to && world.is_cut(from, to))) {
+        SuggestedAction::new(tr!("Heal the network"), vec![Input::HealAll])
+    } else {
+        let groups = [0, 1].map(|side| vec![REPLICAS[side], CLIENTS[side]]);
+        SuggestedAction::new(tr!("Split the network"), vec![Input::Partition(groups.into())])
     };
     let repairs = nodes().filter_map(|id| {
         let name = LAB.node_in_sentence(id);

@@ -77,9 +77,10 @@ pub fn draw(facts: &Facts, sheet: &mut Sheet) {
     for side in [0, 1] {
         let client = areas.clients[side];
         let replica = areas.replicas[side];
-        let path = match sheet.is_upright() {
-            true => [client.at(0.5, 1.0), xy(client.centre().x, replica.top)],
-            false => [client.at(1.0, 0.5), replica.at(0.015, 0.5)],
+        let path = if sheet.is_upright() {
+            [client.at(0.5, 1.0), xy(client.centre().x, replica.top)]
+        } else {
+            [client.at(1.0, 0.5), replica.at(0.015, 0.5)]
         };
         sheet.link((CLIENTS[side], REPLICAS[side]), &path, flow);
         sheet.arrow(
@@ -105,9 +106,10 @@ fn draw_network(facts: &Facts, sheet: &mut Sheet, areas: &Areas) {
     let [first, second] = areas.replicas;
     let [one, other] = REPLICAS;
     let [from, to] = areas.split;
-    let path = match sheet.is_upright() {
-        true => [first.at(0.98, 0.5), second.at(0.02, 0.5)],
-        false => [first.at(0.5, 1.0), second.at(0.5, 0.0)],
+    let path = if sheet.is_upright() {
+        [first.at(0.98, 0.5), second.at(0.02, 0.5)]
+    } else {
+        [first.at(0.5, 1.0), second.at(0.5, 0.0)]
     };
     sheet.link((one, other), &path, stroke(Paint::Wire, 3.0));
     let is_cut = |from, to| sheet.scene().is_cut(from, to);

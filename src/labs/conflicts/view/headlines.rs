@@ -57,7 +57,7 @@ fn past_outage_claim(spec: &ConflictsSpec, world: &World<Node>) -> Option<Claim>
     let got = |client, outcome| spec.history.outcomes[side_of(client)] == Some(outcome);
     let is_past =
         running.clone().all(|it| can_use_replica(world, side_of(it)) && !got(it, Outcome::Refused));
-    let names: Vec<_> = running.filter(|it| got(*it, Outcome::Unanswered)).into_iter().collect();
+    let names: Vec<_> = running.filter(|it| got(*it, Outcome::Unanswered)).collect();
     (is_past && !names.is_empty()).then(|| claim!(past_outage, names))
 }
 

@@ -57,7 +57,9 @@ pub fn draw(facts: &Facts, sheet: &mut Sheet) {
                 _ => "",
             };
             sheet.text(bars.at(1.0, 0.0).moved(0.0, -10.0), hint, note.right());
-        } else if let Some(excerpt) = excerpt.filter(|_| !sheet.is_upright()) {
+        } else if let Some(excerpt) = excerpt
+            && !sheet.is_upright()
+        {
             sheet.text(bars.at(1.0, 1.0).moved(0.0, 17.0), &excerpt, note.right());
         }
         if sheet.is_revealed() {
@@ -67,13 +69,14 @@ pub fn draw(facts: &Facts, sheet: &mut Sheet) {
 }
 
 fn draw_verdicts(facts: &Facts, sheet: &mut Sheet, bars: Rect) {
-    let sequential = match sheet.is_wide() {
-        true => [
+    let sequential = if sheet.is_wide() {
+        [
             tr!("Sequentially consistent"),
             tr!("Not sequentially consistent"),
             tr!("Sequential: not checked"),
-        ],
-        false => [tr!("Sequential"), tr!("Not sequential"), tr!("Sequential?")],
+        ]
+    } else {
+        [tr!("Sequential"), tr!("Not sequential"), tr!("Sequential?")]
     };
     let has_converged = (facts.has_converged || facts.has_diverged).then_some(facts.has_converged);
     let apart = if facts.replicas[0].value == facts.replicas[1].value {
@@ -96,12 +99,13 @@ fn draw_verdicts(facts: &Facts, sheet: &mut Sheet, bars: Rect) {
             Some(false) => (no, Sign::Wrong, Tone::Bad),
             None => (unknown, Sign::Unknown, Tone::Quiet),
         };
-        let (at, size) = match sheet.is_wide() {
-            true => (bars.at(1.0, 0.0).moved(34.0, 37.0 * index as f64 - 3.0), 22.0),
-            false => (
+        let (at, size) = if sheet.is_wide() {
+            (bars.at(1.0, 0.0).moved(34.0, 37.0 * index as f64 - 3.0), 22.0)
+        } else {
+            (
                 bars.at(0.0, 1.0).moved(8.0 + sheet.pick(0.0, 140.0, 123.0) * index as f64, 13.0),
                 14.0,
-            ),
+            )
         };
         sheet.sign(at, size, sign);
         sheet.text(

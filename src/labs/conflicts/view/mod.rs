@@ -104,12 +104,16 @@ impl Facts {
             last_commands: CLIENTS.map(|id| {
                 let last = spec.history.finished.iter().rfind(|it| it.operation.op.client == id);
                 let is_idle = spec.history.pending[side_of(id)].is_none();
-                last.filter(|_| is_idle).map(|it| it.operation.act.command).filter(|it| match *it {
-                    _ if fork.commands[side_of(id)].contains(it) => true,
-                    Command::Add(item) => !fork.base.value.cart.has(item),
-                    Command::Remove(item) => fork.base.value.cart.has(item),
-                    other => other == Command::Read,
-                })
+                if is_idle {
+                    last.map(|it| it.operation.act.command).filter(|it| match *it {
+                        _ if fork.commands[side_of(id)].contains(it) => true,
+                        Command::Add(item) => !fork.base.value.cart.has(item),
+                        Command::Remove(item) => fork.base.value.cart.has(item),
+                        other => other == Command::Read,
+                    })
+                } else {
+                    None
+                }
             }),
             consistency: spec.history.consistency().clone(),
         }

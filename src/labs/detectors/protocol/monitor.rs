@@ -73,6 +73,7 @@ impl NodeRole<Node> for Monitor {
         match msg {
             Msg::Heartbeat(beat) => self.on_heartbeat(from, beat, cx),
             Msg::Ack { of: target, period } => self.on_ack(target, period, cx),
+
             _ => panic!("this node never receives this message"),
         }
     }
@@ -106,7 +107,9 @@ impl Monitor {
         let watched: Vec<MonitoredNode> = cx.all('n').iter().map(watched).collect();
         fire!(cx, BeginListening);
         let due = exactly(cx.config().first_heartbeat_timeout());
-        watched.iter().for_each(|it| cx.set_timer(Timer::Silent(it.node), due.clone()));
+        for it in &watched {
+            cx.set_timer(Timer::Silent(it.node), due.clone());
+        }
         let every = exactly(cx.config().interval);
         cx.set_timer(Timer::Tick, every.clone());
         cx.set_timer(Timer::Period, every);
@@ -141,7 +144,11 @@ impl Monitor {
         let new = cx.config().setting_index();
         let old = std::mem::replace(&mut self.setting_index, new);
         self.setting_changed = old != new;
-        for watched in self.monitored.iter().filter(|_| old != new) {
+        if !self.setting_changed {
+            return;
+        }
+
+        for watched in &self.monitored {
             let node = watched.node;
             let suspect = watched.ensemble.suspecting_instances();
             match (suspect.contains(kind, old), suspect.contains(kind, new)) {
@@ -338,7 +345,8 @@ impl Monitor {
             let silence = self.monitored[index].ensemble.silence(cx.now());
             if own {
                 cx.suspect(node);
-                match rank.filter(|_| others == 0) {
+                let sole_rank = if others == 0 { rank } else { None };
+                match sole_rank {
                     Some(Rank::First(it)) => {
                         fire!(cx, Suspect::First, node, silence, detector = it.name())
                     }

@@ -78,6 +78,7 @@ impl NodeRole<Node> for Member {
         match msg {
             Msg::Ping { period } => self.on_ping(from, period, cx),
             Msg::PingReq { of: target, period } => self.on_ping_req(target, period, cx),
+
             Msg::Ack { of: target, period } => self.on_ack(target, period, cx),
             _ => panic!("this node never receives this message"),
         }

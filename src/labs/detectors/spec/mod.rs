@@ -360,7 +360,7 @@ impl DetectorsSpec {
             truth.is_timing_skewed = unreachable && truth.is_timing_skewed
                 || NodeState::of(world, truth.node, MONITOR) == NodeState::Slow
                 || NodeState::of(world, MONITOR, MONITOR) != NodeState::Works;
-            let ended = truth.down_since.filter(|_| !down);
+            let ended = if !down { truth.down_since } else { None };
             truth.down_since = if down { truth.down_since.or(Some(now)) } else { None };
             if ended.is_none_or(|since| now.since(since) < long) {
                 continue;
@@ -509,7 +509,7 @@ fn selected_detector_opinion(state: &Node, of: NodeId, config: &Config) -> Optio
             let newest =
                 if config.kind == DetectorKind::Probe { answer } else { watched.newest_heartbeat };
             // After a change of setting, the detector may change its opinion without new evidence.
-            let newest = newest.filter(|_| !monitor.setting_changed);
+            let newest = if !monitor.setting_changed { newest } else { None };
             Some(Opinion { suspected: monitor.suspects(watched, config), newest })
         }
     }

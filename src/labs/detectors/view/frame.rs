@@ -164,9 +164,10 @@ fn draw_crosses(sheet: &mut Sheet, first: Point, count: u64) {
         let column = (index % CROSSES_PER_LINE) as f64;
         let line = (index / CROSSES_PER_LINE) as f64;
         let at = first.moved(column * 20.5, top + line * 20.0);
-        match count > most && index + 1 == most {
-            true => sheet.icon("M-5 0H5M0-5V5", at, 1.0, stroke(Paint::Bad, 2.4)),
-            false => sheet.sign(at, 18.0, Sign::Wrong),
+        if count > most && index + 1 == most {
+            sheet.icon("M-5 0H5M0-5V5", at, 1.0, stroke(Paint::Bad, 2.4))
+        } else {
+            sheet.sign(at, 18.0, Sign::Wrong)
         }
     }
 }

@@ -63,9 +63,10 @@ pub fn claims(
             let fast = results[0].false_alarms;
             let slow = results[results.len() - 1].false_alarms;
             // The general rule needs the fastest detector to be no better than the average.
-            let claim = match fast * results.len() as u64 >= alarms {
-                true => claim!(speed_costs_accuracy, node, fast, slow),
-                false => claim!(crash_detected, node),
+            let claim = if fast * results.len() as u64 >= alarms {
+                claim!(speed_costs_accuracy, node, fast, slow)
+            } else {
+                claim!(crash_detected, node)
             };
             vec![claim!(detected, nodes = silent), claim]
         }
@@ -99,8 +100,9 @@ fn tradeoff(results: &[DetectorResult]) -> Option<Claim> {
     if fast <= slow || fastest.mean_detection_time? == slowest.mean_detection_time? {
         return None;
     }
-    Some(match results.is_sorted_by(|one, next| one.false_alarms >= next.false_alarms) {
-        true => claim!(faster_is_less_accurate, fast, slow),
-        false => claim!(fastest_is_less_accurate, fast, slow),
+    Some(if results.is_sorted_by(|one, next| one.false_alarms >= next.false_alarms) {
+        claim!(faster_is_less_accurate, fast, slow)
+    } else {
+        claim!(fastest_is_less_accurate, fast, slow)
     })
 }

@@ -189,9 +189,12 @@ impl Subject for Facts {
             return;
         };
         frame::draw_monitor(sheet, self, areas);
-        sheet.part(&["beats"], areas.trace, |sheet| match self.monitor.is_running() {
-            true => silences::draw(sheet, self, shown, areas),
-            false => frame::draw_stopped_monitor(sheet, self, areas),
+        sheet.part(&["beats"], areas.trace, |sheet| {
+            if self.monitor.is_running() {
+                silences::draw(sheet, self, shown, areas)
+            } else {
+                frame::draw_stopped_monitor(sheet, self, areas)
+            }
         });
         sheet.part(&["detectors"], areas.rows, |sheet| frame::draw_detectors(sheet, self, areas));
         frame::draw_nodes(sheet, self, shown, areas);
@@ -243,8 +246,9 @@ fn featured_node(world: &World<Node>, traces: &[Rc<Trace>]) -> NodeId {
 
 /// Formats a time precisely enough to tell the detectors apart.
 fn milliseconds(time: Span) -> String {
-    match time < Span::from_secs(10) {
-        true => format!("{} ms", time.us() / 1_000),
-        false => faultline_kit::detection::stage::brief(time),
+    if time < Span::from_secs(10) {
+        format!("{} ms", time.us() / 1_000)
+    } else {
+        faultline_kit::detection::stage::brief(time)
     }
 }

@@ -368,7 +368,10 @@ impl<'a> Window<'a> {
     fn draw_waiting_bar(&self, sheet: &mut Sheet, kind: DetectorKind, lane: Rect) {
         let bar = self.until(self.end, lane);
         shade(sheet, bar, fill(Paint::Blue));
-        let Some(patience) = self.node.patience.filter(|_| sheet.is_revealed()) else { return };
+        let Some(patience) = self.node.patience else { return };
+        if !sheet.is_revealed() {
+            return;
+        }
         // A slow monitor or an indirect answer can prolong the wait.
         if self.silence.is_monitor_late || self.end > self.silence.start + patience[kind as usize] {
             return;

@@ -106,9 +106,10 @@ impl Code {
             };
         }
         let value = record.to_number(0, data_bits);
-        match self.checksum(&Bits::from_number(value, data_bits), label) == record.tail(data_bits) {
-            true => DecodeResult::Clean(value),
-            false => DecodeResult::Damaged,
+        if self.checksum(&Bits::from_number(value, data_bits), label) == record.tail(data_bits) {
+            DecodeResult::Clean(value)
+        } else {
+            DecodeResult::Damaged
         }
     }
 
@@ -125,7 +126,9 @@ impl Code {
             .step_by(8)
             .map(|from| data.to_number(from, data.len().min(from + 8)) as u8)
             .collect();
-        if let Some(label) = label.filter(|_| self.is_digest()) {
+        if let Some(label) = label
+            && self.is_digest()
+        {
             bytes.push(label.record_number);
             bytes.extend(label.write_number.to_be_bytes());
         }

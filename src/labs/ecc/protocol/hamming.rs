@@ -33,7 +33,7 @@ pub fn is_check_bit(position: usize) -> bool {
 /// Returns what the data bit at `position` adds to the number, or `None` for a check bit.
 pub(crate) fn place_value(position: usize) -> Option<u64> {
     let digit = (0..position).filter(|it| !is_check_bit(*it)).count();
-    1_u64.checked_shl(digit as u32).filter(|_| !is_check_bit(position))
+    if !is_check_bit(position) { 1_u64.checked_shl(digit as u32) } else { None }
 }
 
 /// Returns the length of a code word that holds `data_bits` bits of data.

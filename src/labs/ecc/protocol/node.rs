@@ -99,10 +99,7 @@ impl Protocol for Node {
     }
 
     fn accepts_fault(me: NodeId, _fault: &Fault) -> Result<(), String> {
-        match me == SERVER {
-            true => Ok(()),
-            false => Err(tr!("{me} stores no records; s1 does")),
-        }
+        if me == SERVER { Ok(()) } else { Err(tr!("{me} stores no records; s1 does")) }
     }
 
     fn is_stored(fault: &Fault) -> bool {

@@ -75,9 +75,10 @@ impl NodeRole<Node> for Server {
             },
             Request::Write { record, number, value } => {
                 let newest = self.record_mut(record).write_number;
-                match number > newest {
-                    true => self.write_record(record, number, value, cx),
-                    false => fire!(cx, WrittenAlready, number, newest),
+                if number > newest {
+                    self.write_record(record, number, value, cx)
+                } else {
+                    fire!(cx, WrittenAlready, number, newest)
                 }
                 Answer::Written { record, number }
             }
@@ -110,9 +111,10 @@ impl NodeRole<Node> for Server {
             }
             Fault::Flip(record, bit) => {
                 let length = self.record_mut(record).bits.len();
-                match bit < length {
-                    true => self.flip_bit(record, bit, cx),
-                    false => fire!(cx, NoSuchPlace::Bit, last_bit = length - 1),
+                if bit < length {
+                    self.flip_bit(record, bit, cx)
+                } else {
+                    fire!(cx, NoSuchPlace::Bit, last_bit = length - 1)
                 }
             }
             Fault::Tamper(record, value) => {

@@ -204,9 +204,10 @@ impl Spec<Node> for EccSpec {
     }
 
     fn weakness(&self, world: &World<Node>) -> Option<&'static str> {
-        match world.config().flips > 0 {
-            true => Some(msg!("random bit flips")),
-            false => world.default_link().weakness(),
+        if world.config().flips > 0 {
+            Some(msg!("random bit flips"))
+        } else {
+            world.default_link().weakness()
         }
     }
 

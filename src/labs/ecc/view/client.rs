@@ -63,9 +63,10 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
         draw_value(sheet, written, tr!("Written"), &(value_label(facts.value), Tone::Plain));
         draw_value(sheet, got, tr!("the value that was read" => "Read"), &read);
     });
-    let path = match sheet.is_upright() {
-        true => [xy(got.x, areas.verdict.bottom + 2.0), xy(got.x, card.top - 2.0)],
-        false => [xy(areas.verdict.right + 3.0, got.y), xy(card.left - 4.0, got.y)],
+    let path = if sheet.is_upright() {
+        [xy(got.x, areas.verdict.bottom + 2.0), xy(got.x, card.top - 2.0)]
+    } else {
+        [xy(areas.verdict.right + 3.0, got.y), xy(card.left - 4.0, got.y)]
     };
     let is_answered = read.1 != Tone::Pending;
     let brush = if is_answered {

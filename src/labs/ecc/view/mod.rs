@@ -185,9 +185,10 @@ impl Subject for Facts {
             ..areas.bits
         };
         sheet.part(&["bits", "place", "check"], labelled, |sheet| {
-            match self.can_correct && self.found.len() <= BITS_WITH_CHECK_ROWS_MAX {
-                true => parity_checks::draw(sheet, self, &areas),
-                false => bit_rows::draw(sheet, self, &areas),
+            if self.can_correct && self.found.len() <= BITS_WITH_CHECK_ROWS_MAX {
+                parity_checks::draw(sheet, self, &areas)
+            } else {
+                bit_rows::draw(sheet, self, &areas)
             }
         });
         sheet.part(&["damage"], areas.damage, |sheet| {

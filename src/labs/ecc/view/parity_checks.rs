@@ -50,10 +50,12 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
         sheet,
         result,
         if is_changed { tr!("Now") } else { tr!("noun" => "Repair") },
-        match is_changed {
-            true => tr!("in memory"),
-            false if facts.current == facts.written => tr!("not needed"),
-            false => tr!("none made"),
+        if is_changed {
+            tr!("in memory")
+        } else if facts.current == facts.written {
+            tr!("not needed")
+        } else {
+            tr!("none made")
         },
     );
     for bit in 0..facts.found.len() {

@@ -70,15 +70,12 @@ impl Verdict {
                 Tone::Seen,
             ),
             Some(DecodeResult::Damaged) => {
-                let (evidence, note) = match facts.found.has_odd_parity() {
-                    _ if !facts.can_correct => {
-                        (tr!("Mismatch").into(), tr!("A checksum does not locate the error"))
-                    }
-                    true => (sum_of_checks(syndrome), tr!("There is no such bit")),
-                    false => (
-                        tr!("Several flips").into(),
-                        tr!("Not every check is even, but “All bits” is"),
-                    ),
+                let (evidence, note) = if !facts.can_correct {
+                    (tr!("Mismatch").into(), tr!("A checksum does not locate the error"))
+                } else if facts.found.has_odd_parity() {
+                    (sum_of_checks(syndrome), tr!("There is no such bit"))
+                } else {
+                    (tr!("Several flips").into(), tr!("Not every check is even, but “All bits” is"))
                 };
                 verdict(&evidence, tr!("Detected, not repaired"), note, Tone::Seen)
             }

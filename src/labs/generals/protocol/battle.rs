@@ -291,10 +291,12 @@ impl BattleState {
                 Order::Retreat => retreat += 1,
             }
         }
-        match attack == retreat {
-            true if flaw == Some(Flaw::BelievesCommander) => direct,
-            _ if attack > retreat => Order::Attack,
-            _ => Order::Retreat,
+        if attack == retreat && flaw == Some(Flaw::BelievesCommander) {
+            direct
+        } else if attack > retreat {
+            Order::Attack
+        } else {
+            Order::Retreat
         }
     }
 }

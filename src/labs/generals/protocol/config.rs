@@ -72,12 +72,13 @@ impl Config {
 
     /// Changes a live parameter, or returns an error message.
     pub fn set_live_param(&mut self, name: &str, value: u64) -> Result<(), String> {
-        match name == "generals" && value > u64::from(self.capacity) {
-            true => Err(tr!(
+        if name == "generals" && value > u64::from(self.capacity) {
+            Err(tr!(
                 "this run allows at most {limit} generals; start it with generals={value} for more",
                 limit = self.capacity
-            )),
-            false => self.set(name, value),
+            ))
+        } else {
+            self.set(name, value)
         }
     }
 }

@@ -109,9 +109,10 @@ pub fn try_every_lie(
         (true, false) => vec![Some(attack), Some(retreat), Some(Lie::Silence), None],
     };
     // A lying commander's original order is irrelevant.
-    let orders = match is_loyal(&COMMANDER) {
-        true => vec![Order::Attack, Order::Retreat],
-        false => vec![Order::Attack],
+    let orders = if is_loyal(&COMMANDER) {
+        vec![Order::Attack, Order::Retreat]
+    } else {
+        vec![Order::Attack]
     };
     let counts = pairs.iter().map(|(liar, _)| choices(*liar).len() as u64);
     let lies = counts.fold(1_u64, u64::saturating_mul);

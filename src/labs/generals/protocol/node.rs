@@ -127,9 +127,10 @@ impl General {
             .map(|other| (other, self.has_stayed_silent(state, other)))
             .collect();
         for (other, silent) in silent.into_iter().filter(|(other, _)| *other != self.me) {
-            match silent || self.proven_traitor == Some(other) {
-                true => cx.suspect(other),
-                false => cx.trust(other),
+            if silent || self.proven_traitor == Some(other) {
+                cx.suspect(other)
+            } else {
+                cx.trust(other)
             }
         }
         self.decision = Some(order);
@@ -142,10 +143,12 @@ impl General {
     /// Returns whether `other` should have sent a message in this battle but did not. With signatures, a general who
     /// has received no order has nothing to report.
     fn has_stayed_silent(&self, state: &BattleState, other: NodeId) -> bool {
-        match other == COMMANDER {
-            true => self.missed_direct_order,
-            false if self.me == COMMANDER || state.settings.uses_signatures => false,
-            false => state.settings.report_rounds > 0 && !state.has_received_from(other),
+        if other == COMMANDER {
+            self.missed_direct_order
+        } else if self.me == COMMANDER || state.settings.uses_signatures {
+            false
+        } else {
+            state.settings.report_rounds > 0 && !state.has_received_from(other)
         }
     }
 
@@ -246,18 +249,14 @@ impl Protocol for General {
     }
 
     fn accepts_fault(me: NodeId, &Fault::Tell { to, .. }: &Fault) -> Result<(), String> {
-        match to == me {
-            true => Err(tr!("{me} cannot lie to itself; name another general")),
-            false => Ok(()),
-        }
+        if to == me { Err(tr!("{me} cannot lie to itself; name another general")) } else { Ok(()) }
     }
 
     fn accepts_fault_now(&self, &Fault::Tell { to, .. }: &Fault) -> Result<(), String> {
-        match to.number() > self.max_generals {
-            true => {
-                Err(tr!("there is no {to}; the last general is n{last}", last = self.max_generals))
-            }
-            false => Ok(()),
+        if to.number() > self.max_generals {
+            Err(tr!("there is no {to}; the last general is n{last}", last = self.max_generals))
+        } else {
+            Ok(())
         }
     }
 

@@ -22,9 +22,12 @@ pub fn check_agreement_guarantee(
     let states = world.living().filter_map(|(_, general)| general.battle.as_ref());
     let states: Vec<&BattleState> =
         states.filter(|it| it.settings == settings && it.decision.is_some()).collect();
-    let is_liar = |general: &NodeId| match settings.uses_signatures {
-        false => lied_in_oral_battle(&states, *general),
-        true => lied_in_signed_battle(&states, *general),
+    let is_liar = |general: &NodeId| {
+        if settings.uses_signatures {
+            lied_in_signed_battle(&states, *general)
+        } else {
+            lied_in_oral_battle(&states, *general)
+        }
     };
     let liars: Vec<NodeId> = settings.participants().filter(is_liar).collect();
     if liars.len() > usize::from(settings.report_rounds) {

@@ -150,9 +150,10 @@ impl Spec<General> for GeneralsSpec {
         let deceived = live_generals(world).find(heard_lie).map(|it| {
             let is_over = live_generals(world).filter_map(view::battle_id).max()
                 > Some(self.last_lie_received[general_index(it.me)].0);
-            match it.order_timed_out || it.battle.is_none() || is_over {
-                true => phrase!("{general} was lied to in an earlier battle", general = it.me),
-                false => phrase!("{general} was lied to", general = it.me),
+            if it.order_timed_out || it.battle.is_none() || is_over {
+                phrase!("{general} was lied to in an earlier battle", general = it.me)
+            } else {
+                phrase!("{general} was lied to", general = it.me)
             }
         });
         deceived.or_else(|| {

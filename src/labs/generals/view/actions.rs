@@ -52,7 +52,10 @@ pub fn suggested_actions(world: &World<General>, spec: &GeneralsSpec) -> Vec<Sug
     let loyal = |node: &&NodeId| !liars.contains(node) && **node != victim && **node != COMMANDER;
     let second =
         all.iter().rev().find(loyal).filter(|it| world.condition(**it) == Some(Condition::Up));
-    if let (false, [one], Some(second)) = (is_lost, &liars[..], second) {
+    if !is_lost
+        && let [one] = &liars[..]
+        && let Some(second) = second
+    {
         let label = tr!("Let {second} lie, too");
         acts.push(lie_action(&[*one, *second], victim, config.order, label));
     }
@@ -62,9 +65,10 @@ pub fn suggested_actions(world: &World<General>, spec: &GeneralsSpec) -> Vec<Sug
     );
     acts.insert(acts.len().min(2), truth);
     let sign = |on| vec![Input::Set("signatures".into(), on)];
-    acts.push(match config.signed {
-        true => SuggestedAction::new(tr!("Turn signatures off"), sign(0)),
-        false => SuggestedAction::new(tr!("Turn signatures on"), sign(1)),
+    acts.push(if config.signed {
+        SuggestedAction::new(tr!("Turn signatures off"), sign(0))
+    } else {
+        SuggestedAction::new(tr!("Turn signatures on"), sign(1))
     });
     acts
 }

@@ -56,7 +56,9 @@ pub fn draw(sheet: &mut Sheet, area: Rect, facts: &Facts) {
             Some(order) => stroke(palette(tone(report, order)).line, sheet.pick(3.5, 2.2, 2.2)),
         };
         sheet.one_way_link(report.ends, &path, brush);
-        if let Some(order) = report.order.filter(|_| report.is_prominent) {
+        if let Some(order) = report.order
+            && report.is_prominent
+        {
             sheet.chevron(path[1], point_along(&path, 1.0).1, brush);
             labelled.push((report, order, path));
         }

@@ -18,9 +18,10 @@ pub fn claims(world: &World<General>, spec: &GeneralsSpec) -> Vec<Claim> {
             return vec![claim!(split_before_change)];
         }
         if spec.has_later_fault(world) {
-            return vec![match spec.was_lie_heard {
-                true => claim!(split_earlier_with_lie),
-                false => claim!(split_earlier),
+            return vec![if spec.was_lie_heard {
+                claim!(split_earlier_with_lie)
+            } else {
+                claim!(split_earlier)
             }];
         }
         // A traitor without an order has no truth to alter, but still reports what it had planned.
@@ -47,11 +48,13 @@ pub fn claims(world: &World<General>, spec: &GeneralsSpec) -> Vec<Claim> {
             spec.conflicted_general.filter(|it| is_up(world, *it) && !liars.contains(it));
         return vec![match conflicted.filter(|_| !liars.is_empty()) {
             Some(general) => claim!(cannot_tell, attackers, retreaters, general),
-            None if let Some(general) = left_out(world, spec) => match attackers.contains(&general)
-            {
-                true => claim!(split_by_old_order, retreaters, general),
-                false => claim!(split_by_old_retreat, attackers),
-            },
+            None if let Some(general) = left_out(world, spec) => {
+                if attackers.contains(&general) {
+                    claim!(split_by_old_order, retreaters, general)
+                } else {
+                    claim!(split_by_old_retreat, attackers)
+                }
+            }
             None => claim!(split, attackers, retreaters),
         }];
     }
@@ -59,7 +62,8 @@ pub fn claims(world: &World<General>, spec: &GeneralsSpec) -> Vec<Claim> {
         let liar = it.proven_traitor.filter(|_| it.lies.is_empty() && is_up(world, it.me))?;
         Some(claim!(proof, general = it.me, liar))
     });
-    let search = search_claim(world, spec, &liars).filter(|_| spec.left_out_count(world) == 0);
+    let search =
+        if spec.left_out_count(world) == 0 { search_claim(world, spec, &liars) } else { None };
     let claims =
         [battle_claim(world, spec, liars), unused_general_claim(world, spec), search, proof];
     claims.into_iter().flatten().collect()
@@ -166,9 +170,10 @@ fn battle_claim(world: &World<General>, spec: &GeneralsSpec, liars: Vec<NodeId>)
         [(_, order), ..] if generals.is_empty() => Some(claim!(together, order = order.as_str())),
         _ if !spec.last_battle_liars.is_empty() => None,
         [_, ..] if liars.is_empty() && all().all(|it| is_up(world, it)) => {
-            Some(match spec.is_battle_under_way(world) {
-                true => claim!(deciding),
-                false => claim!(undecided, generals),
+            Some(if spec.is_battle_under_way(world) {
+                claim!(deciding)
+            } else {
+                claim!(undecided, generals)
             })
         }
         _ => None,

@@ -139,8 +139,11 @@ impl Subject for Facts {
         camp::draw(sheet, areas.camp, self);
         sheet.part(&["heard"], areas.heard, |sheet| results::draw_heard(sheet, areas.heard, self));
         // A small layout has room for either the search or the city.
-        let search =
-            self.search.as_ref().filter(|_| sheet.is_wide() || self.outcome != Outcome::Lost);
+        let search = if sheet.is_wide() || self.outcome != Outcome::Lost {
+            self.search.as_ref()
+        } else {
+            None
+        };
         match search {
             Some(search) => sheet.part(&["tried", "lie"], areas.search, |sheet| {
                 results::draw_search(sheet, areas.search, search)
@@ -241,15 +244,14 @@ impl Facts {
             heard: heard(world, spec, focus, &reports),
             reports,
             outcome: outcome(world, spec),
-            premise: match world.config().signed {
-                _ if all.iter().any(|from| all[1..].iter().any(|to| world.is_cut(*from, *to))) => {
-                    Premise::CutLinks
-                }
-                true if battle.is_some_and(|it| !it.settings.uses_signatures) => {
-                    Premise::SignedLater
-                }
-                true => Premise::Signed,
-                false => Premise::Unsigned,
+            premise: if all.iter().any(|from| all[1..].iter().any(|to| world.is_cut(*from, *to))) {
+                Premise::CutLinks
+            } else if !world.config().signed {
+                Premise::Unsigned
+            } else if battle.is_some_and(|it| !it.settings.uses_signatures) {
+                Premise::SignedLater
+            } else {
+                Premise::Signed
             },
             search,
         }
@@ -487,10 +489,12 @@ pub fn outcome(world: &World<General>, spec: &GeneralsSpec) -> Outcome {
         Some(_) if !spec.misled().is_empty() => Outcome::Lost,
         Some(_) if spec.is_battle_under_way(world) && !shows_last_battle => {
             let is_unaware = |id| id == COMMANDER || is_ahead(world, COMMANDER, id);
-            match live_generals(world).all(|it| is_unaware(it.me)) {
-                true if world.flights().all(|(it, _)| it.from != COMMANDER) => Outcome::Unheard,
-                true => Outcome::Superseded,
-                false => Outcome::Undecided,
+            if !live_generals(world).all(|it| is_unaware(it.me)) {
+                Outcome::Undecided
+            } else if world.flights().all(|(it, _)| it.from != COMMANDER) {
+                Outcome::Unheard
+            } else {
+                Outcome::Superseded
             }
         }
         Some(_) if is_outdated => outdated,

@@ -120,7 +120,9 @@ pub fn draw_heard(sheet: &mut Sheet, area: Rect, facts: &Facts) {
     }
     let is_misled = facts.misled.contains(&heard.general) && !heard.is_deciding;
     let paint = if is_misled { Paint::BadInk } else { Paint::Ink };
-    if let Some((attack, retreat)) = heard.tally.filter(|_| sheet.is_wide()) {
+    if let Some((attack, retreat)) = heard.tally
+        && sheet.is_wide()
+    {
         sheet.text(
             list.at(0.5, 1.0).moved(0.0, 54.0),
             &format!("{attack} : {retreat}"),
@@ -181,27 +183,27 @@ fn draw_army(sheet: &mut Sheet, lane: Rect, state: State) {
 pub fn describe_search(search: &LieSearchResult) -> String {
     let lost = search.battles_lost.iter().filter(|lost| **lost).count();
     let liars = format_list(&search.liars);
-    match search.battles_lost.is_empty() {
-        _ if search.liars.is_empty() => {
-            trn!(
-                search.battle_count,
-                "Nobody lies: {count} battles, {lost} lost",
-                "Nobody lies: {count} battles, {lost} lost",
-                count = search.battle_count
-            )
-        }
-        true => trn!(
+    if search.liars.is_empty() {
+        trn!(
+            search.battle_count,
+            "Nobody lies: {count} battles, {lost} lost",
+            "Nobody lies: {count} battles, {lost} lost",
+            count = search.battle_count
+        )
+    } else if search.battles_lost.is_empty() {
+        trn!(
             search.liars.len(),
             "{liars} could lie in {count} ways: too many to try",
             "{liars} could lie in {count} ways: too many to try",
             count = search.battle_count
-        ),
-        false => trn!(
+        )
+    } else {
+        trn!(
             search.battle_count,
             "Every lie of {liars}: {count} battles, {lost} lost",
             "Every lie of {liars}: {count} battles, {lost} lost",
             count = search.battle_count
-        ),
+        )
     }
 }
 

@@ -329,9 +329,10 @@ impl Balancer {
         };
         let flipped = verdict.record_result(good, now, needed);
         if !flipped {
-            match good {
-                true => fire!(cx, KeepVerdict::Good, node, probe = probe.adjective()),
-                false => fire!(cx, KeepVerdict::Bad, node, probe = probe.adjective()),
+            if good {
+                fire!(cx, KeepVerdict::Good, node, probe = probe.adjective())
+            } else {
+                fire!(cx, KeepVerdict::Bad, node, probe = probe.adjective())
             }
             if probe == Probe::Liveness {
                 self.restart_again_if_needed(index, good, cx);
@@ -341,9 +342,10 @@ impl Balancer {
             }
             return;
         }
-        match good {
-            true => fire!(cx, TurnGood, needed, node, probe = probe.adjective()),
-            false => fire!(cx, TurnBad, needed, node, probe = probe.adjective()),
+        if good {
+            fire!(cx, TurnGood, needed, node, probe = probe.adjective())
+        } else {
+            fire!(cx, TurnBad, needed, node, probe = probe.adjective())
         }
         cx.send(OPERATOR, Msg::Alert { server: node, healthy: good });
         match (probe, good) {
@@ -364,9 +366,12 @@ impl Balancer {
         let needed = cx.config().down_after;
         let up_after = cx.config().start + cx.config().check_timeout();
         let status = &mut self.servers[index];
-        let Some(restarts) = status.restart_backoff.filter(|_| !status.liveness.is_passing) else {
+        let Some(restarts) = status.restart_backoff else {
             return;
         };
+        if status.liveness.is_passing {
+            return;
+        }
         if good || restarts.since_last_restart(now) <= up_after {
             return status.failed_checks_since_restart = 0;
         }
@@ -383,7 +388,8 @@ impl Balancer {
         let backoff = cx.config().backoff;
         let status = &mut self.servers[index];
         let node = status.node;
-        if let Some(restarts) = status.restart_backoff.filter(|_| !cx.config().has(Flaw::NoBackoff))
+        if let Some(restarts) = status.restart_backoff
+            && !cx.config().has(Flaw::NoBackoff)
         {
             let passed = restarts.since_last_restart(now);
             let wait = restarts.required_wait(now, backoff);

@@ -152,9 +152,10 @@ impl NodeRole<Node> for Database {
         let Msg::Query { token } = msg else { panic!("this node never receives this message") };
         self.query_count += 1;
         let ok = !self.refuses_connections;
-        match ok {
-            true => fire!(cx, AnswerQuery, from),
-            false => fire!(cx, RefuseQuery, from),
+        if ok {
+            fire!(cx, AnswerQuery, from)
+        } else {
+            fire!(cx, RefuseQuery, from)
         }
         cx.send(from, Msg::Rows { token, ok });
     }
@@ -209,9 +210,10 @@ impl NodeRole<Node> for Operator {
             panic!("this node never receives this message")
         };
         self.alert_count += 1;
-        match healthy {
-            true => fire!(cx, GetAlert::Healthy, server),
-            false => fire!(cx, GetAlert::Unhealthy, server),
+        if healthy {
+            fire!(cx, GetAlert::Healthy, server)
+        } else {
+            fire!(cx, GetAlert::Unhealthy, server)
         }
     }
 

@@ -272,7 +272,7 @@ fn last_check_results(world: &World<Node>, node: NodeId) -> Vec<(Probe, bool)> {
             let clock = world.clock(BALANCER);
             let service =
                 printed.services.iter().find(|it| it.node == node && Some(it.checked_at) == clock);
-            let healthy = service.filter(|_| judged).and_then(|service| service.healthy);
+            let healthy = if judged { service.and_then(|service| service.healthy) } else { None };
             healthy
                 .map(|healthy| [(Probe::Liveness, healthy), (Probe::Readiness, healthy)].to_vec())
                 .unwrap_or_default()

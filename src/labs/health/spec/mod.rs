@@ -522,7 +522,9 @@ impl HealthSpec {
             self.pages_requested += 1;
         }
         let got = world.fired().any(|rule| rule == Rule::GetPage);
-        if let Some((_, page)) = client.last_reply.filter(|_| got) {
+        if let Some((_, page)) = client.last_reply
+            && got
+        {
             self.recent_replies.push_back((now, page));
             self.correct_pages += u64::from(page == PageOutcome::Correct);
             self.wrong_pages += u64::from(page == PageOutcome::Wrong);

@@ -92,9 +92,10 @@ fn draw_lanes(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
 }
 
 fn draw_users(sheet: &mut Sheet, facts: &Facts, area: Rect) {
-    let sign = match facts.traffic.service.failed {
-        true => (!facts.traffic.is_failure_fading).then_some(Sign::Wrong),
-        false => (facts.flows()[1] > 0 && facts.traffic.waiting == 0).then_some(Sign::Right),
+    let sign = if facts.traffic.service.failed {
+        (!facts.traffic.is_failure_fading).then_some(Sign::Wrong)
+    } else {
+        (facts.flows()[1] > 0 && facts.traffic.waiting == 0).then_some(Sign::Right)
     };
     let side = area.width() * 0.5;
     for x in [0.24, 0.76] {

@@ -103,9 +103,11 @@ fn outage_claim(
     let fails_only_checks = |it: &&ServerView| it.problem.is_none() && it.verdicts != [true; 2];
     let servers: Vec<NodeId> = out.iter().map(|it| it.node).collect();
     let count = out.len();
-    Some(match is_deep && out.iter().all(fails_only_checks) {
-        true if count == all => claim!(all_taken_out, count),
-        true => claim!(some_taken_out, servers, count, all),
-        false => claim!(database_unavailable, count, all),
+    Some(if !(is_deep && out.iter().all(fails_only_checks)) {
+        claim!(database_unavailable, count, all)
+    } else if count == all {
+        claim!(all_taken_out, count)
+    } else {
+        claim!(some_taken_out, servers, count, all)
     })
 }

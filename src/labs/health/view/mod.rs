@@ -185,10 +185,12 @@ impl Subject for Facts {
         };
         let database = (
             LAB.node_name(DATABASE),
-            match self.has_database {
-                true if self.is_database_slow => tr!("Slow"),
-                true => tr!("Works"),
-                false => tr!("Unavailable"),
+            if !self.has_database {
+                tr!("Unavailable")
+            } else if self.is_database_slow {
+                tr!("Slow")
+            } else {
+                tr!("Works")
             }
             .into(),
         );

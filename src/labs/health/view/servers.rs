@@ -193,10 +193,11 @@ fn is_balancer_behind(sheet: &Sheet) -> bool {
 }
 
 fn draw_database(sheet: &mut Sheet, facts: &Facts, drum: Rect) {
-    let (checks, usage) = match facts.has_deep_checks {
+    let (checks, usage) = if facts.has_deep_checks {
         // Translators: the second text says what these checks do.
-        true => (tr!("Deep checks"), tr!("Query the database")),
-        false => (tr!("Shallow checks"), tr!("Skip the database")),
+        (tr!("Deep checks"), tr!("Query the database"))
+    } else {
+        (tr!("Shallow checks"), tr!("Skip the database"))
     };
     sheet.node(DATABASE, drum, |sheet| {
         sheet.drum(drum, if facts.has_database { Tone::Plain } else { Tone::Bad });

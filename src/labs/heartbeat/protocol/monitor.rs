@@ -285,9 +285,10 @@ impl Monitor {
         let hears = self
             .watched_node(node)
             .is_some_and(|own| !own.is_suspected && own.newest_heartbeat > newest);
-        match hears {
-            true => fire!(cx, GiveOpinion::Heard, node),
-            false => fire!(cx, GiveOpinion::Silent, node),
+        if hears {
+            fire!(cx, GiveOpinion::Heard, node)
+        } else {
+            fire!(cx, GiveOpinion::Silent, node)
         }
         cx.send(from, Msg::Opinion { node, hears });
     }

@@ -162,9 +162,10 @@ impl PrintedMonitor {
         let old = beat.classify(entry.last_beat) == BeatStatus::Old;
         entry.last_beat = Some(beat);
         entry.last_beat_at = now;
-        match old {
-            true => fire!(cx, PrintedOldBeat, from),
-            false => fire!(cx, PrintedReceive, from),
+        if old {
+            fire!(cx, PrintedOldBeat, from)
+        } else {
+            fire!(cx, PrintedReceive, from)
         }
         entry.clear_suspicion(cx);
     }
@@ -241,9 +242,10 @@ impl NodeEntry {
         }
         let again = std::mem::replace(&mut self.suspected, true);
         cx.suspect(node);
-        match again {
-            true => fire!(cx, PrintedDeclareAgain, node, count),
-            false => fire!(cx, PrintedDeclare, node, count),
+        if again {
+            fire!(cx, PrintedDeclareAgain, node, count)
+        } else {
+            fire!(cx, PrintedDeclare, node, count)
         }
         true
     }

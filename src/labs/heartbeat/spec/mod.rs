@@ -239,7 +239,7 @@ impl Spec<Node> for HeartbeatSpec {
     fn drawing(&self, world: &World<Node>, requests: &RequestLog) -> Option<Drawing> {
         let row = |shard: &ShardHistory| {
             let node = shard.shard_id;
-            let write = shard.last_write.filter(|_| shard.is_served);
+            let write = if shard.is_served { shard.last_write } else { None };
             let suspected_after = self.suspected_after.get(&node).copied();
             view::Row::new(
                 world,
@@ -380,7 +380,10 @@ impl HeartbeatSpec {
             return Ok(());
         };
         let taken = world.fired().any(|rule| rule == Rule::AcceptWrite);
-        let Some((name, by)) = store.last_write.filter(|_| taken) else { return Ok(()) };
+        let Some((name, by)) = store.last_write else { return Ok(()) };
+        if !taken {
+            return Ok(());
+        }
         let now = world.now();
         let shard = self.shards.iter_mut().find(|shard| shard.shard_id == name);
         let Some(shard) = shard else { return Ok(()) };

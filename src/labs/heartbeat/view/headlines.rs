@@ -21,10 +21,15 @@ pub fn claims(
     if !is_up(STORE) || has_failed && is_store_unusable(world) {
         return Vec::new();
     }
-    if let Some(claim) = blocked_takeover(world).filter(|_| has_failed) {
+    if let Some(claim) = blocked_takeover(world)
+        && has_failed
+    {
         return vec![claim];
     }
-    let Some(monitor) = world.node(MONITOR).filter(|_| is_up(MONITOR)) else { return Vec::new() };
+    let Some(monitor) = world.node(MONITOR) else { return Vec::new() };
+    if !is_up(MONITOR) {
+        return Vec::new();
+    }
     if has_backlog(world, MONITOR, world.config().interval) {
         return vec![claim!(monitor_behind)];
     }
@@ -54,9 +59,12 @@ pub fn claims(
             && owns(world, SPARE, *node)
     };
     // A monitor that has restarted has forgotten its suspicions, but has not overlooked those crashes.
-    let is_missing = |node: &NodeId| match suspected.is_empty() {
-        true => world.condition(*node) == Some(Condition::Down),
-        false => suspected.contains(node),
+    let is_missing = |node: &NodeId| {
+        if suspected.is_empty() {
+            world.condition(*node) == Some(Condition::Down)
+        } else {
+            suspected.contains(node)
+        }
     };
     let missing: Vec<NodeId> = nodes.iter().copied().filter(is_missing).collect();
     if is_served && is_up(SPARE) && !missing.is_empty() && missing.iter().all(is_replaced) {
@@ -74,7 +82,8 @@ pub fn claims(
         condition => condition != Some(Condition::Down),
     };
     let is_clear = !suspected.iter().any(|it| world.is_cut(*it, MONITOR) && has_second_cause(it));
-    let claim = suspicion_claim(world, suspected, &judged(monitor, false)).filter(|_| is_clear);
+    let claim =
+        if is_clear { suspicion_claim(world, suspected, &judged(monitor, false)) } else { None };
     calm.into_iter().chain(claim).collect()
 }
 

@@ -85,8 +85,11 @@ impl Row {
         recent_writer: Option<NodeId>,
     ) -> Row {
         // A stopped monitor receives no heartbeats and judges no node.
-        let monitor =
-            world.node(MONITOR).filter(|_| NodeState::of(world, MONITOR, MONITOR).is_running());
+        let monitor = if NodeState::of(world, MONITOR, MONITOR).is_running() {
+            world.node(MONITOR)
+        } else {
+            None
+        };
         let is_suspected = monitor.and_then(|it| opinion_of(it, node)).map(|it| it.suspected);
         let (heard, lost) =
             match beats.ticks(node, world.now(), world.config().interval, Span::ZERO) {
@@ -116,7 +119,7 @@ matches!(flight.fate, Travelling | Waiting)
             heard,
             lost,
             is_suspected,
-            suspected_after: suspected_after.filter(|_| is_suspected == Some(true)),
+            suspected_after: if is_suspected == Some(true) { suspected_after } else { None },
             writer: recent_writer.filter(|it| can_write(world, *it, node)),
             is_served: recent_writer.is_some(),
             is_taken_over: is_owner(SPARE),

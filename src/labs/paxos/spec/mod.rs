@@ -180,9 +180,11 @@ impl PaxosSpec {
 
     /// Returns when a client asks, if its agent will not start a round at that time.
     fn unheard_request(&self, name: Name, world: &World<Node>) -> Option<Time> {
-        self.clients[name as usize]
-            .asks_at
-            .filter(|_| !world.is_network_manual() && !world.is_prompt(name.agent()))
+        if !world.is_network_manual() && !world.is_prompt(name.agent()) {
+            self.clients[name as usize].asks_at
+        } else {
+            None
+        }
     }
 
     /// Returns the running agents that have an open request, but too few acceptors within reach for a new round.

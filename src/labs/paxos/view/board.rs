@@ -133,7 +133,9 @@ impl<'a> Board<'a> {
                     bold(18.0, Paint::Ink),
                     (&note, tone),
                 );
-            } else if let Some(vote) = hidden_vote.filter(|_| has_room_below) {
+            } else if let Some(vote) = hidden_vote
+                && has_room_below
+            {
                 sheet.text(
                     centre.moved(0.0, radius + 16.0),
                     vote.name.text(),

@@ -152,9 +152,10 @@ fn draw_letter(sheet: &mut Sheet, letter: &Letter, is_needed: bool, place: Rect)
     }
     let round = msg.round();
     let agent = LAB.node_name(Name::of_round(msg.round()).agent());
-    let label = match msg.is_reply() {
-        true => tr!("“{text}” from {acceptor} to {agent}, round {round}"),
-        false => tr!("“{text}” from {agent} to {acceptor}, round {round}"),
+    let label = if msg.is_reply() {
+        tr!("“{text}” from {acceptor} to {agent}, round {round}")
+    } else {
+        tr!("“{text}” from {agent} to {acceptor}, round {round}")
     };
     sheet.control(Key("message", id.0), place, ClickAction::Message(id), &label);
 }

@@ -56,9 +56,10 @@ fn after_choice(choice: Vote, spec: &PaxosSpec, world: &World<Node>) -> Claim {
     let is_news = loser.told.is_none() || has_one_fault && !is_running(world, choice.name);
     if is_bound && is_news && loser.setback != Some(Setback::TimedOut) {
         let agent = rival.agent();
-        match config.accept_quorum() >= config.majority() {
-            true => claim!(must_propose, name, agent),
-            false => claim!(must_follow_quorum, name, agent),
+        if config.accept_quorum() >= config.majority() {
+            claim!(must_propose, name, agent)
+        } else {
+            claim!(must_follow_quorum, name, agent)
         }
     } else if spec.clients.iter().all(|it| it.told.is_none()) {
         claim!(chosen_unknown, name)

@@ -46,12 +46,13 @@ pub fn draw(sheet: &mut Sheet, sale: &Sale, area: Rect) {
         sheet.text_in(plate, "12A", bold(18.0, colours.text));
         sheet.text(xy(6.0, 42.0), tr!("Who gets seat 12A?"), bold(20.0, Paint::Ink).wrap(120.0));
     }
-    let (at, style) = match sheet.is_upright() {
-        true => (area.offset(50.0, 25.0), sheet.title_style(tone)),
-        false => (
+    let (at, style) = if sheet.is_upright() {
+        (area.offset(50.0, 25.0), sheet.title_style(tone))
+    } else {
+        (
             area.at(0.5, 1.0).moved(0.0, sheet.pick(34.0, 20.0, 0.0)),
             sheet.title_style(tone).centred().wrap(area.width()),
-        ),
+        )
     };
     let note = note(sheet, sale);
     sheet.caption(at, &title, style, note);

@@ -73,7 +73,9 @@ impl Client {
     }
 
     fn send_request(&mut self, amount: u64, cx: &mut Cx<'_, Node>) {
-        if let Some(request) = self.request.filter(|_| self.is_waiting) {
+        if let Some(request) = self.request
+            && self.is_waiting
+        {
             return fire!(cx, OneAtATime, request);
         }
         let request = Request { client: cx.me(), timestamp: cx.unique(), amount };
@@ -107,10 +109,8 @@ impl Client {
         self.replies.push((from, result, view));
         let matching_replies = self.replies.iter().filter(|(_, other, _)| *other == result);
         let matching = matching_replies.clone().count();
-        let needed = match cx.config().has(Flaw::TrustsOneReply) {
-            true => 1,
-            false => cx.config().max_faulty() + 1,
-        };
+        let needed =
+            if cx.config().has(Flaw::TrustsOneReply) { 1 } else { cx.config().max_faulty() + 1 };
         if matching < needed {
             return fire!(cx, CountReply, matching, needed, result);
         }

@@ -35,9 +35,10 @@ impl Config {
     /// Returns the number of matching votes needed for a decision: 2f + 1 with 3f + 1 replicas. Any two groups of this
     /// size share an honest replica.
     pub fn quorum(&self) -> usize {
-        match self.has(Flaw::TooFewVotes) {
-            true => self.max_faulty() + 1,
-            false => (self.nodes as usize + self.max_faulty()) / 2 + 1,
+        if self.has(Flaw::TooFewVotes) {
+            self.max_faulty() + 1
+        } else {
+            (self.nodes as usize + self.max_faulty()) / 2 + 1
         }
     }
 

@@ -53,8 +53,11 @@ impl Votes {
     /// Adds a vote. Returns false, and ignores the vote, if the replica has already voted in this view or a later one.
     /// With `allow_duplicates`, every vote is added.
     pub fn add(&mut self, from: NodeId, vote: Vote, allow_duplicates: bool) -> bool {
-        let own =
-            self.0.iter().position(|(voter, ..)| *voter == from).filter(|_| !allow_duplicates);
+        let own = if !allow_duplicates {
+            self.0.iter().position(|(voter, ..)| *voter == from)
+        } else {
+            None
+        };
         match own {
             Some(index) if self.0[index].1 >= vote.view => return false,
             Some(index) => self.0[index] = (from, vote.view, vote.digest),

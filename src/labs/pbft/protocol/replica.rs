@@ -188,9 +188,10 @@ impl Replica {
             if let Some(new) = self.state.new_view.clone().filter(|new| new.view > view) {
                 self.send(from, Msg::NewView(new), cx);
             }
-            return match changing {
-                true => fire!(cx, OtherView::Changing, own),
-                false => fire!(cx, OtherView::Mismatch, view, own),
+            return if changing {
+                fire!(cx, OtherView::Changing, own)
+            } else {
+                fire!(cx, OtherView::Mismatch, view, own)
             };
         }
         if !self.is_within_water_marks(number, cx) {
@@ -260,7 +261,9 @@ impl Replica {
         let Some(slot) = self.state.slots.get(&number) else { return };
         let proposal = slot.proposal.filter(|(proposed, _)| *proposed == view && !changing);
         let has_committed = slot.commits.in_view(view).any(|(voter, _)| voter == me);
-        if let Some((_, digest)) = proposal.filter(|_| !has_committed) {
+        if let Some((_, digest)) = proposal
+            && !has_committed
+        {
             // The proposal counts as the primary's vote.
             let primary = cx.config().primary(view);
             let mut signers = vec![primary];

@@ -59,10 +59,8 @@ impl Replica {
         let certificates = state.slots.iter().filter_map(|(number, slot)| {
             slot.prepared_certificate.clone().map(|certificate| (*number, certificate))
         });
-        let prepared_certificates = match cx.config().has(Flaw::NoCertificates) {
-            true => Vec::new(),
-            false => certificates.collect(),
-        };
+        let prepared_certificates =
+            if cx.config().has(Flaw::NoCertificates) { Vec::new() } else { certificates.collect() };
         let change = Rc::new(ViewChange {
             from: me,
             view,

@@ -174,17 +174,14 @@ impl Spec<Node> for PbftSpec {
             return Some(phrase!("{node} has fallen behind"));
         }
         let sound = live_replicas(world).filter(|(node, _)| is_sound(*node)).count();
-        Some(match sound < quorum {
-            _ if world.condition(world.config().primary(self.latest_view))
-                != Some(Condition::Up) =>
-            {
-                phrase!("the primary is not running")
-            }
-            true => phrase!("too few honest replicas are running"),
-            false if !is_sound(world.config().primary(self.latest_view)) => {
-                phrase!("the primary lies")
-            }
-            false => phrase!("no honest primary has a quorum"),
+        Some(if world.condition(world.config().primary(self.latest_view)) != Some(Condition::Up) {
+            phrase!("the primary is not running")
+        } else if sound < quorum {
+            phrase!("too few honest replicas are running")
+        } else if !is_sound(world.config().primary(self.latest_view)) {
+            phrase!("the primary lies")
+        } else {
+            phrase!("no honest primary has a quorum")
         })
     }
 
@@ -264,9 +261,10 @@ impl Spec<Node> for PbftSpec {
                 client.accepted_result.into()
             },
             right: !deceived,
-            note: match deceived {
-                true => "no honest replica has computed that result".into(),
-                false => "honest replicas say the same".into(),
+            note: if deceived {
+                "no honest replica has computed that result".into()
+            } else {
+                "honest replicas say the same".into()
             },
         }]
     }

@@ -37,9 +37,10 @@ impl ReplicaFacts {
 /// Returns the boxes of a row: the replica's name, and one for each phase. On a phone, the name has a line of its own.
 fn columns(sheet: &Sheet, row: Rect) -> (Rect, [Rect; 4]) {
     let inside = row.column_at(row.centre().x, row.width() - 1.5 * sheet.gap());
-    let [name, phases] = match sheet.is_upright() {
-        true => inside.rows([2, 3], 0.0),
-        false => inside.columns([sheet.pick(6, 8, 0), 25], 0.0),
+    let [name, phases] = if sheet.is_upright() {
+        inside.rows([2, 3], 0.0)
+    } else {
+        inside.columns([sheet.pick(6, 8, 0), 25], 0.0)
     };
     (
         name,
@@ -68,11 +69,10 @@ pub fn draw_phases(sheet: &mut Sheet, head: Rect, facts: &Facts) {
         );
     }
     let quorum = facts.quorum;
-    let rule = match facts.is_outdated && facts.phase + 1 == PHASES.len() {
-        true => tr!("For an earlier request").into(),
-        false => {
-            trn!(quorum, "Each round needs {quorum} vote", "Each round needs {quorum} equal votes")
-        }
+    let rule = if facts.is_outdated && facts.phase + 1 == PHASES.len() {
+        tr!("For an earlier request").into()
+    } else {
+        trn!(quorum, "Each round needs {quorum} vote", "Each round needs {quorum} equal votes")
     };
     sheet.write(
         Rect { left: phases[0].left, ..notes },
@@ -84,9 +84,10 @@ pub fn draw_phases(sheet: &mut Sheet, head: Rect, facts: &Facts) {
 pub fn draw_row(sheet: &mut Sheet, card: Rect, replica: &ReplicaFacts, facts: &Facts) {
     let (role, tone) = replica.label();
     let (name, phases) = columns(sheet, card);
-    match replica.counts_votes() {
-        true => sheet.card(card, if replica.has_diverged { Tone::Bad } else { Tone::Plain }),
-        false => sheet.panel(card, Tone::Bad),
+    if replica.counts_votes() {
+        sheet.card(card, if replica.has_diverged { Tone::Bad } else { Tone::Plain })
+    } else {
+        sheet.panel(card, Tone::Bad)
     }
     let texts = [boxes::title(LAB.node_name(replica.id), Tone::Plain), boxes::note(role, tone)];
     sheet.write(name, Place::Left, &texts[sheet.pick(0, 1, 1)..]);

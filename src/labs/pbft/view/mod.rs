@@ -105,9 +105,10 @@ impl Subject for Facts {
             let role = it.label().0;
             let balance = it.balance;
             let equal = it.ballots[usize::from(self.phase >= 2)].equal_votes;
-            let state = match it.counts_votes() {
-                true => tr!("{role}; balance: {balance}; equal votes: {equal}"),
-                false => role.into(),
+            let state = if it.counts_votes() {
+                tr!("{role}; balance: {balance}; equal votes: {equal}")
+            } else {
+                role.into()
             };
             (LAB.node_name(it.id), state)
         });

@@ -64,9 +64,10 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts) {
             {
                 let end = disc(replica.id).at(0.0, 0.5);
                 let corner = xy(areas.discs.left, card.bottom + 4.0);
-                let path = match sheet.is_wide() {
-                    true => s_curve(card.at(1.0, 0.5), end, false, 24),
-                    false => [vec![card.at(0.3, 1.0)], arc(corner, end)].concat(),
+                let path = if sheet.is_wide() {
+                    s_curve(card.at(1.0, 0.5), end, false, 24)
+                } else {
+                    [vec![card.at(0.3, 1.0)], arc(corner, end)].concat()
                 };
                 sheet.link(ends[0], &path, wire);
             }

@@ -108,9 +108,10 @@ impl PrintedMonitor {
                 Ok(phi) => phi,
                 Err(exception) => {
                     self.exception = Some(exception);
-                    return match cx.config().cdf {
-                        true => fire!(cx, PrintedLogOfZero, node = entry.node, exception),
-                        false => fire!(cx, PrintedNoCdf, node = entry.node, exception),
+                    return if cx.config().cdf {
+                        fire!(cx, PrintedLogOfZero, node = entry.node, exception)
+                    } else {
+                        fire!(cx, PrintedNoCdf, node = entry.node, exception)
                     };
                 }
             };

@@ -87,9 +87,12 @@ impl Chart<'_> {
             sheet.path(&ends.map(|y| xy(now.x, y)), stroke(Paint::Seen, 2.0).opacity(0.5));
         }
         // The marker travels, so it may pass over a label.
-        sheet.keyed(Key("stream", 0), |sheet| match is_suspected {
-            true => sheet.sign(now, sheet.pick(36.0, 22.0, 22.0), Sign::Seen),
-            false => sheet.circle(now, sheet.pick(8.0, 5.0, 5.0), fill(Paint::Seen)),
+        sheet.keyed(Key("stream", 0), |sheet| {
+            if is_suspected {
+                sheet.sign(now, sheet.pick(36.0, 22.0, 22.0), Sign::Seen)
+            } else {
+                sheet.circle(now, sheet.pick(8.0, 5.0, 5.0), fill(Paint::Seen))
+            }
         });
     }
 
@@ -177,7 +180,7 @@ impl Chart<'_> {
                 .zip(&gaps)
                 .filter(|(_, gap)| (**gap > self.facts.fixed_timeout.us()) == is_late);
             sheet.rects(
-                &own.map(|(place, _)| dot(place)).into_iter().collect::<Vec<_>>(),
+                &own.map(|(place, _)| dot(place)).collect::<Vec<_>>(),
                 pitch * 0.44,
                 fill(paint),
             );
@@ -187,9 +190,10 @@ impl Chart<'_> {
         let (side, style) =
             if mean.us() * 3 > self.length { (0.0, style) } else { (1.0, style.right()) };
         let at = self.gaps.at(side, 0.14).moved(if side == 0.0 { -40.0 } else { -10.0 }, 0.0);
-        let note = match places.is_empty() {
-            true => tr!("Assumed: {time}", time = time_text(mean)),
-            false => tr!("Expected: {time}", time = time_text(mean)),
+        let note = if places.is_empty() {
+            tr!("Assumed: {time}", time = time_text(mean))
+        } else {
+            tr!("Expected: {time}", time = time_text(mean))
         };
         sheet.caption(
             at,
@@ -237,9 +241,10 @@ impl Chart<'_> {
             xy(self.plot.left + 4.0, self.y(self.facts.threshold) + sheet.pick(40.0, 22.0, 22.0));
         sheet.text_if_free(at, &text, sheet.title_style(Tone::Seen));
         let style = sheet.note_style(Tone::Quiet).centred();
-        let start = match self.reading.has_heard {
-            true => sheet.pick(tr!("Last heartbeat"), tr!("Last beat"), tr!("Last beat")),
-            false => tr!("First beat due"),
+        let start = if self.reading.has_heard {
+            sheet.pick(tr!("Last heartbeat"), tr!("Last beat"), tr!("Last beat"))
+        } else {
+            tr!("First beat due")
         };
         sheet.text_if_free(xy(origin.x, y), start, style);
         sheet.text_if_free(xy(self.gaps.right, y), &Span(self.length).to_string(), style.right());

@@ -49,15 +49,18 @@ pub fn draw_nodes(sheet: &mut Sheet, facts: &Facts, shown: Option<NodeId>, areas
         let radius = (cell.height() * 0.44).min(sheet.pick(44.0, 18.0, 16.0));
         let centre =
             if is_upright { cell.at(0.5, 0.66) } else { cell.at(1.0, 0.5).moved(-radius, 0.0) };
-        let link = match is_upright {
-            true => [centre.moved(0.0, radius), xy(centre.x, areas.monitor.top)],
-            false => [centre.moved(radius, 0.0), xy(areas.monitor.left, centre.y)],
+        let link = if is_upright {
+            [centre.moved(0.0, radius), xy(centre.x, areas.monitor.top)]
+        } else {
+            [centre.moved(radius, 0.0), xy(areas.monitor.left, centre.y)]
         };
         sheet.link((sender.node, MONITOR), &link, stroke(Paint::Line, 1.4));
-        let tone = match sender.is_stalled {
-            true => Tone::Bad,
-            false if shown == Some(sender.node) => Tone::Special,
-            false => Tone::Plain,
+        let tone = if sender.is_stalled {
+            Tone::Bad
+        } else if shown == Some(sender.node) {
+            Tone::Special
+        } else {
+            Tone::Plain
         };
         draw_numbered_node(sheet, sender.node, centre, radius, tone);
         if sender.is_suspected {
@@ -76,11 +79,11 @@ fn draw_node_caption(sheet: &mut Sheet, facts: &Facts, sender: &Sender, cell: Re
     // A slow monitor has not computed this value yet.
     let is_known = sender.is_suspected || facts.monitor == NodeState::Works;
     let (state, tone) = sender.label();
-    let phi = sender
-        .reading
-        .as_ref()
-        .filter(|_| sheet.is_wide() && is_known)
-        .map(|it| tr!("phi {phi}", phi = phi_text(it.phi)));
+    let phi = if sheet.is_wide() && is_known {
+        sender.reading.as_ref().map(|it| tr!("phi {phi}", phi = phi_text(it.phi)))
+    } else {
+        None
+    };
     let texts = [
         boxes::title(LAB.node_name(sender.node), Tone::Plain),
         boxes::note(state, tone),
@@ -117,12 +120,12 @@ pub fn draw_verdicts(
     for (index, (title, limit, suspects, tone)) in detectors.into_iter().enumerate() {
         let cell = area.cell(index, sheet.pick((1, 2), (1, 2), (2, 1)), sheet.gap());
         sheet.panel(cell, if suspects { tone } else { Tone::Quiet });
-        let verdict = match suspects {
-            true => tr!("Suspects {name}"),
-            false if reading.silence > limit && facts.monitor == NodeState::Slow => {
-                tr!("Check is late").into()
-            }
-            false => tr!("Trusts {name}"),
+        let verdict = if suspects {
+            tr!("Suspects {name}")
+        } else if reading.silence > limit && facts.monitor == NodeState::Slow {
+            tr!("Check is late").into()
+        } else {
+            tr!("Trusts {name}")
         };
         let mut texts = vec![boxes::title(title, tone)];
         if sheet.is_revealed() || index == 1 {

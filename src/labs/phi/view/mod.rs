@@ -90,7 +90,7 @@ impl Facts {
         let config = world.config();
         let nodes = world.roster().all('n');
         let monitor = NodeState::of(world, MONITOR, MONITOR);
-        let running = world.node(MONITOR).filter(|_| monitor.is_running());
+        let running = if monitor.is_running() { world.node(MONITOR) } else { None };
         let readings = match running {
             Some(Node::Monitor(monitor)) => phi_readings(world, monitor),
             _ => Vec::new(),

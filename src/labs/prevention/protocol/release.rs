@@ -466,9 +466,10 @@ impl ReleaseService {
         match (is_forced, is_over, is_enough) {
             (false, false, _) => return,
             (false, true, false) => {
-                return match old.total < new.total {
-                    true => fire!(cx, TooFew::OldVersion, needed, total = old.total),
-                    false => fire!(cx, TooFew::NewVersion, needed, total = new.total),
+                return if old.total < new.total {
+                    fire!(cx, TooFew::OldVersion, needed, total = old.total)
+                } else {
+                    fire!(cx, TooFew::NewVersion, needed, total = new.total)
                 };
             }
             (true, _, false) => fire!(cx, SkipGate),

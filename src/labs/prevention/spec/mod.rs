@@ -176,7 +176,8 @@ impl Spec<Node> for PreventionSpec {
             }
         }
         let got_answers = world.fired().any(|rule| rule == Rule::GetAnswers);
-        let answered = users(world).and_then(|users| users.last_answer).filter(|_| got_answers);
+        let answered =
+            if got_answers { users(world).and_then(|users| users.last_answer) } else { None };
         let Some((group, from, counts @ RequestCounts { total: all, failed: bad })) = answered
         else {
             return;
@@ -328,16 +329,15 @@ fn check_all_requests_forwarded(world: &World<Node>) -> Result<(), Broken> {
         _ => 0,
     };
     let sent: u64 = world.last_sent().map(|(_, msg)| count(msg)).sum();
-    match sent == group {
-        true => Ok(()),
-        false => {
-            let why = trn!(
-                sent,
-                "only {sent} of {group} requests were forwarded",
-                "only {sent} of {group} requests were forwarded"
-            );
-            Err(Broken { invariant: "shares-add-up", why })
-        }
+    if sent == group {
+        Ok(())
+    } else {
+        let why = trn!(
+            sent,
+            "only {sent} of {group} requests were forwarded",
+            "only {sent} of {group} requests were forwarded"
+        );
+        Err(Broken { invariant: "shares-add-up", why })
     }
 }
 

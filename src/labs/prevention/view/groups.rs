@@ -197,12 +197,16 @@ fn draw_people(sheet: &mut Sheet, area: Rect, group: &Group, paint: Paint) {
         let at = cell.centre().moved(0.0, if has_names { -13.0 } else { 0.0 });
         let fails = (index * failing + count / 2) % count < failing;
         let sign = fails.then_some(Sign::Wrong).or(group.is_outage.then_some(Sign::Unknown));
-        if let Some(sign) = sign.filter(|_| side < 30.0) {
+        if let Some(sign) = sign
+            && side < 30.0
+        {
             sheet.sign(at, side * 0.88, sign);
         } else {
             sheet.person(at, side, paint, sign);
         }
-        if let Some(name) = NAMES.get(index).filter(|_| has_names) {
+        if let Some(name) = NAMES.get(index)
+            && has_names
+        {
             sheet.text(at.moved(0.0, 47.0), name, regular(15.0, Paint::Ink).centred());
         }
     }

@@ -157,9 +157,10 @@ impl Release {
             build: plan.new_build(),
             old_version: plan.builds[plan.traffic_split.old_server_index].version,
             has_unreleased_fault: plan.next_fault.is_some(),
-            router_trouble: match world.is_cut(ROUTER, USERS) || world.is_cut(USERS, ROUTER) {
-                true => Some(tr!("Link to users is cut")),
-                false => (!world.is_prompt(ROUTER)).then(|| tr!("Router is slow")),
+            router_trouble: if world.is_cut(ROUTER, USERS) || world.is_cut(USERS, ROUTER) {
+                Some(tr!("Link to users is cut"))
+            } else {
+                (!world.is_prompt(ROUTER)).then(|| tr!("Router is slow"))
             },
             checks: [config.validation, config.review],
             gets_counts: is_connected_to_router(world, RELEASE_SERVICE)

@@ -90,9 +90,10 @@ impl People {
         }
         *person = Person { pending_visit: None, was_served: good };
         self.latest_visit = Some(visit);
-        match good {
-            true => fire!(cx, GetPage, number = visit.number),
-            false => fire!(cx, GetNothing, number = visit.number),
+        if good {
+            fire!(cx, GetPage, number = visit.number)
+        } else {
+            fire!(cx, GetNothing, number = visit.number)
         }
     }
 

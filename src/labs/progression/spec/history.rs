@@ -59,9 +59,12 @@ impl ServiceHistory {
         if is_interrupted || world.is_prompt(ORDER_SERVICE) {
             self.slow_injections = 0;
         }
-        let Some(service) = service.filter(|_| world.last().node == Some(ORDER_SERVICE)) else {
+        let Some(service) = service else {
             return;
         };
+        if world.last().node != Some(ORDER_SERVICE) {
+            return;
+        }
         for rule in world.fired() {
             match rule {
                 Rule::StartService => self.has_failed_order = false,

@@ -195,7 +195,11 @@ impl Spec<Node> for ProgressionSpec {
 
     fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
         let hangs = |node: &NodeId| service(world, *node).is_some_and(|it| it.hang_cause.is_some());
-        [ORDER_SERVICE, SPARE_SERVICE].into_iter().find(hangs).filter(|_| selector == "failing")
+        if selector == "failing" {
+            [ORDER_SERVICE, SPARE_SERVICE].into_iter().find(hangs)
+        } else {
+            None
+        }
     }
 
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {

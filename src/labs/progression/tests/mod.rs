@@ -93,9 +93,10 @@ fn removing_the_trigger_or_fixing_the_fault_prevents_the_failure() {
             while run.holds("state-wrong") == Some(false) {
                 assert!(run.skip(), "{}: the run has no more events", kind.name);
             }
-            match fixes {
-                true => apply(run.as_mut(), service_command(&format!("fix {}", kind.name))),
-                false => set_condition(run.as_mut(), kind, false),
+            if fixes {
+                apply(run.as_mut(), service_command(&format!("fix {}", kind.name)))
+            } else {
+                set_condition(run.as_mut(), kind, false)
             }
             run_for(run.as_mut(), 60);
             let failed = first_fault_stages(run.as_ref()).contains(&FaultStage::Failure);

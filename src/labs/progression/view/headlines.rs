@@ -40,19 +40,20 @@ pub fn claim(
             && requests.damage().is_none()
             && world.is_prompt(ORDER_SERVICE)
             && due.take(2).all(|it| it.was_served && it.pending_visit.is_none());
-        return match hangs && blocked_thread_count(world) == THREAD_COUNT {
-            true if is_out_of_memory(world)
-                && requests.service().failing == requests.service().total =>
-            {
+        return if hangs && blocked_thread_count(world) == THREAD_COUNT {
+            if is_out_of_memory(world) && requests.service().failing == requests.service().total {
                 Some(claim!(memory_full))
+            } else {
+                Some(claim!(failure_spreads))
             }
-            true => Some(claim!(failure_spreads)),
-            false if slow_entrance(world).is_some() => None,
-            false if history.is_stalled(world) => {
-                Some(claim!(stalled_by_injections, service = ORDER_SERVICE))
-            }
-            false if works_again => Some(claim!(visits_succeed_again)),
-            false => (is_wrong && history.has_failed_order && !is_masked).then(|| claim!(failure)),
+        } else if slow_entrance(world).is_some() {
+            None
+        } else if history.is_stalled(world) {
+            Some(claim!(stalled_by_injections, service = ORDER_SERVICE))
+        } else if works_again {
+            Some(claim!(visits_succeed_again))
+        } else {
+            (is_wrong && history.has_failed_order && !is_masked).then(|| claim!(failure))
         };
     }
     // A hang holds up orders even while the second server answers them in time.

@@ -118,7 +118,7 @@ impl Shop {
             // An article that was sold twice counts as one unserved person.
             FaultProgress::Failure if !is_total => {
                 let delay = delay_or_past_fault(world).filter(|it| !refuses && *it != Outage::Over);
-                first_outage(world).or(delay).filter(|_| requests.service().failing > 1)
+                if requests.service().failing > 1 { first_outage(world).or(delay) } else { None }
             }
             // A defect that spoils some orders does not explain why nobody gets a page.
             FaultProgress::Failure => first_outage(world)

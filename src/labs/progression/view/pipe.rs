@@ -29,9 +29,10 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, service: &ServiceView) {
         Tone::Bad => bold(sheet.pick(18.0, 13.0, 14.0), Paint::BadInk),
         _ => sheet.note_style(tone),
     };
-    match service.hangs && sheet.is_wide() {
-        true => sheet.text(xy(areas.valve, at.y), &status, style.centred()),
-        false => sheet.text(xy(areas.service.right - title.x, at.y), &status, style.right()),
+    if service.hangs && sheet.is_wide() {
+        sheet.text(xy(areas.valve, at.y), &status, style.centred())
+    } else {
+        sheet.text(xy(areas.service.right - title.x, at.y), &status, style.right())
     };
     sheet.rect(pipe, 0.0, fill(Paint::Sunken));
     let wall = stroke(Paint::Ink, 1.5 + scale);
@@ -132,7 +133,7 @@ fn draw_orders(sheet: &mut Sheet, areas: &Areas, service: &ServiceView, status: 
         if !id.is_multiple_of(stride) || at.x > end - 0.4 * pitch {
             continue;
         }
-        let answer = answer.filter(|_| at.x > areas.leak.x);
+        let answer = if at.x > areas.leak.x { answer } else { None };
         sheet.keyed(Key("stream", id), |sheet| {
             draw_parcel(sheet, at, 1.08 * scale, answer.map_or(Tone::Special, |it| it.0));
             if let Some((tone, glyph)) = answer {

@@ -67,10 +67,12 @@ impl Gauge {
                 },
                 limit: tr!("It hangs at {most} MB"),
                 normal: tr!("Normal use: {base} MB"),
-                error: match service.inflow() > kind.cleanup_per_second as f64 {
-                    _ if value == most => tr!("Memory is full"),
-                    true => tr!("Memory is filling up"),
-                    false => tr!("Memory has leaked"),
+                error: if value == most {
+                    tr!("Memory is full")
+                } else if service.inflow() > kind.cleanup_per_second as f64 {
+                    tr!("Memory is filling up")
+                } else {
+                    tr!("Memory has leaked")
                 },
             },
             ("overheating", _) => Gauge {
@@ -146,15 +148,19 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, service: &ServiceView) {
         sheet.text(at, &gauge.limit, sheet.note_style(Tone::Quiet).right());
     }
     // The reading is either entirely above the liquid or entirely within it.
-    let (room, paint) = match share < 0.5 {
-        true => (Rect { bottom: level, ..tank }, Paint::Ink),
-        false => (Rect { top: level, bottom: floor, ..tank }, Paint::OnBright),
+    let (room, paint) = if share < 0.5 {
+        (Rect { bottom: level, ..tank }, Paint::Ink)
+    } else {
+        (Rect { top: level, bottom: floor, ..tank }, Paint::OnBright)
     };
-    let (title, note) = match sheet.is_upright() {
-        true if service.is_down => (tr!("Stopped"), &gauge.note),
-        true if service.progress >= FaultProgress::Error => (tr!("Error"), &gauge.summary),
-        true => (tr!("No error"), &gauge.summary),
-        false => (gauge.reading.as_str(), &gauge.note),
+    let (title, note) = if !sheet.is_upright() {
+        (gauge.reading.as_str(), &gauge.note)
+    } else if service.is_down {
+        (tr!("Stopped"), &gauge.note)
+    } else if service.progress >= FaultProgress::Error {
+        (tr!("Error"), &gauge.summary)
+    } else {
+        (tr!("No error"), &gauge.summary)
     };
     let spare = (room.height() / (floor - tank.top) * 2.0 - 1.0).max(0.0);
     let at = room.centre().moved(0.0, sheet.pick(7.0 - 10.0 * spare, 1.0, -1.0 - 2.0 * spare));
@@ -207,16 +213,16 @@ fn rate_labels(service: &ServiceView, is_wide: bool) -> [(String, String); 2] {
     let freed = kind.cleanup_per_second as f64 / 1e3;
     match kind.name {
         "memory-leak" => {
-            let (leak, cleanup) = match service.has_unfixed_defect() {
-                _ if !is_wide => (tr!("Leak"), tr!("Clean-up")),
-                false => (tr!("Nothing leaks"), tr!("A clean-up can free")),
-                true if service.hangs => {
-                    (tr!("Each order leaked 1 MB"), tr!("A clean-up freed only"))
-                }
-                true if added > freed => {
-                    (tr!("Each order leaks 1 MB"), tr!("A clean-up frees only"))
-                }
-                true => (tr!("Each order leaks 1 MB"), tr!("A clean-up can free")),
+            let (leak, cleanup) = if !is_wide {
+                (tr!("Leak"), tr!("Clean-up"))
+            } else if !service.has_unfixed_defect() {
+                (tr!("Nothing leaks"), tr!("A clean-up can free"))
+            } else if service.hangs {
+                (tr!("Each order leaked 1 MB"), tr!("A clean-up freed only"))
+            } else if added > freed {
+                (tr!("Each order leaks 1 MB"), tr!("A clean-up frees only"))
+            } else {
+                (tr!("Each order leaks 1 MB"), tr!("A clean-up can free"))
             };
             [(leak.into(), tr!("{added} MB")), (cleanup.into(), tr!("{freed} MB"))]
         }

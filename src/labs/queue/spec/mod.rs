@@ -83,7 +83,7 @@ pub fn is_path_blocked(world: &World<Node>) -> bool {
 /// Returns the order that both workers hold.
 pub fn shared_order(world: &World<Node>) -> Option<u64> {
     let [first, second] = WORKERS.map(|worker| job(world, worker).map(|it| it.letter.order));
-    first.filter(|_| first == second)
+    if first == second { first } else { None }
 }
 
 fn allows_loss(world: &World<Node>) -> bool {
@@ -251,7 +251,7 @@ impl Spec<Node> for QueueSpec {
     }
 
     fn find(&self, selector: &str, _: &World<Node>) -> Option<NodeId> {
-        self.orders.holder.filter(|_| selector == "holder")
+        if selector == "holder" { self.orders.holder } else { None }
     }
 
     fn beliefs(&self, _: &World<Node>, _: NodeId) -> Vec<Belief> {

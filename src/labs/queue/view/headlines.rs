@@ -25,14 +25,14 @@ pub fn claims(spec: &QueueSpec, world: &World<Node>, requests: &RequestLog) -> V
         claims.push(if skips_numbers(orders) { claim!(numbers_skipped) } else { claim!(flowing) });
     }
     if let Some(order) = orders.latest(&|it| it.status == Status::DeadLetter) {
-        claims.push(match order.is_recent(now) {
-            true if queue.poison_fault(order.number).is_some()
-                && world.ledger().faults().filter(|it| it.present).count() > 1 =>
-            {
-                claim!(poison_set_aside, order = order.number)
-            }
-            true => claim!(set_aside, order = order.number),
-            false => claim!(dead_letter_waits, order = order.number),
+        claims.push(if !order.is_recent(now) {
+            claim!(dead_letter_waits, order = order.number)
+        } else if queue.poison_fault(order.number).is_some()
+            && world.ledger().faults().filter(|it| it.present).count() > 1
+        {
+            claim!(poison_set_aside, order = order.number)
+        } else {
+            claim!(set_aside, order = order.number)
         });
     }
     if !is_up(world, SHOP) {
@@ -43,7 +43,7 @@ pub fn claims(spec: &QueueSpec, world: &World<Node>, requests: &RequestLog) -> V
     if is_overdue {
         claims.push(claim!(overdue, count = overdue().count()));
     }
-    let stranded = stranded_order(orders, world).filter(|_| !is_overdue);
+    let stranded = if !is_overdue { stranded_order(orders, world) } else { None };
     if can_take_over(world) {
         claims.extend(stranded.map(|(order, worker)| claim!(stranded, order, worker)));
     }

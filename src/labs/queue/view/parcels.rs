@@ -79,9 +79,10 @@ impl Pipeline {
                 let is_victim = self.victim == Some(*order);
                 let share = if is_victim { VICTIM_ROWS } else { 1.0 } / total;
                 let at = shelf.at(start, start);
-                let row = match sheet.is_upright() {
-                    true => xywh(at.x, shelf.top, shelf.width() * share, shelf.height()),
-                    false => xywh(shelf.left, at.y, shelf.width(), shelf.height() * share),
+                let row = if sheet.is_upright() {
+                    xywh(at.x, shelf.top, shelf.width() * share, shelf.height())
+                } else {
+                    xywh(shelf.left, at.y, shelf.width(), shelf.height() * share)
                 };
                 if is_victim {
                     self.draw_victim(sheet, row.inset(2.0), order)

@@ -17,21 +17,22 @@ const ENVELOPES_PER_LINK_MAX: usize = 8;
 fn worker_paths(areas: &Areas, index: usize, is_upright: bool) -> [Vec<Point>; 2] {
     let worker = areas.workers[index];
     let side = [-1.0, 1.0][index];
-    let (ends, gap) = match is_upright {
-        true => (
+    let (ends, gap) = if is_upright {
+        (
             [
                 (areas.queue.at(0.84 + 0.06 * side, 1.0), worker.at([0.72, 0.854][index], 0.0)),
                 (worker.at(0.5, 1.0), areas.warehouse.at(0.5 + 0.1 * side, 0.0)),
             ],
             xy(0.0, 5.0),
-        ),
-        false => (
+        )
+    } else {
+        (
             [
                 (areas.queue.at(1.0, 0.5 + 0.13 * side), worker.at(0.0, 0.5)),
                 (worker.at(1.0, 0.5), areas.warehouse.at(0.0, 0.5 + 0.04 * side)),
             ],
             xy(5.0, 0.0),
-        ),
+        )
     };
     ends.map(|(from, to)| {
         // A straight end keeps the curve out of the arrowhead.
@@ -120,7 +121,8 @@ impl Pipeline {
             }
             (None, _) => return,
         };
-        let note = delay.filter(|_| sheet.is_wide()).map(|span| tr!("after {span} without ACK"));
+        let note =
+            if sheet.is_wide() { delay.map(|span| tr!("after {span} without ACK")) } else { None };
         let style = bold(sheet.pick(16.0, 13.0, 13.0), paint).right();
         sheet.caption(at, &title, style, (&note.unwrap_or_default(), Tone::Quiet));
     }
@@ -153,12 +155,13 @@ impl Pipeline {
                 );
                 let beside =
                     centre.moved(radius + 6.0, if worker.id == WORKERS[0] { 16.0 } else { 2.0 });
-                let meaning = match worker.has_sent_ack
+                let meaning = if worker.has_sent_ack
                     || worker.job.is_some_and(|it| it.letter.order == order)
                 {
-                    true => tr!("after a remaining time" => "until the ACK timeout").into(),
+                    tr!("after a remaining time" => "until the ACK timeout").into()
+                } else {
                     // Translators: follows a remaining time.
-                    false => tr!("until order {order} times out"),
+                    tr!("until order {order} times out")
                 };
                 sheet.text_if_free(beside, &meaning, bold(15.0, Paint::Seen));
             }

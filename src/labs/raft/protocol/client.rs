@@ -242,8 +242,8 @@ impl Client {
     }
 
     fn send_attempt(&mut self, request: PendingRequest, cx: &mut Cx<'_, Node>) {
-        let PendingRequest { number, command, server, attempts: tries, .. } = request;
-        self.pending = Some(PendingRequest { attempts: tries + 1, got_reply: false, ..request });
+        let PendingRequest { number, command, server, attempts, .. } = request;
+        self.pending = Some(PendingRequest { attempts: attempts + 1, got_reply: false, ..request });
         cx.send(server, Msg::ClientRequest(ClientRequest { number, command }));
         cx.set_timer(Timer::Reply, exactly(cx.config().client_timeout));
     }

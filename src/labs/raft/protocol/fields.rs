@@ -152,8 +152,8 @@ fn followers_panel(followers: &[Progress]) -> Panel {
             (None, true) => "one message at a time".into(),
             (None, false) => "entries".into(),
         };
-        let Progress { id, next_index: next, match_index: matched, .. } = *follower;
-        vec![id.into(), next.0.into(), matched.0.into(), in_flight.into(), gets]
+        let Progress { id, next_index, match_index, .. } = *follower;
+        vec![id.into(), next_index.0.into(), match_index.0.into(), in_flight.into(), gets]
     };
     Panel::Table {
         title: "followers",

@@ -132,11 +132,11 @@ impl Store {
         let Ok(slot) = self.search_sessions(request.client) else {
             return RequestStatus::New;
         };
-        let Session { latest_request: newest, answer } = self.sessions[slot];
-        match request.number.cmp(&newest.number) {
+        let Session { latest_request, answer } = self.sessions[slot];
+        match request.number.cmp(&latest_request.number) {
             std::cmp::Ordering::Greater => RequestStatus::New,
             std::cmp::Ordering::Equal => RequestStatus::Done(answer),
-            std::cmp::Ordering::Less => RequestStatus::Outdated { newest: newest.number },
+            std::cmp::Ordering::Less => RequestStatus::Outdated { newest: latest_request.number },
         }
     }
 
@@ -288,7 +288,10 @@ impl FromStr for Command {
             ["put", key, value] => {
                 let wrong = || format!("`{value}` is not a value; a value is a number like 1");
                 let plain = value.bytes().all(|byte| byte.is_ascii_digit());
-                let value = value.parse().ok().filter(|_| plain).ok_or_else(wrong)?;
+                if !plain {
+                    return Err(wrong());
+                }
+                let value = value.parse().map_err(|_| wrong())?;
                 Ok(Command::Put { key: key.parse()?, value })
             }
             ["get", key] => Ok(Command::Get { key: key.parse()? }),

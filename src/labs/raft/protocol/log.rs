@@ -204,7 +204,9 @@ impl Log {
 
     /// Discards all entries after `index`.
     pub fn truncate(&mut self, index: Index) {
-        if let (true, Some(term)) = (index < self.last.index, self.term(index)) {
+        if index < self.last.index
+            && let Some(term) = self.term(index)
+        {
             self.last = Position { index, term };
         }
     }
@@ -396,7 +398,9 @@ mod tests {
 
     fn log(terms: &[u64]) -> Log {
         let mut log = Log::default();
-        terms.iter().for_each(|&term| log.push(entry(term)));
+        for &term in terms.iter() {
+            log.push(entry(term));
+        }
         log
     }
 

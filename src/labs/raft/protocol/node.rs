@@ -499,7 +499,9 @@ fn server_bit(server: NodeId) -> u32 {
 impl FromIterator<NodeId> for ServerSet {
     fn from_iter<T: IntoIterator<Item = NodeId>>(servers: T) -> ServerSet {
         let mut set = ServerSet::default();
-        servers.into_iter().for_each(|server| set.insert(server));
+        for server in servers {
+            set.insert(server);
+        }
         set
     }
 }

@@ -81,11 +81,10 @@ impl Server {
             }
             role => {
                 let role = role.name();
-                match reply.granted {
-                    true => {
-                        fire!(cx, IgnorePreVote::Stale, role, next, asked_term = reply.next_term)
-                    }
-                    false => fire!(cx, IgnorePreVote::Refused, from, asked_term = reply.next_term),
+                if reply.granted {
+                    fire!(cx, IgnorePreVote::Stale, role, next, asked_term = reply.next_term)
+                } else {
+                    fire!(cx, IgnorePreVote::Refused, from, asked_term = reply.next_term)
                 }
             }
         }

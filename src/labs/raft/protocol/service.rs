@@ -171,7 +171,9 @@ impl Server {
                 return fire!(cx, SkipRepeat::Outdated, index, command, newest);
             }
         };
-        if let (Some(RequestId { client, number }), true) = (request, self.is_leader()) {
+        if let Some(RequestId { client, number }) = request
+            && self.is_leader()
+        {
             fire!(cx, AnswerClient, client, number);
             cx.send(client, Msg::ClientReply(ClientReply { number, outcome }));
         }

@@ -142,7 +142,8 @@ impl Server {
             return fire!(cx, IgnoreReply::NotLeader, role, term);
         };
         let follower = followers.iter_mut().find(|follower| follower.id == from);
-        let Some(follower) = follower.filter(|_| reply.term == term) else {
+        let follower = if reply.term == term { follower } else { None };
+        let Some(follower) = follower else {
             return fire!(cx, IgnoreReply::OldTerm, term = reply.term);
         };
         let known = follower
@@ -167,10 +168,10 @@ impl Server {
                 self.advance_membership_change(cx);
             }
             (SnapshotProgress::Items(count), Some(known)) if count != known => {
-                // If the follower has no items yet, switch to the newest snapshot.
-                follower.outgoing_snapshot =
-                    follower.outgoing_snapshot.take().filter(|_| count > 0);
-                if let Some(outgoing) = &mut follower.outgoing_snapshot {
+                if count == 0 {
+                    // The follower has no items yet, so switch to the newest snapshot.
+                    follower.outgoing_snapshot = None;
+                } else if let Some(outgoing) = &mut follower.outgoing_snapshot {
                     outgoing.acked_items = count;
                 }
                 self.send_snapshot_chunk(from, cx);
@@ -223,29 +224,29 @@ impl Server {
 
     /// Stores a chunk if it is the next chunk in order, and returns how much of the snapshot has arrived.
     fn accept_chunk(&mut self, chunk: &InstallSnapshot, cx: &mut Cx<'_, Node>) -> SnapshotProgress {
-        let InstallSnapshot { term, last_included: last, offset, total_items: total, .. } = *chunk;
-        if last.index <= self.commit_index {
-            fire!(cx, SnapshotKnown, last, commit = self.commit_index);
+        let InstallSnapshot { term, last_included, offset, total_items, .. } = *chunk;
+        if last_included.index <= self.commit_index {
+            fire!(cx, SnapshotKnown, last = last_included, commit = self.commit_index);
             return SnapshotProgress::All;
         }
         // "Create new snapshot file if first chunk (offset is 0)", unless this snapshot or a newer one is already
         // being received. Compare terms before indexes, because a later leader's snapshot may end at a lower index
         // than an earlier leader's.
-        let is_newer =
-            |old: &IncomingSnapshot| (term, last.index) > (old.term, old.last_included.index);
+        let is_newer = |old: &IncomingSnapshot| {
+            (term, last_included.index) > (old.term, old.last_included.index)
+        };
         let old = self.incoming_snapshot.as_ref();
-        if offset == 0 && old.is_none_or(|old| old.last_included != last && is_newer(old)) {
-            self.incoming_snapshot = Some(IncomingSnapshot {
-                term,
-                last_included: last,
-                items: Vec::new(),
-                total_items: total,
-            });
+        if offset == 0 && old.is_none_or(|old| old.last_included != last_included && is_newer(old))
+        {
+            self.incoming_snapshot =
+                Some(IncomingSnapshot { term, last_included, items: Vec::new(), total_items });
         }
-        let Some(incoming) =
-            self.incoming_snapshot.as_mut().filter(|incoming| incoming.last_included == last)
+        let Some(incoming) = self
+            .incoming_snapshot
+            .as_mut()
+            .filter(|incoming| incoming.last_included == last_included)
         else {
-            fire!(cx, RefuseChunk::NoBeginning, last);
+            fire!(cx, RefuseChunk::NoBeginning, last = last_included);
             return SnapshotProgress::Items(0);
         };
         let count = incoming.items.len() as u32;
@@ -257,8 +258,8 @@ impl Server {
         }
         incoming.items.extend_from_slice(&chunk.data);
         let count = incoming.items.len() as u32;
-        fire!(cx, TakeChunk, count, total, last);
-        if count < total {
+        fire!(cx, TakeChunk, count, total = total_items, last = last_included);
+        if count < total_items {
             return SnapshotProgress::Items(count);
         }
         self.install_snapshot(chunk, cx);
@@ -269,19 +270,18 @@ impl Server {
     /// entries following it", else "discard the entire log"; "reset state machine using snapshot contents
     /// (and load snapshot's cluster configuration)".
     fn install_snapshot(&mut self, chunk: &InstallSnapshot, cx: &mut Cx<'_, Node>) {
-        let InstallSnapshot { last_included: last, fingerprint, members, .. } = *chunk;
+        let InstallSnapshot { last_included, fingerprint, members, .. } = *chunk;
         let Some(IncomingSnapshot { items, .. }) = self.incoming_snapshot.take() else { return };
-        let keeps = self.disk.log.term(last.index) == Some(last.term);
+        let keeps = self.disk.log.term(last_included.index) == Some(last_included.term);
         let end = self.disk.log.last_index();
         if keeps {
-            fire!(cx, InstallSnapshot::Prefix, last);
-            self.disk.log.compact(last.index);
+            fire!(cx, InstallSnapshot::Prefix, last = last_included);
+            self.disk.log.compact(last_included.index);
         } else {
-            fire!(cx, InstallSnapshot::WholeLog, last, end);
-            self.disk.log = Log::after_snapshot(last, fingerprint);
+            fire!(cx, InstallSnapshot::WholeLog, last = last_included, end);
+            self.disk.log = Log::after_snapshot(last_included, fingerprint);
         }
-        self.disk.snapshot =
-            Some(Rc::new(Snapshot { last_included: last, fingerprint, members, items }));
+        self.disk.snapshot = Some(Rc::new(Snapshot { last_included, fingerprint, members, items }));
         self.restore_from_snapshot(cx.now());
         self.reload_members();
         self.save(cx);

@@ -74,7 +74,9 @@ impl Text for Key {
     #[inline(never)]
     fn append_to(&self, out: &mut String) {
         let letters = self.to_bits().to_le_bytes().into_iter().take_while(|byte| *byte != 0);
-        letters.for_each(|byte| out.push(char::from(byte)));
+        for byte in letters {
+            out.push(char::from(byte));
+        }
     }
 }
 

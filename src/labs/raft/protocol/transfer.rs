@@ -100,9 +100,10 @@ impl Server {
         let role = self.role.name();
         let has_vote = self.members.voters.contains(cx.me());
         if term < own || self.is_leader() || !has_vote {
-            return match has_vote {
-                true => fire!(cx, IgnoreTimeoutNow::Stale, term, role, own),
-                false => fire!(cx, IgnoreTimeoutNow::NoVote),
+            return if has_vote {
+                fire!(cx, IgnoreTimeoutNow::Stale, term, role, own)
+            } else {
+                fire!(cx, IgnoreTimeoutNow::NoVote)
             };
         }
         fire!(cx, TakeOver, from, term);

@@ -309,7 +309,7 @@ impl Spec<Node> for RaftSpec {
     fn node_panels(&self, world: &World<Node>, node: NodeId) -> Vec<Panel> {
         // The course's code (the as-printed variant) stores nothing on disk, so it has no disk panel.
         let has_log = node.letter() == 'n' && !world.config().is_printed();
-        let disk = world.durable(node).filter(|_| has_log && world.node(node).is_none());
+        let disk = if has_log && world.node(node).is_none() { world.durable(node) } else { None };
         disk.map(|disk| crate::protocol::fields::disk_panel(&disk.log)).into_iter().collect()
     }
 

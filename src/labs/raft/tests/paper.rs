@@ -40,7 +40,7 @@ fn every_paper_sentence_has_a_test_and_every_test_cites_a_sentence() {
         if line.starts_with('"') {
             assert!(sentence.is_empty(), "no test covers {sentence}");
             sentence = line;
-            left = left - 1;
+            left -= 1;
         } else if let Some(count) =
             line.split(": ").nth(1).and_then(|it| it.split_once(" sentence"))
         {

@@ -12,7 +12,10 @@ pub(crate) fn node_caption(
     world: &World<Node>,
     node: &SceneNode,
 ) -> Option<NodeCaption> {
-    let part = world.node(node.id).filter(|_| node.condition == Condition::Up)?;
+    let part = world.node(node.id)?;
+    if node.condition != Condition::Up {
+        return None;
+    }
     match part {
         Node::Server(it) => Some(server_caption(world, it, node)),
         Node::Client(it) => Some(client_caption(it, spec.is_overdue(node.id, world))),

@@ -73,7 +73,8 @@ fn leader_claims(
         return vec![settled, elected];
     }
 
-    let outcome = outcome_claim(spec, world, leader, server).filter(|_| predecessor.is_none());
+    let outcome =
+        if predecessor.is_none() { outcome_claim(spec, world, leader, server) } else { None };
     [settled].into_iter().chain(outcome).collect()
 }
 
@@ -148,9 +149,10 @@ fn missing_majority(world: &World<Node>) -> Option<Claim> {
     let running = voters.iter().filter(|id| world.condition(*id) == Some(Condition::Up)).count();
     let is_common = !first.members.is_joint()
         && live_servers(world).all(|(_, server)| server.members == first.members);
-    Some(match is_common && (1..first.members.majority_size() as usize).contains(&running) {
-        true => claim!(too_few_running, running, voters = voters.len()),
-        false => claim!(no_majority_reachable),
+    Some(if is_common && (1..first.members.majority_size() as usize).contains(&running) {
+        claim!(too_few_running, running, voters = voters.len())
+    } else {
+        claim!(no_majority_reachable)
     })
 }
 

@@ -18,7 +18,7 @@ pub(crate) fn log_table(spec: &RaftSpec, world: &World<Node>) -> LogTable {
     let logs = spec.servers.iter().map(|seen| {
         // A crashed server has only its disk, which may have been wiped since.
         let is_down = world.node(seen.id).is_none() && !world.config().is_printed();
-        let disk = world.durable(seen.id).filter(|_| is_down);
+        let disk = if is_down { world.durable(seen.id) } else { None };
         let entries = disk.map_or(&seen.log, |disk| &disk.log);
 
         let discard = seen.last_discard.as_ref();

@@ -149,9 +149,10 @@ impl RaftSpec {
             let servers = Value::Nodes(voters.iter().collect());
             vec![which.into(), servers, needed.into(), holders(voters)]
         };
-        let rows = match members.is_joint() {
-            true => vec![row("old", members.outgoing_voters), row("new", members.voters)],
-            false => vec![row("all", members.voters)],
+        let rows = if members.is_joint() {
+            vec![row("old", members.outgoing_voters), row("new", members.voters)]
+        } else {
+            vec![row("all", members.voters)]
         };
         Panel::Table {
             title: "majority",
@@ -180,7 +181,7 @@ fn clocks_panel(world: &World<Node>) -> Panel {
     let servers = world.living().filter_map(|(id, part)| Some((id, part.server()?)));
     let row = |(id, server): (NodeId, &Server)| {
         let now = world.clock(id).unwrap_or_default();
-        let heard = server.last_leader_contact.filter(|_| !server.is_leader());
+        let heard = if !server.is_leader() { server.last_leader_contact } else { None };
         let silent = heard.map_or(Value::None, |at| format!("{} ago", now.since(at)).into());
         let lease = remaining_lease(id, world).map_or(Value::None, |left| left.to_string().into());
         vec![id.into(), server.term().0.into(), silent, lease]

@@ -162,9 +162,10 @@ impl Disk {
             damaged_stripes: vec![false; stripes],
         };
         if !new {
-            match disk.has_all_sectors() {
-                true => fire!(cx, DiskIsBack),
-                false => fire!(cx, DiskIsBack::Incomplete),
+            if disk.has_all_sectors() {
+                fire!(cx, DiskIsBack)
+            } else {
+                fire!(cx, DiskIsBack::Incomplete)
             }
             cx.send(ARRAY, Msg::Hello { whole: disk.has_all_sectors() });
         }

@@ -122,9 +122,10 @@ impl ArrayHealth<'_> {
         let without = |gone: &usize| -> Vec<usize> {
             available.iter().copied().filter(|chunk| chunk != gone).collect()
         };
-        match available.iter().all(|gone| code.can_recover_all_blocks(&without(gone))) {
-            true => StripeSafety::Safe,
-            false => StripeSafety::AtRisk,
+        if available.iter().all(|gone| code.can_recover_all_blocks(&without(gone))) {
+            StripeSafety::Safe
+        } else {
+            StripeSafety::AtRisk
         }
     }
 

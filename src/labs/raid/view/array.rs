@@ -43,9 +43,10 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, card: Rect) {
         &LAB.node_name(ARRAY),
         sheet.title_style(Tone::Plain),
     );
-    let (total, needed, unit) = match facts.is_mirrored {
-        true => (2, 1, tr!("usable copies")),
-        false => (facts.disks.len(), stripe.blocks.len(), tr!("usable chunks")),
+    let (total, needed, unit) = if facts.is_mirrored {
+        (2, 1, tr!("usable copies"))
+    } else {
+        (facts.disks.len(), stripe.blocks.len(), tr!("usable chunks"))
     };
     let limit = match needed {
         _ if !sheet.is_revealed() => String::new(),
@@ -118,9 +119,10 @@ pub fn draw_pairs(sheet: &mut Sheet, facts: &Facts, area: Rect) {
             outcomes.iter().flatten().zip([(tr!("This code"), 0.48), (tr!("Two copies"), 0.8)])
         {
             let at = column.at(0.5, y);
-            let (answer, style) = match survives {
-                true => (tr!("yes"), sheet.note_style(Tone::Quiet)),
-                false => (tr!("no"), bold(16.0, Paint::Ink)),
+            let (answer, style) = if *survives {
+                (tr!("yes"), sheet.note_style(Tone::Quiet))
+            } else {
+                (tr!("no"), bold(16.0, Paint::Ink))
             };
             sheet.text(at.moved(0.0, 6.0), answer, style.centred());
             if index == 0 {

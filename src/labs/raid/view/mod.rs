@@ -127,7 +127,8 @@ impl Facts {
             (0..config.stripes).map(|it| StripeFacts::new(health, it)).collect();
         let is_readable = stripes.iter().all(|it| it.safety != StripeSafety::Unreadable);
         let (_, at, solved) = &spec.reconstruction_count_and_latest;
-        let recent = solved.as_ref().filter(|_| world.now().since(*at) < HIGHLIGHT_DURATION);
+        let recent =
+            if world.now().since(*at) < HIGHLIGHT_DURATION { solved.as_ref() } else { None };
         let is_client_connected = is_connected(world, CLIENT);
         let has_failed = requests.service().failed;
         let is_answered = is_client_connected && requests.waiting(world.now()) == 0;
@@ -171,10 +172,15 @@ impl Facts {
             is_client_connected,
             is_client_slow: is_answered && !has_failed && !world.is_prompt(CLIENT),
             // The time omits a slow client's own delay.
-            latency: spec
-                .last_latency
-                .filter(|_| is_answered && !has_failed && world.is_prompt(CLIENT))
-                .filter(|_| !is_backlogged && requests.delayed_clients(world.now()) == 0),
+            latency: if !is_backlogged && requests.delayed_clients(world.now()) == 0 {
+                if is_answered && !has_failed && world.is_prompt(CLIENT) {
+                    spec.last_latency
+                } else {
+                    None
+                }
+            } else {
+                None
+            },
             records,
             read_only,
         }

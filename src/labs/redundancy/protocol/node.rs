@@ -116,9 +116,10 @@ impl Protocol for Node {
                 view(role, Look::Server, msg!("field" => "requests that wait"), fields)
             }
             Node::Member(member) => {
-                let (role, look) = match member.is_primary {
-                    true => (msg!("primary"), Look::Leader),
-                    false => (msg!("standby"), Look::Follower),
+                let (role, look) = if member.is_primary {
+                    (msg!("primary"), Look::Leader)
+                } else {
+                    (msg!("standby"), Look::Follower)
                 };
                 let is_primary = Field::notable("leads", member.is_primary);
                 view(role, look, "epoch", vec![Field::notable("epoch", member.epoch), is_primary])

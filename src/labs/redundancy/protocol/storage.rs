@@ -69,7 +69,9 @@ impl Storage {
             self.last_writer.filter(|(writer, at)| *writer != from && now.since(*at) < silence);
         // A former primary may take over again only if its successor has stopped writing. Otherwise the two servers
         // would replace each other forever.
-        if let Some((writer, _)) = other.filter(|_| replaced || cx.config().vote) {
+        if let Some((writer, _)) = other
+            && (replaced || cx.config().vote)
+        {
             fire!(cx, KeepPrimary, writer);
             return cx.send(from, Msg::Busy);
         }

@@ -72,10 +72,7 @@ impl Worker {
     }
 
     fn on_health_check(&self, cx: &mut Cx<'_, Node>) {
-        match self.is_restarting {
-            true => fire!(cx, NoProcess),
-            false => cx.send(BALANCER, Msg::Ready(true)),
-        }
+        if self.is_restarting { fire!(cx, NoProcess) } else { cx.send(BALANCER, Msg::Ready(true)) }
     }
 
     fn on_requests(&mut self, group: RequestGroup, cx: &mut Cx<'_, Node>) {

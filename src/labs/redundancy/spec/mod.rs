@@ -476,8 +476,11 @@ fn tolerates_one_failure(world: &World<Node>) -> bool {
     }
     let mut primaries = primaries(world);
     let all = pair_members(world).count();
-    let Some((leader, _)) = primaries.next().filter(|_| primaries.next().is_none()) else {
+    let Some((leader, _)) = primaries.next() else {
         return false;
     };
+    if primaries.next().is_some() {
+        return false;
+    }
     all == 2 && pair_members(world).all(|(node, _)| node == leader || world.reaches(leader, node))
 }

@@ -136,9 +136,10 @@ impl Traffic {
     /// Returns the rate at which the users send. Rare or irregular groups are counted, as they are at the servers.
     pub fn sending_rate(&self, world: &World<Node>) -> u64 {
         let pace = self.sent.per_second(world.now());
-        match world.is_prompt(USERS) && pace.abs_diff(self.rate) * 20 <= self.rate {
-            true => pace,
-            false => self.departed.count(world.now()),
+        if world.is_prompt(USERS) && pace.abs_diff(self.rate) * 20 <= self.rate {
+            pace
+        } else {
+            self.departed.count(world.now())
         }
     }
 
@@ -147,11 +148,13 @@ impl Traffic {
     pub fn load(&self, world: &World<Node>, index: usize) -> u64 {
         let rate = |index: usize| self.forwarded[index].per_second(world.now());
         let sum: u64 = (0..SERVERS_MAX).filter(|it| self.in_use[*it]).map(rate).sum();
-        let (share, sum) = match sum > 0 && self.rotation == self.in_use {
-            _ if !world.is_prompt(BALANCER) => return rate(index),
-            true => (rate(index), sum),
+        let (share, sum) = if !world.is_prompt(BALANCER) {
+            return rate(index);
+        } else if sum > 0 && self.rotation == self.in_use {
+            (rate(index), sum)
+        } else {
             // No group has been divided among these servers yet.
-            false => (1, self.in_use.iter().filter(|it| **it).count().max(1) as u64),
+            (1, self.in_use.iter().filter(|it| **it).count().max(1) as u64)
         };
         (self.sending_rate(world) * share + sum / 2) / sum
     }
@@ -237,9 +240,10 @@ impl RateMeter {
             || expired > 0 && expired + 1 == self.0.len()
             || (first.max(1)..self.0.len())
                 .any(|it| self.0[it].0.since(self.0[it - 1].0) > GAP_MAX + REQUEST_GROUP_INTERVAL);
-        let (first, period) = match is_sparse {
-            true => (expired, WINDOW.us()),
-            false => (first, measured.max(REQUEST_GROUP_INTERVAL).us()),
+        let (first, period) = if is_sparse {
+            (expired, WINDOW.us())
+        } else {
+            (first, measured.max(REQUEST_GROUP_INTERVAL).us())
         };
         let count: u64 = self.0.iter().skip(first).map(|(_, count)| count).sum();
         (count * 1_000_000 + period / 2) / period

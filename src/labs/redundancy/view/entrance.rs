@@ -68,9 +68,10 @@ pub fn draw(sheet: &mut Sheet, cluster: &Cluster) {
     }
     let brush = if lines == 0 { Brush::RESERVED } else { fill(Paint::None) };
     let path = ends.map(|x| xy(x, users.centre().y));
-    match lines > 0 && cluster.storage.is_none() && sheet.selected_node().is_none() {
-        true => sheet.cut_mark((USERS, BALANCER), &path),
-        false => sheet.lane((USERS, BALANCER), &path, brush),
+    if lines > 0 && cluster.storage.is_none() && sheet.selected_node().is_none() {
+        sheet.cut_mark((USERS, BALANCER), &path)
+    } else {
+        sheet.lane((USERS, BALANCER), &path, brush)
     }
     let title = sheet.title_style(Tone::Plain).centred();
     let Service { failing, total, failed, .. } = cluster.service;
@@ -98,7 +99,10 @@ pub fn draw(sheet: &mut Sheet, cluster: &Cluster) {
         );
     }
     let explains_count = failing == 0 || failing == total && !cluster.counts_past_outage;
-    if let Some(trouble) = cluster.entrance_trouble.filter(|_| sheet.is_wide() && explains_count) {
+    if let Some(trouble) = cluster.entrance_trouble
+        && sheet.is_wide()
+        && explains_count
+    {
         sheet.text(harm.moved(0.0, 25.0), trouble, sheet.note_style(Tone::Bad).wrap(190.0));
     }
     draw_balancer(sheet, cluster, balancer);

@@ -28,12 +28,14 @@ pub fn misrouting_claim(world: &World<Node>, (server, at): (NodeId, Time)) -> Op
         && workers(world)
             .all(|(id, it)| !it.is_restarting && (id == server || balancer.is_in_rotation(id)));
     let is_used = balancer.is_in_rotation(server);
-    is_main_problem.then(|| match is_used {
-        true if world.is_cut(BALANCER, server) || world.is_cut(server, BALANCER) => {
+    is_main_problem.then(|| {
+        if !is_used {
+            claim!(missing_server_removed, server)
+        } else if world.is_cut(BALANCER, server) || world.is_cut(server, BALANCER) {
             claim!(cut_server_used, server)
+        } else {
+            claim!(missing_server_used, server)
         }
-        true => claim!(missing_server_used, server),
-        false => claim!(missing_server_removed, server),
     })
 }
 
@@ -43,9 +45,10 @@ pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
         return None;
     }
     let is_served = requests.serves_everybody(world.now());
-    match world.config().is_active_passive() {
-        true => active_passive_claim(world, is_served),
-        false => active_active_claim(world, is_served),
+    if world.config().is_active_passive() {
+        active_passive_claim(world, is_served)
+    } else {
+        active_active_claim(world, is_served)
     }
 }
 
@@ -110,21 +113,35 @@ fn active_active_claim(world: &World<Node>, is_served: bool) -> Option<Claim> {
     if workers(world).any(|(id, worker)| worker.is_restarting && missing.contains(&id)) {
         return None;
     }
-    Some(match missing.is_empty() {
-        false if have_failed => claim!(cascade, remaining),
-        _ if !is_load_arriving => return None,
-        true if load > capacity => claim!(all_overloaded, load, capacity),
-        false if states().any(|(id, it)| it.is_restarting || !balancer.is_in_rotation(id)) => {
-            return None;
-        }
-        false if load > capacity => {
-            claim!(remaining_overloaded, remaining, missing, load, capacity)
-        }
-        _ if !is_served || !keeps_up => return None,
-        false if load == capacity => claim!(remaining_at_limit, missing),
-        false => claim!(remaining_carry_load, remaining, missing, load, capacity),
-        true if load > capacity - config.capacity => claim!(no_spare_server),
-        true => claim!(spare_server),
+
+    let is_complete = missing.is_empty();
+    if !is_complete && have_failed {
+        return Some(claim!(cascade, remaining));
+    }
+    if !is_load_arriving {
+        return None;
+    }
+    if is_complete && load > capacity {
+        return Some(claim!(all_overloaded, load, capacity));
+    }
+    if !is_complete && states().any(|(id, it)| it.is_restarting || !balancer.is_in_rotation(id)) {
+        return None;
+    }
+    if load > capacity {
+        return Some(claim!(remaining_overloaded, remaining, missing, load, capacity));
+    }
+    if !is_served || !keeps_up {
+        return None;
+    }
+
+    Some(if !is_complete && load == capacity {
+        claim!(remaining_at_limit, missing)
+    } else if !is_complete {
+        claim!(remaining_carry_load, remaining, missing, load, capacity)
+    } else if load > capacity - config.capacity {
+        claim!(no_spare_server)
+    } else {
+        claim!(spare_server)
     })
 }
 
@@ -142,10 +159,12 @@ fn active_passive_claim(world: &World<Node>, is_served: bool) -> Option<Claim> {
         return None;
     }
     if let Some((_, old)) = primaries(world).find(|(id, _)| *id == server) {
-        return match is(server, Condition::Paused) {
-            true => (old.epoch < member.epoch).then(|| claim!(primary_paused, server, primary)),
-            false if is_cut => Some(claim!(split_brain)),
-            false => world.config().is_printed().then(|| claim!(still_two_primaries)),
+        return if is(server, Condition::Paused) {
+            (old.epoch < member.epoch).then(|| claim!(primary_paused, server, primary))
+        } else if is_cut {
+            Some(claim!(split_brain))
+        } else {
+            world.config().is_printed().then(|| claim!(still_two_primaries))
         };
     }
     let storage = storage(world).filter(|storage| storage.disk.epoch == member.epoch)?;

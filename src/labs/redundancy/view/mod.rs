@@ -187,10 +187,12 @@ impl Server {
         let received = traffic.received[index].count(now);
         // A slow balancer forwards its backlog, whatever the users do now.
         let lags = world.reaches(BALANCER, id) && !world.is_prompt(BALANCER);
-        let load = match is_fed {
-            _ if is_used && lags => received,
-            true => traffic.load(world, index),
-            false => 0,
+        let load = if is_used && lags {
+            received
+        } else if is_fed {
+            traffic.load(world, index)
+        } else {
+            0
         };
         let queued = worker.map_or(0, |it| it.queued_requests);
         let epoch = primaries(world).find(|it| it.0 == id).map(|it| it.1.epoch);

@@ -232,10 +232,8 @@ impl Client {
         let request = write.request;
         let count = write.write_count;
         let version = write.version;
-        let message = match cx.config().primary {
-            true => Msg::Write { request, count },
-            false => Msg::Put(version),
-        };
+        let message =
+            if cx.config().primary { Msg::Write { request, count } } else { Msg::Put(version) };
         let waited = cx.config().write_retry_timeout();
         fire!(cx, AskAll::Write, waited);
         let silent = write.asked.iter().filter(|id| !write.acked_by.contains(id));
@@ -256,12 +254,11 @@ impl Client {
                 write.acked_by.push(from);
             }
             let has = write.acked_by.len();
-            match write.is_confirmed {
-                true => {}
-                false if has < needs => {
-                    fire!(cx, WaitForMore::Write, has, needs, version);
-                }
-                false => self.on_write_confirmed(version, cx),
+            if write.is_confirmed {
+            } else if has < needs {
+                fire!(cx, WaitForMore::Write, has, needs, version);
+            } else {
+                self.on_write_confirmed(version, cx)
             }
         } else if !write.is_confirmed && version.number >= write.version.number {
             fire!(cx, NumberAnew, from, version, own = write.version);
@@ -280,9 +277,10 @@ impl Client {
         let waits = |write: &WriteAttempt| write.request == request && !write.is_confirmed;
         let epoch = self.durable.newest_seen.epoch;
         if !self.latest_write.as_ref().is_some_and(waits) || version.epoch < epoch {
-            return match version.epoch < epoch {
-                true => fire!(cx, IgnoreOldAnswer::OldEpoch, answer_epoch = version.epoch, epoch),
-                false => fire!(cx, IgnoreOldAnswer::WriteConfirmed),
+            return if version.epoch < epoch {
+                fire!(cx, IgnoreOldAnswer::OldEpoch, answer_epoch = version.epoch, epoch)
+            } else {
+                fire!(cx, IgnoreOldAnswer::WriteConfirmed)
             };
         }
         self.presumed_primary = from;

@@ -241,10 +241,12 @@ impl Replica {
             self.adopt_epoch(epoch, cx);
             return self.save(cx);
         }
-        let Some(primary) = self.primary_state.as_mut().filter(|_| epoch == self.durable.epoch)
-        else {
+        let Some(primary) = self.primary_state.as_mut() else {
             return;
         };
+        if epoch != self.durable.epoch {
+            return;
+        }
         cx.trust(from);
         let (has, unanswered) = &mut primary.replica_progress[usize::from(from.number()) - 1];
         *has = (*has).max(Some(number));

@@ -119,10 +119,11 @@ impl ReplicationSpec {
                 Rule::HearWritten => {
                     let reader = &mut self.read_histories[index];
                     reader.newest_seen = reader.newest_seen.max(client.durable.last_written);
-                    match world.config().primary {
+                    if world.config().primary {
                         // The write was already recorded when the primary confirmed it.
-                        true => Ok(()),
-                        false => self.check_quorum_write(client, world),
+                        Ok(())
+                    } else {
+                        self.check_quorum_write(client, world)
                     }
                 }
                 Rule::ReadSome => {

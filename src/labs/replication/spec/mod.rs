@@ -225,12 +225,13 @@ impl Spec<Node> for ReplicationSpec {
                     let asked = client.latest_read.as_ref().map_or(0, |read| read.answers.len());
                     let writes_to = config.effective_write_quorum();
                     let all = self.newest_confirmed_by_replica_count.len();
-                    match asked + writes_to <= all {
-                        true => log.answer_flawed(
+                    if asked + writes_to <= all {
+                        log.answer_flawed(
                             read,
                             tr!("quorums of {asked} and {writes_to} need not overlap"),
-                        ),
-                        false => log.answer(read, Outcome::Wrong),
+                        )
+                    } else {
+                        log.answer(read, Outcome::Wrong)
                     }
                 }
                 _ => {}

@@ -49,18 +49,10 @@ impl StageBuilder<'_> {
             .map(|id| format!(" {id}"))
             .collect::<String>();
         let read = Input::Command(NodeId::client(2), format!("read{outdated}"));
-        match self.spec.quorums_overlap(self.world) {
-            false => actions.push(self.set_param_action(
-                tr!("Let reads ask one more"),
-                "read_quorum",
-                r + 1,
-            )),
-            true if r > 1 => actions.push(self.set_param_action(
-                tr!("Let reads ask one less"),
-                "read_quorum",
-                r - 1,
-            )),
-            true => {}
+        if !self.spec.quorums_overlap(self.world) {
+            actions.push(self.set_param_action(tr!("Let reads ask one more"), "read_quorum", r + 1))
+        } else if r > 1 {
+            actions.push(self.set_param_action(tr!("Let reads ask one less"), "read_quorum", r - 1))
         }
         let are_up = |clients: &[u8]| {
             clients.iter().all(|it| self.condition(NodeId::client(*it)) == Condition::Up)

@@ -49,11 +49,14 @@ pub fn claim(spec: &ReplicationSpec, world: &World<Node>, requests: &RequestLog)
     let r = config.effective_read_quorum();
     let n = all;
     let is_fresh = spec.read_histories.iter().all(|reader| !reader.was_last_read_stale);
-    stale_read_claim(spec, world, requests).or_else(|| match spec.quorums_overlap(world) {
-        true => is_fresh.then(|| {
-            overlap_claim(spec, world).unwrap_or_else(|| claim!(quorums_overlap, w, r, n))
-        }),
-        false => Some(claim!(read_may_miss, w, r, n)),
+    stale_read_claim(spec, world, requests).or_else(|| {
+        if spec.quorums_overlap(world) {
+            is_fresh.then(|| {
+                overlap_claim(spec, world).unwrap_or_else(|| claim!(quorums_overlap, w, r, n))
+            })
+        } else {
+            Some(claim!(read_may_miss, w, r, n))
+        }
     })
 }
 
@@ -125,7 +128,10 @@ fn failover_claim(spec: &ReplicationSpec, world: &World<Node>) -> Option<Claim> 
 /// Says what a crash of the primary would lose at this moment. A mutated protocol allows no such prediction.
 fn crash_risk_claim(spec: &ReplicationSpec, world: &World<Node>) -> Option<Claim> {
     let is_connected = |id: &NodeId| world.reaches(MANAGER, *id) && world.reaches(*id, MANAGER);
-    let primary = spec.primary(world).filter(|_| world.config().flaw.is_none())?;
+    let primary = spec.primary(world)?;
+    if world.config().flaw.is_some() {
+        return None;
+    }
     let replicas = world.roster().all('n');
     if !replicas.iter().all(is_connected)
         || spec.epochs.is_missing_from_primary(spec.newest_confirmed())

@@ -212,16 +212,18 @@ fn draw_tiles(sheet: &mut Sheet, area: Rect, facts: &Facts, replica: &ReplicaFac
         };
         let number =
             (index * batch).min(if index <= own { replica.newest.number } else { longest });
-        let (brush, paint) = match index <= own {
-            false if index > expected.div_ceil(batch) => (Brush::RESERVED, Paint::None),
-            false => (fill(Paint::Lit).edge(Paint::DoubtLine, 1.4).dashed(), Paint::DoubtInk),
-            true if number <= replica.shared.min(facts.confirmed) => {
+        let (brush, paint) = if index <= own {
+            if number <= replica.shared.min(facts.confirmed) {
                 (fill(Paint::Blue), Paint::OnBlue)
-            }
-            true if number > replica.shared && number <= replica.shared + replica.lost => {
+            } else if number > replica.shared && number <= replica.shared + replica.lost {
                 (fill(Paint::Bad), Paint::OnBlue)
+            } else {
+                (fill(Paint::Surface).edge(Paint::Blue, 1.4), Paint::Blue)
             }
-            true => (fill(Paint::Surface).edge(Paint::Blue, 1.4), Paint::Blue),
+        } else if index > expected.div_ceil(batch) {
+            (Brush::RESERVED, Paint::None)
+        } else {
+            (fill(Paint::Lit).edge(Paint::DoubtLine, 1.4).dashed(), Paint::DoubtInk)
         };
         sheet.rect(tile, tile.height() * 0.16, brush);
         if paint != Paint::None {

@@ -280,12 +280,12 @@ fn read_caption(quorums: &Quorums) -> (String, String, Tone) {
             Tone::Doubt,
         ),
     };
-    let note = match read.has_failed {
-        _ if read.answers.len() < quorums.sizes.1 => {
-            tr!("It used fewer answers than the present read quorum").into()
-        }
-        true => tr!("It got #{number}, although a newer write was already confirmed"),
-        false => tr!("A read takes the newest answer").into(),
+    let note = if read.answers.len() < quorums.sizes.1 {
+        tr!("It used fewer answers than the present read quorum").into()
+    } else if read.has_failed {
+        tr!("It got #{number}, although a newer write was already confirmed")
+    } else {
+        tr!("A read takes the newest answer").into()
     };
     (title, note, tone)
 }
@@ -297,25 +297,22 @@ fn draw_rule(sheet: &mut Sheet, area: Rect, facts: &Facts, quorums: &Quorums) {
     let running = facts.running_replicas();
     let needed = facts.write_quorum;
     let relation = if write + read == all { '=' } else { '<' };
-    let (sum, verdict, tone) = match write + read > all {
-        _ if running < needed => (
-            format!("{running} < {needed}"),
-            tr!("Too few replicas run to confirm a write"),
-            Tone::Bad,
-        ),
-        _ if !sheet.is_revealed() => {
-            (tr!("{write} and {read}"), tr!("Replicas per write and per read"), Tone::Plain)
-        }
-        true => (
+    let (sum, verdict, tone) = if running < needed {
+        (format!("{running} < {needed}"), tr!("Too few replicas run to confirm a write"), Tone::Bad)
+    } else if !sheet.is_revealed() {
+        (tr!("{write} and {read}"), tr!("Replicas per write and per read"), Tone::Plain)
+    } else if write + read > all {
+        (
             format!("{write} + {read} > {all}"),
             tr!("Reads overlap every confirmed write"),
             Tone::Good,
-        ),
-        false => (
+        )
+    } else {
+        (
             format!("{write} + {read} {relation} {all}"),
             tr!("Too few to be sure of an overlap"),
             Tone::Doubt,
-        ),
+        )
     };
     let large = bold(sheet.pick(48.0, 22.0, 24.0), palette(tone).text);
     let title = sheet.title_style(tone);

@@ -90,25 +90,26 @@ impl Protocol for Node {
 
     const TIMEOUTS: &'static [&'static str] = &["reply"];
 
-    fn start(
-        Disk { number, count, initial_payment_number: base }: Disk,
-        cx: &mut Cx<'_, Node>,
-    ) -> Node {
+    fn start(mut disk: Disk, cx: &mut Cx<'_, Node>) -> Node {
         if cx.me() == SERVER {
-            return Node::Server(Server { last_request: number, charge_count: count });
+            return Node::Server(Server { last_request: disk.number, charge_count: disk.count });
         }
+
         // With an empty disk, start numbering payments at the clock time in milliseconds, which exceeds every number
         // used before.
-        let [number, count, base] =
-            if number == 0 { [clock_ms(cx); 3] } else { [number, count, base] };
+        if disk.number == 0 {
+            let now = clock_ms(cx);
+            disk = Disk { number: now, count: now, initial_payment_number: now };
+        }
         let mut client = Client {
-            latest_payment: number,
-            last_confirmed_payment: count,
+            latest_payment: disk.number,
+            last_confirmed_payment: disk.count,
             attempts: 0,
-            initial_payment_number: base,
+            initial_payment_number: disk.initial_payment_number,
         };
+
         if client.is_waiting() {
-            fire!(cx, GoOnAsking, number);
+            fire!(cx, GoOnAsking, number = client.latest_payment);
             client.send_request(cx);
         } else {
             cx.set_timer(Timer::Pay, exactly(cx.config().pause));

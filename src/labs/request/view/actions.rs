@@ -20,9 +20,10 @@ pub fn suggested_actions(world: &World<Node>) -> Vec<SuggestedAction> {
         .filter_map(repair)
         .collect();
     let is_up = acts.is_empty();
-    acts.push(match world.is_cut(SERVER, CLIENT) || world.is_cut(CLIENT, SERVER) {
-        true => SuggestedAction::new(tr!("Heal the network"), vec![Input::HealAll]),
-        false => SuggestedAction::new(tr!("Lose all replies"), vec![Input::Cut(SERVER, CLIENT)]),
+    acts.push(if world.is_cut(SERVER, CLIENT) || world.is_cut(CLIENT, SERVER) {
+        SuggestedAction::new(tr!("Heal the network"), vec![Input::HealAll])
+    } else {
+        SuggestedAction::new(tr!("Lose all replies"), vec![Input::Cut(SERVER, CLIENT)])
     });
     acts.extend(
         is_up.then(|| SuggestedAction::new(tr!("Kill the service"), vec![Input::Crash(SERVER)])),

@@ -164,10 +164,12 @@ impl Config {
             _ => return None,
         };
         let other = self.replica && attempt_index % 2 == 1;
-        Some(match next <= self.layers {
-            true => NodeId::new('s', next),
-            false if other => REPLICA,
-            false => DATABASE,
+        Some(if next <= self.layers {
+            NodeId::new('s', next)
+        } else if other {
+            REPLICA
+        } else {
+            DATABASE
         })
     }
 

@@ -79,7 +79,7 @@ impl Retrier {
         }
         let own_limit = (timeout > Span::ZERO).then_some(timeout);
         let left = job.left(cx.now());
-        let time_limit = own_limit.or(left).filter(|_| limited);
+        let time_limit = if limited { own_limit.or(left) } else { None };
         let ticket = CallContext { time_limit, cost_paid: Default::default() };
         Step::Call { to, timeout: None, left: None, ticket, again: None }
     }

@@ -115,7 +115,7 @@ impl Mechanism for Retrier {
             last_request_completion: None,
             last_call_completion: None,
             budget_events: Vec::new(),
-            callees: callees.filter(|_| config.layers > 1),
+            callees: if config.layers > 1 { callees } else { None },
         }
     }
 
@@ -246,12 +246,13 @@ impl Mechanism for Retrier {
     }
 
     fn accepts_command(me: NodeId, Command::Alarm(_): &Command) -> Result<(), String> {
-        match is_database(me) {
-            true => Err(tr!(
+        if is_database(me) {
+            Err(tr!(
                 "{me} makes no calls; send this command to {client}",
                 client = NodeId::client(1)
-            )),
-            false => Ok(()),
+            ))
+        } else {
+            Ok(())
         }
     }
 
@@ -261,10 +262,7 @@ impl Mechanism for Retrier {
     }
 
     fn accepts_fault(me: NodeId, Fault::TimeoutError: &Fault) -> Result<(), String> {
-        match is_database(me) {
-            true => Ok(()),
-            false => Err(tr!("{me} is not a database; d1 is")),
-        }
+        if is_database(me) { Ok(()) } else { Err(tr!("{me} is not a database; d1 is")) }
     }
 
     fn calls(&self) -> Option<Vec<NodeId>> {
@@ -341,7 +339,7 @@ impl Retrier {
         };
         let cost_paid = std::mem::take(&mut job.note.cost_paid);
         let sent_limit = limit.into_iter().chain(left_for_callee).min();
-        let left = sent_limit.filter(|_| cx.config().propagate);
+        let left = if cx.config().propagate { sent_limit } else { None };
         Step::Call {
             to,
             timeout: limit,

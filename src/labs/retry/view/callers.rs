@@ -106,22 +106,23 @@ impl Facts {
     }
 
     fn draw_rate(&self, sheet: &mut Sheet, area: Rect, count: u64, is_retry: bool) {
-        let (title, tone) = match is_retry {
-            true if self.is_hedging => (
-                trn!(count, "1 extra call", "{count} extra calls", count = grouped(count)),
-                Tone::Doubt,
-            ),
-            true => {
-                (trn!(count, "1 retry", "{count} retries", count = grouped(count)), Tone::Doubt)
-            }
-            false => (
+        let (title, tone) = if !is_retry {
+            (
                 trn!(count, "1 first try", "{count} first tries", count = grouped(count)),
                 Tone::Special,
-            ),
+            )
+        } else if self.is_hedging {
+            (
+                trn!(count, "1 extra call", "{count} extra calls", count = grouped(count)),
+                Tone::Doubt,
+            )
+        } else {
+            (trn!(count, "1 retry", "{count} retries", count = grouped(count)), Tone::Doubt)
         };
-        let note = match self.are_tries_lost() && count > 0 {
-            true => (tr!("lost in 1 s"), Tone::Bad),
-            false => (if self.is_steady { tr!("per second") } else { tr!("in 1 s") }, Tone::Quiet),
+        let note = if self.are_tries_lost() && count > 0 {
+            (tr!("lost in 1 s"), Tone::Bad)
+        } else {
+            (if self.is_steady { tr!("per second") } else { tr!("in 1 s") }, Tone::Quiet)
         };
         let bands = area.inset(sheet.gap() / 2.0).moved(sheet.pick(8.0, 0.0, 0.0), 0.0);
         let side = |x| Rect::from_centre_size(area.at(x, 0.5), 72.0, area.height());

@@ -33,10 +33,12 @@ fn draw_call(sheet: &mut Sheet, place: Rect, call: Call, facts: &Facts) {
 impl Facts {
     /// Once a service has given up a call, it no longer knows whether a retry had caused it.
     pub fn abandoned_paint(&self, call: Call) -> Paint {
-        match call.is_retry {
-            _ if self.hops.len() > 1 => Paint::Surface,
-            true => Paint::Lit,
-            false => Paint::PaleBlue,
+        if self.hops.len() > 1 {
+            Paint::Surface
+        } else if call.is_retry {
+            Paint::Lit
+        } else {
+            Paint::PaleBlue
         }
     }
 
@@ -54,9 +56,10 @@ impl Facts {
             card.height() - top - bottom,
         );
         server.draw_card(sheet, card, &|sheet| {
-            match sheet.is_upright() {
-                true => self.draw_upright_heading(sheet, card),
-                false => self.draw_heading(sheet, card, tray),
+            if sheet.is_upright() {
+                self.draw_upright_heading(sheet, card)
+            } else {
+                self.draw_heading(sheet, card, tray)
             }
             sheet.part(&["queue", "held"], tray, |sheet| self.draw_queue(sheet, tray));
             self.draw_threads(sheet, card, tray);
@@ -108,10 +111,11 @@ impl Facts {
                 self.turnover(),
             )
         } else {
-            let limit = self
-                .past_pause
-                .filter(|_| server.trouble.is_none())
-                .map(|_| tr!("Limit: {capacity}/s", capacity = self.capacity));
+            let limit = if server.trouble.is_none() {
+                self.past_pause.map(|_| tr!("Limit: {capacity}/s", capacity = self.capacity))
+            } else {
+                None
+            };
             (self.pool.queue_label().0, limit.unwrap_or_default())
         };
         let title = sheet.write(head, Place::TopRight, &[boxes::title(title, Tone::Plain)]);
@@ -239,14 +243,15 @@ impl Facts {
         let is_running = sheet.condition(self.database().caller) == Condition::Up;
         let wanted = self.awaited_label(self.pool.waiting() - abandoned);
         let is_prompt = is_running && wanted.is_some() && !self.users.is_client_slow;
-        let given_up = match sheet.is_wide() && is_prompt {
-            true => trn!(
+        let given_up = if sheet.is_wide() && is_prompt {
+            trn!(
                 abandoned,
                 "1 call whose caller has given up",
                 "{count} calls whose callers have given up",
                 count = grouped(abandoned)
-            ),
-            false => trn!(abandoned, "{abandoned} abandoned", "{abandoned} abandoned"),
+            )
+        } else {
+            trn!(abandoned, "{abandoned} abandoned", "{abandoned} abandoned")
         };
         let mut limit = tray.right;
         for (is_abandoned, label, paint) in

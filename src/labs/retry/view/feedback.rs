@@ -14,10 +14,12 @@ impl Facts {
         let is_retrying =
             own.map(|hop| hop.calls).any(|calls| calls.is_calling && calls.retries > 0);
         let width = sheet.pick(6.0, 4.0, 4.0);
-        let brush = match is_retrying {
-            true if self.is_storm() => stroke(Paint::Bad, width),
-            true => stroke(Paint::DoubtLine, width * 0.6),
-            false => Brush::RESERVED,
+        let brush = if !is_retrying {
+            Brush::RESERVED
+        } else if self.is_storm() {
+            stroke(Paint::Bad, width)
+        } else {
+            stroke(Paint::DoubtLine, width * 0.6)
         };
         let path = sheet.pick(
             "M860 127V110q0-44-44-44H140q-44 0-44 44V187",
@@ -96,9 +98,10 @@ impl Facts {
                 },
             ),
         ];
-        let (radius, places) = match sheet.is_wide() {
-            true => (14.0, [(902.0, 62.0, 440.0), (490.0, 30.0, 360.0), (222.0, 160.0, 240.0)]),
-            false => (10.0, [(446.0, 28.0, 170.0), (174.0, 18.0, 230.0), (142.0, 84.0, 74.0)]),
+        let (radius, places) = if sheet.is_wide() {
+            (14.0, [(902.0, 62.0, 440.0), (490.0, 30.0, 360.0), (222.0, 160.0, 240.0)])
+        } else {
+            (10.0, [(446.0, 28.0, 170.0), (174.0, 18.0, 230.0), (142.0, 84.0, 74.0)])
         };
         for (((title, note), (x, y, width)), number) in
             steps.into_iter().zip(places).zip(["1", "2", "3"])

@@ -35,9 +35,10 @@ pub fn claims(world: &RetryWorld, requests: &RequestLog, history: &History) -> V
         let path = nodes_in_call_order(world);
         let is_connected =
             world.config().replica || carries_calls(world, &path) && carries_answers(world, &path);
-        match history.retries_often {
-            true => claims.extend(is_connected.then(|| claim!(retries_succeed))),
-            false => claims.push(claim!(quiet)),
+        if history.retries_often {
+            claims.extend(is_connected.then(|| claim!(retries_succeed)))
+        } else {
+            claims.push(claim!(quiet))
         }
     }
     let is_healthy =

@@ -102,7 +102,7 @@ impl Facts {
             pool: database_pool(world, path[path.len() - 2]),
             capacity: headlines::database_capacity(world),
             work: config.work_time + world.node(DATABASE).map_or(Span::ZERO, |it| it.health.slow),
-            past_pause: past_pause(world).filter(|_| world.is_sound()),
+            past_pause: if world.is_sound() { past_pause(world) } else { None },
             timeout: [config.timeout, config.hedge]
                 .into_iter()
                 .filter(|it| *it > Span::ZERO)
@@ -156,7 +156,9 @@ impl Facts {
 /// A paused or slow `caller` runs its timeouts late, so its oldest calls stay open although nobody waits for them.
 fn database_pool(world: &RetryWorld, caller: NodeId) -> Pool {
     let mut pool = Pool::of(world, DATABASE, 0, DOTS_MAX);
-    if let Some(node) = world.node(caller).filter(|_| !world.is_prompt(caller)) {
+    if let Some(node) = world.node(caller)
+        && !world.is_prompt(caller)
+    {
         let wanted =
             node.jobs.values().filter(|it| is_awaited(world, it)).map(|it| it.open as usize);
         let open = pool.running.iter_mut().chain(&mut pool.queued).filter(|it| !it.is_abandoned);

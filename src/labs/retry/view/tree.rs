@@ -143,11 +143,10 @@ fn draw_branches(sheet: &mut Sheet, pair: &[Layer], calls: &[Vec<Call>]) {
     if count > parents && count.is_multiple_of(parents) {
         let from = pair[0].card;
         let to = pair[1].card;
-        let gap = match sheet.is_upright() {
-            true => {
-                Rect { top: from.bottom + 3.0, bottom: to.top, right: from.left + 140.0, ..from }
-            }
-            false => Rect { left: from.right, right: to.left, bottom: pair[0].room.top, ..from },
+        let gap = if sheet.is_upright() {
+            Rect { top: from.bottom + 3.0, bottom: to.top, right: from.left + 140.0, ..from }
+        } else {
+            Rect { left: from.right, right: to.left, bottom: pair[0].room.top, ..from }
         };
         sheet.write(
             gap,

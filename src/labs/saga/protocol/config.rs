@@ -57,13 +57,15 @@ impl Config {
         let is_too_short = |timeouts: u64| Span(timeout.0 * timeouts) <= answer;
         let tries = if self.is_printed() { 1 } else { self.tries };
         // A choreography never abandons a step, and a node suspects its successor after the first timeout.
-        let (gives_up, suspects) = match self.is_choreography() {
-            true => (false, is_too_short(1)),
-            false => (is_too_short(tries), is_too_short(tries.min(2))),
+        let (gives_up, suspects) = if self.is_choreography() {
+            (false, is_too_short(1))
+        } else {
+            (is_too_short(tries), is_too_short(tries.min(2)))
         };
-        let result = match gives_up {
-            true => tr!("every step will count as failed"),
-            false => tr!("healthy services will be suspected"),
+        let result = if gives_up {
+            tr!("every step will count as failed")
+        } else {
+            tr!("healthy services will be suspected")
         };
         suspects.then(|| tr!("the timeout is {timeout}, but an answer takes {answer}: {result}"))
     }

@@ -233,9 +233,10 @@ impl Coordinator {
                 if self.consecutive_timeouts >= tries && !cx.config().is_choreography() =>
             {
                 fire!(cx, UnknownOutcome, transfer, step = step + 1);
-                match cx.config().exhibits_flaw(Flaw::SkipsUnknown) {
-                    true => self.undo_previous_step(step, cx),
-                    false => self.enter_phase(TransferPhase::Undoing, step, transfer, cx),
+                if cx.config().exhibits_flaw(Flaw::SkipsUnknown) {
+                    self.undo_previous_step(step, cx)
+                } else {
+                    self.enter_phase(TransferPhase::Undoing, step, transfer, cx)
                 }
             }
             TransferPhase::Undoing if cx.config().exhibits_flaw(Flaw::GivesUpUndoing) => {

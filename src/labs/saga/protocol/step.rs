@@ -171,9 +171,10 @@ impl Step {
         };
         if is_repeated {
             let done = matches!(state, StepState::Done | StepState::Confirmed);
-            match done {
-                true => fire!(cx, DoneBefore, transfer),
-                false => fire!(cx, RefuseLate, transfer),
+            if done {
+                fire!(cx, DoneBefore, transfer)
+            } else {
+                fire!(cx, RefuseLate, transfer)
             }
             return done;
         }
@@ -181,9 +182,10 @@ impl Step {
         if self.refuses_step || takes == Some(true) && balance < TRANSFER_AMOUNT {
             self.record.state = StepState::Refused;
             cx.activate_fault("refuse");
-            match self.refuses_step {
-                true => fire!(cx, RefuseStep::Faulty, transfer),
-                false => fire!(cx, RefuseStep::LowBalance, balance, transfer),
+            if self.refuses_step {
+                fire!(cx, RefuseStep::Faulty, transfer)
+            } else {
+                fire!(cx, RefuseStep::LowBalance, balance, transfer)
             }
             return false;
         }
@@ -222,9 +224,10 @@ impl Step {
             fire!(cx, NothingToUndo, transfer);
         } else if self.refuses_undo || takes == Some(false) && balance < TRANSFER_AMOUNT {
             cx.activate_fault("refuse-undo");
-            match self.refuses_undo {
-                true => fire!(cx, CannotUndo::Faulty, transfer),
-                false => fire!(cx, CannotUndo::LowBalance, balance, transfer),
+            if self.refuses_undo {
+                fire!(cx, CannotUndo::Faulty, transfer)
+            } else {
+                fire!(cx, CannotUndo::LowBalance, balance, transfer)
             }
             return false;
         } else {

@@ -103,12 +103,12 @@ impl Spec<Node> for SagaSpec {
             match rule {
                 Rule::Begin => self.last_progress_at = world.now(),
                 Rule::AllDone => {
-                    self.committed_transfers = self.committed_transfers + 1;
+                    self.committed_transfers += 1;
                     self.last_progress_at = world.now();
                 }
                 Rule::TakenBack => {
                     self.last_undone_transfer = Some(journal(world).transfer_number);
-                    self.undone_transfers = self.undone_transfers + 1;
+                    self.undone_transfers += 1;
                     self.last_progress_at = world.now();
                 }
                 Rule::CannotUndo => {
@@ -156,11 +156,10 @@ impl Spec<Node> for SagaSpec {
                 Some(phrase!("$30 is in neither account"))
             }
             _ => match self.lost_money {
-                0 if is_blocked && phase == TransferPhase::Executing => Some(match is_stopped {
-                    true => phrase!("a transfer is blocked"),
-                    false => {
-                        phrase!("step {step} is blocked", step = journal(world).step_index + 1)
-                    }
+                0 if is_blocked && phase == TransferPhase::Executing => Some(if is_stopped {
+                    phrase!("a transfer is blocked")
+                } else {
+                    phrase!("step {step} is blocked", step = journal(world).step_index + 1)
                 }),
                 0 => (is_stopped || is_blocked).then(|| phrase!("no transfer can start")),
                 1.. => Some(phrase!("${amount} is lost", amount = self.lost_money)),

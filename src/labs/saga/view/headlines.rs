@@ -81,9 +81,10 @@ pub fn claim(spec: &SagaSpec, world: &World<Node>, requests: &RequestLog) -> Opt
             Some(claim!(refused, service = asked))
         }
         TransferPhase::Executing | TransferPhase::Confirming | TransferPhase::AwaitingOutcome => {
-            match in_transit {
-                true => Some(claim!(in_transit, amount)),
-                false => is_calm.then(|| claim!(transferring, payer, payee)),
+            if in_transit {
+                Some(claim!(in_transit, amount))
+            } else {
+                is_calm.then(|| claim!(transferring, payer, payee))
             }
         }
     }
@@ -112,20 +113,22 @@ fn undo_claim(
     let is_connected_to_all = |one: NodeId| {
         world.roster().ids().iter().all(|other| one == *other || is_connected(one, *other))
     };
-    let can_continue = match world.config().is_choreography() {
-        true => is_connected_to_all(service),
-        false => is_connected(COORDINATOR, service),
+    let can_continue = if world.config().is_choreography() {
+        is_connected_to_all(service)
+    } else {
+        is_connected(COORDINATOR, service)
     };
     let is_done = step.is_some_and(|step| step_state(world, journal, step) == StepState::Done);
     let is_spent = step == Some(2) && record(world, service).balance < TRANSFER_AMOUNT;
     let has_failed = spec.last_failed_undo == Some((service, journal.transfer_number));
-    match is_done && has_failed && (is_spent || has_refusal_fault(world, service, true)) {
-        _ if !can_continue => None,
-        true if world.config().exhibits_flaw(Flaw::GivesUpUndoing) => {
-            Some(claim!(undo_abandoned, service))
-        }
-        true => Some(claim!(undo_fails, service)),
-        false => Some(claim!(undoing, service)),
+    if !can_continue {
+        None
+    } else if !(is_done && has_failed && (is_spent || has_refusal_fault(world, service, true))) {
+        Some(claim!(undoing, service))
+    } else if world.config().exhibits_flaw(Flaw::GivesUpUndoing) {
+        Some(claim!(undo_abandoned, service))
+    } else {
+        Some(claim!(undo_fails, service))
     }
 }
 

@@ -211,7 +211,7 @@ impl Facts {
         let missing = missing_money(world);
         Facts {
             steps,
-            destination: destination.filter(|_| can_move),
+            destination: if can_move { destination } else { None },
             missing,
             lost: missing - if is_in_transit { TRANSFER_AMOUNT as i64 } else { 0 },
             is_choreography,

@@ -20,9 +20,10 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     let [anna, ben] = facts.banks().map(|it| (it.balance / COIN_VALUE).min(COINS_PER_BANK_MAX));
     let pipe = areas.pipe;
     let between = facts.missing.max(0) as u64 / COIN_VALUE;
-    let whole = match sheet.is_upright() {
-        true => xywh(4.0, pipe.top - 6.0, 350.0, 112.0),
-        false => Rect { top: 4.0, bottom: areas.banks[0].bottom, ..pipe },
+    let whole = if sheet.is_upright() {
+        xywh(4.0, pipe.top - 6.0, 350.0, 112.0)
+    } else {
+        Rect { top: 4.0, bottom: areas.banks[0].bottom, ..pipe }
     };
     sheet.part(&["transit"], whole, |sheet| {
         if sheet.is_upright() {

@@ -86,7 +86,9 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
             if facts.is_choreography {
                 sheet.link((step.node, next.node), &path, brush);
             }
-            if let Some(undo) = step.undo.filter(|_| is_taken) {
+            if let Some(undo) = step.undo
+                && is_taken
+            {
                 draw_undo(sheet, undo, card(index + 1), area);
             }
         }

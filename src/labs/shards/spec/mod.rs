@@ -299,7 +299,10 @@ impl Spec<Node> for ShardsSpec {
     }
 
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
-        let Some(router) = router(world).filter(|_| node == ROUTER) else { return Vec::new() };
+        let Some(router) = router(world) else { return Vec::new() };
+        if node != ROUTER {
+            return Vec::new();
+        }
         let ids = |servers| members(servers).map(server_id).collect::<Vec<_>>().into();
         vec![Belief {
             about: "crashed servers",

@@ -15,14 +15,13 @@ pub fn suggested_actions(world: &World<Node>, down: Servers) -> Vec<SuggestedAct
     if world.condition(ROUTER) == Some(Condition::Paused) {
         return vec![single(tr!("Resume the router"), Input::Resume(ROUTER))];
     }
-    let mut actions = match (router.hot | router.poisonous).is_empty() {
-        true => vec![
+    let mut actions = if (router.hot | router.poisonous).is_empty() {
+        vec![
             single(tr!("Poison a customer"), Input::Fault(ROUTER, "poison 400".into())),
             single(tr!("Make a customer hot"), Input::Fault(ROUTER, "hot 400".into())),
-        ],
-        false => {
-            vec![single(tr!("Block the harmful requests"), Input::Command(ROUTER, "mend".into()))]
-        }
+        ]
+    } else {
+        vec![single(tr!("Block the harmful requests"), Input::Command(ROUTER, "mend".into()))]
     };
     let restarts: Vec<Input> = members(down).map(server_id).map(Input::Restart).collect();
     match restarts[..] {

@@ -12,9 +12,10 @@ impl Cluster {
         let shards: Vec<&[Servers]> = self.routes.original.chunk_by(|a, b| a == b).collect();
         let is_triangle = self.routes.scheme == Scheme::Shuffle { size: 2 }
             && shards.iter().all(|it| it[0].count_ones() == 2);
-        let cells = match is_triangle {
-            true => self.draw_triangle_frame(sheet, area, &shards),
-            false => self.draw_row_frame(sheet, area, shards.len()),
+        let cells = if is_triangle {
+            self.draw_triangle_frame(sheet, area, &shards)
+        } else {
+            self.draw_row_frame(sheet, area, shards.len())
         };
         let mut places = Vec::new();
         let mut pips = [const { Vec::new() }; 3];

@@ -26,9 +26,12 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
     if world.nodes().any(|(id, condition, _)| id == ROUTER && condition != Condition::Up) {
         return vec![claim!(router_stopped)];
     }
-    let Some(router) = router(world).filter(|_| !is_router_at_fault(spec, world, requests)) else {
+    let Some(router) = router(world) else {
         return Vec::new();
     };
+    if is_router_at_fault(spec, world, requests) {
+        return Vec::new();
+    }
     let connected = connected_servers(world);
     let loading = loading & connected;
     let overloaded = overloaded & connected;
@@ -58,9 +61,10 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
             && (is_too_slow || harmed == 0)
             && have_most_unserved(slow, spec, world) =>
         {
-            match is_too_slow {
-                true => claim!(too_slow, servers = ids(slow)),
-                false => claim!(slow_survivors, servers = ids(slow)),
+            if is_too_slow {
+                claim!(too_slow, servers = ids(slow))
+            } else {
+                claim!(slow_survivors, servers = ids(slow))
             }
         }
         // Most failing customers wait for their own server, which has come back.
@@ -139,7 +143,10 @@ fn lagging_servers(world: &World<Node>) -> Servers {
 
 /// Returns the slow servers that are sent more than their capacity, but may still work on smaller batches.
 fn swamped(world: &World<Node>) -> Servers {
-    let Some(router) = router(world).filter(|_| world.is_prompt(ROUTER)) else { return 0 };
+    let Some(router) = router(world) else { return 0 };
+    if !world.is_prompt(ROUTER) {
+        return 0;
+    }
     let offered = |it| router.offered_workload(it, Default::default()).requests;
     lagging_servers(world) & servers_where(|it| offered(it) > world.config().capacity)
 }

@@ -220,13 +220,16 @@ impl Subject for Cluster {
             (tr!("Customers moved"), self.routes.moved),
         ];
         let counts = counts.map(|(name, customers)| (name.into(), customers.len().to_string()));
-        let load = |server: usize| match includes(self.down, server) {
-            true => tr!("down").into(),
-            false => tr!(
-                "load {load} of {capacity}",
-                load = self.loads[server].total,
-                capacity = self.capacity
-            ),
+        let load = |server: usize| {
+            if includes(self.down, server) {
+                tr!("down").into()
+            } else {
+                tr!(
+                    "load {load} of {capacity}",
+                    load = self.loads[server].total,
+                    capacity = self.capacity
+                )
+            }
         };
         counts
             .into_iter()

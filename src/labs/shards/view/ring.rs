@@ -51,9 +51,10 @@ impl Cluster {
         };
         // Lines show which customers the selected server has, or which a dead one had.
         if let Some(owner) = selected_server(sheet).or(members(self.down).next()) {
-            let (table, paint) = match includes(self.down, owner) {
-                true => (&self.routes.original, Paint::Doubt),
-                false => (&self.routes.current, Paint::Special),
+            let (table, paint) = if includes(self.down, owner) {
+                (&self.routes.original, Paint::Doubt)
+            } else {
+                (&self.routes.current, Paint::Special)
             };
             let hub = place(area, (owner as f64 + 0.5) * (CUSTOMERS / SERVERS) as f64, 0.61);
             let rays = (0..CUSTOMERS)
@@ -96,13 +97,14 @@ impl Cluster {
                     .collect::<Vec<_>>()
             };
             // This many ticks would merge into a line.
-            match live.len() > TICKS_MAX {
-                true => sheet.circle(
+            if live.len() > TICKS_MAX {
+                sheet.circle(
                     area.centre(),
                     0.485 * area.height(),
                     stroke(Paint::Line, size).dashed(),
-                ),
-                false => sheet.rects(&ticks(size, &|_| true), size, fill(Paint::Line)),
+                )
+            } else {
+                sheet.rects(&ticks(size, &|_| true), size, fill(Paint::Line))
             }
             sheet.rects(&ticks(2.0 * size, &|it| includes(self.down, it)), size, fill(Paint::Bad));
             return sheet.rects(
@@ -121,10 +123,12 @@ impl Cluster {
         for (to, server) in live {
             let mut customers =
                 (from.ceil() as i32..=to as i32).map(|it| it.rem_euclid(CUSTOMERS as i32) as usize);
-            let brush = match customers.any(|it| self.routes.moved.contains(it)) {
-                _ if includes(self.down, server) => stroke(Paint::Bad, 1.6).dashed(),
-                true => stroke(Paint::DoubtLine, sheet.pick(3.5, 2.0, 2.0)),
-                false => stroke(Paint::Line, 1.2),
+            let brush = if includes(self.down, server) {
+                stroke(Paint::Bad, 1.6).dashed()
+            } else if customers.any(|it| self.routes.moved.contains(it)) {
+                stroke(Paint::DoubtLine, sheet.pick(3.5, 2.0, 2.0))
+            } else {
+                stroke(Paint::Line, 1.2)
             };
             sheet.path(&[place(area, to, 0.74), place(area, to, 0.99)], stroke(Paint::Line, 1.2));
             if to - from > 8.0 {

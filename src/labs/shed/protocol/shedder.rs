@@ -92,7 +92,7 @@ impl Mechanism for Shedder {
         let now = cx.now();
         let user_timeout = cx.config().user_timeout;
         // A service never waits longer than its own caller does.
-        let known = time_to_answer(job, cx).filter(|_| cx.config().checks_deadlines());
+        let known = if cx.config().checks_deadlines() { time_to_answer(job, cx) } else { None };
         let left = known.map_or(user_timeout, |left| left.min(user_timeout));
         let limit = Some(left);
         let call = |to| Step::Call { to, timeout: limit, left: limit, ticket: (), again: None };
@@ -262,9 +262,11 @@ impl Mechanism for Shedder {
     }
 
     fn panels(&self) -> Vec<Panel> {
-        let Some(most) = self.admission.limit.current().filter(|_| self.me.letter() == 's') else {
+        if self.me.letter() != 's' {
             return Vec::new();
-        };
+        }
+        let Some(most) = self.admission.limit.current() else { return Vec::new() };
+
         vec![Panel::Gauge {
             title: "Adaptive limit",
             scale: Scale::whole("requests"),

@@ -326,10 +326,12 @@ impl AdmissionLog {
                 Rule::CodelDrop | Rule::NewestFirst | Rule::DropExpired | Rule::HoldBack | Rule::Peek
                 | Rule::ServeExpired | Rule::PrintedNotSeen | Rule::PrintedTwice))
         };
-        let Some(last_decision) = service.mech.last_decision.filter(|_| world.fired().any(decides))
-        else {
+        let Some(last_decision) = service.mech.last_decision else {
             return Ok(());
         };
+        if !world.fired().any(decides) {
+            return Ok(());
+        }
         let config = world.config();
         let AdmissionDecision {
             class,

@@ -90,8 +90,8 @@ fn codel_rarely_drops_requests_at_60_percent_load() {
         let mut run = start_run(seed, &[("policy", "codel"), ("rate", "60"), ("work", "constant")]);
         run_to_second(&mut run, 60);
         let tally = run.world().node(SERVICE).unwrap().tally;
-        came = came + tally.arrived;
-        dropped = dropped + tally.refused;
+        came += tally.arrived;
+        dropped += tally.refused;
     }
     assert!(dropped * 500 < came, "{dropped} of {came} are dropped");
 }

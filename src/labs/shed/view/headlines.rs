@@ -134,9 +134,10 @@ fn load(world: &ShedWorld, last: Counts) -> u64 {
     let config = world.config();
     let has_rate =
         matches!(config.arrivals, Arrivals::Constant | Arrivals::Poisson | Arrivals::Burst);
-    match has_rate && world.condition(NodeId::client(1)) == Some(Condition::Up) {
-        true => config.rate,
+    if has_rate && world.condition(NodeId::client(1)) == Some(Condition::Up) {
+        config.rate
+    } else {
         // The counts cover up to 1.1 s.
-        false => last.offered * 10 / 11,
+        last.offered * 10 / 11
     }
 }

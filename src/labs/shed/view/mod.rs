@@ -69,7 +69,7 @@ impl Facts {
         let mut waiting = pool.waiting();
         let mut threads = pool.threads;
         for usage in ids[1..].iter().map(|id| stage::pool_usage(world, *id, 0)) {
-            waiting = waiting + usage.waiting;
+            waiting += usage.waiting;
             threads = threads.min(usage.threads);
         }
         let nodes = ids.iter().filter_map(|id| world.node(*id));

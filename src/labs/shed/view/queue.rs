@@ -199,10 +199,8 @@ impl Facts {
         let start = xy(sheet.pick(1.0, 4.0, 12.0) + lane.pitch * 0.42, lane.bounds.top);
         let gate = xy(lane.bounds.left - lane.person_height * 0.5, start.y);
         let is_direct = self.is_direct();
-        let end = match is_direct {
-            true => xy(areas.threads.left.max(lane.bounds.right), start.y),
-            false => gate,
-        };
+        let end =
+            if is_direct { xy(areas.threads.left.max(lane.bounds.right), start.y) } else { gate };
         self.draw_rejected(sheet, lane, areas, start);
         let ends = [start, gate];
         let half = lane.pitch * 0.415;
@@ -222,9 +220,10 @@ impl Facts {
         sheet.rects(&free.collect::<Vec<_>>(), radius, stroke(Paint::Line, 1.0));
         sheet.link_target((CLIENT, SERVICE), &[start, end]);
         // The walkers stand for the calls, so single messages appear only on request.
-        match self.door.flow() > 0 && sheet.selected_node().is_none() {
-            true => sheet.cut_mark((CLIENT, SERVICE), &ends.map(|at| at.moved(0.0, half))),
-            false => draw_call_lane(sheet, (CLIENT, SERVICE), &ends, stroke(Paint::None, 30.0)),
+        if self.door.flow() > 0 && sheet.selected_node().is_none() {
+            sheet.cut_mark((CLIENT, SERVICE), &ends.map(|at| at.moved(0.0, half)))
+        } else {
+            draw_call_lane(sheet, (CLIENT, SERVICE), &ends, stroke(Paint::None, 30.0))
         }
         let has_arrow =
             sheet.is_wide() && !is_direct && self.door.rejections == 0 && self.door.flow() > 0;
@@ -296,13 +295,14 @@ impl Facts {
         let has_crashed = self.users.condition == Condition::Down;
         let patience = brief(self.patience);
         if sheet.is_upright() {
-            let label = match has_crashed {
-                true => trn!(count, "1 user is gone", "{count} users are gone"),
-                false => trn!(
+            let label = if has_crashed {
+                trn!(count, "1 user is gone", "{count} users are gone")
+            } else {
+                trn!(
                     count,
                     "1 user has given up after {patience}",
                     "{count} users have given up after {patience}"
-                ),
+                )
             };
             let centre = xy(179.0, lane.bounds.bottom - lane.pitch * 1.5);
             let label = boxes::label(label, Tone::Bad);
@@ -320,19 +320,20 @@ impl Facts {
             130.0,
         );
         let title = trn!(count, "1 user", "{count} users", count = grouped(count));
-        let note = match has_crashed {
+        let note = if has_crashed {
             // Translators: Continues "80 users".
-            true => trn!(
+            trn!(
                 count,
                 "is gone, but the call stays in the queue",
                 "are gone, but their calls stay in the queue"
-            ),
+            )
+        } else {
             // Translators: Continues "80 users".
-            false => trn!(
+            trn!(
                 count,
                 "has given up, but the call stays in the queue",
                 "have given up, but their calls stay in the queue"
-            ),
+            )
         };
         let texts = [boxes::title(title, Tone::Bad), boxes::note(note, Tone::Quiet)];
         sheet.write(area, Place::TopLeft, &texts);

@@ -19,10 +19,11 @@ impl Facts {
                 sheet.write(words, Place::Left, &[boxes::title(self.users.label().0, Tone::Bad)]);
                 return;
             }
-            let unit = match self.is_steady {
+            let unit = if self.is_steady {
                 // Translators: Stands under a large number.
-                true => trn!(self.load, "call per second", "calls per second"),
-                false => trn!(self.load, "call in 1 s", "calls in 1 s"),
+                trn!(self.load, "call per second", "calls per second")
+            } else {
+                trn!(self.load, "call in 1 s", "calls in 1 s")
             };
             // A client that is slow or cut off has badges in its corner.
             let indent = if self.is_steady { 0.0 } else { sheet.pick(28.0, 20.0, 20.0) };
@@ -39,10 +40,11 @@ impl Facts {
 
     /// Returns the number of answers in the last second, whether or not they were of use.
     pub fn throughput(&self) -> u64 {
-        match self.reads_old_answers {
-            true => self.door.answers,
+        if self.reads_old_answers {
+            self.door.answers
+        } else {
             // An answer that arrived in the last second may have been sent just before it.
-            false => self.door.answers.max(self.users.served + self.door.late_answers),
+            self.door.answers.max(self.users.served + self.door.late_answers)
         }
     }
 
@@ -74,9 +76,10 @@ impl Facts {
             _ if served > 0 && self.reads_old_answers => (String::new(), Tone::Quiet),
             _ => (tr!("in time").into(), Tone::Quiet),
         };
-        let [first, between, second] = match sheet.is_upright() {
-            true => area.columns([9, 2, 9], sheet.gap() / 2.0),
-            false => area.rows(sheet.pick([13, 16, 17], [1; 3], [1; 3]), 0.0),
+        let [first, between, second] = if sheet.is_upright() {
+            area.columns([9, 2, 9], sheet.gap() / 2.0)
+        } else {
+            area.rows(sheet.pick([13, 16, 17], [1; 3], [1; 3]), 0.0)
         };
         let unit = [
             boxes::note(trn!(answers, "answer", "answers"), Tone::Plain),

@@ -180,9 +180,10 @@ impl Facts {
         let gap = sheet.pick(24.0, 18.0, 18.0);
         for (index, pair) in self.services.windows(2).enumerate() {
             let area = areas.chain.cell(index, sheet.pick((1, 2), (1, 2), (2, 1)), gap);
-            let path = match (index == 0) == sheet.is_upright() {
-                true => [area.at(0.5, 0.0).moved(0.0, -gap), area.at(0.5, 0.0)],
-                false => [area.at(0.0, 0.5).moved(-gap, 0.0), area.at(0.0, 0.5)],
+            let path = if (index == 0) == sheet.is_upright() {
+                [area.at(0.5, 0.0).moved(0.0, -gap), area.at(0.5, 0.0)]
+            } else {
+                [area.at(0.0, 0.5).moved(-gap, 0.0), area.at(0.0, 0.5)]
             };
             sheet.lane((pair[0].id, pair[1].id), &path, stroke(Paint::Line, 2.0));
             pair[1].draw_chip(sheet, area);

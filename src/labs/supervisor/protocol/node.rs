@@ -160,9 +160,10 @@ impl NodeRole<Node> for Client {
             Some(last) => *last = answer,
             None => self.last_replies.push(answer),
         }
-        match served {
-            true => fire!(cx, TakeAnswer::Served, number),
-            false => fire!(cx, TakeAnswer::Failed, number),
+        if served {
+            fire!(cx, TakeAnswer::Served, number)
+        } else {
+            fire!(cx, TakeAnswer::Failed, number)
         }
     }
 

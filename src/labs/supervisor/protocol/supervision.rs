@@ -326,18 +326,20 @@ impl Supervisor {
         let now = cx.now();
         let max = cx.config().restarts_max;
         let window = cx.config().window;
-        let recent = match cx.config().has(Flaw::HalfOpenWindow) {
-            true => self.restart_log.count_in_half_open_window(now, window),
-            false => self.restart_log.count_in_window(now, window),
+        let recent = if cx.config().has(Flaw::HalfOpenWindow) {
+            self.restart_log.count_in_half_open_window(now, window)
+        } else {
+            self.restart_log.count_in_window(now, window)
         };
         if recent >= max {
             return self.give_up(recent, cx);
         }
         let base = cx.config().backoff;
         let longest = cx.config().backoff_max;
-        let wait = match cx.config().has(Flaw::NoBackoff) {
-            true => Span::from_us(1),
-            false => backoff_delay(base, longest, recent),
+        let wait = if cx.config().has(Flaw::NoBackoff) {
+            Span::from_us(1)
+        } else {
+            backoff_delay(base, longest, recent)
         };
         fire!(cx, WaitBeforeRestart, recent, max, window, node = self.children[failed].node, wait);
         self.activity = SupervisorActivity::BackingOff { failed_child: failed, until: now + wait };
@@ -359,9 +361,10 @@ impl Supervisor {
 
     fn attempt_restart(&mut self, failed: usize, cx: &mut Cx<'_, Node>) {
         let count = self.children.len();
-        let group = match cx.config().has(Flaw::OnlyTheFailed) {
-            true => failed..failed + 1,
-            false => cx.config().strategy.restart_group(failed, count),
+        let group = if cx.config().has(Flaw::OnlyTheFailed) {
+            failed..failed + 1
+        } else {
+            cx.config().strategy.restart_group(failed, count)
         };
         self.newest_incarnation += 1;
         self.is_restart_attempt = true;

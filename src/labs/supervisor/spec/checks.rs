@@ -67,7 +67,7 @@ impl SupervisorSpec {
             match rule {
                 Rule::GiveUp => {
                     self.has_given_up = true;
-                    self.escalations = self.escalations + 1;
+                    self.escalations += 1;
                 }
                 Rule::Reset => {
                     self.has_given_up = false;
@@ -128,10 +128,12 @@ impl SupervisorSpec {
 
     /// Checks that an attempt restarts exactly the processes that the strategy selects, in order.
     pub(super) fn check_restart_strategy(&mut self, world: &World<Node>) -> Result<(), Broken> {
-        let Some(supervisor) = supervisor(world).filter(|_| world.last().node == Some(SUPERVISOR))
-        else {
+        let Some(supervisor) = supervisor(world) else {
             return Ok(());
         };
+        if world.last().node != Some(SUPERVISOR) {
+            return Ok(());
+        }
         let children = &supervisor.children;
         let started = |index: usize| children[index].incarnation == supervisor.newest_incarnation;
         let wrong = match supervisor.activity {
@@ -158,9 +160,10 @@ impl SupervisorSpec {
         };
         let Some(index) = wrong else { return Ok(()) };
         let node = children[index].node;
-        let why = match started(index) {
-            true => tr!("{node} was started with the others"),
-            false => tr!("{node} was not started with the others"),
+        let why = if started(index) {
+            tr!("{node} was started with the others")
+        } else {
+            tr!("{node} was not started with the others")
         };
         Err(Broken { invariant: "strategy-kept", why })
     }

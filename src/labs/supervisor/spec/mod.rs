@@ -496,7 +496,11 @@ impl SupervisorSpec {
 
 /// Returns the machine `node` if it is up and not paused.
 pub fn active_host(world: &World<Node>, node: NodeId) -> Option<&Host> {
-    host_unless_crashed(world, node).filter(|_| world.condition(node) == Some(Condition::Up))
+    if world.condition(node) == Some(Condition::Up) {
+        host_unless_crashed(world, node)
+    } else {
+        None
+    }
 }
 
 /// Returns the machine `node` unless it has crashed. It may be paused.

@@ -27,7 +27,10 @@ impl Restart {
         if world.last().node != Some(SUPERVISOR) {
             return before;
         }
-        let supervisor = supervisor(world).filter(|_| world.last().happening != StepKind::Start)?;
+        let supervisor = supervisor(world)?;
+        if world.last().happening == StepKind::Start {
+            return None;
+        }
         if world.fired().any(|rule| rule == Rule::Reset) {
             return None;
         }
@@ -98,7 +101,10 @@ pub fn claims(
                 .then(|| reason_for_giving_up(spec, world).unwrap_or(claim!(gave_up_earlier))),
         );
     }
-    let Some(supervisor) = supervisor(world).filter(|_| is_up(SUPERVISOR)) else { return claims };
+    let Some(supervisor) = supervisor(world) else { return claims };
+    if !is_up(SUPERVISOR) {
+        return claims;
+    }
     claims.extend(match (supervisor.activity, restart) {
         (SupervisorActivity::GivenUp { acknowledged }, _) => reason_for_giving_up(spec, world)
             .or(Some(if acknowledged { claim!(operator_paged) } else { claim!(given_up) })),

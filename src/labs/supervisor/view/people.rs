@@ -121,12 +121,18 @@ pub fn draw_client(sheet: &mut Sheet, facts: &Facts, cards: &[Rect]) {
     let all = |sign| facts.processes.iter().all(|it| it.service == Some(sign));
     let is_any_served = facts.processes.iter().any(|it| it.service == Some(Sign::Right));
     let has_failed = sheet.scene().service.failed;
-    let note = stopped_note(sheet, CLIENT).unwrap_or(match has_failed {
-        true if is_any_served => (tr!("Partly served"), Tone::Bad),
-        true if sheet.is_wide() => (tr!("His requests fail"), Tone::Quiet),
-        true => (tr!("Requests fail"), Tone::Bad),
-        false if all(Sign::Right) => (tr!("Is served"), Tone::Good),
-        false => (tr!("Waits"), Tone::Quiet),
+    let note = stopped_note(sheet, CLIENT).unwrap_or(if has_failed {
+        if is_any_served {
+            (tr!("Partly served"), Tone::Bad)
+        } else if sheet.is_wide() {
+            (tr!("His requests fail"), Tone::Quiet)
+        } else {
+            (tr!("Requests fail"), Tone::Bad)
+        }
+    } else if all(Sign::Right) {
+        (tr!("Is served"), Tone::Good)
+    } else {
+        (tr!("Waits"), Tone::Quiet)
     });
     // The crosses on his line already show a total outage.
     let sign = (has_failed && is_any_served).then_some(Sign::Wrong);

@@ -80,11 +80,13 @@ pub fn draw(sheet: &mut Sheet, process: &Process, card: Rect) {
             (&note, Tone::Quiet),
         );
         let style = bold(17.0, palette(tone).text).centred();
-        let (y, reason) = match is_label_inside {
+        let (y, reason) = if !is_label_inside {
+            (radius + 24.0, "")
+        } else if process.is_cut_off {
             // Translators: follows "Stopped", where a cut link hides the supervisor's order.
-            true if process.is_cut_off => (-4.0, tr!("by order")),
-            true => (6.0, ""),
-            false => (radius + 24.0, ""),
+            (-4.0, tr!("by order"))
+        } else {
+            (6.0, "")
         };
         sheet.caption(disc.moved(0.0, y), state, style, (reason, Tone::Quiet));
     } else if card.width() > 70.0 {

@@ -59,11 +59,15 @@ impl<'a> Sequence<'a> {
             outage.attempts.iter().map(|it| slot(it.number, Some(it.result), Some((it.wait, 1.0))));
         let mut slots: Vec<Slot> = made.collect();
         let next = slots.last().map_or(0, |it| it.number).max(facts.attempts_in_window) + 1;
-        let backoff = facts.backoff_end.filter(|_| outage.is_backing_off).map(|end| {
-            let [whole, passed] =
-                [end, sheet.scene().time].map(|it| it.since(outage.waiting_since));
-            (whole, passed.us() as f64 / whole.us().max(1) as f64)
-        });
+        let backoff = if outage.is_backing_off {
+            facts.backoff_end.map(|end| {
+                let [whole, passed] =
+                    [end, sheet.scene().time].map(|it| it.since(outage.waiting_since));
+                (whole, passed.us() as f64 / whole.us().max(1) as f64)
+            })
+        } else {
+            None
+        };
         slots.extend(backoff.map(|_| slot(next, None, backoff)));
         slots.drain(..slots.len().saturating_sub(capacity));
         if !facts.has_given_up {

@@ -103,9 +103,10 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, card: Rect, focus: Option<&Sequenc
 }
 
 fn draw_token(sheet: &mut Sheet, mut area: Rect, number: u64, is_used: bool) {
-    let (brush, ink) = match is_used {
-        true => (fill(Paint::Lit).edge(Paint::DoubtLine, 1.5), Paint::Ink),
-        false => (Brush::RESERVED, Paint::Soft),
+    let (brush, ink) = if is_used {
+        (fill(Paint::Lit).edge(Paint::DoubtLine, 1.5), Paint::Ink)
+    } else {
+        (Brush::RESERVED, Paint::Soft)
     };
     sheet.rect(area, area.height() * 0.27, brush);
     let style = bold(sheet.pick(18.0, 13.0, 13.0), ink);

@@ -158,9 +158,10 @@ impl Node {
         if cx.config().has(Flaw::NeverDeclares) {
             return fire!(cx, NotYet::NeverDeclares, node);
         }
-        match cx.config().all_to_all {
-            true => fire!(cx, Declare::NoHeartbeats, node, missed = cx.config().missed),
-            false => fire!(cx, Declare::Unrefuted, node),
+        if cx.config().all_to_all {
+            fire!(cx, Declare::NoHeartbeats, node, missed = cx.config().missed)
+        } else {
+            fire!(cx, Declare::Unrefuted, node)
         }
         let origin = self.me;
         let incarnation = member.incarnation;

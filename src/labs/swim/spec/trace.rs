@@ -69,12 +69,11 @@ impl GossipSubject {
 
     fn is_known_to(self, world: &World<Node>, id: NodeId) -> bool {
         let Some(member) = world.node(id).and_then(|it| it.member(self.node)) else { return false };
-        match self.has_restarted {
-            true => {
-                let incarnation = world.durable(self.node).map_or(0, |own| own.incarnation);
-                member.status == MemberStatus::Alive && member.incarnation >= incarnation
-            }
-            false => member.status != MemberStatus::Alive,
+        if self.has_restarted {
+            let incarnation = world.durable(self.node).map_or(0, |own| own.incarnation);
+            member.status == MemberStatus::Alive && member.incarnation >= incarnation
+        } else {
+            member.status != MemberStatus::Alive
         }
     }
 }

@@ -28,7 +28,7 @@ pub fn claims(world: &World<Node>, requests: &RequestLog, trace: &GossipTrace) -
     };
     let suspected = running_with(MemberStatus::Suspect);
     let declared = running_with(MemberStatus::Failed);
-    let restarted = trace.restarted_member(world).filter(|_| running.len() > 1);
+    let restarted = if running.len() > 1 { trace.restarted_member(world) } else { None };
     let mut claims = Vec::new();
     let is_undisputed = stopped.is_empty() && suspected.is_empty() && declared.is_empty();
     if is_undisputed && requests.serves_everybody(world.now()) {
@@ -46,7 +46,10 @@ pub fn claims(world: &World<Node>, requests: &RequestLog, trace: &GossipTrace) -
         && prompt
             .flat_map(|it| &it.members)
             .any(|it| it.status == MemberStatus::Failed && declared.contains(&it.node));
-    if let (true, &[node], 1..=3) = (has_verdict, &declared[..], others.len()) {
+    if has_verdict
+        && let &[node] = &declared[..]
+        && let 1..=3 = others.len()
+    {
         claims.push(claim!(declared_and_suspected, node, nodes = others));
     } else if has_verdict {
         // An isolated member declares all others failed, which matters less than their verdict on it.
@@ -73,7 +76,10 @@ pub fn claims(world: &World<Node>, requests: &RequestLog, trace: &GossipTrace) -
     let absent = trace.stopped_member(world).or(stopped.first().copied());
     // Doubts from before a crash or pause are not its detection.
     let is_news = trace.informed.is_empty() || trace.informed.iter().any(|it| !it.is_early);
-    if let Some(node) = absent.filter(|_| is_news && !running.is_empty()) {
+    if let Some(node) = absent
+        && is_news
+        && !running.is_empty()
+    {
         let is_down = world.condition(node) == Some(Condition::Down);
         let is_declared = votes(node, MemberStatus::Failed) == running.len();
         claims.push(match (doubts(node), is_down) {

@@ -134,8 +134,10 @@ impl Facts {
 
     /// Returns the subject once a member has learned the news. Until then the picture shows the probes.
     fn spreading(&self) -> Option<&Member> {
-        let subject =
-            self.subject.filter(|_| self.members.iter().any(|it| it.informed.is_some()))?;
+        let subject = self.subject?;
+        if !self.members.iter().any(|it| it.informed.is_some()) {
+            return None;
+        }
         self.members.get(index_of(subject))
     }
 

@@ -120,9 +120,10 @@ fn bands<'a>(sheet: &Sheet, facts: &'a Facts, area: Rect) -> Vec<Band<'a>> {
         let start = area.at(share, share);
         share += weight(band) * unit;
         let end = area.at(share, share);
-        band.area = match sheet.is_upright() {
-            true => Rect { top: start.y, bottom: end.y, ..area },
-            false => Rect { left: start.x, right: end.x, ..area },
+        band.area = if sheet.is_upright() {
+            Rect { top: start.y, bottom: end.y, ..area }
+        } else {
+            Rect { left: start.x, right: end.x, ..area }
         };
     }
     bands
@@ -130,9 +131,10 @@ fn bands<'a>(sheet: &Sheet, facts: &'a Facts, area: Rect) -> Vec<Band<'a>> {
 
 /// Returns the outline of everything from the subject to the curved far edge of a band.
 fn wave(area: Rect, band: Rect, is_upright: bool) -> Vec<Point> {
-    let (start, corner, bulge) = match is_upright {
-        true => (band.at(0.0, 1.0), area.at(1.0, 0.0), xy(0.0, 2.0)),
-        false => (band.at(1.0, 0.0), area.at(0.0, 1.0), xy(area.width() * 0.022, 0.0)),
+    let (start, corner, bulge) = if is_upright {
+        (band.at(0.0, 1.0), area.at(1.0, 0.0), xy(0.0, 2.0))
+    } else {
+        (band.at(1.0, 0.0), area.at(0.0, 1.0), xy(area.width() * 0.022, 0.0))
     };
     let at = |(share, out): (f64, f64)| {
         start.towards(band.at(1.0, 1.0), share).moved(bulge.x * out, bulge.y * out)

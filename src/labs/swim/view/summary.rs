@@ -100,9 +100,10 @@ fn caption(facts: &Facts) -> (String, String, Tone) {
     };
     let prober = LAB.node_name(detour.prober);
     let target = LAB.node_in_sentence(detour.target);
-    let note = match detour.helpers.iter().any(|(_, has_answered)| *has_answered) {
-        true => tr!("It asked others, and {target} answered."),
-        false => tr!("It asked others to ping {target}."),
+    let note = if detour.helpers.iter().any(|(_, has_answered)| *has_answered) {
+        tr!("It asked others, and {target} answered.")
+    } else {
+        tr!("It asked others to ping {target}.")
     };
     (tr!("{prober} got no answer"), note, Tone::Doubt)
 }

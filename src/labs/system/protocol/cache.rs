@@ -72,7 +72,11 @@ impl Cache {
         let key = self.key(request.item);
         let keeps_all = cx.config().flaw == Some(Flaw::ServesExpired);
         let merged = &self.merged;
-        let call = merged.call_by_key.get(&key).copied().filter(|_| merged.count < CONNECTIONS_MAX);
+        let call = if merged.count < CONNECTIONS_MAX {
+            merged.call_by_key.get(&key).copied()
+        } else {
+            None
+        };
         if let Some(age) = self.age(key, cx.now()).filter(|age| *age < self.ttl || keeps_all) {
             self.last_hit_age = age;
             base.meter.record(cx.now(), |counts| counts.hits += 1);
@@ -87,7 +91,9 @@ impl Cache {
             self.merged.count += 1;
         } else {
             fire!(cx, Miss, key);
-            if let Some(call) = base.forward(request, cx).filter(|_| self.merges_misses) {
+            if let Some(call) = base.forward(request, cx)
+                && self.merges_misses
+            {
                 self.merged.call_by_key.insert(key, call);
                 self.merged.by_call.insert(call, (key, Vec::new()));
             }

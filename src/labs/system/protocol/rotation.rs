@@ -145,7 +145,7 @@ impl Rotation {
                 break index;
             }
             turn = index + 1;
-            avoided = avoided | 1 << index;
+            avoided |= 1 << index;
         };
         if attempts == 0 {
             self.next_turn = picked + 1;

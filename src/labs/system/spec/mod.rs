@@ -160,7 +160,10 @@ pub fn active_node(world: &World<Node>) -> Option<(NodeId, &Node)> {
         world.last().happening,
         StepKind::Disturbed | StepKind::Undelivered | StepKind::Held
     );
-    let id = world.last().node.filter(|_| has_run)?;
+    let id = world.last().node?;
+    if !has_run {
+        return None;
+    }
     Some((id, world.node(id)?))
 }
 
@@ -382,7 +385,7 @@ impl Spec<Node> for SystemSpec {
             let erased = if queue.store.is_blank() { stored } else { 0 };
             let dropped = erased + world.fired().filter(|rule| *rule == Rule::DropJob).count();
             if dropped > 0 {
-                self.dropped_jobs = self.dropped_jobs + dropped as u64;
+                self.dropped_jobs += dropped as u64;
                 self.dropped_at = Some(now);
             }
         }

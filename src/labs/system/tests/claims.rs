@@ -204,7 +204,7 @@ proptest! {
     #[test]
     fn claims_hold_in_much_longer_runs_with_other_seeds(text in arb_two_tiers()) {
         let (report, _) = search(&setup_with_design(&text, 1));
-        if let Some(script) = report.script.filter(|_| report.verdict != "misses-without-fault") {
+        if let Some(script) = report.script && report.verdict != "misses-without-fault" {
             let mut script = parse_script(&script);
             let down = (100..105).filter(|seed| {
                 script.setup.seed = *seed;

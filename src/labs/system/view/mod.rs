@@ -118,9 +118,10 @@ fn node_card(world: &World<Node>, traffic: &Traffic, part: &Part, id: NodeId) ->
     let expected = counts.calls * (now.0 % 1_000_000) / 1_000_000;
     let is_steady = current.calls.abs_diff(expected) <= expected / 2 + 6
         && changes.all(|at| at.0.div_ceil(1_000_000) < world.now().0 / 1_000_000);
-    let rate = match is_steady && (counts.calls..=2 * counts.calls).contains(&calls) {
-        true => vec![tr!("gets {rate} req/s", rate = counts.calls), format!("{}/s", counts.calls)],
-        false => Vec::new(),
+    let rate = if is_steady && (counts.calls..=2 * counts.calls).contains(&calls) {
+        vec![tr!("gets {rate} req/s", rate = counts.calls), format!("{}/s", counts.calls)]
+    } else {
+        Vec::new()
     };
     card.requests_per_second = calls;
     card.tone = Tone::Special;

@@ -237,10 +237,7 @@ impl Mechanism for Shop {
     }
 
     fn accepts_command(me: NodeId, _: &Command) -> Result<(), String> {
-        match me == GATEWAY {
-            true => Ok(()),
-            false => Err(tr!("{me} has no toggles; only {GATEWAY} does")),
-        }
+        if me == GATEWAY { Ok(()) } else { Err(tr!("{me} has no toggles; only {GATEWAY} does")) }
     }
 
     fn fault(&mut self, fault: Nothing, _: PathCx<Self>) {

@@ -196,9 +196,10 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
                 .filter(is_missing)
                 .map(|it| Phrase::key(it.english_name()))
                 .collect();
-            return Some(match world.reaches(GATEWAY, client) {
-                true => phrase!("the page omits {feature}"),
-                false => phrase!("the gateway omits {feature}"),
+            return Some(if world.reaches(GATEWAY, client) {
+                phrase!("the page omits {feature}")
+            } else {
+                phrase!("the gateway omits {feature}")
             });
         }
         // Short queues also form without a fault.

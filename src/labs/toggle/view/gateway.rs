@@ -90,23 +90,23 @@ impl Facts {
         let bar = Rect { top: area.at(0.0, 0.42).y, bottom: area.at(0.0, 0.62).y, ..area };
         let scale = ((self.pool.threads + self.pool.lost) as f64 * 1.1).max(with_all);
         sheet.meter(bar, needed / scale, palette(tone).solid, Some(threads / scale));
-        let limit = match with_all > needed {
-            true => {
-                sheet.rect(
-                    Rect { right: bar.at(with_all / scale, 0.0).x, ..bar },
-                    bar.height() / 2.0,
-                    stroke(Paint::DoubtLine, 1.5).dashed(),
-                );
-                tr!("Has {threads}; all features need {with_all:.1}")
-            }
+        let limit = if with_all > needed {
+            sheet.rect(
+                Rect { right: bar.at(with_all / scale, 0.0).x, ..bar },
+                bar.height() / 2.0,
+                stroke(Paint::DoubtLine, 1.5).dashed(),
+            );
+            tr!("Has {threads}; all features need {with_all:.1}")
+        } else if self.demand.is_none() && busy > threads {
             // Lost threads still finish their calls.
-            false if self.demand.is_none() && busy > threads => return,
-            false => trn!(
+            return;
+        } else {
+            trn!(
                 self.pool.threads,
                 "Has 1 thread",
                 "Has {count} threads",
                 count = grouped(self.pool.threads)
-            ),
+            )
         };
         let style = sheet.note_style(Tone::Quiet);
         let x = (bar.at(threads / scale, 0.0).x - 20.0)
@@ -138,13 +138,10 @@ impl Row {
             (note, Tone::Doubt),
         );
         if is_up {
-            let (command, label) = match self.is_allowed {
-                true => {
-                    (format!("off {name}"), tr!("Turn off {feature}", feature = translate(name)))
-                }
-                false => {
-                    (format!("on {name}"), tr!("Turn on {feature}", feature = translate(name)))
-                }
+            let (command, label) = if self.is_allowed {
+                (format!("off {name}"), tr!("Turn off {feature}", feature = translate(name)))
+            } else {
+                (format!("on {name}"), tr!("Turn on {feature}", feature = translate(name)))
             };
             let key = Key("feature", self.feature.index() as u64);
             let action = ClickAction::Do(Input::Command(GATEWAY, command));
@@ -157,12 +154,15 @@ impl Row {
         let time = self.feature.work_time();
         let is_usual =
             self.service.trouble.is_none() && self.is_deliverable && self.block.is_some();
-        let label = match sheet.is_wide() && is_up {
-            true if !is_usual => tr!("Normally {time}"),
+        let label = if !(sheet.is_wide() && is_up) {
+            time.to_string()
+        } else if !is_usual {
+            tr!("Normally {time}")
+        } else if !self.is_on {
             // Translators: Thread time that is not spent.
-            true if !self.is_on => tr!("{time} saved"),
-            true => tr!("{time} of thread time"),
-            false => time.to_string(),
+            tr!("{time} saved")
+        } else {
+            tr!("{time} of thread time")
         };
         let (tone, brush) = if self.is_on {
             (Tone::Quiet, fill(Paint::Blue))

@@ -43,7 +43,10 @@ pub fn claims(
 ) -> Vec<Claim> {
     let client = NodeId::client(1);
     let is_connected = world.reaches(client, GATEWAY) && world.reaches(GATEWAY, client);
-    let Some(gateway) = world.node(GATEWAY).filter(|_| is_connected) else { return Vec::new() };
+    let Some(gateway) = world.node(GATEWAY) else { return Vec::new() };
+    if !is_connected {
+        return Vec::new();
+    }
     let shop = &gateway.mech.gateway;
     let off: Vec<Feature> = ALL_FEATURES.into_iter().filter(|it| !shop.is_on(*it)).collect();
     let features = list(off.iter().copied());

@@ -95,10 +95,14 @@ impl Facts {
             service: Server::of(world, &LAB, feature.service()),
             is_deliverable: shop.is_some_and(|shop| delivers(world, shop, feature)),
             is_cut_from_users: world.is_cut(feature.service(), CLIENT),
-            block: shop
-                .filter(|_| users.get_answers)
-                .map(|shop| fields::page_block(shop, feature, delivers(world, shop, feature)))
-                .filter(|it| feature != Feature::Wallet || it.form != Form::Simple || takes_cards),
+            block: if users.get_answers {
+                shop.map(|shop| fields::page_block(shop, feature, delivers(world, shop, feature)))
+                    .filter(|it| {
+                        feature != Feature::Wallet || it.form != Form::Simple || takes_cards
+                    })
+            } else {
+                None
+            },
         });
         let gateway = Server::of(world, &LAB, GATEWAY);
         let bank = Server::of(world, &LAB, BANK);
@@ -166,9 +170,10 @@ impl Facts {
 
     fn draw_requests(&self, sheet: &mut Sheet, areas: &Areas) {
         let (size, y) = sheet.pick((22.0, 84.0), (14.0, 56.0), (10.0, 0.0));
-        let path = match sheet.is_upright() {
-            true => [xy(areas.gateway.centre().x, areas.page.top), areas.gateway.at(0.5, 1.0)],
-            false => [xy(areas.page.left, y), xy(areas.gateway.right, y)],
+        let path = if sheet.is_upright() {
+            [xy(areas.gateway.centre().x, areas.page.top), areas.gateway.at(0.5, 1.0)]
+        } else {
+            [xy(areas.page.left, y), xy(areas.gateway.right, y)]
         };
         sheet.stream_lane(
             (CLIENT, GATEWAY),

@@ -115,12 +115,13 @@ impl Row {
             Glyph::Emblem(emblem),
             colours.line,
         );
-        let (note, baseline) = match block.form != Form::Full && sheet.is_wide() {
-            true => (
+        let (note, baseline) = if block.form != Form::Full && sheet.is_wide() {
+            (
                 tr!("Instead of “{full}”", full = capitalized(translate(self.feature.labels().0))),
                 0.43,
-            ),
-            false => (String::new(), sheet.pick(0.6, 0.62, 0.66)),
+            )
+        } else {
+            (String::new(), sheet.pick(0.6, 0.62, 0.66))
         };
         let style = bold(sheet.pick(19.0, 14.0, 13.0), colours.text);
         sheet.caption(

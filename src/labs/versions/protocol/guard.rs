@@ -171,10 +171,8 @@ impl Guard {
         // within the tolerance of the most other answers. Ties go to the first version.
         let best = answers().rev().max_by_key(|answer| self.votes_for(answer, config)).cloned();
         let votes = best.as_ref().map_or(0, |answer| self.votes_for(answer, config));
-        let voters = match config.has(Flaw::CountsPresent) {
-            true => answers().count(),
-            false => VERSIONS.len(),
-        };
+        let voters =
+            if config.has(Flaw::CountsPresent) { answers().count() } else { VERSIONS.len() };
         let enough = votes > voters / 2 || config.has(Flaw::TakesFirst);
         match best.filter(|_| enough) {
             Some(answer) => {

@@ -83,13 +83,14 @@ impl FromStr for Numbers {
             )
         };
         let numbers = words.map(number).collect::<Result<Vec<i16>, String>>()?;
-        match LENGTH_RANGE.contains(&numbers.len()) {
-            true => Ok(numbers.into()),
-            false => Err(format!(
+        if LENGTH_RANGE.contains(&numbers.len()) {
+            Ok(numbers.into())
+        } else {
+            Err(format!(
                 "give {} to {} numbers, as in `sort 4 2 7 4`",
                 LENGTH_RANGE.start(),
                 LENGTH_RANGE.end()
-            )),
+            ))
         }
     }
 }

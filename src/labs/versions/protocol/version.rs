@@ -78,7 +78,9 @@ impl Version {
             None => right.clone(),
         };
         self.last_answer_was_wrong = sorted != right;
-        if let Some(injected_at) = self.bugs_injected_at.filter(|_| self.last_answer_was_wrong) {
+        if let Some(injected_at) = self.bugs_injected_at
+            && self.last_answer_was_wrong
+        {
             cx.activate_dormant_fault(injected_at);
         }
         if self.last_answer_was_wrong && cx.config().mistakes == FailureMode::Exceptions {

@@ -115,9 +115,10 @@ impl Actions<'_> {
             actions.extend((!is_printed).then(|| self.switch_method_action()));
             return actions;
         }
-        let fast_label = match each.is_empty() {
-            true => tr!("Send 40 requests a second"),
-            false => tr!("Speed up with 3 mistakes"),
+        let fast_label = if each.is_empty() {
+            tr!("Send 40 requests a second")
+        } else {
+            tr!("Speed up with 3 mistakes")
         };
         let fast = each
             .into_iter()
@@ -130,12 +131,13 @@ impl Actions<'_> {
                 self.recovery_block_action()
             },
             SuggestedAction::new(fast_label, fast),
-            match is_printed {
-                true => SuggestedAction::new(
+            if is_printed {
+                SuggestedAction::new(
                     tr!("Send an input that triggers every bug"),
                     vec![request_input(ALL_BUGS_REQUEST)],
-                ),
-                false => self.switch_method_action(),
+                )
+            } else {
+                self.switch_method_action()
             },
         ]
     }

@@ -35,24 +35,30 @@ pub fn claim(world: &World<Node>, requests: &RequestLog, spec: &VersionsSpec) ->
         && can_answer(world)
         && requests.last_served_at().is_some_and(|at| world.now().since(at) < Span::from_ms(500));
     let can_compare = is_complete && spec.tally.compare_with_single_version(config).is_some();
-    let specific = match config.pause < MAX_PAUSE_FOR_STATISTICS_VIEW {
-        // The user is still in the long pause that followed a single request.
-        true if spec.tally.requests == 0
+    let specific = if config.pause < MAX_PAUSE_FOR_STATISTICS_VIEW {
+        if spec.tally.requests == 0
             && requests.service().failed
-            && users_state(world)?.pending.is_none() =>
+            && users_state(world)?.pending.is_none()
         {
+            // The user is still in the long pause that followed a single request.
+
             request_claim(world, guard, spec.absences, true)
                 .filter(|it| ["no_tiebreaker", "too_few_answers"].contains(&it.id))
                 .or_else(|| Some(claim!(last_request_failed)))
+        } else if is_sporadic && !can_compare {
+            Some(claim!(some_requests_fail))
+        } else {
+            if is_complete && world.roster().ids().iter().all(|it| world.is_prompt(*it)) {
+                statistics_claim(world, &spec.tally)
+            } else {
+                None
+            }
         }
-        true if is_sporadic && !can_compare => Some(claim!(some_requests_fail)),
-        true => statistics_claim(world, &spec.tally)
-            .filter(|_| is_complete && world.roster().ids().iter().all(|it| world.is_prompt(*it))),
-        false if requests.service().failed => request_claim(world, guard, spec.absences, true)
-            .or_else(|| can_answer(world).then(|| claim!(last_request_failed))),
-        false => {
-            request_claim(world, guard, spec.absences, false).or_else(|| wait_claim(world, guard))
-        }
+    } else if requests.service().failed {
+        request_claim(world, guard, spec.absences, true)
+            .or_else(|| can_answer(world).then(|| claim!(last_request_failed)))
+    } else {
+        request_claim(world, guard, spec.absences, false).or_else(|| wait_claim(world, guard))
     };
     let is_calm = is_complete
         && requests.serves_everybody(world.now())

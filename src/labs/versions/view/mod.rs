@@ -115,10 +115,11 @@ impl Ballot {
                     && users_state(world).is_some_and(|it| it.pending.is_some()),
             shared_percent: config.common,
             tally: (config.pause < MAX_PAUSE_FOR_STATISTICS_VIEW).then_some(*tally),
-            failures_alone: tally
-                .compare_with_single_version(config)
-                .filter(|_| has_bugs)
-                .map(|_| config.errs * 10),
+            failures_alone: if has_bugs {
+                tally.compare_with_single_version(config).map(|_| config.errs * 10)
+            } else {
+                None
+            },
         }
     }
 

@@ -66,9 +66,10 @@ pub fn draw(sheet: &mut Sheet, ballot: &Ballot) {
         });
     }
     sheet.node(GUARD, areas.checker, |sheet| draw_checker(sheet, areas.checker, ballot));
-    let (ends, direction) = match sheet.is_upright() {
-        true => ([areas.checker.left, areas.user.right + 3.0], -1.0),
-        false => ([areas.checker.right, areas.user.left - 3.0], 1.0),
+    let (ends, direction) = if sheet.is_upright() {
+        ([areas.checker.left, areas.user.right + 3.0], -1.0)
+    } else {
+        ([areas.checker.right, areas.user.left - 3.0], 1.0)
     };
     let path = ends.map(|x| xy(x, areas.checker.centre().y));
     let is_delivered = ballot.is_user_connected && ballot.received.answer().is_some();
@@ -86,11 +87,14 @@ pub fn draw(sheet: &mut Sheet, ballot: &Ballot) {
 
 fn draw_input(sheet: &mut Sheet, areas: &Areas, ballot: &Ballot) {
     let numbers: Vec<_> = ballot.input.as_slice().iter().map(|it| (Some(*it), false)).collect();
-    let (title, numbers) = match ballot.wants_median {
-        _ if numbers.is_empty() => (tr!("No request"), ballot.tiles(None)),
-        _ if ballot.is_outdated => (tr!("Last request"), numbers),
-        true => (tr!("Find the median"), numbers),
-        false => (tr!("To be sorted"), numbers),
+    let (title, numbers) = if numbers.is_empty() {
+        (tr!("No request"), ballot.tiles(None))
+    } else if ballot.is_outdated {
+        (tr!("Last request"), numbers)
+    } else if ballot.wants_median {
+        (tr!("Find the median"), numbers)
+    } else {
+        (tr!("To be sorted"), numbers)
     };
     sheet.text(
         areas.input_title,
@@ -107,15 +111,16 @@ fn draw_wires(sheet: &mut Sheet, areas: &Areas, (card, side): (Rect, f64), versi
     let checker = areas.checker;
     let around =
         |from: Point, x, to: Point| bezier_points([from, xy(x, from.y), xy(x, to.y), to], 20);
-    let (request, reply) = match sheet.is_upright() {
-        true => (
+    let (request, reply) = if sheet.is_upright() {
+        (
             around(areas.input.at(0.0, 0.5), 12.0 - 3.0 * side, inlet),
             around(outlet, 346.0 - 3.0 * side, checker.at(1.0, 0.5)),
-        ),
-        false => (
+        )
+    } else {
+        (
             s_curve(areas.input.at(1.02, 0.5), inlet, false, 20),
             s_curve(outlet, checker.at(0.12, 0.5 + 0.25 * side), false, 20),
-        ),
+        )
     };
     let width = sheet.pick(4.0, 2.2, 2.2);
     let [outward, back] = version.open_ways.map(|is_open| {

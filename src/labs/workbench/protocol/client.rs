@@ -64,9 +64,10 @@ impl NodeRole<Node> for Client {
             _ => return fire!(cx, TooLate::Request),
         };
         let is_served = request.is_success_answer(&value, cx);
-        match is_served {
-            true => fire!(cx, Served::Answer, value),
-            false => fire!(cx, NotServed::Answer, value),
+        if is_served {
+            fire!(cx, Served::Answer, value)
+        } else {
+            fire!(cx, NotServed::Answer, value)
         }
         self.answer = Some(value);
         self.is_waiting = false;
@@ -77,7 +78,9 @@ impl NodeRole<Node> for Client {
     }
 
     fn on_timer(&mut self, _: Timer, cx: Context<'_, '_>) {
-        if let Some(request) = self.request.filter(|_| self.is_waiting) {
+        if let Some(request) = self.request
+            && self.is_waiting
+        {
             fire!(cx, NotServed::RequestTimeout, to = request.to);
             self.is_waiting = false;
             self.was_served = Some(false);

@@ -67,9 +67,10 @@ impl User {
 
     fn send_order(&self, is_valid: bool, cx: Context<'_, '_>) {
         let order = cx.unique();
-        match is_valid {
-            true => fire!(cx, Order::Valid, order),
-            false => fire!(cx, Order::Invalid, order),
+        if is_valid {
+            fire!(cx, Order::Valid, order)
+        } else {
+            fire!(cx, Order::Invalid, order)
         }
         let value = PlainValue::new_order(order, is_valid);
         cx.send(

@@ -96,14 +96,15 @@ impl BroadcastChecker {
         let Some((time, origin, value)) = oldest else {
             let unread: Vec<NodeId> =
                 nodes().filter(|it| !self.latest_reads.contains_key(it)).collect();
-            return Some(match unread.is_empty() {
-                true => tr!("no node has acknowledged a broadcast").into(),
-                false => trn!(
+            return Some(if unread.is_empty() {
+                tr!("no node has acknowledged a broadcast").into()
+            } else {
+                trn!(
                     unread.len(),
                     "{nodes} has answered no read",
                     "{nodes} have answered no read",
                     nodes = format_list(&unread)
-                ),
+                )
             });
         };
         let lacking: Vec<NodeId> = nodes().filter(|it| lacks(it, *value)).collect();

@@ -354,12 +354,13 @@ impl ClassChecker for ServiceCallChecker {
                     vec![Input::Fault(PAYMENT_SERVICE, "failing 80%".into())],
                 ),
             },
-            match world.is_cut(PAYMENT_SERVICE, shop) {
-                true => SuggestedAction::new(tr!("Heal the network"), vec![Input::HealAll]),
-                false => SuggestedAction::new(
+            if world.is_cut(PAYMENT_SERVICE, shop) {
+                SuggestedAction::new(tr!("Heal the network"), vec![Input::HealAll])
+            } else {
+                SuggestedAction::new(
                     tr!("Lose the answers to n1"),
                     vec![Input::Cut(PAYMENT_SERVICE, shop)],
-                ),
+                )
             },
         ];
         if !has_breaker {

@@ -110,7 +110,8 @@ impl ClassChecker for ElectionChecker {
         self.newest_message = self.newest_message.max(world.last_sent().map(|(it, _)| it.id).max());
         // A message that was sent before the election began cannot be a vote in it.
         let is_thorough = world.config().checks == CheckStrictness::Thorough;
-        let too_old = self.newest_before_term.get(&me).copied().flatten().filter(|_| is_thorough);
+        let too_old =
+            if is_thorough { self.newest_before_term.get(&me).copied().flatten() } else { None };
         if let StepKind::Deliver { from, msg } = world.last().happening
             && Some(msg) > too_old
         {
@@ -200,7 +201,10 @@ impl ClassChecker for ElectionChecker {
     }
 
     fn warning(&self, world: &World<Node>) -> Option<(NodeId, ProgramError)> {
-        let (node, _) = live_computers(world).next().filter(|_| self.hides_leader(world))?;
+        let (node, _) = live_computers(world).next()?;
+        if !self.hides_leader(world) {
+            return None;
+        }
         // Translators: words in straight quotes are values in a Python program, and stay English.
         let message = tr!("show() must return a dictionary with the key \"leader\"").into();
         Some((node, ProgramError { message, frames: Vec::new() }))
@@ -247,7 +251,7 @@ fn self_declared_leaders(world: &World<Node>) -> impl Iterator<Item = NodeId> {
 fn describe_dissent(leader: Option<NodeId>, world: &World<Node>) -> Option<String> {
     let mut followers = BTreeMap::<_, Vec<NodeId>>::new();
     for (node, computer) in live_computers(world) {
-        let followed = computer.reported_state.leader.filter(|_| computer.is_running());
+        let followed = if computer.is_running() { computer.reported_state.leader } else { None };
         if followed.is_none() || followed != leader {
             followers.entry(followed).or_default().push(node);
         }

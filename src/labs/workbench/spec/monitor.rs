@@ -159,12 +159,13 @@ impl ClassChecker for HeartbeatMonitorChecker {
                 tr!("Kill the worker {worker}"),
                 vec![Input::Crash(worker)],
             ));
-            acts.push(match world.is_cut(worker, MONITOR) {
-                true => SuggestedAction::new(tr!("Heal the network"), vec![Input::HealAll]),
-                false => SuggestedAction::new(
+            acts.push(if world.is_cut(worker, MONITOR) {
+                SuggestedAction::new(tr!("Heal the network"), vec![Input::HealAll])
+            } else {
+                SuggestedAction::new(
                     tr!("Lose the heartbeats of {worker}"),
                     vec![Input::Cut(worker, MONITOR)],
-                ),
+                )
             });
         }
         Stage { acts, ..Stage::default() }

@@ -71,8 +71,8 @@ impl StoreChecker {
         let op = OpId { client: id, number: request.id };
         let node = request.to;
         // A request that fails, or whose client crashes, may still take effect later.
-        if let Some((op, key)) =
-            self.in_flight.remove(&id).filter(|_| progress != RequestProgress::Served)
+        if let Some((op, key)) = self.in_flight.remove(&id)
+            && progress != RequestProgress::Served
         {
             self.record(HistoryEntry { time, op, node, key, event: Event::Abandon })?;
         }

@@ -62,9 +62,10 @@ impl WorkbenchSpec {
     fn monitor_claim(&self, world: &World<Node>) -> Option<Claim> {
         running(world).find(|(node, _)| *node == FIRST_COMPUTER)?;
         let workers = self.considered_dead();
-        match workers.is_empty() {
-            true => (world.roster().ids().len() > 1).then(|| claim!(watching)),
-            false => Some(claim!(considered_dead, workers)),
+        if workers.is_empty() {
+            (world.roster().ids().len() > 1).then(|| claim!(watching))
+        } else {
+            Some(claim!(considered_dead, workers))
         }
     }
 
@@ -141,9 +142,10 @@ fn election_claim(world: &World<Node>) -> Claim {
     match leaders[..] {
         [] => match stopped_leaders.find(is_followed) {
             Some(former) if world.node(former).is_none() => {
-                match running(world).all(|(_, it)| lacks_leader_timeout(it.source())) {
-                    true => claim!(timeout_removed, former),
-                    false => claim!(leader_down, former),
+                if running(world).all(|(_, it)| lacks_leader_timeout(it.source())) {
+                    claim!(timeout_removed, former)
+                } else {
+                    claim!(leader_down, former)
                 }
             }
             Some(former) => claim!(leader_paused, former),
@@ -152,10 +154,13 @@ fn election_claim(world: &World<Node>) -> Claim {
                 None => claim!(no_leader),
             },
         },
-        [leader] if !is_followed(&leader) => match has_follower(leader) {
-            true => claim!(leader_not_followed, leader),
-            false => claim!(leader_without_followers, leader),
-        },
+        [leader] if !is_followed(&leader) => {
+            if has_follower(leader) {
+                claim!(leader_not_followed, leader)
+            } else {
+                claim!(leader_without_followers, leader)
+            }
+        }
         // A cut is more important news than the new leader, and its general headline outranks `leader`.
         [leader]
             if stopped_leaders.any(|former| can_succeed(leader, former)) && reaches_all(leader) =>

@@ -113,8 +113,10 @@ impl<'a> Style<'a> {
                     _ => Paint::Ink,
                 };
                 canvas.draw_glyph(at, side * 0.92, Glyph::Emblem(Emblem::Person), paint);
-                if let Some(sign) = sign.filter(|_| count <= 12) {
-                    canvas.draw_sign(at.moved(side * 0.3, side * 0.32), side * 0.46, sign);
+                if let Some(sign) = sign
+                    && count <= 12
+                {
+                    canvas.draw_sign(at.moved(side * 0.3, side * 0.32), side * 0.46, *sign);
                 }
             }
         })

@@ -35,9 +35,10 @@ impl Canvas<'_> {
         for (index, layer) in fan.layers.iter().enumerate() {
             let from = index as f64 * 1.8 / total;
             let to = (index as f64 * 1.8 + if index == last { 1.9 } else { 1.1 }) / total;
-            let slot = match is_upright {
-                true => Rect { top: area.at(0.0, from).y, bottom: area.at(0.0, to).y, ..area },
-                false => Rect { left: area.at(from, 0.0).x, right: area.at(to, 0.0).x, ..area },
+            let slot = if is_upright {
+                Rect { top: area.at(0.0, from).y, bottom: area.at(0.0, to).y, ..area }
+            } else {
+                Rect { left: area.at(from, 0.0).x, right: area.at(to, 0.0).x, ..area }
             };
             let mut inside = slot;
             self.with_key(Key::node(layer.node), |canvas| {
@@ -168,26 +169,25 @@ impl Canvas<'_> {
             self.style.title_font(tone).paint,
         );
         let height = title.line_height() + large.line_height();
-        let (at, inside) = match self.style.is_upright {
-            true => (
+        let (at, inside) = if self.style.is_upright {
+            (
                 Point { x: slot.left + 48.0, y: slot.centre().y - height / 2.0 },
                 Rect { left: slot.left + 100.0, ..slot.inset(6.0) },
-            ),
-            false => {
-                let top = slot.top
-                    + if is_store {
-                        2.0 * self.drum_lid_half_height(slot) + self.scaled(4.0)
-                    } else {
-                        self.scaled(16.0)
-                    };
-                (
-                    Point { y: top, ..slot.centre() },
-                    Rect {
-                        top: slot.top + height + self.scaled(58.0),
-                        ..slot.inset(self.scaled(20.0))
-                    },
-                )
-            }
+            )
+        } else {
+            let top = slot.top
+                + if is_store {
+                    2.0 * self.drum_lid_half_height(slot) + self.scaled(4.0)
+                } else {
+                    self.scaled(16.0)
+                };
+            (
+                Point { y: top, ..slot.centre() },
+                Rect {
+                    top: slot.top + height + self.scaled(58.0),
+                    ..slot.inset(self.scaled(20.0))
+                },
+            )
         };
         self.draw_text(
             at.moved(0.0, title.line_height() / 2.0),

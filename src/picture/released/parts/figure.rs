@@ -152,7 +152,9 @@ impl Canvas<'_> {
             }
             Shape::BankCard => self.draw_bank_card(figure, area),
         }
-        if let Some(percent) = figure.timer.filter(|_| !is_down) {
+        if let Some(percent) = figure.timer
+            && !is_down
+        {
             let radius = size / 2.0 + 1.0;
             let end = -PI / 2.0 + TAU * f64::from(percent) / 100.0;
             self.draw_polyline(
@@ -160,7 +162,9 @@ impl Canvas<'_> {
                 Pen::new(Paint::Special, self.scaled(5.0)),
             );
         }
-        if let Some(sign) = sign.filter(|_| !is_down) {
+        if let Some(sign) = sign
+            && !is_down
+        {
             self.draw_badge(area, is_round, sign);
         }
     }

@@ -44,7 +44,9 @@ impl<'a> Style<'a> {
             .with_background(move |canvas, area| canvas.draw_meter(tank, area));
         let text = Frame::text(&tank.text, self.label_font(tank.tone), Anchor::Start);
         let mut frames = vec![text, bar];
-        if let Some((at, _)) = tank.limit.as_ref().filter(|_| !limit.is_empty()) {
+        if let Some((at, _)) = tank.limit.as_ref()
+            && !limit.is_empty()
+        {
             // Dividing the free space as the tick divides the bar keeps the label under the tick.
             let share = fraction(*at, tank.max).clamp(0.01, 0.99);
             let space = |weight: f64| Frame::fixed(1.0, 0.0).fill_width(weight);
@@ -95,15 +97,14 @@ impl<'a> Style<'a> {
             ]
         });
         let rows = rows.chain([vec![Frame::default(), self.axis_labels(&ranges.ends)]]);
-        match self.is_upright {
-            true => {
-                Frame::column(rows.flatten().collect(), self.scaled(4.0)).with_align(Align::Stretch)
-            }
-            false => Frame::table(Table {
+        if self.is_upright {
+            Frame::column(rows.flatten().collect(), self.scaled(4.0)).with_align(Align::Stretch)
+        } else {
+            Frame::table(Table {
                 rows: rows.collect(),
                 gaps: (self.scaled(24.0), self.scaled(10.0)),
                 cards: Vec::new(),
-            }),
+            })
         }
     }
 
@@ -175,9 +176,10 @@ impl<'a> Style<'a> {
                 .with_background(move |canvas, area| {
                     let colours =
                         palette(if phases.is_normal { Tone::Special } else { Tone::Doubt });
-                    let (fill, pen, paint) = match index == phases.current {
-                        true => (colours.tint, Pen::new(colours.line, 1.8), Paint::Ink),
-                        false => (Paint::Sunken, Pen::NONE, Paint::Soft),
+                    let (fill, pen, paint) = if index == phases.current {
+                        (colours.tint, Pen::new(colours.line, 1.8), Paint::Ink)
+                    } else {
+                        (Paint::Sunken, Pen::NONE, Paint::Soft)
                     };
                     canvas.draw_rect(area, area.height(), fill, pen);
                     canvas.draw_text(area.centre(), name, font.with_paint(paint), Anchor::Middle);

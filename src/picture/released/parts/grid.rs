@@ -141,41 +141,38 @@ impl Canvas<'_> {
         let note = self.style.note_font(column.tone);
         let line = font.line_height();
         let is_down = self.style.is_node_down(self.current_key);
-        let caption = match column.framed {
-            true => {
-                let gap = area.width() * 0.07;
-                let drum = Rect {
-                    left: area.left + gap,
-                    right: area.right - gap,
-                    bottom: area.bottom - 2.0 * line - self.scaled(6.0),
-                    ..area
-                };
-                self.add_part_bounds(drum);
-                self.draw_drum(drum, column.tone);
-                let at = area.at(0.5, 1.0);
-                self.draw_text(
-                    at.moved(0.0, -1.5 * line),
-                    &column.head,
-                    if is_down { font.with_paint(Paint::BadInk) } else { font },
-                    Anchor::Middle,
-                );
-                self.draw_text(
-                    at.moved(0.0, -0.5 * line),
-                    &column.note,
-                    if is_down { note.with_paint(Paint::BadInk) } else { note },
-                    Anchor::Middle,
-                );
-                Rect { top: area.bottom - foot + self.scaled(10.0), ..area }
-            }
-            false => {
-                self.draw_text(
-                    area.at(0.5, 0.0).moved(0.0, line * 0.75),
-                    &column.head,
-                    note,
-                    Anchor::Middle,
-                );
-                Rect { bottom: area.top + line.max(24.0), ..area }
-            }
+        let caption = if column.framed {
+            let gap = area.width() * 0.07;
+            let drum = Rect {
+                left: area.left + gap,
+                right: area.right - gap,
+                bottom: area.bottom - 2.0 * line - self.scaled(6.0),
+                ..area
+            };
+            self.add_part_bounds(drum);
+            self.draw_drum(drum, column.tone);
+            let at = area.at(0.5, 1.0);
+            self.draw_text(
+                at.moved(0.0, -1.5 * line),
+                &column.head,
+                if is_down { font.with_paint(Paint::BadInk) } else { font },
+                Anchor::Middle,
+            );
+            self.draw_text(
+                at.moved(0.0, -0.5 * line),
+                &column.note,
+                if is_down { note.with_paint(Paint::BadInk) } else { note },
+                Anchor::Middle,
+            );
+            Rect { top: area.bottom - foot + self.scaled(10.0), ..area }
+        } else {
+            self.draw_text(
+                area.at(0.5, 0.0).moved(0.0, line * 0.75),
+                &column.head,
+                note,
+                Anchor::Middle,
+            );
+            Rect { bottom: area.top + line.max(24.0), ..area }
         };
         if let Some((touch, words)) = &column.touch {
             self.add_click_target(caption, touch, words.clone());

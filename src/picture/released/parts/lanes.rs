@@ -118,15 +118,16 @@ impl<'a> Style<'a> {
             );
         }
         // Keep the wire at half height, level with the centres of the neighbouring parts.
-        let (above, below) = match is_small {
-            true => (
+        let (above, below) = if is_small {
+            (
                 Frame::fixed(length, rise * 0.9),
                 caption.pad([self.scaled(12.0), 0.0, 0.0, 0.0]).with_min_height(rise * 0.9),
-            ),
-            false => (
+            )
+        } else {
+            (
                 caption.pad([0.0, 0.0, rise + self.scaled(22.0), 0.0]),
                 Frame::fixed(length, rise + self.scaled(70.0)),
-            ),
+            )
         };
         let wire = Frame::fixed(length, 1.0).with_background(paint);
         let column = Frame::column(vec![above, wire, below], 0.0).with_align(Align::Stretch);
@@ -153,8 +154,8 @@ impl<'a> Style<'a> {
         let caption =
             self.figure_frame(&Figure::label(&barrier.title, Tone::Plain).note(note, *tone));
         let paint = move |canvas: &mut Canvas<'_>, area| canvas.draw_barrier(barrier, area);
-        match self.is_upright {
-            true => Frame::row(
+        if self.is_upright {
+            Frame::row(
                 vec![
                     caption.with_min_ideal_width(self.scaled(150.0)),
                     Frame::fixed(self.scaled(200.0), self.scaled(16.0))
@@ -162,8 +163,9 @@ impl<'a> Style<'a> {
                         .with_background(paint),
                 ],
                 self.scaled(8.0),
-            ),
-            false => Frame::column(
+            )
+        } else {
+            Frame::column(
                 vec![
                     caption,
                     Frame::fixed(self.scaled(17.0), self.scaled(170.0))
@@ -171,7 +173,7 @@ impl<'a> Style<'a> {
                         .with_background(paint),
                 ],
                 self.scaled(12.0),
-            ),
+            )
         }
     }
 }
@@ -241,21 +243,21 @@ impl Canvas<'_> {
             let size = self.scaled(24.0);
             // With a track for each direction, a one-way cut blocks only its own track.
             let has_own_cut = has_return_track && cut.forward != cut.backward;
-            let cut = match has_own_cut {
-                true if stream.back == cut.backward => Cut::BOTH,
-                true => Cut::default(),
-                false => cut,
+            let cut = if !has_own_cut {
+                cut
+            } else if stream.back == cut.backward {
+                Cut::BOTH
+            } else {
+                Cut::default()
             };
             if (!has_messages || stream.a_second >= BUSY_STREAM_RATE) && !cut.is_any() {
-                self.draw_stream(
-                    &path,
-                    stream.a_second,
-                    size,
-                    |canvas, at, _| match is_retry_stream(stream) {
-                        true => canvas.draw_sign(at, size, Sign::Retry),
-                        false => canvas.draw_moving_dot(at, size, stream.look, Tone::Plain),
-                    },
-                );
+                self.draw_stream(&path, stream.a_second, size, |canvas, at, _| {
+                    if is_retry_stream(stream) {
+                        canvas.draw_sign(at, size, Sign::Retry)
+                    } else {
+                        canvas.draw_moving_dot(at, size, stream.look, Tone::Plain)
+                    }
+                });
             }
             if has_own_cut || index == 0 || !stream.back {
                 self.draw_cut(&[from, to], cut, if has_own_cut { 18.0 } else { 30.0 });
@@ -295,9 +297,12 @@ impl Canvas<'_> {
 
     fn draw_barrier(&mut self, barrier: &Barrier, area: Rect) {
         let is_upright = self.style.is_upright;
-        let part = |from: f64, to: f64| match is_upright {
-            true => Rect { left: area.at(from, 0.0).x, right: area.at(to, 0.0).x, ..area },
-            false => Rect { top: area.at(0.0, from).y, bottom: area.at(0.0, to).y, ..area },
+        let part = |from: f64, to: f64| {
+            if is_upright {
+                Rect { left: area.at(from, 0.0).x, right: area.at(to, 0.0).x, ..area }
+            } else {
+                Rect { top: area.at(0.0, from).y, bottom: area.at(0.0, to).y, ..area }
+            }
         };
         let (fill, pen) = match barrier.tone {
             Tone::Pending | Tone::Gone => (Paint::None, Pen::thin(Paint::Line).dashed(true)),

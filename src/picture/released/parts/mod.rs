@@ -178,9 +178,10 @@ impl<'a> Style<'a> {
     }
 
     fn row_frame(self, parts: &'a [Part]) -> Frame<'a> {
-        match self.is_upright {
-            true => self.wrapping_row(self.part_frames(parts), self.scaled(16.0)),
-            false => Frame::row(self.part_frames(parts), self.scaled(22.0)),
+        if self.is_upright {
+            self.wrapping_row(self.part_frames(parts), self.scaled(16.0))
+        } else {
+            Frame::row(self.part_frames(parts), self.scaled(22.0))
         }
     }
 
@@ -199,13 +200,12 @@ impl<'a> Style<'a> {
         let mut needs_gap = false;
         for part in self.visible_parts(parts) {
             if needs_gap && !joins(part) {
-                frames.push(match self.is_upright {
-                    true => {
-                        Frame::fixed(0.0, self.scaled(26.0)).with_height_slack(self.scaled(30.0))
-                    }
-                    false => Frame::fixed(self.scaled(26.0), 0.0)
+                frames.push(if self.is_upright {
+                    Frame::fixed(0.0, self.scaled(26.0)).with_height_slack(self.scaled(30.0))
+                } else {
+                    Frame::fixed(self.scaled(26.0), 0.0)
                         .with_min_ideal_width(self.scaled(56.0))
-                        .with_growth(1.0, self.scaled(110.0)),
+                        .with_growth(1.0, self.scaled(110.0))
                 });
             }
             frames.push(self.part_frame(part));
@@ -213,26 +213,26 @@ impl<'a> Style<'a> {
         }
         // Stretch the two parties of a message exchange to the full height of its list of messages.
         let has_exchange = parts.iter().any(|part| matches!(part.what, PartKind::Exchange(_)));
-        match self.is_upright {
-            true => Frame::column(frames, 0.0),
-            false => Frame::row(frames, 0.0).with_align(if has_exchange {
+        if self.is_upright {
+            Frame::column(frames, 0.0)
+        } else {
+            Frame::row(frames, 0.0).with_align(if has_exchange {
                 Align::Stretch
             } else {
                 Align::Middle
-            }),
+            })
         }
     }
 
     fn across_flow_frame(self, parts: &'a [Part]) -> Frame<'a> {
-        match self.is_upright {
-            true => {
-                let narrow = Style {
-                    width: self.width / self.visible_parts(parts).count().clamp(1, 3) as f64,
-                    ..self
-                };
-                self.wrapping_row(narrow.part_frames(parts), self.scaled(12.0))
-            }
-            false => self.spaced_column(self.part_frames(parts), 12.0).with_align(Align::Stretch),
+        if self.is_upright {
+            let narrow = Style {
+                width: self.width / self.visible_parts(parts).count().clamp(1, 3) as f64,
+                ..self
+            };
+            self.wrapping_row(narrow.part_frames(parts), self.scaled(12.0))
+        } else {
+            self.spaced_column(self.part_frames(parts), 12.0).with_align(Align::Stretch)
         }
     }
 

@@ -81,9 +81,10 @@ impl Canvas<'_> {
     /// Returns the slice of an area between the fractions `from` and `to` of its length, measured in the direction in
     /// which the update spreads.
     fn slice_along_flow(&self, area: Rect, from: f64, to: f64) -> Rect {
-        match self.style.is_upright {
-            true => Rect { top: area.at(0.0, from).y, bottom: area.at(0.0, to).y, ..area },
-            false => Rect { left: area.at(from, 0.0).x, right: area.at(to, 0.0).x, ..area },
+        if self.style.is_upright {
+            Rect { top: area.at(0.0, from).y, bottom: area.at(0.0, to).y, ..area }
+        } else {
+            Rect { left: area.at(from, 0.0).x, right: area.at(to, 0.0).x, ..area }
         }
     }
 
@@ -154,10 +155,12 @@ impl Canvas<'_> {
             let scene = self.style.scene;
             for (index, &node) in group.iter().enumerate() {
                 let at = centre(index);
-                let tone = match is_declared_failed(scene, node) {
-                    true => Tone::Seen,
-                    false if is_suspected(scene, node) => Tone::Doubt,
-                    false => Tone::Plain,
+                let tone = if is_declared_failed(scene, node) {
+                    Tone::Seen
+                } else if is_suspected(scene, node) {
+                    Tone::Doubt
+                } else {
+                    Tone::Plain
                 };
                 self.draw_member(node, at, radius, tone);
                 if !self.style.is_upright {

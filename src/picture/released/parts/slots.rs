@@ -115,8 +115,9 @@ impl Canvas<'_> {
             self.draw_rect(lost, side * 0.26, Paint::None, Pen::thin(Paint::Bad).dashed(true));
             self.draw_glyph(lost.centre(), side * 0.45, Glyph::Bolt, Paint::Bad);
         }
-        if let Some((after, _)) =
-            places.limit.as_ref().filter(|_| rows == 1 && places.kind != PlaceKind::Queue)
+        if let Some((after, _)) = places.limit.as_ref()
+            && rows == 1
+            && places.kind != PlaceKind::Queue
         {
             let x = (area.left + *after as f64 * (side + tiles.gap) - tiles.gap / 2.0)
                 .min(area.right + tiles.gap / 2.0);

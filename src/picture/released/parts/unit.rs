@@ -72,7 +72,9 @@ impl<'a> Style<'a> {
                     UnitOutline::Drum => canvas.draw_drum(area, tone),
                     UnitOutline::Band => canvas.draw_band(area, tone),
                 }
-                if let Some(sign) = sign.filter(|_| !is_down) {
+                if let Some(sign) = sign
+                    && !is_down
+                {
                     canvas.draw_badge(area, false, sign);
                 }
             })
@@ -121,10 +123,11 @@ impl<'a> Style<'a> {
                     .scale(Scale::Small),
             );
             let frames = [head].into_iter().chain(self.part_frames(&step.inside)).collect();
-            let before = index
-                .checked_sub(1)
-                .map(|before| chain.steps[before].key)
-                .filter(|_| step.way != StepArrow::None);
+            let before = if step.way != StepArrow::None {
+                index.checked_sub(1).map(|before| chain.steps[before].key)
+            } else {
+                None
+            };
             let pad = self.scaled(self.by_orientation(18.0, 9.0));
             let frame = Frame::column(frames, self.scaled(2.0))
                 .pad([pad, self.scaled(18.0), pad, self.scaled(18.0)])
@@ -148,13 +151,12 @@ impl<'a> Style<'a> {
                 None => frame,
             }
         });
-        match self.is_upright {
-            true => Frame::column(steps.collect(), self.scaled(22.0)).with_align(Align::Stretch),
-            false => {
-                let spacer =
-                    || Frame::fixed(self.scaled(36.0), 0.0).with_growth(1.0, self.scaled(40.0));
-                Frame::row(steps.flat_map(|step| [spacer(), step]).skip(1).collect(), 0.0)
-            }
+        if self.is_upright {
+            Frame::column(steps.collect(), self.scaled(22.0)).with_align(Align::Stretch)
+        } else {
+            let spacer =
+                || Frame::fixed(self.scaled(36.0), 0.0).with_growth(1.0, self.scaled(40.0));
+            Frame::row(steps.flat_map(|step| [spacer(), step]).skip(1).collect(), 0.0)
         }
     }
 

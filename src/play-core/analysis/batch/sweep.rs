@@ -121,7 +121,7 @@ impl Curves {
             None => y_values.iter().zip(values.iter().cycle()).map(|(_, it)| Some(*it)).collect(),
         };
         let measures = batch.measures();
-        let formula = find_formula(batch, &measures[measure]).filter(|_| over.is_none());
+        let formula = if over.is_none() { find_formula(batch, &measures[measure]) } else { None };
         let of_first = &batch.setups()[..values.len()];
         let expected: Vec<Option<u64>> = formula.map_or_else(Vec::new, |formula| {
             of_first.iter().map(|setup| Some((formula.value)(setup))).collect()

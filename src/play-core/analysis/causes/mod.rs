@@ -94,7 +94,6 @@ impl Experiment {
                 after_previous = it.step + 1;
                 (it.clone(), if it.crowded { it.step - first_event } else { StepIndex::MAX })
             })
-            .into_iter()
             .collect();
         Ok(Experiment {
             question,

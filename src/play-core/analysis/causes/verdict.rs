@@ -46,7 +46,6 @@ impl Verdict {
         let mut sets: Vec<_> = enough()
             .filter(|set| !enough().any(|it| it != *set && includes(set, it)))
             .cloned()
-            .into_iter()
             .collect();
         sets.sort_by_key(|it| (it.len(), it.clone()));
         let kind = match &sets[..] {
@@ -128,9 +127,10 @@ mod tests {
             assert_eq!(verdict.kind == Kind::None, failing[7] == 0);
             for (row, harm) in rows.iter().filter(|_| failing[7] > 0) {
                 let contained = verdict.sets.iter().filter(|it| includes(row, it)).count();
-                match verdict.sets.contains(row) {
-                    true => assert!(harm.failing >= failing[7] && contained == 1, "{failing:?}"),
-                    false => assert!(harm.failing < failing[7] || contained > 0, "{failing:?}"),
+                if verdict.sets.contains(row) {
+                    assert!(harm.failing >= failing[7] && contained == 1, "{failing:?}")
+                } else {
+                    assert!(harm.failing < failing[7] || contained > 0, "{failing:?}")
                 }
                 assert!(
                     verdict.kind != Kind::Together || harm.failing == 0 || contained == 1,

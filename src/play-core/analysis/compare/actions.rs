@@ -123,7 +123,9 @@ impl Side {
                 Err(why) => refused = refused.or(Some(why)),
             }
         }
-        if let Some(why) = refused.filter(|_| sentences.is_empty()) {
+        if let Some(why) = refused
+            && sentences.is_empty()
+        {
             return Err(why);
         }
         self.switch_track(run, fork_point);

@@ -93,10 +93,7 @@ impl Comparison {
         if self.next_at().is_none() {
             return Halt::Quiet;
         }
-        match self.seek(self.clock() + span, max_steps) {
-            true => Halt::There,
-            false => Halt::Busy,
-        }
+        if self.seek(self.clock() + span, max_steps) { Halt::There } else { Halt::Busy }
     }
 
     /// Seeks to `time`, clamped to the computed part of the runs.

@@ -47,7 +47,10 @@ impl Comparison {
         let clock = self.clock();
         let mut actions = self.actions_by_side(Session::undone_action);
         let first = actions.iter().map(|(_, action)| action).min_by_key(|action| action.number);
-        let (number, time) = first.map(|it| (it.number, it.start.1)).filter(|_| self.can_redo())?;
+        let (number, time) = first.map(|it| (it.number, it.start.1))?;
+        if !self.can_redo() {
+            return None;
+        }
         actions.retain(|(_, action)| action.number == number);
         // Seek to the action's time first, so that the runs are switched at a time that their outcome histories cover.
         self.seek(time, u64::MAX);

@@ -82,10 +82,11 @@ impl Search {
 
     /// Returns the promise that a search attacks by default, or `None` if the variant has a known flaw to look for.
     pub fn default_promise(setup: &Setup) -> Option<&'static Promise> {
-        applicable_promises(setup)
-            .first()
-            .copied()
-            .filter(|_| Target::likely(setup) == Target::Users)
+        if Target::likely(setup) == Target::Users {
+            applicable_promises(setup).first().copied()
+        } else {
+            None
+        }
     }
 
     fn with_objective(

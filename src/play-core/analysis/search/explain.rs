@@ -96,9 +96,12 @@ fn describe_run(
     let mut phrases = Vec::new();
     for (index, act) in trace.acts.iter().enumerate() {
         advance_past_violations(run.as_mut(), act.at);
-        let Some(step) = run.apply(&act.input).ok().filter(|_| causes.contains(&index)) else {
+        let Some(step) = run.apply(&act.input).ok() else {
             continue;
         };
+        if !causes.contains(&index) {
+            continue;
+        }
         let mut phrase = describe_action(&act.input, &step, lab);
         let duration = trace.repair_index(index).map(|end| trace.acts[end].at.since(act.at));
         if let Some(duration) = duration.filter(|duration| *duration > Span::ZERO) {

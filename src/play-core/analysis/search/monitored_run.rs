@@ -171,7 +171,7 @@ impl<'a> MonitoredRun<'a> {
             self.coverage.as_mut().and_then(|it| it.observe(run, setup.lab(), acts.len()))
         {
             self.last_notable_node = Some(node);
-            self.notable_steps = self.notable_steps + 1;
+            self.notable_steps += 1;
             self.steps_since_notable = 0;
         }
     }

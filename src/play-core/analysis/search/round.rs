@@ -139,9 +139,10 @@ impl SearchRound {
             } else {
                 self.start_monitored_run(&setup, events)
             };
-            let end = match has_replayed {
-                true => attempt.attack_from_current_state(&mut monitored).await,
-                false => attempt.attack_from_start(&mut monitored).await,
+            let end = if has_replayed {
+                attempt.attack_from_current_state(&mut monitored).await
+            } else {
+                attempt.attack_from_start(&mut monitored).await
             };
             report.runs += 1;
             if let Err(StopReason::Breach(broken)) = end {

@@ -161,7 +161,7 @@ impl TraceLog {
         if matches!(span.id.kind, SpanKind::Request | SpanKind::Job) {
             self.keys.insert(id, self.span_count);
             // A queue stores a job as soon as it begins to handle the request.
-            let cause = self.latest_place.filter(|_| span.id.kind == SpanKind::Job);
+            let cause = if span.id.kind == SpanKind::Job { self.latest_place } else { None };
             self.traces.insert(self.span_count, Trace { id, spans: Vec::new(), cause });
         }
         let key = *self.keys.get(&id)?;

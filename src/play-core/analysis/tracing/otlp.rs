@@ -138,9 +138,10 @@ impl<'a> Export<'a> {
             _ => {}
         }
         attributes.extend(span.callee.map(|it| attribute("server.address", &it.to_string())));
-        let status = match span.has_failed() {
-            true => json!({ "code": STATUS_ERROR, "message": outcome }),
-            false => json!({ "code": STATUS_UNSET }),
+        let status = if span.has_failed() {
+            json!({ "code": STATUS_ERROR, "message": outcome })
+        } else {
+            json!({ "code": STATUS_UNSET })
         };
         let mut json = json!({
             "traceId": self.trace_id(key),

@@ -42,7 +42,7 @@ impl Fault {
     /// Lists the faults up to a scene, in order. `presses` must belong to the scene's run.
     pub fn all(setup: &Setup, scene: &Scene, presses: &Presses) -> Vec<Fault> {
         let records: BTreeMap<_, _> =
-            scene.faults_from(|_| true).map(|it| (it.introduced().step, it)).into_iter().collect();
+            scene.faults_from(|_| true).map(|it| (it.introduced().step, it)).collect();
         let changes = setting_changes(setup, scene, presses);
         let mut faults = Vec::new();
         for press in presses.all() {
@@ -99,7 +99,7 @@ impl Fault {
     /// Says what happened: "n4 crashed".
     pub fn description(&self, lab: &Lab) -> String {
         match &self.source {
-            Source::Press(inputs) => describe(lab, &inputs.into_iter().collect::<Vec<_>>()),
+            Source::Press(inputs) => describe(lab, &inputs.iter().collect::<Vec<_>>()),
             Source::Setup(text) => note_with_names(lab, text),
         }
     }

@@ -13,10 +13,12 @@ pub const SUGGESTIONS_MAX: usize = 3;
 
 /// Returns the actions to suggest for this scene, most instructive first.
 pub fn suggested_actions(lab: &Lab, scene: &Scene) -> Vec<SuggestedAction> {
-    let mut acts = match scene.stage.acts.is_empty() {
-        true if super::leader::has_leaders(lab) => leader_actions(scene),
-        true => Vec::new(),
-        false => scene.stage.acts.clone(),
+    let mut acts = if !scene.stage.acts.is_empty() {
+        scene.stage.acts.clone()
+    } else if super::leader::has_leaders(lab) {
+        leader_actions(scene)
+    } else {
+        Vec::new()
     };
     put_repair_first(lab, scene, &mut acts);
     acts.truncate(SUGGESTIONS_MAX);

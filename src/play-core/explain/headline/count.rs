@@ -23,10 +23,11 @@ impl CountText {
     /// Returns `None` if there are no users to count.
     pub fn new(count: &UserCount, service: &Service) -> Option<CountText> {
         let UserCount { served, late, waiting, failed, idle, silence, .. } = *count;
-        let (label, failures) = match REQUESTERS.contains(&service.users) {
-            true => (tr!("Latest requests").into(), tr!("{failed} failed")),
+        let (label, failures) = if REQUESTERS.contains(&service.users) {
+            (tr!("Latest requests").into(), tr!("{failed} failed"))
+        } else {
             // A node that "failed" would be taken for one that crashed.
-            false => (capitalized(translate(service.users)), tr!("{failed} not served")),
+            (capitalized(translate(service.users)), tr!("{failed} not served"))
         };
         let states = [
             (served, UserState::Served, tr!("{served} served")),

@@ -42,8 +42,7 @@ pub(super) fn claims(lab: &Lab, scene: &Scene) -> impl Iterator<Item = Claim> {
 
 /// Names the present faults, if they were all injected at one time.
 fn only_fault(lab: &Lab, scene: &Scene) -> Option<Claim> {
-    let present: Vec<_> =
-        scene.faults_from(|it| it.is_fault()).filter(|it| it.present).into_iter().collect();
+    let present: Vec<_> = scene.faults_from(|it| it.is_fault()).filter(|it| it.present).collect();
     let first = present
         .first()
         .filter(|first| present.iter().all(|it| it.introduced().time == first.introduced().time))?;
@@ -51,13 +50,12 @@ fn only_fault(lab: &Lab, scene: &Scene) -> Option<Claim> {
     let stopped = |condition| {
         let nodes =
             scene.nodes.iter().filter(|node| node.condition == condition).map(|node| node.id);
-        let nodes: Vec<_> =
-            nodes.filter(|node| inputs.iter().any(|it| it.stops(*node))).into_iter().collect();
+        let nodes: Vec<_> = nodes.filter(|node| inputs.iter().any(|it| it.stops(*node))).collect();
         (!nodes.is_empty()).then_some(nodes)
     };
     let delayed = |node: NodeId, delay: fn(&faultline_sim::view::SceneNode) -> Span| {
         let nodes = scene.nodes.iter().filter(|it| node.covers(it.id) && delay(it) > Span::ZERO);
-        Some(nodes.map(|it| it.id).into_iter().collect::<Vec<_>>()).filter(|it| !it.is_empty())
+        Some(nodes.map(|it| it.id).collect::<Vec<_>>()).filter(|it| !it.is_empty())
     };
     match inputs[0] {
         Input::Crash(_) => stopped(Condition::Down).map(|nodes| claim!(crashed, nodes)),

@@ -253,9 +253,12 @@ fn true_claims(
 
 fn in_words(lab: &Lab, scene: &Scene, entry: &Entry, claim: &Claim) -> CheckedHeadline {
     // The names in a design keep their case.
-    let sentence_case = |text: &str| match lab.designer.is_some() && starts_with_node(text, scene) {
-        true => text.into(),
-        false => capitalized(text),
+    let sentence_case = |text: &str| {
+        if lab.designer.is_some() && starts_with_node(text, scene) {
+            text.into()
+        } else {
+            capitalized(text)
+        }
     };
     let mut sentence = entry.say(claim).with_node_names(lab);
     sentence.text = sentence_case(&sentence.text);

@@ -115,7 +115,10 @@ impl Decisions {
 
     /// Records the decisions of a step, and returns whether any of their sentences is new.
     pub fn observe(&mut self, step: StepIndex, mark: &Mark, decisions: &[Decision]) -> bool {
-        let Some(node) = mark.node.filter(|_| mark.kind != MarkKind::Start) else { return false };
+        let Some(node) = mark.node else { return false };
+        if mark.kind == MarkKind::Start {
+            return false;
+        }
         let is_requested = self.request.as_mut().is_some_and(|it| it.follow(step, mark, node));
 
         let mut has_news = false;

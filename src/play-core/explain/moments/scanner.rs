@@ -279,7 +279,9 @@ impl Scanner {
                 && it.headline.nodes().first().copied() == addressee
         };
         let has_action = news.first().is_some_and(|it| it.topic.source == Source::Action);
-        if let Some(reaction) = news.iter_mut().find(is_reaction).filter(|_| has_action) {
+        if let Some(reaction) = news.iter_mut().find(is_reaction)
+            && has_action
+        {
             reaction.topic.source = Source::Action;
             news.remove(0);
         }

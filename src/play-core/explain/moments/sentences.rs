@@ -27,8 +27,7 @@ pub(super) fn caption(session: &Session) -> Option<CheckedHeadline> {
     let due = captions
         .iter()
         .filter(|((step, time), _)| *time == session.clock() && *step <= session.position());
-    let texts: Vec<_> =
-        due.map(|(_, text)| AuthorText::new(translate(text)).to_plain()).into_iter().collect();
+    let texts: Vec<_> = due.map(|(_, text)| AuthorText::new(translate(text)).to_plain()).collect();
     (!texts.is_empty()).then(|| CheckedHeadline::notice("say", &join_sentences(&texts)))
 }
 
@@ -86,7 +85,8 @@ pub(crate) fn harm_sentence(lab: &Lab, scene: &Scene, harm: &Harm) -> CheckedHea
     let clients: Vec<NodeId> =
         scene.nodes.iter().map(|it| it.id).filter(|it| it.letter() == 'c').collect();
     let has_names = clients.len() == harm.service.total as usize;
-    let client = harm.client.filter(|_| has_names).and_then(|index| clients.get(index).copied());
+    let client =
+        if has_names { harm.client.and_then(|index| clients.get(index).copied()) } else { None };
 
     let template = match (harm.outcome, client.is_some()) {
         (Some(Outcome::Unanswered | Outcome::Late), true) => {

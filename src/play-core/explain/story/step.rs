@@ -121,9 +121,10 @@ impl StoryStep {
                     triggering_messages(&it).any(|it| condition.awaits(it, session.run()))
                 })
         };
-        match (0..TRIGGER_STEPS_MAX).any(fires) {
-            true => Ok(()),
-            false => Err(tr!("the moment for this action does not come in this run").into()),
+        if (0..TRIGGER_STEPS_MAX).any(fires) {
+            Ok(())
+        } else {
+            Err(tr!("the moment for this action does not come in this run").into())
         }
     }
 

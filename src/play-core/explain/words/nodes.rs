@@ -77,9 +77,10 @@ pub fn describe_node(lab: &Lab, scene: &Scene, node: &SceneNode) -> String {
     let list = |nodes: &[NodeId]| {
         format_list(&nodes.iter().map(|id| lab.node_in_sentence(*id)).collect::<Vec<_>>())
     };
-    let mut name = match has_name(lab, node.id) {
-        true => lab.node_name(node.id),
-        false => capital(&spoken_name(node.id)),
+    let mut name = if has_name(lab, node.id) {
+        lab.node_name(node.id)
+    } else {
+        capital(&spoken_name(node.id))
     };
     let mut add = |part: &str| name = tr!("{first}, {second}", first = name, second = part);
     // A crashed node has no role.

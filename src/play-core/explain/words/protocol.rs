@@ -7,7 +7,8 @@ pub(crate) const TIMER_CONTEXT: &str = "name of a timer";
 
 /// Returns the name of a timer. An id at its end, as in `suspect-n2`, is kept.
 pub fn timer_name(timer: &str) -> String {
-    let id_start = timer.rfind('-').filter(|_| timer.ends_with(|c: char| c.is_ascii_digit()));
+    let id_start =
+        if timer.ends_with(|c: char| c.is_ascii_digit()) { timer.rfind('-') } else { None };
     let (name, id) = timer.split_at(id_start.unwrap_or(timer.len()));
     format!("{}{id}", translate_in(TIMER_CONTEXT, name))
 }

@@ -80,11 +80,10 @@ pub(super) fn parse_condition(
                 Some(_) => words[1].text.chars().take(2).all(char::is_alphabetic),
                 None => comparison::is_quantity(&text),
             };
-            match is_comparison
-                && text == join_words(&normalize::normalize_condition(words).words())
-            {
-                true => Ok(Condition::Shows(compat::WHOLE_RUN, text)),
-                false => Err(error),
+            if is_comparison && text == join_words(&normalize::normalize_condition(words).words()) {
+                Ok(Condition::Shows(compat::WHOLE_RUN, text))
+            } else {
+                Err(error)
             }
         }),
     }

@@ -140,7 +140,7 @@ fn parse_line(words: &[Word<'_>], lab: &'static Lab) -> ParseResult<(Trigger, Ac
 pub(crate) fn parse_timed_trigger(word: &str) -> Result<Trigger, String> {
     if let Some(step) = word.strip_prefix('@') {
         let digits = step.bytes().all(|byte| byte.is_ascii_digit());
-        let step = step.parse::<StepIndex>().ok().filter(|_| digits);
+        let step = if digits { step.parse::<StepIndex>().ok() } else { None };
         return step
             .map(Trigger::Before)
             .ok_or_else(|| format!("`{word}` is not a position such as @54"));

@@ -52,11 +52,11 @@ fn parse_node_with_suggestions(lab: &Lab, word: &str) -> Result<NodeId, String> 
             .keyed_labels()
             .filter_map(|(key, _)| if let LabelKey::Node(id) = key { Some(id) } else { None });
         let nodes = ids.filter_map(|id| id.parse().or_else(|_| format!("{id}1").parse()).ok());
-        let nodes: Vec<_> =
-            nodes.map(|id| format!("{id} ({})", lab.node_name(id))).into_iter().collect();
-        let parse_error = match nodes.is_empty() {
-            true => parse_error,
-            false => format!("`{word}` is not a node; nodes are written like {}", nodes.join(", ")),
+        let nodes: Vec<_> = nodes.map(|id| format!("{id} ({})", lab.node_name(id))).collect();
+        let parse_error = if nodes.is_empty() {
+            parse_error
+        } else {
+            format!("`{word}` is not a node; nodes are written like {}", nodes.join(", "))
         };
         let names: Vec<&str> = names().collect();
         format!("{parse_error}; or by role: {}", names.join(", "))

@@ -45,9 +45,10 @@ struct RunNames<'a> {
 impl Names for RunNames<'_> {
     fn node(&self, word: &str) -> Result<NodeId, String> {
         // Ask the lab first, because the name of a design's component can look like a node id.
-        self.run.find(word).or_else(|| word.parse().ok()).ok_or_else(|| match word == DOWN.name {
-            true => tr!("no node is down now").into(),
-            false => {
+        self.run.find(word).or_else(|| word.parse().ok()).ok_or_else(|| {
+            if word == DOWN.name {
+                tr!("no node is down now").into()
+            } else {
                 tr!("there is no {role} now", role = crate::explain::labels::keyword_label(word))
             }
         })

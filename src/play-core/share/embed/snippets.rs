@@ -168,11 +168,13 @@ mod tests {
     fn every_snippet_contains_the_url_and_title() {
         for Snippet { place, write, .. } in SNIPPETS {
             let text = write(&sample_frame());
-            let (address, name) = match text.contains('<') {
-                true => ("#/embed/lab/raft?seed=42&amp;f=k1@1000", "&quot;kill&quot;"),
+            let (address, name) = if text.contains('<') {
+                ("#/embed/lab/raft?seed=42&amp;f=k1@1000", "&quot;kill&quot;")
+            } else if text == sample_frame().url {
                 // A bare URL has no title; the page supplies its own title.
-                false if text == sample_frame().url => ("#/embed/lab/raft?seed=42&f=k1@1000", ""),
-                false => ("#/embed/lab/raft?seed=42&f=k1@1000\n", "\"kill\""),
+                ("#/embed/lab/raft?seed=42&f=k1@1000", "")
+            } else {
+                ("#/embed/lab/raft?seed=42&f=k1@1000\n", "\"kill\"")
             };
             assert!(text.contains(address) && text.contains(name), "{place}: {text}");
             assert!(!text.contains("<script src"), "{place}");

@@ -27,8 +27,11 @@ pub struct VectorClocks {
 impl VectorClocks {
     /// Formats a step as a ShiViz event, or returns an empty string if no node took part in the step.
     pub fn format_event(&mut self, step: &Step, narrator: &Narrator) -> String {
-        let clock =
-            step.node.filter(|_| is_node_event(&step.cause)).map(|node| self.tick(node, step));
+        let clock = if is_node_event(&step.cause) {
+            step.node.map(|node| self.tick(node, step))
+        } else {
+            None
+        };
         self.track_messages(step);
         let (Some(node), Some(clock)) = (step.node, clock) else { return String::new() };
         let counts: Vec<String> =

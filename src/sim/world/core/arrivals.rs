@@ -90,7 +90,9 @@ impl Core {
     /// that message.
     #[inline(always)]
     pub fn end_tampering(&mut self, flight: &Flight) {
-        if let (Some(fault), true) = (flight.fault, flight.fault_ends_with_message) {
+        if let Some(fault) = flight.fault
+            && flight.fault_ends_with_message
+        {
             self.ledger.end_fault(fault, self.last_step_position());
         }
     }

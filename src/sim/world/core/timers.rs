@@ -25,10 +25,10 @@ impl Core {
     ) {
         let parent = self.last_step.index;
         let origin = self.origin;
-        let Slot { id, timers, clock, random_draws: draws, .. } = &mut self.slots[slot];
+        let Slot { id, timers, clock, random_draws, .. } = &mut self.slots[slot];
         let wait = if range.end.0 > range.start.0 + 1 {
-            let mut rng = Rng::new(self.seed, Purpose::Node(*id), *draws);
-            *draws += 1;
+            let mut rng = Rng::new(self.seed, Purpose::Node(*id), *random_draws);
+            *random_draws += 1;
             rng.span(&range)
         } else {
             range.start
@@ -67,9 +67,8 @@ impl Core {
         let index = timers.iter().position(|pending| pending.seq == seq);
         let index = index.expect("outdated events are taken out of the queue");
         let parent = Some(timers[index].parent);
-        let name = recording.then(|| match self.is_outline {
-            true => String::new(),
-            false => nodes.timer_name(slot, index).to_string(),
+        let name = recording.then(|| {
+            if self.is_outline { String::new() } else { nodes.timer_name(slot, index).to_string() }
         });
         if self.slots[slot].condition == Condition::Paused {
             let cause = name.map(|name| Cause::Held(Held::Timer(name)));

@@ -167,9 +167,10 @@ impl FigurePage {
         let value = self.figure.session.param(param.name);
         let last = stops.len() - 1;
         let index = stops.partition_point(|stop| *stop < value).min(last);
-        let text = match param.choices.is_empty() {
-            true => labels::setting_label(param, value),
-            false => labels::choice_label(self.figure.session.lab(), param, &param.text(value)),
+        let text = if param.choices.is_empty() {
+            labels::setting_label(param, value)
+        } else {
+            labels::choice_label(self.figure.session.lab(), param, &param.text(value))
         };
         let oninput = ctx.link().callback(move |event: InputEvent| {
             let index = browser::target_value(&event).parse::<usize>().unwrap_or_default();

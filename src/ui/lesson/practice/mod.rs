@@ -221,7 +221,7 @@ impl Component for Practice {
                 menu,
             ),
             Some((question, wording)) => {
-                let trap = question.trap.filter(|_| self.stage == Stage::BothRuns);
+                let trap = if self.stage == Stage::BothRuns { question.trap } else { None };
                 let is_own = self.classroom.is_none()
                     && trap.map(|it| it.choice) == self.chosen(self.position);
                 let key = format!(

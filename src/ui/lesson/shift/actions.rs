@@ -22,14 +22,16 @@ pub fn render_actions(state: &OnCallPage, dashboard: &Dashboard, send: &Callback
             </>
         }
     };
-    let node = state.selected_node().filter(|_| notes.iter().any(|it| it.target.is_some()));
+    let node =
+        if notes.iter().any(|it| it.target.is_some()) { state.selected_node() } else { None };
     let has_replica_actions = |part: NodeId| {
         notes.iter().filter_map(|it| it.target).any(|it| it != part && part.covers(it))
     };
-    let running = dashboard
-        .issued_actions
-        .last()
-        .filter(|_| dashboard.is_action_in_progress && !state.is_over());
+    let running = if dashboard.is_action_in_progress && !state.is_over() {
+        dashboard.issued_actions.last()
+    } else {
+        None
+    };
     html! {
         <>
             <h2 id="actions-title" tabindex="-1">{ node.map_or(tr!("What do you do?").into(), |node| tr!("Act on {node}")) }</h2>

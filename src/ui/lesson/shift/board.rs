@@ -116,20 +116,21 @@ impl Investigation<'_> {
         let is_open = page_me::opens_first_trace()
             || traces.is_empty()
             || traces.iter().any(|it| Some(it.id) == state.focus.trace);
-        let requests = match is_open {
-            true => render_requests(
+        let requests = if is_open {
+            render_requests(
                 recorder,
                 minute,
                 state.focus.trace,
                 &on_choose,
                 Some(&dashboard.time_of_day(dashboard.now)),
-            ),
-            false => html! {
+            )
+        } else {
+            html! {
                 <>
                     { render_request_list(recorder, &traces, None, &on_choose) }
                     <div class="soft">{ tr!("Select a request to see its trace.") }</div>
                 </>
-            },
+            }
         };
         html! {
             <div class="card design-charts requests">

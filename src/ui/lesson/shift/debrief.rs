@@ -166,7 +166,7 @@ fn render_incident_report(report: &IncidentReport) -> Html {
 fn render_navigation(props: &DebriefProps, send: &Callback<Msg>) -> Html {
     let mut later =
         catalogue::outages().into_iter().skip_while(|it| it.exercise.id != props.page.exercise.id);
-    let next = later.nth(1).filter(|_| !is_framed());
+    let next = if !is_framed() { later.nth(1) } else { None };
     html! {
         <nav class="lesson-ways" aria-label={tr!("After the debrief")}>
             <button type="button" class="button quiet" onclick={on_click(send, Msg::RestartShift)}>{ tr!("Try again") }</button>

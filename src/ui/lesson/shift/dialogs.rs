@@ -52,11 +52,12 @@ pub fn current_dialog(state: &OnCallPage, dashboard: &Dashboard, send: &Callback
 /// Returns the submission dialog, if it is open. The submission reveals whether the answer is right, so only the
 /// debrief offers it.
 pub fn submit_dialog(state: &OnCallPage, send: &Callback<Msg>) -> Html {
-    let Some((store, work)) =
-        state.record.submission().filter(|_| state.dialog == Some(Dialog::Submit))
-    else {
+    let Some((store, work)) = state.record.submission() else {
         return html! {};
     };
+    if state.dialog != Some(Dialog::Submit) {
+        return html! {};
+    }
     let on_message = send.reform(|msg| {
         if matches!(msg, LessonMsg::ClearStoredWork) {
             Msg::ClearStoredWork

@@ -56,10 +56,11 @@ impl MapView<'_> {
         let [start, end] = [from, to].map(|part| self.row(part) * CELL + CELL / 2);
         let out = left + GAP / 2;
         let into = right - GAP / 2;
-        let d = match out == into {
-            true => format!("M{left} {start}C{out} {start} {into} {end} {right} {end}"),
+        let d = if out == into {
+            format!("M{left} {start}C{out} {start} {into} {end} {right} {end}")
+        } else {
             // A call that skips a column runs between two rows of cards.
-            false => format!("M{left} {start}L{out} {}H{into}L{right} {end}", end + CELL / 2),
+            format!("M{left} {start}L{out} {}H{into}L{right} {end}", end + CELL / 2)
         };
         let is_troubled = self.status(to).1
             || has_failed_call(from, to.id, self.recorder, self.recorder.seconds() - 1);

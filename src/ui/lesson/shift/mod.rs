@@ -335,10 +335,7 @@ impl OnCallPage {
             }
         }
         self.dashboard = Some(self.shift.dashboard());
-        match self.record.is_in_debrief() {
-            true => self.open_debrief(ctx),
-            false => self.send_progress(),
-        }
+        if self.record.is_in_debrief() { self.open_debrief(ctx) } else { self.send_progress() }
     }
 
     fn set_playing(&mut self, ctx: &Context<OnCallPage>, is_playing: bool) {

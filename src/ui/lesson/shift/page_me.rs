@@ -49,8 +49,10 @@ fn design_and_level() -> (String, String) {
 
 /// Returns the route of the open incident, with `offset` added to its number. Returns `None` for a written outage.
 pub fn incident_route(offset: u32) -> Option<String> {
-    let number =
-        query_param("number").filter(|_| Route::parse(&browser::hash()) == Route::PageMe)?;
+    let number = query_param("number")?;
+    if Route::parse(&browser::hash()) != Route::PageMe {
+        return None;
+    }
     let (design, level) = design_and_level();
     Some(route(&design, &level, &number.parse::<u32>().ok()?.wrapping_add(offset).to_string()))
 }

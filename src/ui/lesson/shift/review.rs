@@ -88,11 +88,12 @@ pub fn copy_post_mortem(state: &OnCallPage, link: &Scope<OnCallPage>) {
         )
     });
     let link = link.clone();
-    browser::copy_to_clipboard(&text.clone(), move |is_copied| match is_copied {
-        true => {
+    browser::copy_to_clipboard(&text.clone(), move |is_copied| {
+        if is_copied {
             link.send_message(Msg::SetNotice(Some(tr!("Post-mortem copied as Markdown.").into())))
+        } else {
+            files::download_text("post-mortem.md", "text/markdown", &text)
         }
-        false => files::download_text("post-mortem.md", "text/markdown", &text),
     });
 }
 
@@ -118,11 +119,11 @@ pub fn render_review(state: &OnCallPage, dashboard: &Dashboard, send: &Callback<
         },
     };
     let lab = state.outage.setup.lab();
-    let idle_run = state
-        .debrief
-        .as_ref()
-        .map(|it| &it.without_action)
-        .filter(|_| lab.designer.is_some() && !is_framed());
+    let idle_run = if lab.designer.is_some() && !is_framed() {
+        state.debrief.as_ref().map(|it| &it.without_action)
+    } else {
+        None
+    };
     html! {
         <>
             <p class="row">

@@ -93,9 +93,10 @@ fn render_fault_chain(dashboard: &Dashboard, counts_jobs: bool) -> Html {
     let latest = dashboard.traffic.last().copied().unwrap_or_default();
     let served = latest.served;
     let all = latest.served + latest.failed;
-    let status = match counts_jobs {
-        true => tr!("{served} of {all} requests and jobs served"),
-        false => tr!("{served} of {all} requests served"),
+    let status = if counts_jobs {
+        tr!("{served} of {all} requests and jobs served")
+    } else {
+        tr!("{served} of {all} requests served")
     };
     html! {
         <div class="story">

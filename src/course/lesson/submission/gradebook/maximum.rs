@@ -16,10 +16,8 @@ impl Maximum {
 
     /// Parses a maximum such as `100.00`, `12,5` or `1,000.00`. An empty cell or 0 means that there is none.
     pub fn parse(cell: &str) -> Result<Option<Maximum>, GradebookError> {
-        let (decimal_mark, group_mark) = match cell.rfind(',') > cell.rfind('.') {
-            true => (",", '.'),
-            false => (".", ','),
-        };
+        let (decimal_mark, group_mark) =
+            if cell.rfind(',') > cell.rfind('.') { (",", '.') } else { (".", ',') };
         let digits: String =
             cell.chars().filter(|c| *c != group_mark && !c.is_whitespace()).collect();
         let number =

@@ -121,9 +121,10 @@ impl<'a> Sheet<'a> {
             columns.filter(|at| title(self.headers[*at].trim()).to_lowercase() == name).collect()
         };
         let exact = matching(|header| header);
-        match exact.is_empty() {
-            true => matching(|header| header.rsplit_once(" (").map_or(header, |(title, _)| title)),
-            false => exact,
+        if exact.is_empty() {
+            matching(|header| header.rsplit_once(" (").map_or(header, |(title, _)| title))
+        } else {
+            exact
         }
     }
 

@@ -35,9 +35,10 @@ pub(super) fn users_lane<M: Mechanism>(
         _ => (Look::Failed, last.bad, "failed", carries_calls(world, &[client, first, client])),
     };
     // Requests also fail without an answer, when their users give up.
-    let text = match returns || is_sending && last.bad > 0 {
-        true => format!("{} {word}", format_with_separators(count)),
-        false => "No answers".into(),
+    let text = if returns || is_sending && last.bad > 0 {
+        format!("{} {word}", format_with_separators(count))
+    } else {
+        "No answers".into()
     };
     let answers = Stream { look, a_second: if returns { count } else { 0 }, back: true, text };
     lane_between(world, client, first, vec![calls, answers])

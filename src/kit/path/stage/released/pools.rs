@@ -91,12 +91,14 @@ pub fn threads<M: Mechanism>(
         node.into_iter().flat_map(|node| node.jobs.values()).filter(|job| job.pool == pool_index);
     let is_stuck =
         jobs.filter_map(|job| job.began).any(|began| now.since(began) >= STUCK_THREAD_THRESHOLD);
-    let tone = match busy >= threads {
-        _ if is_paused(world, id) => Tone::Quiet,
-        true if is_stuck || threads == 0 => Tone::Bad,
-        true => Tone::Special,
-        false if is_stuck && 2 * busy > threads => Tone::Doubt,
-        false => Tone::Good,
+    let tone = if is_paused(world, id) {
+        Tone::Quiet
+    } else if busy >= threads {
+        if is_stuck || threads == 0 { Tone::Bad } else { Tone::Special }
+    } else if is_stuck && 2 * busy > threads {
+        Tone::Doubt
+    } else {
+        Tone::Good
     };
     let places = Places {
         kind: PlaceKind::Slots,
@@ -152,9 +154,10 @@ pub fn waiting<M: Mechanism>(
         (_, true) => format!("Queue is full: {}", counted(total, "call waits", "calls wait")),
     };
     if abandoned > 0 {
-        text = match abandoned == total {
-            true => format!("{text}, all abandoned"),
-            false => format!("{text}, {} abandoned", format_with_separators(abandoned)),
+        text = if abandoned == total {
+            format!("{text}, all abandoned")
+        } else {
+            format!("{text}, {} abandoned", format_with_separators(abandoned))
         };
     }
     if each > 1 {

@@ -125,9 +125,9 @@ impl Protocol for PrintedNode {
         let index = self.threads.iter().position(|thread| thread.info.id == id);
         let thread = self.threads.remove(index.expect("a timer belongs to a thread"));
         match thread.blocked_at {
-            BlockedAt::Calling { to, remaining, ok_count: oks, .. } => {
+            BlockedAt::Calling { to, remaining, ok_count, .. } => {
                 self.on_unavailable(to, cx);
-                self.call_next_higher(thread.info, remaining, oks, cx);
+                self.call_next_higher(thread.info, remaining, ok_count, cx);
             }
             BlockedAt::Announcing { to, remaining, .. } => {
                 self.on_unavailable(to, cx);
@@ -372,9 +372,9 @@ impl PrintedNode {
         let Thread { info, blocked_at: at } = self.threads.remove(index);
         cx.cancel_timer(Timer::Deadline(info.id));
         match at {
-            BlockedAt::Calling { remaining, ok_count: oks, .. } => {
+            BlockedAt::Calling { remaining, ok_count, .. } => {
                 fire!(cx, PrintedCountOk, from);
-                self.call_next_higher(info, remaining, oks + u32::from(ok), cx);
+                self.call_next_higher(info, remaining, ok_count + u32::from(ok), cx);
             }
             BlockedAt::Announcing { remaining, .. } => self.notify_next_lower(info, remaining, cx),
             BlockedAt::Waiting { .. } => panic!("a sleeping thread has no pending call"),

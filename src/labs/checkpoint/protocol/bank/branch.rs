@@ -243,9 +243,10 @@ impl Branch {
         let received = channel.delivered_count;
         cx.send(from, Msg::Ack { epoch, number: received });
         if ready.is_empty() {
-            match number > received {
-                true => fire!(cx, NotInOrder::Gap, number),
-                false => fire!(cx, NotInOrder::Duplicate, number),
+            if number > received {
+                fire!(cx, NotInOrder::Gap, number)
+            } else {
+                fire!(cx, NotInOrder::Duplicate, number)
             }
         }
         for payload in ready {
@@ -385,9 +386,10 @@ impl Branch {
         self.durable_mut().snapshots.push(snapshot);
         self.persist(cx);
         fire!(cx, EndShare, snapshot_id, total = all);
-        match cx.me() == INITIATOR {
-            true => self.on_snapshot_saved(INITIATOR, snapshot_id, cx),
-            false => self.send_reliably(INITIATOR, ChannelMsg::Saved(snapshot_id), cx),
+        if cx.me() == INITIATOR {
+            self.on_snapshot_saved(INITIATOR, snapshot_id, cx)
+        } else {
+            self.send_reliably(INITIATOR, ChannelMsg::Saved(snapshot_id), cx)
         }
     }
 

@@ -42,9 +42,9 @@ impl fmt::Display for ChannelMsg {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             ChannelMsg::Money(money) => write!(f, "{money}"),
-            ChannelMsg::Marker { snapshot_id: cut, .. } => write!(f, "snapshot {cut}"),
-            ChannelMsg::Saved(cut) => write!(f, "snapshot {cut}"),
-            ChannelMsg::RollBack(cut) => write!(f, "to snapshot {cut}"),
+            ChannelMsg::Marker { snapshot_id, .. } => write!(f, "snapshot {snapshot_id}"),
+            ChannelMsg::Saved(snapshot_id) => write!(f, "snapshot {snapshot_id}"),
+            ChannelMsg::RollBack(snapshot_id) => write!(f, "to snapshot {snapshot_id}"),
         }
     }
 }

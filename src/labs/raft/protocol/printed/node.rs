@@ -143,7 +143,7 @@ impl PrintedServer {
         request: RequestVote,
         cx: &mut Cx<'_, Node>,
     ) -> RequestVoteReply {
-        let RequestVote { term, last_log_entry: last, .. } = request;
+        let RequestVote { term, last_log_entry, .. } = request;
         if term > self.server.term() {
             self.update_term(term, cx);
             self.become_follower();
@@ -152,7 +152,7 @@ impl PrintedServer {
         let voted_for = self.server.disk.voted_for;
         let other = voted_for.filter(|other| *other != candidate);
         let mine = self.server.log().last();
-        let granted = term == own && other.is_none() && is_up_to_date(last, mine);
+        let granted = term == own && other.is_none() && is_up_to_date(last_log_entry, mine);
         if granted {
             self.server.disk.voted_for = Some(candidate);
             fire!(cx, GrantVote, term, candidate);
@@ -166,7 +166,7 @@ impl PrintedServer {
                     cx,
                     RefuseVote::LogBehind,
                     candidate,
-                    their_log_end = last.describe_end(),
+                    their_log_end = last_log_entry.describe_end(),
                     log_end = mine.describe_end()
                 ),
             }

@@ -59,9 +59,10 @@ impl Array {
     pub(super) fn advance_task(&mut self, stripe: Stripe, task: StripeTask, cx: &mut Cx<'_, Node>) {
         let waits = task.chunk_status.contains(&ChunkStatus::Requested);
         self.tasks[usize::from(stripe)] = Some(task);
-        match waits {
-            true => cx.set_timer(Timer::DiskTimeout(stripe), exactly(cx.config().disk_timeout)),
-            false => self.on_chunks_collected(stripe, cx),
+        if waits {
+            cx.set_timer(Timer::DiskTimeout(stripe), exactly(cx.config().disk_timeout))
+        } else {
+            self.on_chunks_collected(stripe, cx)
         }
     }
 
@@ -136,9 +137,10 @@ impl Array {
         let wrote = !task.unconfirmed_writes.is_empty();
         task.unconfirmed_writes.clear();
         self.tasks[usize::from(stripe)] = Some(task);
-        match wrote {
-            true => self.on_stripe_written(stripe, cx),
-            false => self.on_chunks_collected(stripe, cx),
+        if wrote {
+            self.on_stripe_written(stripe, cx)
+        } else {
+            self.on_chunks_collected(stripe, cx)
         }
     }
 

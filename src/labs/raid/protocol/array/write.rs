@@ -161,9 +161,10 @@ impl Array {
             task.id = number;
             task.unconfirmed_writes = writing;
         }
-        match waits {
-            true => cx.set_timer(Timer::DiskTimeout(stripe), exactly(cx.config().disk_timeout)),
-            false => self.on_stripe_written(stripe, cx),
+        if waits {
+            cx.set_timer(Timer::DiskTimeout(stripe), exactly(cx.config().disk_timeout))
+        } else {
+            self.on_stripe_written(stripe, cx)
         }
     }
 

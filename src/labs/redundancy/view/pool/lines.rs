@@ -85,12 +85,10 @@ impl Card<'_> {
     }
 
     fn line_end(&self, sheet: &Sheet, line: usize) -> Point {
-        match self.is_broken() {
-            true => self
-                .area
-                .at(0.0, 0.5)
-                .moved(-3.0, self.line_offset(line) * sheet.pick(12.0, 7.0, 7.0)),
-            false => self.slot(self.slot_of(line)).at(0.0, 0.5),
+        if self.is_broken() {
+            self.area.at(0.0, 0.5).moved(-3.0, self.line_offset(line) * sheet.pick(12.0, 7.0, 7.0))
+        } else {
+            self.slot(self.slot_of(line)).at(0.0, 0.5)
         }
     }
 

@@ -199,8 +199,8 @@ impl Design {
     ) -> Result<(), ColumnError> {
         let part = name.map_or(Ok(users), |name| self.resolve_part_name(name))?;
         let kind = self.parts[part].kind;
-        if let Some(name) =
-            name.filter(|_| !matches!(kind, DesignPartKind::Users | DesignPartKind::Queue))
+        if let Some(name) = name
+            && !matches!(kind, DesignPartKind::Users | DesignPartKind::Queue)
         {
             return name.error(format!(
                 "a goal applies to users or a queue, but `{}` is a {}",

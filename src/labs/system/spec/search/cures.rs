@@ -156,8 +156,11 @@ impl Cure {
             ShortenQueue => {
                 let length = threads * timeout.min(limit).us() * 3 / (10 * work);
                 let label = tr!("Shorten the queue of {callee} to {length}");
-                set(wasted(), label, to, "queue", length.to_string())
-                    .filter(|_| length < to.values.count("queue"))
+                if length < to.values.count("queue") {
+                    set(wasted(), label, to, "queue", length.to_string())
+                } else {
+                    None
+                }
             }
             ShedLoad => {
                 let time = whole_ms(timeout.min(limit).us() / 10);

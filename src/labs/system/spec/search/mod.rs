@@ -183,7 +183,6 @@ impl Search {
             .filter(|(_, part)| part.replicas() > 1 && self.single_points_of_failure.is_some());
         let mut all: Vec<_> = replicated
             .map(|(index, part)| (part.id.replica(1), Plan::Crash(index).with_seed(0)))
-            .into_iter()
             .collect();
         all.sort_by_key(|(_, key)| (self.served(&[*key]).1.share_in_time() * 1e6) as u64);
         all

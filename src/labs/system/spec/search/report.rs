@@ -55,7 +55,8 @@ pub fn build_report(search: &Search) -> SearchReport {
             description = join_sentences(&[description, damage]);
         }
     }
-    if let Some((node, run)) = search.lost_replicas().first().filter(|_| search.weakness.is_none())
+    if let Some((node, run)) = search.lost_replicas().first()
+        && search.weakness.is_none()
     {
         let (share, requests) = search.describe_served(&[*run]);
         let loss = tr!(

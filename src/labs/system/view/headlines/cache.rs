@@ -45,8 +45,9 @@ pub fn cold_cache(world: &World<Node>, caller: NodeId, callee: NodeId) -> Claim 
         ledger.input(it.id).is_some_and(flushes)
             && world.now().since(it.introduced().time) < FLUSH_AGE_MAX
     });
-    match is_flushed && ledger.faults_from(|it| !flushes(it)).next().is_some() {
-        true => claim!(flushed_cache, caller, callee),
-        false => claim!(cold_cache, caller, callee),
+    if is_flushed && ledger.faults_from(|it| !flushes(it)).next().is_some() {
+        claim!(flushed_cache, caller, callee)
+    } else {
+        claim!(cold_cache, caller, callee)
     }
 }

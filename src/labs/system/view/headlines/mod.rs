@@ -64,12 +64,12 @@ fn tolerated_symptom(world: &World<Node>) -> Option<Claim> {
         Symptom::EjectedReplica => {
             let route = &caller.routes[0];
             let replicas: Vec<NodeId> = route.rotation.ejected().collect();
-            match replicas.iter().all(|id| world.condition(*id) == Some(Condition::Down)) {
-                _ if route.rotation.is_in_panic_mode() => {
-                    claim!(met_panic, node, callee = route.callee)
-                }
-                true => claim!(met_crashed, node, replicas),
-                false => claim!(met_ejected, node, replicas),
+            if route.rotation.is_in_panic_mode() {
+                claim!(met_panic, node, callee = route.callee)
+            } else if replicas.iter().all(|id| world.condition(*id) == Some(Condition::Down)) {
+                claim!(met_crashed, node, replicas)
+            } else {
+                claim!(met_ejected, node, replicas)
             }
         }
         Symptom::OpenBreaker => {

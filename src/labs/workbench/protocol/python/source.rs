@@ -86,7 +86,7 @@ fn find_overlong_expression(text: &str) -> Option<usize> {
             TokenKind::EndOfFile => return None,
             TokenKind::Newline => {
                 levels = vec![(0, 0)];
-                line = line + 1;
+                line += 1;
             }
             TokenKind::NonLogicalNewline => line += 1,
             TokenKind::Lpar | TokenKind::Lsqb | TokenKind::Lbrace => levels.push((1, 0)),

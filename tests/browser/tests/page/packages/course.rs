@@ -129,9 +129,10 @@ impl LmsRecords {
             return (200, file.clone());
         }
         if path == "token" && method == "POST" {
-            return match std::mem::replace(&mut self.is_token_issued, true) {
-                false => json(200, json!({ "auth-token": AUTH_TOKEN })),
-                true => json(200, json!({ "error-code": "1", "error-text": "Already in Use" })),
+            return if std::mem::replace(&mut self.is_token_issued, true) {
+                json(200, json!({ "error-code": "1", "error-text": "Already in Use" }))
+            } else {
+                json(200, json!({ "auth-token": AUTH_TOKEN }))
             };
         }
         let Some(resource) = path.strip_prefix("xapi/") else { return (404, Vec::new()) };

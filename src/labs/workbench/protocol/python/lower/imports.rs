@@ -90,10 +90,12 @@ fn resolve_attributes(
         let Expr::Attribute(it) = &*expr else { return };
         let module =
             as_identifier(&it.value).and_then(|id| library::find_module(facts.resolve_module(id)?));
-        let Some(module) = module.filter(|_| !facts.assigned_attributes.contains(it.attr.as_str()))
-        else {
+        let Some(module) = module else {
             return;
         };
+        if facts.assigned_attributes.contains(it.attr.as_str()) {
+            return;
+        }
         match module.attribute_global(&it.attr) {
             Some(global) => {
                 functions.borrow_mut().extend(module.is_function(&global).then(|| global.clone()));
