@@ -38,6 +38,7 @@ fn write_page_table(out: &Path) -> Result<(), Box<dyn Error>> {
         Err(_) if env::var("PROFILE")? == "release" => Some(build_page(out)?),
         _ => None,
     };
+
     let mut files = Vec::new();
     if let Some(page) = page {
         println!("cargo::rerun-if-changed={}", page.display());
@@ -45,6 +46,7 @@ fn write_page_table(out: &Path) -> Result<(), Box<dyn Error>> {
         collect_files(&page, "", &mut files)?;
         files.sort();
     }
+
     let lines = files.iter().map(|(name, file)| format!("({name:?}, include_bytes!({file:?})),\n"));
     Ok(fs::write(out.join("page.rs"), format!("&[{}]", lines.collect::<String>()))?)
 }
@@ -77,9 +79,11 @@ fn build_page(out: &Path) -> Result<PathBuf, Box<dyn Error>> {
         )
         .into());
     }
+
     let page = out.join("page");
     let target = out.join("target");
     let mut cargo = Command::new(env::var("CARGO")?);
+
     // The environment variables that Cargo sets for this build script must not affect the nested Cargo process that
     // builds the page.
     for (name, _) in env::vars_os() {
@@ -89,11 +93,13 @@ fn build_page(out: &Path) -> Result<PathBuf, Box<dyn Error>> {
             cargo.env_remove(&name);
         }
     }
+
     cargo
         .args(["run", "--locked", "--package", "xtask", "--", "build", "--out"])
         .arg(&page)
         .env(PAGE_ENV_VAR, "none")
         .env("CARGO_TARGET_DIR", &target);
+
     let output = cargo.output()?;
     if !output.status.success() {
         let stderr = String::from_utf8_lossy(&output.stderr);
@@ -103,6 +109,7 @@ fn build_page(out: &Path) -> Result<PathBuf, Box<dyn Error>> {
         )
         .into());
     }
+
     // The build directory takes gigabytes and is not needed again.
     fs::remove_dir_all(target)?;
     Ok(page)

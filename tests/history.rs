@@ -16,6 +16,7 @@ fn a_raft_history_of_100_000_steps_uses_less_than_100_mib() {
     let kept = counting::bytes_in_use() - before;
     assert!(LONG_RUN >= 100_000 && session.position() >= LONG_RUN);
     assert!(kept < 100 << 20, "{} MiB", kept >> 20);
+
     // Steps throughout the history are still reachable.
     for step in [0, LONG_RUN / 3, LONG_RUN - 1] {
         session.seek_step(step);
@@ -36,6 +37,7 @@ fn memory_grows_linearly_with_run_length() {
         let long = load.measure(10);
         let kept = cost::growth_factor(&usual, &long, |run| run.retained_bytes as f64);
         assert!(kept < 12.0, "{lab}: {kept} times the memory");
+
         for (phase, name) in cost::PHASE_NAMES.iter().enumerate() {
             let allocated =
                 cost::growth_factor(&usual, &long, |run| run.phases[phase].allocated_bytes as f64);

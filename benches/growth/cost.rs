@@ -136,6 +136,7 @@ impl Workload {
             run_until(&mut *run, Time(self.length.0 * repetitions));
             steps = run.next_step();
         });
+
         RunCost { steps, phases, retained_bytes: 0 }
     }
 

@@ -24,10 +24,12 @@ fn main() {
     let columns = PHASE_NAMES.map(|phase| format!("{phase:>7}")).concat();
     println!("{:36}{:>28}{:>28}", "factor for ten times the run", "time", "bytes allocated");
     println!("{:36}{columns}{columns}{:>7}", "", "kept");
+
     for lab in labs::ALL {
         if !chosen.is_empty() && !chosen.iter().any(|id| id == lab.id) {
             continue;
         }
+
         let mut largest = [0.0_f64; 9];
         for load in workloads(lab).into_iter().chain(mode_workloads(lab)) {
             let measure = |repetitions| {
@@ -37,12 +39,14 @@ fn main() {
                     load.measure(repetitions)
                 }
             };
+
             let factors = median_factors(measure, if has("--long") { 10 } else { 1 });
             if has("--all") {
                 print_row(&format!("{}: {}", lab.id, load.name), &factors);
             }
             largest.iter_mut().zip(factors).for_each(|(max, factor)| *max = max.max(factor));
         }
+
         print_row(lab.id, &largest);
     }
 }

@@ -19,6 +19,7 @@ fn main() {
         group.bench_function(name, |bencher| bencher.iter(&mut iteration));
         group.finish();
     }
+
     criterion.final_summary();
     print_session_memory_usage();
 }

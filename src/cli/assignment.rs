@@ -47,6 +47,7 @@ pub(super) fn check_assignment(
             return Ok(ExitStatus::InvalidInput);
         }
     };
+
     let mut checks = AssignmentChecks::new(&card).expect("the card is an assignment");
     while checks.advance() {}
     let report = &checks.report;
@@ -62,11 +63,13 @@ pub(super) fn check_assignment(
                 warning.message
             );
         }
+
         print_report(&title, report, file, site, out)?;
         if let skipped @ 1.. = checks.skipped_runs() {
             writeln!(out, "\nThe program keeps exceeding a limit. Runs skipped: {skipped}.")?;
         }
     }
+
     Ok(if report.has_passed() { ExitStatus::Success } else { ExitStatus::Failed })
 }
 
@@ -78,11 +81,13 @@ fn load_assignment(text: &str, file: &str, args: &RunArgs) -> Result<(String, Ca
             "an assignment defines its own runs: use only --seed, --json and --site with it".into(),
         );
     }
+
     let mut lesson = lesson::read(text, &catalogue::labs())
         .map_err(|error| format_located_error(&args.script, &error))?;
     if let Some(seed) = args.seed {
         lesson = lesson.with_seed(seed);
     }
+
     let card = lesson.cards.iter().find(|card| AssignmentChecks::new(card).is_some());
     let card = card
         .ok_or_else(|| format!("{} has no programming assignment", display_name(&args.script)))?;
@@ -112,6 +117,7 @@ fn print_report(
             )?;
             continue;
         }
+
         let seed = failure.script.setup.seed;
         let event = deciding_event(failure).unwrap_or_default();
         writeln!(out, "  FAIL  {text}")?;
@@ -121,11 +127,14 @@ fn print_report(
             report.total_runs
         )?;
     }
+
     writeln!(out, "{} of {} runs pass.", report.passed_runs, report.total_runs)?;
     let Some(failure) = report.main_failure() else { return Ok(()) };
+
     if let Some(error) = &failure.error {
         print_traceback(error, file, out)?;
     }
+
     let hint =
         if site == LOCAL_SITE_URL { " (start `faultline serve` first, or use --site)" } else { "" };
     writeln!(
@@ -157,8 +166,10 @@ fn print_json(report: &CheckReport, site: &str, out: &mut impl Write) -> io::Res
             error: failure.and_then(|it| Some(it.error.as_ref()?.to_string())),
             link: failure.map(|it| failure_url(it, site)),
         };
+
         writeln!(out, "{}", serde_json::to_string(&goal)?)?;
     }
+
     let end = JsonSummary { runs: report.total_runs, passed: report.passed_runs };
     writeln!(out, "{{\"end\":{}}}", serde_json::to_string(&end)?)
 }

@@ -67,9 +67,11 @@ fn play(file: &str) -> Result<Session, String> {
     let skips = |kind| {
         matches!(kind, ProblemKind::Refused | ProblemKind::NeverReached | ProblemKind::Limit)
     };
+
     if let Some(problem) = end.problems.iter().find(|it| skips(it.kind)) {
         return Err(format!("{}: {}", display_name(file), super::run::format_problem(problem)));
     }
+
     let mut session = Session::play_script(&script).map_err(located)?;
     session.seek_time_fully(end.time)?;
     session.back_to((end.steps, end.time));
@@ -82,11 +84,13 @@ fn report(session: &Session, question: Question) -> Result<Report, String> {
         Err(text) => return Ok(Report { text, ..Report::default() }),
     };
     let Answer { verdict, rows, .. } = RunningTask::new(experiment.clone().run(|_| {})).finish()?;
+
     let faults = experiment.fixed.iter().chain(&experiment.varied).map(|it| ReportedFault {
         number: it.number,
         text: experiment.describe(it),
         varied: experiment.varied.contains(it),
     });
+
     Ok(Report {
         text: verdict.sentence(question),
         verdict,
@@ -101,6 +105,7 @@ fn print(title: &str, question: Question, report: &Report, out: &mut impl Write)
     for ReportedFault { number, text, .. } in &report.faults {
         writeln!(out, "  {}: {text}", number.map_or("Setup".into(), |it| format!("Fault {it}")))?;
     }
+
     let Some((from, to)) = report.period_us else { return Ok(()) };
     let heading =
         if from == to { format!("At {to}") } else { format!("Failed from {from} to {to}") };

@@ -62,6 +62,7 @@ impl Task for DocumentToCheck {
             Ok(text) => errors_in_script(file, &text),
             Err(error) => vec![error],
         };
+
         let warnings = warnings.iter().map(|it| format_located_error(file, it)).collect();
         CheckFindings { warnings, errors, block_count }
     }
@@ -82,6 +83,7 @@ pub(super) fn check(args: &CheckArgs, out: &mut impl Write) -> io::Result<ExitSt
         text: read_text(file),
         is_built_in: false,
     });
+
     let tasks: Vec<DocumentToCheck> =
         if args.files.is_empty() { built_in_documents().collect() } else { given.collect() };
     let bar = progress::new_progress_bar(tasks.len(), "files");
@@ -92,6 +94,7 @@ pub(super) fn check(args: &CheckArgs, out: &mut impl Write) -> io::Result<ExitSt
         .iter()
         .flat_map(|findings| &findings.warnings)
         .for_each(|warning| eprintln!("{warning}"));
+
     let total = job.outputs.len();
     let valid = job.outputs.iter().filter(|findings| findings.errors.is_empty()).count();
     let block_count = job.outputs.iter().filter_map(|it| it.block_count).reduce(|a, b| a + b);
@@ -100,9 +103,11 @@ pub(super) fn check(args: &CheckArgs, out: &mut impl Write) -> io::Result<ExitSt
     for error in &errors {
         eprintln!("{error}");
     }
+
     if let Some(count) = block_count {
         writeln!(out, "Blocks checked: {count}")?;
     }
+
     match (&args.files[..], valid) {
         ([one], 1) => writeln!(out, "{} is valid", display_name(one))?,
         ([one], _) => writeln!(out, "{} is invalid", display_name(one))?,

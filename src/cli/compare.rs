@@ -32,9 +32,11 @@ fn compare_runs(args: &CompareArgs, out: &mut impl Write) -> CommandResult {
     if request.is_other {
         return Err(request.notices.join("\n"));
     }
+
     for notice in &request.notices {
         eprintln!("{notice}");
     }
+
     let mut comparison = Comparison::new(request.kind, &request.parts)?;
     while !comparison.prepare(STEPS_PER_SLICE) {}
     Ok(print_comparison(&comparison, out))
@@ -50,18 +52,21 @@ fn query_from_args(args: &CompareArgs) -> Result<Vec<(String, String)>, String> 
         }
         add("script", text);
     }
+
     let named = [("scenario", &args.scenario), ("witness", &args.witness), ("story", &args.story)];
     for (name, value) in named {
         if let Some(value) = value {
             add(name, value.clone());
         }
     }
+
     if let Some(seed) = args.seed {
         add("seed", seed.to_string());
     }
     if !args.with.is_empty() {
         add("a", String::new());
     }
+
     for (words, side) in args.with.iter().zip(["b", "c", "d"]) {
         add(side, words.clone());
     }
@@ -74,17 +79,20 @@ fn print_comparison(comparison: &Comparison, out: &mut impl Write) -> io::Result
         writeln!(out, "{}: {}", side.name, side.session().setup())?;
     }
     writeln!(out)?;
+
     for side in &sides[1..] {
         if let Some(difference) = side.differs() {
             writeln!(out, "{}", difference.sentence(&sides[0].name, &side.name))?;
         }
     }
+
     if let Some(parting) = comparison.first_divergence() {
         let outcomes_text = sides.iter().zip(&parting.outcomes);
         let led = comparison.has_leaders();
         let outcomes_text: Vec<String> = outcomes_text
             .map(|(side, outcome)| format!("{}: {}", side.name, outcome.words(led)))
             .collect();
+
         writeln!(
             out,
             "The outcomes differ from {} on. {}.",
@@ -92,6 +100,7 @@ fn print_comparison(comparison: &Comparison, out: &mut impl Write) -> io::Result
             outcomes_text.join("; ")
         )?;
     }
+
     let names: Vec<&str> = sides.iter().map(|side| side.name.as_str()).collect();
     writeln!(out, "\nUp to {}:", comparison.clock())?;
     for figure in comparison.figures().iter().chain(&comparison.verdicts()) {
@@ -135,15 +144,18 @@ fn print_table(
         if row.measured.is_empty() {
             writeln!(out, "  Not measured: it is a matter of judgement.")?;
         }
+
         for measured in &row.measured {
             writeln!(out, "  {}", measured.what)?;
             for ((lab, figure), runs) in labs.iter().zip(&measured.figures).zip(&measured.runs) {
                 writeln!(out, "    {lab:<6} {figure}   [{} runs]", runs.len())?;
             }
         }
+
         if !row.contradiction.is_empty() {
             writeln!(out, "  {}", row.contradiction)?;
         }
     }
+
     writeln!(out, "\n{} runs in total.", sweep.progress().1)
 }

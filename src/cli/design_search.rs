@@ -21,6 +21,7 @@ pub(super) fn run_design_search(
     progress::run_with_spinner(&mut DesignJob { setup, search }, |job| {
         format!("{} runs", job.search.runs())
     });
+
     let report = search.report();
     if as_json {
         writeln!(out, "{}", to_json(search))?;
@@ -30,6 +31,7 @@ pub(super) fn run_design_search(
             .advice()
             .map(|it| (it.explanation, format!("Advice: {}.", it.label)))
             .unwrap_or_default();
+
         for line in [&report.description, &explanation, &advice, &points, &report.search_scope]
             .into_iter()
             .filter(|line| !line.is_empty())
@@ -38,6 +40,7 @@ pub(super) fn run_design_search(
         }
         write!(out, "{}", report.script.as_deref().unwrap_or_default())?;
     }
+
     Ok(match (report.is_broken, search.is_complete()) {
         (true, _) => ExitStatus::Failed,
         (false, true) => ExitStatus::Success,

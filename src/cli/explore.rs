@@ -58,11 +58,13 @@ pub(super) fn explore(args: &ExploreArgs, out: &mut impl Write) -> io::Result<Ex
             return Ok(ExitStatus::InvalidInput);
         }
     };
+
     let (status, verdict, found) = match &report.conclusion {
         Conclusion::Broken(run) => (ExitStatus::Failed, "broken", Some(run)),
         Conclusion::Safe => (ExitStatus::Success, "safe", None),
         _ => (ExitStatus::Incomplete, "incomplete", None),
     };
+
     let sentences = [&[report.summary()], &report.remarks[..]].concat();
     if args.json {
         let found = found.map(|run| {
@@ -73,6 +75,7 @@ pub(super) fn explore(args: &ExploreArgs, out: &mut impl Write) -> io::Result<Ex
                 "harm": run.harm,
             })
         });
+
         let result = json!({
             "setup": setup.to_string(),
             "bounds": bounds,
@@ -81,6 +84,7 @@ pub(super) fn explore(args: &ExploreArgs, out: &mut impl Write) -> io::Result<Ex
             "found": found,
             "remarks": report.remarks,
         });
+
         writeln!(out, "{result}")?;
     } else if let Some(run) = found {
         write!(out, "# {}\n{}", sentences.join("\n# "), run.script)?;
@@ -97,6 +101,7 @@ fn search(args: &ExploreArgs) -> Result<(Setup, Bounds, Report), String> {
     let bounds =
         Bounds::new(args.rounds.unwrap_or(default.rounds), args.crashes.unwrap_or(default.crashes));
     let mut search = OrderSearch::new(&setup, bounds)?;
+
     let spinner = ProgressBar::new_spinner();
     loop {
         if let Some(report) = search.advance() {

@@ -59,6 +59,7 @@ impl Task for FlawSearchTask {
         let (lab, variant, witness) = self.resolve_witness();
         let mut script: Script = witness.script.parse().expect("a lab's own scripts are valid");
         script.setup.set_variant(variant.name).expect("it is a variant of this lab");
+
         let witness_acts =
             script.lines.iter().filter(|line| matches!(line.act, Action::Input(_))).count();
         let target = Target::read(witness.breaks, lab)
@@ -70,6 +71,7 @@ impl Task for FlawSearchTask {
             wipe: witness.script.contains(" wipe "),
             runs: RUNS_MAX,
         };
+
         let mut search = Search::new(plan).expect("the witness starts");
         while search.advance(EVENTS_PER_SLICE) {
             if search.effort() >= EFFORT_PER_FLAW {
@@ -77,11 +79,13 @@ impl Task for FlawSearchTask {
             }
             pause().await;
         }
+
         let Progress { runs, events, .. } = search.progress();
         let acts = search
             .found()
             .filter(|found| found.is_survived != Some(false))
             .map(|found| found.acts.len());
+
         let fallback = if acts.is_none() { try_every_order(&script.setup).await } else { None };
         FlawResult {
             runs,
@@ -127,11 +131,13 @@ pub(super) fn search_known_flaws(
             }));
         }
     }
+
     writeln!(
         out,
         "{:<12} {:<26} {:<26} {:>6} {:>10} {:>5} {:>8}",
         "lab", "flaw", "breaks", "runs", "events", "acts", "witness"
     )?;
+
     let bar = progress::new_progress_bar(tasks.len(), "flaws");
     let mut job = TaskListJob { tasks, outputs: Vec::new() };
     progress::run_and_print_results(&mut job, &bar, |TaskListJob { tasks, outputs }| {
@@ -141,6 +147,7 @@ pub(super) fn search_known_flaws(
         let note = if is_exhaustive { "  (by trying every order)" } else { "" };
         let acts = acts.map_or("-".to_string(), |acts| acts.to_string());
         bar.inc(1);
+
         bar.suspend(|| {
             writeln!(
                 out,
@@ -150,9 +157,11 @@ pub(super) fn search_known_flaws(
             out.flush()
         })
     })?;
+
     let mut shares: Vec<usize> =
         job.outputs.iter().filter_map(|it| Some(100 * it.acts? / it.witness_acts.max(1))).collect();
     shares.sort_unstable();
+
     let median = shares.get(shares.len() / 2).copied().unwrap_or(0);
     writeln!(
         out,

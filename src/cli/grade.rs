@@ -37,6 +37,7 @@ pub(super) fn grade(args: &GradeArgs, out: &mut impl Write) -> io::Result<ExitSt
             .and_then(|bytes| Ok(ClassList::read(&bytes)?))
             .map_err(|why| format!("{file}: {why}"))
     });
+
     let mut class = match class.transpose() {
         Ok(class) => class,
         Err(why) => {
@@ -44,17 +45,21 @@ pub(super) fn grade(args: &GradeArgs, out: &mut impl Write) -> io::Result<ExitSt
             return Ok(ExitStatus::InvalidInput);
         }
     };
+
     class.iter_mut().for_each(|class| class.allow_teams(args.teams));
     let mut grading = Grading::default();
     let errors = read_files(args, &mut grading);
     errors.iter().for_each(|why| eprintln!("{why}"));
+
     let bar = progress::new_progress_bar(grading.progress().1, "submissions");
     progress::run_job(&mut grading, |grading| bar.set_position(grading.progress().0 as u64));
     bar.finish_and_clear();
+
     let mut rows = grading.rows();
     let times = grading.times();
     let received = rows.len();
     class.iter().for_each(|class| class.note_unlisted_students(&mut rows));
+
     let as_claimed = rows.iter().filter(|row| row.is_as_claimed).count();
     let mut is_complete = as_claimed == rows.len();
     if args.json {
@@ -75,6 +80,7 @@ pub(super) fn grade(args: &GradeArgs, out: &mut impl Write) -> io::Result<ExitSt
         options.column = args.column.clone();
         options.out_of = args.out_of.clone();
         options.times = times;
+
         let report = match gradebook_with(&rows, class.as_ref(), &options) {
             Ok(report) => report,
             Err(why) => {
@@ -85,6 +91,7 @@ pub(super) fn grade(args: &GradeArgs, out: &mut impl Write) -> io::Result<ExitSt
                 return Ok(ExitStatus::InvalidInput);
             }
         };
+
         out.write_all(report.book.csv.as_bytes())?;
         report.book.remarks.iter().for_each(|remark| eprintln!("{remark}"));
         report.tasks.iter().for_each(|task| eprintln!("graded task: {task}"));
@@ -94,11 +101,13 @@ pub(super) fn grade(args: &GradeArgs, out: &mut impl Write) -> io::Result<ExitSt
             if args.questions { questions_csv(&rows) } else { csv_with_times(&rows, &times) };
         out.write_all(table.as_bytes())?;
     }
+
     // Print the summary to standard error, because the table on standard output may be redirected into a file.
     eprintln!("{as_claimed} of {received} submissions match their replay");
     if rows.len() > received {
         eprintln!("students on the class list without a submission: {}", rows.len() - received);
     }
+
     Ok(match () {
         () if !errors.is_empty() => ExitStatus::InvalidInput,
         () if !is_complete => ExitStatus::Failed,
@@ -116,6 +125,7 @@ fn read_files(args: &GradeArgs, grading: &mut Grading) -> Vec<String> {
             errors.push(format!("cannot read {path}: {error}"));
             Vec::new()
         });
+
         // The class list may lie in a folder of submissions. If it is named, it contains some itself.
         for file in files.iter().filter(|file| {
             class.is_none() || *file == Path::new(path) || fs::canonicalize(file).ok() != class
@@ -126,6 +136,7 @@ fn read_files(args: &GradeArgs, grading: &mut Grading) -> Vec<String> {
             }
         }
     }
+
     // A named lesson comes last, so that its key replaces that of a copy among the submissions.
     for file in &args.lesson {
         match read_text(file) {
@@ -160,9 +171,11 @@ fn list_files(path: &Path) -> io::Result<Vec<PathBuf>> {
     if path == Path::new("-") || !path.metadata()?.is_dir() {
         return Ok(vec![path.to_path_buf()]);
     }
+
     let entries = path.read_dir()?.map(|entry| entry.map(|entry| entry.path()));
     let mut entries = entries.collect::<io::Result<Vec<PathBuf>>>()?;
     entries.sort();
+
     let mut files = Vec::new();
     for entry in entries {
         if !entry.file_name().is_some_and(|name| is_hidden_path(&name.to_string_lossy())) {

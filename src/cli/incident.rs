@@ -38,13 +38,16 @@ pub(super) fn run_incident_command(
             return Ok(ExitStatus::InvalidInput);
         }
     };
+
     if args.survey.is_some() {
         writeln!(out, "number\tms\tcause\twinning strategies")?;
     }
+
     let mut status = ExitStatus::Success;
     for number in (args.number..=u32::MAX).take(args.survey.unwrap_or(1) as usize) {
         out.flush()?;
         let start = Instant::now();
+
         match generate(&design, args.level, number).finish() {
             Ok(incident) if args.survey.is_some() => {
                 let winners: Vec<_> =
@@ -78,6 +81,7 @@ fn read_design(name: &str) -> Result<Setup, String> {
             )
         });
     }
+
     let script = read_with(&read_text(name)?, &catalogue::labs())
         .map_err(|it| format_located_error(name, &it))?;
     Some(script.setup)

@@ -460,6 +460,7 @@ fn run_command(page: server::Files) -> ExitCode {
             out.write_all(include_bytes!("licences.txt")).map(|()| ExitStatus::Success)
         }
     };
+
     let done = done.and_then(|code| out.flush().map(|()| code));
     match done {
         Ok(code) => ExitCode::from(code.code()),

@@ -22,6 +22,7 @@ pub(super) fn list_labs(args: &LabsArgs, out: &mut impl Write) -> io::Result<Exi
             }
         },
     };
+
     if args.json {
         let labs = shown
             .into_iter()
@@ -64,8 +65,10 @@ fn print_lab(lab: &'static Lab, out: &mut impl Write) -> io::Result<()> {
                 writeln!(out, "  {name:<24} {}; default {default}{live}", words.join(" | "))?;
             }
         }
+
         writeln!(out, "  {:24} {}", "", param.meaning)?;
     }
+
     writeln!(out, "\nVariants:")?;
     for variant in lab.variants {
         writeln!(out, "  {:<24} {}", variant.name, variant.what)?;
@@ -77,6 +80,7 @@ fn print_lab(lab: &'static Lab, out: &mut impl Write) -> io::Result<()> {
     print_definitions(out, "Commands", lab.commands)?;
     print_definitions(out, "Lab-specific faults", lab.faults)?;
     writeln!(out, "\nRules:")?;
+
     for rule in &lab.rulebook().rules {
         writeln!(out, "  {:<24} {}", rule.name, rule.cite)?;
     }
@@ -203,18 +207,21 @@ impl LabEntry {
             live: param.live,
             meaning: param.meaning,
         });
+
         let rules = lab.rulebook().rules.into_iter().map(|rule| RuleEntry {
             name: rule.name,
             cite: rule.cite,
             code: rule.code,
             why: rule.why,
         });
+
         let scenarios = lab.scenarios.iter().map(|scenario| ScenarioEntry {
             id: scenario.id,
             title: scenario.title,
             shows: scenario.shows,
             script: scenario.script,
         });
+
         LabEntry {
             id: lab.id,
             title: lab.title,
@@ -241,12 +248,14 @@ impl VariantEntry {
             VariantKind::AsPrinted => "as-printed",
             VariantKind::Mutation => "mutation",
         };
+
         let witnesses = variant.witnesses.iter().map(|witness| WitnessEntry {
             flaw: witness.flaw,
             shows: witness.shows,
             breaks: witness.breaks,
             script: witness.script,
         });
+
         let name = variant.name;
         let what = variant.what;
         VariantEntry { name, kind, what, witnesses: witnesses.collect() }

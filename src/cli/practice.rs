@@ -21,6 +21,7 @@ pub(super) fn print_round(
             return Ok(ExitStatus::InvalidInput);
         }
     };
+
     for (question, card) in round.questions.iter().zip(Lesson::from_round(&round).cards) {
         let wording = question.wording();
         if args.json {

@@ -33,11 +33,13 @@ pub(super) fn run(args: &RunArgs, out: &mut impl Write) -> io::Result<ExitStatus
     {
         return super::assignment::check_assignment(text, file, args, out);
     }
+
     if let Ok(text) = &text
         && faultline_course::practice::is_request(text)
     {
         return super::practice::print_round(text, args, out);
     }
+
     let (script, warned) = match text
         .map_err(|why| with_assignment_hint(why, args))
         .and_then(|text| parse_and_warn(&text, args))
@@ -48,6 +50,7 @@ pub(super) fn run(args: &RunArgs, out: &mut impl Write) -> io::Result<ExitStatus
             return Ok(ExitStatus::InvalidInput);
         }
     };
+
     match args.seeds {
         Some(seeds) => super::seeds::run_with_seeds(script, seeds, args, out),
         None if args.moments => super::walk::print_walk(&script, args, out),
@@ -82,6 +85,7 @@ fn run_once(
         );
         return Ok(ExitStatus::InvalidInput);
     }
+
     let exports_history = args.export.as_deref() == Some("history");
     if exports_history && script.setup.start().is_ok_and(|run| run.request_records().is_none()) {
         eprintln!(
@@ -89,12 +93,14 @@ fn run_once(
         );
         return Ok(ExitStatus::InvalidInput);
     }
+
     let narrator = Narrator::new(script.setup.lab());
     let mut exporter = requested_exporter(script, args);
     let mut written = Ok(());
     if let Some(exporter) = &exporter {
         out.write_all(exporter.head().as_bytes())?;
     }
+
     let limits = Limits { steps: args.max_steps, ..Limits::default() };
     let outcome = watch_script(script, limits, &mut |step, run| {
         if let Some(traces) = &mut traces {
@@ -106,6 +112,7 @@ fn run_once(
             };
         }
     });
+
     written?;
     match outcome {
         Ok(outcome) => {
@@ -118,9 +125,11 @@ fn run_once(
                 };
                 write(traces, run_id, outcome.time, out)?;
             }
+
             if exports_history && let Some(history) = History::of(&*outcome.run) {
                 history.write_csv(out)?;
             }
+
             let late = outcome.late.iter().filter(|late| !warned.contains(&late.line));
             if args.export.is_none() {
                 print_summary(&outcome, script, args, out)?;
@@ -132,6 +141,7 @@ fn run_once(
                     .chain(late)
                     .for_each(|problem| eprintln!("{}", format_problem(problem)));
             }
+
             Ok(exit_status(&outcome, script.setup.lab()))
         }
         Err(error) => {
@@ -169,15 +179,18 @@ fn parse_and_warn(text: &str, args: &RunArgs) -> Result<(Script, Vec<usize>), St
             args.script
         ));
     }
+
     let in_file = |error: &ScriptError| format_located_error(&args.script, error);
     let script = apply_overrides(text.parse().map_err(|error| in_file(&error))?, args)?;
     let findings = script::find(&script, text).map_err(|error| in_file(&error))?;
     let invalid: BTreeSet<_> = script::condition_errors(&script).iter().map(|it| it.line).collect();
     let fatal = findings.iter().filter(|it| it.is_fatal || invalid.contains(&it.error.line));
     reject_errors(&args.script, &fatal.map(|it| it.error.clone()).collect::<Vec<_>>())?;
+
     for Finding { error: ScriptError { line, column, message }, .. } in &findings {
         eprintln!("{}:{line}:{column}: warning: {message}", display_name(&args.script));
     }
+
     // Warn about settings that cannot work. The run reports them as faults that exist from the start.
     for fault in script.setup.start().map_or(Vec::new(), |run| run.faults()) {
         eprintln!("{}: warning: {}", display_name(&args.script), fault.what);
@@ -195,18 +208,21 @@ fn apply_overrides(script: Script, args: &RunArgs) -> Result<Script, String> {
         }
         None => script,
     };
+
     for choice in &args.set {
         script::change_setup(&mut script.setup, choice)?;
     }
     if let Some(seed) = args.seed {
         script.setup.seed = seed;
     }
+
     if let Some(file) = &args.program {
         script
             .setup
             .set_program(&read_text(file)?)
             .map_err(|why| format!("{}: {why}", display_name(file)))?;
     }
+
     if args.seed.is_some() || !args.set.is_empty() || args.program.is_some() {
         script.digest = None;
     }
@@ -221,6 +237,7 @@ pub(super) fn exit_status(outcome: &Outcome, lab: &Lab) -> ExitStatus {
         | ProblemKind::Limit => true,
         ProblemKind::Refused | ProblemKind::Late => false,
     };
+
     if !outcome.violations.is_empty() || outcome.problems.iter().any(failed) {
         ExitStatus::Failed
     } else if !outcome.problems.is_empty() {
@@ -251,6 +268,7 @@ fn print_step(
     if args.changes && !step.is_turning_point() {
         return Ok(());
     }
+
     writeln!(out, "{:>12}  @{:<5} {}", step.time.to_string(), step.index, narrator.sentence(step))?;
     // The step's sentence quotes a program's output only if the output is a single line. Print any other output below
     // the sentence.
@@ -258,6 +276,7 @@ fn print_step(
     let is_quoted = |firing: &Firing| {
         firing.rule != PRINT_RULE || narrator.sentence(step).contains(&firing.because)
     };
+
     if (printed > 1 || !step.fired.iter().all(is_quoted))
         && let Some(state) = run.program()
     {
@@ -328,6 +347,7 @@ fn print_summary(
         serde_json::to_writer(&mut *out, &BTreeMap::from([("end", end)]))?;
         return writeln!(out);
     }
+
     writeln!(out, "\nThe run ends at {time} after {steps} steps; digest {digest}.")?;
     for (goal, holds) in goals.iter().filter(|(goal, _)| !unchecked.contains(goal)) {
         writeln!(out, "  {} {goal}", if *holds { "holds:         " } else { "does not hold: " })?;
@@ -335,6 +355,7 @@ fn print_summary(
     for claim in unchecked {
         writeln!(out, "  not checked:    {claim} (the history is too large)")?;
     }
+
     if let Some(is_linearizable) = History::of(run).and_then(|it| it.linearizable) {
         writeln!(
             out,
@@ -342,6 +363,7 @@ fn print_summary(
             if is_linearizable { "" } else { "not " }
         )?;
     }
+
     if run.is_network_manual() {
         for message in open_messages(run) {
             writeln!(out, "Waiting message {}: {}", message.id, MessagePattern::from(&message))?;
@@ -352,6 +374,7 @@ fn print_summary(
                 .try_for_each(|it| writeln!(out, "Waiting timer: {} {}", node.id, it.name))?;
         }
     }
+
     print_verdicts(&outcome.scene(), out)?;
     for Violation { invariant, why, step, time } in violations {
         writeln!(out, "Violated at {time}, @{step}: {invariant} ({why}).")?;
@@ -369,12 +392,14 @@ fn print_verdicts(scene: &Scene, out: &mut impl Write) -> io::Result<()> {
             faultline_play_core::explain::strip::describe(fault)
         )?;
     }
+
     if scene.faults.len() > 1 && !scene.failures.is_empty() {
         writeln!(
             out,
             "With several faults, these stages are a rule of thumb. `faultline causes` tests which faults matter."
         )?;
     }
+
     let totals = scene.requests.totals();
     let occurred = faultline_sim::Outcome::ALL.into_iter().filter(|outcome| totals[*outcome] > 0);
     let counts: Vec<String> = occurred.map(|it| format!("{} {}", totals[it], it.word())).collect();

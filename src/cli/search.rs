@@ -18,6 +18,7 @@ pub(super) fn search(args: &BreakArgs, out: &mut impl Write) -> io::Result<ExitS
     if args.flaws {
         return search_flaws(args, out);
     }
+
     let wants_adversary = args.what.is_some() || args.lasts.is_some() || args.lose_disks;
     let done = plan_from_args(args).and_then(|plan| match plan.setup.lab().designer {
         Some(designer) if !wants_adversary => {
@@ -31,6 +32,7 @@ pub(super) fn search(args: &BreakArgs, out: &mut impl Write) -> io::Result<ExitS
                 Some(promise) => Search::for_promise(plan.setup, promise, plan.runs)?,
                 None => Search::new(plan)?,
             };
+
             progress::run_with_spinner(&mut search, |search| match search.progress() {
                 Progress { runs, acts: Some(_), .. } => {
                     format!("{runs} runs: found a failure, looking for a milder one")
@@ -40,6 +42,7 @@ pub(super) fn search(args: &BreakArgs, out: &mut impl Write) -> io::Result<ExitS
             Ok(print_result(&search, promise.map(|promise| promise.challenge), args, out))
         }
     });
+
     done.unwrap_or_else(|error| {
         eprintln!("{error}");
         Ok(ExitStatus::InvalidInput)
@@ -54,6 +57,7 @@ fn plan_from_args(args: &BreakArgs) -> Result<Plan, String> {
     if let Some(what) = &args.what {
         plan.target = Target::read(what, lab)?;
     }
+
     if let Some(lasts) = &args.lasts {
         plan.lasts = values::span(lasts, "")?;
         if !plan.target.lasts() {
@@ -63,6 +67,7 @@ fn plan_from_args(args: &BreakArgs) -> Result<Plan, String> {
             ));
         }
     }
+
     Ok(Plan { wipe: args.lose_disks, runs: args.seeds, ..plan })
 }
 
@@ -79,6 +84,7 @@ pub(super) fn load_changed_setup(
             "warning: the search uses only the setup, and ignores the script's actions; put settings into the first line"
         );
     }
+
     if let Some(variant) = variant {
         script::choose(&mut setup, "variant", variant)?;
     }
@@ -143,6 +149,7 @@ fn print_result(
             end: found.end,
             corrected_survives: found.is_survived,
         };
+
         let found = found.map(|found| CounterexampleEntry { why: &found.why, ..entry(found) });
         serde_json::to_writer(
             &mut *out,
@@ -160,6 +167,7 @@ fn print_result(
         writeln!(out, "{}", searcher.nothing_found())?;
         searcher.remarks().iter().try_for_each(|remark| writeln!(out, "{remark}"))?;
     }
+
     Ok(if found.is_some() { ExitStatus::Failed } else { ExitStatus::Success })
 }
 

@@ -41,9 +41,11 @@ fn build_batch(script: Script, seeds: u64, args: &RunArgs) -> Result<Batch, Stri
     for text in &args.measure {
         measures.push(Measure::read(text, lab, &figures)?);
     }
+
     if measures.is_empty() {
         measures = Measure::offered(&script, &figures);
     }
+
     // Put the `--against` measure last, where `run_batch` expects it.
     if let Some(text) = &args.against {
         let against = Measure::read(text, lab, &figures)?;
@@ -55,12 +57,14 @@ fn build_batch(script: Script, seeds: u64, args: &RunArgs) -> Result<Batch, Stri
         }
         measures.push(against);
     }
+
     let mut others = Vec::new();
     for text in &args.versus {
         let mut setup = script.setup.clone();
         script::change_setup(&mut setup, text)?;
         others.push(setup);
     }
+
     let limits = Limits { steps: args.max_steps, ..Limits::default() };
     let batch = match &args.across {
         None => Batch::new(script, others, measures, seeds, limits),
@@ -69,6 +73,7 @@ fn build_batch(script: Script, seeds: u64, args: &RunArgs) -> Result<Batch, Stri
             Batch::swept(script, others, sweep, measures, seeds, limits)
         }
     };
+
     batch.map_err(|error| format_located_error(&args.script, &error))
 }
 
@@ -84,6 +89,7 @@ fn run_batch(batch: &mut Batch, args: &RunArgs, out: &mut impl Write) -> io::Res
             Ok(())
         }
     })?;
+
     match (args.json, &args.measure[..]) {
         (true, _) => write_json_line(out, "end", &JsonSummary::from_batch(batch))?,
         (false, _) if batch.sweep().is_some() => {
@@ -95,6 +101,7 @@ fn run_batch(batch: &mut Batch, args: &RunArgs, out: &mut impl Write) -> io::Res
                 .try_for_each(|measure| print_histogram(batch, measure, out))?;
         }
     }
+
     let failed = |played: &RunResult| !played.violations.is_empty() || !played.problems.is_empty();
     let failed = batch.played().iter().any(failed);
     if !args.json {
@@ -191,6 +198,7 @@ fn print_summary(batch: &Batch, out: &mut impl Write) -> io::Result<()> {
         };
         writeln!(out, "setup {}: {words}", index + 1)?;
     }
+
     let row = |out: &mut dyn Write, name: &str, setup: &str, cells: [String; 6]| {
         write!(out, "{name:<28}")?;
         if several {
@@ -199,6 +207,7 @@ fn print_summary(batch: &Batch, out: &mut impl Write) -> io::Result<()> {
         let [runs, never, least, median, most_runs, most] = cells;
         writeln!(out, " {runs:>6} {never:>6} {least:>12} {median:>12} {most_runs:>12} {most:>12}")
     };
+
     let heads = ["runs", "never", "least", "median", "90 %", "most"].map(str::to_string);
     row(out, "measure", "setup", heads)?;
     for (index, measure) in batch.measures().iter().enumerate() {
@@ -208,6 +217,7 @@ fn print_summary(batch: &Batch, out: &mut impl Write) -> io::Result<()> {
         if matches!(measure, Measure::Between(..)) && !spreads.iter().any(is_informative) {
             continue;
         }
+
         for (number, spread) in spreads.iter().enumerate() {
             let words = |value: Option<u64>| match value {
                 Some(value) => measure.words(value),
@@ -221,6 +231,7 @@ fn print_summary(batch: &Batch, out: &mut impl Write) -> io::Result<()> {
                 words(spread.quantile(90)),
                 words(spread.values().last().copied()),
             ];
+
             row(out, &measure.to_string(), &(number + 1).to_string(), cells)?;
         }
     }
@@ -240,6 +251,7 @@ fn print_curves(
     let other = against_index.map(|against_index| &measures[against_index]);
     let against = other.map_or_else(String::new, |other| format!(" against {other}"));
     let wide = if other.is_some() { 28 } else { 14 };
+
     let printed = measures.iter().enumerate().filter(|(index, _)| Some(*index) != against_index);
     for (index, measure) in printed {
         let Some(curves) = Curves::new(batch, index, against_index) else { continue };
@@ -247,6 +259,7 @@ fn print_curves(
         if curves.lines.iter().all(|line| line.medians.iter().all(Option::is_none)) {
             continue;
         }
+
         writeln!(out, "{measure}{against}, medians over {}", sweep.param().name)?;
         for (number, setup) in batch.setups().iter().step_by(values.len()).enumerate() {
             let words = match number {
@@ -255,11 +268,13 @@ fn print_curves(
             };
             writeln!(out, "  {}: {words}", number + 1)?;
         }
+
         let count = curves.lines.len();
         if let Some((name, _)) = &curves.expected {
             writeln!(out, "  {}: {name}", count + 1)?;
         }
         write!(out, "{:>10}", sweep.param().name)?;
+
         let expected = curves.expected.iter().map(|(_, curve)| curve);
         let lines: Vec<_> = curves.lines.iter().chain(expected).collect();
         (1..=lines.len()).try_for_each(|number| write!(out, " {number:>wide$}"))?;
@@ -280,12 +295,14 @@ fn print_curves(
 fn print_histogram(batch: &Batch, measure: usize, out: &mut impl Write) -> io::Result<()> {
     let name = &batch.measures()[measure];
     let spreads = distributions(batch, measure);
+
     for (setup, spread) in batch.setups().iter().zip(&spreads) {
         writeln!(out, "{name}, {} runs of {}", spread.runs(), format_without_seed(setup))?;
         let words = |percent| match spread.quantile(percent) {
             Some(value) => name.words(value),
             None => "never".to_string(),
         };
+
         writeln!(
             out,
             "  min {}, median {}, 90 % {}, 99 % {}, max {}",
@@ -295,6 +312,7 @@ fn print_histogram(batch: &Batch, measure: usize, out: &mut impl Write) -> io::R
             words(99),
             words(100)
         )?;
+
         print_bars(name, spread, out)?;
         writeln!(out)?;
     }
@@ -312,6 +330,7 @@ fn print_bars(name: &Measure, spread: &Distribution, out: &mut impl Write) -> io
         .max(beyond)
         .max(spread.runs_without_value())
         .max(1);
+
     let bar = |count: usize| "█".repeat((count * BAR_LENGTH_MAX).div_ceil(longest));
     let row = |out: &mut _, from: String, count: usize, until: Option<u64>| {
         let percent = until.map_or(String::new(), |value| {
@@ -321,6 +340,7 @@ fn print_bars(name: &Measure, spread: &Distribution, out: &mut impl Write) -> io
         let bar = bar(count);
         writeln!(out as &mut dyn Write, "  {from:>14} {count:>5} {percent:>6} {bar}")
     };
+
     for (index, count) in counts.iter().enumerate() {
         let end = buckets.start(index + 1) - 1;
         row(out, name.words(buckets.start(index)), *count, Some(end))?;
@@ -328,6 +348,7 @@ fn print_bars(name: &Measure, spread: &Distribution, out: &mut impl Write) -> io
     if beyond > 0 {
         row(out, format!("{} …", name.words(buckets.end())), beyond, Some(u64::MAX))?;
     }
+
     if spread.runs_without_value() > 0 {
         row(out, "never".to_string(), spread.runs_without_value(), None)?;
     }
@@ -348,6 +369,7 @@ fn print_failures(batch: &Batch, out: &mut impl Write) -> io::Result<()> {
         } else {
             String::new()
         };
+
         let label = format!("Seed {}{setup}", played.seed);
         for invariant in &played.violations {
             writeln!(out, "{label} violates {invariant}.")?;

@@ -41,6 +41,7 @@ pub fn open(site: Site, args: &ServeArgs, out: &mut impl Write) -> io::Result<()
         let how = "choose another with --port, or any free one with --port 0";
         io::Error::new(error.kind(), format!("port {port} cannot be opened ({error}): {how}"))
     })?;
+
     let url = server.url();
     writeln!(out, "Faultline is at {url} (press Ctrl-C to stop)")?;
     if !args.no_open
@@ -48,6 +49,7 @@ pub fn open(site: Site, args: &ServeArgs, out: &mut impl Write) -> io::Result<()
     {
         writeln!(out, "No browser could be opened ({error}): open the URL yourself.")?;
     }
+
     out.flush()?;
     server.wait();
     Ok(())

@@ -37,6 +37,7 @@ pub(super) fn run_shift_command(args: &ShiftArgs, out: &mut impl Write) -> io::R
             return Ok(ExitStatus::InvalidInput);
         }
     };
+
     let dashboard = shift.dashboard();
     let summary = shift.summary();
     print_dashboard(&dashboard, out)?;
@@ -49,6 +50,7 @@ pub(super) fn run_shift_command(args: &ShiftArgs, out: &mut impl Write) -> io::R
             review.effect.describe()
         )?;
     }
+
     let result = summary.describe_result();
     let budget = dashboard.budget.total;
     writeln!(out, "{result}; {} of {budget} min of the error budget used", summary.budget_spent)?;
@@ -66,6 +68,7 @@ fn play_shift(args: &ShiftArgs) -> Result<OnCallShift, String> {
     if args.otherwise && !outage.has_counterfactual() {
         return Err("--otherwise: this outage has no `otherwise` line".into());
     }
+
     let outage = if args.otherwise { outage.with_counterfactual_design() } else { *outage };
     let plan = Plan::read(&args.plan, &outage.actions).map_err(|why| format!("--plan: {why}"))?;
     let seed = args.seed.unwrap_or(outage.setup.seed);
@@ -79,6 +82,7 @@ fn print_dashboard(dashboard: &Dashboard, out: &mut impl Write) -> io::Result<()
     for series in &dashboard.charts {
         write!(out, "  {:>1$}", series.title, width(&series.title))?;
     }
+
     writeln!(out)?;
     for minute in 1..=dashboard.now {
         write!(out, "{}", dashboard.time_of_day(minute))?;
@@ -87,10 +91,12 @@ fn print_dashboard(dashboard: &Dashboard, out: &mut impl Write) -> io::Result<()
                 series.values[minute as usize - 1].map_or("-".into(), |it| series.format_value(it));
             write!(out, "  {value:>0$}", width(&series.title))?;
         }
+
         writeln!(out)?;
         if let Some((_, text)) = dashboard.alert.as_ref().filter(|(at, _)| *at == minute) {
             writeln!(out, "       alert: {text}")?;
         }
+
         for (kind, messages) in [("log", &dashboard.logs), ("channel", &dashboard.incident_channel)]
         {
             for message in messages.iter().filter(|message| message.at.max(1) == minute) {
@@ -119,5 +125,6 @@ pub(super) fn guessing_warnings(lesson: &lesson::Lesson) -> Vec<ScriptError> {
         );
         ScriptError { line: 1, column: 1, message }
     };
+
     Strategy::ALL.iter().filter(meets_par).map(warning).collect()
 }

@@ -41,6 +41,7 @@ fn write_file(args: &SlidesArgs) -> Result<String, String> {
         }
         _ => return Err(format!("the output file must be a .zip or an .svg, not {file}")),
     };
+
     let script = load_script(&args.script)?;
     let (slides, all) = if !args.at.is_empty() {
         let slides = slides_at(&script, &args.at)?;
@@ -62,12 +63,14 @@ fn write_file(args: &SlidesArgs) -> Result<String, String> {
         let moments = if args.sentences { Moments::Sentences } else { Moments::Changes };
         series(&script, moments).map_err(|error| error.to_string())?
     };
+
     let pictures = pictures(script.setup.lab().id, &slides);
     let bytes = match &pictures[..] {
         [only] if is_single_svg => only.svg.clone().into_bytes(),
         _ => zip_pictures(&pictures),
     };
     fs::write(file, bytes).map_err(|error| format!("cannot write {file}: {error}"))?;
+
     let count = pictures.len();
     Ok(match (count, all > count) {
         (1, _) => format!("{file}: 1 picture"),
@@ -89,6 +92,7 @@ fn slides_at(script: &Script, times: &[String]) -> Result<Vec<Slide>, String> {
     if times.len() > PICTURES_MAX {
         return Err(format!("one file has at most {PICTURES_MAX} pictures"));
     }
+
     let mut session = Session::play_script(script).map_err(|error| error.to_string())?;
     let slide = |time: Span| {
         session.seek_time_fully(Time::ZERO + time)?;

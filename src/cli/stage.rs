@@ -33,6 +33,7 @@ fn render(args: &StageArgs) -> Result<String, String> {
             |text: &str| text.parse::<f64>().ok().filter(|it| (100.0..=4_000.0).contains(it));
         Some((number(width)?, number(height)?))
     });
+
     let (width, height) =
         size.ok_or_else(|| format!("expected a size such as 960x326, not `{}`", args.size))?;
     let mut session = Session::play_script(&script).map_err(|error| format!("{error}"))?;
@@ -40,11 +41,13 @@ fn render(args: &StageArgs) -> Result<String, String> {
     if args.time {
         return Ok(measure_frame_cost(&session, width, height));
     }
+
     let lab = script.setup.lab();
     let scene = session.scene();
     let heading = CheckedHeadline::of(lab, session.run(), &scene);
     let acts = suggested_actions(lab, &scene);
     let acts: Vec<&str> = acts.iter().map(|act| act.label.as_str()).collect();
+
     let sentence = (heading.sentence.text.as_str(), heading.more.as_str());
     Ok(if scene.has_picture() {
         svg::document(&picture_with_names(lab, &scene, width, height), sentence, &acts)

@@ -44,12 +44,14 @@ fn create_submission(
             display_name(&args.script)
         ));
     }
+
     let changes_run = args.seeds.is_some() || args.variant.is_some() || !args.set.is_empty();
     if changes_run || args.export.is_some() || args.changes {
         return Err(
             "an assignment defines its own runs: use only --seed-from-name with --submit".into()
         );
     }
+
     let program = read_text(file)?;
     let mut lesson = lesson::read(text, &catalogue::labs())
         .map_err(|error| format_located_error(&args.script, &error))?;
@@ -59,5 +61,6 @@ fn create_submission(
         about.seed = Some(seed);
         lesson = seeded;
     }
+
     submit_program(name, Key::new(about, lesson), &program)
 }

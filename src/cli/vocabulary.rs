@@ -46,11 +46,13 @@ impl Vocabulary {
                 ));
             });
         }
+
         let entry = |SceneNode { id, view, .. }| {
             let types = view
                 .fields
                 .iter()
                 .map(|it| (it.name, FieldType::of(it.name, &it.value, run.field_types())));
+
             let fields = types.map(|(name, it)| (name, comparison::valid_values(it))).collect();
             NodeEntry {
                 id,
@@ -59,6 +61,7 @@ impl Vocabulary {
                 timers: timers.get(&Some(kind(id))).cloned().unwrap_or_default(),
             }
         };
+
         Vocabulary {
             nodes: run.outline().nodes.into_iter().map(entry).collect(),
             messages: run.kinds(),
@@ -79,6 +82,7 @@ impl Vocabulary {
             for (field, values) in &group[0].fields {
                 writeln!(out, "    {field:<22} {values}")?;
             }
+
             if !group[0].timers.is_empty() {
                 writeln!(
                     out,
@@ -87,6 +91,7 @@ impl Vocabulary {
                 )?;
             }
         }
+
         writeln!(out, "\nMessages (`drop KIND FROM TO`):\n  {}", self.messages.join(", "))?;
         writeln!(out, "\nMetrics (`expect METRIC > NUMBER`):")?;
         self.metrics.iter().try_for_each(|(name, unit)| {

@@ -34,9 +34,11 @@ fn render_worksheet(args: &WorksheetArgs) -> Result<String, String> {
                 "{why}; no lesson has that name either; try one such as `leader-in-the-minority`"
             )
         })?;
+
     if known.is_none() {
         reject_errors(name, &lesson::check(&text, &catalogue::labs()))?;
     }
+
     let lesson = lesson::read(&text, &catalogue::labs())
         .map_err(|error| format_located_error(name, &error))?;
     let link = args.site.as_ref().map(|site| {
@@ -49,6 +51,7 @@ fn render_worksheet(args: &WorksheetArgs) -> Result<String, String> {
         };
         format!("{}/#{route}", site.trim_end_matches('/'))
     });
+
     let edition = if args.key { Edition::Key } else { Edition::Sheet };
     let body = written(&lesson, link.as_deref(), edition).map_err(|(line, message)| {
         format_located_error(name, &ScriptError { line, column: 1, message })

@@ -68,6 +68,7 @@ pub fn chart(panel: &Panel) -> Option<Chart> {
         Panel::Curve { curves, .. } => curves.iter().map(|curve| curve.name).collect(),
         _ => Vec::new(),
     };
+
     let lines = lines.into_iter().zip(names).map(|(line, name)| {
         let points = line.pieces.concat();
         let name_at = match points.last() {
@@ -76,18 +77,21 @@ pub fn chart(panel: &Panel) -> Option<Chart> {
         };
         Polyline { name, points, name_at }
     });
+
     let levels = limits.into_iter().map(|limit| Rule {
         upright: false,
         at: limit.at,
         text: limit.name,
         name_at: (limit.at, false),
     });
+
     let uprights = marks.into_iter().map(|mark| Rule {
         upright: true,
         at: mark.at,
         text: mark.name.text,
         name_at: (mark.name.at.1, mark.name.before),
     });
+
     let marks = levels.chain(uprights).collect();
     Some(Chart { height, foot, bars, lines: lines.collect(), across, up, marks, note })
 }

@@ -30,12 +30,14 @@ pub fn places(scene: &Scene) -> Vec<Place> {
             },
             _ => None,
         });
+
         let error = node.view.fields.iter().find_map(|field| match &field.value {
             Value::Text(why) if field.name == "error" => Some(why.clone()),
             _ => None,
         });
         Place { node: node.id, line, error }
     };
+
     scene.nodes.iter().map(place).collect()
 }
 
@@ -68,6 +70,7 @@ pub fn indent(text: &str, marked: Range<usize>) -> Change {
         let column = line.chars().count() % LEVEL.len();
         return typed(marked, LEVEL[column..].to_string());
     }
+
     each_line(
         text,
         marked,
@@ -94,6 +97,7 @@ fn each_line(text: &str, marked: Range<usize>, change: impl Fn(&str) -> String) 
     let before = until(text, marked.start);
     let from = before.rfind('\n').map_or(0, |place| place + 1);
     let inside = until(text, marked.end);
+
     // A selection that ends at the start of a line does not include that line.
     let inside =
         if marked.is_empty() { inside } else { inside.strip_suffix('\n').unwrap_or(inside) };
@@ -102,6 +106,7 @@ fn each_line(text: &str, marked: Range<usize>, change: impl Fn(&str) -> String) 
     let new = old.split('\n').map(change).collect::<Vec<_>>().join("\n");
     let start = units(&text[..from]);
     let replaced = start..start + units(old);
+
     let end = start + units(&new);
     let marked = if marked.is_empty() {
         let cursor = (marked.start + units(&new)).saturating_sub(units(old)).clamp(start, end);

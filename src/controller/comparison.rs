@@ -263,6 +263,7 @@ impl Controller {
         } else {
             return;
         }
+
         self.effects.push(Effect::RequestTimeSlice);
     }
 

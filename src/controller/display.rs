@@ -94,6 +94,7 @@ impl RunDisplay {
         if hides_answer {
             scene.conceal();
         }
+
         match selection {
             Selection::Link(from, to) => {
                 scene.stage.add_edge_labels(from, to, session.run().edge_labels(from, to));

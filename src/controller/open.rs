@@ -96,6 +96,7 @@ impl Controller {
             effects: Vec::new(),
             has_requested_frame: false,
         };
+
         controller.set_environment(environment);
         controller
     }
@@ -128,6 +129,7 @@ impl Controller {
                 None => tr!("Press Play. Then kill a node and see what happens.").to_string(),
             }
         };
+
         self.notifier.announce(&invitation);
     }
 }
@@ -142,11 +144,13 @@ fn notices_for(request: &LabRequest, session: &Session, is_mismatch: bool) -> Ve
     {
         notices.push(tr!("A condition is invalid: {reason}.", reason = error.message));
     }
+
     if is_mismatch {
         notices.push(translate(DIGEST_MISMATCH_MESSAGE).to_string());
     } else {
         notices.extend(request.version_warning.clone());
     }
+
     if request.position > Some(session.position()) {
         notices.push(translate(POSITION_AHEAD_MESSAGE).to_string());
     }
@@ -177,6 +181,7 @@ fn summarize_notices(notices: &[String]) -> String {
             "{count} more could not be read."
         ));
     }
+
     if !notices.iter().any(|notice| notice == CUT) {
         sentences.push(tr!("The invalid parts are ignored.").into());
     }
@@ -191,6 +196,7 @@ fn start_session(request: &LabRequest, is_mismatch: bool) -> Session {
     {
         return session;
     }
+
     let session = match request.script.as_deref() {
         Some(script) if is_mismatch => {
             let today = Script { digest: None, ..script.clone() };
@@ -199,6 +205,7 @@ fn start_session(request: &LabRequest, is_mismatch: bool) -> Session {
         Some(script) => Session::play_script(script).map_err(|why| why.message),
         None => Session::new(request.setup.clone()),
     };
+
     let mut session = session.unwrap_or_else(|why| panic!("a validated URL does not start: {why}"));
     match request.position {
         Some(at) => session.seek_far(at),

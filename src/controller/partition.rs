@@ -73,6 +73,7 @@ impl PartitionDraft {
                 members.push(node);
             }
         }
+
         groups.retain(|group| !group.is_empty());
         match groups.split_first() {
             Some((first, rest)) if !rest.is_empty() && self.one_way => {
@@ -172,6 +173,7 @@ fn groups_for_preset(scene: &Scene, preset: PartitionPreset) -> PartitionDraft {
         .nodes
         .iter()
         .find(|node| node.view.look == Look::Leader && node.condition != Condition::Down);
+
     let half = members.len() / 2;
     let apart: Vec<NodeId> = match preset {
         PartitionPreset::IsolateLeader | PartitionPreset::LeaderCannotReceive => {
@@ -186,6 +188,7 @@ fn groups_for_preset(scene: &Scene, preset: PartitionPreset) -> PartitionDraft {
         }
         PartitionPreset::Halves | PartitionPreset::Bridge => members[..half].to_vec(),
     };
+
     let bridge = (preset == PartitionPreset::Bridge).then(|| members.get(half).copied()).flatten();
     let group = |id: NodeId| match bridge {
         Some(bridge) if bridge == id => PartitionDraft::BRIDGE_GROUP,

@@ -146,6 +146,7 @@ impl Controller {
 
     pub(crate) fn handle_playback(&mut self, side: usize, message: PlaybackMsg) -> Option<Redraw> {
         let is_playing = self.playback.is_playing();
+
         match message {
             PlaybackMsg::Frame => return self.play_frame(),
             PlaybackMsg::SetPlaying(true) if self.playback.is_travelling() => {
@@ -424,6 +425,7 @@ impl Controller {
             Halt::Quiet => NO_PENDING_EVENTS_MESSAGE,
             Halt::Full => msg!("This run has reached the maximum length. Start a new one."),
         };
+
         self.notifier.show_toast(translate(text).to_string(), None);
     }
 

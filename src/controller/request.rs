@@ -56,6 +56,7 @@ impl LabRequest {
         let Reading { link, notices } = Link::read_by(reader, lab, &run).startable();
         let script = link.script().or_else(|| link.story(reader, &run));
         let fail = own.iter().find(|(name, _)| name == "fail");
+
         let is_bare =
             run.iter().all(|(name, _)| ["lang", "speed", "view"].contains(&name.as_str()));
         LabRequest {

@@ -187,6 +187,7 @@ impl Controller {
             Driver::Hold { duration_ms, .. } => Some(duration_ms),
             _ => None,
         };
+
         Some(PartProgress {
             reached: times.filter(|it| *it <= self.runs.clock()).count(),
             total: self.story.moments().len() + 1,
@@ -198,6 +199,7 @@ impl Controller {
         if self.skip_travel(Purpose::Story) {
             return;
         }
+
         match self.next_story_move() {
             Some(NextMove::Continue) => self.play_part(false),
             Some(NextMove::Press(_)) => {

@@ -93,11 +93,13 @@ impl Block {
                 block.run.push((name, value))
             }
         }
+
         let run = pairs(block.option("run").unwrap_or_default());
         block.run.extend(run);
         for option in &block.options {
             check_option(option).map_err(|message| error_in_line(option.line, message))?;
         }
+
         block.check_combination()?;
         Ok(block)
     }
@@ -137,6 +139,7 @@ impl Block {
             }
             None => script::lab_of(&self.text).map(|lab| lab.id),
         };
+
         let line = self.text.lines().position(is_statement).unwrap_or_default() + 1;
         found.map_err(|message| error_in_line(line, message))
     }
@@ -153,12 +156,14 @@ impl Block {
             let fatal = reviewed.findings.into_iter().find(|finding| finding.is_fatal);
             return fatal.map_or(Ok(reviewed.script), |finding| Err(finding.error));
         }
+
         let (mut query, notices) = unpack(&self.run);
         query.retain(|(name, _)| name != "v");
         let reading = Link::read(lab, &query).startable();
         if let Some(notice) = notices.into_iter().chain(reading.notices).next() {
             return Err(self.error_in("run", notice));
         }
+
         let link = reading.link;
         let reader = Reader { acts: read_actions, script: script::read_with };
         let script = link.script().or_else(|| link.story(reader, &query));
@@ -173,6 +178,7 @@ impl Block {
             None | Some(("lab", _)) => format!("lab/{lab}"),
             Some((page, id)) => format!("{page}/{}", encode(id)),
         };
+
         let text = (self.kind != Kind::BuiltIn).then(|| ("script".to_string(), self.text.clone()));
         let query = text.into_iter().chain(self.run.clone()).chain(self.frame_query());
         let query: Vec<String> =
@@ -206,6 +212,7 @@ impl Block {
             let message = format!("a block may have at most {} KiB", BLOCK_MAX >> 10);
             return Err(error_in_line(1, message));
         }
+
         let mut block = Block {
             kind: if lesson::is_lesson(text) { Kind::Lesson } else { Kind::Script },
             text: String::new(),
@@ -213,6 +220,7 @@ impl Block {
             options: Vec::new(),
             run: Vec::new(),
         };
+
         for (content, line) in text.trim_start_matches('\u{feff}').lines().zip(1..) {
             if let Some(options) = options_in(content) {
                 parse_options(options, line)?.into_iter().for_each(|it| block.set_option(it));
@@ -225,10 +233,12 @@ impl Block {
             }
             block.text.push('\n');
         }
+
         if let Some(extra) = block.offers.get(OFFERS_MAX) {
             let message = format!("a figure may have at most {OFFERS_MAX} `offer` lines");
             return Err(error_in_line(extra.line, message));
         }
+
         if !block.text.lines().any(is_statement) {
             block.kind = Kind::BuiltIn;
         }
@@ -248,6 +258,7 @@ impl Block {
         } else {
             return Ok(());
         };
+
         Err(error_in_line(1, message.to_string()))
     }
 }
@@ -287,11 +298,13 @@ fn parse_options(text: &str, line: usize) -> Result<Vec<BlockOption>, ScriptErro
     if !text.matches('"').count().is_multiple_of(2) {
         return Err(error_in_line(line, "a closing `\"` is missing in this line".to_string()));
     }
+
     let mut is_quoted = false;
     let words = text.split(|character: char| {
         is_quoted ^= character == '"';
         character.is_whitespace() && !is_quoted
     });
+
     let option = |word: &str| {
         let (name, value) = word.split_once('=').unwrap_or((word, "1"));
         if !is_option(name) {
@@ -303,6 +316,7 @@ fn parse_options(text: &str, line: usize) -> Result<Vec<BlockOption>, ScriptErro
         }
         Ok(BlockOption { line, name: name.to_string(), value: value.replace('"', "") })
     };
+
     words.filter(|word| !word.is_empty()).map(option).collect()
 }
 
@@ -331,5 +345,6 @@ fn check_option(BlockOption { name, value, .. }: &BlockOption) -> Result<(), Str
             return Embed::read(&[(name.clone(), value.clone())]).notices.pop().map_or(Ok(()), Err);
         }
     };
+
     Err(format!("`{name}` must be {expected}, not `{value}`"))
 }

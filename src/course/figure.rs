@@ -77,6 +77,7 @@ impl Figure {
         let tempo = || session.tempo().unwrap_or(Span::from_secs(1)).max(slowest);
         let speed = embed.speed.unwrap_or_else(tempo);
         let window = length.unwrap_or(Span(speed.us() * PLAYING_TIME_S));
+
         let shown = split_names(block.option("show").unwrap_or("all"));
         let mut figure = Figure {
             session,
@@ -96,6 +97,7 @@ impl Figure {
             has_acted: false,
             has_ended: false,
         };
+
         figure.compute_preview(window).map_err(|why| block.error_in("show", why))?;
         let chart = block.option("chart").map(|it| Chart::new(it, lab, &figure.preview, window));
         figure.chart = chart.transpose().map_err(|why| block.error_in("chart", why))?;
@@ -141,6 +143,7 @@ impl Figure {
         if let Some(chart) = &mut self.chart {
             chart.record(self.session.lab(), &scene);
         }
+
         if self.names_parts() {
             excerpt::keep_only(&mut scene, &Spotlight::new(&self.shown, self.session.run()));
         } else if !self.shown.is_empty() {
@@ -188,6 +191,7 @@ impl Figure {
                 self.has_ended = false;
             }
         }
+
         if self.has_ended {
             self.restart();
         }
@@ -205,6 +209,7 @@ impl Figure {
                 let _ = self.session.act(Input::Set(name.clone(), *value));
             }
         }
+
         if let Some(chart) = &mut self.chart {
             chart.points.clear();
             chart.record(self.session.lab(), &self.session.scene());
@@ -255,6 +260,7 @@ impl Figure {
             let scene = self.sample();
             self.preview.push(scene);
         }
+
         let mut panels = whole.iter().flat_map(|scene| &scene.nodes).flat_map(|node| &node.panels);
         if self.has_logs && !panels.any(|panel| matches!(panel, Panel::Log { .. })) {
             return Err("the nodes of this lab have no logs: remove `logs`".to_string());
@@ -262,6 +268,7 @@ impl Figure {
         if !self.names_parts() {
             return Ok(());
         }
+
         excerpt::check_targets(&self.shown, self.session.lab(), &whole)?;
         // An excerpt always has the part that marks it.
         if self.preview.iter().any(|scene| scene.stage.parts.len() > 1) {
@@ -284,6 +291,7 @@ fn open(script: &Script, embed: &Embed) -> Result<Session, ScriptError> {
         Open::Moment(time) => session.seek_time(time).halt,
         Open::Position(step) => session.seek_step(step).halt,
     };
+
     let is_over = embed.until.is_some_and(|until| until <= session.clock());
     if is_over || matches!(halt, Halt::Stop | Halt::Busy | Halt::Full) {
         let message = format!(

@@ -31,12 +31,14 @@ pub fn of_lab(lab: &'static Lab) -> Vec<Message> {
         list.exercise = id;
         in_english(|| list.add_file(text, lab));
     }
+
     for entry in lab.outages.entries {
         list.exercise = entry.exercise.id;
         list.add("kind of service, and year", [entry.setting]);
     }
     list.exercise = practice::TITLE;
     list.add("question or consequence", practice::Book::of(lab).texts());
+
     if lab.id == incident::LAB_ID {
         list.exercise = "generated incidents";
         list.add("briefing or log line", incident::wording::shared_texts());
@@ -63,6 +65,7 @@ impl MessageList {
         let Ok((lesson, explanations)) = lesson::read_with_explanations(text, &[lab]) else {
             return;
         };
+
         self.add("title", [&lesson.title]);
         match &lesson.outage {
             Some(outage) => {
@@ -84,10 +87,12 @@ impl MessageList {
                 Prompt::Ask(question) => self.add_question(card, question),
                 Prompt::Try(task) => self.add_task(task),
             }
+
             let lines = card.line..lesson.cards.get(index + 1).map_or(usize::MAX, |next| next.line);
             let missed = explanations.range(lines);
             self.add("why a goal was missed", missed.map(|(_, text)| text));
         }
+
         self.add("recap", &lesson.recap);
     }
 
@@ -109,6 +114,7 @@ impl MessageList {
                 }
             }
         }
+
         self.add("answer", &question.answer);
     }
 
@@ -128,6 +134,7 @@ impl MessageList {
             self.add("chart", [&chart.title]);
             self.add("line in that chart", chart.mark.iter().map(|(_, label)| label));
         }
+
         for rule in &outage.log_rules {
             self.add_post("log line; {} is a number", &rule.text);
         }
@@ -135,6 +142,7 @@ impl MessageList {
             self.add("action", [&action.label]);
             self.add("what that action does", [&note.description]);
         }
+
         for line in outage.hidden_lines.iter().chain(outage.actions.iter().flat_map(|it| &it.lines))
         {
             if let Action::Say(text) = &line.act {

@@ -97,6 +97,7 @@ impl Package<'_> {
             scorm_ids: ("lab".into(), "page".into()),
             pass_mark: self.graded.then_some(1.0),
         }];
+
         let mut shared: Vec<&str> = JS_FILES.map(|(name, _)| name).into();
         shared.extend(site_files.iter().map(|(name, _)| *name));
         let texts = [
@@ -108,6 +109,7 @@ impl Package<'_> {
             ("tincan.xml", manifests::tincan_manifest(&units[0])),
             ("index.html", self.launch_page(task)),
         ];
+
         let files = texts.iter().map(|(name, text)| (*name, text.as_bytes()));
         let files = files.chain(JS_FILES.map(|(name, text)| (name, text.as_bytes())));
         zip(files.chain(site_files.iter().copied()))
@@ -132,6 +134,7 @@ impl Package<'_> {
             ("{task}", escape_html(&task.text)),
             ("{goals}", goals),
         ];
+
         fill_template(INDEX_TEMPLATE, &fields)
     }
 }
@@ -193,6 +196,7 @@ mod tests {
             node.has_tag_name(("http://www.imsproject.org/xsd/imscp_rootv1p1p2", "file"))
         });
         let mut listed: Vec<&str> = files.filter_map(|file| file.attribute("href")).collect();
+
         listed.extend(["cmi5.xml", "imsmanifest.xml", "tincan.xml"]);
         listed.sort_unstable();
         let zip = zip::ZipArchive::new(Cursor::new(sample_package().zip())).unwrap();
@@ -229,6 +233,7 @@ mod tests {
             assert_eq!(found.next(), None, "{wanted}");
             only
         };
+
         assert_eq!(document.root_element().tag_name().name(), "courseStructure");
         let id = format!("urn:faultline:{}", sample_package().name());
         assert_eq!(the("course").attribute("id"), Some(&*format!("{id}:course")));
@@ -236,6 +241,7 @@ mod tests {
         assert_eq!(the("au").attribute("moveOn"), Some("Passed"));
         assert_eq!(the("au").attribute("masteryScore"), Some("1.0"));
         assert_eq!(the("url").text(), Some("index.html"));
+
         let titles = document.descendants().filter(|node| node.has_tag_name(name("langstring")));
         assert!(
             titles.clone().count() == 4
@@ -267,6 +273,7 @@ mod tests {
             name,
             Package { title: "Other", hash: "/embed/lab/raft?seed=4", ..sample_package() }.name()
         );
+
         let (lab, hash) = name.rsplit_once('-').unwrap();
         assert_eq!((lab, hash.len()), ("raft-1", 8));
         let id = format!("urn:faultline:{}\"", sample_package().name());

@@ -29,15 +29,18 @@ impl Prose {
         if message.len() > LENGTH_MAX {
             return None;
         }
+
         let request: Value = serde_json::from_str(message).ok()?;
         if request["ns"] != NAMESPACE || request["v"] != VERSION {
             return None;
         }
+
         let list = match request["type"].as_str()? {
             "watch" => &mut self.watched,
             "spotlight" => &mut self.highlighted,
             _ => return None,
         };
+
         let names = request["names"].as_array().filter(|names| names.len() <= NAMES_MAX);
         let names: Option<Vec<String>> =
             names.and_then(|all| all.iter().map(|it| it.as_str().map(str::to_string)).collect());
@@ -50,6 +53,7 @@ impl Prose {
                 why: format!("`names` must be a list of at most {NAMES_MAX} strings"),
             },
         };
+
         self.reported.clear();
         Some(match &request["id"] {
             Value::Number(id) => reply.write(&id.to_string()),
@@ -62,12 +66,14 @@ impl Prose {
         if self.watched.is_empty() {
             return None;
         }
+
         let scene = session.scene();
         let values = self.watched.iter().map(|it| (it.clone(), json!(value(session, &scene, it))));
         let values: Map<String, Value> = values.collect();
         if values == self.reported {
             return None;
         }
+
         let message = json!({ "ns": NAMESPACE, "v": VERSION, "id": frame_id, "type": "values", "values": values });
         self.reported = values;
         Some(message.to_string())
@@ -85,6 +91,7 @@ fn value(session: &Session, scene: &Scene, name: &str) -> Option<String> {
     if name == "time" {
         return Some(format!("{}.{} s", scene.time.0 / 1_000_000, scene.time.0 / 100_000 % 10));
     }
+
     // An input field needs the value as `set` takes it.
     if let Some(param) = name.strip_prefix("set ").and_then(|name| lab.param(name)) {
         return Some(param.text(session.param(param.name)));
@@ -97,12 +104,15 @@ fn value(session: &Session, scene: &Scene, name: &str) -> Option<String> {
             session.find(name).map_or_else(|| tr!("nobody").to_string(), |it| lab.node_name(it)),
         );
     }
+
     if let Some(metric) = find_metric(lab, scene, name) {
         return Some(format_metric(&metric));
     }
+
     let (node, field) = name.split_once(' ')?;
     let id = session.find(node).or_else(|| node.parse().ok())?;
     let node = scene.nodes.iter().find(|node| id.covers(node.id))?;
+
     // The view of a crashed node is its last state before the crash.
     if node.condition == Condition::Down {
         return Some(node.condition.word().to_string());
@@ -117,6 +127,7 @@ pub(crate) fn check_value(lab: &Lab, scenes: &[Scene], name: &str) -> Result<(),
     if name == "time" || lab.param(name).is_some() || is_role(name) || is_metric {
         return Ok(());
     }
+
     let (owner, field) = name.split_once(' ').unwrap_or((name, ""));
     let id = owner.parse::<NodeId>().ok().or_else(|| NodeId::named(owner));
     let nodes = scenes.iter().flat_map(|scene| &scene.nodes);
@@ -124,9 +135,11 @@ pub(crate) fn check_value(lab: &Lab, scenes: &[Scene], name: &str) -> Result<(),
     let mut fields: Vec<&str> = nodes.flat_map(|it| &it.view.fields).map(|it| it.name).collect();
     fields.sort_unstable();
     fields.dedup();
+
     if fields.contains(&field) {
         return Ok(());
     }
+
     Err(if fields.is_empty() {
         format!(
             "there is no value `{name}`; use `time`, a parameter, a role, a node and its field, or one of the metrics {}",

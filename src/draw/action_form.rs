@@ -44,6 +44,7 @@ pub fn action_fields(action: &str, nodes: &[String]) -> Vec<ActionField> {
         fields.extend(nodes.iter().map(|node| new_field(node, group_of(node), FieldKind::Group)));
         return fields;
     }
+
     let mut rest = rest;
     while !rest.is_empty() {
         let (word, after) = rest.split_once(' ').unwrap_or((rest, ""));
@@ -83,6 +84,7 @@ pub fn action_text(fields: &[ActionField], values: &[String]) -> String {
             FieldKind::Group => {}
         }
     }
+
     let mut first = true;
     for group in GROUPS {
         let members = of_kind(FieldKind::Group).filter(|(_, value)| value.as_str() == group);
@@ -166,6 +168,7 @@ mod tests {
             labelled_values("command c1 put x 1"),
             [pair("Node", "c1"), pair("Command", "put x 1")]
         );
+
         let link = labelled_values("link n1 n2 loss=20%");
         assert_eq!(link, [pair("Node", "n1"), pair("To node", "n2"), pair("loss", "20%")]);
         let groups = labelled_values("partition n1 | n2 n3");

@@ -54,19 +54,23 @@ pub fn caption_with_names(
         Detail::Bare => &[(12.0, 12.0)],
         Detail::Dots => &[],
     };
+
     let room = &seat.card;
     let (x, anchor) = match room.side {
         Side::Left => (room.left + room.width, Anchor::End),
         Side::Right => (room.left, Anchor::Start),
         Side::Above | Side::Below => (room.left + room.width / 2.0, Anchor::Middle),
     };
+
     let mut title = title_alternatives(node, &card);
     let mut detail = detail_alternatives(scene, node, &card);
     title.0.splice(..0, named_titles(lab, node, &card));
+
     // The discs show ids, so a detail that has no room for a name can still refer to a node.
     if let Some(longest) = detail.0.first() {
         detail.0.insert(0, note_with_names(lab, longest));
     }
+
     let lines = [title, detail].into_iter().zip(sizes).enumerate();
     lines
         .filter_map(|(index, ((forms, paint), (size, base)))| {
@@ -186,6 +190,7 @@ fn detail_alternatives(scene: &Scene, node: &SceneNode, card: &NodeCard) -> (Vec
             .iter()
             .any(|it| it.message.to == node.id && it.fate == DeliveryOutcome::Waiting)
     };
+
     match node.condition {
         Condition::Down if node.view.look == Look::Leader => {
             // Another leader may have been in office at the same time, or since.
@@ -205,6 +210,7 @@ fn detail_alternatives(scene: &Scene, node: &SceneNode, card: &NodeCard) -> (Vec
         }
         Condition::Paused | Condition::Up => {}
     }
+
     let is_suspicion = shows_suspicion(scene, node);
     let skips_suspicion = !is_suspicion && !scene.suspected_by(node.id).is_empty();
     if let Some(state) = card.states.get(usize::from(skips_suspicion)) {
@@ -216,6 +222,7 @@ fn detail_alternatives(scene: &Scene, node: &SceneNode, card: &NodeCard) -> (Vec
         };
         return (forms, Paint::BadInk);
     }
+
     if is_job_client(node) {
         return soft(card.role.clone());
     }
@@ -223,6 +230,7 @@ fn detail_alternatives(scene: &Scene, node: &SceneNode, card: &NodeCard) -> (Vec
         let paint = if caption.is_trouble { Paint::BadInk } else { Paint::Soft };
         return (vec![caption.text.clone(), caption.short.clone()], paint);
     }
+
     match (&card.crown, &card.strip) {
         (Some(belief), _) if belief.about == "leader" && node.view.look != Look::Leader => {
             let knows_none = node.beliefs.first().is_some_and(|it| it.believes == Value::None);

@@ -89,12 +89,14 @@ impl NodeCard {
                 _ => translate(node.view.role).to_string(),
             },
         };
+
         let mut states = Vec::new();
         match &scene.suspected_by(node.id)[..] {
             [] => {}
             [monitor] => states.push(tr!("suspected by {monitor}")),
             several => states.push(tr!("suspected by {count} nodes", count = several.len())),
         }
+
         states.extend(impairments(node));
         NodeCard {
             role,
@@ -156,12 +158,14 @@ fn main_belief(node: &SceneNode) -> Option<BeliefCrown> {
     if node.beliefs.len() > 1 && belief.about != "leader" {
         return Some(monitor_summary(node));
     }
+
     let (believes, whom) = match &belief.believes {
         // The stage has only enough space for a node's name, so it shows the short word `none`. The tooltip says
         // "nobody".
         Value::None => ("none".to_string(), "nobody".to_string()),
         value => (value.to_string(), value.to_string()),
     };
+
     let verdict = if belief.right { "which is correct" } else { "which is wrong" };
     let mut note = format!("believes {}: {whom}, {verdict}", belief.about);
     if !belief.note.is_empty() {
@@ -177,11 +181,13 @@ fn monitor_summary(node: &SceneNode) -> BeliefCrown {
         let note = format!("is right about all {} nodes", node.beliefs.len());
         return BeliefCrown { about: "all", believes: "all".into(), right: true, note };
     };
+
     let more = wrong.count();
     let believes = match more {
         0 => first.about.to_string(),
         more => format!("{} +{more}", first.about),
     };
+
     let Belief { about, believes: opinion, truth, .. } = first;
     let note = format!(
         "is wrong about {} of {} nodes: believes that {about} is {opinion}, but it is {truth}",
@@ -260,9 +266,11 @@ mod tests {
         let mut scene = scene(2);
         let opinion = |about, right| Belief { about, ..leader_belief(right) };
         scene.nodes[0].beliefs = vec![opinion("n2", true), opinion("n3", true)];
+
         let crown = main_belief(&scene.nodes[0]).expect("the node has beliefs");
         assert_eq!((crown.believes.as_str(), crown.right), ("all", true));
         scene.nodes[0].beliefs.extend([opinion("n4", false), opinion("n5", false)]);
+
         let crown = super::main_belief(&scene.nodes[0]).expect("the node has beliefs");
         assert_eq!((crown.believes.as_str(), crown.right), ("n4 +1", false));
         assert!(
@@ -277,10 +285,12 @@ mod tests {
         let mut scene = scene(3);
         scene.nodes[0].suspects = vec![NodeId::server(2)];
         scene.nodes[1].slow = Span::from_ms(50);
+
         let card = NodeCard::new(&scene, &scene.nodes[1]);
         assert_eq!(card.states, ["suspected by n1", "slow by 50 ms"]);
         assert_eq!(card.word(&scene.nodes[1]), "suspected");
         assert_eq!(NodeCard::new(&scene, &scene.nodes[2]).word(&scene.nodes[2]), "follower");
+
         scene.nodes[1].condition = Condition::Down;
         let card = NodeCard::new(&scene, &scene.nodes[1]);
         assert_eq!(card.word(&scene.nodes[1]), "crashed");
@@ -297,9 +307,11 @@ mod tests {
             Standing::Learns,
             Standing::Outside,
         ];
+
         for (node, standing) in scene.nodes.iter_mut().zip(all) {
             node.standing = Some(standing);
         }
+
         let drawn = scene.nodes.iter().map(|node| {
             let card = NodeCard::new(&scene, node);
             (card.role, card.half)
@@ -312,6 +324,7 @@ mod tests {
             ("learner", None),
             ("outside", None),
         ];
+
         assert_eq!(drawn.collect::<Vec<_>>(), wanted.map(|it| (it.0.to_string(), it.1)));
         // A leader that removes itself briefly continues to lead as a non-member.
         scene.nodes[5].view.look = Look::Leader;
@@ -341,6 +354,7 @@ mod tests {
             waiting: 0,
             demand: None,
         };
+
         let mut strip = |pools| {
             scene.nodes[0].panels = vec![Panel::Pools { title: "Threads", pools }];
             NodeCard::new(&scene, &scene.nodes[0]).strip
@@ -358,9 +372,11 @@ mod tests {
             (1..=6).map(|term| LogEntry { term, text: "x".into() }).collect();
         scene.nodes[0].panels =
             vec![Panel::Log { title: "log", first: 3, entries, committed: 6, applied: 5 }];
+
         let DataMiniature::Log(entries) = NodeCard::new(&scene, &scene.nodes[0]).strip else {
             panic!("no log")
         };
+
         let marks: Vec<_> = entries.iter().map(|e| (e.index, e.term, e.committed)).collect();
         assert_eq!(marks, [(5, 3, true), (6, 4, true), (7, 5, false), (8, 6, false)]);
     }

@@ -37,11 +37,13 @@ impl Density {
         for (_, mark) in marks.range(marks.between(begin(from), to)) {
             let row = nodes.iter().position(|&node| mark.node == Some(node));
             let Some(lane) = row.and_then(|row| lanes.get_mut(row)) else { continue };
+
             let (arrived, lost) = match mark.kind {
                 MarkKind::Deliver => (1, 0),
                 MarkKind::Undelivered => (0, 1),
                 MarkKind::Start | MarkKind::Timer | MarkKind::Input | MarkKind::Held => continue,
             };
+
             let at = begin(mark.time);
             match lane.last_mut() {
                 Some(bin) if bin.at == at => {
@@ -51,6 +53,7 @@ impl Density {
                 Some(_) | None => lane.push(DensityBin { at, arrived, lost }),
             }
         }
+
         let most = lanes.iter().flatten().map(|bin| bin.arrived.max(bin.lost)).max();
         Density { stretch, most: most.unwrap_or(0), lanes }
     }

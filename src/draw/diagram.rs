@@ -273,15 +273,18 @@ fn build_lanes(
             condition: node.condition,
             badge_field: node.view.badge,
         };
+
         for step in steps[..done].iter().rev().filter(|step| step.node == Some(node.id)) {
             for change in step.changes.iter().rev() {
                 tracer.apply_change(change.field, &change.old, looks);
             }
         }
+
         let waits = node.timers.iter().filter(|_| node.condition != Condition::Down);
         let timers = waits.map(|timer| (timer.set_at, timer.due, timer.name.clone())).collect();
         Lane { timers, ..trace_lane(tracer, from, to, steps, looks) }
     };
+
     scene.nodes.iter().map(lane).collect()
 }
 
@@ -304,11 +307,13 @@ fn trace_lane(
                 lane.badges.push((step.time, change.new.to_string()));
             }
         }
+
         if tracer.state() != before {
             lane.states.push((since, step.time.max(since), before));
             since = step.time.max(since);
         }
     }
+
     lane.states.push((since, to, tracer.state()));
     lane
 }
@@ -326,11 +331,13 @@ fn message_arrows(scene: &Scene, steps: &[Rc<Step>]) -> Vec<MessageArrow> {
             }
             Cause::Start | Cause::Timer(_) | Cause::Input { .. } | Cause::Held(_) => {}
         }
+
         for sent in &step.sent {
             let arrow = in_flight_arrow(&sent.message, sent.fate, ahead);
             arrows.insert(sent.message.id, MessageArrow { sent_in: Some(step.index), ..arrow });
         }
     }
+
     for flight in &scene.messages {
         let arrow = in_flight_arrow(&flight.message, flight.fate, false);
         // If the user has rewound the run, the actual outcome of a message in flight may already be known. Keep that
@@ -342,6 +349,7 @@ fn message_arrows(scene: &Scene, steps: &[Rc<Step>]) -> Vec<MessageArrow> {
         });
         arrows.entry(flight.message.id).or_insert(arrow);
     }
+
     arrows.into_values().collect()
 }
 
@@ -385,6 +393,7 @@ fn record_arrow_end(
 
 fn event_points(scene: &Scene, steps: &[Rc<Step>]) -> Vec<Point> {
     let mut points = Vec::new();
+
     for step in steps {
         let (kind, text) = match &step.cause {
             Cause::Start => (PointKind::Start, tr!("starts").to_string()),
@@ -397,6 +406,7 @@ fn event_points(scene: &Scene, steps: &[Rc<Step>]) -> Vec<Point> {
             Cause::Deliver(message) => (PointKind::Arrival, message.kind.to_string()),
             Cause::Undelivered { .. } => continue,
         };
+
         let Step { index, time, node, .. } = **step;
         let ahead = index >= scene.next_step;
         if let Some(violation) = &step.violation {
@@ -419,6 +429,7 @@ fn failure_intervals(from: Time, to: Time, scene: &Scene) -> Vec<Stretch> {
         let here = end >= from && start <= to;
         here.then_some(Stretch { from: start.max(from), to: end, text, apart: false, lasts })
     };
+
     scene.failures.iter().enumerate().filter_map(stretch).collect()
 }
 
@@ -435,6 +446,7 @@ fn fault_intervals(from: Time, to: Time, scene: &Scene) -> Vec<Stretch> {
         let lasts = fault.present;
         here.then_some(Stretch { from, to, text, apart, lasts })
     };
+
     scene.faults.iter().filter_map(stretch).collect()
 }
 
@@ -499,6 +511,7 @@ mod tests {
         down.changes = vec![role_change("leader", "follower")];
         let mut up = step_at_node(8, 120, 1, Cause::Start);
         up.changes = vec![role_change("follower", "leader")];
+
         let lane = &diagram_of_steps(vec![down, up], 5).lanes[0];
         let leader = LaneState::Role(Look::Leader);
         let follower = LaneState::Role(Look::Follower);
@@ -518,9 +531,11 @@ mod tests {
             fate: DeliveryOutcome::Lost,
             copy_of: None,
         }];
+
         let lost = Cause::Undelivered { message, why: Loss::Lost };
         let all = diagram_of_steps(vec![sends, step_at_node(2, 35, 2, lost)], 3);
         assert_eq!(all.slants.len(), 1);
+
         let arrow = &all.slants[0];
         assert_eq!((arrow.sent_at, arrow.ends_at), (Time(10_000), Time(35_000)));
         assert_eq!((arrow.end, arrow.step), (ArrowEnd::Lost(Loss::Lost), Some(2)));

@@ -49,6 +49,7 @@ pub fn legend(scene: &Scene) -> Vec<(Sign, String)> {
             legend.push((sign, means));
         }
     }
+
     if scene.links.iter().any(|link| link.cut) {
         legend.push((Sign::Cut, tr!("link is cut").to_string()));
     }
@@ -64,22 +65,26 @@ fn node_legend_entries(scene: &Scene, node: &SceneNode) -> Vec<(Sign, String)> {
         Condition::Paused => vec![(Sign::Paused, tr!("paused").to_string())],
         Condition::Up => vec![(Sign::Look(node.view.look), translate(node.view.role).to_string())],
     };
+
     let mut add = |is_there: bool, sign: Sign, means: &str| {
         if is_there {
             signs.push((sign, means.to_string()));
         }
     };
+
     let is_up = node.condition != Condition::Down;
     add(
         is_up && !node.timers.is_empty() && node.view.look != Look::Client,
         Sign::Timer,
         tr!("time until its next timer"),
     );
+
     add(
         !scene.suspected_by(node.id).is_empty(),
         Sign::Suspected,
         tr!("suspected of having failed"),
     );
+
     add(node.ails, Sign::Fault, tr!("has a fault"));
     add(node.slow.max(node.slow_disk).us() > 0, Sign::Slow, tr!("slow"));
     add(node.skew_ppm != 0, Sign::Clock, tr!("its clock is skewed"));

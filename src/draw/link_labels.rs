@@ -32,11 +32,13 @@ const LABEL_SIDEWAYS_OFFSETS: [f64; 5] = [0.0, 28.0, -28.0, 56.0, -56.0];
 pub fn link_notes(scene: &Scene, ring: &Ring) -> Vec<LinkNote> {
     let mut notes: Vec<LinkNote> = Vec::new();
     let mut taken: Vec<Rect> = Vec::new();
+
     for link in scene.links.iter().filter(|link| link.settings.is_some()) {
         let back = scene.links.iter().find(|back| (back.from, back.to) == (link.to, link.from));
         let own = settings_text(scene, link);
         let other = back.and_then(|back| settings_text(scene, back));
         let Some(text) = own.clone() else { continue };
+
         let text = if own != other {
             format!("{}→{} {text}", link.from, link.to)
         } else if link.from > link.to {
@@ -45,12 +47,14 @@ pub fn link_notes(scene: &Scene, ring: &Ring) -> Vec<LinkNote> {
         } else {
             text
         };
+
         let (from, to) = line(ring, link.from.min(link.to), link.from.max(link.to));
         let place = |(side, share): (f64, f64)| {
             let at = offset_sideways(from.towards(to, share), (from, to), side * ring.unit);
             let (label, rect) = place_label(ring, at, text.clone(), &taken)?;
             Some((Point { x: at.x, y: at.y + label.below }, rect))
         };
+
         if let Some((at, rect)) = LABEL_SIDEWAYS_OFFSETS
             .into_iter()
             .flat_map(|side| LABEL_POSITIONS_ALONG_LINK.map(|share| (side, share)))

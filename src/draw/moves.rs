@@ -24,6 +24,7 @@ impl MoveScale {
             if times.last() < Some(&time) {
                 times.push(time);
             }
+
             if switches && time > now {
                 break;
             }
@@ -77,6 +78,7 @@ mod tests {
             (95, "set network 0"),
             (99, "crash n2"),
         ];
+
         let scale = MoveScale::new(&actions.map(|(time, action)| (Time(time), action)), Time(7));
         assert_eq!(scale.times, [5, 6, 90, 95].map(Time));
         assert_eq!([0, 5, 89, 90].map(|time| scale.number_at(Time(time))), [0, 0, 1, 2]);

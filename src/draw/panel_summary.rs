@@ -83,6 +83,7 @@ pub(super) fn queue_note(
         total => format!("{total} requests are waiting"),
     };
     words.push_str(&capacity.map_or(".".into(), |most| format!(", and the limit is {most}.")));
+
     if let Some(age) = oldest.filter(|age| *age > Span::ZERO) {
         words.push_str(&format!(" The oldest has waited for {}.", format_span(age)));
     }
@@ -90,6 +91,7 @@ pub(super) fn queue_note(
         let old = format_span(deadline);
         words.push_str(&format!(" Hollow: expired after {old}."));
     }
+
     if each > 1 {
         words.push_str(&format!(" One square: {each} requests."));
     }
@@ -143,13 +145,16 @@ mod tests {
             waiting: 30,
             demand: Some(Demand { in_ten_seconds: 50, held: Span::from_secs(10) }),
         };
+
         let small = pool(4, vec![("A", 2), ("B", 1)]);
         let tank = Tank::new(&small);
         assert_eq!(tank.dots, [Some("A"), Some("A"), Some("B"), None]);
         assert_eq!((tank.each, tank.waiting), (1, 20));
+
         let tank = Tank::new(&pool(100, vec![("A", 50)]));
         assert_eq!((tank.each, tank.dots.len(), tank.waiting), (2, 50, 15));
         assert_eq!(tank.dots.iter().flatten().count(), 25);
+
         let name = describe_panel(&Panel::Pools { title: "Threads", pools: vec![small] });
         let needed = "needed 5.0 a second × 10 s = 50.0";
         assert_eq!(name, format!("Threads: A, 3 of 4 taken, 30 waiting, {needed}"));

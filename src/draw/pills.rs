@@ -64,12 +64,14 @@ pub(crate) fn place_pills_with_backlogs(
         let half = pill_half(&words);
         let sides: &[f64] =
             if losing { &[LOSS_LABEL_OFFSET, 2.0 * LOSS_LABEL_OFFSET] } else { &[0.0] };
+
         for &side in sides {
             for share in PILL_POSITIONS_ALONG_FLOW {
                 let at = offset_sideways(way.0.towards(way.1, share), way, side * ring.unit);
                 let pill = Pill { at, half, words: words.clone(), losing };
                 let rect = pill.rect(ring.unit);
                 let taken = pills.iter().any(|other| other.rect(ring.unit).overlaps(&rect));
+
                 // A backlog seems to belong to the nearest node.
                 let is_astray = owner.is_some_and(|owner| {
                     ring.seats.iter().any(|it| at.distance(it.at) < at.distance(ring.at(owner)))
@@ -82,11 +84,13 @@ pub(crate) fn place_pills_with_backlogs(
         }
         false
     };
+
     for flow in flows {
         if let Amount::Rate { lost: lost @ 1.., .. } = flow.amount {
             place(message_path(ring, flow.from, flow.to), tr!("{lost}/s lost"), true, None);
         }
     }
+
     for flow in flows {
         let words = match flow.amount {
             Amount::Now(count) => format!("×{count}"),
@@ -94,6 +98,7 @@ pub(crate) fn place_pills_with_backlogs(
         };
         place(message_path(ring, flow.from, flow.to), words, false, None);
     }
+
     let mut labelled = Vec::new();
     for &(from, to, count) in backlogs {
         let (sender, receiver) = message_path(ring, from, to);

@@ -45,6 +45,7 @@ pub fn picture(scene: &Scene) -> String {
         let (x2, y2) = to_pixels(ring.at(tie.b));
         append(&mut svg, format_args!("M{x1} {y1}L{x2} {y2}"));
     }
+
     svg.push_str("\"/>");
     for flight in scene.messages.iter().take(MESSAGES_MAX) {
         let message = &flight.message;
@@ -60,6 +61,7 @@ pub fn picture(scene: &Scene) -> String {
             ),
         );
     }
+
     let size = ring.radius as i64;
     for node in &scene.nodes {
         let fill = match (node.condition, node.view.look) {
@@ -70,6 +72,7 @@ pub fn picture(scene: &Scene) -> String {
             (_, Look::Client) => "var(--surface,#fff)",
             (_, Look::Server | Look::Store | Look::Relay) => "var(--surface,#fff)",
         };
+
         // Peers are round, while clients and servers are square.
         let round = match node.view.look {
             Look::Leader | Look::Candidate | Look::Follower => size,
@@ -78,6 +81,7 @@ pub fn picture(scene: &Scene) -> String {
         let (x, y) = to_pixels(ring.at(node.id));
         let left = x - size;
         let top = y - size;
+
         let wide = 2 * size;
         append(
             &mut svg,
@@ -85,6 +89,7 @@ pub fn picture(scene: &Scene) -> String {
                 "<rect fill=\"{fill}\" stroke=\"var(--edge,#828792)\" stroke-width=\"1.5\" x=\"{left}\" y=\"{top}\" width=\"{wide}\" height=\"{wide}\" rx=\"{round}\""
             ),
         );
+
         svg.push_str(match node.view.look {
             Look::Candidate => " stroke-dasharray=\"4 3\"/>",
             Look::Leader
@@ -94,6 +99,7 @@ pub fn picture(scene: &Scene) -> String {
             | Look::Store
             | Look::Relay => "/>",
         });
+
         if node.view.look == Look::Leader {
             draw_crown(&mut svg, x, y, size / 2);
         }
@@ -108,6 +114,7 @@ fn draw_crown(svg: &mut String, x: i64, y: i64, half: i64) {
     let high = y - half * 2 / 3;
     let low = y + half * 2 / 3;
     let a = x - half / 2;
+
     let b = x + half / 2;
     append(
         svg,

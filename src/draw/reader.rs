@@ -102,6 +102,7 @@ impl DiagramReader {
             self.turning_point_cache.clear();
             self.cached_run_id = run;
         }
+
         self.turning_point_cache.retain(|step, _| range.contains(step));
         let marks = session.marks().range(range).filter(|(_, mark)| mark.turning);
         let all: Vec<StepIndex> = marks.map(|(step, _)| step).collect();
@@ -114,6 +115,7 @@ impl DiagramReader {
             self.turning_point_cache.insert(index, step.clone());
             Some(step)
         };
+
         newest.iter().filter_map(&mut read).collect()
     }
 
@@ -137,6 +139,7 @@ impl DiagramReader {
                 self.record_role_looks(&session.scene());
             }
         }
+
         if session.position() != here.0 {
             session.back_to(here);
         }

@@ -151,6 +151,7 @@ impl Ring {
     ) -> Option<Ring> {
         let is_same =
             ((self.width, self.height), self.unit, &self.structure) == (size, unit, structure);
+
         // The links of the selected client, if any, are at the end of the list. Find that client, so that the new
         // layout keeps its links.
         let last = self.ties.last().map(|tie| tie.a);

@@ -127,6 +127,7 @@ impl Sequence {
             };
             rows.filter(is_wanted).collect::<Vec<_>>()
         };
+
         let mut columns: Vec<NodeId> = Vec::new();
         let mut fits = |row: &SequenceRow| {
             let new: Vec<NodeId> =
@@ -135,11 +136,13 @@ impl Sequence {
             columns.extend(new.into_iter().filter(|_| fits));
             fits
         };
+
         let mut rows: Vec<_> =
             rows_of(past).into_iter().rev().take(PAST_ROWS_MAX).take_while(&mut fits).collect();
         rows.reverse();
         rows.extend(rows_of(future).into_iter().take(FUTURE_ROWS_MAX).take_while(&mut fits));
         remove_repeated_names(&mut rows);
+
         let shows_all = scene.nodes.len() <= MAX_NODES_TO_SHOW_ALL_COLUMNS;
         let ids = scene.nodes.iter().map(|node| node.id);
         Sequence { columns: ids.filter(|id| shows_all || columns.contains(id)).collect(), rows }
@@ -206,6 +209,7 @@ fn folded_row(steps: &[Rc<Step>], options: SequenceOptions) -> Option<SequenceRo
     {
         return None;
     }
+
     let sender = if rounds.iter().all(|step| step.node == first.node) { first.node } else { None };
     let count = rounds.len();
     let text = match sender {
@@ -216,6 +220,7 @@ fn folded_row(steps: &[Rc<Step>], options: SequenceOptions) -> Option<SequenceRo
         ),
         None => trn!(count, "{count} rounds of heartbeats", "{count} rounds of heartbeats"),
     };
+
     let content = RowContent::Folded { text };
     Some(SequenceRow { step: first.index, time: first.time, content })
 }
@@ -232,6 +237,7 @@ fn step_rows(lab: &Lab, scene: &Scene, step: &Step) -> Vec<SequenceRow> {
         let name = Some(format_kind(message));
         RowContent::Message { from: message.from, to: message.to, label, name, travelled }
     });
+
     let contents = event_content(lab, step).into_iter().chain(messages);
     contents.map(|content| SequenceRow { step: step.index, time: step.time, content }).collect()
 }
@@ -254,6 +260,7 @@ fn event_content(lab: &Lab, step: &Step) -> Option<RowContent> {
             }
             field => format!("{field} {}", change.new),
         });
+
     let changes = capitalized(&changes.collect::<Vec<_>>().join(", "));
     let detects = step.faults.iter().any(|change| change.stage == FaultStage::Detected);
     let (kind, text) = match (&step.cause, &step.violation) {
@@ -294,6 +301,7 @@ fn event_content(lab: &Lab, step: &Step) -> Option<RowContent> {
         _ if changes.is_empty() => return None,
         _ => (EventKind::Change, changes),
     };
+
     Some(RowContent::Event { node: step.node, kind, text })
 }
 

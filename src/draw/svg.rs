@@ -155,6 +155,7 @@ fn render_document(diagram: &Diagram, options: &DiagramOptions) -> String {
         blank_after: diagram.to,
         colours: &COLOURS,
     };
+
     let height = axes.height();
     let mut svg = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {WIDTH} {height}\" width=\"{WIDTH}\" \
@@ -164,6 +165,7 @@ fn render_document(diagram: &Diagram, options: &DiagramOptions) -> String {
         escape_html(&options.title),
         escape_html(&options.title),
     );
+
     draw_contents(diagram, &axes, options.blank, &mut svg);
     svg.push_str("</svg>\n");
     svg
@@ -182,6 +184,7 @@ pub fn on_paper(diagram: &Diagram, until: Time) -> String {
         blank_after: until,
         colours: &MONOCHROME_COLOURS,
     };
+
     let (width, height) = (PRINT_SIZE.0, axes.height());
     let mut svg = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" role=\"img\" \
@@ -189,6 +192,7 @@ pub fn on_paper(diagram: &Diagram, until: Time) -> String {
          <title>Space–time diagram from {} to {}</title>\n",
         diagram.from, diagram.to,
     );
+
     draw_contents(diagram, &axes, false, &mut svg);
     if until < diagram.to {
         let x = format_tenths(axes.x_in_tenths(until));
@@ -198,6 +202,7 @@ pub fn on_paper(diagram: &Diagram, until: Time) -> String {
              <text x=\"{x}\" y=\"12\" text-anchor=\"middle\" font-weight=\"600\">now</text>\n"
         ));
     }
+
     svg.push_str("</svg>\n");
     svg
 }
@@ -212,6 +217,7 @@ fn draw_contents(diagram: &Diagram, axes: &Axes, blank: bool, svg: &mut String) 
     for (row, lane) in diagram.lanes.iter().enumerate() {
         draw_lifeline(lane, row, axes, svg);
     }
+
     draw_density(diagram, axes, svg);
     if !blank {
         // Label only one message of each broadcast.
@@ -222,6 +228,7 @@ fn draw_contents(diagram: &Diagram, axes: &Axes, blank: bool, svg: &mut String) 
             draw_message(arrow, diagram, axes, is_labelled && first, svg);
         }
     }
+
     draw_points(diagram, axes, svg);
 }
 
@@ -230,6 +237,7 @@ fn draw_density(diagram: &Diagram, axes: &Axes, svg: &mut String) {
     let Some(density) = &diagram.density else { return };
     let most = i64::from(density.most.max(1));
     let high = |count: u32| i64::from(count) * (axes.lane_pitch / 2 - 2) * 10 / most;
+
     for (row, bins) in density.lanes.iter().enumerate() {
         let y = axes.y_in_tenths(row);
         for bin in bins.iter().filter(|bin| bin.at < axes.blank_after) {
@@ -237,6 +245,7 @@ fn draw_density(diagram: &Diagram, axes: &Axes, svg: &mut String) {
             let end = axes.x_in_tenths(bin.at + density.stretch);
             let up = high(bin.arrived);
             let down = high(bin.lost);
+
             let wide = format_tenths((end - x - 10).max(10));
             svg.push_str(&format!(
                 "<path d=\"M{} {}h{wide}v{}h-{wide}z\" fill=\"#999\"/>",
@@ -244,6 +253,7 @@ fn draw_density(diagram: &Diagram, axes: &Axes, svg: &mut String) {
                 format_tenths(y - up),
                 format_tenths(up),
             ));
+
             if down > 0 {
                 svg.push_str(&format!(
                     "<path d=\"M{} {}h{wide}v{}h-{wide}z\"/>",
@@ -303,11 +313,13 @@ fn draw_lifeline(lane: &Lane, row: usize, axes: &Axes, svg: &mut String) {
         format_tenths(y + 45),
         lane.id,
     ));
+
     if axes.blank_after < axes.from + axes.duration {
         let from = format_tenths(axes.x_in_tenths(axes.blank_after));
         let to = format_tenths(axes.x_in_tenths(axes.from + axes.duration));
         svg.push_str(&format!("<path d=\"M{from} {}H{to}\" stroke=\"#bbb\"/>\n", format_tenths(y)));
     }
+
     for (from, to, state) in lane.states.iter().filter(|(from, ..)| *from < axes.blank_after) {
         let start = axes.x_in_tenths(*from);
         let from = format_tenths(start);
@@ -315,6 +327,7 @@ fn draw_lifeline(lane: &Lane, row: usize, axes: &Axes, svg: &mut String) {
         let mut line = |y: i64, style: &str| {
             svg.push_str(&format!("<path d=\"M{from} {}H{to}\" {style}/>\n", format_tenths(y)));
         };
+
         match state {
             LaneState::Role(Look::Leader) => {
                 let style = format!("stroke=\"{}\" stroke-width=\"2.6\"", axes.colours.leader);
@@ -338,6 +351,7 @@ fn draw_lifeline(lane: &Lane, row: usize, axes: &Axes, svg: &mut String) {
             }
         }
     }
+
     let busy = lane.badges.len() > 20;
     for (time, badge) in lane.badges.iter().filter(|(time, _)| !busy && *time <= axes.blank_after) {
         let x = format_tenths(axes.x_in_tenths(*time) + 30);
@@ -359,16 +373,19 @@ fn draw_message(
     if arrow.sent_at > axes.blank_after {
         return;
     }
+
     let x1 = axes.x_in_tenths(arrow.sent_at);
     let y1 = axes.y_in_tenths(diagram.row(arrow.from));
     let mut x2 = axes.x_in_tenths(arrow.ends_at);
     let mut y2 = axes.y_in_tenths(diagram.row(arrow.to));
+
     // If the message is still in flight where the blank part of the diagram begins, hide its outcome.
     let open = arrow.ends_at > axes.blank_after;
     if open {
         let known = axes.x_in_tenths(axes.blank_after);
         (x2, y2) = (known, y1 + (y2 - y1) * (known - x1) / (x2 - x1).max(1));
     }
+
     let dead = !open
         && match arrow.end {
             ArrowEnd::Arrived => false,
@@ -377,11 +394,13 @@ fn draw_message(
                 !matches!(fate, DeliveryOutcome::Travelling | DeliveryOutcome::Waiting)
             }
         };
+
     if dead {
         // End a lost message short of its receiver.
         x2 = x1 + (x2 - x1) * 8 / 10;
         y2 = y1 + (y2 - y1) * 8 / 10;
     }
+
     let stroke = if dead { axes.colours.lost_message } else { axes.colours.message };
     svg.push_str(&format!(
         "<g><title>{} {} to {}: {}</title><path d=\"M{} {}L{} {}\" stroke=\"{stroke}\"/>",
@@ -394,6 +413,7 @@ fn draw_message(
         format_tenths(x2),
         format_tenths(y2),
     ));
+
     if dead {
         svg.push_str(&cross_path(x2, y2, 5));
     } else if !open {
@@ -403,6 +423,7 @@ fn draw_message(
             format_tenths(y2)
         ));
     }
+
     if is_labelled {
         let x = x1 + (x2 - x1) * 3 / 10;
         let y = y1 + (y2 - y1) * 3 / 10;
@@ -421,12 +442,14 @@ fn draw_message(
 fn draw_points(diagram: &Diagram, axes: &Axes, svg: &mut String) {
     let top_of_all = axes.top;
     let foot = axes.bottom();
+
     for point in diagram.points.iter().filter(|point| point.time <= axes.blank_after) {
         let fill = match point.kind {
             PointKind::Input => axes.colours.action,
             PointKind::Violation => axes.colours.violation,
             PointKind::Timer | PointKind::Start | PointKind::Held | PointKind::Arrival => continue,
         };
+
         let x = format_tenths(axes.x_in_tenths(point.time));
         let (mark, words) = match point.node {
             Some(node) => {
@@ -436,6 +459,7 @@ fn draw_points(diagram: &Diagram, axes: &Axes, svg: &mut String) {
             }
             None => (format!("M{x} {top_of_all}V{foot}\" stroke-dasharray=\"5 4"), foot * 10 - 40),
         };
+
         svg.push_str(&format!(
             "<g><title>{}: {}</title><path d=\"{mark}\" stroke=\"{fill}\"/><text x=\"{}\" y=\"{}\" \
              font-size=\"11\" fill=\"{}\" stroke=\"#fff\" stroke-width=\"3\" \
@@ -469,6 +493,7 @@ pub fn most_informative_window(steps: &[Rc<Step>], messages: usize) -> (Time, Ti
     let first =
         steps.iter().position(|step| comes_to(step, FaultStage::Introduced)).unwrap_or_default();
     let mut sent = 0;
+
     let mut over = false;
     let included = steps[first..].iter().take_while(|step| {
         let before = !over && sent <= messages;
@@ -476,6 +501,7 @@ pub fn most_informative_window(steps: &[Rc<Step>], messages: usize) -> (Time, Ti
         over |= comes_to(step, FaultStage::Recovered);
         before
     });
+
     let fault = steps.get(first).map_or(Time::ZERO, |step| step.time);
     let span =
         included.last().map_or(Span::ZERO, |step| step.time.since(fault)).max(MIN_WINDOW_LENGTH);

@@ -90,12 +90,14 @@ impl TimeScale {
             let failed: u64 = counts.iter().map(|it| it.harmed()).sum();
             (left, served, failed)
         });
+
         let sums: Vec<_> = sums
             .filter(|(left, served, failed)| (0.0..1.0).contains(left) && served + failed > 0)
             .collect();
         let most = sums.iter().map(|(_, served, failed)| *served.max(failed)).max().unwrap_or(1);
         let height =
             |count: u64| if count == 0 { 0.0 } else { (count as f64 / most as f64).max(0.25) };
+
         let width = interval_share * merged as f64;
         sums.into_iter()
             .map(|(left, served, failed)| RequestBar {
@@ -139,6 +141,7 @@ pub fn silent_outages(scene: &Scene) -> Vec<(Time, Time)> {
         {
             return Some((from, scene.time));
         }
+
         let harm = counts[index + 1..].iter().position(|it| it.harmed() > 0);
         let limit = harm.map_or(scene.time, |gap| start_of(index + 1 + gap));
         let failure =
@@ -148,17 +151,20 @@ pub fn silent_outages(scene: &Scene) -> Vec<(Time, Time)> {
         {
             return Some((from, limit.min(*end)));
         }
+
         let gap = counts[index + 1..].iter().position(|it| it.served() + it.harmed() > 0);
         let next = match gap {
             Some(0) => return None,
             Some(gap) => start_of(index + 1 + gap),
             None => return Some((from, scene.time)),
         };
+
         let entries = scene.faults.iter().flat_map(|fault| &fault.history);
         let recoveries =
             entries.filter(|it| it.stage == FaultStage::Recovered && it.time >= start_of(index));
         Some((from, recoveries.map(|it| it.time).fold(next, Time::min)))
     };
+
     let harmed = (0..counts.len()).filter(|index| counts[*index].harmed() > 0);
     let mut outages = Vec::new();
     for (from, to) in harmed.filter_map(outage) {

@@ -128,12 +128,14 @@ pub fn streams(steps: &[Rc<Step>], since: Time, now: Time) -> Vec<Flow> {
         messages.push(message);
         *all_lost += lost;
     }
+
     let rate = |count: u64| round_to_two_digits((count * 1_000_000).div_ceil(time));
     let flow = |((from, to), (messages, lost)): ((NodeId, NodeId), (Vec<&Envelope>, u64))| {
         let arrived = rate(messages.len() as u64 - lost);
         let kind = most_common_kind(messages.iter().map(|message| message.kind));
         Flow { from, to, amount: Amount::Rate { arrived, lost: rate(lost) }, kind }
     };
+
     links
         .into_iter()
         .filter(|(_, (messages, _))| messages.len() >= MIN_MESSAGES_FOR_FLOW)
@@ -182,6 +184,7 @@ pub fn traffic(
             let index = if latest == Some(from) { 0 } else { backlogs.len() };
             backlogs.insert(index, (from, to, unread.count()));
         }
+
         if count > 0 && streams.is_none() {
             let kind = most_common_kind(travelling.map(|it| it.message.kind));
             flows.push(Flow { from, to, amount: Amount::Now(count as u64), kind });
@@ -206,12 +209,14 @@ pub fn traffic(
         let message = &flight.message;
         let is_chosen = chosen == Some(flight.message.id);
         let in_flow = !is_chosen && is_flow(&links[&(message.from, message.to)]);
+
         // Skip a message that its flow represents. Waiting messages are skipped even while paused, because they would
         // all be drawn at the same point.
         let is_queued = is_queued(scene, flight);
         if in_flow && (!has_dots || is_queued) {
             continue;
         }
+
         let MessageLabel { text, topic, is_reply } = stage_label(message, ring);
         let at = FlightPath::in_scene(flight, ring, scene).position_at(scene.time, false);
         let room = label_rect(at, &text, ring.unit);
@@ -221,15 +226,18 @@ pub fn traffic(
             || is_wanted
                 && is_unobstructed(&room, ring, &taken)
                 && !(moving && will_cover_another_node(flight, &text, ring, scene.time));
+
         if has_words {
             taken.push(room);
             labelled += 1;
         }
+
         let fate = visible_status(if is_queued { DeliveryOutcome::Waiting } else { flight.fate });
         let note = fate.map(str::to_string).or_else(|| is_chosen.then(|| format_kind(message)));
         let label =
             if !in_flow { note.and_then(|note| place_label(ring, at, note, &taken)) } else { None };
         taken.extend(label.iter().map(|(_, rect)| *rect));
+
         let tag = if has_words { text.into() } else { String::new() };
         let label = label.map(|(it, _)| it);
         singles.push(SingleMessage { id: message.id, tag, topic, is_reply, way, fate, label });
@@ -255,6 +263,7 @@ fn will_cover_another_node(flight: &Flight, text: &str, ring: &Ring, now: Time) 
     let path = FlightPath::new(flight, ring);
     let start = path.position_at(now, false);
     let end = path.position_at(message.arrives_at, false);
+
     let others = || ring.seats.iter().filter(|seat| ![message.from, message.to].contains(&seat.id));
     (1..=SAMPLES).any(|sample| {
         let at = start.towards(end, f64::from(sample) / f64::from(SAMPLES));
@@ -365,6 +374,7 @@ pub(super) fn place_label(
         let free = ring.is_free(&rect) && !taken.iter().any(|other| other.overlaps(&rect));
         free.then_some((below, rect))
     });
+
     found.map(|(below, rect)| (Label { below, text }, rect))
 }
 
@@ -396,6 +406,7 @@ impl FlightPath {
         let inset = Some((room.right / across).min(room.bottom / down));
         let inset =
             inset.filter(|inset| *inset < 0.45 && label.topic != Topic::Routine).unwrap_or(0.0);
+
         let end = match flight.fate {
             DeliveryOutcome::Cut => ring.path_fraction_at_cut(message.from, message.to) - 0.04,
             DeliveryOutcome::Lost | DeliveryOutcome::Overflow => PATH_FRACTION_WHEN_LOST,
@@ -404,6 +415,7 @@ impl FlightPath {
             | DeliveryOutcome::Dropped
             | DeliveryOutcome::Corrupted => 1.0,
         };
+
         let path_fraction_range = (inset.min(end), end.min(1.0 - inset));
         let send_and_arrival_times = (message.sent_at, message.arrives_at);
         let is_waiting = flight.fate == DeliveryOutcome::Waiting;
@@ -431,6 +443,7 @@ impl FlightPath {
                 (now.since(self.send_and_arrival_times.0).us() as f64 / whole).min(1.0)
             }
         };
+
         self.endpoints.0.towards(
             self.endpoints.1,
             self.path_fraction_range.0
@@ -500,6 +513,7 @@ mod tests {
                 id += 1;
             }
         }
+
         let ring = Ring::new(&scene.nodes, 720.0, 430.0, 1.0);
         (scene, ring)
     }
@@ -512,6 +526,7 @@ mod tests {
         let to = NodeId::server(2);
         let flow = Flow { from, to, amount: Amount::Now(9), kind: "RequestVote" };
         assert_eq!(shown.flows, [flow]);
+
         let lettered = |shown: &Traffic| -> Vec<u64> {
             let singles = shown.singles.iter().filter(|single| !single.tag.is_empty());
             singles.map(|single| single.id.0).collect()
@@ -542,16 +557,19 @@ mod tests {
             .flat_map(|from| (1..=5).filter(move |&to| to != from).map(move |to| (from, to, 1)))
             .collect();
         let (mut scene, ring) = scene_with_messages(&all);
+
         for ms in 0..20 {
             scene.time = Time(1_240_100 + ms * 1_000);
             let singles = traffic(&scene, &ring, None, true, None, &[]).singles;
             assert_eq!(singles.len(), all.len());
+
             let room = |single: &SingleMessage| {
                 let at = flight_at(&scene.messages[single.id.0 as usize], &ring, scene.time, false);
                 label_rect(at, &single.tag, 1.0)
             };
             let rooms: Vec<Rect> =
                 singles.iter().filter(|it| it.tag == "Vote for me?").map(room).collect();
+
             assert!((1..=4).contains(&rooms.len()), "{} labels", rooms.len());
             for (index, room) in rooms.iter().enumerate() {
                 assert!(rooms[..index].iter().all(|other| !other.overlaps(room)));

@@ -40,21 +40,25 @@ pub fn worksheet(
     let mut html = format!("<article class=\"worksheet\">{}", header_html(lesson, link, edition));
     let cards = paper_cards(lesson)?;
     let last = cards.len().saturating_sub(1);
+
     // In a round of *Be the node*, a picture of the run or the name of the mistake would give the answer away.
     let has_figures = !lesson.is_round();
     for (index, mut paper_card) in cards.into_iter().enumerate() {
         if !has_figures {
             paper_card.heading = Some(format!("Question {}", index + 1));
         }
+
         let turns = has_figures
             && edition == Edition::Sheet
             && index < last
             && matches!(paper_card.then, PaperPrompt::Question(_));
         html.push_str(&card_html(paper_card, edition, has_figures));
+
         if turns {
             html.push_str("<p class=\"turn\">Cover what follows until you have answered.</p>");
         }
     }
+
     Ok(html + "</article>\n")
 }
 
@@ -74,6 +78,7 @@ fn header_html(lesson: &Lesson, link: Option<&str>, edition: Edition) -> String 
         Edition::Sheet => "<p class=\"name\"><span>Name</span><span>Date</span></p>",
         Edition::Key => "<p class=\"name\">Key</p>",
     };
+
     let code = link.and_then(qr::code).map_or(String::new(), |(size, path)| {
         format!(
             "<figure class=\"code\"><svg viewBox=\"-1 -1 {0} {0}\" role=\"img\" aria-label=\"QR code of the \
@@ -81,11 +86,13 @@ fn header_html(lesson: &Lesson, link: Option<&str>, edition: Edition) -> String 
             size + 2
         )
     });
+
     let title = escape_html(if lesson.is_round() {
         faultline_course::practice::TITLE
     } else {
         &lesson.title
     });
+
     let minutes = lesson.minutes;
     let minutes = if minutes > 0 { format!(", {minutes} minutes") } else { String::new() };
     format!("<header><div><h1>{title}</h1><p>{lab}{minutes}</p>{name}</div>{code}</header>")
@@ -97,6 +104,7 @@ fn card_html(paper_card: PaperCard, edition: Edition, has_figure: bool) -> Strin
         html.push_str(&format!("<h2>{}</h2>", escape_html(heading)));
     }
     html.push_str(&paragraphs_html(&paper_card.texts));
+
     html.push_str(&match paper_card.then {
         PaperPrompt::Nothing => String::new(),
         PaperPrompt::Question(question) => question_html(*question, edition, has_figure),
@@ -122,6 +130,7 @@ fn question_html(mut question: PaperQuestion, edition: Edition, has_figure: bool
     } else {
         String::new()
     };
+
     let choices: String =
         question.choices.iter().map(|choice| choice_html(choice, edition)).collect();
     let rest = match edition {
@@ -130,6 +139,7 @@ fn question_html(mut question: PaperQuestion, edition: Edition, has_figure: bool
             format!("<div class=\"answer\">{}</div>", paragraphs_html(&question.answer))
         }
     };
+
     let text = AuthorText::new(&question.text).to_html();
     format!("<div class=\"ask\">{picture}<h3>{text}</h3><ol>{choices}</ol>{rest}</div>")
 }
@@ -140,6 +150,7 @@ fn choice_html(choice: &PaperChoice, edition: Edition) -> String {
     } else {
         format!("<pre>{}</pre>", escape_html(&choice.code.join("\n")))
     };
+
     let text = AuthorText::new(&choice.text).to_html();
     match (edition, choice.is_right, &choice.but) {
         (Edition::Key, true, _) => {
@@ -166,6 +177,7 @@ fn question_figure(run: &mut Session, (position, asked): (u64, Time), edition: E
         Edition::Key => (run.position(), to),
     };
     let start = run.marks().between(from, until).start.min(end);
+
     run.seek_step(end);
     let mut scene = run.scene();
     if scene.has_picture() {
@@ -174,6 +186,7 @@ fn question_figure(run: &mut Session, (position, asked): (u64, Time), edition: E
         }
         return stage_figure(&scene);
     }
+
     let diagram = DiagramReader::default().read_for_paper(run, &scene, (from, to), start..end);
     let svg = on_paper(&diagram, until);
     format!(
@@ -199,6 +212,7 @@ fn legend_entries(diagram: &Diagram) -> Vec<&'static str> {
     let has_candidate = has(|state| state == LaneState::Role(Look::Candidate));
     let has_stopped_node =
         states.any(|(.., state)| matches!(state, LaneState::Down | LaneState::Paused));
+
     let lost = diagram.slants.iter().any(|slant| matches!(slant.end, ArrowEnd::Lost(_)));
     let words = [
         (true, "Time runs left to right"),
@@ -209,6 +223,7 @@ fn legend_entries(diagram: &Diagram) -> Vec<&'static str> {
         (has_candidate, "Dashes: candidate"),
         (has_stopped_node, "Dots: crashed or paused"),
     ];
+
     words.into_iter().filter(|(there, _)| *there).map(|(_, words)| words).collect()
 }
 
@@ -227,15 +242,18 @@ fn task_html(task: &PaperTask, edition: Edition) -> String {
             format!("<ol>{}</ol>", list(&task.solution)),
         ),
     };
+
     if let Some(acts) = task.acts {
         allowed.push_str(&format!(
             "; at most {acts} {}",
             if acts == 1 { "action" } else { "actions" }
         ));
     }
+
     if let Some(time) = task.time {
         allowed.push_str(&format!("; within {time}"));
     }
+
     let rest = match edition {
         Edition::Sheet => format!("<p>What do you do, and why does it work?</p>{}", blank_lines(4)),
         Edition::Key => format!(
@@ -243,6 +261,7 @@ fn task_html(task: &PaperTask, edition: Edition) -> String {
             paragraphs_html(&task.done)
         ),
     };
+
     let text = AuthorText::new(&task.text).to_html();
     let goals = list(&task.goals);
     let allowed = escape_html(&allowed);

@@ -110,6 +110,7 @@ impl Budget {
     /// allow.
     pub fn apply(&mut self, event: BudgetEvent) -> Option<RetryCost> {
         let free = Some(RetryCost::ZERO);
+
         match (self.kind, event) {
             (BudgetKind::Ratio, BudgetEvent::Request) => self.deposit(self.deposit_per_request),
             (BudgetKind::Ratio, BudgetEvent::Retry { .. }) => return self.withdraw(TOKEN),

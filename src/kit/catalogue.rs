@@ -129,6 +129,7 @@ pub const fn list<const COUNT: usize>(labs: &[(&'static str, &[Exercise])]) -> [
             index = 0;
             continue;
         }
+
         let Exercise { id, title, minutes, topic, .. } = exercises[index];
         let topic = if topic.is_empty() { lab } else { topic };
         listed[filled] = Listed { id, lab, topic, title, minutes };

@@ -379,6 +379,7 @@ impl GoalStatus {
                 goal.served_in_time.into(),
             ]
         };
+
         Panel::Table {
             title,
             columns: vec!["part", "goal", "within", "requests", "in time"],
@@ -413,6 +414,7 @@ impl GoalStatus {
             }),
             _ => None,
         };
+
         let rows = scene.panels.iter().filter_map(|panel| match panel {
             Panel::Table { title, rows, .. } if *title == wanted => Some(rows),
             _ => None,

@@ -111,6 +111,7 @@ impl Param {
         if let Some(index) = self.choices.iter().position(|word| *word == text) {
             return Ok(self.range.0 + index as u64);
         }
+
         let digits = text.bytes().all(|byte| byte.is_ascii_digit());
         text.parse::<u64>().ok().filter(|_| digits).ok_or_else(|| match self.choices {
             [] => tr!("`{name}` is a whole number, not `{text}`", name = self.name),

@@ -103,6 +103,7 @@ impl<P: Protocol, S: Spec<P>> Running<P, S> {
             if spec.next_client_deadline(world) == Some(due) {
                 spec.record_deadline(due, requests);
             }
+
             let error = spec.current_error(world);
             let is_repairing = spec.is_repairing(world);
             let error_check =
@@ -189,12 +190,14 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
             node.panels.extend(spec.node_panels(world, node.id));
             node.caption = spec.caption(world, node);
         }
+
         scene.metrics = spec.metrics(world);
         scene.panels = spec.panels(world);
         scene.stage = spec.stage_with_requests(world, &self.requests);
         if let Some(drawing) = spec.drawing(world, &self.requests) {
             scene.set_drawing(drawing);
         }
+
         headline::add_sayings(self, &mut scene);
         scene
     }
@@ -222,6 +225,7 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
             Audience::Crowd(_) => Service { failed: it.failed, ..self.requests.service() },
             _ => it.clone(),
         });
+
         judged.unwrap_or_else(|| match self.spec.audience(&self.world) {
             Audience::Dependents => self.spec.service(&self.world),
             Audience::Clients(..) | Audience::Items(..) | Audience::Crowd(_) => {

@@ -40,6 +40,7 @@ pub(crate) const fn take_header(text: &'static str, key: &[u8]) -> (&'static str
         );
         end += 1;
     }
+
     let (line, rest) = text.split_at(end);
     (line.split_at(key.len()).1.trim_ascii(), rest)
 }

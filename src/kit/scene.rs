@@ -40,9 +40,11 @@ pub fn partition_groups(scene: &Scene) -> Vec<(NodeId, char)> {
         // A scene that a released program has built has no inputs.
         None => parse_partition(&fault.what),
     });
+
     let Some(partition) = partitions.find(|groups| groups.concat().len() > 2) else {
         return Vec::new();
     };
+
     let joined = |a: NodeId, b: NodeId| !scene.is_cut(a, b) || !scene.is_cut(b, a);
     // Each group is represented by its first node.
     let mut firsts: Vec<NodeId> = Vec::new();
@@ -57,6 +59,7 @@ pub fn partition_groups(scene: &Scene) -> Vec<(NodeId, char)> {
         }
         groups.push((node, char::from(b'A' + index as u8)));
     }
+
     let is_bridged = groups.iter().any(|a| groups.iter().any(|b| a.1 != b.1 && joined(a.0, b.0)));
     if is_bridged { Vec::new() } else { groups }
 }

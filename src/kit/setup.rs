@@ -117,9 +117,11 @@ impl Setup {
                 size = PROGRAM_BYTES_MAX / 1_000
             ));
         }
+
         if let Some(designer) = self.lab.designer {
             (designer.check)(text).map_err(|error| error.to_string())?;
         }
+
         let lines = |text: &str| text.lines().map(str::trim_end).collect::<Vec<_>>().join("\n");
         let text = lines(text);
         let own = lines(&own(self));
@@ -154,6 +156,7 @@ impl fmt::Display for Setup {
             let param = self.lab.param(name).expect("only parameters of the lab are chosen");
             write!(f, " {name}={}", param.text(*value))?;
         }
+
         write!(f, " variant={}", self.variant.name)?;
         for line in self.program.iter().flat_map(|program| program.lines()) {
             write!(f, "\n{}", format!("| {line}").trim_end())?;
@@ -205,6 +208,7 @@ fn check_param(
         let names = params.iter().map(|param| param.name).collect::<Vec<_>>().join(", ");
         return Err(format!("{lab} has no parameter `{name}`; it has {names}"));
     };
+
     let (least, greatest) = param.range;
     if !(least..=greatest).contains(&value) {
         return Err(match param.choices {

@@ -88,6 +88,7 @@ pub fn find<'a>(
             return Ok(Match { index, arguments });
         }
     }
+
     let own = definitions.iter().map(|definition| format!("`{}`", definition.example()));
     let known: Vec<_> = besides.iter().map(|keyword| format!("`{keyword}`")).chain(own).collect();
     let known = format_list(&known);

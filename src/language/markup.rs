@@ -45,18 +45,21 @@ impl AuthorText {
     pub fn new(text: &str) -> AuthorText {
         let mut parts = Vec::<(Style, String)>::new();
         let mut at = 0;
+
         while at < text.len() {
             let before = text[..at].chars().next_back();
             let rest = &text[at..];
             let marked = [Style::Code, Style::Strong, Style::Emphasis]
                 .into_iter()
                 .find_map(|style| Some((style, style.content_of(before, rest)?)));
+
             let (style, content, mark_bytes) = match (marked, rest.get(..2)) {
                 (Some((style, content)), _) => (style, content, 2 * style.mark().len()),
                 (_, Some("\\*" | "\\`" | "\\#")) => (Style::Plain, &rest[1..2], 1),
                 _ => (Style::Plain, &rest[..rest.ceil_char_boundary(1)], 0),
             };
             at += content.len() + mark_bytes;
+
             match parts.last_mut() {
                 Some((last, part)) if *last == style => part.push_str(content),
                 _ => parts.push((style, content.into())),

@@ -52,6 +52,7 @@ pub fn format(english: &str, arguments: &[&dyn Display]) -> String {
     if current().is_some() {
         return fill_by_position(translate(english), [english, ""], arguments);
     }
+
     let mut filled = String::with_capacity(english.len() + 16);
     let mut arguments = arguments.iter();
     for piece in pieces(english) {
@@ -74,6 +75,7 @@ fn fill_by_position(template: &str, english: [&str; 2], arguments: &[&dyn Displa
         let index = english.into_iter().flat_map(placeholders).position(|known| known == name)?;
         Some(arguments.get(index)?.to_string())
     });
+
     // A translator may move a name such as "the database" to the start of a sentence. An id such as `n1` stays as it is,
     // and so does the name of a design's part. Ideographic sentences have no capitals.
     let is_moved = template.starts_with('{')
@@ -81,6 +83,7 @@ fn fill_by_position(template: &str, english: [&str; 2], arguments: &[&dyn Displa
         && !template.contains(is_ideographic)
         && !english.contains(&template)
         && english[0].starts_with(char::is_uppercase);
+
     let mut characters = filled.chars();
     match characters.next() {
         Some(first) if is_moved && characters.as_str().starts_with(char::is_alphabetic) => {

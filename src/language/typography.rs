@@ -34,6 +34,7 @@ fn with_decimal_mark(text: String) -> String {
     {
         return text;
     }
+
     let is_decimal_point = |at: usize| {
         let before = &text[..at];
         let after = &text[at + 1..];
@@ -43,6 +44,7 @@ fn with_decimal_mark(text: String) -> String {
             && !before.trim_end_matches(is_digit).ends_with(continues)
             && !after.trim_start_matches(is_digit).starts_with(continues)
     };
+
     text.char_indices()
         .map(|(at, c)| if c == '.' && is_decimal_point(at) { ',' } else { c })
         .collect()
@@ -73,6 +75,7 @@ pub fn polish(text: String) -> String {
                 padded.replace(&[before, words, " "].concat(), &[before, merged, " "].concat());
         }
     }
+
     let text = &padded[1..];
     let is_needless_space = |at: usize| {
         let before = text[..at].trim_end_matches('*');
@@ -80,6 +83,7 @@ pub fn polish(text: String) -> String {
         before.trim_end_matches('”').ends_with(['。', '，', '：', '；', '？', '！', '、'])
             || (before.ends_with(is_ideographic) && after.starts_with(is_ideographic))
     };
+
     text.char_indices()
         .filter(|&(at, c)| c != ' ' || !is_needless_space(at))
         .map(|(_, c)| c)

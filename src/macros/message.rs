@@ -11,6 +11,7 @@ pub fn expand(input: &DeriveInput) -> syn::Result<TokenStream> {
         let message = "`Message` can only be derived for an enum; implement it by hand";
         return Err(syn::Error::new(name.span(), message));
     };
+
     let variants: Vec<_> = data.variants.iter().map(|variant| &variant.ident).collect();
     let kinds: Vec<_> = variants.iter().map(|variant| kind_name(&variant.to_string())).collect();
     let (parameters, arguments, bounds) = input.generics.split_for_impl();

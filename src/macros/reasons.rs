@@ -77,5 +77,6 @@ pub fn module(enums: &[TokenStream]) -> Option<TokenStream> {
             #(#enums)*
         }
     };
+
     (!enums.is_empty()).then_some(module)
 }

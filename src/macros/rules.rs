@@ -24,6 +24,7 @@ impl Parse for Input {
             Some(_) => input.parse::<LitStr>()?.value(),
             None => String::new(),
         };
+
         let mut wrapped = Vec::new();
         while input.parse::<Option<Token![,]>>()?.is_some() {
             let variant = input.parse()?;
@@ -58,16 +59,19 @@ pub fn expand(
         let reasons = reasons::parse(&text).map_err(in_file)?;
         let sentences = sentences::parse(&text);
         sentences::check(&sentences, &reasons).map_err(in_file)?;
+
         for rule in Rulebook::parse(&text).map_err(in_file)?.rules {
             let word = &rule.name;
             let doc = variant_documentation(&rule);
             let variant = variant_name(&text, word).map_err(|error| in_file(error.to_string()))?;
             let variant = format_ident!("{variant}");
             arms.push(quote!(#name::#variant => #word));
+
             let own: Vec<_> = reasons.iter().filter(|reason| reason.rule == word).collect();
             if !own.is_empty() {
                 reason_enums.push(crate::reasons::expand(name, &variant, &own, &sentences));
             }
+
             let index = |order: &String| order.split_whitespace().position(|known| known == word);
             match order.as_ref().map_or(Some(0), index) {
                 Some(index) => listed.push((index, quote!(#[doc = #doc] #variant))),

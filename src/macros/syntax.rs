@@ -10,6 +10,7 @@ pub fn expand(input: &DeriveInput) -> syn::Result<TokenStream> {
     let Data::Enum(data) = &input.data else {
         return Err(syn::Error::new(name.span(), "`Syntax` can only be derived for an enum"));
     };
+
     let mut check = Vec::<Expr>::new();
     let mut besides = quote!(&[]);
     if let Some(attribute) = syntax_attribute(&input.attrs) {
@@ -23,6 +24,7 @@ pub fn expand(input: &DeriveInput) -> syn::Result<TokenStream> {
             Ok(())
         })?;
     }
+
     let mut definitions = Vec::new();
     let mut parsers = Vec::new();
     let mut printers = Vec::new();
@@ -33,11 +35,13 @@ pub fn expand(input: &DeriveInput) -> syn::Result<TokenStream> {
         let members: Vec<_> = variant.fields.members().collect();
         let values: Vec<_> = (0..members.len()).map(|at| format_ident!("value{at}")).collect();
         let positions = 0..members.len();
+
         definitions.push(quote!(::faultline_kit::Definition { name: #syntax, means: #means }));
         parsers.push(quote!(#index => Self::#ident { #(#members: found.argument(#positions)?),* }));
         printers
             .push(quote!(Self::#ident { #(#members: #values),* } => write!(f, #format #(, ::faultline_kit::syntax::to_script(#values))*)));
     }
+
     let is_command = name.to_string().ends_with("Command");
     Ok(quote! {
         impl #name {
@@ -78,6 +82,7 @@ fn syntax_and_format(variant: &Variant) -> syn::Result<(String, String)> {
     let is_argument = |word: &str| word.contains(|it: char| it.is_ascii_uppercase() || it == '|');
     let words: Vec<_> =
         syntax.split(' ').map(|word| if is_argument(word) { "{}" } else { word }).collect();
+
     let format = words.join(" ");
     if format.matches("{}").count() != variant.fields.len() {
         let message = "name one placeholder for each field, as in `#[syntax(\"slow SPAN\")]`";
@@ -93,6 +98,7 @@ fn description(variant: &Variant) -> syn::Result<String> {
         Expr::Lit(ExprLit { lit: Lit::Str(line), .. }) => Some(line.value().trim().to_string()),
         _ => None,
     });
+
     let lines: Vec<_> = lines.take_while(|line| !line.is_empty()).collect();
     if lines.is_empty() {
         return Err(syn::Error::new(variant.ident.span(), "add a doc comment: learners see it"));

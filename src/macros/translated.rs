@@ -20,10 +20,12 @@ impl Parse for Input {
         let count = if is_plural { Some(input.parse::<Group>()?.stream()) } else { None };
         let mut forms = vec![input.parse()?];
         let mut arguments = Vec::new();
+
         if is_plural {
             input.parse::<Token![,]>()?;
             forms.push(input.parse()?);
         }
+
         while input.parse::<Option<Token![,]>>()?.is_some() && !input.is_empty() {
             let name = input.parse()?;
             input.parse::<Token![=]>()?;
@@ -61,10 +63,12 @@ pub fn expand(Input { module, count, forms, arguments }: &Input) -> syn::Result<
         .iter()
         .map(|form| strip_formats(form, &mut placeholders))
         .collect::<Result<_, _>>()?;
+
     let is_used = |name: &Ident| placeholders.iter().any(|(used, _)| used == name);
     if let Some((name, _)) = arguments.iter().find(|(name, _)| !is_used(name)) {
         return Err(Error::new(name.span(), "the text has no placeholder for this argument"));
     }
+
     let binding = |name: &Ident| format_ident!("argument_{}", name.to_string());
     let values = placeholders.iter().map(|(name, format)| {
         let is_given = arguments.iter().any(|(given, _)| given == name);
@@ -74,11 +78,13 @@ pub fn expand(Input { module, count, forms, arguments }: &Input) -> syn::Result<
         } else {
             quote!(&#name)
         };
+
         match format.as_ref().map(|format| format!("{{:{format}}}")) {
             Some(format) => quote!(&::std::format_args!(#format, #value)),
             None => value,
         }
     });
+
     let call = match count {
         Some(count) => {
             quote!(#module::format_plural(#module::count(#count), #(#texts,)* &[#(#values),*]))
@@ -86,9 +92,11 @@ pub fn expand(Input { module, count, forms, arguments }: &Input) -> syn::Result<
         None if placeholders.is_empty() => quote!(#module::translate(#(#texts)*)),
         None => quote!(#module::format(#(#texts,)* &[#(#values),*])),
     };
+
     if arguments.is_empty() {
         return Ok(call);
     }
+
     // Each argument is evaluated once, however often the forms mention it.
     let (names, values): (Vec<_>, Vec<_>) =
         arguments.iter().map(|(name, value)| (binding(name), value)).unzip();

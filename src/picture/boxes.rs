@@ -100,6 +100,7 @@ impl Sheet<'_> {
         let leading = 0.42 * self.gap();
         let anchor = [Anchor::Start, Anchor::Middle, Anchor::End][column];
         let texts = || texts.iter().filter(|it| !it.text.is_empty());
+
         let style = |sheet: &Sheet, text: &Text, most| {
             let style = text.style(sheet, most).anchor(anchor);
             let must_wrap = sheet.text_width(&text.text, style.fit(area.width())) > area.width()
@@ -112,6 +113,7 @@ impl Sheet<'_> {
                 style.fit(area.width())
             }
         };
+
         let height = |most| {
             let heights = texts().map(|it| {
                 let (setting, lines) = self.set_lines(&it.text, style(self, it, most));
@@ -119,12 +121,14 @@ impl Sheet<'_> {
             });
             (heights.sum::<f64>() - leading).max(0.0)
         };
+
         let mut most = texts().map(|it| it.sizes.0).fold(0.0, f64::max).min(area.height());
         let mut needed = height(most);
         while needed > area.height() && most > self.canvas.style.least_font {
             most *= SHRINK_STEP;
             needed = height(most);
         }
+
         let mut at =
             area.at(column as f64 / 2.0, row as f64 / 2.0).moved(0.0, -needed * row as f64 / 2.0);
         let mut covered = Rect::around(at, 0.0);

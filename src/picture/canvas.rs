@@ -215,6 +215,7 @@ impl<'a> Canvas<'a> {
         if points.len() < 2 {
             return;
         }
+
         let least = |of: fn(&Point) -> f64| points.iter().map(of).fold(f64::MAX, f64::min);
         let origin = Point { x: least(|point| point.x), y: least(|point| point.y) };
         let points = points.iter().map(|point| point.moved(-origin.x, -origin.y)).collect();

@@ -25,6 +25,7 @@ pub(crate) fn outline(subject: &dyn Subject) -> Vec<Part> {
         Dot { key: Key("request", u64::from(place)), look, letter: None, place, touch }
     };
     let dots = subject.requests().into_iter().zip(0_u32..).map(dot).collect();
+
     let network = subject.shows_network().then(|| PartKind::Ranks(Vec::new()));
     let kinds = network.into_iter().chain([
         PartKind::Table { heads: Vec::new(), rows },

@@ -24,6 +24,7 @@ impl Canvas<'_> {
             groups.iter().map(|(_, letter)| *letter).max_by_key(|letter| size_of(*letter));
         let separated: Vec<NodeId> =
             groups.iter().filter(|(_, letter)| Some(*letter) != largest).map(|it| it.0).collect();
+
         // Badges on several nodes of one side would suggest a cut between them, so then every side is marked and named.
         let names_sides = separated.len() > 1 && groups.len() <= NAMED_SIDES_NODES_MAX;
         for node in &scene.nodes {
@@ -31,15 +32,18 @@ impl Canvas<'_> {
             let is_cut_off = side.is_some()
                 || separated.contains(&node.id)
                 || self.has_hidden_cut(node.id, &separated);
+
             let is_slow = node.slow > Span::ZERO && node.condition != Condition::Down;
             let signs = [
                 (node.condition == Condition::Paused, Sign::Paused),
                 (is_cut_off, Sign::Cut),
                 (is_slow && !self.has_fault_badge(node.id), Sign::Fault),
             ];
+
             let Some(spot) = self.bounds_of(Key::node(node.id)) else { continue };
             let size = self.scaled(28.0).min(spot.symbol_area.width() * 0.55).max(15.0);
             let inset = if spot.is_round { 0.14 } else { 0.0 };
+
             // On a small disc, the badge moves outwards so that the node's name stays readable.
             let is_small_disc = spot.is_round && spot.symbol_area.width() < 2.5 * size;
             let shift = if is_small_disc { -3.0 } else { 3.0 };
@@ -51,11 +55,13 @@ impl Canvas<'_> {
                     (true, 2) => area.at(0.0, 0.5).moved(-size / 2.0, 0.0),
                     _ => area.at(inset, inset).moved(shift, shift + index as f64 * size),
                 };
+
                 let at = at.moved(0.0, (self.bounds.bottom - size / 2.0 - at.y).min(0.0));
                 // Keep the badge inside the picture.
                 let at = at.moved((size / 2.0 - at.x).max(0.0), (size / 2.0 - at.y).max(0.0));
                 self.with_key(spot.key, |canvas| canvas.draw_sign(at, size, sign));
             }
+
             if let Some(letter) = side {
                 self.with_key(Key("side", spot.key.1), |canvas| {
                     canvas.draw_side_name(spot, letter, size)
@@ -70,10 +76,12 @@ impl Canvas<'_> {
         let [one, other] = &self.rift;
         let is_across =
             |a, b| one.contains(a) && other.contains(b) || one.contains(b) && other.contains(a);
+
         let pairs = || groups.iter().flat_map(|a| groups.iter().map(move |b| (a, b)));
         if pairs().any(|(a, b)| (a.1 != b.1) != is_across(&a.0, &b.0)) {
             return groups;
         }
+
         self.shown_cuts.extend(pairs().filter(|(a, b)| a.1 != b.1).map(|(a, b)| (a.0, b.0)));
         Vec::new()
     }
@@ -93,6 +101,7 @@ impl Canvas<'_> {
             let fits = |tag: &Rect| {
                 (tag.right <= node.right || text.len() == 1) && self.is_area_free(*tag)
             };
+
             if let Some(tag) = tags.into_iter().find(fits) {
                 self.draw_rect(tag, height, Paint::Surface, Pen::thin(Paint::Bad));
                 return self.draw_text(tag.centre(), &text, font, Anchor::Middle);

@@ -51,6 +51,7 @@ impl Canvas<'_> {
         if !cut.is_any() {
             return;
         }
+
         let (middle, Point { x, y }) = point_along(path, 0.5);
         self.cut_marks.push(middle);
         let unit = self.scaled(if cut.forward { reach } else { -reach });
@@ -60,6 +61,7 @@ impl Canvas<'_> {
         let is_one_way = cut.forward != cut.backward;
         let end = at(0.0, if is_one_way { 0.0 } else { -1.0 });
         let line = zigzag(at(0.0, 1.0), end, self.scaled(4.0));
+
         self.draw_polyline(&line, Pen::new(Paint::Bad, self.scaled(3.0)));
         if is_one_way {
             let width = self.scaled(2.4);

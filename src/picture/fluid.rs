@@ -57,6 +57,7 @@ pub(crate) fn fit(
     let mut zooms = [1.0, 0.9, 0.8].into_iter().filter(|zoom| *zoom <= first).map(at);
     let (zoom, layout) =
         zooms.find(|(_, layout)| layout.overflow_ratio() <= 1.0).unwrap_or_else(|| at(ZOOM_MIN));
+
     let smallest = style_at_scale(
         content,
         width,
@@ -64,6 +65,7 @@ pub(crate) fn fit(
         width < PORTRAIT_BELOW_WIDTH,
         false,
     );
+
     let needed_height = Layout::new(content, smallest, (width, height)).size.1;
     let picture = layout.paint();
     Picture {
@@ -79,6 +81,7 @@ pub(crate) fn heights(content: Content<'_>, width: f64) -> (f64, f64) {
     const COLUMN_SCALE: f64 = 0.76;
     const COMPACT_HEIGHT: f64 = 232.0;
     const ROOMY_HEIGHT: f64 = 400.0;
+
     let size = |scale: f64, is_upright: bool| {
         Layout::new(content, style_at_scale(content, width, scale, is_upright, true), (width, 0.0))
             .size
@@ -124,6 +127,7 @@ pub(crate) fn best_layout<'a>(
         _ if width < LANDSCAPE_FROM_WIDTH => &[false, true],
         _ => &[false],
     };
+
     let mut closest: Option<Layout<'a>> = None;
     for &is_upright in orientations {
         let full = match content.scene.stage.parts.first().map(|part| &part.what) {
@@ -131,10 +135,12 @@ pub(crate) fn best_layout<'a>(
             Some(PartKind::Graph(_)) => FULL_SCALE_GRAPH_WIDTH,
             _ => FULL_SCALE_WIDTHS.0,
         };
+
         let most = last
             .map_or((width / full).clamp(0.76, if is_upright { 1.0 } else { 1.5 }), |last| {
                 last.grain.dot / SLOT_SIZE
             });
+
         let most = most.min((width / 1_300.0).max(1.0));
         for scale in CANDIDATE_SCALES.into_iter().filter(|scale| *scale <= most + 0.001) {
             let layout = Layout::new(
@@ -142,6 +148,7 @@ pub(crate) fn best_layout<'a>(
                 style_at_scale(content, width, scale, is_upright, is_playing),
                 room,
             );
+
             // If most texts would have to wrap at this scale, prefer a smaller scale.
             let is_squeezed = !is_upright
                 && scale > 0.7
@@ -149,6 +156,7 @@ pub(crate) fn best_layout<'a>(
             if layout.overflow_ratio() <= 1.0 && !is_squeezed {
                 return layout;
             }
+
             if closest
                 .as_ref()
                 .is_none_or(|closest| layout.overflow_ratio() < closest.overflow_ratio())
@@ -157,6 +165,7 @@ pub(crate) fn best_layout<'a>(
             }
         }
     }
+
     closest.expect("the smallest scale is always tried")
 }
 
@@ -192,12 +201,14 @@ impl<'a> Layout<'a> {
         let mut canvas = Canvas::new(style, bounds);
         (measured.paint)(&mut canvas, bounds);
         canvas.draw_condition_badges();
+
         if !is_excerpt(&style.scene.stage) {
             canvas.draw_service_failure();
         }
         if faultline_sim::language::current().is_some() {
             canvas.fit_texts(bounds.inset(-MARGIN), &[]);
         }
+
         Picture {
             width,
             height,
@@ -229,9 +240,11 @@ impl Canvas<'_> {
                     | MarkShape::Dot { look: Look::Failed | Look::Rejected, .. }
             )
         };
+
         if !service.failed || self.marks.iter().any(is_cross) {
             return;
         }
+
         let clients = self.style.scene.nodes.iter().filter(|node| node.id.letter() == 'c');
         let spots: Vec<PartBounds> =
             clients.filter_map(|node| self.bounds_of(Key::node(node.id))).collect();
@@ -240,16 +253,19 @@ impl Canvas<'_> {
                 canvas.draw_badge(spot.symbol_area, spot.is_round, Sign::Wrong)
             });
         }
+
         let text = tr!(
             "{failing} of {total} not served",
             failing = service.failing,
             total = service.total
         );
+
         let font = self.style.label_font(Tone::Bad);
         let bounds = self.bounds;
         let size = font.size * 1.4;
         let width = size + 6.0 + font.width(&text);
         let inner = bounds.inset(size / 2.0);
+
         let corners = [(0.0, 1.0), (1.0, 1.0), (1.0, 0.0), (0.0, 0.0)];
         let areas = corners.map(|(x, y)| {
             Rect::from_origin_size(
@@ -259,6 +275,7 @@ impl Canvas<'_> {
                 size,
             )
         });
+
         let covers_node = |area: &Rect| {
             self.part_bounds.iter().any(|spot| spot.is_round && spot.symbol_area.overlaps(area))
         };

@@ -181,6 +181,7 @@ pub fn zigzag(from: Point, to: Point, amplitude: f64) -> Vec<Point> {
         };
         offset_sideways(from.towards(to, index as f64 / count as f64), (from, to), side)
     };
+
     (0..=count).map(corner).collect()
 }
 

@@ -77,12 +77,14 @@ pub fn draw_users(sheet: &mut Sheet, area: Rect, service: Service) {
     let is_measured =
         failed || sheet.seconds() > 0.0 && sheet.scene().requests.totals().served() > 0;
     let count = if is_measured { tr!("{served} of {total}") } else { "–".into() };
+
     sheet.person(
         area.offset(side / 2.0, side / 2.0),
         side,
         Paint::Ink,
         is_measured.then_some(sign),
     );
+
     let style = sheet.title_style(tone).fit(area.width() - side * 1.25);
     let note = (sheet.pick(tr!("Users served"), tr!("Served"), tr!("Served")), Tone::Quiet);
     sheet.caption(area.offset(side * 1.25, side * 0.46), &count, style, note);

@@ -66,6 +66,7 @@ pub fn explanation(lab: &Lab, history: &ClientHistory) -> (&'static str, String)
                 }
                 (None, _) => tr!("No order of the requests explains all answers.").into(),
             };
+
             (tr!("Not linearizable"), why)
         }
         _ => (tr!("Not checked"), tr!("Too many requests overlap to check every order.").into()),
@@ -121,6 +122,7 @@ impl<'h> Plan<'h> {
         for (index, bar) in bars.iter().enumerate() {
             ends.extend([(bar.interval().0, 0, index), (drawn_end(bar, history), 1, index)]);
         }
+
         ends.sort_unstable();
         let mut places = vec![[0.0; 2]; bars.len()];
         let mut x = 0.0;
@@ -132,12 +134,14 @@ impl<'h> Plan<'h> {
             }
             tied.iter().for_each(|&(_, side, index)| places[index][side] = x);
         }
+
         let mut plan =
             Plan { bars: Vec::new(), rows: Vec::new(), names_width: 0.0, length: x + GAP };
         let mut clients: Vec<NodeId> =
             bars.iter().map(|bar| bar.op.client).chain(clients.iter().copied()).collect();
         clients.sort_unstable();
         clients.dedup();
+
         for client in clients {
             let first_row = plan.rows.len();
             plan.rows.push(client);
@@ -153,6 +157,7 @@ impl<'h> Plan<'h> {
                 plan.rows.resize(plan.rows.len().max(row + 1), client);
                 plan.bars.push((&bars[index], row, places[index]));
             }
+
             let name = sheet.canvas.style.lab.node_name(client);
             plan.names_width =
                 plan.names_width.max(sheet.text_width(&name, name_style(sheet)) + GAP);
@@ -168,6 +173,7 @@ fn drawn_end(bar: &Bar, history: &ClientHistory) -> u64 {
     if bar.ended.is_some() {
         return end;
     }
+
     let own = history.bars.iter().filter(|it| it.op.client == bar.op.client);
     let next = own.map(|it| it.interval().0).filter(|it| *it > start).min().unwrap_or(end) - 1;
     match &history.finding {
@@ -209,6 +215,7 @@ impl Sheet<'_> {
                 bar.ended = bar.ended.or(endings.iter().find(|it| it.0 == bar.op).map(|it| it.1));
             }
         }
+
         let plan = Plan::fitted(self, &closed, clients, (area.width(), area.height()));
         let track = Rect { left: area.left + plan.names_width, ..area };
         let stretch = (track.width() / plan.length).min(STRETCH_MAX);
@@ -222,6 +229,7 @@ impl Sheet<'_> {
                 pitch * 0.72,
             )
         };
+
         let place_of = |op: &OpId| plan.bars.iter().find(|(bar, ..)| bar.op == *op).map(place);
         if let Finding::Contradiction { since: Some(since), .. } = &history.finding
             && let Some(Rect { right: x, .. }) = place_of(since)
@@ -236,6 +244,7 @@ impl Sheet<'_> {
                 top = bar.bottom;
             }
         }
+
         for (row, client) in plan.rows.iter().enumerate() {
             self.rect(
                 xywh(track.left, middle(row) - 0.75, track.width(), 1.5),
@@ -245,18 +254,21 @@ impl Sheet<'_> {
             let name = self.canvas.style.lab.node_name(*client);
             self.text(xy(area.left, middle(row) + 5.0), &name, name_style(self));
         }
+
         let dots = match &history.finding {
             Finding::Order(order) => {
                 dots(&order.iter().filter_map(place_of).collect::<Vec<_>>(), area.centre().y)
             }
             _ => Vec::new(),
         };
+
         if dots.len() > 1 {
             self.path(
                 &dots.iter().map(Rect::centre).collect::<Vec<_>>(),
                 stroke(Paint::GoodInk, 1.6),
             );
         }
+
         for placed in &plan.bars {
             self.history_bar(place(placed), history.bar(placed.0.op).unwrap_or(placed.0));
         }

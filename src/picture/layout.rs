@@ -73,6 +73,7 @@ mod tests {
             ((358.0, 473.0), Upright),
             ((358.0, 208.0), Upright),
         ];
+
         for (room, layout) in places {
             assert_eq!(Layout::best_for(room, &|it| Some(it.size())), layout, "{room:?}");
         }

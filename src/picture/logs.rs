@@ -245,6 +245,7 @@ fn cells(log: &dyn Entries, columns: &[RangeInclusive<u64>], committed: u64) -> 
             is_committed: last <= committed,
         }
     };
+
     columns.iter().take_while(|it| it.start() <= readable.end()).map(cell).collect()
 }
 

@@ -252,6 +252,7 @@ impl Mark {
             right: x + width,
             bottom: y + height,
         };
+
         match &self.ink {
             MarkShape::Box(it) => area(it.width, it.height),
             MarkShape::Boxes(it, at) => {

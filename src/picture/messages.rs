@@ -27,6 +27,7 @@ pub fn is_queued(scene: &Scene, Flight { message, fate }: &Flight) -> bool {
     if *fate != DeliveryOutcome::Travelling || !is_slow || scene.is_network_manual() {
         return *fate == DeliveryOutcome::Waiting;
     }
+
     let link = scene.links.iter().find(|it| (it.from, it.to) == (message.from, message.to));
     let longest_us = match link.and_then(|it| it.settings).unwrap_or(scene.default_link).latency {
         Latency::Constant(max) | Latency::Uniform { max, .. } => max.us(),
@@ -56,6 +57,7 @@ impl Canvas<'_> {
                 && !(hides_quick
                     && message.arrives_at.since(message.sent_at) < SLOW_MESSAGE_THRESHOLD)
         };
+
         let mut flights: Vec<&Flight> =
             scene.messages.iter().rev().filter(is_shown).take(MESSAGES_PER_LINK_MAX).collect();
         // The label of a lost message must not cover one that will arrive.
@@ -80,6 +82,7 @@ impl Canvas<'_> {
         if self.click_targets.iter().any(|target| target.key == key) {
             return;
         }
+
         let duration = message.arrives_at.since(message.sent_at).us().max(1) as f64;
         let progress = (scene.time.since(message.sent_at).us() as f64 / duration).min(1.0);
         let is_queued = is_queued(scene, flight);
@@ -90,6 +93,7 @@ impl Canvas<'_> {
             fate,
             DeliveryOutcome::Travelling | DeliveryOutcome::Waiting | DeliveryOutcome::Corrupted
         );
+
         let is_blocked = !is_queued && scene.is_cut(message.from, message.to);
         // A doomed message stops short of the middle, where a cut is marked.
         let is_doomed = is_lost || is_blocked;
@@ -99,11 +103,13 @@ impl Canvas<'_> {
         let (at, direction) = point_along(path, if is_forward { progress } else { 1.0 - progress });
         let direction =
             if is_forward { direction } else { Point { x: -direction.x, y: -direction.y } };
+
         let labels = self
             .click_targets
             .iter()
             .filter(|target| target.key.0 == "message" && target.area.width() > 30.0)
             .count();
+
         let label = message.label.as_ref().filter(|label| {
             may_have_label && label.topic != Topic::Routine && labels < LABELLED_MESSAGES_MAX
         });
@@ -116,12 +122,14 @@ impl Canvas<'_> {
                 Topic::Work | Topic::Routine => (text, (Tone::Special, label.is_reply)),
             }
         });
+
         let pill = pill.filter(|(text, _)| {
             let area = self.pill_area(at, text, !is_queued);
             let hides_cut =
                 self.cut_marks.iter().any(|cut| Rect::around(*cut, 6.0).overlaps(&area));
             self.is_area_free(area) && !(hides_cut && (is_doomed || is_queued))
         });
+
         self.with_key(key, |canvas| {
             let mut area = Rect::around(at, 12.0);
             match &pill {
@@ -136,6 +144,7 @@ impl Canvas<'_> {
                     canvas.draw_request_dot(at, canvas.scaled(15.0).max(9.0), Look::Waits, None)
                 }
             }
+
             let words = tr!(
                 "{kind} from {from} to {to}: {contents}",
                 kind = faultline_kit::words::kind_name(message.kind),

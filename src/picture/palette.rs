@@ -121,6 +121,7 @@ pub fn palette(tone: Tone) -> Palette {
         Tone::Doubt => [DoubtInk, DoubtLine, Doubt, OnBright, Lit],
         Tone::Seen => [Seen, Seen, Seen, OnBlue, PaleSeen],
     };
+
     Palette { text, line, solid, on_solid, tint }
 }
 

@@ -75,11 +75,13 @@ pub(crate) fn render(lab: &Lab, scene: &Scene, room: (f64, f64), is_playing: boo
     let height = extent(room.1, view.height() * scale);
     let origin = xy(width / 2.0 - view.centre().x * scale, height / 2.0 - view.centre().y * scale);
     let place = |area: Rect| scaled_rect(area, scale).moved(origin.x, origin.y);
+
     let mut canvas = Sheet::drawn(lab, scene, layout, scale, is_playing).canvas;
     for mark in &mut canvas.marks {
         mark.at = origin.moved(mark.at.x * scale, mark.at.y * scale);
         scale_shape(&mut mark.ink, scale);
     }
+
     for point in canvas.links.iter_mut().flat_map(|(_, path)| path) {
         *point = origin.moved(point.x * scale, point.y * scale);
     }
@@ -87,6 +89,7 @@ pub(crate) fn render(lab: &Lab, scene: &Scene, room: (f64, f64), is_playing: boo
         target.area = place(target.area);
         target.within.iter_mut().for_each(|(area, _)| *area = scaled_rect(*area, scale));
     }
+
     Picture {
         width,
         height,
@@ -114,6 +117,7 @@ fn scale_shape(shape: &mut MarkShape, by: f64) {
             *length *= by;
         }
     };
+
     match shape {
         MarkShape::Box(it) => scale_box(it),
         MarkShape::Boxes(it, places) => {

@@ -60,6 +60,7 @@ pub fn point_along(path: &[Point], fraction: f64) -> (Point, Point) {
                 Point { x: (pair[1].x - pair[0].x) / step, y: (pair[1].y - pair[0].y) / step };
             found = (pair[0].towards(pair[1], (left / step).min(1.0)), direction);
         }
+
         left -= step;
         if left <= 0.0 && step > 0.0 {
             break;
@@ -87,6 +88,7 @@ impl Canvas<'_> {
             Tone::Plain | Tone::Quiet => (Paint::Surface, Pen::new(Paint::Wire, 1.3)),
             tone => (Paint::Surface, Pen::new(palette(tone).line, 2.0)),
         };
+
         self.draw_shadow(area, round);
         self.draw_rect(area, round, fill, pen);
     }
@@ -107,12 +109,14 @@ impl Canvas<'_> {
             self.draw_cracked_disc(at, radius);
             return Paint::BadInk;
         }
+
         let colours = palette(tone);
         let pen = if is_coloured(tone) {
             Pen::NONE
         } else {
             Pen::thin(Paint::Line).dashed(tone == Tone::Pending)
         };
+
         if radius >= 20.0 && colours.solid != Paint::None && !pen.dashed {
             self.draw_shadow(Rect::around(at, radius), radius);
         }
@@ -153,23 +157,27 @@ impl Canvas<'_> {
         let top = area.at(0.5, 0.0).moved(0.0, radii.1);
         let bottom = area.at(0.5, 1.0).moved(0.0, -radii.1);
         let pen = Pen::thin(colours.line).dashed(tone == Tone::Pending);
+
         let body = [arc_points(top, radii, PI, TAU), arc_points(bottom, radii, 0.0, PI)].concat();
         if !pen.dashed && area.width() >= 100.0 {
             let edge = [&body[..], &body[..1]].concat();
             self.with_key(SHADOW, |canvas| canvas.draw_polyline(&edge, Pen::NONE));
         }
+
         self.draw_polygon(
             &body,
             if tone == Tone::Bad { Paint::PaleBad } else { Paint::Surface },
             pen,
             1.0,
         );
+
         self.draw_polygon(
             &arc_points(top, radii, 0.0, TAU),
             if tone == Tone::Pending { Paint::Surface } else { colours.tint },
             pen,
             1.0,
         );
+
         if is_down {
             let crack =
                 [(0.58, 0.0), (0.42, 0.2), (0.6, 0.4), (0.4, 0.6), (0.58, 0.78), (0.46, 1.0)];
@@ -213,6 +221,7 @@ impl Canvas<'_> {
             _ if is_outlined => (Paint::Surface, Pen::thin(colours.line), colours.text),
             _ => (colours.solid, Pen::NONE, colours.on_solid),
         };
+
         self.draw_rect(area, area.height(), fill, pen);
         let font = self.style.label_font(tone).with_paint(paint);
         let side = direction.map_or(0.0, |it| if it.x < -0.01 { -1.0 } else { 1.0 });
@@ -227,6 +236,7 @@ impl Canvas<'_> {
             };
             self.draw_arrow(&[end(-1.0), end(1.0)], Pen::new(paint, 1.6), font.size * 0.32);
         }
+
         self.text_areas.push(area);
     }
 
@@ -268,6 +278,7 @@ impl Canvas<'_> {
         if per_second == 0 || path.is_empty() {
             return Vec::new();
         }
+
         let length = path_length(path);
         let pitch = size * 1.35;
         let slots_per_item = match per_second {
@@ -275,9 +286,11 @@ impl Canvas<'_> {
             3..=13 => 2,
             _ => 1,
         };
+
         let travelled = self.style.scene.time.0 as f64 / 1e6 * self.scaled(STREAM_SPEED) / pitch;
         let first = travelled as u64;
         let count = ((length - size) / pitch).max(0.0) as u64 + 1;
+
         // A learner may count the items, so there are never more than the rate.
         let spacing = count.div_ceil(per_second).next_power_of_two().min(count).max(slots_per_item);
         let belt = self.path_id(path);
@@ -290,6 +303,7 @@ impl Canvas<'_> {
                 (Key("stream", belt << 10 | (slot % 1_024)), at, direction)
             })
         };
+
         (0..count.min(1_024)).filter_map(item).collect()
     }
 
@@ -318,6 +332,7 @@ impl Canvas<'_> {
             let body = Rect::around(at, radius);
             canvas.add_part_bounds(body);
             canvas.set_symbol_area(body, true);
+
             let paint = canvas.draw_process(at, radius, tone);
             let name = node.to_string();
             let font = canvas.style.label_font(tone).with_paint(paint);
@@ -326,6 +341,7 @@ impl Canvas<'_> {
             {
                 canvas.draw_text(at, &name, font, Anchor::Middle);
             }
+
             let words = canvas.style.describe_node(node, String::new());
             canvas.add_click_target(body, &ClickAction::Node(node), words);
         });

@@ -46,6 +46,7 @@ pub fn wrap_in_document(
          height=\"{height:.0}\" font-family=\"Inter,Arial,sans-serif\"><defs>{HATCH}</defs>\
          <rect width=\"100%\" height=\"100%\" fill=\"var(--ground,#f8f7f4)\"/>"
     );
+
     let first = first.iter().map(|line| (line, 20, 25.0, 700));
     let mut bottom = 5.0;
     for (line, size, high, weight) in first.chain(more.iter().map(|line| (line, 13, 17.0, 400))) {
@@ -57,12 +58,15 @@ pub fn wrap_in_document(
                  fill=\"var(--ink,#171a21)\">"
             ),
         );
+
         svg.push_str(&escape_html(line));
         svg.push_str("</text>");
     }
+
     append(&mut svg, format_args!("<g transform=\"translate(0 {head})\">"));
     svg.push_str(elements);
     svg.push_str("</g>");
+
     let mut x = 12.0;
     let y = height - FOOTER_HEIGHT + 8.0;
     for (index, act) in actions.iter().enumerate() {
@@ -71,6 +75,7 @@ pub fn wrap_in_document(
             0 => ("var(--work,#2450d8)", "var(--on-solid,#fff)"),
             _ => ("var(--surface,#fff)", "var(--work,#2450d8)"),
         };
+
         append(
             &mut svg,
             format_args!(
@@ -81,10 +86,12 @@ pub fn wrap_in_document(
                 y + 22.0
             ),
         );
+
         svg.push_str(&escape_html(act));
         svg.push_str("</text>");
         x += wide + 10.0;
     }
+
     svg.push_str("</svg>\n");
     svg
 }
@@ -134,6 +141,7 @@ pub fn mark(svg: &mut String, Mark { key, at, ink }: &Mark) {
                 Anchor::Middle => "middle",
                 Anchor::End => "end",
             };
+
             let weight = weight_attribute(*bold, *paint);
             append(
                 svg,
@@ -143,6 +151,7 @@ pub fn mark(svg: &mut String, Mark { key, at, ink }: &Mark) {
                     paint.css()
                 ),
             );
+
             finish_text(svg, x, FittedLine::of(text));
         }
         MarkShape::Line { through, paint, thick, dashed, arrow } => {
@@ -153,6 +162,7 @@ pub fn mark(svg: &mut String, Mark { key, at, ink }: &Mark) {
                 let letter = if index == 0 { 'M' } else { 'L' };
                 append(svg, format_args!("{letter}{:.1} {:.1}", point.x, point.y));
             }
+
             let dashes = if *dashed { " stroke-dasharray=\"2 6\"" } else { "" };
             let end = if *arrow { " marker-end=\"url(#stage-arrow)\"" } else { "" };
             append(
@@ -173,6 +183,7 @@ fn finish_text(svg: &mut String, x: f64, line: FittedLine<'_>) {
         let shift = x * (1.0 - scale);
         append(svg, format_args!(" transform=\"matrix({scale:.2} 0 0 1 {shift:.1} 0)\""));
     }
+
     svg.push('>');
     svg.push_str(&escape_html(line.shown));
     if !line.uncut.is_empty() {
@@ -228,6 +239,7 @@ fn write_rect(svg: &mut String, x: f64, y: f64, it: &Box) {
         "x=\"{x:.1}\" y=\"{y:.1}\" width=\"{width:.1}\" height=\"{height:.1}\" rx=\"{round:.1}\""
     );
     append(svg, format_args!("<rect {shape} fill=\"{}\"", fill.css()));
+
     if *edge != Paint::None {
         append(svg, format_args!(" stroke=\"{}\" stroke-width=\"{thick:.1}\"", edge.css()));
     }
@@ -253,6 +265,7 @@ fn write_dot(svg: &mut String, (x, y): (f64, f64), size: f64, look: Look, letter
             let colour = Paint::Sunken.css();
             let from = format!("{:.1} {:.1}", cx - reach, cy + reach);
             let thick = radius * 0.3;
+
             let long = 2.0 * reach;
             append(
                 svg,
@@ -275,6 +288,7 @@ fn write_dot(svg: &mut String, (x, y): (f64, f64), size: f64, look: Look, letter
             ),
         ),
     }
+
     if let Some(letter) = letter
         && look == Look::Waits
         && size >= 16.0
@@ -288,6 +302,7 @@ fn write_dot(svg: &mut String, (x, y): (f64, f64), size: f64, look: Look, letter
             paint: Paint::OnBlue,
             anchor: Anchor::Middle,
         };
+
         let at = crate::Point { x: cx, y: cy + font * 0.36 };
         mark(svg, &Mark { key: (Key::NONE, 0), at, ink });
     }
@@ -315,6 +330,7 @@ fn write_glyph(svg: &mut String, (x, y): (f64, f64), size: f64, glyph: Glyph, pa
     let colour = paint.css();
     let cx = x + size / 2.0;
     let cy = y + size / 2.0;
+
     let scale = size / 24.0;
     append(
         svg,
@@ -322,6 +338,7 @@ fn write_glyph(svg: &mut String, (x, y): (f64, f64), size: f64, glyph: Glyph, pa
             "<path transform=\"translate({cx:.1} {cy:.1}) scale({scale:.3})\" d=\"{path}\" "
         ),
     );
+
     if thick > 0.0 {
         append(
             svg,
@@ -342,6 +359,7 @@ fn write_outline(svg: &mut String, (x, y): (f64, f64), it: &Outline) {
         let command = if index == 0 { 'M' } else { 'L' };
         append(svg, format_args!("{command}{:.1} {:.1}", x + point.x, y + point.y));
     }
+
     let end = if it.fill == Paint::None { "" } else { "z" };
     append(svg, format_args!("{end}\" fill=\"{}\"", it.fill.css()));
     if it.edge != Paint::None {
@@ -354,9 +372,11 @@ fn write_outline(svg: &mut String, (x, y): (f64, f64), it: &Outline) {
             ),
         );
     }
+
     if it.dashed {
         append(svg, format_args!(" stroke-dasharray=\"2 {:.0}\"", 1.5 + 2.7 * it.thick));
     }
+
     if it.opacity < 1.0 {
         // Unlike `opacity`, this needs no layer of its own.
         let prefix = if it.fill == Paint::None { "stroke-" } else { "" };

@@ -28,10 +28,12 @@ pub fn enlarge_click_targets(targets: Vec<Target>, zoom: f64) -> Vec<Target> {
         }
         target
     };
+
     let (messages, mut kept): (Vec<Target>, Vec<Target>) = targets
         .into_iter()
         .map(enlarge)
         .partition(|target| matches!(target.touch, ClickAction::Message(_)));
+
     let mut uncovered: Vec<Rect> = kept.iter().map(|target| target.area).collect();
     for message in messages {
         let remaining =
@@ -51,12 +53,14 @@ fn largest_uncovered_part(area: Rect, cover: Rect, side: f64) -> Option<Rect> {
     if !area.overlaps(&cover) {
         return Some(area);
     }
+
     let parts = [
         Rect { right: cover.left, ..area },
         Rect { left: cover.right, ..area },
         Rect { bottom: cover.top, ..area },
         Rect { top: cover.bottom, ..area },
     ];
+
     let size = |part: &Rect| part.width() * part.height();
     let is_large = |part: &Rect| part.width().min(part.height()) >= side - 0.01;
     parts.into_iter().filter(is_large).max_by(|a, b| size(a).total_cmp(&size(b)))
@@ -98,6 +102,7 @@ mod tests {
             message_target(3, 170.0),
             node.clone(),
         ];
+
         let kept: Vec<ClickAction> =
             enlarge_click_targets(targets, 1.0).into_iter().map(|target| target.touch).collect();
         assert_eq!(

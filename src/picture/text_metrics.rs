@@ -32,6 +32,7 @@ fn segments(text: &str) -> impl Iterator<Item = &str> {
         }
         (before, after) => before.ends_with(is_ideographic) || after.starts_with(is_ideographic),
     };
+
     let mut start = 0;
     let ends = unicode_linebreak::linebreaks(text).map(|(at, _)| at).filter(is_wanted);
     ends.map(move |end| &text[std::mem::replace(&mut start, end)..end])
@@ -55,6 +56,7 @@ pub fn wrap_lines(text: &str, size: f64, bold: bool, max_width: f64) -> Vec<Stri
     if !text.is_empty() && width(text, size, bold) <= max_width {
         return vec![text.into()];
     }
+
     let mut lines = Vec::<String>::new();
     let mut used = 0.0;
     let mut separator = "";
@@ -72,8 +74,10 @@ pub fn wrap_lines(text: &str, size: f64, bold: bool, max_width: f64) -> Vec<Stri
                 used = wide;
             }
         }
+
         separator = if word == segment { "" } else { " " };
     }
+
     if let [.., previous, last] = &mut lines[..]
         && let Some(length) = length_to_move_down(previous, last)
     {

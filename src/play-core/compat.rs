@@ -41,6 +41,7 @@ pub fn chain(lab: &Lab, fault: Option<&FaultRecord>) -> [ChainStep; 5] {
         let exit = row.exit.as_ref().filter(|it| it.stage == exit && cell(stage).reached.is_none());
         exit.unwrap_or(cell(stage))
     };
+
     let cells = [
         cell(FaultStage::Introduced),
         cell(FaultStage::Error),
@@ -48,6 +49,7 @@ pub fn chain(lab: &Lab, fault: Option<&FaultRecord>) -> [ChainStep; 5] {
         or_exit(FaultStage::Detected, FaultStage::FalseAlarm),
         or_exit(FaultStage::Recovered, FaultStage::Masked),
     ];
+
     cells.map(|cell| {
         let texts = fault.zip(cell.reached.as_ref()).map(|(fault, entry)| {
             let note = note_with_names(lab, &entry.note);
@@ -58,6 +60,7 @@ pub fn chain(lab: &Lab, fault: Option<&FaultRecord>) -> [ChainStep; 5] {
                 Some(gap) => (tr!("after {delay}", delay = format_span(gap)), note),
             }
         });
+
         let (detail, note) = texts.unwrap_or_default();
         let reached =
             cell.reached.as_ref().map(|it| (it.step, cell.shown_at.unwrap_or(it.step) + 1));

@@ -51,16 +51,19 @@ pub fn marks(state: &ProgramState) -> Vec<Mark> {
             None => it.line.map(|line| (MarkKind::Waiting, line, None, node)),
         });
     }
+
     found.extend(
         state.failed_invariant.iter().map(|it| (MarkKind::Error, line_of(it), Some(it), None)),
     );
     found.sort_by_key(|(kind, line, ..)| (*kind, *line));
+
     let mut marks: Vec<Mark> = Vec::new();
     for group in found.chunk_by(|a, b| (a.0, a.1) == (b.0, b.1)) {
         let (kind, line, error, _) = group[0];
         if marks.iter().any(|mark| mark.line == line) {
             continue;
         }
+
         let nodes: Vec<String> = group.iter().filter_map(|it| Some(it.3?.to_string())).collect();
         let label = match (kind, nodes.len()) {
             (_, 0) => tr!("invariant failed").to_string(),
@@ -75,6 +78,7 @@ pub fn marks(state: &ProgramState) -> Vec<Mark> {
                 trn!(count, "{nodes} is here", "{nodes} are here", nodes = nodes.join(", "))
             }
         };
+
         let callers =
             error.iter().flat_map(|error| error.frames.iter().rev().skip(1)).map(|frame| {
                 let line = frame.line;
@@ -83,6 +87,7 @@ pub fn marks(state: &ProgramState) -> Vec<Mark> {
                     None => (line, tr!("Called from line {line}")),
                 }
             });
+
         let message = error.map(|error| error.message.clone()).unwrap_or_default();
         marks.push(Mark { line, kind, label, message, callers: callers.collect() });
     }
@@ -98,6 +103,7 @@ pub fn marks_at_start(setup: &Setup) -> Vec<Mark> {
             break;
         }
     }
+
     let mut marks = run.program().map(|state| marks(&state)).unwrap_or_default();
     marks.retain(|mark| mark.kind == MarkKind::Error);
     marks.iter_mut().for_each(|mark| mark.label = tr!("error").into());
@@ -147,6 +153,7 @@ pub fn changes<'a>(old: &'a str, new: &'a str) -> Vec<DiffLine<'a>> {
     } else {
         old.iter().map(diff::Result::Left).chain(new.iter().map(diff::Result::Right)).collect()
     };
+
     let mut shown = Vec::new();
     let mut number = 0;
     for (index, line) in compared.iter().enumerate() {
@@ -164,6 +171,7 @@ pub fn changes<'a>(old: &'a str, new: &'a str) -> Vec<DiffLine<'a>> {
             diff::Result::Both(..) => shown.push(DiffLine::Gap),
         }
     }
+
     shown.pop_if(|last| *last == DiffLine::Gap);
     shown
 }
@@ -181,12 +189,14 @@ mod tests {
             message: "KeyError: 3".into(),
             frames: vec![frame(9, "start"), frame(4, "vote")],
         };
+
         let node = |number, line, error: Option<&ProgramError>| NodeProgram {
             node: NodeId::new('n', number),
             line: Some(line),
             error: error.cloned(),
             warning: None,
         };
+
         let nodes =
             vec![node(1, 7, None), node(2, 4, Some(&error)), node(3, 7, None), node(4, 4, None)];
         let state = ProgramState {
@@ -195,6 +205,7 @@ mod tests {
             output: Default::default(),
             omitted_lines: 0,
         };
+
         let marks = marks(&state);
         let labels: Vec<_> = marks.iter().map(|mark| (mark.line, mark.label.as_str())).collect();
         assert_eq!(labels, [(4, "n2 stopped here"), (7, "n1, n3 are here")]);

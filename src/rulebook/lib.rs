@@ -86,6 +86,7 @@ fn to_camel_case(name: &str) -> Option<String> {
     if !name.starts_with(|letter: char| letter.is_ascii_lowercase()) {
         return None;
     }
+
     let mut variant = String::new();
     for word in name.split('_') {
         let (first, rest) = word.split_at_checked(1)?;

@@ -69,6 +69,7 @@ fn argument_names(mut template: &str) -> Option<Vec<&str>> {
         names.push(name);
         template = rest;
     }
+
     names.sort_unstable();
     names.dedup();
     Some(names)

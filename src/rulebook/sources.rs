@@ -27,6 +27,7 @@ pub fn write(sources: &[Source]) -> String {
             source.at,
             marks.join(" ")
         ));
+
         for line in &source.lines {
             text.push_str("  ");
             text.push_str(line);
@@ -45,6 +46,7 @@ pub fn parse(text: &str) -> Vec<Source> {
             continue;
         }
         let Some(source) = sources.last_mut() else { continue };
+
         if let Some(code) = line.strip_prefix("  ") {
             source.lines.push(code.to_string());
         } else if let Some(at) = line.strip_prefix("at: ") {

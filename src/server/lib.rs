@@ -86,6 +86,7 @@ impl Server {
                 });
             }
         });
+
         Ok(Server { accept_thread, address, prefix: prefix.to_owned() })
     }
 
@@ -114,8 +115,10 @@ impl Request {
         connection.set_read_timeout(Some(READ_TIMEOUT))?;
         let mut lines = BufReader::new(connection.take(REQUEST_HEAD_BYTES_MAX)).lines();
         let Some(first) = lines.next().transpose()? else { return Ok(None) };
+
         let mut words = first.split(' ').map(str::to_owned);
         let (Some(method), Some(url)) = (words.next(), words.next()) else { return Ok(None) };
+
         let mut encodings = String::new();
         for line in lines {
             let line = line?;
@@ -155,6 +158,7 @@ impl Site {
                 if !file.is_file() {
                     return Ok(None);
                 }
+
                 let encoded = [("br", "br"), ("gzip", "gz")]
                     .into_iter()
                     .filter(|(encoding, _)| request.accepts_encoding(encoding))
@@ -162,6 +166,7 @@ impl Site {
                         (encoding, PathBuf::from(format!("{}.{extension}", file.display())))
                     })
                     .find(|(_, path)| path.is_file());
+
                 let body = fs::read(encoded.as_ref().map_or(&file, |(_, path)| path))?.into();
                 let encoding = encoded.map(|(encoding, _)| encoding);
                 Ok(Some(Resource { mime_type: mime_type(&file), encoding, body }))
@@ -175,6 +180,7 @@ impl Site {
                     [name(path), name(&path.join(INDEX_FILE))].into_iter().find_map(|name| {
                         files.binary_search_by_key(&&*name, |(own, _)| own).ok().map(|at| files[at])
                     });
+
                 Ok(found.map(|(name, body)| Resource {
                     mime_type: mime_type(Path::new(name)),
                     encoding: None,
@@ -217,6 +223,7 @@ fn write_response(
          Vary: Accept-Encoding\r\n\
          Connection: close\r\n\r\n"
     );
+
     connection.write_all(head.as_bytes())?;
     if request.method != "HEAD" {
         connection.write_all(body)?;

@@ -47,6 +47,7 @@ impl NodeId {
             _ if digits.starts_with(['0', '+']) => return None,
             _ => digits.parse().ok()?,
         };
+
         let id = || NodeId {
             letter: b'x',
             name_hash: names::intern(&name.to_ascii_lowercase()).to_be_bytes(),
@@ -169,6 +170,7 @@ impl FromStr for NodeId {
         if digits.starts_with(['0', '+']) {
             return Err(invalid());
         }
+
         let number: u8 = digits.parse().map_err(|_| invalid())?;
         if number == 0 {
             return Err(invalid());
@@ -273,6 +275,7 @@ impl FromStr for Ppm {
         if !digits(whole) || !digits(fraction) {
             return Err(invalid());
         }
+
         let whole: u32 = whole.parse().map_err(|_| invalid())?;
         let fraction: u32 = format!("{fraction:0<4}").parse().map_err(|_| invalid())?;
         let ppm = whole * 10_000 + fraction;
@@ -307,6 +310,7 @@ mod tests {
                 && !id("db2").covers(id("db"))
                 && !id("db").covers(id("web"))
         );
+
         for text in ["", "2", "web0", "web256", "web2x", "wéb", &"a".repeat(25)] {
             assert_eq!(NodeId::named(text), None, "{text}");
         }

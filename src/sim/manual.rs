@@ -62,6 +62,7 @@ impl Scene {
         if !self.is_waiting(message.id) {
             return None;
         }
+
         let mut behind = 0.0;
         let mut count = 0.0;
         for other in self.waiting_messages() {

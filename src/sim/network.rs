@@ -96,6 +96,7 @@ impl Latency {
                 scale_span(min, libm::pow(rng.unit(), -1_000.0 / f64::from(alpha.max(1))))
             }
         };
+
         span.clamp(Span(1), LATENCY_MAX)
     }
 
@@ -116,6 +117,7 @@ impl Latency {
             }
             Latency::Pareto { min, .. } => min,
         };
+
         if longest > LATENCY_MAX {
             return Err(format!("a latency is at most {LATENCY_MAX}"));
         }
@@ -168,6 +170,7 @@ impl FromStr for Latency {
             let (span, number) = text.split_once(',').ok_or_else(wrong)?;
             Ok((span.parse()?, parse_thousandths(number).ok_or_else(wrong)?))
         };
+
         let latency = if let Some(rest) = text.strip_prefix("lognormal:") {
             let (median, sigma) = shape(rest)?;
             Latency::LogNormal { median, sigma }
@@ -192,6 +195,7 @@ impl fmt::Display for LinkSettings {
             ("duplication", self.duplication),
             ("corruption", self.corruption),
         ];
+
         for (name, share) in shares {
             if share != Ppm::NEVER {
                 write!(f, " {name}={share}")?;
@@ -288,6 +292,7 @@ mod tests {
         ] {
             assert!(settings.set(text).is_err(), "{text}");
         }
+
         assert_eq!(settings, before);
     }
 }

@@ -398,6 +398,7 @@ impl Panel {
                     () if index <= *committed => "committed",
                     () => "not committed",
                 };
+
                 let row = |(entry, index): (&LogEntry, u64)| {
                     vec![
                         index.into(),
@@ -406,6 +407,7 @@ impl Panel {
                         state(index).into(),
                     ]
                 };
+
                 (
                     vec!["index", "term", "entry", "state"],
                     entries.iter().zip(*first..).map(row).collect(),
@@ -429,6 +431,7 @@ impl Panel {
                         pool.demand.map_or_else(none, |demand| demand.words().into()),
                     ]
                 };
+
                 let columns = vec!["pool", "taken", "of", "waiting", "needed (L = λ × W)"];
                 (columns, pools.iter().map(row).collect())
             }
@@ -450,6 +453,7 @@ impl Panel {
                     };
                     vec![range.into(), (*count).into()]
                 };
+
                 (vec!["from … to", "times"], counts.iter().zip(0..).map(row).collect())
             }
             Panel::Series { scale, lines, .. } => {
@@ -465,6 +469,7 @@ impl Panel {
                         })
                         .collect::<Vec<_>>()
                 };
+
                 (vec!["what", "time", "value"], lines.iter().flat_map(row).collect())
             }
             Panel::Switch { lever, since, note, recent, .. } => {
@@ -477,6 +482,7 @@ impl Panel {
                     count(Passage::Failed).into(),
                     count(Passage::Refused).into(),
                 ];
+
                 let columns =
                     vec!["state", "since", "why", "last calls: succeeded", "failed", "rejected"];
                 (columns, vec![row])
@@ -491,6 +497,7 @@ impl Panel {
                         format!("{} of {}", block.worth.0, block.worth.1).into(),
                     ]
                 };
+
                 let columns = vec!["block", "form", "users see", "because", "worth"];
                 (columns, blocks.iter().map(row).collect())
             }
@@ -504,9 +511,11 @@ impl Panel {
                         })
                         .collect::<Vec<_>>()
                 };
+
                 (vec!["what", across.0, up.0], curves.iter().flat_map(row).collect())
             }
         };
+
         PanelTable { columns, rows }
     }
 }
@@ -538,6 +547,7 @@ mod tests {
             open: true,
             marks: vec![],
         };
+
         let rows = panel.table().rows;
         assert_eq!(rows[0], vec![Value::Text("100 to 150 ms".into()), Value::Number(3)]);
         assert_eq!(rows[1], vec![Value::Text("150 ms and more".into()), Value::Number(0)]);

@@ -43,6 +43,7 @@ impl Rng {
             Purpose::Users(node) => (4 << 48) | node.rng_key(),
             Purpose::Outside(what) => (3 << 48) ^ what,
         };
+
         let mixed = mix(mix(mix(seed) ^ stream) ^ position);
         Rng(Xoshiro256PlusPlus::seed_from_u64(mixed))
     }

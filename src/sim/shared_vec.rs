@@ -91,6 +91,7 @@ impl<T: Clone> SharedVec<T> {
         if len >= self.len {
             return;
         }
+
         self.chunks.truncate(len.div_ceil(CHUNK_LEN));
         self.len = len;
         if let Some(last) = self.chunks.last_mut()
@@ -157,9 +158,11 @@ mod tests {
                     }
                 }
             }
+
             let (list, plain) = &lists[which];
             assert_eq!((list.len(), list.last()), (plain.len(), plain.last()));
         }
+
         assert!(lists.iter().any(|(list, _)| list.len() > 3 * CHUNK_LEN));
         for (list, plain) in &lists {
             assert_eq!(&to_vec(list), plain);

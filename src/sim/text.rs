@@ -63,6 +63,7 @@ impl Text for u64 {
         if *self >= 10_000 {
             (self / 10_000).append_to(out);
         }
+
         let last_four = (self % 10_000) as u32;
         let has_more = *self >= 10_000;
         for unit in [1_000, 100, 10, 1] {

@@ -143,10 +143,12 @@ impl FromStr for Span {
             "us" | "µs" => 1,
             _ => return Err(invalid()),
         };
+
         let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
         if whole.is_empty() || fraction.contains('.') || fraction.len() > 6 {
             return Err(invalid());
         }
+
         let whole: u64 = whole.parse().map_err(|_| invalid())?;
         let mut us = whole.checked_mul(unit).ok_or_else(invalid)?;
         let mut place = unit;

@@ -24,6 +24,7 @@ pub fn the_corrected_variant_survives_server_faults(suite: &Suite) {
     if !lab.faults.iter().any(|claim| claim.name == "capacity SHARE") {
         return;
     }
+
     for seed in 0..seed_count() / 2 {
         let setup = suite.setup(seed);
         let mut draws = 0;
@@ -32,11 +33,13 @@ pub fn the_corrected_variant_survives_server_faults(suite: &Suite) {
             Rng::new(seed, Purpose::Outside(2), draws).below(n)
         };
         let mut run = setup.start().expect("the setup is valid");
+
         let mut acts = 0;
         while run.now() < Time::ZERO + Span::from_secs(6) {
             let pause = Span(1 + below(400_000));
             let end = run.now() + pause;
             run_until(&mut *run, end);
+
             let mut nodes = run.scene().nodes;
             nodes.retain(|node| node.view.look != Look::Client);
             let node = nodes[below(nodes.len() as u64) as usize].id;
@@ -44,10 +47,12 @@ pub fn the_corrected_variant_survives_server_faults(suite: &Suite) {
                 0 => Input::Command(node, "mend".into()),
                 _ => Input::Fault(node, SERVER_FAULTS[below(6) as usize].into()),
             };
+
             acts += u64::from(run.apply(&input).is_ok());
             let violations = run.violations();
             assert!(violations.is_empty(), "{setup}: {violations:#?}");
         }
+
         assert!(acts > 10, "{setup}: only {acts} actions");
     }
 }
@@ -68,6 +73,7 @@ pub fn the_adversary_finds_mutations_and_shrinks_the_failures(suite: &Suite) {
     let mutations = lab.variants.iter().filter(|v| v.kind == VariantKind::Mutation);
     let count = mutations.clone().count();
     let mut found = 0;
+
     let mut has_shrunk = false;
     for (before, after) in mutations.filter_map(|variant| find_and_shrink(suite, variant.name)) {
         assert!(after <= before, "{before} actions became {after}");
@@ -79,6 +85,7 @@ pub fn the_adversary_finds_mutations_and_shrinks_the_failures(suite: &Suite) {
             return;
         }
     }
+
     panic!("{}: finds {found} of {count}; shrinks any: {has_shrunk}", lab.id);
 }
 
@@ -95,6 +102,7 @@ fn find_and_shrink(suite: &Suite, variant: &str) -> Option<(usize, usize)> {
             Some((attacked.acts.len(), small.acts.len()))
         })
         .peekable();
+
     let first = failures.peek().copied();
     failures.find(|(before, _)| *before > 1).or(first)
 }
@@ -136,6 +144,7 @@ pub(crate) fn assert_recovers(suite: &Suite, setup: &Setup, mut attacked: Attack
     for input in healing(&*attacked.run, setup) {
         attacked.act(input);
     }
+
     let deadline = attacked.run.now() + suite.recovers_within;
     loop {
         let started = attacked.run.now();
@@ -145,11 +154,13 @@ pub(crate) fn assert_recovers(suite: &Suite, setup: &Setup, mut attacked: Attack
             acts: attacked.acts.clone(),
             violation,
         });
+
         assert_no_violation(&attacked);
         let is_enough_for = |usual| held * 100 >= usual * suite.min_recovered_goal_percent;
         if held > 0 && (is_enough_for(GOAL_SAMPLES_PER_PERIOD) || is_enough_for(*undisturbed)) {
             return;
         }
+
         assert!(
             started < deadline,
             "`{goal}` holds in {held} of {GOAL_SAMPLES_PER_PERIOD} samples {} after the last fault, and in {} without faults:\n{}",

@@ -49,11 +49,13 @@ impl ConsistencyChecker {
                 self.stages.entry(fault).or_default().push(change.stage);
             }
         }
+
         let failed = run.service().failed;
         if self.inconsistency.is_none() && (failed != self.had_failed || !step.faults.is_empty()) {
             self.inconsistency = self.narration_error(step, &run.service());
         }
         self.had_failed = failed;
+
         let is_due = !step.faults.is_empty() || step.index.is_multiple_of(CHECK_EVERY_STEPS);
         if self.inconsistency.is_none() && is_due {
             let scene = run.scene();
@@ -85,6 +87,7 @@ impl ConsistencyChecker {
                 fault.history.iter().map(|reached| reached.stage).collect();
             summarize_stages(&shown)
         };
+
         let differs = scene.faults.iter().find(|fault| observed(fault) != Some(shown(fault)))?;
         Some(format!("at {} the steps said {:?} of {differs:#?}", scene.time, self.stages))
     }
@@ -148,6 +151,7 @@ pub fn downtime_equals_the_shaded_time(suite: &Suite) {
         let mut runs =
             Comparison::new(Kind::Setups, &[part.clone(), part]).expect("the runs start");
         while !runs.prepare(u64::MAX) {}
+
         let figures = runs.figures();
         let counted = figures.iter().find(|figure| figure.name == "Downtime");
         let counted = &counted.expect("every lab has users").cells[0].text;
@@ -158,5 +162,6 @@ pub fn downtime_equals_the_shaded_time(suite: &Suite) {
             inconsistency.push(format!("{}/{}: {counted}, not {shaded}", lab.id, story.id));
         }
     }
+
     assert!(inconsistency.is_empty(), "{}", inconsistency.join("\n"));
 }

@@ -20,12 +20,15 @@ pub fn the_lab_is_complete(suite: &Suite) {
     let id = lab.id;
     let kinds: Vec<VariantKind> = lab.variants.iter().map(|variant| variant.kind).collect();
     assert_eq!(kinds[0], VariantKind::Corrected, "{id}: the default is the corrected variant");
+
     let mutations = kinds.iter().filter(|kind| **kind == VariantKind::Mutation).count();
     assert!(mutations >= 3, "{id} has {mutations} mutations");
     assert!(lab.scenarios.len() >= 5, "{id} has {} scenarios", lab.scenarios.len());
+
     for claims in [lab.invariants, lab.goals, lab.selectors] {
         assert!(!claims.is_empty(), "{id} needs invariants, goals and selectors");
     }
+
     for param in lab.params {
         let (least, greatest) = param.range;
         let name = param.name;
@@ -79,10 +82,12 @@ pub fn fired_rules_match_the_rulebook(suite: &Suite) {
         })
         .expect("the script is valid");
     }
+
     let unknown: Vec<_> = fired.difference(&book).collect();
     assert!(unknown.is_empty(), "{}: not in rules.txt: {unknown:?}", lab.id);
     let unused: Vec<_> = book.difference(&fired).collect();
     assert!(unused.is_empty(), "{}: in rules.txt, but never fired: {unused:?}", lab.id);
+
     // A lab that is not part of Faultline has no source in the page.
     let Some(root) = Path::new("../../..").canonicalize().ok() else { return };
     if root.join("src/labs").join(lab.id).exists() {
@@ -142,17 +147,20 @@ pub fn every_decision_is_narrated_as_an_action(suite: &Suite) {
 pub fn drawn_links_match_used_links(suite: &Suite) {
     let lab = suite.lab;
     let Some(param) = lab.param("layers") else { return };
+
     for layers in param.range.0..=param.range.1 {
         let mut setup = Setup::new(lab, 1);
         setup.set_param(param.name, layers).expect("the value is within range");
         let mut run = setup.start().expect("the setup is valid");
         let link = |a: NodeId, b: NodeId| (a.min(b), a.max(b));
+
         let mut used = BTreeSet::new();
         while run.now() < Time(2_000_000)
             && let Some(step) = run.step()
         {
             used.extend(step.sent.iter().map(|it| link(it.message.from, it.message.to)));
         }
+
         let ring = Ring::new(&run.scene().nodes, 900.0, 400.0, 1.0);
         let drawn: BTreeSet<_> = ring.ties.iter().map(|tie| link(tie.a, tie.b)).collect();
         assert_eq!(drawn, used, "{setup}");
@@ -168,6 +176,7 @@ pub fn every_scenario_meets_its_expectations(suite: &Suite) {
         let outcome = run_script(&script, Limits::default()).expect("the script is valid");
         let label = format!("{}/{}", lab.id, scenario.id);
         assert!(scenario.script.contains("expect"), "{label} expects nothing");
+
         let has_picture = outcome.scene().has_picture();
         assert!(!(lab.ring_only && has_picture), "{label} has a picture: remove `ring_only`");
         let problems = outcome.problems.iter();
@@ -175,15 +184,18 @@ pub fn every_scenario_meets_its_expectations(suite: &Suite) {
         if script.setup.variant().kind != VariantKind::Corrected {
             continue;
         }
+
         let row = suite.expected_violations.iter().find(|(id, _)| *id == scenario.id);
         let should = row.map(|(_, invariants)| *invariants).unwrap_or_default();
         for broken in outcome.violations.iter().filter(|it| !should.contains(&it.invariant)) {
             surprises.push(format!("{label} breaks `{}`: {}", broken.invariant, broken.why));
         }
+
         for kept in should.iter().filter(|invariant| !outcome.has_broken(invariant)) {
             surprises.push(format!("{label} does not break `{kept}`"));
         }
     }
+
     assert!(surprises.is_empty(), "{}", surprises.join("\n"));
 }
 
@@ -194,6 +206,7 @@ pub fn witnesses_distinguish_every_variant(suite: &Suite) {
     for variant in &lab.variants[1..] {
         assert!(!variant.witnesses.is_empty(), "{}: {} has no witness", lab.id, variant.name);
     }
+
     for (variant, witness) in witnesses(lab) {
         let label = format!("{} {} {}", lab.id, variant, witness.flaw);
         let broken = play_witness(lab, witness, variant);
@@ -202,6 +215,7 @@ pub fn witnesses_distinguish_every_variant(suite: &Suite) {
             "{label} does not break `{}`",
             witness.breaks
         );
+
         let corrected = play_witness(lab, witness, lab.variants[0].name);
         let kept =
             !breaks_witness_target(lab, witness, &corrected) && corrected.violations.is_empty();
@@ -252,12 +266,14 @@ pub(crate) fn all_scripts(lab: &'static Lab) -> Vec<Script> {
         .iter()
         .map(|scenario| parse_script(lab, scenario.id, scenario.script))
         .collect();
+
     for (variant, witness) in witnesses(lab) {
         let mut script = parse_script(lab, witness.flaw, witness.script);
         scripts.push(script.clone());
         script.setup.set_variant(variant).expect("the lab has this variant");
         scripts.push(script);
     }
+
     scripts.dedup();
     scripts
 }

@@ -40,6 +40,7 @@ impl ObservedOutcomes {
                 *failed |= !holds;
             }
         }
+
         for selector in lab.selectors {
             if !self.matched_selectors.contains(selector.name) && run.find(selector.name).is_some()
             {
@@ -56,6 +57,7 @@ pub fn scripts_exercise_every_check_and_fault_stage(suite: &Suite) {
     let lab = suite.lab;
     let mut seen = ObservedOutcomes::default();
     all_scripts(lab).iter().for_each(|script| seen.record_script(lab, script));
+
     let mut report = |what: String| problems.push(format!("{}: {what}", lab.id));
     for (goal, (held, failed)) in &seen.goals {
         if !held {
@@ -65,12 +67,14 @@ pub fn scripts_exercise_every_check_and_fault_stage(suite: &Suite) {
             report(format!("the goal `{goal}` always holds"));
         }
     }
+
     for selector in lab.selectors.iter().filter(|it| !seen.matched_selectors.contains(it.name)) {
         report(format!("`{}` never matches a node", selector.name));
     }
     for invariant in lab.invariants.iter().filter(|it| !seen.broken_invariants.contains(it.name)) {
         report(format!("nothing breaks `{}`", invariant.name));
     }
+
     for stage in
         [FaultStage::Error, FaultStage::Failure, FaultStage::Detected, FaultStage::Recovered]
     {

@@ -28,13 +28,16 @@ pub fn topics_match_the_scenarios(suite: &Suite) {
             });
         })
         .expect("the script is valid");
+
         if covered.len() == 2 {
             break;
         }
     }
+
     if lab.params.iter().any(|param| param.live && param.unit == "requests/s") {
         covered.insert(LabTopic::Overload);
     }
+
     let declared: BTreeSet<LabTopic> = lab.topics.iter().copied().collect();
     assert!(declared == covered, "{}: `topics` must be {covered:?}, not {declared:?}", lab.id);
 }
@@ -53,6 +56,7 @@ pub fn every_placeholder_is_filled(suite: &Suite) {
             [Placeholder::Pattern, Placeholder::Word].iter().any(|it| it.example() == word);
         !is_own_value && word.contains(|c: char| c.is_ascii_uppercase() || c == '|')
     };
+
     let last = &mut |n: u64| n - 1;
     for syntax in suite.lab.commands.iter().chain(suite.lab.faults) {
         for text in [
@@ -99,6 +103,7 @@ fn target_errors(lab: &'static Lab) -> Vec<String> {
             errors.push(format!("`{keyword}` is not the first word of a command or a fault"));
         }
     }
+
     let runs = start_representative_runs(lab);
     // The kind of a named node depends on the learner's design, so a lab cannot declare it.
     let nodes: BTreeSet<NodeId> =
@@ -106,11 +111,13 @@ fn target_errors(lab: &'static Lab) -> Vec<String> {
     if nodes.is_empty() {
         return errors;
     }
+
     for target in lab.targets {
         if !nodes.iter().any(|node| target.includes(*node)) {
             errors.push(format!("{target:?} matches no node"));
         }
     }
+
     for (definition, input) in inputs {
         let name = definition.name;
         let reactions = if definition.needs_request() {
@@ -118,10 +125,12 @@ fn target_errors(lab: &'static Lab) -> Vec<String> {
         } else {
             reactions_at_the_start(&runs, definition, input)
         };
+
         if reactions.values().all(|reaction| *reaction == Reaction::Refuses) {
             errors.push(format!("no node accepts `{name}`"));
             continue;
         }
+
         for (node, reaction) in reactions {
             match (lab.is_target(node, definition), reaction) {
                 // Some inputs apply to a request in progress. Even a declared target refuses such an input if no
@@ -210,6 +219,7 @@ fn start_representative_runs(lab: &'static Lab) -> Vec<Box<dyn Run>> {
         setup.set_variant(variant.name).expect("the lab has this variant");
         setups.push(setup);
     }
+
     for param in lab.params {
         let values = (param.range.0..).take(param.choices.len());
         for value in values.filter(|value| *value != param.default) {
@@ -218,6 +228,7 @@ fn start_representative_runs(lab: &'static Lab) -> Vec<Box<dyn Run>> {
             setups.push(setup);
         }
     }
+
     let mut runs: Vec<_> = setups.iter().filter_map(|setup| setup.start().ok()).collect();
     for run in &mut runs {
         while run.next_at() == Some(Time::ZERO) {

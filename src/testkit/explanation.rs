@@ -69,6 +69,7 @@ pub fn check_experiment(session: &Session, question: Question) {
     let answer =
         RunningTask::new(experiment.clone().run(|_| {})).finish().expect("the replays end");
     let own = session.script_to_here();
+
     for row in &answer.rows {
         let script: Script = row.script.to_string().parse().expect("the script is valid");
         let mut worst = script.setup.start().expect("it started before");
@@ -81,9 +82,11 @@ pub fn check_experiment(session: &Session, question: Question) {
                 worst = run.snapshot();
             }
         });
+
         assert_eq!(end.expect("it started before").problems, [], "{script}");
         worst.wait_until(row.worst_at.1);
         assert_eq!(Harm::of(&*worst, question), row.harm, "{script}");
+
         if row.faults.len() == experiment.varied.len() {
             let inputs = &row.script.lines[..row.script.lines.len() - 1];
             assert!(own.lines.starts_with(inputs) && row.harm.failing > 0, "{script}\n{own}");

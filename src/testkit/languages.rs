@@ -54,6 +54,7 @@ pub fn unmarked_words(text: &str) -> Vec<&str> {
             && !UNTRANSLATED_WORDS.contains(word)
             && !FIRST_NAMES.contains(word)
     };
+
     let prose = text.split('`').step_by(2);
     prose
         .flat_map(|part| part.split(|c: char| !c.is_alphanumeric() && c != '_'))

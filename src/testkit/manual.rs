@@ -17,6 +17,7 @@ pub fn random_moves_break_nothing_and_can_be_replayed(suite: &Suite) {
     if !suite.lab.params.iter().any(Param::is_network_switch) {
         return;
     }
+
     for seed in 0..effort(12, 300) {
         let mut setup = suite.setup(seed);
         setup.set_param(NETWORK.name, u64::from(seed % 3 == 0)).expect("the lab has the switch");
@@ -29,6 +30,7 @@ pub fn random_moves_break_nothing_and_can_be_replayed(suite: &Suite) {
             assert_eq!(false_claims(suite.lab, run, &scene), [], "{}", session.script());
             assert!(!run.is_network_manual() || run.next_at().is_none(), "{}", session.script());
         }
+
         let script = session.script().to_string().parse().expect("a recording is valid");
         let mut replay = Session::play_script(&script).expect("the setup is valid");
         replay.follow_script(REPLAY_MAX);
@@ -45,6 +47,7 @@ fn make_random_move(session: &mut Session, rng: &mut Rng) {
         session.play_for(Span::from_ms(rng.below(1_500)), REPLAY_MAX);
         Input::Set(NETWORK.name.into(), 1)
     };
+
     let must_be_accepted = input.message().is_some() || matches!(input, Input::FireTimer(..));
     let refusal = if must_be_accepted { session.act(input).err() } else { None };
     assert_eq!(refusal, None, "{}", session.script());
@@ -80,6 +83,7 @@ fn recovers(suite: &Suite, session: &Session) -> bool {
         // A repair is refused if there is nothing to repair.
         let _ = run.apply(&repair);
     }
+
     let deadline = run.now() + suite.recovers_within;
     while run.now() < deadline && run.violations().is_empty() {
         let later = run.now() + Span::from_ms(497);

@@ -36,6 +36,7 @@ pub fn assert_always(lab: &'static Lab, mut holds: impl FnMut(&Drawn, &ServedCou
             }
         }
     }
+
     let first = problems[..problems.len().min(5)].join("\n");
     assert!(problems.is_empty(), "{} moments disagree:\n{first}", problems.len());
 }
@@ -54,6 +55,7 @@ pub fn assert_counts_agree(lab: &'static Lab, forms: &[&str]) {
             ("{waiting}", count.waiting),
             ("{total}", count.total),
         ];
+
         // Without a running client, the page shows no numbers.
         count.total == 0
             || forms.iter().all(|form| {
@@ -67,6 +69,7 @@ pub fn assert_counts_agree(lab: &'static Lab, forms: &[&str]) {
                 })
             })
     });
+
     assert!(unseen.is_empty(), "never drawn: {unseen:?}");
 }
 
@@ -76,6 +79,7 @@ fn disturb(session: &mut Session, rng: &mut Rng, may_repair: bool) {
     let scene = session.scene();
     let mut others: Vec<_> = scene.nodes.iter().map(|it| it.id).collect();
     let node = others.remove(below(others.len()));
+
     let buttons = suggested_actions(session.lab(), &scene);
     let inputs = match below(if may_repair { 14 } else { 8 }) {
         0..2 if !buttons.is_empty() => buttons[below(buttons.len())].inputs.to_vec(),
@@ -86,6 +90,7 @@ fn disturb(session: &mut Session, rng: &mut Rng, may_repair: bool) {
         6 | 7 => session.input_of(&format!("slow {node} 200ms")).into_iter().collect(),
         _ => search::healing(session.run(), session.setup()),
     };
+
     for input in inputs {
         // An input that does not apply, such as pausing a crashed node, is refused.
         let _ = session.act(input);

@@ -25,6 +25,7 @@ pub fn every_scenario_has_a_readable_and_accurate_picture(suite: &Suite) {
         let script: Script = scenario.script.parse().expect("the script is valid");
         let mut session = Session::play_script(&script).expect("the setup is valid");
         session.follow_script(STEPS_PER_MOVE_MAX);
+
         let end = session.end().1;
         let count = effort(4, 24);
         for moment in 0..=count {
@@ -38,6 +39,7 @@ pub fn every_scenario_has_a_readable_and_accurate_picture(suite: &Suite) {
             );
         }
     }
+
     assert_no_problems(&problems);
 }
 
@@ -50,6 +52,7 @@ pub fn the_picture_stays_readable_and_accurate_under_random_faults(suite: &Suite
             pace: Span::from_ms(150),
             wipe: false,
         };
+
         let setup = suite.setup(seed);
         let attacked = attack(&setup, seed, plan).expect("the setup is valid");
         problems.extend(
@@ -58,6 +61,7 @@ pub fn the_picture_stays_readable_and_accurate_under_random_faults(suite: &Suite
                 .map(|problem| format!("{setup}: {problem}")),
         );
     }
+
     assert_no_problems(&problems);
 }
 
@@ -69,15 +73,18 @@ pub fn the_picture_is_readable_at_the_limits_of_each_parameter(suite: &Suite) {
             let mut setup = Setup::new(suite.lab, 1);
             let Ok(()) = setup.set_param(param.name, value) else { continue };
             let Ok(mut session) = Session::new(setup) else { continue };
+
             session.seek_time(Time::ZERO + Span::from_ms(1_200));
             let scene = session.scene();
             if subject_of(&scene).is_none() {
                 return;
             }
+
             let own = picture_problems(&scene, true).into_iter();
             problems.extend(own.map(|problem| format!("{}={value}: {problem}", param.name)));
         }
     }
+
     assert_no_problems(&problems);
 }
 
@@ -104,6 +111,7 @@ pub fn picture_problems_with_names(lab: &Lab, scene: &Scene, must_fit: bool) -> 
     if !scene.has_picture() {
         return Vec::new();
     }
+
     let mut problems = Vec::new();
     for (width, height) in tested_sizes(scene) {
         let mut picture = fit_to_area_with_names(lab, scene, None, (width, height));
@@ -112,6 +120,7 @@ pub fn picture_problems_with_names(lab: &Lab, scene: &Scene, must_fit: bool) -> 
         if subject_of(scene).is_some() {
             own.extend(drawing_errors(&picture));
         }
+
         if picture.width * picture.zoom > width + 1.0
             || must_fit && picture.zoom == ZOOM_MIN && picture.height * picture.zoom > height + 1.0
         {
@@ -140,6 +149,7 @@ fn drawing_errors(picture: &Picture) -> Vec<String> {
     let is_fixed = |mark: &&Mark| !["message", "stream", "side"].contains(&mark.key.0.0);
     let marks: Vec<&Mark> = picture.marks.iter().filter(is_fixed).collect();
     let mut problems = Vec::new();
+
     for (index, mark) in marks.iter().enumerate() {
         let MarkShape::Text { text, size, .. } = &mark.ink else { continue };
         let area = mark.area().inset(size * 0.2);
@@ -148,6 +158,7 @@ fn drawing_errors(picture: &Picture) -> Vec<String> {
         if size * picture.zoom < 12.0 {
             problems.push(format!("“{text}” is smaller than 12 pixels"));
         }
+
         if beneath.is_some_and(|it| it.union(&area) != it) {
             problems.push(format!("“{text}” crosses the edge of a shape"));
         }
@@ -169,6 +180,7 @@ fn readability_errors(picture: &Picture) -> Vec<String> {
         .marks
         .iter()
         .filter(|mark| !mark.area().inset(1.0).is_within(picture.width, picture.height));
+
     let mut problems: Vec<String> = outside
         .map(|mark| {
             let name = mark.key.0.0;
@@ -176,10 +188,12 @@ fn readability_errors(picture: &Picture) -> Vec<String> {
             format!("`{name}` “{text}” at {:.0}, {:.0} leaves the picture", mark.at.x, mark.at.y)
         })
         .collect();
+
     for (index, (area, text)) in texts.iter().enumerate() {
         let covered = texts[index + 1..].iter().filter(|(other, _)| area.overlaps(other));
         problems.extend(covered.map(|(_, other)| format!("“{text}” overlaps “{other}”")));
     }
+
     let mut keys = BTreeSet::new();
     problems.extend(
         picture
@@ -201,6 +215,7 @@ fn accuracy_errors(scene: &Scene, picture: &Picture) -> Vec<String> {
             problems.push(format!("{} is {} and looks healthy", node.id, node.condition.word()));
         }
     }
+
     // Without a running client, the log only keeps its last failure.
     let clients = || scene.nodes.iter().filter(|node| node.id.letter() == 'c');
     let is_idle = clients().next().is_some() && clients().all(|it| it.condition != Condition::Up);

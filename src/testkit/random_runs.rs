@@ -25,6 +25,7 @@ pub fn attacks_pass_every_check(suite: &Suite) {
         actions += attacked.acts.len();
         unjudged += usize::from(attacked.run.is_undecided("linearizable"));
         assert_no_violation(&attacked);
+
         if seed < seed_count() / 5 {
             let inputs = attacked.acts.clone();
             let end = attacked.run.now();
@@ -34,8 +35,10 @@ pub fn attacks_pass_every_check(suite: &Suite) {
                 watch_script(&faults.script(), limits, observer).expect("it started before")
             });
         }
+
         assert_recovers(suite, &setup, attacked);
     }
+
     // The test proves nothing if most actions are rejected, or if many runs have too many concurrent operations.
     assert!(actions > 10 * seeds.len(), "only {actions} actions");
     assert!(
@@ -53,15 +56,18 @@ pub fn overlapping_faults_pass_every_check(suite: &Suite) {
         let run =
             check_verdicts(suite, &faults, |observer| headlines.check_fault_run(&faults, observer));
         assert_eq!(pictures::picture_problems(&run.scene(), false), [""; 0], "{}", faults.script());
+
         // An experiment costs up to sixteen runs.
         if seed.is_multiple_of(9) {
             explanation::check_run(&faults.script());
         }
+
         // Even seeds have the default settings, for which the time of expiry is chosen.
         if seed.is_multiple_of(2) {
             headlines.check_expiry(faults);
         }
     }
+
     let problems: Vec<_> = headlines.problems().collect();
     assert!(problems.is_empty(), "{}", problems.join("\n\n"));
 }

@@ -42,17 +42,21 @@ fn random_setup(lab: &'static Lab, seed: u64, is_deterministic: bool) -> Setup {
         for (index, param) in (0..).zip(lab.params) {
             let mut rng = Rng::new(seed, Purpose::Outside(200 + index), attempt);
             let (least, greatest) = param.range;
+
             // Keep half of the parameters at their defaults. Otherwise, almost no combination would be valid.
             if rng.below(2) == 0 || param.is_network_switch() {
                 continue;
             }
+
             let bits = u64::from(64 - (greatest - least).leading_zeros());
             let size = rng.below(bits + 1);
             let above = rng.below(1 << size).min(greatest - least);
             setup.set_param(param.name, least + above).expect("the value is within range");
         }
+
         if is_deterministic { without_network_noise(setup) } else { setup }
     };
+
     let made = (0..1_000).map(one).find(|setup| setup.start().is_ok());
     made.unwrap_or_else(|| panic!("{}: no combination of parameters is valid", lab.id))
 }
@@ -64,11 +68,13 @@ pub fn fault_strip_contradiction(scene: &Scene) -> Option<String> {
         let is = |stage| row.cells.iter().any(|it| it.stage == stage && it.reached.is_some());
         is(FaultStage::Failure) && !is(FaultStage::Recovered)
     };
+
     let on_strip = scene.faults.iter().any(fails);
     let failed = scene.service.failed;
     if failed && scene.service.failing == 0 {
         return Some(format!("at {} the service has failed, but no client is failing", scene.time));
     }
+
     // The strip may still show a failure while it waits for proof of the recovery.
     (failed && !on_strip).then(|| {
         let histories: Vec<_> = scene.faults.iter().map(|it| (&it.what, &it.history)).collect();
@@ -96,6 +102,7 @@ pub fn problem_without_faults(setup: &Setup) -> Option<String> {
     // settings.
     let has_initial_fault = !run.faults().is_empty();
     while run.next_step() < STEPS_MAX && run.now() < Time(3_600_000_000) && run.skip() {}
+
     let scene = run.scene();
     let violated = scene.violations.first().map(|it| format!("{it:?}"));
     let alarm = if !has_initial_fault {
@@ -103,6 +110,7 @@ pub fn problem_without_faults(setup: &Setup) -> Option<String> {
     } else {
         None
     };
+
     let restarted = run.holds("no-restart") == Some(false);
     let restarted = restarted.then(|| "a server is restarted".to_string());
     violated.or(alarm).or(restarted).or_else(|| fault_strip_contradiction(&scene))
@@ -130,6 +138,7 @@ pub fn the_fault_strip_matches_the_service_under_random_faults(suite: &Suite) {
             problems.push(format!("{setup}: {:?}", failure.violation));
             continue;
         }
+
         for _ in 0..20 {
             let scene = attacked.run.scene();
             if let Some(it) = fault_strip_contradiction(&scene) {
@@ -140,5 +149,6 @@ pub fn the_fault_strip_matches_the_service_under_random_faults(suite: &Suite) {
             run_until(&mut *attacked.run, later);
         }
     }
+
     assert!(problems.is_empty(), "{}", problems.join("\n"));
 }

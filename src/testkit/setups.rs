@@ -23,6 +23,7 @@ impl Suite {
                 setup.set_param(name, value).expect("the value is within range");
             }
         }
+
         (self.vary)(&mut setup);
         setup
     }
@@ -31,6 +32,7 @@ impl Suite {
     fn setup_with_choices(&self, seed: u64, attempt: u64) -> Setup {
         let mut setup = Setup::new(self.lab, seed);
         let params = self.lab.params.iter().enumerate();
+
         // Consecutive seeds step through the combinations with a fixed stride. If the stride is coprime to the number
         // of combinations, every combination is visited.
         let mut combination = (seed + 61 * attempt) * 137;

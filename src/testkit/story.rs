@@ -23,6 +23,7 @@ pub fn each_press_of_the_story_makes_its_point(Suite { lab, .. }: &Suite) {
             Story::opening(lab, seed).unwrap_or_else(|why| panic!("story.txt: {why}"));
         let story = Story::of(&session);
         let Some(mut progress) = StoryProgress::begin(story.clone(), &session) else { return };
+
         let tempo = session.tempo().unwrap_or(Span::from_secs(1));
         session.play_for(Span(tempo.us() * wait), u64::MAX);
         for (number, step) in (1..).zip(&story.steps) {
@@ -32,17 +33,20 @@ pub fn each_press_of_the_story_makes_its_point(Suite { lab, .. }: &Suite) {
             if seed == 1 {
                 check_moments(&mut session, point);
             }
+
             session.play_through(point);
             progress.follow(&session);
             let run = session.run();
             let scene = session.scene();
             let script = session.script_to_here();
             let id = CheckedHeadline::of(lab, run, &scene).id;
+
             assert!(step.point.contains(&id), "“{}” ends with `{id}`:\n{script}", step.label);
             let figures = [("figure", number), ("previous", number - 1)].into_iter();
             let figures: Vec<_> = figures
                 .filter_map(|(name, it)| Some((name, progress.figure(it)?.value.clone())))
                 .collect();
+
             if let Some(condition) = step.expectation {
                 let result = Facts::new(Some(run), &scene).evaluate(condition, figures.clone());
                 assert_eq!(
@@ -52,6 +56,7 @@ pub fn each_press_of_the_story_makes_its_point(Suite { lab, .. }: &Suite) {
                 );
             }
         }
+
         assert_eq!(progress.next_move(&session), Some(NextMove::End));
         let has_ending = story.measure.title.is_empty() || !session.service().failed;
         assert!(has_ending, "the story ends in a failure:\n{}", session.script_to_here());
@@ -96,6 +101,7 @@ fn check_moments(session: &mut Session, end: Time) {
         session.play_through(moment.time.min(end));
         visited.extend(Some(moment).filter(|it| it.time < end && it.time < start + CHANGE_MAX));
     }
+
     for moment in visited.iter().rev() {
         assert_eq!(
             backward.previous(session).as_ref(),

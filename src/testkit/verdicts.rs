@@ -40,6 +40,7 @@ impl RelapseDetector {
         if matches!(step.cause, Cause::Input { .. }) {
             self.recovered_at = None;
         }
+
         for change in &step.faults {
             match (change.stage, self.recovered_at) {
                 (FaultStage::Recovered, _) => self.recovered_at = Some(step.time),
@@ -62,6 +63,7 @@ pub fn common_faults_have_the_expected_verdicts(suite: &Suite) {
     for word in REQUIRED_FAULTS.into_iter().chain(own_faults) {
         assert!(rows.iter().any(|row| row.contains(word)), "verdicts.txt does not try `{word}`");
     }
+
     let mut mismatch = Vec::new();
     for row in rows {
         let problems = (1..=effort(3, 10)).find_map(|seed| {
@@ -74,8 +76,10 @@ pub fn common_faults_have_the_expected_verdicts(suite: &Suite) {
             (!problems.is_empty())
                 .then(|| format!("{row}\n  seed {seed}: {}", problems.join("\n  ")))
         });
+
         mismatch.extend(problems);
     }
+
     assert!(mismatch.is_empty(), "{}", mismatch.join("\n"));
 }
 
@@ -126,9 +130,11 @@ impl ClientHarmChecker {
         if says_failure && harmed == 0 {
             self.mismatch = Some(format!("a failure at {}, and no client was harmed", step.time));
         }
+
         if !is_harmed_now || says_failure || self.has_error_budget {
             return;
         }
+
         // Between two consecutive steps, a deadline can expire and the recovery period that follows it can also end. In
         // that case, the fault is already marked as recovered when this check sees the harmed request.
         let is_failing = |fault: &FaultRecord| fault.harms() && fault.has(FaultStage::Failure);

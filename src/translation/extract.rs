@@ -40,6 +40,7 @@ pub fn templates(
             ));
         }
     }
+
     Ok(without_duplicates(declared))
 }
 
@@ -67,6 +68,7 @@ pub(crate) fn without_duplicates(mut lists: Vec<(String, Vec<Message>)>) -> Temp
             }
         }
     }
+
     let mut templates = Templates::new();
     for (file, message) in unique {
         templates.entry(file.into()).or_default().push(message);
@@ -79,6 +81,7 @@ pub(crate) fn marked_literals(code: &str, place: &str) -> Vec<Message> {
     if !["tr!", "trn!", "msg!", "phrase!"].iter().any(|name| code.contains(name)) {
         return Vec::new();
     }
+
     let tokens = tokens(code);
     let mut messages = Vec::new();
     let mut item = "";
@@ -106,6 +109,7 @@ pub(crate) fn marked_literals(code: &str, place: &str) -> Vec<Message> {
             }
             _ => continue,
         };
+
         let note = format!("{}\n{place}: {item}", std::mem::take(&mut comment));
         let message = Message::new(&text_of(one), note.trim());
         messages.push(message.with_plural(&text_of(other)).in_context(&text_of(context)));
@@ -126,6 +130,7 @@ fn tokens(mut code: &str) -> Vec<&str> {
             }
             kind => !matches!(kind, TokenKind::Whitespace),
         };
+
         tokens.extend(is_kept.then_some(text));
     }
     tokens
@@ -138,6 +143,7 @@ fn text_of(literal: &str) -> String {
     let mut value = String::new();
     let mut text = String::new();
     rustc_lexer::unescape::unescape_str(inside, &mut |_, character| value.extend(character));
+
     for piece in pieces(&value) {
         text += piece.text;
         text.extend(

@@ -68,6 +68,7 @@ pub fn update(folder: &Path, language: &str, templates: &Templates) -> Result<()
         earlier.extend(translated.map(|item| (key_of(&item), (path.clone(), item))));
         files.insert(path, file);
     }
+
     let blank = files.values().next().cloned().unwrap_or_else(|| new_file(language));
     for (name, messages) in templates {
         let file = files.entry(folder.join(format!("{name}.po"))).or_insert_with(|| blank.clone());
@@ -79,9 +80,11 @@ pub fn update(folder: &Path, language: &str, templates: &Templates) -> Result<()
             file.items.push(with_message(item, message));
         }
     }
+
     for (path, item) in earlier.into_values() {
         files.entry(path).or_default().items.push(PoItem { obsolete: true, ..item });
     }
+
     let options = SerializeOptions::default().with_fold_length(0);
     files.iter().try_for_each(|(path, file)| {
         fs::write(path, stringify_po(file, &options)).map_err(|error| error_in(path, error))
@@ -102,6 +105,7 @@ fn new_file(language: &str) -> PoFile {
         ("Content-Transfer-Encoding", "8bit"),
         ("Plural-Forms", plural::ENGLISH),
     ];
+
     let headers =
         headers.map(|(key, value)| Header { key: key.into(), value: value.into() }).into();
     PoFile { headers, ..PoFile::default() }
@@ -114,9 +118,11 @@ fn with_message(mut item: PoItem, message: &Message) -> PoItem {
     item.msgid_plural = optional(&message.plural);
     item.extracted_comments = message.note.lines().map(String::from).collect();
     item.obsolete = false;
+
     if item.msgstr.is_empty() && item.msgid_plural.is_some() {
         item.msgstr = MsgStr::plural(vec![String::new(); item.nplurals]);
     }
+
     let is_checkable = message.plural.is_empty() && placeholders(&message.english).next().is_some();
     if is_checkable && !item.flags.iter().any(|flag| flag == BRACE_FLAG) {
         item.flags.push(BRACE_FLAG.into());

@@ -29,6 +29,7 @@ pub fn unpack(packed: &str) -> Option<Catalogue> {
     else {
         return None;
     };
+
     let mut catalogue = Catalogue::default();
     catalogue.language = language.into();
     catalogue.has_decimal_comma = decimal_mark == ",";
@@ -37,6 +38,7 @@ pub fn unpack(packed: &str) -> Option<Catalogue> {
         let (words, merged) = contraction.split_once(FIELD)?;
         catalogue.contractions.push((words.into(), merged.into()));
     }
+
     for (key, forms) in keys.split_terminator(RECORD).zip(texts.split(RECORD)) {
         let forms = forms.split(FIELD).map(String::from).collect();
         catalogue.entries.push((u64::from_str_radix(key, 16).ok()?, forms));

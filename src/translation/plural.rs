@@ -35,6 +35,7 @@ pub fn table(header: &str) -> Option<Vec<u8>> {
     if forms > FORMS_MAX || header.len() > HEADER_LENGTH_MAX {
         return None;
     }
+
     let form = |n| {
         let mut formula = Formula { rest: formula.trim_end_matches(';'), n };
         let form = u8::try_from(formula.conditional()?).ok()?;
@@ -58,10 +59,12 @@ impl Formula<'_> {
         if !self.take("?") {
             return Some(condition);
         }
+
         let then = self.conditional()?;
         if !self.take(":") {
             return None;
         }
+
         let otherwise = self.conditional()?;
         Some(if condition == 0 { otherwise } else { then })
     }

@@ -29,6 +29,7 @@ pub(crate) fn accented(english: &str) -> String {
     let mut text = String::new();
     let mut verbatim_until = None;
     let mut added = 0;
+
     for (at, character) in english.char_indices() {
         verbatim_until = match (verbatim_until, character) {
             (Some(end), _) => (character != end).then_some(end),
@@ -37,6 +38,7 @@ pub(crate) fn accented(english: &str) -> String {
             (None, '(') if text.ends_with(']') => Some(')'),
             (None, _) => None,
         };
+
         let is_id = english.as_bytes().get(at + 1).is_some_and(u8::is_ascii_digit);
         let mut alphabet = ('a'..='z').zip(ACCENTED_ALPHABET.chars());
         match alphabet.find(|(plain, _)| plain.eq_ignore_ascii_case(&character)) {

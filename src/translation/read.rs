@@ -64,9 +64,11 @@ impl Translation {
         if let Some(forms) = &self.plural_forms {
             catalogue.plural_forms.clone_from(forms);
         }
+
         if !self.contractions.is_empty() {
             catalogue.contractions.clone_from(&self.contractions);
         }
+
         let merged: BTreeMap<_, _> =
             catalogue.entries.drain(..).chain(self.entries.clone()).collect();
         catalogue.entries = merged.into_iter().filter(|(_, forms)| !forms.is_empty()).collect();
@@ -83,10 +85,12 @@ pub fn read(bytes: &[u8]) -> Result<Translation, Problem> {
     if text.trim().is_empty() {
         return Err(problem(1, "The file is empty. Save it again."));
     }
+
     let file = parse(&text)?;
     let mut translation = read_header(&file, &text)?;
     let form_count =
         translation.plural_forms.iter().flatten().max().map(|last| usize::from(*last) + 1);
+
     // The library keeps no positions, but each entry after the header has one first `msgstr`.
     let is_first_form = |line: &str| line.starts_with("msgstr") && form_index(line) == Some(0);
     let mut lines = numbered_lines(&text).filter(|(_, line)| is_first_form(line)).skip(1);
@@ -122,6 +126,7 @@ pub(crate) fn decode(bytes: &[u8]) -> Result<String, Problem> {
     if bytes.len() > FILE_SIZE_MAX {
         return Err(problem(1, "The file is larger than 5 MB. Split it into several files."));
     }
+
     let utf16 = |unit: fn([u8; 2]) -> u16| {
         let units: Vec<u16> = bytes.as_chunks().0.iter().copied().map(unit).collect();
         Cow::from(String::from_utf16_lossy(&units))
@@ -131,6 +136,7 @@ pub(crate) fn decode(bytes: &[u8]) -> Result<String, Problem> {
         [0xfe, 0xff, ..] => utf16(u16::from_be_bytes),
         _ => String::from_utf8_lossy(bytes),
     };
+
     let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
     if let Some((line, _)) = numbered_lines(&text).find(|(_, line)| line.contains('\u{fffd}')) {
         return Err(problem(line, "This is not UTF-8 text. Save the PO file as UTF-8."));
@@ -141,6 +147,7 @@ pub(crate) fn decode(bytes: &[u8]) -> Result<String, Problem> {
 pub(crate) fn parse(text: &str) -> Result<PoFile, Problem> {
     const NOT_PO: &str = "Expected a line such as msgstr \"…\". Put the text between straight quotes, and write \
         \\\" for a quote within it.";
+
     // The library reads an unclosed string as an empty one, and reserves as many forms as a file asks for.
     let mut has_translation = true;
     let mut strings = String::new();
@@ -149,6 +156,7 @@ pub(crate) fn parse(text: &str) -> Result<PoFile, Problem> {
         if entry.is_empty() || entry.starts_with(['#', '|']) {
             continue;
         }
+
         let (keyword, rest) = entry.split_once('"').unwrap_or_default();
         strings += rest.strip_suffix('"').ok_or_else(|| problem(number, NOT_PO))?;
         if form_index(entry).is_none_or(|index| index >= plural::FORMS_MAX) {
@@ -160,14 +168,17 @@ pub(crate) fn parse(text: &str) -> Result<PoFile, Problem> {
         if keyword.trim() == "msgid" && !std::mem::take(&mut has_translation) {
             return Err(problem(number, "The entry before this one has no msgstr line. Add one."));
         }
+
         has_translation |= keyword.starts_with("msgstr");
     }
+
     let is_many = |rest: &str| {
         rest.bytes().take_while(|byte| *byte != b';').filter(u8::is_ascii_digit).count() > 1
     };
     if strings.split("nplurals").skip(1).any(is_many) {
         return Err(plural_problem(text));
     }
+
     ferrocat_po::parse_po(text)
         .map_err(|error| problem(error.position().map_or(1, |at| at.line()), NOT_PO))
 }
@@ -188,6 +199,7 @@ fn read_header(file: &PoFile, text: &str) -> Result<Translation, Problem> {
             .find(|header| header.key.eq_ignore_ascii_case(key))
             .map(|header| header.value.trim())
     };
+
     let language = header("Language").unwrap_or_default().replace(['_', '@', '.'], "-");
     let primary = primary_subtag(&language).to_ascii_lowercase();
     let is_tag =
@@ -196,6 +208,7 @@ fn read_header(file: &PoFile, text: &str) -> Result<Translation, Problem> {
         let message = "The header has no language code. Set one, such as “Language: es”.";
         return Err(problem(header_line(text, "Language:"), message));
     }
+
     let contraction = |rule: &str| {
         let (words, merged) = rule.split_once('=')?;
         let words = words.trim();
@@ -203,6 +216,7 @@ fn read_header(file: &PoFile, text: &str) -> Result<Translation, Problem> {
         (merged.len() < words.len() && !rule.contains(char::is_control))
             .then(|| (words.into(), merged.into()))
     };
+
     Ok(Translation {
         has_decimal_comma: match header("X-Decimal-Mark") {
             Some(mark) => mark == ",",
@@ -228,11 +242,13 @@ fn usable_forms(item: &PoItem, plural_form_count: Option<usize>) -> Result<Vec<S
     if item.msgstr.iter().all(is_blank) || item.flags.iter().any(|flag| flag == "fuzzy") {
         return Ok(Vec::new());
     }
+
     let count = match item.msgid_plural {
         Some(_) => plural_form_count
             .ok_or("Plural forms need a “Plural-Forms” line in the header. Add one.")?,
         None => 1,
     };
+
     let form = |index| {
         let form = item.msgstr.get(index).filter(|form| !is_blank(form));
         let form =
@@ -248,6 +264,7 @@ fn check_form(form: &str, item: &PoItem) -> Result<(), String> {
     let has = |text: &str, name: &str| placeholders(text).any(|known| known == name);
     let has_stray_brace = |text: &str| pieces(text).any(|piece| piece.text.contains(['{', '}']));
     let is_unpaired = |text: &str, mark: char| text.matches(mark).count() % 2 == 1;
+
     // A plural form may put the count into words.
     let mut missing = placeholders(one)
         .filter(|name| has(other, name) && !has(form, name))

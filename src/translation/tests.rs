@@ -94,6 +94,7 @@ fn a_broken_file_is_refused_with_its_line() {
         ("nplurals=3", "nplurals=99999999999", 3),
         ("n%10>=2", "n%0>=2", 3),
     ];
+
     for (right, wrong, line) in cases {
         assert_eq!(
             read(POLISH.replace(right, wrong).as_bytes()).unwrap_err().line,
@@ -101,6 +102,7 @@ fn a_broken_file_is_refused_with_its_line() {
             "{wrong}"
         );
     }
+
     assert_eq!(read(&[POLISH.as_bytes(), b"# \xf3"].concat()).unwrap_err().line, 16);
     assert!(read((POLISH.to_string() + &" ".repeat(FILE_SIZE_MAX)).as_bytes()).is_err());
     assert_ne!(read(b"\n").unwrap_err(), read(b"# no header").unwrap_err());
@@ -153,6 +155,7 @@ fn marked_literals_are_extracted_as_the_macros_look_them_up() {
         trn!(get("a", 1), "One", "{n} more"); tr!("verb" => "Open"); format!("unmarked");
     }
     mod tests { msg!("in a test") }"#;
+
     let expected = [
         Message::new("{share} \"up\"", "A share.\na.rs: draw"),
         Message::new("One", "a.rs: draw").with_plural("{n} more"),
@@ -177,6 +180,7 @@ fn updating_loses_no_translation() {
     let folder = std::env::temp_dir().join(format!("faultline-translation-{}", std::process::id()));
     fs::create_dir_all(&folder).unwrap();
     fs::write(folder.join("page.po"), POLISH).unwrap();
+
     let after_update = |english| {
         update(&folder, "pl", &templates(&[("raft", english)])).unwrap();
         with(Some(load(&folder).unwrap().leak()), || translate(english))

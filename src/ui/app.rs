@@ -53,6 +53,7 @@ pub fn mount() {
                 break;
             }
         }
+
         if let Ok(event) = web_sys::Event::new(MOUNT_EVENT) {
             let _ = browser::window().dispatch_event(&event);
         }
@@ -123,10 +124,12 @@ impl Component for App {
         language::apply(&route);
         language::on_change(ctx.link().callback(AppMsg::Language));
         start_fuzzer_if_requested(browser::hash());
+
         let report_error = ctx.link().callback(|why: String| {
             AppMsg::ShowError(Some(tr!("{clause}.", clause = capital(translate(&why)))))
         });
         let save_failed = ctx.link().callback(|()| AppMsg::SaveFailed);
+
         let store_changed = ctx.link().callback(|()| AppMsg::StoreChanged);
         App {
             route,
@@ -191,6 +194,7 @@ impl Component for App {
                 } else {
                     self.route.clear_theme()
                 }
+
                 if !self.route.is_embedded() {
                     settings.save();
                 }
@@ -208,6 +212,7 @@ impl Component for App {
         let save_warning = (self.shows_save_warning == Some(true)).then(|| {
             render_error(SAVE_WARNING, ctx.link().callback(|_| AppMsg::DismissSaveWarning))
         });
+
         // A page keeps its state when the URL changes, unless its own key changes too.
         html! {
             <>
@@ -317,12 +322,14 @@ fn page_title(route: &Route) -> String {
         Route::Bench => Some("Benchmarks".into()),
         Route::SelfTest => Some("Self-test".into()),
     };
+
     title.map_or("Faultline".into(), |title| format!("{title} · Faultline"))
 }
 
 fn render_route(route: &Route, settings: &Settings, set_settings: &Callback<Settings>) -> Html {
     let settings = settings.clone();
     let set_settings = set_settings.clone();
+
     match route {
         Route::Home => home_page(HomeProps { settings, set_settings, target: None }),
         Route::Course(lab) => {
@@ -411,6 +418,7 @@ fn custom_lesson_page(text: &str, settings: Settings, set_settings: Callback<Set
         };
         return not_found_page(what);
     };
+
     let text = text.to_string();
     lazy_view(vec![lab, &LESSON], move || match (LESSON.get().load_custom)(&text, lab.get()) {
         Ok(listed) => {

@@ -275,6 +275,7 @@ pub fn fit_into_window(root: &Element, selector: &str) {
     else {
         return;
     };
+
     let rect = element.get_bounding_client_rect();
     let width = f64::from(page.client_width());
     let shift = (width - MARGIN - rect.right()).min(0.0).max(MARGIN - rect.left());
@@ -301,6 +302,7 @@ impl VisibilityObserver {
                     .is_intersecting(),
             );
         });
+
         let observer = web_sys::IntersectionObserver::new(handler.as_ref().unchecked_ref()).ok()?;
         observer.observe(element);
         Some(VisibilityObserver { observer, _handler: handler })

@@ -95,6 +95,7 @@ impl Component for Replays {
                 },
             ),
         };
+
         html! {
             <>
                 <p id="causes-answer" role="status">{ sentence }</p>
@@ -127,6 +128,7 @@ impl ReplaysProps {
             Question::Failure => (tr!("Failed"), tr!("Only the shaded second counts.")),
             _ => ("", tr!("Only the damage at the end counts.")),
         };
+
         html! {
             <>
                 <div class="replays">
@@ -146,6 +148,7 @@ impl ReplaysProps {
             faults => tr!("Replay with {faults}"),
         };
         let harm = row.harm.describe(self.question);
+
         // Without its `stop`, the run can go on. Undo keeps the clock, so the clock moves only if the period is over.
         let mut script = Script { digest: None, ..row.script.clone() };
         script.lines.pop();
@@ -156,6 +159,7 @@ impl ReplaysProps {
             .open
             .as_ref()
             .map(|it| it.reform(move |_: MouseEvent| Msg::from(Edit::Open(Box::new(run.clone())))));
+
         html! {
             <button type="button" class={(row.harm.failing > 0).then_some("harmful")} disabled={onclick.is_none()} {onclick}>
                 <span>

@@ -27,6 +27,7 @@ pub fn Collapsible(CollapsibleProps { summary, subject, children }: &Collapsible
             open.set(!*open);
         }
     };
+
     let name =
         (!subject.is_empty()).then(|| tr!("{label}: {value}", label = summary, value = subject));
     html! {

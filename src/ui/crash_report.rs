@@ -76,6 +76,7 @@ fn show_crash_screen(info: &PanicHookInfo<'_>, report: Option<CrashReport>) -> O
         }
         None => tr!("Faultline stopped").to_string(),
     };
+
     let again = match &report {
         // Resume one event earlier, since the failing event may panic again.
         Some(report) if !report.url_hash.is_empty() => {
@@ -83,12 +84,14 @@ fn show_crash_screen(info: &PanicHookInfo<'_>, report: Option<CrashReport>) -> O
         }
         _ => browser::hash(),
     };
+
     // A new query string forces a reload; changing only the hash would not.
     let href = format!("?again={}#{}", js_sys::Date::now() as u64, keep_language(&again));
     browser::body().set_inner_html(CRASH_SCREEN_HTML);
     let apology = tr!(
         "This is a bug in Faultline, not your mistake. Nothing is lost: the script below reproduces the run."
     );
+
     for (selector, text) in [
         ("h1", title.as_str()),
         ("p", apology),
@@ -98,6 +101,7 @@ fn show_crash_screen(info: &PanicHookInfo<'_>, report: Option<CrashReport>) -> O
     ] {
         browser::query_selector(selector)?.set_text_content(Some(text));
     }
+
     browser::query_selector("textarea")?.set_attribute("aria-label", tr!("Report")).ok()?;
     browser::query_selector(".main")?.set_attribute("href", &href).ok()?;
     browser::query_selector("textarea")?.set_text_content(Some(&copied));

@@ -89,6 +89,7 @@ impl Component for Diagnostics {
         let done = (self.result_lines.len() == props.result_count()).to_string();
         let progress = format!("{} of {}", self.result_lines.len(), props.result_count());
         let lines = self.result_lines.join(",\n");
+
         if props.is_self_test {
             html! {
                 <main class="page">
@@ -116,6 +117,7 @@ impl Diagnostics {
         if props.is_self_test {
             return Some(run_selftest(index as u64, &props.labs));
         }
+
         let workload = &WORKLOADS[index];
         let Some(measuring) = &mut self.current_measurement else {
             let Some(lab) = props.labs.iter().find(|lab| lab.id == workload.lab) else {
@@ -124,6 +126,7 @@ impl Diagnostics {
             self.current_measurement = Some(Measurement::new(workload, lab));
             return None;
         };
+
         measuring.advance();
         let line = measuring.is_done().then(|| measuring.result_json(workload))?;
         self.current_measurement = None;

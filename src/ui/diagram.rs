@@ -64,6 +64,7 @@ pub fn DiagramView(props: &DiagramViewProps) -> Html {
             seek(&event);
         }
     });
+
     // A press on an arrow selects its message. Seeking during that press could leave the message's flight.
     let holds_message = matches!(props.selection, Selection::Message(_)) && props.drag.is_none();
     let onpointermove = Callback::from({
@@ -76,10 +77,12 @@ pub fn DiagramView(props: &DiagramViewProps) -> Html {
             }
         }
     });
+
     let onpointerup = props.dispatch.reform(move |_: PointerEvent| {
         is_scrubbing.replace(false);
         Msg::from(MarkerMsg::EndDiagramDrag)
     });
+
     let onpointercancel = onpointerup.clone();
     html! {
         <>
@@ -120,6 +123,7 @@ pub fn frame_updater(
     let moving = find("[data-moving]");
     let present = find("[data-present]");
     let axes = Axes::new(&diagram, size);
+
     // The order of these intervals must match the order of the `data-lasts` elements.
     let apart = diagram.faults.iter().filter(|stretch| stretch.apart);
     let stretches = diagram.failing.iter().chain(apart).chain(&diagram.faults);
@@ -128,6 +132,7 @@ pub fn frame_updater(
         .map(|stretch| axes.clamped_time_position(stretch.from));
     let lasting: Vec<_> =
         browser::query_selector_all(surface, "[data-lasts]").into_iter().zip(lasting).collect();
+
     let length = if axes.is_vertical { "height" } else { "width" };
     Box::new(move |now: Time| {
         let from = window_start(now, diagram.from, zoom_span(zoom));
@@ -137,6 +142,7 @@ pub fn frame_updater(
             let long = px((axes.time_position(now) - start).max(3.0));
             let _ = bar.set_attribute(length, &long.to_string());
         }
+
         if let Some(moving) = &moving {
             let _ = moving.set_attribute("transform", &axes.translation(-gone));
         }

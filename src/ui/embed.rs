@@ -70,6 +70,7 @@ fn render_lab(at: PlayerUrl, mut settings: Settings, set_settings: Callback<Sett
     let content =
         FrameContent { id: lab.id, title: translate(lab.title).to_string(), is_comparison: false };
     let (frame, options) = Frame::from_query(content, &query, &mut settings);
+
     notices.extend(options.notices);
     let route = query_hash(lab, &options.rest);
     let at = PlayerUrl { query: options.rest, notices, ..at };
@@ -120,6 +121,7 @@ fn frame_css_classes(embed: &Embed) -> String {
     if !has_any_panel(embed, &SIDE_PANELS) {
         classes.push_str(" no-side");
     }
+
     let parts = Part::ALL.iter().filter(|(part, _)| !embed.panels.contains(part));
     let controls = Control::ALL.iter().filter(|(control, _)| !embed.controls.contains(control));
     let actions =
@@ -133,6 +135,7 @@ fn frame_css_classes(embed: &Embed) -> String {
             classes.push_str(&format!(" no-{kind}-{word}"));
         }
     }
+
     if embed.lock {
         classes.push_str(" locked");
     }
@@ -213,6 +216,7 @@ impl Frame {
         {
             return frame.clone();
         }
+
         let name = embed.id.clone().unwrap_or_default();
         let same = known.as_ref().filter(|frame| frame.options.theme == embed.theme);
         let theme = same.map(|frame| frame.theme.get()).or(Theme::from_id(embed.theme.word()));
@@ -236,6 +240,7 @@ impl Frame {
             visibility_observer: RefCell::new(None),
             is_visible: Cell::new(true),
         });
+
         *frame.listeners.borrow_mut() = frame.clone().create_listeners();
         CURRENT_FRAME.with(|here| *here.borrow_mut() = Some(frame.clone()));
         set_frame_navigator(EMBED.get().open_route);
@@ -250,6 +255,7 @@ impl Frame {
         let open_drawer = Callback::from(move |_: MouseEvent| {
             frame.send_to_player(Msg::Panel(PanelMsg::ToggleSidePanel))
         });
+
         // Update the link just before it is followed, so that it includes the user's actions.
         let frame = self.clone();
         let onpointerdown =
@@ -307,6 +313,7 @@ impl Frame {
         let keys = messages.clone();
         let links = messages.clone();
         let options = EventListenerOptions::enable_prevent_default();
+
         vec![
             channel::listen_to_parent(move |message| {
                 if let Some(frame) = Weak::upgrade(&messages)
@@ -344,6 +351,7 @@ impl Frame {
         let Some(link) = link.and_then(|link| link.dyn_into::<HtmlAnchorElement>().ok()) else {
             return;
         };
+
         let route = link.hash();
         let route = route.trim_start_matches('#');
         if route.starts_with("/lab/") || route.starts_with("/compare/") {
@@ -371,12 +379,14 @@ impl Frame {
         let leaves = key == "Escape"
             && !browser::dialog_is_open()
             && !browser::focus_is_in(ESCAPE_HANDLING_SELECTOR);
+
         if forwarded || leaves {
             protocol::report_key(self, key);
         }
         if leaves {
             channel::focus_parent();
         }
+
         // A key that changes the host's slide must not also step the run.
         forwarded && key.starts_with("Page")
     }
@@ -406,6 +416,7 @@ impl Host for Frame {
                     }
                 })
             });
+
         self.host.on_start(sender, session, environment);
         let version = env!("CARGO_PKG_VERSION");
         self.channel.broadcast(Public::Ready { version, lab: self.content.id });

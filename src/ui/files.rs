@@ -38,6 +38,7 @@ pub fn download_blob(name: &str, blob: &Blob) {
         anchor.set_download(name);
         anchor.click();
     }
+
     // Revoke the URL after a delay, because Safari reads the blob some time after the click. If revoking fails, the
     // only consequence is that the blob stays in memory.
     let forget = move || _ = web_sys::Url::revoke_object_url(&url);
@@ -81,6 +82,7 @@ fn decode_text(bytes: &ArrayBuffer) -> Result<String, JsValue> {
         (0xfe, 0xff) => "utf-16be",
         _ => "utf-8",
     };
+
     let strict = TextDecoderOptions::new();
     strict.set_fatal(true);
     let decoder = TextDecoder::new_with_label_and_options(encoding, &strict)?;
@@ -120,6 +122,7 @@ pub fn dropped_items(data: &DataTransfer) -> (Vec<FileSystemEntry>, Vec<(String,
 /// Lists the files in these entries recursively, each with its path. Skips entries that cannot be read.
 pub async fn list_files(mut entries: Vec<FileSystemEntry>) -> Vec<(String, File)> {
     let mut files = Vec::new();
+
     while let Some(entry) = entries.pop() {
         if let Some(file) = entry.dyn_ref::<FileSystemFileEntry>() {
             let read = Promise::new(&mut |done, failed| {

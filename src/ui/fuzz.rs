@@ -57,6 +57,7 @@ fn run_fuzzer(device: Device, seed: u64) {
         if browser::query_selector(".failed").is_some() {
             return;
         }
+
         let mut rng = Rng::new(seed, Purpose::Outside(device as u64), acts);
         // If the target does not exist right now, the action does nothing.
         let _ = match device {
@@ -66,6 +67,7 @@ fn run_fuzzer(device: Device, seed: u64) {
         acts += 1;
         browser::set_root_attribute("data-fuzzed", Some(&acts.to_string()));
     };
+
     Interval::new(ACTION_INTERVAL_MS, act).forget();
 }
 
@@ -78,14 +80,17 @@ fn click_or_drag(rng: &mut Rng) -> Option<()> {
     if is_avoided(&element) {
         return None;
     }
+
     dispatch_pointer(&element, "pointerover", from);
     dispatch_pointer(&element, "pointermove", from);
     dispatch_pointer(&element, "pointerdown", from);
+
     let mut to = from;
     for _ in 0..rng.below(4) {
         to = random_point(rng);
         dispatch_pointer(&element_at(to)?, "pointermove", to);
     }
+
     dispatch_pointer(&element_at(to)?, "pointerup", to);
     if to == from {
         click(&element, rng);
@@ -145,9 +150,11 @@ fn dispatch_event<const N: usize>(
         // Setting a property of a plain object cannot fail.
         let _ = Reflect::set(&init, &name.into(), &value);
     }
+
     let event = Reflect::get(&browser::window(), &class.into()).and_then(|class| {
         Reflect::construct(class.unchecked_ref::<Function>(), &Array::of2(&kind.into(), &init))
     });
+
     // Every browser has these event classes.
     event.is_ok_and(|event| element.dispatch_event(event.unchecked_ref()).unwrap_or_default())
 }
@@ -181,6 +188,7 @@ fn fill_random_value(element: &Element, rng: &mut Rng) {
         ),
         _ => false,
     };
+
     if done {
         for kind in ["input", "change"] {
             dispatch_event(element, "Event", kind, []);
@@ -199,6 +207,7 @@ fn press_random_key(rng: &mut Rng) -> Option<()> {
     if rng.below(3) == 0 {
         return random_element(rng)?.dyn_ref::<HtmlElement>()?.focus().ok();
     }
+
     let element = browser::focused_element()?;
     if rng.below(2) == 0 {
         let chords: Vec<&Chord> = BINDINGS.iter().flat_map(|binding| binding.keys).collect();
@@ -206,6 +215,7 @@ fn press_random_key(rng: &mut Rng) -> Option<()> {
         key_down(&element, chord.key, [chord.shift, chord.control, chord.alt]);
         return Some(());
     }
+
     let key = DEFAULT_ACTION_KEYS[rng.below(DEFAULT_ACTION_KEYS.len() as u64) as usize];
     if key_down(&element, key, [false; 3]) && !is_avoided(&element) {
         // Synthetic events have no default action, so simulate what the browser would do for this key.

@@ -15,6 +15,7 @@ pub fn glossary(requested_id: Option<String>) -> Html {
     let mut terms = chapters.iter().flat_map(|(_, terms)| terms);
     let found =
         requested_id.as_ref().map(|requested_id| terms.find(|term| term.id() == *requested_id));
+
     html! {
         <main class="page prose">
             <h1>{ tr!("Glossary") }</h1>
@@ -43,6 +44,7 @@ fn render_term(term: &Term) -> Html {
             <a href={format!("#{}", lab_hash(lab.id))}>{ translate(lab.title) }</a>
         }
     });
+
     html! {
         <div>
             <dt><a href={format!("#/glossary/{}", term.id())}>{ translate(term.name) }</a></dt>

@@ -27,6 +27,7 @@ pub fn listen_for_imports(
             }
         })
     };
+
     let pasted = report_error.clone();
     [
         // Without this, the browser would navigate to the dropped file.
@@ -59,6 +60,7 @@ fn handle_transfer(event: &Event, data: Option<DataTransfer>, report_error: &Cal
         return event.prevent_default();
     }
     let Some(imported) = data.as_ref().and_then(read_transfer) else { return };
+
     event.prevent_default();
     let report_error = report_error.clone();
     spawn_local(async move {

@@ -128,6 +128,7 @@ pub fn nearest_node(ring: &Ring, selection: Selection, (x, y): (f64, f64)) -> Op
     let Some(from) = anchor_node(selection) else {
         return ring.seats.first().map(|seat| Selection::Node(seat.id));
     };
+
     let at = ring.at(from);
     let cost = |seat: &Seat| {
         let (dx, dy) = (seat.at.x - at.x, seat.at.y - at.y);
@@ -135,6 +136,7 @@ pub fn nearest_node(ring: &Ring, selection: Selection, (x, y): (f64, f64)) -> Op
         let aside = (dx * y - dy * x).abs();
         (along > 8.0).then_some(along + 2.0 * aside)
     };
+
     let best = ring.seats.iter().filter_map(|seat| Some((cost(seat)?, seat.id)));
     best.min_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, id)| Selection::Node(id))
 }
@@ -210,6 +212,7 @@ pub fn focus_next_region(regions: &[&str], by: isize) {
     let count = regions.len() as isize;
     let first = if by > 0 { -1 } else { count };
     let mut at = here.map_or(first, |here| here as isize);
+
     // Skip hidden regions, which cannot take the focus.
     for _ in 0..count {
         at = (at + by).rem_euclid(count);

@@ -363,6 +363,7 @@ pub fn command_for_key(press: &KeyPress<'_>) -> Option<Command> {
     let mut chords = BINDINGS.iter().filter(counts).flat_map(|binding| binding.keys);
     let chord = chords.find(|chord| chord.matches(press))?;
     let single = chord.is_character();
+
     let plain = !chord.control && !chord.alt;
     if press.is_typing && (plain && chord.key != "f6" && chord.key != "escape" || chord.key == "z")
     {

@@ -22,6 +22,7 @@ pub fn render_link_targets(
         let d = svg_polyline_path(&path.iter().map(|at| (at.x, at.y)).collect::<Vec<_>>());
         html! { <path class={classes!(width, selection.is_link(a, b).then_some("selected"))} {d} {onclick} /> }
     };
+
     let bands = ["wide", "narrow"]
         .into_iter()
         .flat_map(|width| links.iter().map(move |it| band(width, it)));

@@ -83,6 +83,7 @@ impl Component for OrderDialog {
     fn view(&self, ctx: &Context<OrderDialog>) -> Html {
         let is_running = matches!(self.status, Status::Running(_));
         let is_done = matches!(self.status, Status::Done(_));
+
         // One button starts and cancels, so that it keeps the focus.
         let onclick =
             ctx.link().callback(
@@ -135,6 +136,7 @@ impl OrderDialog {
 let label = if variant.kind == VariantKind::Corrected { tr!("no deliberate bug" => "none") } else { translate(&name) };
             html! { <option value={variant.name} selected={variant.name == self.setup.variant().name}>{ label }</option> }
         });
+
         html! {
             <div class="row seeds-fields">
                 <label class="field grow search-target">
@@ -187,6 +189,7 @@ fn render_failing_run(found: &FailingOrder, dispatch: &Callback<Msg>) -> Html {
         start: StartPosition::PlayingFrom(Time::ZERO),
         finding: None,
     };
+
     let onclick =
         dispatch.reform(move |_: MouseEvent| Msg::from(Edit::Open(Box::new(run.clone()))));
     html! { <>

@@ -70,6 +70,7 @@ pub fn lab_page(lab: &'static Lab) -> Result<String, String> {
         (None, Some(_)) => (STAGE_SIZES_WITH_CODE_EDITOR, Some("side still-editor")),
         (None, None) => (STAGE_SIZES, None),
     };
+
     Ok(render_to_string(html! {
         <div class="lab">
             <header class="bar">
@@ -129,6 +130,7 @@ fn stage_svg_elements(scene: &Scene, width: f64, height: f64) -> String {
     if !scene.has_picture() {
         return with_theme_colours(&slides::stage_elements(scene, width, height));
     }
+
     let picture = fit_to_area(scene, None, (width, height));
     let zoom = picture.zoom.min(width / picture.width).min(height / picture.height);
     let left = (width - picture.width * zoom) / 2.0;

@@ -59,6 +59,7 @@ pub fn merge(other: &Record) {
             store::note(&Key::position(id, Assignment::Free), &place.step.to_string());
         }
     }
+
     for id in &other.mastered {
         store::note(&Key::mastered(id), DONE);
     }

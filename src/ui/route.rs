@@ -107,6 +107,7 @@ impl Route {
     pub fn parse(hash: &str) -> Route {
         let (path, query) = hash.split_once('?').unwrap_or((hash, ""));
         let parts: Vec<&str> = path.split('/').filter(|part| !part.is_empty()).collect();
+
         match parts.as_slice() {
             ["learn"] | ["embed", "learn"] if query.starts_with("script=") => {
                 let text = pairs(query).into_iter().next().map(|(_, text)| text);

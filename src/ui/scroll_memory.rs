@@ -33,6 +33,7 @@ impl ScrollMemory {
                 by_hash.insert(shown.clone(), browser::window().scroll_y().unwrap_or_default());
             }
         };
+
         let _listener = EventListener::new(&browser::window(), "scroll", record);
         ScrollMemory { positions, _listener }
     }
@@ -42,6 +43,7 @@ impl ScrollMemory {
     pub fn on_page_shown(&self) {
         let Positions { shown, by_hash } = &mut *self.positions.borrow_mut();
         let Ok(history) = browser::window().history() else { return };
+
         *shown = browser::hash();
         // A new entry has no state, so the state marks the entries that have been shown.
         if history.state().is_ok_and(|state| state.is_null()) {

@@ -159,6 +159,7 @@ impl SeedsDialog {
         let link = ctx.link().clone();
         let lab = *lab;
         let dispatch = dispatch.clone();
+
         let study = self.study;
         let onsubmit = Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
@@ -167,10 +168,12 @@ impl SeedsDialog {
                 Err(why) => dispatch.emit(Msg::Notify(NotifyMsg::ShowError(why))),
             }
         });
+
         let asked = self.study.map_or_else(
             || FormValues::for_script(initial_script),
             |study| FormValues::for_study(study, lab),
         );
+
         let lines = asked.script.lines().count();
         html! {
             <>
@@ -220,6 +223,7 @@ impl SeedsDialog {
                 "Stopped after {done} of {all} runs."
             ),
         };
+
         html! {
             <div class="row">
                 <progress value={done.to_string()} max={all.to_string()} aria-label={tr!("Finished runs")} />
@@ -241,6 +245,7 @@ impl SeedsDialog {
         let chosen = batch.measures().iter().position(|it| Some(it) == self.measure.as_ref());
         let index = chosen.unwrap_or_else(|| first.first_nonzero_measure(DEFAULT_MEASURE_INDEX));
         let measure = &batch.measures()[index];
+
         let over = batch.measures().iter().position(|it| Some(it) == self.x_measure.as_ref());
         if let Some(curves) = Curves::new(batch, index, over) {
             let axes = (measure, over.map(|over| &batch.measures()[over]));
@@ -253,10 +258,12 @@ impl SeedsDialog {
                 </section>
             };
         }
+
         let setups = 0..batch.setups().len();
         let distributions: Vec<Distribution> =
             setups.map(|setup| batch.distribution(setup, index)).collect();
         let chart = Chart::new(&distributions, measure);
+
         let done = !self.is_running;
         html! {
             <section class="stack">

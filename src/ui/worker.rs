@@ -48,6 +48,7 @@ pub fn serve() {
         if let Some(packed) = data.as_string() {
             return language::set(unpack(&packed).map(Catalogue::leak));
         }
+
         let request = Array::from(&data);
         spawn_local(async move {
             let output = run_request(&request).await.map_or(JsValue::NULL, JsValue::from);

@@ -78,6 +78,7 @@ pub(crate) fn find_program(variable: &str, names: &[&str]) -> Option<PathBuf> {
     if let Some(named) = std::env::var_os(variable) {
         return Some(named.into());
     }
+
     let path = std::env::var_os("PATH").unwrap_or_default();
     names
         .iter()

@@ -45,6 +45,7 @@ pub fn write_chapters(site: &Path, font_dir: &str) -> Result<()> {
         fs::write(own.join("index.html"), render_page(&template, chapter, &chapters)?)?;
         fs::write(own.join(format!("{}.md", chapter.name)), &chapter.markdown)?;
     }
+
     manual::write(site)?;
     let sheet = |file: &str| esbuild::style_sheet(&repo_root().join("styles").join(file));
     let tokens =

@@ -23,12 +23,14 @@ pub fn python() -> Result<PathBuf> {
     if let Some(own) = std::env::var_os("GENERATORS_PYTHON") {
         return Ok(own.into());
     }
+
     // Two tests may ask at the same time.
     static INSTALLING: Mutex<()> = Mutex::new(());
     let _guard = INSTALLING.lock();
     let requirements = repo_root().join("tests/browser/courses/requirements.txt");
     let folder = target_dir().join(TOOLS_DIR).join("generators");
     let python = folder.join(if cfg!(windows) { "Scripts/python.exe" } else { "bin/python" });
+
     let stamp = folder.join("requirements.txt");
     if !python.exists() || fs::read(&stamp).ok() != Some(fs::read(&requirements)?) {
         let system = find_program("PYTHON", &["python3", "python"]).context(PYTHON_HELP)?;
@@ -48,6 +50,7 @@ pub fn mdbook() -> Result<PathBuf> {
     if let Some(own) = std::env::var_os("MDBOOK") {
         return Ok(own.into());
     }
+
     let root = target_dir().join(TOOLS_DIR);
     // Cargo does nothing if this version is installed.
     run(cargo_command()
@@ -59,5 +62,6 @@ pub fn mdbook() -> Result<PathBuf> {
     .with_context(|| {
         format!("`--full` needs mdBook {MDBOOK_VERSION}. Install it, and set the environment variable MDBOOK to its path.")
     })?;
+
     Ok(root.join("bin/mdbook"))
 }

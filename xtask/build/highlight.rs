@@ -8,6 +8,7 @@ const KEYWORDS: &str = "as break const continue crate dyn else enum false fn for
 /// Returns the code as HTML. No element spans several lines.
 pub fn highlight(mut code: &str) -> String {
     let mut html = String::new();
+
     for token in rustc_lexer::tokenize(code) {
         let (text, rest) = code.split_at(token.len);
         code = rest;
@@ -18,6 +19,7 @@ pub fn highlight(mut code: &str) -> String {
             TokenKind::Ident if text.starts_with(char::is_uppercase) => Some("var"),
             _ => None,
         };
+
         let text = text.replace('&', "&amp;").replace('<', "&lt;");
         html += &match tag {
             Some(tag) => {

@@ -40,11 +40,13 @@ pub fn parse_links(html: &str) -> Result<Vec<TrunkLink>> {
         links.push(link.clone());
         String::new()
     })?;
+
     if !links.iter().any(|link| matches!(link, TrunkLink::Rust(_))) {
         bail!(
             "index.html has no <link data-trunk rel=\"rust\" …>, so there is no program to build"
         );
     }
+
     let sheets = links.iter().filter_map(|link| match link {
         TrunkLink::Css(_, sheet) => Some(sheet),
         _ => None,
@@ -74,6 +76,7 @@ fn parse_link(element: &Element) -> Result<TrunkLink> {
     if element.tag_name() != "link" {
         bail!("<{} data-trunk> is not supported here; use <link data-trunk …>", element.tag_name());
     }
+
     let rel = element.get_attribute("rel").context("a <link data-trunk> has no `rel`")?;
     let href = || {
         let href = element
@@ -81,6 +84,7 @@ fn parse_link(element: &Element) -> Result<TrunkLink> {
             .with_context(|| format!("rel=\"{rel}\" has no `href`"))?;
         anyhow::Ok(PathBuf::from(href))
     };
+
     Ok(match rel.as_str() {
         "css" if element.has_attribute("data-first") => {
             TrunkLink::Css(href()?, CssBundle::FirstPaint)
@@ -112,6 +116,7 @@ mod tests {
             parse_links(html).unwrap(),
             [TrunkLink::Css("a/b.css".into(), CssBundle::Rest), TrunkLink::Rust("page".into())]
         );
+
         let out = rewrite_links(html, |link| format!("<!--{link:?}-->")).unwrap();
         assert_eq!(
             out,

@@ -29,6 +29,7 @@ pub(crate) fn read_pages() -> Result<Vec<Page>> {
             markdown,
         })
     };
+
     let mut pages = vec![read("", "Contents", "README.md")?];
     let index = pages[0].markdown.clone();
     let mut section = "";
@@ -54,6 +55,7 @@ fn address_of(link: &str) -> Option<String> {
             }
             name => format!("manual/{}", name.to_lowercase()),
         };
+
     Some(format!("{folder}/{anchor}"))
 }
 
@@ -69,9 +71,11 @@ pub(crate) fn write(site: &Path) -> Result<()> {
             ("contents", render_contents(&pages[1..], page, &root)),
             ("root", root),
         ];
+
         fs::create_dir_all(&folder)?;
         fs::write(folder.join("index.html"), markdown::fill(&template, &fields)?)?;
     }
+
     let docs = repo_root().join("docs");
     for picture in page::file_names(&docs)?.iter().filter(|it| it.ends_with(".png")) {
         fs::copy(docs.join(picture), site.join("manual").join(picture))?;
@@ -91,6 +95,7 @@ fn render_contents(pages: &[Page], current: &Page, root: &str) -> String {
             pages.iter().map(link).collect::<String>()
         )
     };
+
     pages.chunk_by(|page, next| page.section == next.section).map(section).collect()
 }
 
@@ -98,9 +103,11 @@ fn render_contents(pages: &[Page], current: &Page, root: &str) -> String {
 fn render_article(text: &str, root: &str) -> String {
     let mut source = markdown::parse(text);
     let mut events = Vec::new();
+
     while let Some(mut event) = source.next() {
         let mut contents =
             |end| source.by_ref().take_while(|it| *it != Event::End(end)).collect::<Vec<_>>();
+
         match &mut event {
             Event::Start(Tag::Image { dest_url, .. }) => {
                 *dest_url = format!("{root}manual/{dest_url}").into()
@@ -151,6 +158,7 @@ mod tests {
             .filter_map(|it| it.split('"').next())
             .filter(|it| it.starts_with("manual/"))
             .collect();
+
         assert!(links.contains(&"manual/first_class/"));
         for link in links {
             let (address, anchor) = link.split_once('#').unwrap_or((link, ""));

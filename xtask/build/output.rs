@@ -46,6 +46,7 @@ fn copy_files(
 ) -> Result<()> {
     ensure_no_foreign_file(to, old, new.iter().map(String::as_str))?;
     fs::create_dir_all(to)?;
+
     // List the files first, so that an interrupted build leaves none that the next one would take for somebody else's.
     write_list(to, &old.union(new).cloned().collect())?;
     for file in new {
@@ -67,6 +68,7 @@ fn ensure_no_foreign_file<'a>(
         && ["index.html", "faultline.html"].iter().any(|page| {
             fs::read_to_string(folder.join(page)).is_ok_and(|html| html.contains(SITE_MARK))
         });
+
     let is_foreign =
         |file: &&str| !listed.contains(*file) && folder.join(file).symlink_metadata().is_ok();
     if !is_unlisted_build && let Some(file) = files.into_iter().find(is_foreign) {
@@ -110,6 +112,7 @@ pub fn list_files_recursively(folder: &Path) -> Result<Vec<PathBuf>> {
             found.push(path);
         }
     }
+
     found.sort();
     Ok(found)
 }

@@ -72,6 +72,7 @@ pub fn compile(profile: BuildProfile) -> Result<PathBuf> {
         BuildProfile::Split => ("page", &["--features=split", "--", "-Clink-arg=--emit-relocs"]),
         BuildProfile::Quick => ("serve", &["--features=page"]),
     };
+
     let mut build = cargo_command();
     build.args(["rustc", "--package", "faultline", "--bin", BINARY_NAME, "--target", WASM_TARGET]);
     run(build.args(["--profile", cargo_profile]).args(flags))?;
@@ -92,6 +93,7 @@ pub fn assemble(
     let html =
         fs::read_to_string(repo_root().join("index.html")).context("index.html cannot be read")?;
     remove_folder(folder)?;
+
     let unnamed = folder.join(PROGRAM_DIR).join("new");
     fs::create_dir_all(&unnamed)?;
     let mut first_styles = String::new();
@@ -116,15 +118,18 @@ pub fn assemble(
             }
         }
     }
+
     for (file, bundle) in [(FIRST_PAINT_CSS_FILE, first_styles), (DEFERRED_CSS_FILE, styles)] {
         let file = unnamed.join(file);
         fs::write(&file, bundle)?;
         fs::write(&file, esbuild::style_sheet(&file)?)?;
     }
+
     fs::write(unnamed.join(BOOT_SCRIPT), bundle_boot_script()?)?;
     fs::write(unnamed.join(FRAME_SCRIPT), esbuild::bundle_module("assets/frame/main.js")?)?;
     fs::write(folder.join("embed.js"), esbuild::bundle_module("assets/embed/main.js")?)?;
     fs::write(unnamed.join(JOB_WORKER_SCRIPT), read_asset(JOB_WORKER_SCRIPT)?)?;
+
     // The development page registers no worker, and this file removes one that a release left in the browser.
     fs::copy(repo_root().join("src/server/remove_worker.js"), folder.join(SERVICE_WORKER_SCRIPT))?;
     sources::write_source_files(labs, &unnamed)?;
@@ -132,6 +137,7 @@ pub fn assemble(
     crate::editor::write_script(&unnamed)?;
     crate::languages::write_catalogues(&unnamed)?;
     program(&unnamed)?;
+
     let mut preload = vec![DEFERRED_CSS_FILE];
     preload.extend(JS_MODULE_FILES.into_iter().filter(|file| unnamed.join(file).exists()));
     let program = format!("{PROGRAM_DIR}/{}", content_hash(&unnamed)?);

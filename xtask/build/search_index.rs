@@ -18,6 +18,7 @@ pub fn build() -> Result<String> {
     for chapter in chapters::read_chapters()? {
         entries.extend(sections(&format!("read/{}/", chapter.name), &chapter.markdown));
     }
+
     // The page knows the titles of labs and tasks, in the reader's language.
     let untitled = |address: String, text: String| json!({ "address": address, "title": "", "source": "", "text": text });
     for lab in sources::lab_ids()? {
@@ -36,6 +37,7 @@ pub fn build() -> Result<String> {
             }
         }
     }
+
     Ok(Value::Array(entries).to_string())
 }
 
@@ -52,5 +54,6 @@ fn sections(address: &str, page: &str) -> Vec<Value> {
             _ => {}
         }
     }
+
     sections.iter().map(|[address, title, text]| json!({ "address": address, "title": title, "source": sections[0][1], "text": text })).collect()
 }

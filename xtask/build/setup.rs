@@ -59,9 +59,11 @@ pub fn ensure_chromium() -> Result<()> {
         apt_install(&["chromium", "chromium-driver", "fonts-dejavu-core"])
             .context(CHROMIUM_INSTALL_HELP)?;
     }
+
     if missing() {
         bail!(CHROMIUM_INSTALL_HELP);
     }
+
     if browsers::find_headless_shell().is_none()
         && let Err(error) = apt_install(&["chromium-headless-shell"])
     {
@@ -83,6 +85,7 @@ pub fn ensure_fonts() -> Result<()> {
         if missing() {
             apt_install(&[package])?;
         }
+
         if missing() {
             bail!(
                 "the browser tests need {font}.\n  Debian, Ubuntu:   sudo apt-get install -y {package}\n  \
@@ -133,6 +136,7 @@ pub fn ensure_geckodriver() -> Result<()> {
             .env_remove("CARGO_TARGET_DIR"))
         .context(FIREFOX_INSTALL_HELP)?;
     }
+
     if browsers::find_geckodriver().is_none() {
         bail!(FIREFOX_INSTALL_HELP);
     }

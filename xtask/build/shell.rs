@@ -38,6 +38,7 @@ pub fn cargo_command() -> Command {
             cargo.env_remove(&name);
         }
     }
+
     cargo.current_dir(repo_root());
     cargo
 }
@@ -69,6 +70,7 @@ fn run_to_end(command: &mut Command, mut read: impl FnMut(&str)) -> Result<()> {
     for line in child.stdout.take().into_iter().flat_map(|out| BufReader::new(out).split(b'\n')) {
         read(String::from_utf8_lossy(&line?).trim_end());
     }
+
     let ResUse { status, rusage } = child.wait4()?;
     PROCESSOR_TIME.set(processor_time() + rusage.utime + rusage.stime);
     if !status.success() {

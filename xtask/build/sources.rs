@@ -121,6 +121,7 @@ fn collect_files(folder: &Path, files: &mut Vec<(PathBuf, String)>) -> Result<()
         if name.trim_end_matches(".rs").ends_with("tests") {
             continue;
         }
+
         if absolute.is_dir() {
             collect_files(&path, files)?;
         } else if is_rust(&path) || name == "rules.txt" || name == "extensions.txt" {

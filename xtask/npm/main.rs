@@ -18,6 +18,7 @@ fn main() -> ExitCode {
         }
         _ => Err("usage: npm-install LOCK_FILE FOLDER GROUP".into()),
     };
+
     match result {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
@@ -37,6 +38,7 @@ fn install(lock: &Path, folder: &Path, dev: bool) -> Result<()> {
     let registry = configured_registry(variables, npmrc_files)
         .map_or_else(Registry::npm, |url| Registry::with_base_url(url.trim_end_matches('/')));
     let lock = Lockfile::parse(&fs::read_to_string(lock)?)?;
+
     let packages = lock.installable(env::consts::OS, env::consts::ARCH);
     for package in packages.into_iter().filter(|package| package.dev == dev) {
         let LockedPackage { name, version, .. } = package;

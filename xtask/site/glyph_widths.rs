@@ -28,6 +28,7 @@ fn the_table_has_the_widths_of_the_font() {
             }
         }
     }
+
     let bytes: Vec<_> = table.as_flattened().iter().flat_map(|it| it.to_le_bytes()).collect();
     let file = concat!(env!("CARGO_MANIFEST_DIR"), "/../../src/picture/glyph_widths.bin");
     if env::var_os("FAULTLINE_UPDATE").is_some() {

@@ -61,6 +61,7 @@ pub fn write_landing_pages(dist: &Path, site: Option<&SiteUrl>) -> Result<()> {
             poster_svg(lab).with_context(|| format!("cannot render a poster for {}", lab.title))?;
         fs::write(folder.join("preview.png"), render_png(&preview_svg(lab)?, &fonts)?)?;
         fs::write(folder.join("poster.svg"), poster)?;
+
         let page_path = format!("{LANDING_PAGES_DIR}/{}/", lab.id);
         fs::write(
             folder.join("index.html"),
@@ -86,6 +87,7 @@ fn poster_svg(lab: &'static Lab) -> Result<String> {
             }
         }
     }
+
     bail!(
         "each of its scenarios has more than {POSTER_MAX_NODES} nodes, or too many messages for a poster"
     )
@@ -121,6 +123,7 @@ fn preview_svg(lab: &Lab) -> Result<String> {
     let slide = preview_slide(lab)?;
     let stage = slides::stage_elements(slide.scene(), f64::from(width) - 96.0, 440.0);
     let sentence = &slide.headline().text;
+
     // Fit the headline into 1000 pixels rather than the image's full width, because the preview's font is wider than
     // the one that the text metrics describe.
     let size = (34.0 * 1_000.0 / text_metrics::width(sentence, 34.0, true)).min(34.0);
@@ -162,11 +165,13 @@ fn landing_page_html(lab: &Lab) -> String {
     };
     let scenario_items: String =
         lab.scenarios.iter().map(|scenario| item(scenario.title, scenario.shows)).collect();
+
     let invariant_items: String = lab
         .invariants
         .iter()
         .map(|claim| item(&format!("{}:", claim.name.replace('-', " ")), claim.means))
         .collect();
+
     format!(
         r##"<!doctype html>
 <html lang="en">
@@ -219,6 +224,7 @@ pub fn with_canonical_url(html: &str, path: &str, site: Option<&SiteUrl>) -> Res
         image.after(&names, ContentType::Html);
         Ok(())
     });
+
     let settings = RewriteStrSettings::new().append_element_content_handler(picture);
     rewrite_str(html, settings).map_err(|error| anyhow!("{path}: {error}"))
 }
@@ -245,12 +251,14 @@ mod tests {
                     Ok(())
                 }
             ));
+
             rewrite_str(&landing_page_html(lab), settings).unwrap();
             let seen = seen.into_inner();
             assert!(seen[0].starts_with(lab.title), "{seen:?}");
             assert_eq!(seen[1], lab.id);
             assert_eq!(seen[2], format!("../../#/lab/{}", lab.id));
             assert!(landing_page_html(lab).contains(&plain_html(lab.scenarios[0].title)));
+
             assert!(
                 !landing_page_html(lab).contains("<script>"),
                 "{}: a policy forbids scripts inside",
@@ -268,6 +276,7 @@ mod tests {
             Some(&site),
         )
         .unwrap();
+
         for name in [
             "property=\"og:image\" content=\"https://example.org/labs/lab/bully/preview.png\"",
             "property=\"og:url\" content=\"https://example.org/labs/lab/bully/\"",
@@ -275,6 +284,7 @@ mod tests {
         ] {
             assert!(page.contains(name), "{name}: {page}");
         }
+
         assert_eq!(with_canonical_url("<p>", "", None).unwrap(), "<p>");
         for wrong in ["example.org", "https://", "https:///x", "https://x/?a", "ftp://x/"] {
             assert!(wrong.parse::<SiteUrl>().is_err(), "{wrong}");
@@ -288,10 +298,12 @@ mod tests {
             let poster = poster_svg(lab).unwrap();
             let packed = compress::brotli(poster.as_bytes(), compress::BEST, false).unwrap();
             assert!(packed.len() < 4_000, "{}: {} bytes", lab.id, packed.len());
+
             let preview = usvg::Tree::from_str(&preview_svg(lab).unwrap(), &fonts).unwrap();
             let [_background, title, sentence, stage] = preview.root().children() else {
                 panic!("{}: a preview has two lines and a stage", lab.id);
             };
+
             for part in [title, sentence, stage].map(usvg::Node::abs_bounding_box) {
                 let fits =
                     part.right() <= PREVIEW_SIZE.0 as f32 && part.bottom() <= PREVIEW_SIZE.1 as f32;

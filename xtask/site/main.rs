@@ -112,6 +112,7 @@ fn build(
             BuildProfile::Split if !whole => parts = split::write_split_program(&wasm, out)?,
             _ => bindings::generate(&mut Bindgen::new(), &unsplit, out)?,
         }
+
         let modules = page::JS_MODULE_FILES.map(|file| out.join(file));
         modules.iter().filter(|file| file.exists()).try_for_each(|file| esbuild::minify(file))?;
         fs::write(

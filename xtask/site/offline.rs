@@ -45,6 +45,7 @@ pub fn write_file_list(dist: &Path, program: &str) -> Result<()> {
         &pseudo_language,
         HTML_FILE_NAME,
     ];
+
     let mut sizes = BTreeMap::new();
     for file in output::relative_files(dist)? {
         let is_link_preview = file.starts_with("lab/") && file.ends_with(".png");
@@ -59,6 +60,7 @@ pub fn write_file_list(dist: &Path, program: &str) -> Result<()> {
             );
         }
     }
+
     Ok(fs::write(dist.join(program).join("files.json"), serde_json::to_string(&sizes)?)?)
 }
 

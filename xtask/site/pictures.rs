@@ -31,6 +31,7 @@ pub fn write_page(accept: bool) -> Result<()> {
     for lab in labs::ALL {
         rows.extend(rows_of(lab).map_err(|why| anyhow!("{}: {why}", lab.id))?);
     }
+
     let (html, changed) = compare(&rows, &folder.join("before"), accept)?;
     font::write_font(&folder)?;
     let page = folder.join("index.html");
@@ -65,6 +66,7 @@ fn draw(session: &Session, press: usize, label: &str) -> Row {
             svg::wrap_in_document(&stage_elements(&scene, size.0, size.1), size, ("", ""), &[])
         }
     });
+
     Row {
         file_name: format!("{}-{press}.html", lab.id),
         title: format!("{}: {label}", lab.id),
@@ -84,6 +86,7 @@ fn compare(rows: &[Row], folder: &Path, accept: bool) -> Result<(String, usize)>
                 escape_html(&row.title)
             )
         };
+
         let file = folder.join(&row.file_name);
         match fs::read_to_string(&file) {
             Ok(before) if before != row.svg && !accept => {
@@ -95,6 +98,7 @@ fn compare(rows: &[Row], folder: &Path, accept: bool) -> Result<(String, usize)>
             }
         }
     }
+
     Ok((
         format!("{HEAD}<h1>Changed</h1>{}<h1>Unchanged</h1>{unchanged}", changed.concat()),
         changed.len(),

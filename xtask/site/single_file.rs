@@ -66,9 +66,11 @@ pub fn write_single_file(wasm: &Path, folder: &Path) -> Result<()> {
             String::new()
         })
     })?;
+
     if let Some(error) = failed {
         return Err(error);
     }
+
     fs::create_dir_all(folder)?;
     Ok(fs::write(folder.join(HTML_FILE_NAME), single)?)
 }
@@ -108,6 +110,7 @@ fn inline_program(wasm: &Path) -> Result<String> {
         .remove_producers_section(true)
         .generate(&out)
         .with_context(|| format!("wasm-bindgen could not read {}", wasm.display()))?;
+
     let script = fs::read_to_string(out.join(BINARY_NAME).with_extension("js"))?;
     let unpacker = fs::read_to_string(
         npm::dependency_dir("xz-decompress")?.join("dist/package/xz-decompress.min.js"),
@@ -116,6 +119,7 @@ fn inline_program(wasm: &Path) -> Result<String> {
     let wasm = compressed_element("program", &wasm)?;
     let files = compressed_element("files", &serde_json::to_vec(&embedded_files()?)?)?;
     let check = esbuild::bundle("assets/single_file.js")?;
+
     let start = "addEventListener('DOMContentLoaded', () => {";
     Ok(format!(
         "{wasm}\n{files}\n<script>{}</script>\n<script>{}\n{start}{STARTUP_JS}{check}}});</script>",

@@ -23,6 +23,7 @@ pub fn compress(dist: &Path, is_for_tests: bool) -> Result<()> {
         .filter(|file| !has_extension(file, COMPRESSED_EXTENSIONS))
         .filter(|file| !file.ends_with(languages::file_name(PSEUDO_TAG)))
         .collect();
+
     files.par_iter().with_max_len(1).try_for_each(|file| {
         let bytes = fs::read(file)?;
         // The single file is compressed data in base 85, on which Brotli gains almost nothing over gzip.
@@ -34,6 +35,7 @@ pub fn compress(dist: &Path, is_for_tests: bool) -> Result<()> {
             let packed = compress::brotli(&bytes, quality, has_extension(file, &["wasm"]))?;
             fs::write(file.with_added_extension("br"), packed)?;
         }
+
         Ok(fs::write(file.with_added_extension("gz"), compress::gzip(&bytes)?)?)
     })
 }
@@ -46,6 +48,7 @@ pub fn print_size_report(dist: &Path, program: &str, parts: &[String]) -> Result
     let part = |name: &str| in_program(&format!("{name}.wasm"));
     let page = sizes_of("index.html")?;
     let mut start = page;
+
     // Skip the compressed copies. Also skip sources and catalogues (`txt`), because they load on demand, and the
     // prerendered pages (`html`), because a visit needs only one such page.
     let own = |file: &&String| !has_extension(file, &["br", "gz", "txt", "html"]);
@@ -63,6 +66,7 @@ pub fn print_size_report(dist: &Path, program: &str, parts: &[String]) -> Result
             start = add_sizes(start, in_program(file)?);
         }
     }
+
     print_row(single_file::HTML_FILE_NAME, sizes_of(single_file::HTML_FILE_NAME)?);
     let front = add_sizes(still(stills::FRONT_PAGE_NAME)?, part("front").unwrap_or_default());
     print_row("first visit to the catalogue", add_sizes(start, front));
@@ -77,11 +81,13 @@ pub fn print_size_report(dist: &Path, program: &str, parts: &[String]) -> Result
         let visit = [still(lab.id)?, part(lab.id)?, panel].into_iter().fold(start, add_sizes);
         print_row(&format!("first visit to {}", lab.id), visit);
     }
+
     let posters = labs::ALL.iter().map(|lab| {
         sizes_of(&format!("{}/{}/poster.svg", landing_pages::LANDING_PAGES_DIR, lab.id))
     });
     let posters: Vec<_> = posters.collect::<Result<_>>()?;
     let largest = posters.into_iter().max_by_key(|[.., brotli]| *brotli).unwrap_or_default();
+
     let frame =
         [page::FIRST_PAINT_CSS_FILE, page::BOOT_SCRIPT].map(|file| in_program(&file.to_owned()));
     let frame = frame

@@ -67,6 +67,7 @@ fn write_parts(parts: &BTreeMap<String, Vec<String>>, folder: &Path, out: &Path)
         let header = [number, module.len().try_into()?].map(u32::to_le_bytes);
         entries.insert(name, [header.as_flattened(), &module].concat());
     }
+
     for (part, modules) in parts {
         let file: Vec<&[u8]> = modules.iter().map(|name| entries[name].as_slice()).collect();
         fs::write(out.join(part).with_extension("wasm"), file.concat())?;
@@ -81,6 +82,7 @@ fn write_scripts(parts: &[String], main_script: &str, out: &Path) -> Result<()> 
         out.join(CHUNKS_SCRIPT),
         page::fill_in_constants(CHUNKS_SCRIPT, &chunks, &constants)?,
     )?;
+
     let mut loader = format!(
         "import {{ loader }} from './{CHUNKS_SCRIPT}';\nimport {{ initSync }} from '{main_script}';\n"
     );

@@ -89,6 +89,7 @@ mod tests {
             let link = format!("#course-{0} a[href='#/lab/{0}']", lab.id);
             assert_eq!(count_elements(&index, &link), 1, "{}", lab.id);
         }
+
         assert!(index.contains("Watch it recover.") && index.contains(PATHS[0].labs()[0].tagline));
         assert_eq!(
             (count_elements(&index, ".thumb *"), count_elements(&index, CSP_BLOCKED_SELECTOR)),
@@ -113,17 +114,20 @@ mod tests {
             assert_ne!(lab.id, FRONT_PAGE_NAME);
             let still = prerender::lab_page(lab).unwrap();
             assert!(still.contains(&format!("<h1 class=\"unseen\">{}</h1>", lab.title)), "{still}");
+
             for layout in ["wide", "medium", "phone"] {
                 let labels = format!("[data-shown=default] [data-for={layout}] text");
                 assert!(count_elements(&still, &labels) > 0, "{}: {layout}", lab.id);
             }
             assert_eq!(count_elements(&still, "[data-shown=custom] .thumb > svg"), 1, "{}", lab.id);
+
             assert_eq!(
                 count_elements(&still, "[fill^='#'], [stroke^='#']"),
                 0,
                 "{}: {still}",
                 lab.id
             );
+
             assert_eq!(count_elements(&still, CSP_BLOCKED_SELECTOR), 0, "{}", lab.id);
             assert!(compressed_size(&still) < 12_000, "{}: {}", lab.id, compressed_size(&still));
         }

@@ -19,12 +19,14 @@ pub fn write_unsplit_program(wasm: &Path) -> Result<PathBuf> {
     let mut module =
         Module::from_file(wasm).with_context(|| format!("{} cannot be read", wasm.display()))?;
     resolve_placeholders(&mut module)?;
+
     // Only wasm-bindgen's sections are still needed. The relocations no longer match the code.
     let is_needed = |name: &str| name.starts_with("__wasm_bindgen") || name == "target_features";
     let unneeded = module.customs.iter().filter(|(_, section)| !is_needed(section.name()));
     for id in unneeded.map(|(id, _)| id).collect::<Vec<_>>() {
         module.customs.delete(id);
     }
+
     let out = shell::target_dir().join(format!("{BINARY_NAME}.wasm"));
     module.emit_wasm_file(&out)?;
     Ok(out)
@@ -33,6 +35,7 @@ pub fn write_unsplit_program(wasm: &Path) -> Result<PathBuf> {
 fn resolve_placeholders(module: &mut Module) -> Result<()> {
     let table = module.tables.main_function_table()?.context("there is no function table")?;
     let callback_type = module.types.add(&[ValType::I32, ValType::I32], &[]);
+
     for (name, placeholder) in placeholders(module) {
         if name.starts_with("__wasm_split_load_") {
             // The arguments are a callback and its data. The callback takes the data and whether the part has loaded.

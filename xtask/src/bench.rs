@@ -77,6 +77,7 @@ fn read_native_results(
         if !path.is_dir() {
             continue;
         }
+
         let estimates = path.join("estimates.json");
         let fresh = || anyhow::Ok(fs::metadata(&estimates)?.modified()? >= started);
         if !(path.ends_with("new") && estimates.exists()) {

@@ -56,11 +56,13 @@ pub fn run_parts(names: &[String], stages: &Stages) -> Result<()> {
         tests::check_sources(stages)?;
         parts.extend(PARTS.iter().map(|(_, part)| part.clone()));
     }
+
     let build = tests::compile(stages)?;
     if parts.iter().any(|part| matches!(part, Part::Browser(_) | Part::OtherBrowser)) {
         setup::ensure_webkit()?;
         tests::build_site(stages)?;
     }
+
     let full = |run: TestRun| run.env("FAULTLINE_FULL", "1");
     let in_browser = |program, args: &[&str]| {
         full(build.program(program)?.with_args(args)).run_in_browser(&page::dist_dir(), stages)

@@ -51,6 +51,7 @@ fn generate_manifest(lab: &str) -> Result<String> {
     let workspace = fs::read_to_string(repo_root().join("Cargo.toml"))?;
     let tables = workspace.split("\n[").filter(|table| table.starts_with("profile.serve"));
     let profile: String = tables.map(|table| format!("[{table}\n")).collect();
+
     // A JSON string is also a TOML string.
     let ui = json!(repo_root().join("src/ui"));
     let path = json!(repo_root().join("src/labs").join(lab));

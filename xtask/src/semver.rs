@@ -52,6 +52,7 @@ fn find_or_install_tool() -> Result<PathBuf> {
     if capture_stdout(Command::new(TOOL).args(["semver-checks", "--version"])).is_some() {
         return Ok(TOOL.into());
     }
+
     let root = target_dir().join(TOOLS_DIR);
     // Cargo does nothing if this version is installed.
     run(cargo_command()

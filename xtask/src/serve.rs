@@ -206,6 +206,7 @@ mod tests {
             assert_eq!(change(write, source), Some(source.into()));
             assert_eq!(change(EventKind::Access(AccessKind::Any), source), None);
         }
+
         for other in ["target", "dist", "README.md", "src/.lib.rs.swp", "src/lib.rs~"] {
             assert_eq!(change(write, other), None, "{other}");
         }

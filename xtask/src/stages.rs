@@ -81,14 +81,17 @@ impl Stages {
         if !tests.is_empty() {
             eprintln!("\nthe slowest of {} tests, including their waits for a core", tests.len());
         }
+
         for (took, name) in tests.iter().rev().take(SLOWEST_TEST_COUNT) {
             eprintln!("{:>7.1} s  {name}", took.as_secs_f64());
         }
+
         let mut stages = self.finished.into_inner().expect(NOT_POISONED);
         stages.sort();
         if !stages.is_empty() {
             eprintln!("\n{:<24}{:>10}{:>10}{:>14}", "stage", "start, s", "took, s", "processor, s");
         }
+
         for (times, name) in stages {
             let [start, took, processor] = times.map(|time| time.as_secs());
             eprintln!("{name:<24}{start:>10}{took:>10}{processor:>14}");

@@ -35,6 +35,7 @@ impl TestBuild {
             "--bench=*",
             "--examples",
         ]))?;
+
         build.lint_page_binary()?;
         Ok(build)
     }
@@ -61,6 +62,7 @@ impl TestBuild {
     fn read_message(&mut self, message: &Value) {
         let text = |path| message.pointer(path).and_then(Value::as_str).unwrap_or_default();
         let name = text("/target/name").to_owned();
+
         match text("/reason") {
             // A library and its unit tests give the same warnings.
             "compiler-message" if self.warnings.insert(text("/message/rendered").into()) => {

@@ -57,9 +57,11 @@ pub fn matching(filters: &[String], stages: &Stages) -> Result<()> {
         "no test's name contains {}",
         filters.join(" or ")
     );
+
     stages
         .run("native tests", || run_all(native.iter().map(|it| it.with_args(filters)), stages))?;
     let Some(browser) = browser else { return Ok(()) };
+
     let site = match std::env::var_os("FAULTLINE_DIST") {
         Some(folder) => folder.into(),
         None => build_site(stages).map(|()| page::dist_dir())?,
@@ -78,6 +80,7 @@ pub fn cases(lab: Option<&str>, update: bool, stages: &Stages) -> Result<()> {
         .iter()
         .filter(|it| it.lab().is_some())
         .map(|it| it.with_args(&["conformance::cases_", "conformance::story_pictures_"]));
+
     let runs = runs.map(|run| if update { run.env("FAULTLINE_UPDATE", "1") } else { run });
     stages.run("cases", || run_all(runs, stages))
 }

@@ -50,6 +50,7 @@ impl<'a> Page<'a> {
         let line_ends: Vec<_> = text.match_indices('\n').map(|(at, _)| at).collect();
         let line_at = |at: usize| first_line + line_ends.partition_point(|end| *end < at);
         let mut events = Parser::new(text).into_offset_iter().take_while(|_| depth < DEPTH_MAX);
+
         while let Some((event, bytes)) = events.next() {
             let lines = line_at(bytes.start)..line_at(bytes.end.saturating_sub(1)) + 1;
             match event {
@@ -81,6 +82,7 @@ impl<'a> Page<'a> {
         let mut text = String::new();
         let mut margins = Vec::new();
         self.skipped_fences.remove(&fence_line);
+
         for ((line, number), parsed) in
             self.prose[fence_line..].iter().zip(fence_line + 1..).zip(content.lines())
         {
@@ -94,6 +96,7 @@ impl<'a> Page<'a> {
                 self.skipped_fences.remove(&number);
             }
         }
+
         self.prose[fence_line - 1..lines.end - 1].fill("");
         let language = language(info).unwrap_or_default().into();
         self.blocks.push(CodeBlock { language, fence_line, text, margins, is_closed });
@@ -119,6 +122,7 @@ fn as_common_mark(markdown: &str) -> String {
         };
         converted + "\n"
     };
+
     markdown.lines().map(convert).collect()
 }
 

@@ -145,6 +145,7 @@ fn check_block<'a>(code: &'a CodeBlock, figures: &mut Figures<'a>, report: &mut 
             let warnings = crate::check::lesson_warnings(&block.text);
             report.warnings.extend(warnings.into_iter().map(|warning| locate(warning, code)));
         }
+
         if let Some(id) = block.option("id")
             && figures.by_id.insert(id.to_owned(), is_valid.then_some(code.text.as_str())).is_some()
         {
@@ -155,6 +156,7 @@ fn check_block<'a>(code: &'a CodeBlock, figures: &mut Figures<'a>, report: &mut 
     } else {
         figures.is_incomplete = true;
     }
+
     report.errors.extend(errors.into_iter().map(|error| locate(error, code)));
 }
 
@@ -189,6 +191,7 @@ fn check_reference(tag: &Tag, figures: &Figures) -> Result<(), String> {
         }
         _ => return Ok(()),
     };
+
     let labs = catalogue::labs();
     for name in REFERENCES {
         let Some(value) = tag.attribute(name) else { continue };

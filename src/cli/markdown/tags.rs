@@ -30,6 +30,7 @@ pub fn start_tags(prose: &str) -> Vec<Tag<'_>> {
     let mut tags: Vec<Tag> = Vec::new();
     let mut open: Vec<usize> = Vec::new();
     let mut rest = prose;
+
     while let Some(start) = rest.find(['<', '`', '\\']) {
         rest = &rest[start..];
         if let Some(escaped) = rest.strip_prefix('\\') {
@@ -83,6 +84,7 @@ fn parse_tag(text: &str, offset: usize) -> Option<(Tag<'_>, &str)> {
             let after = after.trim_start_matches('/').strip_prefix('>')?;
             return Some((Tag { offset, end: offset, name, figure: None, attributes }, after));
         }
+
         let (value, after) = match after.trim_start().strip_prefix('=').map(str::trim_start) {
             Some(quoted) if quoted.starts_with(['"', '\'']) => {
                 quoted[1..].split_once(&quoted[..1])?

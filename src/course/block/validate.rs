@@ -29,6 +29,7 @@ pub fn check_reference(
     if !block.has_script() {
         return Err(format!("`{attribute}` needs a script, not a lesson or a comparison"));
     }
+
     let figure = Figure::new(&block, lab).map_err(|error| error.message)?;
     match attribute {
         // An input field appends its own value.
@@ -80,6 +81,7 @@ fn find_errors(text: &str, labs: &[&'static Lab]) -> Result<Vec<ScriptError>, Sc
         (Kind::BuiltIn, Some(("lab", _))) => block.script(lab).err().into_iter().collect(),
         (Kind::BuiltIn, _) => Vec::new(),
     };
+
     if errors.is_empty() && block.is_figure() {
         Figure::new(&block, lab)?;
         let script = block.script(lab)?;

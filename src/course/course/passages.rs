@@ -54,12 +54,14 @@ impl Passages {
                 };
                 stems.chunks(phrase_length).map(times).min().unwrap_or(0)
             };
+
             let mut found: Vec<_> = self.0.iter().filter(|it| count(&it.1) > 0).collect();
             found.sort_by_cached_key(|it| {
                 Reverse((count(&words(&it.0.title).collect::<Vec<_>>()), count(&it.1)))
             });
             found.into_iter().take(RESULTS_MAX).map(|it| &it.0).collect::<Vec<_>>()
         };
+
         [stems.len().max(1), 1].into_iter().map(find).find(|it| !it.is_empty()).unwrap_or_default()
     }
 }

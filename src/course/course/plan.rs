@@ -38,6 +38,7 @@ pub fn weeks(count: usize) -> Vec<&'static [Listing]> {
         let excess = labs.len().saturating_sub(labs_max) as u64 + u64::from(is_needlessly_mixed);
         week_cost(labs) + CROWDED_WEEK_PENALTY * excess
     };
+
     // Dynamic programming: `best[n]` is the cheapest split of the first `n` labs into the number of weeks considered so
     // far. Each split is stored as its cost and the end index of each week.
     let mut best: Vec<(u64, Vec<usize>)> = (0..=catalogue::listing().len())
@@ -54,6 +55,7 @@ pub fn weeks(count: usize) -> Vec<&'static [Listing]> {
         };
         best = (0..=catalogue::listing().len()).map(with_one_more).collect();
     }
+
     let (_, ends) = &best[catalogue::listing().len()];
     let starts = [0].into_iter().chain(ends.iter().copied());
     starts.zip(ends).map(|(start, end)| &catalogue::listing()[start..*end]).collect()

@@ -50,6 +50,7 @@ impl FromStr for Place {
             let step = step.trim().split(|c: char| !c.is_ascii_digit()).next()?;
             step.parse::<usize>().ok()?.checked_sub(1)
         });
+
         match (is_done, step) {
             (false, None) => Err(()),
             (_, step) => Ok(Place { is_done, step: step.unwrap_or_default() }),

@@ -59,6 +59,7 @@ impl Record {
             else {
                 continue;
             };
+
             let rest = words.collect::<Vec<_>>().join(" ");
             let place = rest.replace("mastered", "done").parse().map_err(|()| {
                 tr!("line {number}: expected `{id}: done` or `{id}: step 2`", number = line.number)
@@ -66,6 +67,7 @@ impl Record {
             record.places.entry(id.clone()).or_default().add(place);
             record.mastered.extend(rest.contains("mastered").then(|| id.clone()));
         }
+
         if record.places.is_empty() {
             Err(tr!("this text names no lesson or challenge: expected lines such as \
                 `leader-in-the-minority: done`")

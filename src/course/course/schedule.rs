@@ -34,6 +34,7 @@ pub fn schedule(count: usize) -> Vec<Week> {
         lessons: labs.iter().flat_map(|lab| lessons_of(lab.id)).collect(),
         homework: labs.iter().flat_map(|lab| challenges_of(lab.id)).collect(),
     };
+
     let mut term: Vec<Week> = weeks(count).into_iter().map(week).collect();
     let outages = catalogue::outages();
     let first = term.len() * 2 / 3;
@@ -41,6 +42,7 @@ pub fn schedule(count: usize) -> Vec<Week> {
         let week = first + index * (term.len() - first) / outages.len();
         term[week].homework.push(&outage.exercise);
     }
+
     begin_programming_gently(&mut term);
     term
 }
@@ -52,6 +54,7 @@ fn begin_programming_gently(term: &mut [Week]) {
         week.homework.iter().filter(|task| is_assignment(task)).map(move |task| (index, *task))
     });
     let Some((start, first)) = assignments.min_by_key(|(_, task)| task.minutes) else { return };
+
     let (mut introductions, mut postponed): (Vec<&Listed>, Vec<&Listed>) = Default::default();
     for (index, week) in term.iter_mut().enumerate() {
         if index > start {
@@ -63,6 +66,7 @@ fn begin_programming_gently(term: &mut [Week]) {
             );
         }
     }
+
     term[start].lessons.extend(introductions);
     let later = (start + 1).min(term.len() - 1);
     for task in postponed {

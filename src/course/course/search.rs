@@ -58,6 +58,7 @@ fn find(query: &str, percent: usize) -> Matches {
             texts.iter().flat_map(|text| [*text, translate(text)]).flat_map(words).collect();
         !stems.is_empty() && stems.iter().all(|stem| has_stem(&words, stem, percent))
     };
+
     let terms = glossary::chapters().into_iter().flat_map(|(_, terms)| terms);
     let terms = ranked(terms, |it| has(&[it.name]), |it| has(&[it.name, it.means]));
     let shows_term = |id| terms.iter().any(|term| term.labs.contains(&id) && has(&[term.name]));
@@ -66,6 +67,7 @@ fn find(query: &str, percent: usize) -> Matches {
         |it| has(&[it.id, it.title]),
         |it| has(&[it.id, it.title, it.section, it.tagline, it.summary]) || shows_term(it.id),
     );
+
     let title_of =
         |id| catalogue::listing().iter().find(|lab| lab.id == id).map_or("", |lab| lab.title);
     let tasks = ranked(
@@ -97,10 +99,12 @@ fn has_stem(words: &[String], stem: &str, percent: usize) -> bool {
             .iter()
             .any(|it| it.starts_with(part) || it.contains(is_ideographic) && it.contains(part))
     };
+
     let letters: Vec<char> = stem.chars().filter(|it| is_ideographic(*it)).collect();
     if letters.len() < 3 {
         return has(stem);
     }
+
     let mut is_found = vec![false; letters.len()];
     for (index, pair) in letters.windows(2).enumerate() {
         if has(&pair.iter().collect::<String>()) {

@@ -46,12 +46,14 @@ impl Chart {
         let now = scene.time;
         let window = self.window;
         self.points.retain(|(time, _)| *time < now && now.since(*time) <= window);
+
         // The last point follows the clock until it is far enough from the point before it.
         if let [.., (before, _), (last, _)] = self.points[..]
             && last.since(before).us() < window.us() / POINTS_MAX
         {
             self.points.pop();
         }
+
         self.points.push((now, metric.value));
         self.top = self.top.max(round_up(metric.value));
         self.metric = metric;

@@ -28,6 +28,7 @@ fn prune(part: &Part, shown: &Spotlight, wires: &mut Vec<Part>) -> Option<Part> 
     if shown.is_highlighted(part.key) {
         return Some(part.clone());
     }
+
     let children = part.children(false);
     let pruned: Vec<Option<Part>> = children.iter().map(|it| prune(it, shown, wires)).collect();
     let is_kept = |index: usize| pruned.get(index).is_some_and(Option::is_some);
@@ -36,10 +37,12 @@ fn prune(part: &Part, shown: &Spotlight, wires: &mut Vec<Part>) -> Option<Part> 
         let connects = is_connection && index > 0 && is_kept(index - 1) && is_kept(index + 1);
         if connects { Some(child.clone()) } else { pruned[index].clone() }
     });
+
     let mut kept: Vec<Part> = with_connections.collect();
     if kept.len() < 2 {
         return kept.pop();
     }
+
     let container = match part.what {
         PartKind::Along(_) => PartKind::Along(kept),
         PartKind::Across(_) => PartKind::Across(kept),
@@ -62,11 +65,13 @@ pub(super) fn check_targets(targets: &[String], lab: &Lab, scenes: &[Scene]) -> 
         let parts = keys.iter().filter(|key| !["", "node", EXCERPT_KEY.0].contains(&key.0));
         names.extend(parts.map(|key| key.0.to_string()));
     }
+
     names.sort_unstable();
     names.dedup();
     let exists = |name: &str| {
         names.iter().any(|it| it == name) || lab.all_selectors().any(|it| it.name == name)
     };
+
     let is_link = |name: &str| name.split_once('-').is_some_and(|(a, b)| exists(a) && exists(b));
     match targets.iter().find(|name| !exists(name.as_str()) && !is_link(name.as_str())) {
         Some(name) => Err(format!("the picture has no part `{name}`; it has {}", names.join(", "))),

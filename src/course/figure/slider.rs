@@ -26,6 +26,7 @@ impl Slider {
                 if names.is_empty() { "none".to_string() } else { names.join(", ") }
             ));
         };
+
         let initial = setup.param(name);
         let (least, most) = param.range;
         let range = if range.is_empty() { Some(param.range) } else { parse_range(range) };
@@ -37,6 +38,7 @@ impl Slider {
             0..=EVERY_VALUE_MAX => (low..=high).collect(),
             _ => round_numbers().filter(|stop| (low..=high).contains(stop)).collect(),
         };
+
         stops.extend([low, initial, high]);
         stops.sort_unstable();
         stops.dedup();

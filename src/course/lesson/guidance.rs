@@ -97,10 +97,12 @@ impl Spotlight {
         {
             return Some(format!("there is no {node} here"));
         }
+
         let mut names: Vec<&str> = part_keys(&scene).iter().map(|key| key.0).collect();
         names.retain(|name| !["", "node"].contains(name));
         names.sort_unstable();
         names.dedup();
+
         let part = self.element_names.iter().find(|part| !names.contains(&part.as_str()))?;
         Some(format!(
             "`{part}` is not a node, role or part of the picture here; its parts are: {}",

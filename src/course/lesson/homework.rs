@@ -16,6 +16,7 @@ pub fn without_solutions(text: &str) -> String {
         request.number = None;
         return request.to_string();
     }
+
     let mut lines = Vec::new();
     let mut is_cutting = false;
     let mut has_title = false;
@@ -23,14 +24,17 @@ pub fn without_solutions(text: &str) -> String {
         let words = line.words();
         let first =
             strip_bullet(&words).first().map(|it| it.text.trim_end_matches(':').to_lowercase());
+
         // A program line (`| …`) is removed or kept together with the keyword line that introduces the program.
         if line.program_line().is_none() && first.is_some() {
             is_cutting = matches!(first.as_deref(), Some("solution" | "attempt" | "homework"));
         }
+
         // Drop comment and blank lines too, because a comment may reveal a solution.
         if is_cutting || line.program_line().is_none() && first.is_none() {
             continue;
         }
+
         lines.push(line.original().to_string());
         if !std::mem::replace(&mut has_title, true) {
             lines.push(format!("homework {}", LessonRef::new(None, text).sum));

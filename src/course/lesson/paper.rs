@@ -86,6 +86,7 @@ pub fn paper_cards(lesson: &Lesson) -> Result<Vec<PaperCard>, (usize, String)> {
     if lesson.outage.is_some() {
         return Err((1, "an outage has no worksheet: it can only be played on screen".into()));
     }
+
     let mut step = None;
     let mut paper_card = |card: &Card| {
         let begins = step.replace(card.step) != Some(card.step) && lesson.steps.len() > 1;
@@ -98,6 +99,7 @@ pub fn paper_cards(lesson: &Lesson) -> Result<Vec<PaperCard>, (usize, String)> {
             }
             Prompt::Try(task) => PaperPrompt::Task(paper_task(card, task)?),
         };
+
         Ok(PaperCard {
             heading: begins.then(|| lesson.steps[card.step].clone()),
             texts: card.texts.iter().map(|text| expand_placeholders(text, run.run())).collect(),
@@ -105,6 +107,7 @@ pub fn paper_cards(lesson: &Lesson) -> Result<Vec<PaperCard>, (usize, String)> {
         }
         .with_node_names(run.lab()))
     };
+
     lesson
         .cards
         .iter()
@@ -121,12 +124,14 @@ fn paper_question(
     if key.correct_indexes.len() != 1 && !question.is_cancelled() {
         return Err("this question does not have exactly one right choice: check the lesson".into());
     }
+
     let choices = key.display_order.iter().map(|&index| {
         let offer = key.options[index].clone();
         let is_right = key.correct_indexes.contains(&index);
         let but = if !is_right { offer.feedback } else { None };
         PaperChoice { text: offer.text, code: offer.code, is_right, but }
     });
+
     Ok(PaperQuestion {
         choices: choices.collect(),
         text: key.text,
@@ -143,11 +148,13 @@ fn paper_task(card: &Card, task: &Task) -> Result<PaperTask, String> {
     let mut run = open_session(card, None)?;
     let mut attempt = Attempt::begin(task, &mut run);
     perform_all(&task.solution, &mut run).map_err(|(_, why)| why)?;
+
     let over = run.clock() + task.time.unwrap_or(SETTLE_TIME);
     while !attempt.has_reached_all_goals() && run.clock() < over {
         run.play_for(CHECK_INTERVAL, u64::MAX);
         attempt.process_new_steps(&run);
     }
+
     Ok(PaperTask {
         text: task.text.clone(),
         allowed: task.allowed.clone(),

@@ -128,6 +128,7 @@ impl LessonPlayer {
             displayed_failed_goal: None,
             judged_at: None,
         };
+
         let session = playing.open_card(false)?;
         Ok((playing, session))
     }
@@ -162,6 +163,7 @@ impl LessonPlayer {
             }
             Move::Again | Move::ShowHow => {}
         }
+
         let is_new_card = matches!(to, Move::Next | Move::Back);
         self.hints_revealed = if is_new_card { 0 } else { self.hints_revealed };
         let mut session = self.open_card(to == Move::ShowHow)?;
@@ -169,6 +171,7 @@ impl LessonPlayer {
             self.replay_answer(&mut session);
             self.replay_moves(&mut session);
         }
+
         if let (Move::ShowHow, Some(task)) = (to, self.task()) {
             let solution = task.solution.clone();
             perform_all(&solution, &mut session).map_err(|(_, why)| why)?;
@@ -228,11 +231,13 @@ impl LessonPlayer {
     pub fn choose(&mut self, choice: usize, session: &mut Session) -> Option<Span> {
         let Prompt::Ask(question) = &self.lesson.cards[self.card_index].then else { return None };
         let until = question.until.clone();
+
         match std::mem::replace(&mut self.phase, Phase::Reading) {
             Phase::AwaitingAnswer(key) if choice < key.options.len() => {
                 let took = key.time_to_answer;
                 self.continue_to_answer(until, session);
                 self.answers.insert(self.card_index, choice);
+
                 // Record the choice by its index in the lesson's text, not in the shuffled order.
                 let choice = key.display_order[choice];
                 self.recorder.answered(self.card_index, choice);
@@ -242,6 +247,7 @@ impl LessonPlayer {
                     self.first_answer_results
                         .insert(self.card_index, key.correct_indexes.contains(first));
                 }
+
                 self.phase = Phase::PlayingToAnswer(key, choice);
                 Some(took)
             }
@@ -262,6 +268,7 @@ impl LessonPlayer {
                 let before = attempt.reached_goals();
                 attempt.process_new_steps(session);
                 self.judged_at = attempt.judge_at_limit(session);
+
                 let changed = attempt.reached_goals() != before;
                 let given = &self.lesson.cards[self.card_index].script.setup;
                 self.recorder.tried(self.card_index, session, given);
@@ -282,6 +289,7 @@ impl LessonPlayer {
             }
             other => (other, false),
         };
+
         self.phase = phase;
         self.end_work_at_limit();
         changed
@@ -292,6 +300,7 @@ impl LessonPlayer {
     pub fn examine(&mut self) -> bool {
         let more = self.checks.as_mut().is_some_and(AssignmentChecks::advance);
         let has_passed = self.checks.as_ref().is_some_and(|checks| checks.report.has_passed());
+
         match std::mem::replace(&mut self.phase, Phase::Reading) {
             Phase::Attempting(attempt) if has_passed => {
                 self.recorder.reached(self.card_index);
@@ -312,6 +321,7 @@ impl LessonPlayer {
                 } else {
                     Phase::TestingSeeds(attempt, seed_test)
                 };
+
                 self.end_work_at_limit();
                 more
             }
@@ -418,11 +428,13 @@ impl LessonPlayer {
         self.program = program.map(Arc::from);
         self.checks = program.and_then(|_| AssignmentChecks::new(&self.card));
         self.displayed_failed_goal = None;
+
         // An earlier visit may have saved the solution as the learner's own program.
         self.recorder.begin(shows_solution || program.is_some_and(|text| given.is_solution(text)));
         let card = &self.card;
         let mut session = open_session(card, None)?;
         self.texts = card_texts(card, &session);
+
         let hints =
             self.task().into_iter().flat_map(|task| &task.hints).map(|hint| &hint.spotlight);
         self.spotlights = [&card.spotlight]
@@ -430,6 +442,7 @@ impl LessonPlayer {
             .chain(hints)
             .map(|targets| Spotlight::new(targets, session.run()))
             .collect();
+
         self.is_showing_solution = shows_solution;
         self.judged_at = None;
         self.phase = match &card.then {
@@ -437,6 +450,7 @@ impl LessonPlayer {
             Prompt::Ask(question) => Phase::AwaitingAnswer(answer_key(card, question)?),
             Prompt::Try(task) => Phase::Attempting(Attempt::begin(task, &mut session)),
         };
+
         session.forbid(self.forbids());
         Ok(session)
     }

@@ -32,6 +32,7 @@ pub(crate) fn check_graded(
         }
         errors
     });
+
     errors.find(|errors| !errors.is_empty()).unwrap_or_default()
 }
 
@@ -46,6 +47,7 @@ fn find_errors(outage: &Rc<Outage>, par: Option<Par>) -> Result<Vec<ScriptError>
     let refused = idle_shift.rejected_hidden_lines().map(|line| {
         error_at_line(line.number, format!("`{}` cannot be applied at that time", line.act))
     });
+
     let mut errors: Vec<ScriptError> = refused.chain(empty_chart_errors(&idle_shift)).collect();
     match idle_shift.end {
         Some(ShiftEnd::NoAlert) => {
@@ -59,14 +61,17 @@ fn find_errors(outage: &Rc<Outage>, par: Option<Par>) -> Result<Vec<ScriptError>
         }
         _ => {}
     }
+
     if alert_fires(outage.without_fault(), idle_shift.now())? {
         errors.push(error_at_line(fault, "the alert fires even without the fault"));
     }
+
     if outage.has_counterfactual()
         && alert_fires(outage.with_counterfactual_design(), idle_shift.now())?
     {
         errors.push(error_at_line(outage.counterfactual.line, "this design has an outage, too"));
     }
+
     errors.extend(failing_solution_errors(outage)?);
     if let Some((par, solution)) = par.zip(outage.solutions.first())
         && errors.is_empty()
@@ -77,6 +82,7 @@ fn find_errors(outage: &Rc<Outage>, par: Option<Par>) -> Result<Vec<ScriptError>
             "the first solution uses more than `par` allows: raise `par`",
         ));
     }
+
     for (plan, message) in plans_that_must_fail(outage, par) {
         if OnCallShift::play(outage.clone(), &plan)?.end == Some(ShiftEnd::Restored) {
             errors.push(error_at_line(plan.line, message));
@@ -103,6 +109,7 @@ fn failing_solution_errors(outage: &Rc<Outage>) -> Result<Vec<ScriptError>, Stri
     if outage.solutions.is_empty() {
         return Ok(vec![error_at_line(1, "this outage has no `solution`")]);
     }
+
     let mut errors = Vec::new();
     for solution in &outage.solutions {
         for delay in [0, THINKING_TIME_SECONDS] {
@@ -113,6 +120,7 @@ fn failing_solution_errors(outage: &Rc<Outage>) -> Result<Vec<ScriptError>, Stri
                 Some(ShiftEnd::BudgetSpent) => "before the `budget` runs out",
                 _ => "before the shift ends",
             };
+
             let message = format!(
                 "if started {delay}s after the alert, this solution does not restore the service {why}"
             );
@@ -134,6 +142,7 @@ fn plans_that_must_fail(outage: &Outage, par: Option<Par>) -> Vec<(Plan, &'stati
             "this action alone restores the service: list it as a `solution`, or change it";
         (on_line_of(action, Plan::from_actions([action])), message)
     });
+
     let all = (
         on_line_of(0, Plan::from_actions(0..outage.actions.len())),
         "pressing every button in turn restores the service: add a `par` line so that guessing loses points, or lower the `budget`",

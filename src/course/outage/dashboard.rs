@@ -192,11 +192,13 @@ impl OnCallShift {
             let before = self.traffic[..alert as usize].iter().rev();
             alert + 1 - before.take_while(|second| misses(second)).count() as u64
         });
+
         let orders = self.issued_actions.iter().map(|order| IssuedActionView {
             action: order.action,
             at: order.at,
             done_at: order.at + outage.actions[order.action].duration_seconds,
         });
+
         Dashboard {
             start_minute: outage.start_minute,
             now: self.now(),
@@ -227,6 +229,7 @@ impl OnCallShift {
                 .take(BASELINE_SECONDS.end)
                 .skip(BASELINE_SECONDS.start)
                 .flatten();
+
             let sum = early.clone().sum::<u64>();
             let count = early.count() as u64;
             ChartSeries {

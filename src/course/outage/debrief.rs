@@ -49,6 +49,7 @@ impl Debrief {
         while counterfactual.end.is_none() && counterfactual.now() < idle_shift.now() {
             counterfactual.advance();
         }
+
         Ok(Debrief {
             learner_run: shift.summary(),
             without_action: idle_shift.summary(),
@@ -74,6 +75,7 @@ impl RunSummary {
                 *text = translate_caption(text);
             }
         }
+
         let caption = Action::Say(tr!(
             "The cause of the incident: “{cause}”",
             cause = translate_text(cause).replace('#', "\\#")
@@ -103,6 +105,7 @@ impl OnCallShift {
         let stop = line_at(self.now(), Action::Stop);
         let mut lines: Vec<Line> =
             self.applied_lines().cloned().chain(captions).chain([stop]).collect();
+
         lines.sort_by_key(time_of_line);
         let percent = |share: u64| (share * 100 + MILLION / 2) / MILLION;
         RunSummary {

@@ -51,6 +51,7 @@ impl Strategy {
         let mut order: Vec<usize> = (0..actions.len())
             .filter(|it| self != Strategy::RestartEverything || restarts(&actions[*it]))
             .collect();
+
         if self != Strategy::TopToBottom {
             order.sort_by_key(|it| actions[*it].duration_seconds);
         }

@@ -50,6 +50,7 @@ impl ShiftLink {
             let action = number.trim().parse::<usize>().ok()?.checked_sub(1)?;
             Some(IssuedAction { action, at: at.trim().parse().ok()? })
         };
+
         let orders = value("acts").unwrap_or_default().split(',').filter(|it| !it.is_empty());
         let orders: Option<Vec<IssuedAction>> =
             orders.take(ISSUED_ACTIONS_MAX).map(order).collect();

@@ -55,6 +55,7 @@ impl OutageMetric {
             _ => (text, None),
         };
         let source = read_source(text, setup, scene)?;
+
         let is_rate = text.to_lowercase().ends_with(PER_SECOND_SUFFIX);
         let usual_unit = match source {
             MetricSource::FailedPercent => "%",
@@ -66,6 +67,7 @@ impl OutageMetric {
             _ if is_rate => "/s",
             _ => "",
         };
+
         let is_rate =
             is_rate && matches!(source, MetricSource::NodeField(..) | MetricSource::LabMetric(_));
         Ok(OutageMetric { source, is_rate, unit: unit.unwrap_or(usual_unit).trim().into() })
@@ -91,6 +93,7 @@ impl OutageMetric {
                 .filter(|it| nodes.contains(&it.id))
                 .collect::<Vec<_>>()
         };
+
         match &self.source {
             MetricSource::FailedPercent => {
                 Some((traffic.failed_share * 100 + MILLION / 2) / MILLION)
@@ -113,6 +116,7 @@ impl OutageMetric {
                     .filter(is_chosen)
                     .filter_map(|row| as_number(&row[index]))
                     .collect();
+
                 let divisor = if name.ends_with(", ms") { values.len() as u64 } else { 1 };
                 (!values.is_empty()).then(|| values.iter().sum::<u64>() / divisor)
             }
@@ -151,14 +155,17 @@ fn read_source(text: &str, setup: &Setup, scene: &Scene) -> Result<MetricSource,
         (_, Some(metric)) => return Ok(MetricSource::LabMetric(metric.name)),
         (_, None) => {}
     }
+
     let (names, field) = text.split_once(' ').unwrap_or((text, ""));
     let nodes = read_nodes(names, setup, scene).ok_or_else(|| {
         let metrics: String = scene.metrics.iter().map(|it| format!("`{}`, ", it.name)).collect();
         format!("`{text}` is not a metric; expected `failed`, `served`, `demand`, {metrics}or a node with one of its fields")
     })?;
+
     if field == "up" {
         return Ok(MetricSource::RunningNodes(nodes));
     }
+
     let shown = scene.nodes.iter().filter(|node| node.id == nodes[0]);
     let fields = || shown.clone().flat_map(|node| &node.view.fields).map(|field| field.name);
     let columns = parts_table(scene).map_or(&[][..], |(columns, _)| &columns[1..]);
@@ -169,6 +176,7 @@ fn read_source(text: &str, setup: &Setup, scene: &Scene) -> Result<MetricSource,
     if let Some(name) = fields().find(|name| name.eq_ignore_ascii_case(field)) {
         return Ok(MetricSource::NodeField(nodes, name));
     }
+
     let mut known: Vec<&str> =
         columns.iter().copied().map(without_unit).chain(fields()).chain(["up"]).collect();
     known.sort_unstable();

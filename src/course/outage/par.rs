@@ -26,6 +26,7 @@ impl Par {
         let (budget, actions) = text
             .split_once([',', ';'])
             .ok_or("expected a budget and a number of actions, as in `par 18s, 2 actions`")?;
+
         let actions = actions.trim_end_matches(['s', '.']).trim_end_matches("action");
         Ok(Par {
             budget_seconds: parse_whole_seconds(budget.trim())?,

@@ -108,6 +108,7 @@ fn read_step(text: &str, actions: &[OperatorAction]) -> Result<PlanStep, PlanErr
     if let Some(time) = text.to_lowercase().strip_prefix("wait ") {
         return parse_whole_seconds(time).map(PlanStep::Wait).map_err(PlanError::InvalidWait);
     }
+
     let labels = actions.iter().map(|action| action.label.clone()).collect();
     Err(PlanError::UnknownAction { step: text.into(), labels })
 }

@@ -113,17 +113,20 @@ pub fn review_actions(shift: &OnCallShift) -> Sliced<Result<Vec<ActionReview>, S
     let issued = shift.issued_actions.clone();
     let end = shift.now();
     let until = end + AFTERMATH_SECONDS;
+
     // Neither a recovery nor the budget may end a replay, because all replays must cover the same time.
     let outage = Rc::new(Outage {
         budget_seconds: until + 1,
         hold_seconds: until + 1,
         ..shift.outage.unmonitored()
     });
+
     Sliced::new(async move {
         let is_done = |it: &IssuedAction| it.at + outage.actions[it.action].duration_seconds <= end;
         let done = || issued.iter().copied().filter(is_done);
         let complete = replay(&outage, done().collect(), until).await?;
         let with_all = complete.budget_spent();
+
         let mut reviews = Vec::new();
         for action in &issued {
             let (uses, others): (Vec<_>, Vec<_>) =
@@ -135,6 +138,7 @@ pub fn review_actions(shift: &OnCallShift) -> Sliced<Result<Vec<ActionReview>, S
                 saved if without > with_all => ActionEffect::Helped(saved),
                 lost => ActionEffect::Harmed(lost),
             };
+
             reviews.push(ActionReview {
                 at: action.at,
                 label: outage.actions[action.action].label.clone(),
@@ -180,6 +184,7 @@ pub fn post_mortem(
             (it.at, format!("{}: {}", escape_markdown(&it.from), markdown(&it.text)))
         }
     }));
+
     events.extend(
         dashboard.failing_since.map(|at| (at, "The service began to miss its goal.".into())),
     );
@@ -189,6 +194,7 @@ pub fn post_mortem(
     events.extend(reviews.iter().map(|it| {
         (it.at, format!("**{}.** {}", escape_markdown(&it.label), it.describe(outage.start_minute)))
     }));
+
     let ending = match shift.end {
         Some(ShiftEnd::Restored) => "The incident was resolved.",
         Some(ShiftEnd::BudgetSpent) => "The error budget ran out.",
@@ -196,6 +202,7 @@ pub fn post_mortem(
     };
     events.push((shift.now(), ending.into()));
     events.sort_by_key(|(at, _)| *at);
+
     let timeline: Vec<String> = events
         .iter()
         .map(|(at, text)| format!("- {} {text}", dashboard.time_of_day(*at)))
@@ -207,6 +214,7 @@ pub fn post_mortem(
     } else {
         format!("In the worst minute, {peak} % of requests were late or failed.")
     };
+
     let mut text = format!(
         "# Post-mortem: {title}\n\n## Impact\n\n- {result}.\n- {worst}\n\
          - The incident used {spent} of an error budget of {budget} min.\n\n## Cause\n\n{cause}\n\n## Timeline\n\n{timeline}\n",
@@ -217,6 +225,7 @@ pub fn post_mortem(
         cause = cause.iter().map(markdown).collect::<Vec<_>>().join("\n\n"),
         timeline = timeline.join("\n"),
     );
+
     if outage.has_counterfactual() {
         text +=
             &format!("\n## A design that avoids it\n\n{}\n", markdown(&outage.counterfactual.text));

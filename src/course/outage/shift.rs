@@ -161,6 +161,7 @@ impl OnCallShift {
         let runner = ScriptRunner::new(Rc::new(script.clone()), run.as_ref());
         let params = outage.setup.lab().params.iter();
         let mut loads = params.filter(|param| is_load_param(&outage, param.name));
+
         let demand = loads.next().map_or(0, |param| outage.setup.param(param.name));
         Ok(OnCallShift {
             run,
@@ -201,6 +202,7 @@ impl OnCallShift {
         while shift.end.is_none() && shift.alert.is_none() {
             shift.advance();
         }
+
         for step in &plan.steps {
             let seconds = match *step {
                 PlanStep::Wait(seconds) => seconds,
@@ -212,6 +214,7 @@ impl OnCallShift {
             };
             (0..seconds).for_each(|_| shift.advance());
         }
+
         while shift.end.is_none() {
             shift.advance();
         }
@@ -230,11 +233,13 @@ impl OnCallShift {
             }
             self.issue_action(order.action)?;
         }
+
         let has_caught_up =
             self.alert.is_some() && self.actions_to_replay.is_empty() && self.now() >= until;
         if has_caught_up || self.end.is_some() {
             return Ok(true);
         }
+
         self.advance();
         Ok(false)
     }
@@ -268,6 +273,7 @@ impl OnCallShift {
         if self.is_action_in_progress() {
             return Err(IssueActionError::Busy);
         }
+
         self.issued_actions.push(IssuedAction { action, at: self.now() });
         self.is_restored_if_cancelled = false;
         for line in self.lines_of_latest_action() {
@@ -277,6 +283,7 @@ impl OnCallShift {
                 .partition_point(|other| time_of_line(other) <= time_of_line(&line));
             self.script.lines.insert(index, line);
         }
+
         self.runner.continue_with(Rc::new(self.script.clone()), self.run.as_ref());
         Ok(())
     }
@@ -286,6 +293,7 @@ impl OnCallShift {
         if self.end.is_some() {
             return;
         }
+
         self.previously_turned_away = self.turned_away_total();
         let until = Time::ZERO + Span::from_secs(self.now() + 1);
         while self.run.next_step() < Limits::default().steps {
@@ -312,6 +320,7 @@ impl OnCallShift {
                 | PlaybackEvent::NoEffect => {}
             }
         }
+
         self.sample_metrics();
         self.write_logs();
         self.check_alert_and_end();
@@ -373,6 +382,7 @@ impl OnCallShift {
         let shed = self.demand_and_admitted_load.0.saturating_sub(self.demand_and_admitted_load.1);
         let failed = totals.harmed().saturating_sub(self.previous_totals.harmed()) + shed;
         self.previous_totals = totals;
+
         // Clients that wait for a slow service may complete no request in a second. That is not a recovery, so the
         // previous failure share is carried over.
         let before = self.traffic.last().map_or(0, |second| second.failed_share);
@@ -381,9 +391,11 @@ impl OnCallShift {
             (failed * MILLION).checked_div(served + failed).unwrap_or(share_without_requests);
         let traffic = Traffic { served, failed, failed_share };
         self.traffic.push(traffic);
+
         if self.metric_samples.is_empty() {
             return;
         }
+
         let scene = self.run.scene();
         let charts = self.outage.charts.iter().map(|chart| &chart.figure);
         let metrics = charts.chain(self.outage.log_rules.iter().map(|rule| &rule.metric));
@@ -426,6 +438,7 @@ impl OnCallShift {
             }
             return;
         };
+
         let hold = self.outage.hold_seconds;
         // A pending action may take the service down again.
         let is_busy = self.is_action_in_progress();
@@ -437,6 +450,7 @@ impl OnCallShift {
             && self.failed_share(hold as usize).max(self.failed_share(1))
                 <= self.allowed_failure_share();
         let is_stable = is_settled && is_healthy && self.now() >= alert + hold;
+
         self.is_restored_if_cancelled |= is_stable;
         self.end = if self.budget_spent() >= self.outage.budget_seconds * MILLION {
             Some(ShiftEnd::BudgetSpent)

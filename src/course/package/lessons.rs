@@ -74,6 +74,7 @@ impl Lessons {
         let scripts = [scorm, xapi, ("lesson.js", include_str!("lesson.js"))];
         let mut shared: Vec<&str> = scripts.map(|(name, _)| name).into();
         shared.extend(site_files.iter().map(|(name, _)| *name));
+
         let mut texts = vec![
             (
                 "imsmanifest.xml",
@@ -81,9 +82,11 @@ impl Lessons {
             ),
             ("cmi5.xml", manifests::cmi5_manifest(&self.name(), &self.title, &units)),
         ];
+
         if let [unit] = &units[..] {
             texts.push(("tincan.xml", manifests::tincan_manifest(unit)));
         }
+
         let pages = self.items.iter().zip(&units);
         texts.extend(pages.map(|(item, unit)| (unit.href.as_str(), launch_page(item, unit))));
         let files = texts.iter().map(|(name, text)| (*name, text.as_bytes()));

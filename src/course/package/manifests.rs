@@ -36,6 +36,7 @@ pub fn scorm_manifest(
             escape_html(title)
         )
     };
+
     let resource = |LaunchableUnit { scorm_ids: (_, resource), href, .. }: &LaunchableUnit| {
         format!(
             r#"    <resource identifier="{resource}" type="webcontent" adlcp:scormtype="sco" href="{href}">
@@ -45,6 +46,7 @@ pub fn scorm_manifest(
 "#
         )
     };
+
     let items: String = units.iter().map(item).collect();
     let resources: String = units.iter().map(resource).collect();
     let files: String =
@@ -81,6 +83,7 @@ pub fn cmi5_manifest(name: &str, title: &str, units: &[LaunchableUnit]) -> Strin
     <description><langstring lang="en">{title}</langstring></description>"#
         )
     };
+
     let unit = |unit: &LaunchableUnit| {
         let done = match unit.pass_mark {
             Some(mark) => format!(r#"moveOn="Passed" masteryScore="{mark:.1}""#),
@@ -98,6 +101,7 @@ pub fn cmi5_manifest(name: &str, title: &str, units: &[LaunchableUnit]) -> Strin
             unit.href
         )
     };
+
     format!(
         r#"<?xml version="1.0" encoding="UTF-8"?>
 <courseStructure xmlns="https://w3id.org/xapi/profiles/cmi5/v1/CourseStructure.xsd">

@@ -51,6 +51,7 @@ impl<'a> Deriver<'a> {
                 .map(|(it, trap)| (it, Some(trap)))?,
             _ => (self.persist(|it| it.look_alike(&first.facts, trap.choice))?, None),
         };
+
         Some([(first, Some(trap)), (second, other)].map(|(it, trap)| Question {
             mistake,
             decision: self.book.decision(mistake.decision).clone(),
@@ -87,6 +88,7 @@ impl<'a> Deriver<'a> {
             .seen
             .iter()
             .filter(|it| (it.facts.decision, it.choice) == (trap.decision, tempting));
+
         let closest = fitting.min_by_key(|it| distance(&it.facts, trap)).cloned();
         match &closest {
             Some(used) => self.seen.retain(|it| it.facts != used.facts),
@@ -109,6 +111,7 @@ impl<'a> Deriver<'a> {
             }
             self.seen.extend(sighting);
         };
+
         let choice =
             self.choice(mistake.decision, bad.run()).filter(|it| *it != sighting.choice)?;
         for player in [&mut good, &mut bad] {
@@ -125,6 +128,7 @@ impl<'a> Deriver<'a> {
             player.advance()?,
             PlaybackEvent::UnrecordedStep | PlaybackEvent::Step { scripted: None, .. }
         );
+
         Some(facts.filter(|_| is_event).and_then(|facts| {
             let choice = self.choice(facts.decision, player.run())?;
             Some(Sighting { script: script.clone(), step, time: player.run().now(), facts, choice })
@@ -152,6 +156,7 @@ fn harm(measure: &str, good: &dyn Run, bad: &dyn Run) -> Option<Harm> {
         return (with >= without + without.div_ceil(10).max(3))
             .then_some(Harm::Worse { with, without });
     }
+
     let broken_at = |run: &dyn Run| {
         let violation = run.violations().iter().find(|it| it.invariant == measure);
         violation.map(|it| it.time).or((run.holds(measure) == Some(false)).then(|| run.now()))

@@ -110,21 +110,25 @@ impl Round {
         let book = Book::of(lab);
         let number = number.or(request.number).unwrap_or(1);
         let stream = |index| Rng::new(number, Purpose::Outside(index), 0);
+
         let named = request.mistakes.iter().map(|(id, at)| {
             let known = book.mistakes.iter().map(|it| it.id).collect::<Vec<_>>().join(", ");
             book.mistakes.iter().copied().find(|it| it.id == id).ok_or_else(|| {
                 error_at(*at, format!("there is no mistake `{id:.40}`; there are {known}"))
             })
         });
+
         let mut mistakes = named.collect::<Result<Vec<_>, _>>()?;
         if mistakes.is_empty() {
             mistakes
                 .extend(shuffled(&book.mistakes, &mut stream(1)).into_iter().take(MISTAKES_MAX));
         }
+
         let pairs = in_english(|| {
             let mut deriver = derive::Deriver::new(lab, &book, stream(0));
             mistakes.iter().map(|it| deriver.pair(*it)).collect::<Option<Vec<_>>>()
         });
+
         let pairs = pairs
             .ok_or_else(|| error_at((1, 1), "this number gives no round: choose another".into()))?;
         Ok(Round {
@@ -150,25 +154,30 @@ impl Question {
         let mut player = derive::start(&self.script, false);
         let lab = self.script.setup.lab();
         while player.run().next_step() < self.step && player.advance().is_some() {}
+
         let mut run = player.run().snapshot();
         let (facts, step) =
             run.next_facts().zip(run.step()).expect("a replay reaches the same decision");
         while player.advance().is_some() {}
+
         let firing = step
             .fired
             .iter()
             .find(|it| self.decision.choices[self.answer].0.contains(&it.rule))
             .expect("a rule of the answer has fired");
+
         let rule = lab
             .rulebook()
             .rules
             .into_iter()
             .find(|it| it.name == firing.rule)
             .expect("the rulebook has every rule");
+
         let named = |text| {
             lab.with_node_names(&fill(translate(text), &|_| facts.from.map(|it| it.to_string())))
         };
         let reason = self.decision.reasons.iter().find(|(rule, _)| *rule == firing.rule);
+
         let nodes = run.outline().nodes.into_iter().map(|it| it.id);
         Wording {
             kind: if let Cause::Deliver(message) = &step.cause { message.kind } else { "" },

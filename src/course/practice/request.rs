@@ -57,6 +57,7 @@ impl Request {
                 "expected a line such as `practice raft`, in at most 10 kB".into(),
             ));
         }
+
         let mut words = words(text).skip(1);
         let (name, at) = words.next().unwrap_or((String::new(), (1, 1)));
         let Some(lab) = lab_named(&name).ok().filter(|it| LABS.contains(&it.id)) else {
@@ -65,6 +66,7 @@ impl Request {
                 format!("expected a lab that has practice: {}", LABS.join(", ")),
             ));
         };
+
         let mut request = Request { lab: lab.id, mistakes: Vec::new(), number: Some(1) };
         while let Some((word, at)) = words.next() {
             if word == "number" {
@@ -79,6 +81,7 @@ impl Request {
             } else if request.mistakes.iter().all(|it| it.0 != word) {
                 request.mistakes.push((word, at));
             }
+
             if request.mistakes.len() > MISTAKES_MAX {
                 return Err(error_at(at, format!("a round has at most {MISTAKES_MAX} mistakes")));
             }

@@ -15,18 +15,21 @@ pub(super) fn draw(lines: &[&str], lab: &'static Lab, rng: &mut Rng) -> Script {
     for (name, number) in NODES.iter().zip(shuffled(1..=count, rng)) {
         text = text.replace(name, &format!("n{number}"));
     }
+
     let text = replace(&text, |range| {
         let (low, high) = range.split_once("..")?;
         let low: u64 = low.parse().ok()?;
         let high: u64 = high.parse().ok()?;
         Some(low + rng.below(high - low + 1))
     });
+
     let repeated = text.lines().map(|line| {
         let repetition =
             line.split_once("x ").and_then(|(count, rest)| Some((count.parse().ok()?, rest)));
         let (count, line) = repetition.unwrap_or((1, line));
         (line.replace("; ", "\n") + "\n").repeat(count)
     });
+
     let mut counter = 1..;
     let text = replace(&repeated.into_iter().collect::<String>(), |_| counter.next());
     let mut script = read_with(&text, &[lab]).unwrap_or_else(|why| panic!("{why}:\n{text}"));

@@ -137,6 +137,7 @@ impl Key {
         } else {
             return None;
         };
+
         Some(Key::new(kind, name.into()))
     }
 

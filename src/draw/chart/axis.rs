@@ -33,6 +33,7 @@ pub fn axis_max(mut values: Vec<u64>, level: u64) -> u64 {
         usual if most > usual * OUTLIER_FACTOR => usual + usual / 4,
         _ => most.max(level),
     };
+
     let high = high.max(1);
     let step = round_step_size(high, 3);
     high.div_ceil(step) * step
@@ -71,6 +72,7 @@ pub fn axis_ticks(
         let text = format!("{} {unit}", format_value(scale, value));
         Tick { at: at(value), text: text.trim_end().to_string() }
     };
+
     values.into_iter().enumerate().map(text).collect()
 }
 
@@ -102,6 +104,7 @@ mod tests {
         assert_eq!(texts(ms), ["200", "300", "400 ms"]);
         assert_eq!(texts(without_unit(ms)), ["200", "300", "400"]);
         assert_eq!(round_tick_values(0, 3, 4), [0, 1, 2, 3]);
+
         let short = |decimals, value| format_value(Scale { unit: "s", decimals }, value);
         assert_eq!(
             [short(6, 1_500_000), short(0, 1_500), short(0, 15_000)],

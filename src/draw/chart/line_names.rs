@@ -15,10 +15,12 @@ pub fn place_line_names(ends: &[Option<u64>], chosen: Option<usize>) -> Vec<(usi
             names.insert(names.partition_point(|(_, other)| *other < end), (index, end));
         }
     }
+
     if names.len() > NAMES_MAX {
         let kept = [Some(names[0].0), Some(names[names.len() - 1].0), chosen];
         names.retain(|(index, _)| kept.contains(&Some(*index)));
     }
+
     let mut floor = 0;
     for (above, (_, height)) in (0..names.len() as u64).rev().zip(&mut names) {
         *height = (*height).clamp(floor, 100 - above * PITCH);

@@ -181,12 +181,14 @@ pub fn chart(panel: &Panel) -> Option<Chart> {
                 ),
                 top: 0.0,
             };
+
             let (mut chart, plot) = chart_with_axes(plot, *across, *up, marks, None);
             for curve in curves {
                 let pieces = vec![plot.sampled_polyline(&curve.points)];
                 let name = curve.name.to_string();
                 chart.lines.push(Polyline { pieces, name, name_at: (0.0, 0.0) });
             }
+
             layout_legend(&mut chart);
             Some(chart)
         }
@@ -206,6 +208,7 @@ pub fn spark_line(panel: &Panel) -> Vec<(f64, f64)> {
             28.0 - fraction_of_range(*value, (0, most)) * 26.0,
         )
     };
+
     points.iter().map(place).collect()
 }
 
@@ -268,18 +271,21 @@ fn chart_with_axes(
     let named: Vec<(f64, String)> =
         marks.chain(peak).map(|(at, text)| (plot.to_x(at), text)).collect();
     let (mut names, rows) = stagger_labels(named, Some(&up_title));
+
     plot.top = rows * LABEL_ROW_HEIGHT + 4.0;
     let foot = plot.bottom();
     let mut words = vec![up_title];
     if has_peak {
         words.extend(names.pop().map(|peak| peak.name));
     }
+
     let mut chart = Chart { height: foot + MARGIN_BOTTOM, foot, marks: names, ..Chart::default() };
     let across_title = axis_title(across.0, across.1.unit);
     if !across_title.is_empty() {
         chart.height += LABEL_ROW_HEIGHT;
         words.push(ChartLabel { text: across_title, at: (WIDTH - 4.0, foot + 28.0), before: true });
     }
+
     // Draw no horizontal ticks if the range is only a single value.
     if plot.x_range.1 > plot.x_range.0 + 1 {
         chart.across =
@@ -287,6 +293,7 @@ fn chart_with_axes(
                 plot.to_x(it)
             });
     }
+
     chart.up = axis_ticks(0, plot.y_range.1, without_unit(up.1), 3, |value| plot.to_y(value));
     chart.words = words;
     (chart, plot)
@@ -302,6 +309,7 @@ fn series_chart(heading: &str, scale: Scale, lines: &[Line], marks: &[Mark]) -> 
         y_range: (0, axis_max(values, level)),
         top: 0.0,
     };
+
     let peak = points().max_by_key(|point| point.1).map(|point| (point.0.0, point.1));
     let time = (tr!("time in the run"), Scale { unit: "s", decimals: 6 });
     let up = (if scale.unit.is_empty() { heading } else { "" }, scale);
@@ -323,6 +331,7 @@ fn series_chart(heading: &str, scale: Scale, lines: &[Line], marks: &[Mark]) -> 
         let pieces = line.points.chunk_by(is_contiguous).map(piece).collect();
         chart.lines.push(Polyline { pieces, name, name_at: (0.0, 0.0) });
     }
+
     chart.limits = marks
         .iter()
         .map(|mark| Limit {
@@ -331,6 +340,7 @@ fn series_chart(heading: &str, scale: Scale, lines: &[Line], marks: &[Mark]) -> 
             name_at: (0.0, 0.0),
         })
         .collect();
+
     layout_legend(&mut chart);
     chart
 }
@@ -345,6 +355,7 @@ fn layout_legend(chart: &mut Chart) {
     let mut y = chart.height + LABEL_ROW_HEIGHT - 2.0;
     let lines = chart.lines.iter_mut().map(|line| (&line.name, &mut line.name_at));
     let limits = chart.limits.iter_mut().map(|limit| (&limit.name, &mut limit.name_at));
+
     let mut named = false;
     for (name, at) in lines.chain(limits).filter(|(name, _)| !name.is_empty()) {
         let wide = SAMPLE + 4.0 + text_width(name) + 12.0;
@@ -356,6 +367,7 @@ fn layout_legend(chart: &mut Chart) {
         x += wide;
         named = true;
     }
+
     if named {
         chart.height = y + 6.0;
     }
@@ -369,9 +381,11 @@ fn stagger_labels(
 ) -> (Vec<VerticalLine>, f64) {
     /// Maximum number of label rows to try, which is far more than any chart needs.
     const ROWS_MAX: u32 = 9;
+
     let mut taken: Vec<(u32, f64, f64)> = Vec::new();
     taken.extend(title.map(|title| (0, title.at.0, title.at.0 + text_width(&title.text) + 6.0)));
     let mut lines: Vec<(u32, f64)> = Vec::new();
+
     // Place the labels from right to left, because a label near the right edge fits only to the left of its line.
     let mut order: Vec<usize> = (0..named.len()).collect();
     order.sort_by(|one, other| named[*other].0.total_cmp(&named[*one].0));
@@ -387,12 +401,14 @@ fn stagger_labels(
                 })
                 && lines.iter().all(|&(other, line)| other > row || line <= left || line >= right)
         };
+
         let sides = [(false, (at, at + wide)), (true, (at - wide, at))];
         let rows = (0..ROWS_MAX).flat_map(|row| sides.map(|(before, room)| (row, before, room)));
         let found = rows.into_iter().find(|&(row, _, room)| fits(row, room));
         let (row, before, (left, right)) = found.unwrap_or((ROWS_MAX, true, (at - wide, at)));
         taken.push((row, left, right));
         lines.push((row, at));
+
         let aside = if before { -3.0 } else { 3.0 };
         let at_words = (at + aside, 10.0 + LABEL_ROW_HEIGHT * f64::from(row));
         marks.push((
@@ -400,6 +416,7 @@ fn stagger_labels(
             VerticalLine { at, name: ChartLabel { text: text.clone(), at: at_words, before } },
         ));
     }
+
     let rows = taken.iter().map(|(row, ..)| row + 1).max().unwrap_or(0);
     marks.sort_by_key(|item| item.0);
     (marks.into_iter().map(|(_, mark)| mark).collect(), f64::from(rows))
@@ -412,6 +429,7 @@ fn gauge_chart(scale: Scale, value: u64, max: u64, marks: &[Mark]) -> Chart {
     let (marks, rows) = stagger_labels(named.collect(), None);
     let top = rows * LABEL_ROW_HEIGHT + 4.0;
     let bar = |width, ink| Bar { at: (MARGIN_EDGE, top), size: (width, 20.0), ink };
+
     let foot = top + 24.0;
     Chart {
         height: foot + MARGIN_BOTTOM,
@@ -436,6 +454,7 @@ fn queue_chart(ages: &[Span], free: usize, deadline: Option<Span>) -> Chart {
         Some(_) | None if age.us() * 3 < whole * 2 => BarFill::Middling,
         Some(_) | None => BarFill::Old,
     };
+
     let bars = (0..places).map(|index| {
         let at =
             (MARGIN_EDGE + (index % PER_ROW) as f64 * side, 6.0 + (index / PER_ROW) as f64 * side);
@@ -445,6 +464,7 @@ fn queue_chart(ages: &[Span], free: usize, deadline: Option<Span>) -> Chart {
         let size = side - 2.0 * inset;
         Bar { at: (at.0 + inset, at.1 + inset), size: (size, size), ink }
     });
+
     let bars: Vec<Bar> = bars.collect();
     let rows = places.div_ceil(PER_ROW) as f64;
     Chart { height: rows * side + 12.0, bars, ..Chart::default() }
@@ -465,6 +485,7 @@ fn histogram_chart(
         y_range: (0, axis_max(Vec::new(), most)),
         top: 0.0,
     };
+
     let (mut chart, plot) = chart_with_axes(plot, across, (up, Scale::whole("")), marks, None);
     let bar = |(count, index): (&u64, u64)| {
         let left = first + index * width;
@@ -473,6 +494,7 @@ fn histogram_chart(
         let size = ((plot.to_x(right) - x - 1.0).max(0.5), plot.to_y(0) - y);
         Bar { at: (x, y), size, ink: BarFill::Full }
     };
+
     chart.bars = counts.iter().zip(0..).map(bar).collect();
     if open {
         // The last bucket is open-ended, so replace the ticks near it with one "and more" label.

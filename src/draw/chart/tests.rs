@@ -36,6 +36,7 @@ fn axis_titles_give_the_quantity_and_the_unit() {
     };
     let over_time = series_panel(vec![line_through("", &[(0, 1), (9, 3)])], vec![]);
     assert_eq!(of(&over_time), ["requests/s", "time in the run (s)"]);
+
     let curve = Panel::Curve {
         title: "goodput",
         across: ("offered", Scale::whole("requests/s")),
@@ -86,12 +87,14 @@ fn queued_items_are_coloured_by_age_and_hollow_when_expired() {
         deadline: Some(Span::from_ms(90)),
         items: vec![item(95), item(70), item(40), item(5)],
     };
+
     let inks: Vec<BarFill> = chart(&panel).unwrap().bars.iter().map(|bar| bar.ink).collect();
     assert_eq!(
         inks,
         [BarFill::Hollow, BarFill::Old, BarFill::Middling, BarFill::Fresh, BarFill::Free]
     );
     assert_eq!(describe_panel(&panel), "queue: 4 waiting of at most 5, 1 expired");
+
     let note = chart(&panel).unwrap().note;
     assert!(
         note.starts_with(
@@ -112,12 +115,14 @@ fn each_square_of_a_long_queue_represents_several_items() {
         deadline: Some(Span::from_ms(40)),
         items: items.collect(),
     };
+
     let Chart { bars, note, .. } = chart(&panel).unwrap();
     assert!(
         note.starts_with("500 requests are waiting. ")
             && note.ends_with("One square: 10 requests."),
         "{note}"
     );
+
     assert!(bars.len() == 50 && bars.iter().all(|bar| bar.ink != BarFill::Free));
     assert_eq!(describe_panel(&panel), "queue: 500 waiting, about 100 expired");
 }
@@ -127,6 +132,7 @@ fn crowded_panels() -> Vec<Panel> {
     let curve = |name, top| Curve { name, points: (0..900).map(|x| (x, x * top)).collect() };
     let mark = |name, at| Mark { name, at };
     let wave: Vec<(u64, u64)> = (0..400).map(|second| (second, second % 7 * 900)).collect();
+
     vec![
         Panel::Gauge {
             title: "phi",
@@ -171,10 +177,12 @@ fn chart_elements_stay_within_the_chart_bounds() {
             .bars
             .iter()
             .flat_map(|bar| [bar.at, (bar.at.0 + bar.size.0, bar.at.1 + bar.size.1)]);
+
         let lines = chart.lines.iter().flat_map(|line| line.pieces.iter().flatten().copied());
         for (x, y) in bars.chain(lines) {
             assert!((0.0..=WIDTH).contains(&x) && (0.0..=chart.height).contains(&y), "{x} {y}");
         }
+
         let most = chart.lines.iter().flat_map(|line| &line.pieces).map(Vec::len).max();
         assert!(most.unwrap_or(0) <= POINTS_PER_LINE_MAX + 1);
     }
@@ -189,16 +197,19 @@ fn no_label_overlaps_the_plot_or_another_label() {
             Some(_) | None => chart.foot - PLOT_HEIGHT,
         };
         let marks = chart.marks.iter().map(|mark| &mark.name);
+
         let mut boxes: Vec<(String, f64, f64, f64)> = Vec::new();
         for ChartLabel { text, at, before } in chart.words.iter().chain(marks) {
             let left = if *before { at.0 - text_width(text) } else { at.0 };
             boxes.push((text.clone(), left, left + text_width(text), at.1));
         }
+
         let lines = chart.lines.iter().map(|line| (&line.name, line.name_at));
         let limits = chart.limits.iter().map(|limit| (&limit.name, limit.name_at));
         for (name, (x, y)) in lines.chain(limits) {
             boxes.push((name.clone(), x, x + SAMPLE + 4.0 + text_width(name), y));
         }
+
         for (place, (text, left, right, y)) in boxes.iter().enumerate() {
             assert!(*left >= 0.0 && *right <= WIDTH && *y <= chart.height, "{text} is outside");
             assert!(
@@ -206,6 +217,7 @@ fn no_label_overlaps_the_plot_or_another_label() {
                 "{text} is in the plot of {}",
                 panel.title()
             );
+
             for (other, from, to, height) in &boxes[..place] {
                 let apart = (height - y).abs() >= 11.0 || from >= right || left >= to;
                 assert!(apart, "{text} overlaps {other}");

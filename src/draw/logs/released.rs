@@ -39,6 +39,7 @@ pub fn log_rows(scene: &Scene) -> Vec<LogRow> {
             matches!(node.view.look, Look::Leader | Look::Candidate | Look::Follower)
         })
     };
+
     // Before this index, a member that has discarded its entries would seem to lack them.
     let start = members().filter_map(log_panel).map(|(first, ..)| first).max().unwrap_or_default();
     let mut indices: Vec<u64> = members()
@@ -46,6 +47,7 @@ pub fn log_rows(scene: &Scene) -> Vec<LogRow> {
         .filter(|(index, entry, _)| *index >= start && is_write(entry))
         .map(|(index, ..)| index)
         .collect();
+
     indices.sort_unstable();
     indices.dedup();
     let columns = &indices[indices.len().saturating_sub(LOG_COLUMNS as usize)..];
@@ -59,6 +61,7 @@ pub fn log_rows(scene: &Scene) -> Vec<LogRow> {
         });
         LogRow { node: node.id, is_down, cells: cells.collect() }
     };
+
     members().map(row).collect()
 }
 

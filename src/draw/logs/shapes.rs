@@ -208,6 +208,7 @@ impl Painter<'_> {
                 Some(true) if cell.is_committed => (Paint::Special, Paint::Ink),
                 Some(_) => (Paint::PaleBlue, Paint::Blue),
             };
+
             let area = self.cell_area(column, top);
             self.shapes.push(if cell.is_committed {
                 Shape::Cell { area, fill: tint, edge: None }

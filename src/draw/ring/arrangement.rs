@@ -123,6 +123,7 @@ fn fitting_layout(structure: &LayoutStructure, size: (f64, f64), unit: f64) -> O
     let pairs = members * members.saturating_sub(1) / 2;
     let few =
         if members > SMALL_CLUSTER_NODES_MAX { pairs / LINKS_PER_ALLOWED_CROSSING } else { 0 };
+
     let mut found = Vec::new();
     for detail in [Detail::Full, Detail::Belief, Detail::Words, Detail::Bare, Detail::Dots] {
         let fitting = candidate_arrangements(structure, size, unit)
@@ -133,6 +134,7 @@ fn fitting_layout(structure: &LayoutStructure, size: (f64, f64), unit: f64) -> O
             return Some(ring);
         }
     }
+
     let fewest = found.iter().flatten().map(|(_, over)| *over).min()?;
     choose_layout(&found, fewest)
 }
@@ -171,6 +173,7 @@ fn largest_layout(
         Detail::Words | Detail::Bare => RADIUS_RANGE_WITH_CAPTION.0,
         Detail::Dots => MIN_RADIUS_WITHOUT_CAPTION,
     };
+
     let mut best: Option<(Ring, usize)> = None;
     // Limit the radius according to the stage's size: on a small stage, large nodes would hide the messages between
     // them.
@@ -189,6 +192,7 @@ fn largest_layout(
                 break;
             }
         }
+
         radius -= if radius > 25.0 { 2.0 } else { 1.0 };
     }
     best

@@ -78,6 +78,7 @@ pub fn caption_area(
     } else {
         CAPTION_GAP / 2.0
     };
+
     let rim = radius + (if is_client { RIM_SPACE } else { TIMER_ARC_SPACE } + gap) * unit;
     let (width, height) = caption_size(detail, is_client);
     let (width, height) = (width * unit, height * unit);
@@ -87,5 +88,6 @@ pub fn caption_area(
         Side::Above => (at.x - width / 2.0, at.y - rim - height),
         Side::Below => (at.x - width / 2.0, at.y + rim),
     };
+
     Card { side, left, top, width, height }
 }

@@ -44,9 +44,11 @@ pub(super) fn partition_sides(
         sides = others;
         sides.push(reached.into_iter().flatten().chain([member]).collect());
     }
+
     if !(2..=PARTITION_SIDES_MAX).contains(&sides.len()) {
         return Vec::new();
     }
+
     sides.iter_mut().for_each(|side| side.sort());
     sides.sort_by_key(|side| (side.len(), side[0]));
     for &client in clients {
@@ -95,6 +97,7 @@ impl Ring {
             let from = done / total;
             let to = (done + weight(side)) / total;
             done += weight(side);
+
             let x = |share| room.left + room.width() * share;
             let y = |share| room.top + room.height() * share;
             let (whole, margin) = if is_stacked {
@@ -102,11 +105,13 @@ impl Ring {
             } else {
                 (Rect { left: x(from), right: x(to), ..room }, (BORDER_MARGIN * self.unit, 0.0))
             };
+
             if from > 0.0 {
                 let (x, y) =
                     if is_stacked { (whole.right, whole.top) } else { (whole.left, whole.bottom) };
                 self.borders.push((Point { x: whole.left, y: whole.top }, Point { x, y }));
             }
+
             let left = whole.left + margin.0;
             let right = whole.right - margin.0;
             let bottom = whole.bottom - margin.1;
@@ -116,12 +121,14 @@ impl Ring {
                 top: whole.top + margin.1,
                 bottom: bottom - LABEL_HEIGHT * self.unit,
             };
+
             let members = side.iter().filter(|id| self.structure.members.contains(id)).count();
             let text =
                 region_label(members, self.structure.members.len(), area.width() / self.unit);
             let label = Point { x: (left + right) / 2.0, y: bottom - 4.0 * self.unit };
             self.regions.push(Region { area, nodes: side.clone(), text, label });
         }
+
         self.regions.iter().map(|region| region.area).collect()
     }
 
@@ -146,6 +153,7 @@ impl Ring {
                     (gap - 26.0 * self.unit * whole.signum()) / whole
                 },
             );
+
         crossings
             .filter(|share| (-0.5..1.0).contains(share))
             .reduce(f64::min)
@@ -160,6 +168,7 @@ impl Ring {
         if (is_server(to), to) < (is_server(from), from) {
             return 1.0 - self.clear_fraction(to, from);
         }
+
         let (start, end) = super::line(self, from, to);
         let is_clear = |share: &f64| {
             let mark = Rect::around(start.towards(end, *share), 10.0 * self.unit);
@@ -170,6 +179,7 @@ impl Ring {
             others.all(|it| !mark.is_crossed(self.at(it.a), self.at(it.b)))
                 && self.seats.iter().all(|it| it.at.distance(mark.centre()) > self.radius)
         };
+
         let shares: &[f64] = if is_server(from) == is_server(to) {
             &[0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9]
         } else {

@@ -27,12 +27,14 @@ impl LayoutStructure {
         for node in nodes {
             columns[tier(node.view.look)].push(node.id);
         }
+
         let [clients, relays, servers, stores] = &columns;
         let members: Vec<NodeId> = nodes
             .iter()
             .filter(|node| node.view.look != Look::Client)
             .map(|node| node.id)
             .collect();
+
         let ranks = [relays, servers, stores].iter().filter(|rank| !rank.is_empty()).count();
         let peers = |node: &SceneNode| {
             matches!(node.view.look, Look::Leader | Look::Candidate | Look::Follower)
@@ -43,6 +45,7 @@ impl LayoutStructure {
         let columns = columns.into_iter().filter(|column| chain && !column.is_empty()).collect();
         let declared_callees =
             nodes.iter().filter_map(|node| Some((node.id, node.calls.clone()?))).collect();
+
         let mut panels = nodes.iter().flat_map(|node| &node.panels);
         let has_logs = panels.any(|panel| matches!(panel, Panel::Log { .. }));
         LayoutStructure {

@@ -48,6 +48,7 @@ fn describe_overlaps(ring: &Ring) -> Vec<String> {
         .iter()
         .flat_map(|seat| ring.boxes(seat).into_iter().map(|rect| (seat.id, rect)))
         .collect();
+
     let mut found = Vec::new();
     for (place, (id, rect)) in all.iter().enumerate() {
         if !rect.is_within(ring.width, ring.height) {
@@ -147,6 +148,7 @@ fn most_nodes_without_captions_have_space_for_a_crashed_label() {
         .map(|stage| ring_on_stage(12, 2, stage));
     let dots: Vec<Ring> = crowds.filter(|ring| ring.detail == Detail::Dots).collect();
     assert!(!dots.is_empty());
+
     for ring in dots {
         // Not every node needs space for the label, because a crashed node is drawn as cracked even without it.
         let has_room =
@@ -163,6 +165,7 @@ fn services_are_arranged_in_tiers_from_clients_to_stores() {
     let members = (1_u8..).zip(looks).map(|(n, look)| node(NodeId::server(n), look));
     let clients = (1..=2).map(|n| node(NodeId::client(n), Look::Client));
     let nodes: Vec<SceneNode> = members.chain(clients).collect();
+
     for (width, height) in OTHER_STAGE_SIZES {
         let ring = Ring::new(&nodes, width, height, 1.0);
         assert!(
@@ -170,6 +173,7 @@ fn services_are_arranged_in_tiers_from_clients_to_stores() {
             "{width}×{height}: {:?}",
             describe_overlaps(&ring)
         );
+
         // Two links from the clients to the relay, two from the relay to the servers, and two from the servers to the
         // store.
         assert_eq!(ring.ties.len(), 2 + 2 + 2);
@@ -187,6 +191,7 @@ fn service_is_linked_only_to_declared_callees() {
     let first = NodeId::server(1);
     let second = NodeId::server(2);
     let store = NodeId::new('d', 1);
+
     let calls = |id, look, calls: Vec<NodeId>| SceneNode { calls: Some(calls), ..node(id, look) };
     let nodes = [
         node(NodeId::client(1), Look::Client),
@@ -195,6 +200,7 @@ fn service_is_linked_only_to_declared_callees() {
         calls(second, Look::Server, vec![store]),
         node(store, Look::Store),
     ];
+
     let ring = Ring::new(&nodes, 900.0, 300.0, 1.0);
     let ties: BTreeSet<(NodeId, NodeId)> = ring.ties.iter().map(|tie| (tie.a, tie.b)).collect();
     let client = NodeId::client(1);
@@ -227,11 +233,13 @@ fn a_selected_client_has_a_link_to_every_member() {
         let own = &reaching.ties[usual.ties.len()..];
         let ends: Vec<_> = own.iter().map(|tie| (tie.a, tie.b)).collect();
         assert_eq!(ends, [1, 2, 3, 4, 5].map(|n| (client, NodeId::server(n))));
+
         for tie in own {
             let near = reaching.seats.iter().map(|seat| seat.at.distance(tie.handle));
             let near = near.fold(f64::MAX, f64::min);
             assert!(near > reaching.radius, "{width}×{height}: {tie:?} is hidden by a node");
         }
+
         assert_eq!(
             reaching.reaching(Some(other)),
             usual,
@@ -285,6 +293,7 @@ fn a_larger_stage_never_shows_less_detail() {
         Detail::Bare => 1,
         Detail::Dots => 0,
     };
+
     for (members, clients) in [(3, 0), (5, 2), (7, 3), (9, 4)] {
         let small = rank(ring_of_size(members, clients, 640.0, 300.0).detail);
         let large = rank(ring_of_size(members, clients, 1280.0, 600.0).detail);
@@ -321,6 +330,7 @@ fn partition_is_drawn_as_two_regions_separated_by_a_border() {
             let ring = Ring::from_scene(&partitioned_scene(count, minority), width, height, unit);
             let what = format!("{width}×{height}, {minority} of {count}");
             assert_eq!(describe_overlaps(&ring), [""; 0], "{what}");
+
             let [few, many] = &ring.regions[..] else { panic!("{what}: {:?}", ring.regions) };
             assert!(few.text.ends_with(&format!("{minority} of {count} nodes")), "{what}");
             let (start, end) = ring.borders[0];

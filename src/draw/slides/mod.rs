@@ -122,6 +122,7 @@ pub fn series(script: &Script, moments: Moments) -> Result<(Vec<Slide>, usize), 
     let mut count = 1;
     let mut last_poll = Time::ZERO;
     let mut last = ("starting", Vec::new());
+
     let limits = Limits { steps: REPLAY_MAX, ..Limits::default() };
     watch_script(script, limits, &mut |step, run| {
         let turns = step.is_turning_point();
@@ -129,14 +130,17 @@ pub fn series(script: &Script, moments: Moments) -> Result<(Vec<Slide>, usize), 
         if step.time == Time::ZERO || !(due || turns) {
             return;
         }
+
         last_poll = step.time;
         let scene = run.scene();
         let headline = CheckedHeadline::of(lab, run, &scene);
+
         // A headline whose numbers change is still the same headline.
         let sentence = (headline.id, headline.added.clone());
         if moments == Moments::Sentences && sentence == last {
             return;
         }
+
         last = sentence;
         count += 1;
         if slides.len() < PICTURES_MAX {
@@ -153,6 +157,7 @@ pub fn series(script: &Script, moments: Moments) -> Result<(Vec<Slide>, usize), 
             });
         }
     })?;
+
     let (captioned, caption_count) = caption_series(script)?;
     slides.extend(captioned);
     slides.sort_by_key(|slide| (slide.scene.time, slide.position));
@@ -166,6 +171,7 @@ pub fn caption_series(script: &Script) -> Result<(Vec<Slide>, usize), ScriptErro
     if !has_captions(script) {
         return Ok((Vec::new(), 0));
     }
+
     let mut session = Session::play_script(script)?;
     session.follow_script(REPLAY_MAX);
     let captions = session.captions();
@@ -222,6 +228,7 @@ pub fn pictures(name: &str, slides: &[Slide]) -> Vec<Picture> {
         caption: caption(slide),
         svg: render_slide(slide, scale),
     };
+
     slides.iter().enumerate().map(picture).collect()
 }
 
@@ -260,6 +267,7 @@ fn fitting_scale(slide: &Slide) -> f64 {
         let picture = picture_with_names(lab, scene, width, height);
         picture.width <= width && picture.height <= height
     };
+
     CANDIDATE_SCALES.into_iter().find(fits).unwrap_or(CANDIDATE_SCALES[CANDIDATE_SCALES.len() - 1])
 }
 
@@ -271,11 +279,13 @@ fn render_slide(slide: &Slide, scale: f64) -> String {
          <title>{}</title>\n<rect width=\"{WIDTH}\" height=\"{HEIGHT}\" fill=\"#ffffff\"/>\n",
         escape_html(&caption(slide)),
     ));
+
     let (title, subtitle) = if slide.script_caption.is_empty() {
         (&slide.headline.text, &slide.headline.more)
     } else {
         (&slide.script_caption, &slide.headline.text)
     };
+
     let below = draw_paragraph(title, 16.0, &[44.0, 38.0, 32.0], true, &mut out);
     draw_paragraph(subtitle, below + 4.0, &[26.0, 22.0], false, &mut out);
     out.append(format_args!(
@@ -284,6 +294,7 @@ fn render_slide(slide: &Slide, scale: f64) -> String {
     ));
     draw_stage(&slide.naming_lab(), &slide.scene, slide.step.as_ref(), stage_size(scale), &mut out);
     out.svg.push_str("</g>\n");
+
     let time = format_clock(slide.scene.time);
     let words = match slide.event_sentence.as_str() {
         "" => time,
@@ -304,6 +315,7 @@ fn draw_paragraph(text: &str, top: f64, sizes: &[f64], bold: bool, out: &mut Svg
         lines.truncate(2);
         lines[1].push('…');
     }
+
     let look = TextStyle { size, bold, anchor: Anchor::Start, colour: TEXT_COLOUR };
     let mut base = top;
     for line in &lines {
@@ -330,6 +342,7 @@ fn draw_stage(
             out,
         );
     }
+
     let picture = picture_with_names(lab, scene, width, height);
     let zoom = (width / picture.width).min(height / picture.height).min(1.0);
     let left = (width - picture.width * zoom) / 2.0;

@@ -41,6 +41,7 @@ pub(super) fn draw_ring(
         let (a, b) = message_path(ring, flow.from, flow.to);
         out.draw_line(&[a, b], (literal_colour(Paint::Special), 7.0, ""));
     }
+
     let mut taken = traffic.taken.clone();
     for node in &scene.nodes {
         if let Some(seat) = ring.seat_of(node.id) {
@@ -48,9 +49,11 @@ pub(super) fn draw_ring(
             draw_caption(lab, scene, node, seat, ring, &mut taken, out);
         }
     }
+
     if let Some(area) = ring.logs {
         draw_logs(scene, area, out);
     }
+
     for pill in &traffic.pills {
         out.draw_text_with_halo(
             Point { y: pill.at.y + 4.0, ..pill.at },
@@ -58,6 +61,7 @@ pub(super) fn draw_ring(
             &pill.words,
         );
     }
+
     for single in &traffic.singles {
         if let Some(flight) = scene.messages.iter().find(|flight| flight.message.id == single.id) {
             let at = FlightPath::in_scene(flight, ring, scene).position_at(scene.time, false);
@@ -67,6 +71,7 @@ pub(super) fn draw_ring(
             draw_message(single, at, out);
         }
     }
+
     if let Some(step) = step {
         draw_arrival_or_loss(&step.cause, ring, &taken, out);
     }
@@ -93,6 +98,7 @@ fn draw_links(scene: &Scene, ring: &Ring, out: &mut SvgWriter) {
             pairs.push((link.from, link.to));
         }
     }
+
     let fault = (literal_colour(Paint::Bad), 3.0, "");
     for (a, b) in pairs.into_iter().filter(|(a, b)| !ring.are_in_different_regions(*a, *b)) {
         let (from, to) = line(ring, a, b);
@@ -101,11 +107,13 @@ fn draw_links(scene: &Scene, ring: &Ring, out: &mut SvgWriter) {
             &[from, to],
             (literal_colour(Paint::Wire), 1.5, if is_cut { "2 7" } else { "" }),
         );
+
         if is_cut {
             let middle = from.towards(to, ring.path_fraction_at_cut(a, b));
             let [start, end] =
                 [-13.0, 13.0].map(|by| crate::ring::offset_sideways(middle, (from, to), by));
             out.draw_line(&zigzag(start, end, 3.5), fault);
+
             let is_down = |id| scene.node(id).is_some_and(|it| it.condition == Condition::Down);
             if scene.is_cut(a, b) != scene.is_cut(b, a) && !is_down(a) && !is_down(b) {
                 draw_open_direction(
@@ -116,6 +124,7 @@ fn draw_links(scene: &Scene, ring: &Ring, out: &mut SvgWriter) {
             }
         }
     }
+
     ring.borders.iter().for_each(|&(from, to)| out.draw_line(&zigzag(from, to, 10.0), fault));
     ring.regions.iter().for_each(|it| {
         out.draw_plain_text(it.label, text_style(13.0, false, Paint::Soft), &it.text)
@@ -161,12 +170,14 @@ fn draw_message(single: &SingleMessage, at: Point, out: &mut SvgWriter) {
             fill,
             Some((literal_colour(paint), 1.5, "")),
         );
+
         out.draw_plain_text(
             Point { y: at.y + 5.0, ..at },
             text_style(LABEL_FONT_SIZE, true, ink),
             &single.tag,
         );
     }
+
     if let Some(label) = &single.label {
         out.draw_text_with_halo(
             Point { y: at.y + label.below, ..at },
@@ -184,6 +195,7 @@ fn draw_arrival_or_loss(cause: &Cause, ring: &Ring, taken: &[Rect], out: &mut Sv
     let end = loss_position(cause, ring).unwrap_or(to);
     let paint = literal_colour(topic_paint(label.topic));
     out.draw_line(&[from, end], (paint, 3.0, ""));
+
     let (at, text) = if let Cause::Undelivered { why, .. } = cause {
         out.draw_circle(end, 10.0, literal_colour(Paint::Bad), None);
         draw_cross(end, 3.6, (WHITE, 2.2, ""), out);
@@ -192,6 +204,7 @@ fn draw_arrival_or_loss(cause: &Cause, ring: &Ring, taken: &[Rect], out: &mut Sv
         out.draw_arrowhead(from, to, 10.0, paint);
         (from.towards(to, 0.5), label.text.into())
     };
+
     if let Some(label) = label_at(ring, at, text, taken) {
         out.draw_text_with_halo(
             Point { y: at.y + label.below, ..at },
@@ -217,6 +230,7 @@ fn draw_node(node: &SceneNode, seat: &Seat, ring: &Ring, out: &mut SvgWriter) {
         (Condition::Up, Look::Candidate) => (Paint::Doubt, Paint::DoubtInk, Paint::Ink),
         (Condition::Up, _) => (Paint::Surface, Paint::Line, Paint::Ink),
     };
+
     let edge =
         (literal_colour(edge), 2.0, if node.condition == Condition::Paused { "3 4" } else { "" });
     let is_peer = matches!(node.view.look, Look::Leader | Look::Candidate | Look::Follower);
@@ -226,17 +240,20 @@ fn draw_node(node: &SceneNode, seat: &Seat, ring: &Ring, out: &mut SvgWriter) {
         literal_colour(fill),
         Some(edge),
     );
+
     let size = (r * 0.52).max(12.0);
     let is_crowned = node.condition == Condition::Up && node.view.look == Look::Leader;
     let base = Point { y: at.y + if is_crowned { r * 0.5 } else { 0.35 * size }, ..at };
     if is_crowned {
         draw_crown(Point { y: at.y - r * 0.4, ..at }, r * 0.28, WHITE, out);
     }
+
     if node.condition == Condition::Down {
         let [top, bottom] =
             [1.0, -1.0].map(|side| Point { x: at.x + side * r * 0.26, y: at.y - side * r * 0.96 });
         out.draw_line(&zigzag(top, bottom, r * 0.16), edge);
     }
+
     if node.condition != Condition::Down || ring.detail == Detail::Dots {
         out.draw_plain_text(base, text_style(size, true, ink), &node.id.to_string());
     }
@@ -256,6 +273,7 @@ fn draw_caption(
             TextStyle { anchor: line.anchor, ..text_style(line.size, line.is_title, line.paint) };
         out.draw_text_with_halo(line.at, look, &line.text);
     }
+
     let needs_condition_label = ring.detail == Detail::Dots && node.condition != Condition::Up;
     if let Some(label) = needs_condition_label
         .then(|| label_of_node(ring, seat, node.condition.word(), taken))

@@ -60,6 +60,7 @@ impl SvgWriter {
         let high = at.bottom - at.top;
         let r = radius.min(wide / 2.0).min(high / 2.0);
         let (x, y) = (at.left + r, at.top);
+
         // Clamp tiny negative lengths, which would put a second minus sign into the path.
         let [w, h] = [wide, high].map(|side| (side - 2.0 * r).max(0.0));
         let d = if r > 0.0 {
@@ -70,6 +71,7 @@ impl SvgWriter {
         } else {
             format!("M{x:.1} {y:.1}h{w:.1}v{h:.1}h-{w:.1}z")
         };
+
         self.draw_path(&d, fill, edge);
     }
 
@@ -94,12 +96,14 @@ impl SvgWriter {
         if text.is_empty() {
             return;
         }
+
         let TextStyle { size, bold, anchor, colour } = style;
         let anchor = match anchor {
             Anchor::Start => "start",
             Anchor::Middle => "middle",
             Anchor::End => "end",
         };
+
         let weight = if bold { 700 } else { 400 };
         self.append(format_args!(
             "<text x=\"{:.1}\" y=\"{:.1}\" font-size=\"{size:.1}\" font-weight=\"{weight}\" text-anchor=\"{anchor}\" \
@@ -165,6 +169,7 @@ impl SvgWriter {
         let wide = area.right - area.left;
         let high = area.bottom - area.top;
         let mut d = String::new();
+
         // The distance from the top left corner at which the current hatching line crosses the top edge, or the
         // extension of that edge.
         let mut along = HATCH_SPACING / 2.0;
@@ -178,6 +183,7 @@ impl SvgWriter {
             let _ = write!(d, "M{:.1} {:.1}L{:.1} {:.1}", left + x1, top + y1, left + x2, top + y2);
             along += HATCH_SPACING;
         }
+
         self.draw_path(&d, "none", Some(("#a3a6ab", 1.4, "")));
     }
 
@@ -195,6 +201,7 @@ impl SvgWriter {
             to.x - x + y / 2.0,
             to.y - y - x / 2.0
         );
+
         self.draw_path(&d, colour, None);
     }
 }

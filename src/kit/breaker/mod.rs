@@ -194,6 +194,7 @@ impl Breaker {
         if now <= since + wait {
             return false;
         }
+
         let probes = Probes {
             permits: settings.permits,
             results_needed: settings.probes_needed(),
@@ -216,6 +217,7 @@ impl Breaker {
         if ticket.generation != self.generation {
             return self.line.mark(Decision::Stale);
         }
+
         let slow = duration > settings.slow_after;
         match &mut self.state {
             State::Closed if result == CallOutcome::Ignored => self.line.mark(Decision::Ignored),
@@ -254,6 +256,7 @@ impl Breaker {
                 return self.open(Decision::TooManySlow(rates), now, settings);
             }
         }
+
         self.line.mark(Decision::Counted)
     }
 
@@ -265,6 +268,7 @@ impl Breaker {
         if probes.completed < probes.results_needed && !is_decided {
             return self.line.mark(Decision::Counted);
         }
+
         let Probes { completed, failed, slow, .. } = probes;
         let rates = CallCounts { calls: completed, failed, slow };
         let is_unhealthy = match settings.window {
@@ -274,6 +278,7 @@ impl Breaker {
                     || rates.slow_at_least(settings.slow_percent)
             }
         };
+
         if is_unhealthy {
             self.open(Decision::ProbesFailed, now, settings)
         } else {

@@ -78,6 +78,7 @@ impl Window {
         if self.kind != settings.window {
             *self = Window::new(settings);
         }
+
         match self.kind {
             WindowKind::InARow => {}
             WindowKind::Count => {

@@ -58,6 +58,7 @@ impl Beat {
         if self <= newest {
             return BeatStatus::Old;
         }
+
         match self.number - newest.number - 1 {
             0 => BeatStatus::Next,
             missed => BeatStatus::Missed(missed),

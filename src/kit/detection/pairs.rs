@@ -132,6 +132,7 @@ impl Pairs {
                 previous_bound: Span::ZERO,
             })
         };
+
         let list: Vec<MonitoringPair> =
             roster.all(watchers).iter().copied().flat_map(pair).collect();
         let pairs_per_watcher = list.len() / roster.all(watchers).len().max(1);
@@ -184,29 +185,36 @@ impl Pairs {
             StepKind::Deliver { from, .. } => self.record_message(last.node, from, now),
             StepKind::Timer | StepKind::Undelivered | StepKind::Held => {}
         }
+
         let mut broken = Ok(());
         self.suspicion_changes = (0, 0);
         self.newly_suspected = None;
+
         let Some(id) = last.node else {
             self.update_suspected_or_unreachable_flag();
             return self.check_completeness(world);
         };
+
         if let Some(node) = world.node(id) {
             let prompt = world.is_prompt(id);
             let own = self.watcher_range(id);
             let asks_others = self.asks_others;
+
             for pair in &mut self.pairs[own] {
                 let Some(verdict) = verdict(node, pair.watched) else {
                     pair.silent_since = None;
                     continue;
                 };
+
                 if !prompt {
                     // A slow monitor may handle its timeout late, so restart the wait.
                     pair.silent_since = pair.silent_since.map(|_| now);
                 }
+
                 let before = pair.suspected;
                 let of = pair.watched;
                 let begins = !before && verdict.suspected;
+
                 // It is correct to suspect a node that is unreachable or hanging.
                 let right = begins
                     && (pair.unreachable_since.is_some()
@@ -215,6 +223,7 @@ impl Pairs {
                         } else {
                             world.is_silent(of, id)
                         });
+
                 broken = broken.and(pair.update(verdict, now, right, &mut self.tally));
                 if !before && pair.suspected {
                     self.suspicion_changes.0 += 1;
@@ -223,6 +232,7 @@ impl Pairs {
                 self.suspicion_changes.1 += u32::from(before && !pair.suspected);
             }
         }
+
         let touched =
             matches!(last.happening, StepKind::Disturbed | StepKind::Start | StepKind::Asked);
         if touched || self.suspicion_changes != (0, 0) {
@@ -247,6 +257,7 @@ impl Pairs {
                 suspecting[usize::from(pair.watched.number())] += 1;
             }
         }
+
         let watchers = world.roster().all(self.watcher_letter).iter().filter(|id| up(**id)).count();
         let serves =
             |id: &&NodeId| up(**id) && suspecting[usize::from(id.number())] * 2 <= watchers;
@@ -281,6 +292,7 @@ impl Pairs {
         if reported >= began && reported - began == withdrawn.saturating_sub(ended) {
             return Ok(());
         }
+
         let why = trn!(
             reported,
             "{reported} suspicions reported although {began} began, {withdrawn} withdrawn \
@@ -300,11 +312,13 @@ impl Pairs {
             } else {
                 !world.is_cut(pair.watched, pair.watcher)
             };
+
             let lost = world.condition(pair.watched) != Some(Condition::Up) || !heard;
             pair.unreachable_since = match (lost, pair.unreachable_since) {
                 (true, since) => since.or(Some(now)),
                 (false, _) => None,
             };
+
             if touched == Some(pair.watcher) {
                 pair.silent_since = pair.silent_since.map(|_| now);
                 if world.last().happening == StepKind::Start {
@@ -341,6 +355,7 @@ impl Pairs {
                 && pair.unreachable_since.is_some_and(over)
                 && world.condition(pair.watcher) == Some(Condition::Up)
         };
+
         // After a monitor's step, check only that monitor's pairs. After any other step, check all pairs.
         let own = world.last().node.map_or(0..0, |id| self.watcher_range(id));
         let checked = if own.is_empty() { &self.pairs[..] } else { &self.pairs[own] };
@@ -459,10 +474,12 @@ impl MonitoringPair {
         let newer = newest > self.newest;
         let revived = before && !suspected;
         let stale = revived && newest.is_some() && !newer;
+
         if newer {
             self.newest = newest;
             self.silent_since = self.silent_since.map(|_| now);
         }
+
         match (before, suspected, is_correct_suspicion) {
             (false, true, true) => {
                 let took = now.since(self.unreachable_since.or(self.silent_since).unwrap_or(now));
@@ -474,6 +491,7 @@ impl MonitoringPair {
             (false, true, false) => tally.false_alarms += 1,
             (true, _, _) | (false, false, _) => {}
         }
+
         if stale {
             let MonitoringPair { watcher, watched: of, .. } = self;
             let why = tr!("{watcher} trusts {of} again without a newer message");

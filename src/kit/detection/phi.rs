@@ -103,6 +103,7 @@ impl Phi {
         if self.awaits_first_beat {
             *self = Phi::default();
         }
+
         match self.silence_start {
             None => {
                 let quarter = Span(settings.estimate.0 / 4);
@@ -116,6 +117,7 @@ impl Phi {
                 }
             }
         }
+
         self.silence_start = Some(now);
     }
 
@@ -183,6 +185,7 @@ impl Phi {
                 return SILENCE_MAX;
             }
         }
+
         let mut low = 0;
         while low < high {
             let middle = low + (high - low) / 2;
@@ -267,6 +270,7 @@ mod tests {
             for second in 0..20 {
                 detector.beat(Time(second * 1_000_000 + second % 3 * 40_000), false, &settings);
             }
+
             for threshold in [0.5, 1.0, 3.0, 8.0, 16.0] {
                 let patience = detector.timeout(threshold, &settings);
                 assert!(detector.phi_after(patience, &settings) >= threshold);

@@ -176,6 +176,7 @@ mod tests {
             estimate: Span::from_secs(5),
             longest: Span::from_secs(100),
         };
+
         let timeout = Span::from_secs(15);
         let thresholds = Thresholds { timeout, margin: timeout, threshold: 8.0, phi };
         for (last_ms, expected_ms) in
@@ -185,6 +186,7 @@ mod tests {
             watch.beat(Time::ZERO + Span::from_ms(last_ms), false, &thresholds);
             assert_eq!(watch.timeout(Detector::Loop, &thresholds), Span::from_ms(expected_ms));
         }
+
         assert_eq!(Watch::max_timeout(Detector::Loop, &thresholds), Span::from_secs(20));
     }
 }

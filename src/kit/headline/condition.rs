@@ -90,6 +90,7 @@ fn apply(operator: &str, left: Fact, right: Fact) -> Result<Fact, String> {
             _ => left.checked_div(right).ok_or_else(invalid)?.into(),
         });
     }
+
     if let (Fact::Nodes(left), Fact::Nodes(right)) = (&left, &right) {
         let (common, only_left): (Vec<_>, Vec<_>) = left.iter().partition(|it| right.contains(it));
         let is_equal = only_left.is_empty() && right.iter().all(|it| left.contains(it));
@@ -103,6 +104,7 @@ fn apply(operator: &str, left: Fact, right: Fact) -> Result<Fact, String> {
             _ => return Err(invalid()),
         });
     }
+
     match operator {
         "=" => Ok((left == right).into()),
         "!=" => Ok((left != right).into()),
@@ -160,6 +162,7 @@ impl Parser {
         let token = self.next();
         let between = |open, close| token.strip_prefix(open)?.strip_suffix(close);
         let is_operator = OPERATORS.iter().any(|level| level.contains(&token));
+
         Ok(match token {
             "not" => Expression::Not(Box::new(self.binary(NOT_OPERAND_LEVEL)?)),
             "(" => {
@@ -222,6 +225,7 @@ mod tests {
         ] {
             assert_eq!(apply(operator, nodes("n1 n2"), nodes("n3 n2")), Ok(result));
         }
+
         assert_eq!(apply("=", nodes("n1 n2"), nodes("n2 n1")), Ok(true.into()));
     }
 
@@ -229,6 +233,7 @@ mod tests {
     fn random_text_parses_only_with_balanced_brackets() {
         const TOKENS: [&str; 13] =
             ["(", ")", "a", "not ", " and ", "<", "=", "{x}", "{", "é", "5s", ",", " - "];
+
         let mut parsed = 0;
         for seed in 0..2_000 {
             let draw = |index| Rng::new(seed, Purpose::Outside(1), index).below(13) as usize;

@@ -102,6 +102,7 @@ impl<'a> Facts<'a> {
         let Scene { faults, error, damage, links, time, .. } = self.scene;
         let count =
             |counts: fn(&FaultRecord) -> bool| faults.iter().filter(|it| counts(it)).count();
+
         Some(match name {
             "now" => Span(time.0).into(),
             "error" => error.as_deref().unwrap_or_default().into(),
@@ -139,6 +140,7 @@ impl<'a> Facts<'a> {
             "healthy" => |node| node.condition == Condition::Up && !node.ails && !is_slow(node),
             _ => return None,
         };
+
         let among = self.nodes_where(|node| nodes.contains(&node.id) && test(node));
         let is_all = !nodes.is_empty() && among.nodes().len() == nodes.len();
         Some(if state.is_some() { among } else { is_all.into() })
@@ -208,6 +210,7 @@ impl<'a> Facts<'a> {
             "suspects" => Some(self.node(one).is_some_and(|node| node.suspects.contains(&other))),
             _ => None,
         };
+
         // Reject an unknown name even if a list is empty.
         holds(NodeId::server(1), NodeId::server(1))?;
         let holds_for = |other: &NodeId| {

@@ -164,6 +164,7 @@ impl Entry {
                 None => Message::new(template.other, &note),
             }
         };
+
         let messages =
             [(&self.say, "headline"), (&self.more, "sentence under headline")].map(message);
         messages.into_iter().filter(|it| !it.english.is_empty()).collect()
@@ -246,6 +247,7 @@ mod tests {
             let nodes: Vec<NodeId> = (1..=count).map(NodeId::server).collect();
             file.as_ref().unwrap().entries[0].say(&claim!(down, nodes)).text
         };
+
         assert_eq!(say(1), "n1 is down.");
         assert_eq!(say(2), "n1 and n2 are down.");
         assert_eq!(say(6), "n1, n2, n3 and 3 others are down.");

@@ -167,6 +167,7 @@ impl JobClient {
             Job::Config if publishes => Request::Publish,
             Job::Config => Request::Read,
         };
+
         self.send_new_request(request, cx);
     }
 
@@ -186,6 +187,7 @@ impl JobClient {
             | Activity::Working { .. }
             | Activity::Delivering { .. } => cx.now(),
         };
+
         self.doing = Activity::AwaitingAnswer { request, since, hints };
         cx.send(self.leader, JobMsg::Ask(request).into());
         cx.set_timer(JobTimer::Answer.into(), exactly(job_settings(cx).patience));
@@ -292,6 +294,7 @@ impl JobClient {
             // Another member may have a newer version.
             return cx.set_timer(JobTimer::Answer.into(), exactly(WRITE_INTERVAL));
         }
+
         fire!(cx, UseVersion, from, version);
         cx.cancel_timer(JobTimer::Answer.into());
         self.newest = version;
@@ -359,12 +362,14 @@ impl JobClient {
             Activity::Working { task } => (msg!("works"), u64::from(task.number).into()),
             Activity::Delivering { task } => (msg!("delivers"), u64::from(task.number).into()),
         };
+
         let (newest, holds, look) = match self.job {
             Job::Primary => ("newest accepted", "token", Look::Client),
             Job::Lock => ("newest accepted", "token", Look::Client),
             Job::Tasks => ("newest accepted", "task", Look::Server),
             Job::Config => ("version", "token", Look::Client),
         };
+
         let mut fields =
             vec![Field::new("done", u64::from(self.done)), Field::new("asks", self.leader)];
         match self.job {

@@ -117,9 +117,11 @@ impl LeaderState {
             let record = Record::Assigned { task: late.id, worker: from };
             return Decision::Record { record, again: true };
         }
+
         if self.tasks.len() >= TASKS_MAX {
             return Decision::Answer(Answer::Busy);
         }
+
         let number = self.tasks.last_key_value().map_or(0, |(number, _)| *number) + 1;
         let task = TaskId { number, created_by: me, leader_token: made };
         Decision::Record { record: Record::Assigned { task, worker: from }, again: false }
@@ -200,6 +202,7 @@ impl LeaderState {
         if self.version > 0 {
             return Some(Field::new("version", u64::from(self.version)));
         }
+
         let rows: u64 = self.writes_by_client.values().map(WriteSet::len).sum();
         (rows > 0).then(|| Field::new("rows", rows))
     }
@@ -256,12 +259,15 @@ mod tests {
         let first = Record::Grant { holder: worker_id(1), token: 1, asked: ms(0) };
         let granted = decide(&state, worker_id(1), Request::Acquire(ms(0)), ms(0));
         assert_eq!(granted, Decision::Record { record: first, again: false });
+
         state.record(first, ms(0));
         let refused = decide(&state, worker_id(2), Request::Acquire(ms(499)), ms(499));
         assert_eq!(refused, Decision::Answer(Answer::Busy));
+
         let second = Record::Grant { holder: worker_id(2), token: 2, asked: ms(500) };
         let granted = decide(&state, worker_id(2), Request::Acquire(ms(500)), ms(500));
         assert_eq!(granted, Decision::Record { record: second, again: false });
+
         state.record(second, ms(500));
         state.record(first, ms(600));
         assert_eq!(state.lock.map(|grant| (grant.holder, grant.token)), Some((worker_id(2), 2)));
@@ -277,6 +283,7 @@ mod tests {
             worker: worker_id(1),
         };
         let free = |token| Record::Free { holder: worker_id(1), token };
+
         state.record(grant, ms(0));
         state.record(task, ms(0));
         for (request, record) in [
@@ -295,13 +302,16 @@ mod tests {
         let mut state = LeaderState::default();
         let task = TaskId { number: 1, created_by: LEADER, leader_token: 0 };
         state.record(Record::Assigned { task, worker: worker_id(1) }, ms(0));
+
         let next = TaskId { number: 2, created_by: LEADER, leader_token: 0 };
         let fresh = Record::Assigned { task: next, worker: worker_id(2) };
         let decision = decide(&state, worker_id(2), Request::Take, ms(499));
         assert_eq!(decision, Decision::Record { record: fresh, again: false });
+
         let late = Record::Assigned { task, worker: worker_id(2) };
         let decision = decide(&state, worker_id(2), Request::Take, ms(500));
         assert_eq!(decision, Decision::Record { record: late, again: true });
+
         state.record(Record::Done { task, worker: worker_id(1) }, ms(600));
         state.record(late, ms(700));
         assert_eq!(

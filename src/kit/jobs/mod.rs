@@ -194,6 +194,7 @@ impl Jobs {
             4 => Some(Job::Config),
             _ => None,
         };
+
         let switches = [FENCING, IDEMPOTENT, MONOTONIC].map(|param| setup.param(param.name) == 1);
         let takes_any_token = setup.variant().name == TAKES_ANY_TOKEN;
         Jobs {

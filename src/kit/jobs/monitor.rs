@@ -102,6 +102,7 @@ impl JobMonitor {
     pub fn observe<P: JobView>(&mut self, world: &World<P>) -> Result<(), Broken> {
         let last = world.last();
         let (Some(id), false) = (last.node, self.clients.is_empty()) else { return Ok(()) };
+
         match id.letter() {
             'w' => {
                 if last.happening == StepKind::Start {
@@ -111,6 +112,7 @@ impl JobMonitor {
                     seen.completed_operations = 0;
                     seen.is_reading = false;
                 }
+
                 if let Some(job_client) = world.node(id).and_then(P::outsider) {
                     self.observe_client(world, id, job_client);
                 }
@@ -118,11 +120,13 @@ impl JobMonitor {
             's' => {}
             _ => return Ok(()),
         }
+
         let Some(storage) = find_storage(world) else { return Ok(()) };
         if id.letter() == 's' {
             self.duplicated_tasks = storage.duplicated_tasks();
         }
         self.tasks_in_progress.retain(|task| !storage.effects.contains_key(task));
+
         if P::jobs(world.config()).fencing && storage.late > 0 {
             let why = tr!("late writes accepted by the storage: {count}", count = storage.late);
             return Err(Broken { invariant: FENCED.name, why });
@@ -136,6 +140,7 @@ impl JobMonitor {
         let done = job_client.done > seen.completed_operations;
         self.completed_operations +=
             u64::from(job_client.done.saturating_sub(seen.completed_operations));
+
         match job {
             Some(Job::Primary) if done => {
                 let index = seen.accepted_writes.partition_point(|it| *it <= job_client.newest);
@@ -162,11 +167,13 @@ impl JobMonitor {
             }
             Some(Job::Primary | Job::Config | Job::Lock | Job::Tasks) | None => {}
         }
+
         let asks =
             matches!(job_client.doing, Activity::AwaitingAnswer { request: Request::Read, .. });
         if asks && !seen.is_reading {
             seen.confirmed_at_read_start = self.published_version;
         }
+
         seen.highest_version = seen.highest_version.max(job_client.newest);
         seen.latest_write_or_version = job_client.newest;
         seen.completed_operations = job_client.done;
@@ -235,6 +242,7 @@ impl JobMonitor {
             Job::Config => phrase!("a reader got an older version than before"),
             Job::Primary | Job::Tasks => return None,
         };
+
         (self.wrong_results(world) > 0).then_some(what)
     }
 
@@ -263,6 +271,7 @@ impl JobMonitor {
     ) {
         let jobs = P::jobs(world.config());
         let Some(job) = jobs.job else { return };
+
         if let Some(node) = world.last().node.filter(|node| node.letter() == 'w') {
             let seen = &mut self.clients[node_index(node)];
             let client = first + node_index(node);
@@ -271,6 +280,7 @@ impl JobMonitor {
                 Activity::AwaitingAnswer { request, since, .. } => Some((request, since)),
                 _ => None,
             });
+
             if std::mem::replace(&mut seen.open_request, asks) != asks {
                 let went_back =
                     job == Job::Config && seen.latest_write_or_version < seen.highest_version;
@@ -279,11 +289,13 @@ impl JobMonitor {
                     Some(_) if went_back => log.answer(client as u64, Outcome::Wrong),
                     Some(_) => log.answer(client as u64, Outcome::Correct),
                 }
+
                 if asks.is_some() {
                     log.send(faultline_sim::Request::of(client, jobs.patience + jobs.patience));
                 }
             }
         }
+
         // Lost writes and tasks are counted against the current leader's state, so they cannot be counted while there
         // is no leader.
         let (amount, what) = match job {
@@ -298,6 +310,7 @@ impl JobMonitor {
             ),
             Job::Config => return,
         };
+
         log.set_damage(amount, || tr!("{label}: {value}", label = translate(what), value = amount));
     }
 
@@ -322,6 +335,7 @@ impl JobMonitor {
                 | Activity::Delivering { .. } => false,
             })
         };
+
         let waiting = world.roster().all('w').iter().filter(|id| waits(**id)).count() as u64;
         let failing = waiting.max(self.wrong_results(world)).min(u64::from(total)) as u32;
         Some(Service { users: "users", failing, total, failed: failing > 0 })
@@ -342,6 +356,7 @@ impl JobMonitor {
     pub fn metrics<P: JobView>(&self, world: &World<P>) -> Vec<Metric> {
         let metric = |name, unit, value| Metric { name, unit, value };
         let of_storage = |figure: fn(&Storage) -> u64| find_storage(world).map_or(0, figure);
+
         match P::jobs(world.config()).job {
             None => Vec::new(),
             Some(Job::Primary) => vec![

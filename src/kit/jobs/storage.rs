@@ -81,6 +81,7 @@ impl Storage {
                 _ => fire!(cx, Store::RepeatedResult, task, times),
             }
         }
+
         cx.send(from, JobMsg::Stored.into());
     }
 
@@ -116,6 +117,7 @@ impl Storage {
             Field::notable("refused", self.fenced),
             Field::notable("done twice", self.duplicated_tasks()),
         ];
+
         NodeView {
             role: msg!("storage"),
             look: Look::Store,

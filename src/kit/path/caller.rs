@@ -28,6 +28,7 @@ impl<M: Mechanism> PathNode<M> {
             self.deadline_queues[RETRY_DEADLINES].remove(due, id);
             job.state = JobState::Calling;
         }
+
         let step = self.mech.before(job, cx);
         match step {
             Step::Call { to, timeout, left, ticket, again } => {
@@ -36,15 +37,18 @@ impl<M: Mechanism> PathNode<M> {
                 job.calls = job.calls.saturating_add(1);
                 job.open += 1;
                 job.state = JobState::Calling;
+
                 let Job { key, class, nature, calls: attempt, .. } = *job;
                 let request = Request { call, key, attempt, left, class, nature };
                 cx.send(to, Msg::Request(request));
                 self.tally.called += 1;
                 self.tally.again += u64::from(attempt > 1);
+
                 let expires = timeout.map(|timeout| self.clock + timeout);
                 if let Some(expires) = expires {
                     self.deadline_queues[TIMEOUT_DEADLINES].add(expires, call.0);
                 }
+
                 let attempt = Attempt {
                     job_id: id,
                     to,
@@ -53,6 +57,7 @@ impl<M: Mechanism> PathNode<M> {
                     expires_at: expires,
                     trace: cx.trace(),
                 };
+
                 self.calls.push(call, attempt);
                 if let Some(again) = again {
                     self.schedule_recheck(id, again);
@@ -78,11 +83,13 @@ impl<M: Mechanism> PathNode<M> {
         let Reply { call, outcome, pushback } = reply;
         self.timeout_history.record_reply(from, self.clock);
         cx.trust(from);
+
         let Some(&Attempt { job_id, .. }) = self.calls.get(call) else {
             self.tally.late += u64::from(outcome.is_good());
             fire!(cx, LateAnswer, call);
             return;
         };
+
         self.end_call(call, outcome, pushback, cx);
         // A caller that tries again has detected the fault, whereas one that passes the error on has not acted on it.
         if outcome == Outcome::Failed && self.jobs.get(job_id).is_some() {
@@ -95,21 +102,25 @@ impl<M: Mechanism> PathNode<M> {
         else {
             return;
         };
+
         cx.resume(trace);
         let Some(job) = self.jobs.get(id) else { return };
         if job.given_up {
             return self.end_call(call, Outcome::TimedOut, None, cx);
         }
+
         let waited = self.clock.since(sent);
         self.tally.timed_out += 1;
         if self.timeout_history.record_timeout(to, sent) {
             cx.suspect(to);
         }
+
         fire!(cx, TimeOut, to, call, waited);
         match self.mech.keeps_thread(job, cx) {
             Some(longest) => self.report_timeout_upstream(id, call, longest, cx),
             None => self.end_call(call, Outcome::TimedOut, None, cx),
         }
+
         // Report the timeout as the detection of a fault, unless this node is a client whose user has given up. Such a
         // user has only experienced a failure, whereas a client that retries has detected the fault.
         if !self.is_client() || self.jobs.get(id).is_some() {
@@ -146,6 +157,7 @@ impl<M: Mechanism> PathNode<M> {
         let Some(attempt) = self.remove_call(call) else { return };
         let Attempt { job_id, to, sent_at, ticket, .. } = attempt;
         let Some(job) = self.jobs.get_mut(job_id) else { return };
+
         job.open -= 1;
         job.trace = cx.trace();
         let took = self.clock.since(sent_at);
@@ -156,6 +168,7 @@ impl<M: Mechanism> PathNode<M> {
         {
             self.schedule_recheck(job_id, wait);
         }
+
         match verdict {
             AfterCall::Answer(outcome) => self.finish_request(job_id, outcome, cx),
             AfterCall::Again(Span::ZERO) => self.advance_request(job_id, cx),

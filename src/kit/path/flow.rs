@@ -131,6 +131,7 @@ impl Flow {
     pub fn observe<M: Mechanism>(&mut self, world: &World<PathNode<M>>) {
         let Some(id) = world.last().node else { return };
         let (Some(slot), Some(node)) = (world.roster().slot(id), world.node(id)) else { return };
+
         let now = node.tally;
         let mut before = std::mem::replace(&mut self.last_tallies[slot], now);
         // A restarted node counts from zero.
@@ -140,12 +141,15 @@ impl Flow {
             }
             before = Tally::default();
         }
+
         if now == before {
             return;
         }
+
         self.called += now.called - before.called;
         self.again += now.again - before.again;
         self.late += now.late - before.late;
+
         let mut counts = Counts::default();
         if node.is_client() {
             counts.offered = now.issued - before.issued;
@@ -158,6 +162,7 @@ impl Flow {
         } else {
             self.wasted += now.wasted - before.wasted;
         }
+
         if world.config().is_last(id) {
             counts.reached = now.arrived - before.arrived;
             counts.done = (now.ok + now.degraded) - (before.ok + before.degraded);
@@ -175,8 +180,10 @@ impl Flow {
     ) -> Result<(), Broken> {
         let Some((id, node)) = active_node(world) else { return Ok(()) };
         let Some(slot) = world.roster().slot(id) else { return Ok(()) };
+
         let before = &mut self.occupancy[slot];
         before.resize(node.pools.len(), (0, 0));
+
         // A step may first start requests on newly configured threads, and then lose capacity to a fault.
         let last_health = &mut self.last_health[slot];
         let earlier_health = (last_health.lost != node.health.lost)
@@ -196,6 +203,7 @@ impl Flow {
                 );
                 return Err(Broken { invariant: THREADS_HOLD.name, why });
             }
+
             if now.1 > waiting.max(pool.room.queue) {
                 let why = tr!(
                     "the queue of {id} holds {waiting}, and its limit is {limit}",
@@ -272,9 +280,11 @@ impl Flow {
         if failed {
             bad += waiting;
         }
+
         if good + bad == 0 {
             bad = impatient;
         }
+
         Service {
             users: "requests of the last second",
             failing: bad as u32,
@@ -298,6 +308,7 @@ impl Flow {
             let points = (0..now.0 / width).map(|n| (Time((n + 1) * width), value(n)));
             Line { name, points: points.collect(), every: None }
         };
+
         Panel::Series {
             title: "Requests per second",
             scale: Scale::whole("requests/s"),
@@ -337,6 +348,7 @@ impl CountHistory {
             });
             self.points = pairs.collect();
         }
+
         let place = place(self.interval_width);
         if self.points.len() <= place {
             self.points.resize(place + 1, Counts::default());

@@ -53,6 +53,7 @@ impl Latencies {
         while (now.0 / self.interval_width.us()) as usize >= INTERVALS_MAX {
             self.double_interval_width();
         }
+
         let index = (now.0 / self.interval_width.us()) as usize;
         if self.intervals.len() <= index {
             self.intervals.resize(index + 1, Rc::default());
@@ -73,6 +74,7 @@ impl Latencies {
             }
             sum
         });
+
         self.intervals = pairs.collect();
     }
 
@@ -120,6 +122,7 @@ pub fn of_run(kinds: &[(&'static str, &Latencies)]) -> Panel {
         });
         [Value::Word(kind)].into_iter().chain(percentiles).collect()
     };
+
     let [p50, p95, p99] = PERCENTILES.map(|(name, _)| name);
     Panel::Table {
         title: "Latency in the whole run",
@@ -154,10 +157,12 @@ mod tests {
     fn latency_percentiles_use_the_nearest_rank_method() {
         let mut latencies = Latencies::default();
         assert_eq!(latencies.percentile(50), None);
+
         // Add the latencies from 1 ms to 100 ms, in descending order.
         for ms in (1..=100).rev() {
             latencies.add(Time::ZERO, Span::from_ms(ms));
         }
+
         let shown = PERCENTILES.map(|(_, percent)| latencies.percentile(percent).unwrap());
         assert_eq!(shown, [50, 95, 99].map(Span::from_ms));
         latencies.add(Time::ZERO, Span::from_secs(9));
@@ -176,10 +181,12 @@ mod tests {
             }
             latencies.add(now, Span::from_ms(1_000 + second));
         }
+
         let now = Time(1_000_000_000);
         let [middle, most] = [50, 99].map(|percent| latencies.line("", percent, now).points);
         assert!((60..=120).contains(&middle.len()), "{}", middle.len());
         assert!(middle.iter().all(|(_, ms)| *ms == 20));
+
         for (end, ms) in most {
             // Of the 160 requests in an interval, exactly one is slower than p99.
             assert_eq!(ms, 998 + end.0 / 1_000_000, "in the seconds until {end}");

@@ -234,6 +234,7 @@ mod tests {
             let made = count_arrivals(plan, 1, 11);
             assert!((1_950..=2_050).contains(&made), "{arrivals:?}: {made}");
         }
+
         for rate in [1, 3, 60, 67, 4_999] {
             let burst = Plan { arrivals: Arrivals::Burst, rate, think: Span::ZERO };
             assert_eq!(
@@ -242,6 +243,7 @@ mod tests {
                 "a burst has exactly `rate` requests"
             );
         }
+
         let ramp = Plan { arrivals: Arrivals::Ramp, rate: 200, think: Span::ZERO };
         assert!((1_900..=2_100).contains(&count_arrivals(ramp, 60, 70)));
         assert!(
@@ -261,10 +263,12 @@ mod tests {
                 let purpose = faultline_sim::rng::Purpose::Outside(3);
                 faultline_sim::rng::Rng::new(1, purpose, place).unit()
             };
+
             let mut all: Vec<u64> = (0..20_000).map(|_| work.draw(mean, &mut unit).us()).collect();
             all.sort_unstable();
             let average = all.iter().sum::<u64>() / 20_000;
             assert!((9_700..10_300).contains(&average), "{work:?}: {average}");
+
             let median = match work {
                 Work::Constant => 10_000,
                 // The median of the exponential distribution is the mean times ln 2. The median of this log-normal

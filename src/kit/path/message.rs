@@ -311,6 +311,7 @@ fn parse_pattern(letters: &str) -> Result<Vec<bool>, String> {
     if letters.is_empty() || letters.len() > PATTERN_LENGTH_MAX {
         return Err(wrong());
     }
+
     let fails = |letter| match letter {
         'F' => Ok(true),
         'S' => Ok(false),

@@ -150,6 +150,7 @@ impl<M: Mechanism> Protocol for PathNode<M> {
             next_call_id: now.0 * 1_000 + 1,
             deadline_queues: Default::default(),
         };
+
         if me.letter() == CLIENT {
             node.begin_arrivals(cx);
         }
@@ -185,12 +186,14 @@ impl<M: Mechanism> Protocol for PathNode<M> {
                         cx,
                     );
                 }
+
                 for call in late {
                     self.on_call_timeout(call, cx);
                 }
                 return self.set_timers(cx);
             }
         };
+
         self.deadline_queues[queue_index].armed = None;
         // A manually fired timer triggers the earliest deadline in its queue, even if that deadline is not due yet.
         let mut force = true;
@@ -367,9 +370,11 @@ impl<M: Mechanism> PathNode<M> {
         self.mech.apply_config(cx.config());
         self.waits.just_served.clear();
         self.waits.just_changed.clear();
+
         if self.is_client() {
             self.add_users(cx);
         }
+
         let mut more = false;
         for (pool_index, pool) in self.pools.iter_mut().enumerate() {
             pool.traffic.accumulate_occupancy(self.clock, pool.queue.len() as u32, pool.busy);
@@ -377,6 +382,7 @@ impl<M: Mechanism> PathNode<M> {
             more |= room.threads > pool.room.threads;
             pool.room = room;
         }
+
         if more {
             self.start_queued_requests_in_all_pools(cx);
         }

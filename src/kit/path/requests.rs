@@ -21,10 +21,12 @@ pub fn record_requests<M: Mechanism>(world: &World<PathNode<M>>, log: &mut Reque
     let pools = world.living().flat_map(|(_, node)| &node.pools);
     log.set_backlog(pools.map(|pool| pool.queue.len() as u64).sum());
     let Some(node) = world.last().node.filter(|node| node.letter() == CLIENT) else { return };
+
     let client = usize::from(node.number());
     if world.node(node).is_none() || world.last().happening == StepKind::Start {
         log.withdraw_all(client);
     }
+
     let Some((_, path_node)) = active_node(world) else { return };
     for &(key, outcome) in &path_node.waits.just_changed {
         match outcome {

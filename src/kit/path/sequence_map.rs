@@ -88,6 +88,7 @@ mod tests {
             (entries.remove(3), entries.remove(3), entries.remove(1)),
             (Some(30), None, Some(10))
         );
+
         entries.push(7, 70);
         *entries.get_mut(5).unwrap() += 1;
         assert_eq!((entries.get(5), entries.get(1), entries.len()), (Some(&51), None, 5));

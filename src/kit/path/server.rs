@@ -16,15 +16,18 @@ impl<M: Mechanism> PathNode<M> {
         let now = self.clock;
         let Pool { room, busy, ref queue, ref mut traffic } = self.pools[pool_index];
         traffic.record_arrival(now);
+
         let room = Capacity { threads: self.health.threads(room.threads), ..room };
         let waiting = queue.len() as u32;
         let load = Load { busy, room, waiting };
         let caller = Some((from, request.call));
         self.turned = request.class;
+
         if let Err(Rejection { outcome, pushback }) = self.mech.arrive(request, load, cx) {
             self.record_rejection(outcome, cx);
             return Self::send_reply(caller, outcome, pushback, cx);
         }
+
         let beyond = cx.config().beyond();
         let free = busy < room.threads + beyond;
         if !free && (waiting >= room.queue + beyond || self.jobs.len() >= JOBS_MAX) {
@@ -32,6 +35,7 @@ impl<M: Mechanism> PathNode<M> {
             fire!(cx, RefuseFull, busy, waiting, threads = room.threads, queue = room.queue);
             return Self::send_reply(caller, Outcome::Refused, None, cx);
         }
+
         let job = Job {
             key: request.key,
             class: request.class,
@@ -51,6 +55,7 @@ impl<M: Mechanism> PathNode<M> {
             state: JobState::Queued(None),
             trace: cx.trace(),
         };
+
         let id = self.insert_job(job);
         self.pools[pool_index].traffic.record_entry(RequestLocation::Queue, now);
         if free {
@@ -100,6 +105,7 @@ impl<M: Mechanism> PathNode<M> {
         if let JobState::Queued(Some(due)) = job.state {
             self.deadline_queues[RETRY_DEADLINES].remove(due, id);
         }
+
         job.state = JobState::Working(until);
         job.began = Some(self.clock);
         let key = job.key;
@@ -107,11 +113,13 @@ impl<M: Mechanism> PathNode<M> {
         pool.traffic.record_departure(RequestLocation::Queue, job.came, self.clock);
         pool.traffic.record_entry(RequestLocation::Threads, self.clock);
         pool.busy += 1;
+
         let busy = pool.busy;
         let threads = pool.room.threads;
         if self.health.slow > Span::ZERO {
             cx.activate_fault("slow");
         }
+
         if (self.health.threads(threads)..threads).contains(&busy) {
             cx.activate_fault("capacity");
         }
@@ -138,6 +146,7 @@ impl<M: Mechanism> PathNode<M> {
         let Some(job) = self.jobs.get_mut(id) else { return };
         cx.resume(job.trace);
         job.state = JobState::Calling;
+
         let key = job.key;
         if self.health.fails(&mut || cx.pick(1_000_000)) {
             cx.activate_fault("failing");
@@ -178,6 +187,7 @@ impl<M: Mechanism> PathNode<M> {
             }
             JobState::Queued(None) | JobState::Calling => {}
         }
+
         if job.open > 0 {
             let of_job = self.calls.iter().filter(|(_, attempt)| attempt.job_id == id);
             let open: Vec<CallId> = of_job.map(|(call, _)| call).collect();
@@ -185,18 +195,21 @@ impl<M: Mechanism> PathNode<M> {
                 self.remove_call(call);
             }
         }
+
         // A caller that was already sent a timeout error gets no second reply.
         self.tally.late += u64::from(job.given_up && outcome.is_good());
         let outcome = if job.given_up { Outcome::Failed } else { outcome };
         self.record_answer_lateness(self.clock.since(job.came) > self.late_answer_threshold);
         self.mech.on_finish(&job, outcome, cx);
         self.record_outcome(&job, outcome);
+
         if let Some(user) = job.user {
             self.schedule_next_request(user, cx);
         }
         if job.caller.is_none() {
             return;
         }
+
         let key = job.key;
         if outcome.is_good() {
             fire!(cx, Answer, key);
@@ -204,11 +217,13 @@ impl<M: Mechanism> PathNode<M> {
         if !job.given_up {
             Self::send_reply(job.caller, outcome, None, cx);
         }
+
         let pool = &mut self.pools[job.pool];
         let Some(began) = job.began else {
             report_if_overloaded(outcome, cx);
             return pool.traffic.record_departure(RequestLocation::Queue, job.came, self.clock);
         };
+
         pool.traffic.record_departure(RequestLocation::Threads, began, self.clock);
         pool.busy -= 1;
         self.start_queued_requests(job.pool, cx);
@@ -225,6 +240,7 @@ impl<M: Mechanism> PathNode<M> {
             }
             _ => tally.bad += 1,
         }
+
         if let Some(began) = job.began {
             if job.is_expired(self.clock) {
                 tally.wasted += 1;
@@ -232,6 +248,7 @@ impl<M: Mechanism> PathNode<M> {
                 tally.spent_well += self.clock.since(began);
             }
         }
+
         if job.caller.is_none() {
             self.waits.add(job.class, self.clock.since(job.came), outcome.is_good());
             self.waits.just_changed.push((job.key, Some(outcome)));

@@ -45,11 +45,13 @@ impl Shares {
         if before == *ended {
             return;
         }
+
         let number = now.0 / 100_000;
         let tenth = &mut self.buckets[(number % RECENT_BUCKETS as u64) as usize];
         if tenth.0 != number {
             *tenth = (number, ClassCounts::default());
         }
+
         for class in 0..CLASSES {
             // A restarted client counts from zero.
             let good = ended.good[class].saturating_sub(before.good[class]);

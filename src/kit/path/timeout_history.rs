@@ -53,6 +53,7 @@ mod tests {
         silences.record_reply(SERVICE, Time(10));
         let suspected = [20, 30, 40].map(|sent| silences.record_timeout(SERVICE, Time(sent)));
         assert_eq!(suspected, [false, false, true]);
+
         // A late answer to one of those calls resets the count.
         silences.record_reply(SERVICE, Time(50));
         assert!(

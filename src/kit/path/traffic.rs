@@ -77,6 +77,7 @@ impl PoolTraffic {
             }
             from = end;
         }
+
         self.counted_until = self.counted_until.max(now);
     }
 
@@ -203,6 +204,7 @@ mod tests {
                 }
             }
         }
+
         traffic.accumulate_occupancy(Time(secs * SECOND_US), 0, busy);
         traffic
     }
@@ -214,6 +216,7 @@ mod tests {
         };
         let quick = demand(simulate_steady_load(10, Span::from_ms(250), 5), None).unwrap();
         assert_eq!((quick.in_ten_seconds, quick.tenths()), (100, 25));
+
         // No request has finished yet, and the oldest has held its thread for four seconds.
         let slow =
             demand(simulate_steady_load(5, Span::from_secs(10), 5), Some(Time(1_000_000))).unwrap();
@@ -228,10 +231,12 @@ mod tests {
                 .littles_law_sample(RequestLocation::Threads, Time::ZERO, Time(secs * SECOND_US))
                 .unwrap()
         };
+
         // In the steady state, 10 per second × 2 s = 20.
         let steady_state = little(simulate_steady_load(10, Span::from_secs(2), 20), 20);
         assert_eq!(steady_state.demand.unwrap().tenths(), 200);
         assert!(steady_state.occupancy_tenths.abs_diff(200) <= 1, "{steady_state:?}");
+
         // In the first four seconds the pool is still filling. The law holds only in the long run.
         let filling = little(simulate_steady_load(10, Span::from_secs(2), 4), 4);
         assert!(filling.occupancy_tenths < filling.demand.unwrap().tenths(), "{filling:?}");
@@ -242,6 +247,7 @@ mod tests {
         let mut traffic = PoolTraffic::default();
         traffic.accumulate_occupancy(Time(500_000), 0, 0);
         traffic.accumulate_occupancy(Time(60_000_000), 3, 2);
+
         let inside = |location| {
             traffic
                 .littles_law_sample(location, Time::ZERO, Time(60_000_000))

@@ -80,6 +80,7 @@ impl<M: Mechanism> PathNode<M> {
         {
             self.deadline_queues[ARRIVAL_DEADLINES].add(self.clock + wait, GENERATOR_ID);
         }
+
         match plan.arrivals {
             Arrivals::Batch => self.issue_batch(plan.rate as u32, cx),
             Arrivals::Closed if self.users.closed_loop_users > plan.rate => {
@@ -129,6 +130,7 @@ impl<M: Mechanism> PathNode<M> {
             }
             return;
         }
+
         let key = Key(self.next_job_id * 100 + u64::from(self.me.number()));
         let job = Job {
             key,
@@ -149,6 +151,7 @@ impl<M: Mechanism> PathNode<M> {
             state: JobState::Calling,
             trace: cx.begin_request(),
         };
+
         fire!(cx, SendRequest, key);
         self.waits.just_changed.push((key, None));
         let id = self.insert_job(job);

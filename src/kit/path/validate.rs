@@ -14,6 +14,7 @@ pub fn overload(plan: Plan, work: Span, threads: u32) -> Option<String> {
         // These patterns cannot sustain an overload: the users either wait for their answers or send only once.
         Arrivals::ByHand | Arrivals::Batch | Arrivals::Closed => false,
     };
+
     let needed = (rate * work.us()).div_ceil(1_000_000);
     (is_open_loop && needed > threads.into()).then(|| {
         trn!(

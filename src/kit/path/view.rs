@@ -20,6 +20,7 @@ pub fn node_view<M: Mechanism>(node: &PathNode<M>) -> NodeView {
         'd' => (msg!("database"), Look::Store, msg!("field" => "threads")),
         _ => (msg!("service"), Look::Server, msg!("field" => "threads")),
     };
+
     let tally = &node.tally;
     let mut fields = if node.is_client() {
         vec![
@@ -70,6 +71,7 @@ pub fn littles_law<M: Mechanism>(world: &World<PathNode<M>>, id: NodeId) -> Pane
             )
         })
     });
+
     let row = |(name, little): (&'static str, Option<LittlesLawSample>)| {
         let unknown = || Value::Word("not known yet");
         let passing = little.and_then(|little| little.demand);
@@ -80,6 +82,7 @@ pub fn littles_law<M: Mechanism>(world: &World<PathNode<M>>, id: NodeId) -> Pane
             inside.map_or_else(unknown, Value::from),
         ]
     };
+
     Panel::Table {
         title: "Little's law, last 10 seconds",
         columns: vec!["where", "arrival rate × time inside (λ × W)", "average number inside (L)"],
@@ -133,6 +136,7 @@ fn panel_pool<M: Mechanism>(
             None => taken.push((class, 1)),
         }
     }
+
     // Sort the classes, or their order would flicker between frames.
     taken.sort();
     panel::Pool {

@@ -100,6 +100,7 @@ impl Client {
         if memory.pending_write.is_some() {
             cx.set_timer(ClientTimer::Answer.into(), exactly(settings.patience));
         }
+
         let last_written_record = memory.pending_write.map_or(0, |writing| writing.record);
         Client {
             durable: memory,
@@ -220,6 +221,7 @@ impl Client {
     pub fn on_answer<P: RecordProtocol>(&mut self, answer: Answer, cx: &mut Cx<'_, P>) {
         let server = P::pace(cx.config()).keeper;
         let writes = self.durable.pending_write.map(|writing| writing.number);
+
         match answer {
             Answer::Written { record, number } if writes == Some(number) => {
                 self.durable.pending_write = None;

@@ -28,6 +28,7 @@ impl Truth {
         let Some(client) = client else {
             return [READ_ID, WRITE_ID].into_iter().for_each(|id| log.withdraw(id));
         };
+
         let patience = P::pace(world.config()).patience;
         let request = |id, record: u8| Request::new(id, patience).client(usize::from(record) - 1);
         for rule in world.fired() {

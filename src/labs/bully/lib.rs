@@ -175,6 +175,7 @@ fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
         }
         return Ok(Box::new(as_printed_cluster(setup)));
     }
+
     Ok(Box::new(corrected_cluster(setup)))
 }
 

@@ -171,6 +171,7 @@ fn build_run(setup: &Setup) -> Result<Running<Node, CheckpointSpec>, String> {
         }
         CheckpointedSystem::Bank => Roster::new(&[('b', config.branches)]),
     };
+
     let world = World::<Node>::new(setup.seed, roster, config, link);
     Ok(Running::new(world))
 }

@@ -289,6 +289,7 @@ fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
             "with `spares` {spares} no server is left in the cluster; choose more `nodes` or fewer `spares`"
         ));
     }
+
     if config.reads == Reads::Lease && !config.check_quorum {
         return Err(
             tr!("reads=lease needs check_quorum=on: a lease is safe only if followers of a leader do not vote")
@@ -298,9 +299,11 @@ fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     if config.changes != Changes::Off && !config.check_quorum && !config.pre_vote {
         return Err(tr!("membership needs check_quorum=on or pre_vote=on: otherwise a removed server would disturb the others forever (dissertation §4.2.3)").into());
     }
+
     if config.is_printed() && config.jobs.job.is_some() {
         return Err(tr!("with variant=as-printed the leader has no job: choose job=none").into());
     }
+
     let mut kinds = vec![('n', config.nodes), ('c', config.clients)];
     kinds.extend(config.jobs.nodes(setup));
     let roster = Roster::new(&kinds);

@@ -217,6 +217,7 @@ fn new_run(setup: &Setup) -> Running<PathNode<Retrier>, RetrySpec> {
     if config.layers > 0 {
         parts.push(('s', config.layers));
     }
+
     parts.push(('d', 1 + u8::from(config.replica)));
     let link = config.link_settings();
     let warning = config.config_warning();

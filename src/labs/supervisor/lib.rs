@@ -157,8 +157,10 @@ fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     setup.check_order("backoff_ms", "backoff_ms_max")?;
     setup.check_order("start_ms", "ready_ms")?;
     setup.check_order("beat_ms", "patience_ms")?;
+
     let config = Config::new(setup);
     let link = config.network.link();
+
     // Start the machines before the supervisor.
     let roster = Roster::new(&[('w', config.workers), ('s', 1), ('o', 1), ('c', 1)]);
     let world = World::<Node>::new(setup.seed, roster, config, link);

@@ -42,6 +42,7 @@ impl Label {
     pub fn at(marks: &[Mark], first: usize, paragraphs: &[Paragraph]) -> Option<Label> {
         let mark = &marks[first];
         let MarkShape::Text { ref text, size, bold, anchor, .. } = mark.ink else { return None };
+
         let paragraph = paragraphs.iter().find(|it| it.first_key == mark.key);
         let own = marks[first..].iter().take(paragraph.map_or(1, |it| it.line_count));
         let lines: Vec<Mark> =
@@ -49,6 +50,7 @@ impl Label {
         let areas: Vec<Rect> = lines.iter().map(Mark::area).collect();
         let text = paragraph.map_or(FittedLine::of(text).shown, |it| &it.text);
         let is_centred = paragraph.is_none_or(|it| it.is_centred);
+
         let middle = if is_centred { areas[0].union(areas.last()?) } else { areas[0] }.centre();
         Some(Label {
             marks: first..first + lines.len(),
@@ -90,6 +92,7 @@ impl Label {
         if self.areas.iter().all(is_free) {
             return true;
         }
+
         // Moving is better than condensing.
         let is_allowed = |it: &Setting| room.may_move || it.percent == 100;
         for setting in self.setting.steps(least_font).into_iter().filter(is_allowed) {
@@ -142,6 +145,7 @@ impl Label {
         if lines.is_empty() {
             return;
         }
+
         let drawn = std::mem::take(&mut self.lines);
         let mut shift = 0.0_f64;
         for (index, line) in lines.into_iter().enumerate() {
@@ -153,6 +157,7 @@ impl Label {
                 *text = line;
                 *size = setting.size;
             }
+
             let area = mark.area();
             shift = shift.min(free.right - area.right).max(free.left - area.left);
             self.lines.push(mark);

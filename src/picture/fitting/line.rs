@@ -56,6 +56,7 @@ impl Setting {
         {
             return self;
         }
+
         let is_mild = |it: &Setting| it.em_width() >= self.size * SHARE_TO_SAVE_A_LINE;
         let cost = |it: &Setting| {
             let lines = it.wrap(text, width);

@@ -49,10 +49,12 @@ impl Canvas<'_> {
                 labels.extend(Label::at(&self.marks, index, &self.paragraphs));
             }
         }
+
         for index in 0..labels.len() {
             self.fit_pill(&mut labels, index, sheet);
         }
         self.marks.iter_mut().for_each(|mark| keep_within(mark, sheet));
+
         let shapes: Vec<Shape> =
             self.marks.iter().chain(badges).enumerate().filter_map(Shape::of).collect();
         fit_labels(&mut labels, &shapes, sheet, self.style.least_font);
@@ -67,10 +69,12 @@ impl Canvas<'_> {
     fn fit_pill(&mut self, labels: &mut [Label], index: usize, sheet: Rect) {
         let label = &labels[index];
         let Some(mark) = self.marks[..label.marks.start].last_mut() else { return };
+
         let area = mark.area();
         let text = label.area();
         let size = label.setting.size;
         let MarkShape::Box(pill) = &mut mark.ink else { return };
+
         let hugs_text = area.union(&text) == area && area.width() < text.width() + 2.0 * size;
         if !label.has_words
             || !hugs_text
@@ -79,10 +83,12 @@ impl Canvas<'_> {
         {
             return;
         }
+
         let mut room = Room::new(label, sheet, NEARBY);
         for other in labels.iter().filter(|it| it.marks != label.marks && !it.travels) {
             room.avoid_text(other.core(IN_PLACE.reserved_share));
         }
+
         let free = room.free_width(area.inset(size * 0.2), size);
         if free.width() >= area.width() * ENGLISH_SHARE {
             pill.width = pill.width.min(free.width());
@@ -111,6 +117,7 @@ fn fit_labels(labels: &mut [Label], shapes: &[Shape], sheet: Rect, least_font: f
     let (mut order, travelling): (Vec<usize>, Vec<usize>) =
         (0..labels.len()).partition(|&index| !labels[index].travels);
     order.extend(travelling);
+
     let mut taken: Vec<Rect> = Vec::new();
     for (turn, &index) in order.iter().enumerate() {
         let attempts: &[Attempt] =
@@ -125,13 +132,16 @@ fn fit_labels(labels: &mut [Label], shapes: &[Shape], sheet: Rect, least_font: f
                     frames[later],
                 ));
             }
+
             if labels[index].fit(&room, least_font) {
                 break;
             }
+
             if number + 1 == attempts.len() {
                 labels[index].cut(&room, least_font);
             }
         }
+
         taken.extend(&labels[index].areas);
     }
 }

@@ -43,6 +43,7 @@ impl Shape {
             }
             _ => true,
         };
+
         (is_figure || solid.is_some()).then(|| Shape { index, area, solid, travels: travels(mark) })
     }
 
@@ -82,6 +83,7 @@ impl Room {
             Anchor::End if !may_move => reach.right = area.right,
             _ => {}
         }
+
         let reach = intersection(reach, sheet.inset(-0.5));
         Room {
             may_move,
@@ -109,6 +111,7 @@ impl Room {
         if let Some((_, area)) = beneath {
             self.frame = widened(area, -self.gap);
         }
+
         let first = beneath.map_or(0, |(index, _)| index + 1);
         for shape in shapes.iter().filter(|it| it.index >= first && !it.travels && !label.travels) {
             match shape.solid {
@@ -135,6 +138,7 @@ impl Room {
             if band.top < limits.top || band.bottom > limits.bottom {
                 free.right = free.left;
             }
+
             for it in obstacles.iter().filter(|it| it.top < band.bottom && band.top < it.bottom) {
                 if it.centre().x < self.x {
                     free.left = free.left.max(it.right)

@@ -61,12 +61,14 @@ impl PositionedSlot<'_> {
             padding_and_heading_height: (pad, heading),
             ..
         } = self.size;
+
         let column = (index % across) as f64;
         let row = (index / across) as f64;
         let last_row = match self.slot {
             GraphSlot::Group(group) => (group.cards.len() - 1) / across,
             GraphSlot::Lane(_) => 0,
         };
+
         let pitch = (self.area.height() - heading - 2.0 * pad - height) / last_row.max(1) as f64;
         Rect::from_origin_size(
             self.area.left + pad + column * (width + pad),
@@ -130,6 +132,7 @@ impl Style<'_> {
             let side = self.scaled(44.0).max(24.0);
             return GroupSize { width: side, height: side, ..GroupSize::default() };
         };
+
         let count = group.cards.len();
         let note = self.card_note_font().line_height();
         let is_flat = self.is_upright && slot_count == 1 && count == 1;
@@ -139,6 +142,7 @@ impl Style<'_> {
             1 => 2,
             _ => usize::from(count <= DETAILED_REPLICAS_MAX && !is_crowded),
         };
+
         let frame =
             if count > 1 { (self.scaled(12.0), note + self.scaled(6.0)) } else { (0.0, 0.0) };
         let card = self.node_card_size(group, note_lines, is_vertical, is_flat);
@@ -150,6 +154,7 @@ impl Style<'_> {
         } else {
             1
         };
+
         let width = across as f64 * (card.0 + frame.0);
         let height = count.div_ceil(across) as f64 * (card.1 + frame.0);
         GroupSize {
@@ -181,6 +186,7 @@ impl Style<'_> {
             .last()
             .map_or(0.0, |card| title.width(&card.node.to_string()))
             .min(self.scaled(170.0));
+
         let usual = self.scaled(if is_vertical && count > 1 { 120.0 } else { 162.0 }).max(
             if is_vertical && count == 1 {
                 124.0
@@ -190,9 +196,11 @@ impl Style<'_> {
                 84.0
             },
         );
+
         let head = 1.5 * pad
             + title.line_height()
             + if group.has_gauge { self.gauge_row_height() } else { 0.0 };
+
         // On a phone, a wider card would leave no room for the labels of the node's calls.
         let flat_width = self.scaled(280.0).max(186.0).min(self.width);
         let height = head + note_lines as f64 * note;
@@ -223,6 +231,7 @@ impl Canvas<'_> {
         if group.cards.len() == 1 {
             return;
         }
+
         let area = placed.area;
         let (pad, heading) = placed.size.padding_and_heading_height;
         let font = self.style.card_note_font();
@@ -268,6 +277,7 @@ impl Canvas<'_> {
                 } else {
                     canvas.draw_node_card(group, card, area, placed.size, icon);
                 }
+
                 canvas.add_click_target(
                     area,
                     &ClickAction::Node(card.node),
@@ -275,6 +285,7 @@ impl Canvas<'_> {
                 );
             });
         }
+
         self.text_areas.push(placed.area.inset(-3.0));
     }
 
@@ -305,15 +316,18 @@ impl Canvas<'_> {
         } else {
             self.add_mark(symbol.at(0.0, 0.0), MarkShape::Users { size });
         }
+
         if let Some(sign) = card.sign {
             self.draw_badge(symbol, true, sign);
         }
+
         if is_flat {
             // The name goes to the left of the symbol, and the notes to its right.
             let offset = size / 2.0 + 8.0;
             let line = note.line_height() / 2.0;
             let left = area.centre().moved(-offset, 0.0);
             let right = area.centre().moved(offset, 0.0);
+
             let max_width = area.width() / 2.0 - offset;
             self.draw_text(
                 left,
@@ -321,6 +335,7 @@ impl Canvas<'_> {
                 title,
                 Anchor::End,
             );
+
             let shift = if card.details.is_empty() { 0.0 } else { line };
             self.draw_first_fitting_text(
                 right.moved(0.0, -shift),
@@ -329,6 +344,7 @@ impl Canvas<'_> {
                 max_width,
                 Anchor::Start,
             );
+
             self.draw_first_fitting_text(
                 right.moved(0.0, line),
                 &card.details,
@@ -338,6 +354,7 @@ impl Canvas<'_> {
             );
             return;
         }
+
         let at = area.at(0.5, 0.0).moved(0.0, self.scaled(66.0) + title.line_height() / 2.0);
         self.draw_text(
             at,
@@ -345,6 +362,7 @@ impl Canvas<'_> {
             title,
             Anchor::Middle,
         );
+
         let at = at.moved(0.0, (title.line_height() + note.line_height()) / 2.0);
         self.draw_first_fitting_text(at, &card.notes, note, area.width(), Anchor::Middle);
         self.draw_first_fitting_text(
@@ -376,6 +394,7 @@ impl Canvas<'_> {
             top += height * card_stretch;
             Point { x: left, y: top - height * card_stretch / 2.0 }
         };
+
         self.draw_card(area, if card.tone == Tone::Pending { card.tone } else { Tone::Plain });
         let at = next_row(self.style.card_title_font().line_height());
         let indent = if group.cards.len() == 1 { self.draw_kind_icon(at, icon) } else { 0.0 };
@@ -391,6 +410,7 @@ impl Canvas<'_> {
                 room,
                 Anchor::Start,
             );
+
             if is_flat && !is_down {
                 self.draw_first_fitting_text(
                     at.moved(room, 0.0),
@@ -401,10 +421,12 @@ impl Canvas<'_> {
                 );
             }
         }
+
         if let Some((level, most)) = card.gauge {
             let at = next_row(self.style.gauge_row_height());
             self.draw_card_gauge(at, room, level as f64 / most.max(1) as f64, card.tone);
         }
+
         if note_lines == 2 {
             self.draw_first_fitting_text(
                 next_row(note.line_height()),
@@ -414,6 +436,7 @@ impl Canvas<'_> {
                 Anchor::Start,
             );
         }
+
         if is_down {
             let radius = self.scaled(13.0).max(8.0);
             // On a small card, the disc straddles the corner so that the name stays visible.
@@ -441,11 +464,13 @@ impl Canvas<'_> {
         } else {
             Paint::Ink
         });
+
         // The frame's heading names the group, so a small card needs only the replica's number.
         let is_numbered = is_small && title.width(&format!("{}{count}", group.id)) > room;
         let name = if is_numbered { name.trim_start_matches(char::is_alphabetic) } else { &name };
         let name = shorten_to_fit(name, title, room);
         let kind = faultline_kit::words::capitalized(translate(group.kind));
+
         let small = self.style.font(14.0, false, Paint::Soft);
         if count == 1 && name != group.kind && title.width(&kind) + small.width(&name) + 6.0 <= room
         {

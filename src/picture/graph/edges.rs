@@ -38,12 +38,14 @@ impl Canvas<'_> {
                 _ => None,
             })
         };
+
         let mut paths = Vec::new();
         for (index, edge) in graph.edges.iter().enumerate() {
             let (Some((_, from)), Some((group, to))) = (find(edge.from), find(edge.to)) else {
                 paths.push(Vec::new());
                 continue;
             };
+
             let mut trunk = vec![port(from.area, 1.0)];
             for lane in placed.iter().filter(|placed| *placed.slot == GraphSlot::Lane(index)) {
                 trunk.extend(s_curve(
@@ -54,10 +56,12 @@ impl Canvas<'_> {
                 ));
                 trunk.push(port(lane.area, 1.0));
             }
+
             let path_to = |area: Rect| {
                 [&trunk[..], &s_curve(trunk[trunk.len() - 1], port(area, 0.0), is_vertical, 16)]
                     .concat()
             };
+
             let is_only_edge = graph.edges.iter().filter(|other| other.to == edge.to).count() == 1;
             self.with_key(Key("edge", index as u64), |canvas| {
                 // If the replicas are in a single column, draw a branch of the lane to each replica, to show how the
@@ -85,6 +89,7 @@ impl Canvas<'_> {
                     );
                 }
             });
+
             paths.push(path_to(to.area));
         }
         paths
@@ -103,6 +108,7 @@ impl Canvas<'_> {
         let is_cut = replicas(from).all(|caller| {
             replicas(to).all(|it| scene.is_cut(caller.id, it.id) || scene.is_cut(it.id, caller.id))
         });
+
         let is_down = replicas(to).all(|it| it.condition == Condition::Down);
         if is_cut || is_down && per_second == 0 {
             self.draw_polyline(path, Pen::thin(Paint::Line).dashed(true));
@@ -118,11 +124,13 @@ impl Canvas<'_> {
                 canvas.draw_disc(at, size / 2.0, colours.solid, Pen::NONE)
             });
         }
+
         if is_cut {
             self.draw_cut(path, Cut::between(scene, from, to), 30.0);
             // No label may hide the cut.
             self.text_areas.push(Rect::around(point_along(path, 0.5).0, self.scaled(28.0)));
         }
+
         let is_on_lane = |one: NodeId, other: NodeId| from.covers(one) && to.covers(other);
         let messages = scene.messages.iter().filter(|it| {
             is_on_lane(it.message.from, it.message.to) || is_on_lane(it.message.to, it.message.from)
@@ -148,6 +156,7 @@ impl Canvas<'_> {
                 .find(|at| self.is_area_free(Rect::around(*at, 4.0)))
                 .unwrap_or(points[0])
         };
+
         let handles: Vec<Option<Point>> =
             paths.iter().map(|path| (!path.is_empty()).then(|| handle_position(path))).collect();
         for (index, (edge, middle)) in graph.edges.iter().zip(handles).enumerate() {
@@ -161,6 +170,7 @@ impl Canvas<'_> {
                 let labels = shown_labels(edge, most);
                 self.free_label_area(&labels, middle, is_vertical).map(|area| (labels, area))
             });
+
             let handle = Rect::around(middle, MIN_CLICK_TARGET_SIZE / 2.0);
             let has_handle = placed.as_ref().is_none_or(|(_, area)| !area.overlaps(&handle));
             if let Some((labels, area)) = placed {
@@ -172,12 +182,14 @@ impl Canvas<'_> {
                         };
                         canvas.draw_polyline(&[middle, nearest], Pen::new(Paint::Line, 1.0));
                     }
+
                     canvas.draw_label_stack(&labels, area, edge.tone);
                     let words = if has_handle {
                         tr!("Policies from {from} to {to}", from = edge.from, to = edge.to)
                     } else {
                         words.clone()
                     };
+
                     canvas.add_click_target(
                         area,
                         &select,
@@ -185,6 +197,7 @@ impl Canvas<'_> {
                     );
                 });
             }
+
             if has_handle {
                 self.with_key(Key("handle", index as u64), |canvas| {
                     canvas.draw_disc(middle, 5.5, Paint::Surface, Pen::thin(Paint::Line));
@@ -201,6 +214,7 @@ impl Canvas<'_> {
             labels.iter().map(|label| font.width(label)).fold(0.0, f64::max) + font.size * 1.3;
         let height = labels.len() as f64 * (font.size * 1.75 + 3.0).max(MIN_CLICK_TARGET_SIZE);
         let step = self.scaled(12.0).max(8.0);
+
         // In a vertical graph, search further sideways, because a label must move past half of a card's width.
         let reach = if is_vertical { 20 } else { 13 };
         let offsets = (0..=reach)
@@ -214,6 +228,7 @@ impl Canvas<'_> {
                 middle.moved(along, across)
             }
         });
+
         centres
             .map(|centre| Rect::from_centre_size(centre, width, height))
             .find(|area| self.is_area_free(*area))
@@ -233,6 +248,7 @@ impl Canvas<'_> {
             );
             self.draw_text(at, label, font, crate::mark::Anchor::Middle);
         }
+
         self.text_areas.push(area.inset(-2.0));
     }
 }

@@ -45,6 +45,7 @@ impl<'a> Style<'a> {
             .iter()
             .map(|rank| rank.breadth + self.slot_gap() * (rank.slots.len() as f64 - 1.0))
             .fold(0.0, f64::max);
+
         let (least_size, ideal_width, slack) = if is_vertical {
             ((breadth, length), breadth, (self.width, gaps * self.scaled(50.0)))
         } else {
@@ -55,6 +56,7 @@ impl<'a> Style<'a> {
                 (gaps * self.scaled(340.0), self.scaled(520.0)),
             )
         };
+
         let paint: Painter<'a> = Box::new(move |canvas, room| {
             let area = Rect::from_centre_size(
                 room.centre(),
@@ -66,6 +68,7 @@ impl<'a> Style<'a> {
                 &self.place_ranks(&ranks, area, is_vertical, spare.clamp(1.0, GROUP_STRETCH_MAX));
             draw(&mut GraphSheet { canvas, graph, placed, is_vertical, paths: Vec::new() });
         });
+
         (Measured { least_size, ideal_width, paint }, slack)
     }
 
@@ -82,6 +85,7 @@ impl<'a> Style<'a> {
     /// Returns the ranks of a graph. In a vertical graph, a row that is too wide is split into several.
     fn graph_ranks(self, graph: &'a Graph, is_vertical: bool) -> Vec<Rank<'a>> {
         let mut ranks: Vec<Rank<'a>> = Vec::new();
+
         for column in &graph.columns {
             for (index, slot) in column.iter().enumerate() {
                 let size = self.slot_size(slot, is_vertical, column.len());
@@ -92,6 +96,7 @@ impl<'a> Style<'a> {
                             || rank.breadth + breadth + self.slot_gap() * rank.slots.len() as f64
                                 <= self.width)
                 };
+
                 match ranks.last_mut().filter(has_room) {
                     Some(rank) => {
                         rank.slots.push((slot, size));
@@ -119,6 +124,7 @@ impl<'a> Style<'a> {
         let rank_gap = (length - ranks.iter().map(|rank| rank.depth).sum::<f64>())
             / (ranks.len() as f64 - 1.0).max(1.0);
         let mut placed = Vec::new();
+
         let mut along = 0.0;
         for rank in ranks {
             let gaps = rank.slots.len() as f64 - 1.0;
@@ -128,6 +134,7 @@ impl<'a> Style<'a> {
             });
             let spare =
                 breadth - slots.clone().map(|it| flow_extents(it.1, is_vertical).1).sum::<f64>();
+
             // Leave half a gap at each end, unless the slots would then be too close.
             let gap = (spare / (gaps + 1.0)).max(self.slot_gap()).min(self.scaled(170.0));
             let mut across = (spare - gap * gaps) / 2.0;
@@ -143,6 +150,7 @@ impl<'a> Style<'a> {
                 placed.push(PositionedSlot { slot, area, size });
                 across += extent + gap;
             }
+
             along += rank.depth + rank_gap;
         }
         placed

@@ -151,6 +151,7 @@ fn distribute_width(widths: &[WidthConstraints], gap: f64, total: f64) -> Vec<f6
         let kept = ((total - sum.minimum) / (sum.ideal - sum.minimum).max(0.01)).max(0.0);
         return widths.iter().map(|it| it.minimum + (it.ideal - it.minimum) * kept).collect();
     }
+
     let mut extras = vec![0.0; widths.len()];
     // Width that one frame cannot use goes to the others in the next pass.
     for _ in 0..3 {
@@ -161,6 +162,7 @@ fn distribute_width(widths: &[WidthConstraints], gap: f64, total: f64) -> Vec<f6
             *extra = (*extra + left * it.grow_weight / weight).min(it.max_extra);
         }
     }
+
     widths.iter().zip(extras).map(|(it, extra)| it.ideal + extra).collect()
 }
 
@@ -213,11 +215,13 @@ impl Table<'_> {
             area.left + widths[..column].iter().map(|it| it + self.gaps.0).sum::<f64>()
         };
         let rows = distribute_height(&self.row_sizes(&widths), self.gaps.1, area);
+
         for (columns, key) in &self.cards {
             let (left, right) = (left(columns.start), left(columns.end) - self.gaps.0);
             let card = Rect { left, right, ..area }.inset(-canvas.style.scaled(16.0));
             canvas.with_key(*key, |canvas| canvas.draw_table_card(card));
         }
+
         for (row, (top, height)) in self.rows.iter().zip(rows) {
             for (column, cell) in row.iter().enumerate() {
                 cell.paint_in(
@@ -241,9 +245,11 @@ impl<'a> Frame<'a> {
         if text.is_empty() {
             return Frame::default();
         }
+
         let ideal = font.width(text);
         let longest =
             text_metrics::unbreakable_words(text).map(|word| font.width(word)).fold(0.0, f64::max);
+
         // Limit how narrow the text can get: it would otherwise wrap into too many lines to be readable.
         let minimum = longest.max(ideal.min(font.size * 5.5));
         let width = WidthConstraints { minimum, ideal, ..WidthConstraints::default() };
@@ -355,6 +361,7 @@ impl<'a> Frame<'a> {
             let sum = sizes.into_iter().reduce(|sum, next| (sum.0 + gap + next.0, sum.1 + next.1));
             sum.unwrap_or_default()
         };
+
         let (height, slack) = match &self.content {
             Content::Empty => (0.0, 0.0),
             Content::Text(text, font, _) => {
@@ -377,6 +384,7 @@ impl<'a> Frame<'a> {
                 table.gaps.1,
             ),
         };
+
         ((height + top + bottom).max(self.min_height), slack + self.height_slack)
     }
 
@@ -410,6 +418,7 @@ impl<'a> Frame<'a> {
             if self.key.is_some() {
                 canvas.add_part_bounds(area);
             }
+
             if let Some((touch, words)) = &self.click_action {
                 canvas.click_targets.push(Target::new(
                     canvas.current_key,
@@ -418,9 +427,11 @@ impl<'a> Frame<'a> {
                     words.clone(),
                 ));
             }
+
             if let Some(painter) = &self.background {
                 painter(canvas, area);
             }
+
             let [top, right, bottom, left] = self.padding;
             let inner = Rect {
                 left: area.left + left,
@@ -441,6 +452,7 @@ impl<'a> Frame<'a> {
                     Anchor::Middle => area.centre().x,
                     Anchor::End => area.right,
                 };
+
                 let lines = wrap_text(text, *font, area.width());
                 let first = area.centre().y - (lines.len() - 1) as f64 * font.line_height() / 2.0;
                 for (index, line) in lines.iter().enumerate() {
@@ -469,6 +481,7 @@ impl<'a> Frame<'a> {
                 {
                     *top = area.top;
                 }
+
                 for (child, (top, height)) in children.iter().zip(places) {
                     let width = self.child_width(child, area.width());
                     let indent = if self.align == Align::Middle {
@@ -476,6 +489,7 @@ impl<'a> Frame<'a> {
                     } else {
                         0.0
                     };
+
                     child.paint(
                         canvas,
                         Rect::from_origin_size(area.left + indent, top, width, height),

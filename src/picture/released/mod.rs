@@ -33,6 +33,7 @@ fn measure(style: Style<'_>) -> Measured<'_> {
         .with_height_slack(UNLIMITED_HEIGHT_SLACK / 100.0);
     let others = if is_excerpt(stage) { Frame::default() } else { style.other_nodes_frame() };
     let frame = Frame::column(vec![parts, others], style.scaled(14.0));
+
     let width = frame.width.minimum;
     Measured {
         least_size: (width, frame.height_and_slack(style.width.max(width)).0),

@@ -26,6 +26,7 @@ impl<'a> Style<'a> {
         let are_named = missing.iter().all(|node| self.has_name(node.id));
         let title =
             Frame::text(if are_named { "" } else { tr!("Other nodes:") }, font, Anchor::Start);
+
         let chips = missing.into_iter().map(|node| self.node_chip(node, has_captions));
         self.wrapping_row(
             [title].into_iter().filter(|it| !it.is_empty()).chain(chips).collect(),
@@ -51,6 +52,7 @@ impl<'a> Style<'a> {
             }
             _ => {}
         }
+
         part.children(self.is_upright)
             .into_iter()
             .for_each(|part| self.collect_shown_keys(part, keys));
@@ -70,9 +72,11 @@ impl<'a> Style<'a> {
             condition if is_named => (format!("{name}: {}", condition.word()), Tone::Bad),
             condition => (format!("{id} is {}", condition.word()), Tone::Bad),
         };
+
         if is_named {
             return self.named_chip(node, role, tone);
         }
+
         let disc = Frame::fixed(size, size).with_background(move |canvas, area| {
             canvas.set_symbol_area(area, true);
             canvas.draw_process(area.centre(), size / 2.0, Tone::Plain);
@@ -81,6 +85,7 @@ impl<'a> Style<'a> {
                 canvas.draw_text(area.centre(), &id.to_string(), font, Anchor::Middle);
             }
         });
+
         let caption =
             if has_caption || node.condition == Condition::Down { role.as_str() } else { "" };
         let font = self.font(14.0, false, self.note_font(tone).paint);
@@ -100,6 +105,7 @@ impl<'a> Style<'a> {
                 canvas.draw_badge(area, true, Sign::Fault);
             }
         });
+
         let font = self.font(14.0, false, self.note_font(tone).paint);
         Frame::row(vec![disc, Frame::text(&caption, font, Anchor::Start)], self.scaled(6.0))
             .with_key(Key::node(id))

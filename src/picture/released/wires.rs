@@ -17,14 +17,17 @@ impl Canvas<'_> {
             };
             Some((wire, touch, self.route_wire(wire, wires.iter().any(is_opposite))?))
         });
+
         let routed: Vec<_> = routed.collect();
         let key = |wire: &Wire| Key("wire", wire_id(wire));
         for (wire, _, path) in &routed {
             self.with_key(key(wire), |canvas| canvas.draw_wire(wire, path));
         }
+
         for (wire, touch, path) in &routed {
             self.with_key(key(wire), |canvas| canvas.draw_wire_label(wire, touch.as_ref(), path));
         }
+
         for (wire, _, path) in &routed {
             // If the wire has a label, that label represents the message.
             if let Some(link) = wire.link
@@ -43,6 +46,7 @@ impl Canvas<'_> {
         } else {
             self.scaled(9.0)
         };
+
         let apart = |a: Rect, b: Rect| {
             ((a.left - b.right).max(b.left - a.right), (a.top - b.bottom).max(b.top - a.bottom))
         };
@@ -50,6 +54,7 @@ impl Canvas<'_> {
         let is_vertical = gap_x <= 0.0
             || gap_y > 0.0 && (self.style.is_upright || wire.route == Route::VerticalCurve);
         let start = side_anchor(from, to, is_vertical, clear);
+
         let end = side_anchor(to, from, is_vertical, clear);
         let path = match wire.route {
             Route::Curve | Route::VerticalCurve => s_curve(start, end, is_vertical, 20),
@@ -65,6 +70,7 @@ impl Canvas<'_> {
                         Point { y: level.y, ..point }
                     }
                 };
+
                 vec![snap(start), snap(end)]
             }
             Route::Straight => {
@@ -80,6 +86,7 @@ impl Canvas<'_> {
                 self.arc_between(from, to, wire.route == Route::ArcAbove)
             }
         };
+
         (path_length(&path) > 4.0).then_some(path)
     }
 
@@ -91,6 +98,7 @@ impl Canvas<'_> {
         let out = if is_over { -1.0 } else { 1.0 };
         let clear = self.scaled(8.0);
         let is_row = (a.x - b.x).abs() >= (a.y - b.y).abs();
+
         let reach = a.distance(b) / if is_row { bounds.width() } else { bounds.height() };
         let end = |spot: PartBounds, other: Point| {
             let centre = spot.symbol_area.centre();
@@ -112,6 +120,7 @@ impl Canvas<'_> {
                 }
             }
         };
+
         let start = end(from, b);
         let stop = end(to, a);
         let room = match (is_row, is_over) {
@@ -121,6 +130,7 @@ impl Canvas<'_> {
             (false, true) => start.x.min(stop.x) - bounds.left,
             (false, false) => bounds.right - start.x.max(stop.x),
         };
+
         let rise = out
             * 1.3
             * ((room - self.scaled(14.0)).max(0.0) * (0.3 + 0.75 * reach).min(1.0))
@@ -140,6 +150,7 @@ impl Canvas<'_> {
         let is_arc = matches!(wire.route, Route::ArcAbove | Route::ArcBelow);
         let is_directed = is_arc || matches!(wire.stroke, Stroke::Arrow | Stroke::Bold);
         let cut = self.record_shown_cut(wire.link, !is_directed);
+
         let (paint, thick) = match wire.tone {
             Tone::Quiet => {
                 (if wire.stroke == Stroke::Line { Paint::Wire } else { Paint::Line }, 1.5)
@@ -147,6 +158,7 @@ impl Canvas<'_> {
             Tone::Plain => (Paint::Ink, self.scaled(4.5)),
             _ => (colours.line, self.scaled(2.6).max(1.6)),
         };
+
         let pen = Pen::new(paint, thick);
         match wire.stroke {
             Stroke::Line | Stroke::Track if cut.is_any() || is_idle => {
@@ -165,6 +177,7 @@ impl Canvas<'_> {
                     point_along(path, 1.0 - self.scaled(12.0) / path_length(path)).0,
                 ];
                 self.draw_polyline(&inner, Pen::new(colours.tint, self.scaled(32.0)));
+
                 self.draw_arrow(
                     &inner,
                     Pen::new(colours.line, self.scaled(7.0)),
@@ -172,6 +185,7 @@ impl Canvas<'_> {
                 );
             }
         }
+
         // Arcs run close to each other, so a long mark would cross the neighbours.
         self.draw_cut(path, cut, if is_arc { 12.0 } else { 30.0 });
         if let Some((look, per_second)) = wire.stream
@@ -202,6 +216,7 @@ impl Canvas<'_> {
             };
             self.draw_sign(point_along(path, fraction).0, self.scaled(22.0).max(14.0), sign);
         }
+
         if wire.label.is_empty() {
             return;
         }
@@ -215,11 +230,13 @@ impl Canvas<'_> {
             } else {
                 [at.moved(aside, 0.0), at.moved(-aside, 0.0)]
             };
+
             places
                 .into_iter()
                 .any(|place| self.try_draw_text(place, &wire.label, font, self.bounds));
             return;
         }
+
         let has_arrow = wire.stroke == Stroke::Arrow;
         let places = [0.5, 0.38, 0.62, 0.28, 0.72].map(|fraction| point_along(path, fraction));
         let Some((at, direction)) = places
@@ -228,6 +245,7 @@ impl Canvas<'_> {
         else {
             return;
         };
+
         self.draw_pill(at, &wire.label, (wire.tone, wire.is_reply), has_arrow.then_some(direction));
         if let Some(touch) = touch {
             let area = self.pill_area(at, &wire.label, has_arrow);
@@ -276,6 +294,7 @@ fn border_point(spot: PartBounds, target: Point, clearance: f64) -> Point {
                 .min(half_y / (target.y - centre.y).abs())
                 .min(1.0)
     };
+
     centre.towards(target, (reach + clearance) / distance)
 }
 

@@ -69,6 +69,7 @@ impl Pool {
         let all = config.pool(id, index).threads;
         let now = world.clock(id).unwrap_or_default();
         let threads = node.map_or(0, |node| node.health.threads(all));
+
         let call = |(number, job): (u64, &Job<M::Note>)| Call {
             request: Some(Request { node: id, number, came: job.came }),
             class: job.class.0,
@@ -76,17 +77,20 @@ impl Pool {
             is_abandoned: !stage::is_awaited(world, job),
             is_stuck: job.began.is_some_and(|began| now.since(began) >= STUCK_AFTER),
         };
+
         let calls = |has_begun: bool| -> Vec<Call> {
             let jobs = node.into_iter().flat_map(|node| node.jobs.iter());
             jobs.filter(|(_, job)| job.pool == index && job.began.is_some() == has_begun)
                 .map(call)
                 .collect()
         };
+
         let mut queued = calls(false);
         if !world.is_prompt(id) {
             let is_own = |call: &Call| config.pools(id) == 1 || usize::from(call.class) == index;
             queued.extend(held_calls(world, id).into_iter().map(|(_, call)| call).filter(is_own));
         }
+
         Pool {
             threads: threads.into(),
             lost: all.saturating_sub(threads).into(),
@@ -153,6 +157,7 @@ impl Pool {
         let busy = self.busy();
         let wasted = self.wasted();
         let full = if self.is_stuck() { Tone::Bad } else { Tone::Special };
+
         match () {
             () if threads == 0 => (tr!("No threads").into(), Tone::Bad),
             () if self.is_paused => (
@@ -245,6 +250,7 @@ fn held_calls<M: Mechanism>(world: &World<PathNode<M>>, id: NodeId) -> Vec<(Call
             Call { request: None, class: it.class.0, is_retry, is_abandoned, is_stuck: false };
         held.push((it.call, call));
     }
+
     held.sort_unstable_by_key(|(id, _)| id.0);
     held
 }

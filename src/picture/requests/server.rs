@@ -70,6 +70,7 @@ impl Server {
             (_, Some(health)) if !health.is_healthy() => Some(Trouble::Shrunk),
             (_, health) => (health.is_some() && !world.is_prompt(id)).then_some(Trouble::Sluggish),
         };
+
         Server { id, name: lab.node_name(id), trouble }
     }
 

@@ -63,11 +63,13 @@ impl Pool {
             let side = slots.first().map_or(0.0, Rect::height);
             let radius = side * 0.24;
             let (slots, lost) = slots.split_at(usable);
+
             sheet.rects(slots, radius, fill(Paint::Surface).edge(Paint::Line, 1.0));
             sheet.rects(lost, radius, stroke(Paint::Bad, 1.2).dashed());
             for slot in lost {
                 sheet.glyph(slot.centre(), side * 0.45, Glyph::Bolt, Paint::Bad);
             }
+
             let mut calls = self.assign(slots);
             let stuck = if self.is_stuck() { Tone::Bad } else { Tone::Doubt };
             for (slot, call) in &mut calls {
@@ -79,6 +81,7 @@ impl Pool {
                 sheet.rect(*slot, radius, fill(colours.tint).edge(colours.line, 1.5));
                 *slot = Rect::around(slot.centre(), side * 0.33);
             }
+
             draw_calls(sheet, area, &calls, &self.threads_label().0, draw);
         });
     }
@@ -90,6 +93,7 @@ impl Pool {
             let tray =
                 if each > 1 { above_scale(sheet, area, &tr!("1 dot = {each}")) } else { area };
             sheet.rect(tray, sheet.pick(14.0, 8.0, 8.0), fill(Paint::Sunken));
+
             let bound =
                 self.bound.filter(|bound| (self.waiting()..=self.marks_max).contains(bound));
             let count = bound.unwrap_or(self.marks_max) as usize;
@@ -99,6 +103,7 @@ impl Pool {
                 sheet.pick(38.0, 24.0, 24.0),
                 1.0,
             );
+
             places.reverse();
             if bound.is_some() {
                 let free: Vec<Rect> = places
@@ -108,6 +113,7 @@ impl Pool {
                     .collect();
                 sheet.rects(&free, free.first().map_or(0.0, Rect::width) / 2.0, Brush::RESERVED);
             }
+
             let calls: Vec<_> = places.into_iter().zip(self.queue_marks()).collect();
             draw_calls(sheet, area, &calls, &self.queue_label().0, draw);
         });

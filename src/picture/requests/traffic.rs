@@ -72,6 +72,7 @@ impl Traffic {
         for _ in node.waits.just_changed.iter().filter(|(_, outcome)| outcome.is_none()) {
             self.record(Event::Request, world.now(), world.now());
         }
+
         for (flight, message) in world.last_sent() {
             let reply = |look| Event::Reply(from, flight.to, look);
             let event = match message {
@@ -92,6 +93,7 @@ impl Traffic {
                 Msg::Reply(it) if it.outcome == Outcome::Refused => reply(Look::Rejected),
                 Msg::Reply(_) => reply(Look::Failed),
             };
+
             self.record(event, flight.sent_at, world.now());
             if matches!(message, Msg::Reply(_))
                 && (is_lost(flight.fate) || world.node(flight.to).is_none())
@@ -115,6 +117,7 @@ impl Traffic {
         let replies = [Look::Served, Look::Rejected, Look::Failed]
             .map(|look| (look, measure(Event::Reply(callee, caller, look))));
         let [answers, rejections, errors] = replies.map(|(_, (count, _))| count);
+
         let latest = self.latest_replies(callee, caller, world.now());
         let returning = replies
             .into_iter()
@@ -124,6 +127,7 @@ impl Traffic {
             .max_by_key(|(look, _)| {
                 (*look != Look::Served, latest.iter().filter(|it| *it == look).count())
             });
+
         let lost_replies = measure(Event::LostReply(callee, caller)).0;
         Passage {
             first_tries: first_tries.0,
@@ -153,6 +157,7 @@ impl Traffic {
                 replies.extend(times.iter().filter(|it| **it <= now).map(|time| (*time, look)));
             }
         }
+
         replies.sort_by_key(|(time, _)| *time);
         replies.iter().rev().take(LATEST_REPLIES).map(|(_, look)| *look).collect()
     }

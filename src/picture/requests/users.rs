@@ -51,6 +51,7 @@ impl Users {
             0 => (served + waiting, Tone::Doubt),
             _ => (served + waiting + failed, Tone::Bad),
         };
+
         match self.condition {
             Condition::Down => (tr!("Client crashed").into(), Tone::Bad),
             Condition::Paused => (tr!("Client paused").into(), Tone::Bad),

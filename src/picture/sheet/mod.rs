@@ -62,6 +62,7 @@ impl<'a> Sheet<'a> {
             is_playing,
             least_font: FONT_SIZE_MIN / scale.min(1.0),
         };
+
         let canvas = Canvas::new(style, xywh(0.0, 0.0, width, height).inset(4.0));
         Sheet { canvas, layout, part_marks: Vec::new(), links: Vec::new(), last_icon: None }
     }
@@ -81,13 +82,16 @@ impl<'a> Sheet<'a> {
         if let Some(keys) = shown_keys(scene) {
             sheet.keep_only(&keys);
         }
+
         if language::current().is_some() {
             sheet.fit_translation();
         }
+
         let first_message = sheet.canvas.marks.len();
         for link in sheet.links.iter().filter(|link| !link.path.is_empty()) {
             sheet.canvas.draw_messages(&link.path, link.ends, link.has_stream, link.is_two_way);
         }
+
         // Dots pass beneath the labels of other messages.
         sheet.canvas.marks[first_message..]
             .sort_by_key(|mark| !matches!(mark.ink, crate::MarkShape::Dot { .. }));

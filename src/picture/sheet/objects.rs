@@ -116,6 +116,7 @@ impl Sheet<'_> {
             radius / 22.0,
             stroke(Paint::Seen, ring * 1.15),
         );
+
         self.rect(face, radius, fill(Paint::Surface).edge(Paint::Seen, ring));
         self.text_in(face, text, style);
     }

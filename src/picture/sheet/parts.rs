@@ -93,10 +93,12 @@ impl Sheet<'_> {
         let lines = marks.iter().filter_map(Mark::line).map(|line| line.shown);
         let lines: Vec<&str> = lines.take(NAME_LINES_MAX).collect();
         let name = self.canvas.style.describe_node(node, lines.join(", "));
+
         let looks_broken = marks.iter().any(|mark| mark.key.0 == key && shows_damage(mark));
         if self.condition(node) == Condition::Down && !looks_broken {
             self.badge(area, Sign::Fault);
         }
+
         // The node's control lies beneath the controls within the node.
         let target = Target::new(key, area, &ClickAction::Node(node), name);
         self.canvas.click_targets.insert(first_target, target);
@@ -111,12 +113,14 @@ impl Sheet<'_> {
         let whole = shown.map(|part| part.area_with_caption).reduce(|a, b| a.union(&b));
         let whole = whole.map(|area| area.inset(-4.0));
         let is_inside = |area: Rect| whole.is_some_and(|whole| whole.union(&area) == whole);
+
         let mut indices = 0..;
         canvas.marks.retain(|mark| {
             let index = indices.next().unwrap_or_default();
             self.part_marks.iter().any(|(_, marks)| marks.contains(&index))
                 || is_inside(mark.area())
         });
+
         canvas.click_targets.retain(|target| is_inside(target.area));
         canvas.part_bounds.retain(|part| is_inside(part.area_with_caption));
         let has_point = |point: &Point| is_inside(Rect::around(*point, 0.0));

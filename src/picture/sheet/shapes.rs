@@ -97,6 +97,7 @@ impl Sheet<'_> {
             scale,
             outlines: subpaths(data, scale),
         });
+
         for at in places {
             for (points, is_closed) in icon.outlines.iter().filter(|(points, _)| points.len() > 1) {
                 self.path(
@@ -109,6 +110,7 @@ impl Sheet<'_> {
                 }
             }
         }
+
         self.last_icon = Some(icon);
     }
 

@@ -109,6 +109,7 @@ impl Sheet<'_> {
             Origin::FirstBaseline => 0.0,
             Origin::Middle => 0.35 - line_count.saturating_sub(1) as f64 * LINE_HEIGHT / 2.0,
         };
+
         let at = at.moved(0.0, size * drop);
         let mut whole = Rect::around(at, 0.0);
         for (index, line) in lines.into_iter().enumerate() {
@@ -120,6 +121,7 @@ impl Sheet<'_> {
             self.canvas.text_areas.push(area);
             whole = whole.union(&area);
         }
+
         if let Some(first) = language::current().and(self.canvas.marks.get(first_mark)) {
             self.canvas.paragraphs.push(Paragraph {
                 first_key: first.key,
@@ -141,6 +143,7 @@ impl Sheet<'_> {
         let texts = self.canvas.text_areas.len();
         let area = write(self);
         self.canvas.text_areas.truncate(texts);
+
         let is_free = self.canvas.is_area_free(area.inset(-1.0));
         if is_free {
             self.canvas.text_areas.push(area)

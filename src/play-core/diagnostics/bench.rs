@@ -142,6 +142,7 @@ fn bench_breaker_minute(lab: &'static Lab) -> Box<dyn FnMut()> {
     for (param, value) in [("rate", 1_000), ("threads", 100)] {
         setup.set_param(param, value).expect("the lab has this parameter");
     }
+
     let mut run = setup.start().expect("the setup is valid");
     Box::new(move || {
         let end = run.now() + Span::from_secs(60);

@@ -44,6 +44,7 @@ pub fn run(n: u64, labs: &[&'static Lab]) -> Outcome {
     let mut digest = Digest::default();
     digest.write(attacked.run.digest().as_bytes());
     digest.write(scene.as_bytes());
+
     for shape in Shape::ALL {
         for tenth in 0..4 {
             // The standard deviation is 10, so across all runs, `silence` sweeps from 5 standard deviations below the
@@ -52,6 +53,7 @@ pub fn run(n: u64, labs: &[&'static Lab]) -> Outcome {
             digest.write_u64(phi(shape, silence, 100.0, 10.0).to_bits());
         }
     }
+
     Outcome { setup: setup.to_string(), steps: attacked.run.next_step(), digest: digest.text() }
 }
 
@@ -66,12 +68,14 @@ pub fn setup(n: u64, labs: &[&'static Lab]) -> Setup {
         setup.set_variant("as-printed").expect("its classes are the course's");
         return with_program_at(setup, n - first_printed);
     }
+
     let lab = labs[(n % labs.len() as u64) as usize];
     let round = n / labs.len() as u64;
     let mut setup = Setup::new(lab, n);
     if lab.program.is_some() && lab.designer.is_none() {
         return with_program_at(setup.corrected(), round);
     }
+
     let variant = &lab.variants[(round % lab.variants.len() as u64) as usize];
     setup.set_variant(variant.name).expect("the variant belongs to this lab");
     setup

@@ -118,6 +118,7 @@ impl Announcer {
         if self.announced_at.is_some_and(|announced| now < announced + PAUSE_MS) {
             return None;
         }
+
         let (text, count) = self.pending.take()?;
         self.announced_at = Some(now);
         let text = match count {
@@ -134,6 +135,7 @@ fn truncate_words(text: &str) -> String {
     if words.len() <= WORDS_MAX {
         return words.join(" ");
     }
+
     let ends = |word: &&str| word.ends_with(['.', '!', '?']);
     match words[..WORDS_MAX].iter().rposition(ends) {
         // Cut at the end of a sentence only if enough words remain. Otherwise the announcement could shrink to just "4
@@ -162,6 +164,7 @@ mod tests {
             announced
                 .extend(announcer.queue_events("n2 becomes leader.".into(), 1, now).map(|_| now));
         }
+
         assert!(
             announced.len() == 5 && announced.windows(2).all(|pair| pair[1] - pair[0] >= PAUSE_MS),
             "{announced:?}"
@@ -210,6 +213,7 @@ mod tests {
             let announced = announcer.answer(&text, 0);
             assert!(announced.split_whitespace().count() <= WORDS_MAX, "{announced}");
         }
+
         let announced = announcer.answer(&format!("{}. {}.", words(15), words(15)), 0);
         assert_eq!(announced, format!("{}.", words(15)), "complete sentences are preferred");
         let announced = announcer.answer(&format!("{}. {}.", words(8), words(15)), 0);

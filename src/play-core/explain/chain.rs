@@ -122,6 +122,7 @@ impl<'a> Chain<'a> {
             };
             self.occurrence(it, text)
         });
+
         IncidentStep { stage: FaultStage::Error, reached }
     }
 

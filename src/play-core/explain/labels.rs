@@ -47,6 +47,7 @@ fn described_message(lab: &Lab, description: &str) -> String {
         }
         _ => description.clone(),
     };
+
     lab.with_node_names(&text.replace('*', tr!("any node")))
 }
 
@@ -107,6 +108,7 @@ pub(crate) fn inputs_label(lab: &Lab, inputs: &[&Input]) -> String {
         }
         _ => return action_label(lab, &inputs[0].to_string()),
     };
+
     lab.with_node_names(&label)
 }
 
@@ -143,6 +145,7 @@ pub fn with_quotation_marks(message: &str) -> String {
             other => other,
         }
     };
+
     message.chars().map(quote).collect()
 }
 
@@ -168,6 +171,7 @@ fn action_label_with_ids(lab: &Lab, words: &str) -> String {
     let (node, more) = rest.split_once(' ').unwrap_or((rest, ""));
     let amount = quantity_label(more);
     let is_zero = more.contains('0') && !more.contains(|it| matches!(it, '1'..='9'));
+
     match verb {
         "slow" if is_zero => tr!("Restore the speed of {node}"),
         "slow-disk" if is_zero => tr!("Restore the disk speed of {node}"),
@@ -270,6 +274,7 @@ fn lab_action_label(lab: &Lab, node: &str, words: &str, preferred: Option<&str>)
         };
         ["{0}", "{1}", "{2}"].into_iter().zip(values).fold(translate(label).to_string(), fill)
     });
+
     match label {
         // A placeholder remains if the action has too few arguments.
         Some(label) if !label.contains('{') => label,
@@ -456,6 +461,7 @@ mod tests {
         ] {
             assert_eq!(action_label(&LAB, words), label);
         }
+
         assert_eq!(fault_label(&LAB, "crash n4"), "n4 crashed");
         assert_eq!(fault_label(&LAB, "crash m1"), "the monitor crashed");
         assert_eq!(fault_label(&LAB, "a weakness of the setup"), "a weakness of the setup");

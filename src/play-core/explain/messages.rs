@@ -34,18 +34,21 @@ pub fn of_lab(lab: &'static Lab) -> Vec<Message> {
     list.add(lab.tagline, "tagline on the lab's tile");
     list.add(lab.summary, "summary of the lab");
     list.add_labels(lab);
+
     for line in sentence_lines(lab) {
         let Some([one, several]) = line.forms else { continue };
         let note = format!("headline for rule {rule}", rule = line.rule);
         let message = Message::new(one, &note);
         list.0.push(if one == several { message } else { message.with_plural(several) });
     }
+
     in_english(|| {
         if let Ok(run) = Setup::new(lab, 1).start() {
             list.add_run(run.as_ref());
         }
         list.add_scenarios(lab);
     });
+
     list.add_settings(lab);
     list.add_definitions(lab);
     list.finish()
@@ -73,10 +76,12 @@ pub fn shared() -> Vec<Message> {
     let (mut about_users, others): (Vec<_>, Vec<_>) =
         headlines(GENERAL_HEADLINES).into_iter().partition(|it| it.english.contains("{audience}"));
     about_users.extend(USER_SENTENCES.map(|it| Message::new(it, "headline of a moment")));
+
     let mut list = List([others, audience_messages(&about_users)].concat());
     for name in TIMER_NAMES.split(' ') {
         list.0.push(Message::new(name, "as in “the {timer} timer”").in_context(TIMER_CONTEXT));
     }
+
     for (title, terms) in english_chapters() {
         list.add(title, "chapter of the glossary");
         for term in terms {
@@ -130,17 +135,20 @@ impl List {
         if let Some([one, several]) = story.measure.noun() {
             self.0.push(Message::new(one, "follows the story's figure").with_plural(several));
         }
+
         for step in story.steps {
             self.add(step.result.unwrap_or_default(), "short label of a press's result");
             self.add(step.label, "main button");
             self.add(&step.waiting_label().unwrap_or_default(), "main button");
         }
+
         self.0.extend(headlines(run.headlines()));
         for metric in run.scene().metrics {
             if !SYMBOLS.contains(&metric.unit) && !metric.name.contains(metric.unit) {
                 self.add(metric.unit.trim_end_matches('s'), "unit after the number 1");
             }
         }
+
         for kind in run.kinds() {
             self.add(
                 &crate::explain::labels::message_kind_label(kind).text,
@@ -159,9 +167,11 @@ impl List {
                     captions.push((line.number, text));
                 }
             }
+
             captions.sort();
             captions.iter().for_each(|(_, text)| self.add(text, "caption in the scenario"));
         }
+
         lab.studies.iter().for_each(|it| self.add(it.title, "title of an experiment"));
         lab.formulas.iter().for_each(|it| self.add(it.name, "label of a theoretical curve"));
     }
@@ -178,6 +188,7 @@ impl List {
                 self.add_keyword(choice, &format!("choice of the setting “{}”", param.label));
             }
         }
+
         for variant in lab.variants {
             self.add_keyword(variant.name, "name of a variant of the protocol");
             self.add(variant.what, "how the variant differs");
@@ -197,12 +208,14 @@ impl List {
             self.add_keyword(selector.name, "word that selects a node");
             self.add(selector.means, "the node that it selects");
         }
+
         for action in lab.commands.iter().chain(lab.faults) {
             if lab.label(LabelKey::Action(action.keyword())).is_none() {
                 self.add_keyword(action.keyword(), "name of a command or a fault");
             }
             self.add(action.means, "help for a command or a fault; keep the words in capitals");
         }
+
         for promise in lab.promises {
             self.add(promise.challenge, "what the fault search tries to do");
             self.add(promise.failure_description, "clause: the failure that it found");

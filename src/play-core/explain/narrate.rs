@@ -64,12 +64,14 @@ impl Narrator {
         if !facts.is_empty() {
             sentence = tr!("{event} ({changes})", event = sentence, changes = facts.join(", "));
         }
+
         let mut sentences = vec![tr!("{clause}.", clause = sentence)];
         if let Some(violation) = &step.violation {
             let invariant = keyword_label(violation.invariant);
             let why = &violation.why;
             sentences.push(tr!("This breaks {invariant}: {why}."));
         }
+
         // If the step violated an invariant, the sentence already describes the error. Add the stage change only if it
         // is a failure.
         let is_news =
@@ -92,6 +94,7 @@ impl Narrator {
             (Cause::Timer(_), Some(node)) => tr!("{node} {actions}", actions = format_list(&texts)),
             _ => self.with_reaction(event, step),
         };
+
         capitalized(&tr!("{clause}."))
     }
 
@@ -121,6 +124,7 @@ impl Narrator {
             step.cause,
             Cause::Timer(_) | Cause::Input { input: Input::FireTimer(..), .. }
         );
+
         if !texts.is_empty() {
             let actions = format_list(&texts);
             return match (by_timer, texts.len()) {
@@ -130,6 +134,7 @@ impl Narrator {
                 (false, _) => tr!("{event}, {actions}"),
             };
         }
+
         match (describe_sent(step), &step.cause) {
             (Some((kind, nodes)), _) if by_timer => tr!("{event}: it sends {kind} to {nodes}"),
             (Some((kind, nodes)), _) => tr!("{event} and sends {kind} to {nodes}"),
@@ -144,6 +149,7 @@ impl Narrator {
         let mut words = 0;
         let printed = step.fired.iter().filter(|firing| firing.rule == PRINT_RULE).count();
         let several = trn!(printed, "prints {printed} line", "prints {printed} lines");
+
         for firing in &step.fired {
             let Some(say) = self.rule_texts.get(firing.rule) else { continue };
             // Summarize several printed lines as a count, to keep the sentence short. The console shows the full
@@ -151,6 +157,7 @@ impl Narrator {
             let say = if firing.rule == PRINT_RULE && printed > 1 { &several } else { *say };
             // The text after a colon gives a reason, and does not count towards the word limit.
             words += say.split(": ").next().unwrap_or(say).split(' ').count();
+
             let say = say_why(translate(say), &firing.because);
             if texts.contains(&say) {
                 continue;
@@ -271,11 +278,13 @@ pub(crate) fn describe_link_settings(settings: &LinkSettings) -> String {
         Latency::LogNormal { median, .. } => tr!("takes about {median}"),
         Latency::Pareto { min, .. } => tr!("takes {min} or longer"),
     };
+
     let shares = [
         (msg!("loses {share}"), settings.loss),
         (msg!("doubles {share}"), settings.duplication),
         (msg!("damages {share}"), settings.corruption),
     ];
+
     let does = shares.into_iter().filter(|(_, share)| *share != Ppm::NEVER);
     let does = does.map(|(template, share)| language::format(template, &[&share]));
     format_list(&[takes].into_iter().chain(does).collect::<Vec<_>>())
@@ -302,6 +311,7 @@ fn describe_changes(step: &Step, so_far: &str) -> Vec<String> {
         (field, Value::None) => Some(tr!("no {field}", field = field_name(field))),
         (field, new) => Some(describe_field(field, new)),
     };
+
     step.changes.iter().filter(|change| change.notable).filter_map(fact).collect()
 }
 
@@ -319,6 +329,7 @@ fn most_important_stage_change(changes: &[StageChange]) -> Option<&StageChange> 
         FaultStage::Activated => 1,
         FaultStage::Introduced => 0,
     };
+
     changes.iter().filter(|change| weight(change) > 0).max_by_key(weight)
 }
 
@@ -391,6 +402,7 @@ when sent Hello n2 *: hurry it
 when sent Hello n2 *: corrupt it
 +0ms stop
 ";
+
         let acts = narrate_script(text, |step| matches!(step.cause, Cause::Input { .. }));
         let expected = [
             "The network is partitioned: n1 and n2 separated from n3.",
@@ -414,12 +426,14 @@ when sent Hello n2 *: corrupt it
             "n1 crashes. Error: a node is down.",
             "n1 restarts.",
         ];
+
         assert_eq!(acts[..expected.len()], expected);
         let to_messages = &acts[expected.len()..];
         assert!(
             to_messages.iter().all(|narrated| narrated.starts_with("Hello from n2 to n")),
             "{acts:#?}"
         );
+
         let prefix_length = "Hello from n2 to n1 ".len();
         let verbs: Vec<&str> =
             to_messages.iter().map(|narrated| &narrated[prefix_length..]).collect();
@@ -466,10 +480,12 @@ when sent Hello n2 *: corrupt it
         };
         let lost = losses("lab ring nodes=2\n300ms crash n2\n+1s stop\n");
         assert!(lost.starts_with("Hello from n1 is lost: n2 is down."), "{lost}");
+
         let lost = losses("lab ring nodes=2\n300ms cut n1 n2\n+1s stop\n");
         assert!(lost.starts_with("Hello from n1 to n2 is lost: the link is cut."), "{lost}");
         let lost = losses("lab ring nodes=2\n300ms link n1 n2 loss=100%\n+1s stop\n");
         assert!(lost.starts_with("Hello from n1 to n2 is lost in transit."), "{lost}");
+
         let lost = losses("lab ring nodes=2\nwhen sent Hello n1 *: drop it\n+1s stop\n");
         assert!(lost.starts_with("Hello from n1 to n2 was dropped and never arrives."), "{lost}");
         let lost = losses("lab ring nodes=2\nwhen sent Hello n1 *: corrupt it\n+1s stop\n");

@@ -41,6 +41,7 @@ pub fn check_placeholders(text: &str, lab: &Lab) -> Result<(), String> {
     if text.matches('{').count() != text.matches('}').count() {
         return Err("a brace is missing: a role must be written between `{` and `}`".into());
     }
+
     for part in text.split('{').skip(1) {
         let word = part.split('}').next().unwrap_or_default();
         let mut known = lab.all_selectors().map(|definition| definition.name);

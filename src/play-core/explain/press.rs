@@ -62,6 +62,7 @@ impl Presses {
         let kept = self.0.iter().take_while(|press| press.inputs[0].time < changed_at);
         let mut presses: Vec<Press> = kept.cloned().collect();
         let new = &inputs[inputs.partition_point(|recorded| recorded.time < changed_at)..];
+
         let story = Story::of(session);
         for mut instant in new.chunk_by(|one, next| one.time == next.time) {
             while let Some(first) = instant.first() {
@@ -77,6 +78,7 @@ impl Presses {
                         matches.chain(story_press).max_by_key(|(count, _)| *count)?;
                     Some((count, label.map(|it| session.lab().with_node_names(&it))))
                 };
+
                 let (count, button) = suggested().unwrap_or_else(|| (count_alike(instant), None));
                 let inputs = instant[..count].iter().copied().cloned().collect();
                 presses.push(Press { inputs, button });
@@ -125,10 +127,12 @@ fn match_suggestion(before: &dyn Run, inputs: &[&Recorded]) -> Option<(usize, Op
         let Input::Fault(node, _) = input else { return false };
         scene.nodes.iter().any(|it| it.id == *node && it.condition != Condition::Up)
     };
+
     let matched = |action: &SuggestedAction| {
         let mut run = before.snapshot();
         let mut count = 0;
         let mut is_whole = true;
+
         // A press skips the inputs that the run rejects, such as the crash of a node that is already down.
         for input in &action.inputs {
             if run.apply(input).is_err() {
@@ -138,8 +142,10 @@ fn match_suggestion(before: &dyn Run, inputs: &[&Recorded]) -> Option<(usize, Op
             inputs.get(count).filter(|recorded| recorded.input == *input)?;
             count += 1;
         }
+
         (count > 0).then(|| (count, is_whole.then(|| action.label.clone())))
     };
+
     let suggested = scene.stage.acts.iter().rev();
     let candidates = suggested.filter(|action| action.inputs.contains(&inputs[0].input));
     candidates.filter_map(matched).max_by_key(|(count, label)| (*count, label.is_some()))
@@ -156,5 +162,6 @@ fn count_alike(inputs: &[&Recorded]) -> usize {
         }
         _ => false,
     };
+
     1 + inputs[1..].iter().take_while(|recorded| is_alike(&recorded.input)).count()
 }

@@ -41,6 +41,7 @@ impl Cell {
             Some(Span::ZERO) => format_span(Span::ZERO),
             Some(gap) => format!("+{}", format_span(gap)),
         };
+
         match reached
             .by
             .filter(|_| matches!(self.stage, FaultStage::Detected | FaultStage::FalseAlarm))
@@ -105,6 +106,7 @@ pub fn strip_row(fault: Option<&FaultRecord>) -> StripRow {
             stage_cell(stage, state, reached, fault)
         })
         .collect();
+
     let exit = fault.and_then(side_exit_cell);
     StripRow { cells, exit }
 }
@@ -169,6 +171,7 @@ pub fn strip_faults(faults: &[FaultRecord], chosen: Option<usize>) -> Vec<usize>
             }
         }
     }
+
     (0..faults.len()).filter(|index| shown.contains(index)).collect()
 }
 
@@ -183,11 +186,13 @@ fn side_exit_cell(fault: &FaultRecord) -> Option<Cell> {
         matches!(reached.stage, FaultStage::Latent | FaultStage::Masked | FaultStage::FalseAlarm)
     })?;
     let now = fault.stage() == reached.stage;
+
     // Hide the latent or masked stage if the fault later did harm.
     let is_masked = reached.stage == FaultStage::Masked && !fault.has(FaultStage::Error);
     if !now && !is_masked && reached.stage != FaultStage::FalseAlarm {
         return None;
     }
+
     let state = if now { CellState::Now } else { CellState::Done };
     Some(stage_cell(reached.stage, state, Some(reached.clone()), Some(fault)))
 }
@@ -198,6 +203,7 @@ fn reached_in_current_episode(fault: &FaultRecord, stage: FaultStage) -> Option<
     if matches!(stage, FaultStage::Introduced | FaultStage::Activated) {
         return fault.reached(stage);
     }
+
     let mut episode: Vec<&HistoryEntry> = Vec::new();
     for reached in &fault.history {
         let recovered = episode.iter().any(|reached| reached.stage == FaultStage::Recovered);
@@ -206,6 +212,7 @@ fn reached_in_current_episode(fault: &FaultRecord, stage: FaultStage) -> Option<
         }
         episode.push(reached);
     }
+
     episode.into_iter().rev().find(|reached| reached.stage == stage)
 }
 
@@ -222,6 +229,7 @@ mod tests {
             by: None,
             note: String::new(),
         });
+
         FaultRecord {
             id: FaultId(1),
             what: "crash n1".into(),
@@ -244,6 +252,7 @@ mod tests {
         };
         let on = fault_with_history(&[(FaultStage::Introduced, 1)]);
         let faults = [on.clone(), over.clone(), on, over.clone(), over];
+
         assert_eq!(strip_faults(&faults, None), [0, 2, 4]);
         assert_eq!(strip_faults(&faults, Some(1)), [0, 1, 2]);
         assert_eq!(strip_faults(&faults, Some(9)), [0, 2, 4]);
@@ -266,6 +275,7 @@ mod tests {
             (FaultStage::Error, 130),
             (FaultStage::Failure, 400),
         ])));
+
         assert_eq!(cell_states(&row), [Done, Done, Done, Now, Ahead, Ahead]);
         let gaps: Vec<_> = row.cells.iter().map(|cell| cell.gap).collect();
         let ms = |ms| Some(Span::from_ms(ms));
@@ -282,6 +292,7 @@ mod tests {
             (FaultStage::Recovered, 200),
             (FaultStage::Error, 300),
         ])));
+
         assert_eq!(row.cells[2].reached.as_ref().unwrap().time, Time(300_000));
         assert_eq!(row.cells[3].reached, None, "the failure belongs to the previous incident");
         assert_eq!(row.cells[5].reached, None);
@@ -298,6 +309,7 @@ mod tests {
             (FaultStage::Error, 300),
             (FaultStage::Failure, 300),
         ])));
+
         assert_eq!(row.cells[5].reached, None, "users are not served now");
     }
 
@@ -309,6 +321,7 @@ mod tests {
             (FaultStage::Masked, 9),
         ]);
         assert_eq!(strip_row(Some(&masked)).exit.unwrap().stage, FaultStage::Masked);
+
         let awake = fault_with_history(&[
             (FaultStage::Introduced, 1),
             (FaultStage::Latent, 2),

@@ -26,6 +26,7 @@ impl<T: Task> Schedule<T> {
             let wanted: Vec<T> = job.upcoming().take(self.lookahead).collect();
             self.started.retain(|(task, _)| wanted.contains(task));
         }
+
         let task = job
             .upcoming()
             .take(self.lookahead)

@@ -36,6 +36,7 @@ pub fn run<J: Job>(
     let (send_task, tasks) = mpsc::channel::<J::Task>();
     let (send_output, outputs) = mpsc::channel();
     let tasks = &Mutex::new(tasks);
+
     let is_over = &AtomicBool::new(false);
     thread::scope(|scope| {
         for send_output in vec![send_output; threads] {
@@ -50,6 +51,7 @@ pub fn run<J: Job>(
                     _ = send_output.send((task, result));
                 }
             };
+
             thread::Builder::new()
                 .stack_size(STACK_SIZE)
                 .spawn_scoped(scope, serve)

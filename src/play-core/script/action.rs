@@ -120,6 +120,7 @@ impl Template {
             verb if MESSAGE_VERBS.contains(&verb) => 1,
             _ => words.len(),
         };
+
         words.into_iter().take(named).skip(1)
     }
 
@@ -132,10 +133,12 @@ impl Template {
             Input::Set(..) => &[],
             _ => &words[1..],
         };
+
         let mut parts = named.iter().flat_map(|word| word.text.split('|'));
         let open = parts.any(|part| {
             part == "it" || names.node(part).is_ok_and(|node| node.to_string() != part)
         });
+
         // Link settings without a latency use the lab's default, which is known only at run time.
         let uses_default_latency = matches!(input, Input::Link(..))
             && !words.iter().any(|word| word.text.starts_with("latency="));
@@ -143,6 +146,7 @@ impl Template {
         if !open && !is_described && !uses_default_latency {
             return Ok(Template(TemplateForm::Resolved(input)));
         }
+
         let texts: Vec<&str> = words.iter().map(|word| word.text).collect();
         Ok(Template(TemplateForm::Unresolved(texts.join(" "))))
     }
@@ -177,6 +181,7 @@ pub(super) fn words(text: &str, column: usize) -> Vec<Word<'_>> {
             (None, true) | (Some(_), false) => {}
         }
     }
+
     if let Some((from, at)) = begin {
         words.push(Word::new(column + at, &text[from..]));
     }
@@ -225,6 +230,7 @@ fn read(words: &[Word<'_>], names: &dyn Names) -> ParseResult<Input> {
             return Err(ParseError { column: verb.column, message });
         }
     };
+
     match reader.words.get(reader.next_index) {
         None => Ok(input),
         Some(word) => {
@@ -284,6 +290,7 @@ impl<'a> ActionParser<'a> {
             }
             _ => return self.parse_message_id(),
         };
+
         self.next_index = words.len();
         let message = match words[1].text {
             "all" => self.names.each_message(&pattern),
@@ -332,6 +339,7 @@ impl<'a> ActionParser<'a> {
                 }
             }
         }
+
         if groups.len() < 2 || groups.iter().any(Vec::is_empty) {
             let message = "expected groups of nodes such as n1 n2 | n3 n4 n5".to_string();
             return Err(ParseError { column: self.end_column(), message });

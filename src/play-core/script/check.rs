@@ -54,6 +54,7 @@ pub fn find(script: &Script, text: &str) -> Result<Vec<Finding>, ScriptError> {
         column: 1,
         message,
     })?;
+
     let mut timeline = TimingChecker::default();
     let mut findings = Vec::new();
     let programs = run.program().map(|state| state.nodes).unwrap_or_default();
@@ -68,6 +69,7 @@ pub fn find(script: &Script, text: &str) -> Result<Vec<Finding>, ScriptError> {
         };
         findings.push(Finding { error, is_fatal: false });
     }
+
     let mut typed = clean::lines(text);
     for line in &script.lines {
         let Some(typed) = typed.find(|typed| typed.number == line.number) else { break };
@@ -75,6 +77,7 @@ pub fn find(script: &Script, text: &str) -> Result<Vec<Finding>, ScriptError> {
         let late = timeline.check_timing(line, &words);
         let fatal = unknown_node_error(line, &words, &*run, script.setup.lab());
         let is_fatal = fatal.is_some();
+
         let found = fatal
             .or_else(|| {
                 let (is_expected, message) = condition_error(line, script.setup.lab(), &*run)?;
@@ -101,6 +104,7 @@ pub fn find(script: &Script, text: &str) -> Result<Vec<Finding>, ScriptError> {
             })
             .or_else(|| rejected_request_error(line, &words, run.as_ref()))
             .or(late);
+
         if let Some(ParseError { column, message }) = found {
             let error = ScriptError { line: line.number, column, message };
             findings.push(Finding { error, is_fatal });
@@ -130,6 +134,7 @@ impl TimingChecker {
                 format!("the run ends at the `stop` in line {stop}: nothing after it runs");
             return Some(ParseError { column, message });
         }
+
         match line.trigger {
             Trigger::At(time) if time < self.earliest_time => {
                 let before = self.earliest_time;
@@ -171,6 +176,7 @@ fn unknown_node_error(
     let named = arguments.filter_map(|word| parse_node_id(lab, &word).ok());
     let (unknown, message) =
         named.into_iter().find_map(|it| Some((it, Party::Node(it).check(run).err()?)))?;
+
     // One word may hold several nodes, as in `n1|n2`, and one name may span two words, as in `node 1`.
     let mut pairs = words.iter().zip(words.iter().skip(1).map(Some).chain([None]));
     let position = pairs.find(|(word, next)| {
@@ -214,6 +220,7 @@ fn rejected_request_error(line: &Line, words: &[Word<'_>], run: &dyn Run) -> Opt
     let Action::Input(template) = &line.act else { return None };
     let input = template.fixed()?;
     let (Input::Command(node, request) | Input::Fault(node, request)) = input else { return None };
+
     let mut message = run.snapshot().apply(input).err()?.0;
     // Suggest `put x 1` for `put x=1`.
     let with_spaces = request.replace(['=', ','], " ");
@@ -222,12 +229,14 @@ fn rejected_request_error(line: &Line, words: &[Word<'_>], run: &dyn Run) -> Opt
         Input::Command(..) => Input::Command(*node, with_spaces.clone()),
         _ => Input::Fault(*node, with_spaces.clone()),
     };
+
     if with_spaces != *request
         && !message.contains(&with_spaces)
         && run.snapshot().apply(&suggestion).is_ok()
     {
         message = format!("{message}; did you mean `{with_spaces}`?");
     }
+
     // The command or fault extends to the end of the line.
     let first = words.len().saturating_sub(request.split(' ').count());
     Some(ParseError { column: words.get(first).map_or(1, |word| word.column), message })

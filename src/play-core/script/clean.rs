@@ -32,6 +32,7 @@ pub fn lines(text: &str) -> impl Iterator<Item = CleanLine<'_>> {
         rest = Some(if end == '\r' { after.strip_prefix('\n').unwrap_or(after) } else { after });
         Some(&text[..at])
     };
+
     std::iter::from_fn(next).enumerate().map(|(index, typed)| {
         let fence = typed.trim().strip_prefix("```").is_some_and(|kind| !kind.contains(['`', ' ']));
         let line = if fence { "" } else { typed };
@@ -50,6 +51,7 @@ pub(super) fn clean_line(line: &str) -> CleanLine<'_> {
             original: line,
         };
     }
+
     let mut text = String::new();
     let mut columns = Vec::new();
     for (index, c) in line.chars().enumerate() {
@@ -58,6 +60,7 @@ pub(super) fn clean_line(line: &str) -> CleanLine<'_> {
             columns.push(index + 1);
         }
     }
+
     let prose = line.chars().filter_map(in_prose).collect();
     CleanLine { number: 1, text: Cow::Owned(text), prose, columns, original: line }
 }

@@ -85,6 +85,7 @@ impl Comparison {
             let metrics = quoted_list(metrics.iter().map(|it| it.name));
             return Err(tr!("`{text}` names no metric; the metrics are {metrics}"));
         };
+
         let (operator, typed) = split_operator(rest);
         let value = match *unit {
             TIME_UNIT if typed != "0" => Value::Number(values::span(typed, "")?.us()),
@@ -103,6 +104,7 @@ impl Comparison {
         let mut nodes = run.outline().nodes;
         // A role may pass to any node.
         nodes.retain(|it| matches!(owner, Party::Selector(_)) || owner.includes(it.id, run));
+
         let fields = || nodes.iter().flat_map(|it| &it.view.fields);
         let found = split_name(text, |typed| match fields().find(|it| is_name(typed, it.name)) {
             Some(it) => Some((it.name, FieldType::of(it.name, &it.value, run.field_types()))),
@@ -112,6 +114,7 @@ impl Comparison {
             let fields = quoted_list(fields().map(|it| it.name));
             return Err(tr!("`{text}` names no field of {owner}; its fields are {fields}"));
         };
+
         let (operator, typed) = split_operator(rest);
         let is_equality = operator.contains(&Less) == operator.contains(&Greater);
         let test = match parse_value(typed, kind, lab, run)? {
@@ -126,6 +129,7 @@ impl Comparison {
                 ));
             }
         };
+
         Ok(Comparison { owner: Some(owner), name: name.into(), test })
     }
 

@@ -29,6 +29,7 @@ impl Predicate {
             Condition::Verdict(verdict) => Test::Verdict(verdict),
             Condition::Shows(..) => Test::Comparison(condition.to_string(), Default::default()),
         };
+
         Predicate { lab, is_negated: false, test }
     }
 }

@@ -76,6 +76,7 @@ pub(super) fn diagnose_action(words: &[Word<'_>], lab: &Lab) -> Option<ParseErro
         let request = join_words(&rest[if has_part { 0 } else { index }..]);
         ("is not an action", format!("{verb} {part} {request}"))
     };
+
     let message = format!("`{}` {problem}; did you mean `{suggestion}`?", first.text);
     Some(ParseError { column: first.column, message })
 }
@@ -87,6 +88,7 @@ pub(super) fn fill_in_part(message: &str, setup: &Setup) -> Option<String> {
     while run.next_at() == Some(Time::ZERO) {
         run.skip();
     }
+
     run.scene().nodes.iter().find_map(|node| {
         let name = node.id.to_string();
         let action = suggestion.replacen(PLACEHOLDER, name.trim_end_matches(char::is_numeric), 1);

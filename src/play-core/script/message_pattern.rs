@@ -43,6 +43,7 @@ impl MessagePattern {
                 "expected a kind of message, a sender and a receiver; `*` matches any",
             );
         };
+
         let [from, to] = [from, to].map(|word| match word.text {
             "*" => Ok(Party::Anybody),
             name => locate_error_at_word(word, party(name)),
@@ -82,10 +83,12 @@ impl MessagePattern {
         let Some(fewest) = open.iter().map(|it| self.mismatches(it, run)).min() else {
             return Err("no message is in flight; fire a timer or send a command first".into());
         };
+
         let closest = open.iter().filter(|it| self.mismatches(it, run) == fewest);
         if fewest == 0 {
             return Ok(closest.map(|it| it.id).collect());
         }
+
         let closest: Vec<_> =
             closest.take(LISTED_MAX).map(|it| format!("`{}`", MessagePattern::from(it))).collect();
         Err(format!("no such message is in flight; the most similar: {}", closest.join(", ")))

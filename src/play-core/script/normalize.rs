@@ -32,6 +32,7 @@ pub(super) fn normalize_line(words: &[Word<'_>], lab: &Lab) -> NormalizedLine {
     {
         tokens.remove(0);
     }
+
     // Move a trailing time to the front, as in `crash n3 at 1s`.
     if tokens.first().is_some_and(|first| suggest::action_verbs().any(|verb| first.is_word(verb)))
         && let Some(at) = tokens.iter().rposition(|token| token.is_word("at"))
@@ -40,6 +41,7 @@ pub(super) fn normalize_line(words: &[Word<'_>], lab: &Lab) -> NormalizedLine {
         tokens.remove(at);
         tokens.rotate_left(at);
     }
+
     let Some(first) = tokens.first() else { return NormalizedLine(tokens) };
     let (mut normalized, from) = if first.is_word("when") || first.is_word("every") {
         let colon = tokens.iter().position(|token| token.text.contains(':'));
@@ -75,11 +77,13 @@ pub(super) fn normalize_setup(
             _ => normalized.push(Token { column: token.column, text }),
         }
     }
+
     if let Some(name) = normalized.first().and_then(|first| first.text.strip_prefix("lab=")) {
         let name = Token { column: normalized[0].column + 4, text: name.to_string() };
         normalized[0].text = "lab".into();
         normalized.insert(1, name);
     }
+
     // A title may have several words, so take the longest match.
     for count in (1..normalized.len().min(6)).rev() {
         let typed: String = normalized[1..=count].iter().map(|token| token.text.as_str()).collect();
@@ -89,6 +93,7 @@ pub(super) fn normalize_setup(
             break;
         }
     }
+
     NormalizedLine(normalized)
 }
 
@@ -139,6 +144,7 @@ fn tokenize(words: &[Word<'_>]) -> Vec<Token> {
         {
             text = text.replace(entity, sign);
         }
+
         let comment = text.find('#');
         text.truncate(comment.unwrap_or(text.len()));
         let begin = text.chars().take_while(|c| is_quote(*c)).count();
@@ -146,10 +152,12 @@ fn tokenize(words: &[Word<'_>]) -> Vec<Token> {
         if !text.is_empty() {
             tokens.push(Token { column: word.column + begin, text: text.to_string() });
         }
+
         if comment.is_some() {
             break;
         }
     }
+
     if let Some(last) = tokens.last_mut() {
         let end = |c: char| matches!(c, '.' | ';' | ',') || is_quote(c);
         last.text.truncate(last.text.trim_end_matches(end).len());
@@ -162,9 +170,11 @@ fn tokenize(words: &[Word<'_>]) -> Vec<Token> {
 fn strip_list_marker(mut tokens: Vec<Token>) -> Vec<Token> {
     const BULLETS: [char; 12] = ['•', '◦', '▪', '‣', '·', '●', '○', '■', '►', '➢', '\u{f0b7}', '>'];
     let Some([first, second, ..]) = tokens.get_mut(..) else { return tokens };
+
     let number = first.text.trim_start_matches('(');
     let number = number.strip_suffix(['.', ')']).unwrap_or_default();
     let digits = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
+
     // `1. 250s` may be a time with a stray space rather than a list item.
     let broken = first.text.ends_with('.') && digits(second.text.get(..3).unwrap_or_default());
     if ["-", "*"].contains(&first.text.as_str()) || digits(number) && !broken {
@@ -193,6 +203,7 @@ fn merge_time(tokens: &[Token]) -> (Vec<Token>, usize) {
             return (vec![Token { column: tokens[0].column, text }], count);
         }
     }
+
     let first = Token { text: tokens[0].text.to_lowercase(), ..tokens[0].clone() };
     (vec![first], 1)
 }
@@ -202,6 +213,7 @@ fn normalize_condition_tokens(tokens: &[Token]) -> Vec<Token> {
     if let Some(verdict) = normalize_verdict(tokens) {
         return verdict;
     }
+
     let sent = tokens.iter().position(|token| token.is_word("sent"));
     let kind = sent.map_or(tokens.len(), |sent| sent + 1);
     let mut normalized = normalize_nodes(&tokens[..kind]);
@@ -223,9 +235,11 @@ fn normalize_verdict(tokens: &[Token]) -> Option<Vec<Token>> {
         ["no", ..] => words[start - 1] = "not",
         _ => {}
     }
+
     if let [count, "fault" | "faults"] = words[start..] {
         words[start..].copy_from_slice(&["faults", count]);
     }
+
     let is_verdict = |word: &&str| verdict::verdict_keywords().any(|first| first == *word);
     words.iter().take(start + 1).any(is_verdict).then_some(())?;
     let token =
@@ -242,6 +256,7 @@ fn normalize_nodes(tokens: &[Token]) -> Vec<Token> {
         Some(format!("{}{colon}", values::node(name).ok()?))
     };
     let mut normalized = Vec::new();
+
     let mut index = 0;
     while let Some(token) = tokens.get(index) {
         let called = token.is_node_prefix();
@@ -272,6 +287,7 @@ fn normalize_node_pair(tokens: &[Token]) -> Vec<Token> {
             None => separated.push(token.clone()),
         }
     }
+
     normalize_nodes(&separated)
 }
 
@@ -284,6 +300,7 @@ fn normalize_action_tokens(tokens: &[Token], lab: &Lab) -> Vec<Token> {
         "kill" => "crash".to_string(),
         verb => verb.to_string(),
     };
+
     let rest = match verb.as_str() {
         "command" | "fault" => normalize_command_or_fault(rest),
         "set" => normalize_set(rest, lab),
@@ -304,6 +321,7 @@ fn normalize_action_tokens(tokens: &[Token], lab: &Lab) -> Vec<Token> {
         "cut" | "heal" => normalize_node_pair(rest),
         _ => merge_trailing_value(normalize_nodes(rest), &verb),
     };
+
     let mut normalized = vec![Token { column: first.column, text: verb }];
     normalized.extend(rest);
     normalized
@@ -329,6 +347,7 @@ fn merge_trailing_value(mut tokens: Vec<Token>, verb: &str) -> Vec<Token> {
         "skew" => values::skew(&text, "").ok().map(|ppm| format!("{ppm:+}ppm")),
         _ => None,
     };
+
     if let (Some(text), Some(first)) = (value, tokens.get(from)) {
         let column = first.column;
         tokens.truncate(from);
@@ -361,6 +380,7 @@ fn normalize_set(tokens: &[Token], lab: &Lab) -> Vec<Token> {
     let value = read.map_or_else(|| value.to_string(), |value| value.to_string());
     let column =
         tokens.get(1).map_or(first.column + name.chars().count() + 1, |token| token.column);
+
     let mut normalized = vec![Token { column: first.column, text: name }];
     if !value.is_empty() {
         normalized.push(Token { column, text: value });
@@ -382,6 +402,7 @@ fn normalize_partition(tokens: &[Token]) -> Vec<Token> {
                 separated.push(Token { column, text: name.to_string() });
                 after_bracket = false;
             }
+
             column += part.chars().count();
             if part.ends_with(GROUP_ENDS) && !after_bracket {
                 separated.push(Token { column: column - 1, text: "|".into() });
@@ -389,6 +410,7 @@ fn normalize_partition(tokens: &[Token]) -> Vec<Token> {
             }
         }
     }
+
     if after_bracket {
         separated.pop();
     }
@@ -403,6 +425,7 @@ fn normalize_link(tokens: &[Token]) -> Vec<Token> {
         if tokens[at].text.starts_with('=') { at.saturating_sub(1) } else { at }
     });
     let mut normalized = normalize_node_pair(&tokens[..first]);
+
     let mut settings: Vec<Token> = Vec::new();
     for (index, token) in tokens.iter().enumerate().skip(first) {
         let next = tokens.get(index + 1);
@@ -413,6 +436,7 @@ fn normalize_link(tokens: &[Token]) -> Vec<Token> {
             _ => settings.push(token.clone()),
         }
     }
+
     for setting in &mut settings {
         setting.text = normalize_link_setting(&setting.text);
     }

@@ -22,6 +22,7 @@ impl Party {
         if nodes.iter().any(|node| name.covers(*node)) {
             return Ok(());
         }
+
         let known: Vec<String> = nodes.iter().map(NodeId::to_string).collect();
         let twin = nodes.iter().find(|node| node.number() == name.number());
         let message = match twin

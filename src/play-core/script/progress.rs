@@ -96,6 +96,7 @@ impl ScriptProgress {
         let past = |change: &StateChange| (change.position, change.time) <= here;
         let mut changes = self.state_changes.clone();
         changes.truncate(changes.partition_point(past));
+
         let change = changes.last().expect("the first state is at position 0");
         let last = if change.position < here.0 { last } else { None };
         let runner = self.runner.with_restored_state(&change.state, last, run);

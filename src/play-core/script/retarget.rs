@@ -15,9 +15,11 @@ impl Script {
         let retarget = |node: &mut NodeId| *node = counterpart(*node, &old, &new).unwrap_or(*node);
         let mut lines = self.lines.clone();
         lines.retain(|line| !matches!(line.act, Action::Expect(_)));
+
         for line in &mut lines {
             let Action::Input(template) = &line.act else { continue };
             let Some(mut input) = template.fixed().cloned() else { continue };
+
             match &mut input {
                 // A command for a part, such as a new setting, is meant for all of its replicas.
                 Input::Command(node, _) if *node == node.group() => {
@@ -43,6 +45,7 @@ impl Script {
             }
             line.act = input.into();
         }
+
         Script { setup, lines, digest: None }
     }
 }
@@ -68,9 +71,11 @@ fn counterpart(node: NodeId, old: &[SceneNode], new: &[SceneNode]) -> Option<Nod
             return None;
         }
     }
+
     if node == node.group() && old.iter().all(|it| it.id != node) {
         return Some(part);
     }
+
     let replicas = new.iter().map(|it| it.id).filter(|it| part.covers(*it));
     replicas.take(node.number().max(1).into()).last()
 }

@@ -145,6 +145,7 @@ impl ScriptPlayer {
         if self.run.next_step() >= self.limits.steps {
             return None;
         }
+
         let until = run_deadline(&self.runner, self.limits);
         let line = self.runner.state().next_line_index();
         let step = self.run.next_step();
@@ -152,9 +153,11 @@ impl ScriptPlayer {
             process_next_due(self.run.as_mut(), Some(&mut self.runner), until, self.recording);
         let is_reported =
             matches!(&turn, PlaybackEvent::Problem(it) if it.kind == ProblemKind::Late);
+
         if self.runner.state().next_line_index() > line && !is_reported {
             self.late_lines.extend(self.runner.late_problem(line, step));
         }
+
         match &turn {
             PlaybackEvent::Problem(problem) => self.problems.push(problem.clone()),
             PlaybackEvent::Stop | PlaybackEvent::Idle => return None,
@@ -175,6 +178,7 @@ impl ScriptPlayer {
             }
             self.problems.push(problem);
         }
+
         let holds = |goal: &Definition| {
             (goal.name, run.holds(goal.name) == Some(true) && !run.is_undecided(goal.name))
         };
@@ -301,6 +305,7 @@ fn run_next_event(
         }
         return PlaybackEvent::Idle;
     }
+
     let step = match recording {
         Recording::Full => run.step(),
         Recording::Outline => run.step_outline(),
@@ -309,6 +314,7 @@ fn run_next_event(
             None
         }
     };
+
     if let Some(runner) = runner {
         runner.observe(step.as_deref(), run);
     }

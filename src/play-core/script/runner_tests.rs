@@ -20,6 +20,7 @@ fn play_script(text: &str) -> (Vec<(u64, Time, String)>, Vec<Step>, Outcome) {
         }
         steps.push(step.clone());
     });
+
     (inputs, steps, outcome.expect("the setup is valid"))
 }
 
@@ -113,6 +114,7 @@ fn a_failed_expectation_reports_the_actual_state() {
             (8, "expected `warm`, but it does not hold"),
         ]
     );
+
     assert!(outcome.problems.iter().all(|p| p.kind == ProblemKind::Expectation));
 }
 
@@ -150,6 +152,7 @@ fn runner_state_stops_changing_after_the_firing_limit() {
         parse_ring_script("lab ring greet_ms=1\nevery sent Hello * *: delay it 1ms\n").unwrap();
     let mut run = start_run(&script).unwrap();
     let mut runner = ScriptRunner::new(Rc::new(script), run.as_ref());
+
     let mut sent = 0;
     while sent < 2 * FIRINGS_MAX {
         let turn = process_next_due(
@@ -162,6 +165,7 @@ fn runner_state_stops_changing_after_the_firing_limit() {
             sent += step.sent.iter().filter(|sent| sent.message.kind == "Hello").count() as u32;
         }
     }
+
     let version = runner.state().version();
     assert!(version <= 3 * FIRINGS_MAX, "{version}");
 }

@@ -12,12 +12,14 @@ pub(super) fn lab_of(text: &str) -> Result<&'static Listing, String> {
     if design::lacks_lab_line(text) {
         return suggest::lab_named(design::LAB_ID);
     }
+
     let names: Vec<(&str, &'static str)> = catalogue::listing()
         .iter()
         .flat_map(|lab| [(lab.id, lab.id), (lab.title, lab.id)])
         .collect();
     let first = clean::lines(text).find(|line| !line.words().is_empty());
     let normalized = first.as_ref().map(|line| normalize::normalize_setup(&line.words(), &names));
+
     let words = normalized.as_ref().map(normalize::NormalizedLine::words).unwrap_or_default();
     match &words[..] {
         [first, name, ..] if first.text == "lab" => suggest::lab_named(name.text),
@@ -48,6 +50,7 @@ pub(super) fn change_setup(setup: &mut Setup, text: &str) -> Result<(), String> 
         changed = setup.clone();
         apply_settings(&mut changed, &normalize::normalize_setup(&words, &[]).words())
     });
+
     done.map_err(|error| error.message)?;
     *setup = changed;
     Ok(())
@@ -59,6 +62,7 @@ fn parse_setup(words: &[Word<'_>], labs: &[&'static Lab]) -> ParseResult<Setup> 
         let message = message.unwrap_or("expected a first line such as `lab raft seed=42`".into());
         return error_at_column(words[0].column, message);
     }
+
     let known = || labs.iter().map(|lab| lab.id).collect::<Vec<_>>().join(", ");
     let Some(name) = words.get(1) else {
         return error_at_column(end_column(words), format!("expected a lab: {}", known()));
@@ -75,6 +79,7 @@ fn parse_setup(words: &[Word<'_>], labs: &[&'static Lab]) -> ParseResult<Setup> 
             },
         );
     };
+
     let mut setup = Setup::new(lab, 1);
     apply_settings(&mut setup, &words[2..])?;
     Ok(setup)
@@ -83,6 +88,7 @@ fn parse_setup(words: &[Word<'_>], labs: &[&'static Lab]) -> ParseResult<Setup> 
 /// Applies `name=value` words, and rejects duplicate names.
 fn apply_settings(setup: &mut Setup, words: &[Word<'_>]) -> ParseResult<()> {
     let mut seen: Vec<&str> = Vec::new();
+
     for &word in words {
         let Some((name, value)) = word.text.split_once('=') else {
             return error_at_column(
@@ -95,9 +101,11 @@ fn apply_settings(setup: &mut Setup, words: &[Word<'_>]) -> ParseResult<()> {
                 },
             );
         };
+
         if seen.contains(&name) {
             return error_at_column(word.column, format!("`{name}` is given twice"));
         }
+
         seen.push(name);
         locate_error_at_word(word, apply_setting(setup, name, value))?;
     }

@@ -38,12 +38,14 @@ pub fn nearest_match<'a>(word: &str, known: impl Iterator<Item = &'a str>) -> Op
         3..=5 => 1,
         _ => 2,
     };
+
     // Break ties by the longest common prefix, because typos are more frequent at the end of a word.
     let rank = |known: &'a str| {
         let suggestion = normalize_name(known);
         let alike = typed.chars().zip(suggestion.chars()).take_while(|(one, other)| one == other);
         (strsim::osa_distance(&typed, &suggestion), usize::MAX - alike.count(), known)
     };
+
     known
         .map(rank)
         .filter(|(distance, ..)| *distance <= max_distance)
@@ -80,6 +82,7 @@ pub fn lab_named(name: &str) -> Result<&'static Listing, String> {
         let near = near.and_then(|near| {
             catalogue::listing().iter().find(|lab| [lab.id, lab.title].contains(&near))
         });
+
         let name: String = name.chars().take(30).collect();
         match near {
             Some(lab) => format!("there is no lab `{name}`; did you mean `{}`?", lab.id),
@@ -137,9 +140,11 @@ pub(super) fn diagnose_first_line(words: &[Word<'_>]) -> Option<String> {
             "this is the source of a web page; copy the script from the page itself".into(),
         );
     }
+
     if first.contains("time_us") || first.matches(',').count() > 1 {
         return Some("this is a table of a run, not a script; share the run as a script".into());
     }
+
     let lab = lab_named(first).ok()?;
     let more: String = words[1..].iter().map(|word| format!(" {}", word.text)).collect();
     Some(format!("expected a first line such as `lab raft`; did you mean `lab {}{more}`?", lab.id))
@@ -162,6 +167,7 @@ pub(super) fn diagnose_line(words: &[Word<'_>], lab: &Lab) -> Option<ParseError>
             format!("`{}` is not a trigger; did you mean `{suggestion}`?", first.text),
         );
     }
+
     let is_verb = |word: &Word<'_>| action_verbs().any(|verb| verb == word.text);
     if ["when", "every"].contains(&first.text) && !words.iter().any(|word| word.text.contains(':'))
     {
@@ -170,6 +176,7 @@ pub(super) fn diagnose_line(words: &[Word<'_>], lab: &Lab) -> Option<ParseError>
         for filler in [" then", ","] {
             condition.truncate(condition.trim_end_matches(filler).len());
         }
+
         let end = super::parse::end_column(words);
         return error_at(
             end,
@@ -179,6 +186,7 @@ pub(super) fn diagnose_line(words: &[Word<'_>], lab: &Lab) -> Option<ParseError>
             ),
         );
     }
+
     if is_verb(first) {
         let (last, before) = words.split_last()?;
         let suggestion = match values::time(last.text, "") {
@@ -190,6 +198,7 @@ pub(super) fn diagnose_line(words: &[Word<'_>], lab: &Lab) -> Option<ParseError>
             format!("expected a trigger such as a time first; did you mean `{suggestion}`?"),
         );
     }
+
     let colon = words.iter().position(|word| word.text.contains(':'));
     let at = colon.filter(|_| ["when", "every"].contains(&first.text)).map_or(1, |colon| colon + 1);
     diagnose_action(words.get(at..)?, lab)
@@ -203,12 +212,14 @@ pub(super) fn diagnose_action(words: &[Word<'_>], lab: &Lab) -> Option<ParseErro
         values::node(word).is_ok() || lab.all_selectors().any(|definition| definition.name == word)
     };
     let is_verb = |word: &str| action_verbs().any(|verb| verb == word);
+
     if let ("stop", Some(node)) = (first.text, words.get(1)) {
         return error_at(
             node.column,
             format!("`stop` ends the run; did you mean `crash {}`?", node.text),
         );
     }
+
     if let Some(next) = words.get(1) {
         let two = format!("{}{}", first.text, next.text);
         if let Some(verb) =
@@ -218,16 +229,19 @@ pub(super) fn diagnose_action(words: &[Word<'_>], lab: &Lab) -> Option<ParseErro
             return error_at(first.column, format!("did you mean `{}`?", suggestion.trim_end()));
         }
     }
+
     if lab.designer.is_some()
         && let Some(error) = design::diagnose_action(words, lab)
     {
         return Some(error);
     }
+
     let client = lab.params.iter().any(|param| param.name == "clients");
     let command_index = words
         .iter()
         .take(2)
         .position(|word| definition_for_verb(lab.commands, word.text).is_some());
+
     if let Some(command_index) = command_index
         && !is_verb(first.text)
     {
@@ -239,12 +253,14 @@ pub(super) fn diagnose_action(words: &[Word<'_>], lab: &Lab) -> Option<ParseErro
         } else {
             "n1"
         };
+
         let suggestion = format!("command {recipient} {}", join_words(&words[command_index..]));
         return error_at(
             first.column,
             format!("`{}` is not an action; did you mean `{suggestion}`?", first.text),
         );
     }
+
     if is_node(first.text)
         && let Some(verb) = words.get(1).filter(|word| is_verb(word.text))
     {
@@ -255,6 +271,7 @@ pub(super) fn diagnose_action(words: &[Word<'_>], lab: &Lab) -> Option<ParseErro
             format!("the action comes first; did you mean `{}`?", suggestion.trim_end()),
         );
     }
+
     diagnose_several_nodes(words)
 }
 
@@ -298,6 +315,7 @@ pub(super) fn suggest_command_or_fault(
     if count(definition.name) != count(text) {
         return Some(definition.example());
     }
+
     Some(format!("{} {values}", definition.name.split(' ').next()?).trim_end().to_string())
 }
 
@@ -338,6 +356,7 @@ mod tests {
         ] {
             assert_eq!(nearest_match(word, known()), suggestion, "{word}");
         }
+
         assert!(did_you_mean("аgreed", known()).contains("Cyrillic"));
     }
 }

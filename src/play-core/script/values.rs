@@ -29,6 +29,7 @@ pub fn span(text: &str, unit: &str) -> Result<Span, String> {
     let written = canonical_unit(if typed_unit.is_empty() { unit } else { typed_unit });
     let error_message = || tr!("`{typed}` is not a time; write it like 1.25s, 150ms or 20us");
     let (Some(written), false) = (written, number.is_empty()) else { return Err(error_message()) };
+
     let seconds = |number: &str| number.parse::<Span>().map_err(|_| error_message());
     if written == "min" {
         let minutes = seconds(&format!("{}s", normalize_decimal(number, "s")?))?;
@@ -37,6 +38,7 @@ pub fn span(text: &str, unit: &str) -> Result<Span, String> {
             "`{typed}` is in minutes, which scripts do not support; write {seconds}"
         ));
     }
+
     let read = format!("{}{written}", normalize_decimal(number, written)?).parse();
     read.map_err(|why: String| {
         if why.contains("finer") {
@@ -55,6 +57,7 @@ pub fn time(text: &str, unit: &str) -> Result<Time, String> {
     } else {
         span
     };
+
     let time = Time(span?.0);
     if time > TIME_MAX {
         return Err(format!("`{}` is too late; the limit is one day", clean_value(text)));
@@ -70,6 +73,7 @@ pub fn share(text: &str, unit: &str) -> Result<Ppm, String> {
     if canonical_unit(typed_unit) == Some("%") && !number.is_empty() {
         return format!("{}%", normalize_decimal(number, "%")?).parse();
     }
+
     let whole = typed_unit.is_empty() && number.bytes().all(|byte| byte.is_ascii_digit());
     match format!("{number}%").parse::<Ppm>() {
         Ok(share) if whole => Err(tr!("`{typed}` has no unit; did you mean {share}?")),
@@ -101,6 +105,7 @@ pub fn skew(text: &str, unit: &str) -> Result<i32, String> {
         Some(size) => (-1, size),
         None => (1, typed.strip_prefix('+').unwrap_or(&typed)),
     };
+
     let (number, typed_unit) = split_number_and_unit(size);
     let ppm = match canonical_unit(if typed_unit.is_empty() { unit } else { typed_unit }) {
         Some("%") => share(number, "%").ok().and_then(|share| i32::try_from(share.0).ok()),
@@ -130,6 +135,7 @@ pub(super) fn node_or_correction(text: &str) -> Result<NodeId, Option<NodeId>> {
     let (letter, rest) = called.unwrap_or(("", &name));
     let rest = rest.trim_start();
     let digits = rest.trim_start_matches(|c: char| c.is_ascii_lowercase());
+
     // A letter before the number overrides the letter that the word "node" or "client" implies. For example, the user
     // interface calls gateway g1 "node g1".
     let letter =
@@ -148,6 +154,7 @@ pub(super) fn time_suggestion(word: &str) -> Option<String> {
             "`{word}` has no unit; write {word}ms, or {word}s if it is in seconds"
         ));
     }
+
     let suggestion = match (word.rsplit_once('='), word.split_once(':')) {
         (Some((_, time)), _) => parse_seconds(time)?,
         (None, Some((minutes, seconds))) if digits(minutes) => {
@@ -156,6 +163,7 @@ pub(super) fn time_suggestion(word: &str) -> Option<String> {
         }
         (None, _) => parse_seconds(word)?,
     };
+
     Some(format!("`{word}` is not a time; did you mean {}?", suggestion.to_script()))
 }
 
@@ -178,6 +186,7 @@ pub fn param(param: &Param, text: &str) -> Result<u64, String> {
             "false" | "no" => switch("off"),
             _ => super::suggest::nearest_match(typed, param.choices.iter().copied()),
         };
+
         let words = param.choices.join(", ");
         return Err(match suggestion {
             Some(suggestion) => {
@@ -186,6 +195,7 @@ pub fn param(param: &Param, text: &str) -> Result<u64, String> {
             None => tr!("`{name}` must be one of {words}, not `{typed}`", name = param.name),
         });
     }
+
     let (number, typed_unit) = split_number_and_unit(typed);
     let fits = |value: u64, unit: u64| value.is_multiple_of(unit).then_some(value / unit);
     let value = match param.unit {
@@ -194,6 +204,7 @@ pub fn param(param: &Param, text: &str) -> Result<u64, String> {
         "%" => share(typed, "%").ok().and_then(|share| fits(share.0.into(), 10_000)),
         unit => whole(if typed_unit.eq_ignore_ascii_case(unit) { number } else { typed }).ok(),
     };
+
     let (least, greatest) = param.range;
     value.ok_or_else(|| {
         let unit = if param.unit.is_empty() {
@@ -251,6 +262,7 @@ fn normalize_decimal(typed: &str, unit: &str) -> Result<String, String> {
     let error_message = || tr!("`{typed}` is not a number; write it like 1.25");
     let plain = strip_separators(typed).ok_or_else(error_message)?;
     let commas = plain.matches(',').count();
+
     match (plain.rfind(','), plain.rfind('.')) {
         (None, _) => Ok(plain),
         // A single comma is a decimal separator. `1,250` is accepted in seconds, because the page shows seconds with
@@ -295,6 +307,7 @@ mod tests {
             assert_eq!(span(text, ""), Ok(Span::from_ms(50)), "{text}");
             assert_eq!(span(text, "s"), Ok(Span::from_ms(50)), "{text}");
         }
+
         assert_eq!(span("50", "ms"), Ok(Span::from_ms(50)));
         assert_eq!(span("1,25", "s"), Ok(Span::from_ms(1_250)));
         assert_eq!(time("1,250 s", ""), Ok(Time(1_250_000)));
@@ -318,6 +331,7 @@ mod tests {
             let why = span(text, "").unwrap_err();
             assert!(why.contains(says), "{text}: {why}");
         }
+
         assert!(time("90000 s", "").unwrap_err().contains("one day"));
     }
 

@@ -108,6 +108,7 @@ impl VerdictCondition {
             let column = words.get(index).map_or(end_column(words), |word| word.column);
             error_at_column(column, format!("expected {what} after `{}`", text(index - 1)))
         };
+
         let number = |index: usize| text(index).parse::<u64>().ok();
         let (verdict, length) = match text(0) {
             "unserved" => (VerdictCondition::Unserved, 1),
@@ -145,6 +146,7 @@ impl VerdictCondition {
                 None => return Ok(None),
             },
         };
+
         reject_extra_words(words, length).map(|()| Some(verdict))
     }
 

@@ -81,9 +81,11 @@ impl Session {
             || !self.runs[self.current_index].rejected_actions.is_empty();
         self.redo_stack.clear();
         self.move_to_computed(0, Time::ZERO);
+
         if !touched {
             return None;
         }
+
         let fork = self.fork_at((0, Time::ZERO));
         let description = RunEdit::Named(msg!("restarted").into());
         let kept = self.switch_to_fork(fork, (0, Time::ZERO), description);
@@ -119,11 +121,13 @@ impl Session {
         let input = self.resolve_permitted_input(action_template)?;
         let at = self.current_position();
         self.check_changeable(at.0)?;
+
         let recorded = self.new_input_record(input.clone());
         let past = (at.0 < self.end().0).then(|| self.fork_at(at));
         let step = self.run.apply(&input)?;
         let kept = past.map(|past| self.switch_to_fork(past, at, RunEdit::of([&input])));
         self.push_step(step, Some(recorded));
+
         let step = self.step_at(at.0).expect("the step was just recorded");
         let SavedRun { script_progress: following, undo_target: left, .. } =
             &mut self.runs[self.current_index];
@@ -131,6 +135,7 @@ impl Session {
             following.runner.observe(Some(&step), self.run.as_ref());
             following.record_state(self.run.as_ref());
         }
+
         if let Some(run) = kept {
             *left = Some(UndoTarget { run, first_step_after_edit: at.0 + 1, edited_chip: None });
         }
@@ -172,6 +177,7 @@ impl Session {
         let old = &mut self.runs[self.current_index];
         let from = old.id;
         old.saved_position = (step, time);
+
         let action_numbers =
             old.action_numbers.iter().filter(|(at, _)| *at < step).copied().collect();
         let id = RunId(self.runs_created);
@@ -180,6 +186,7 @@ impl Session {
             let oldest = (0..RUNS_MAX).find(|&index| index != self.current_index);
             self.runs.remove(oldest.expect("there are several"));
         }
+
         let origin = Some(Origin { from, step, time, what: description });
         let saved_position = (step, time);
         self.runs.push(SavedRun {
@@ -192,6 +199,7 @@ impl Session {
             undo_target: None,
             action_numbers,
         });
+
         self.current_index = self.runs.len() - 1;
         from
     }

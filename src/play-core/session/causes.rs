@@ -34,6 +34,7 @@ impl Session {
             let Some((step, full)) = next.and_then(|step| Some((step, self.step_at(step)?))) else {
                 break;
             };
+
             let sentence = self.sentence(&full);
             match chain.last() {
                 Some(last) if last.sentence == sentence => before += 1,
@@ -44,6 +45,7 @@ impl Session {
                     reported.push(Rc::clone(&full));
                 }
             }
+
             if let Some(steps) = self.explain_timeout(&full) {
                 append_repeat_count(&mut chain, before);
                 for step in steps {
@@ -53,15 +55,18 @@ impl Session {
                 }
                 return chain;
             }
+
             let mut cause = full.blames.or(full.parent);
             if before > 0 {
                 let skipped = self.timer_repeats_before(step);
                 before += skipped.0;
                 cause = skipped.1.or(cause);
             }
+
             let by_input = matches!(full.cause, Cause::Input { .. });
             next = cause.filter(|&cause| cause < step && !by_input);
         }
+
         append_repeat_count(&mut chain, before);
         chain
     }
@@ -72,6 +77,7 @@ impl Session {
         if !matches!(&timeout.cause, Cause::Timer(name) if self.run.is_timeout(name)) {
             return None;
         }
+
         let marks = self.marks();
         let call = timeout.parent?;
         let effects = self.effects_of_call(call, timeout);
@@ -81,6 +87,7 @@ impl Session {
         };
         let obstructed = first(&|it| it.blames.is_some_and(|fault| harmful.contains(&fault)))
             .or_else(|| first(&|it| it.blames.is_some() || it.kind == MarkKind::Undelivered));
+
         // A call that met no fault may be waiting behind others that did.
         let fault = match obstructed {
             Some(step) => marks.get(step)?.blames,
@@ -90,6 +97,7 @@ impl Session {
         let way = successors(fate, |step| marks.get(*step)?.parent.filter(|it| *it > call));
         let mut steps: Vec<StepIndex> =
             way.take(CALL_STEPS_MAX).chain([call]).chain(fault).collect();
+
         steps.sort_unstable_by(|one, other| other.cmp(one));
         steps.dedup();
         Some(steps)
@@ -132,6 +140,7 @@ impl Session {
             let before = marks.get(mark.parent?).copied()?;
             (before.kind == MarkKind::Timer && before.node == mark.node).then_some(before)
         };
+
         let mut count = 0;
         let mut cause = None;
         let mut interval = None;

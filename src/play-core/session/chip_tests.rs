@@ -98,6 +98,7 @@ fn importing_actions_from_another_run_is_a_single_edit() {
         other.seek_time(ms(at));
         other.act_from_text(act).unwrap();
     }
+
     let changed = session.add_actions(other.learner_actions()).unwrap();
     assert_eq!((changed.kept, session.runs().len()), (first, 2));
     assert_eq!(
@@ -169,13 +170,16 @@ fn undo_and_redo_cover_both_edits_and_actions() {
     let mut session = crash_and_restart_session();
     session.edit_chip(0, &change_edit(ms(300), "crash n1")).unwrap();
     session.act(Input::Pause(server(2))).unwrap();
+
     let all = (chips_text(&session), session.digest());
     assert_eq!(session.undo().unwrap().what, "pause n2");
     assert_eq!(chips_text(&session), ["crash n1 @ 0.300s", "restart n1 @ 0.600s"]);
+
     session.undo().unwrap();
     assert_eq!(chips_text(&session), ["crash n1 @ 0.200s", "restart n1 @ 0.600s"]);
     session.redo().unwrap();
     assert_eq!(chips_text(&session), ["crash n1 @ 0.300s", "restart n1 @ 0.600s"]);
+
     session.redo().unwrap();
     assert_eq!((chips_text(&session), session.digest()), all);
     assert!(!session.can_redo() && session.redo().is_err());
@@ -218,12 +222,15 @@ fn inputs_of_one_action_are_undone_together() {
     session.act(Input::Pause(server(2))).unwrap();
     session.act(Input::Cut(server(1), server(3))).unwrap();
     session.act_too(Input::Cut(server(3), server(1))).unwrap();
+
     let all = chips_text(&session);
     assert_eq!(all.len(), 5, "each action has a chip: {all:?}");
     assert_eq!(session.undo().unwrap().what, "cut n1 n3, cut n3 n1");
     assert_eq!(chips_text(&session), all[..3]);
+
     session.redo().unwrap();
     assert_eq!((chips_text(&session), session.run_id()), (all, first));
+
     // Acting in the past forks the run. Undo restores the old run, including its future.
     session.seek_time(ms(800));
     session.act(Input::Cut(server(1), server(2))).unwrap();
@@ -282,6 +289,7 @@ fn action_on_a_message_targets_the_same_message_after_an_edit() {
     session.seek_time(ms(50));
     session.act(Input::Slow(server(3), Span::from_ms(5))).unwrap();
     session.seek_time(ms(150));
+
     let flying = |session: &Session| {
         let from_two = |flight: &&faultline_sim::view::Flight| flight.message.from == server(2);
         session.scene().messages.iter().find(from_two).map(|flight| flight.message.clone())
@@ -289,18 +297,22 @@ fn action_on_a_message_targets_the_same_message_after_an_edit() {
     while flying(&session).is_none() {
         session.step();
     }
+
     let message = flying(&session).unwrap();
     session.act(Input::Drop(message.id)).unwrap();
     session.seek_time(session.clock() + Span::from_ms(300));
     session.edit_chip(0, &change_edit(ms(50), "fire n1 greet")).unwrap();
+
     let last = session.chips().pop().unwrap();
     assert_eq!(last.refused, None, "{last:?}");
     let step = session.step_at(last.step.unwrap()).unwrap();
     let faultline_sim::Cause::Input { message: Some(now), .. } = &step.cause else {
         panic!("{step:?}")
     };
+
     assert_eq!((now.kind, now.from, now.to), (message.kind, message.from, message.to));
     assert_ne!(now.id, message.id, "the extra message shifted the ids");
+
     // The message does not exist yet at time zero.
     session.edit_chip(session.chips().len() - 1, &change_edit(Time::ZERO, &last.words)).unwrap();
     let why = session.chips().iter().find_map(|chip| chip.refused.clone()).unwrap();
@@ -313,9 +325,11 @@ fn starting_over_keeps_the_script_and_drops_learner_actions() {
     let mut session = Session::play_script(&scenario).unwrap();
     session.seek_time(ms(200));
     assert_eq!(session.start_over(), None, "there are no actions to discard");
+
     session.seek_time(ms(300));
     session.act(Input::Pause(server(1))).unwrap();
     session.seek_time(ms(900));
+
     let kept = session.start_over();
     assert_eq!((kept, session.position()), (Some(session.runs()[0].id), 0));
     session.seek_time(ms(900));
@@ -345,6 +359,7 @@ fn forbidden_actions_cannot_be_performed_edited_or_undone() {
     let mut session = Session::play_script(&follows).unwrap();
     session.seek_time(ms(1_000));
     session.forbid(Rc::new(|_| Some("look only".into())));
+
     let ways: [RunEdit; 8] = [
         |session| session.act(Input::Crash(server(2))).map(drop),
         |session| session.act_from_text("crash first").map(drop),
@@ -355,6 +370,7 @@ fn forbidden_actions_cannot_be_performed_edited_or_undone() {
         |session| session.undo().map(drop),
         |session| session.permit_chip(0),
     ];
+
     for way in ways {
         assert_eq!(assert_rejected(&mut session, way), "look only");
     }

@@ -64,6 +64,7 @@ impl Session {
             scripted: entry.script_line.is_some(),
             refused: entry.rejection,
         };
+
         self.chip_entries().into_iter().map(chip).collect()
     }
 
@@ -75,15 +76,18 @@ impl Session {
         if index >= entries.len() {
             return Err(InputError(tr!("there is no action {number}", number = index + 1)));
         }
+
         let old = entries.swap_remove(index);
         let description = RunEdit::Without(RunEdit::Action(old.text.clone()).into());
         let ChipEdit::Change { time, words } = edit else {
             return self.rerun_with_edits(&[index], Vec::new(), description, RerunKind::Edit);
         };
+
         // Show the action in canonical syntax, however it was typed.
         let words = &self.read_input(words)?.to_string();
         let message = old.message.or_else(|| self.message_of_step(old.step?));
         let message = if message_id_in(&old.text) == message_id_in(words) { message } else { None };
+
         // If the time is unchanged, keep the action's position among the events at that time.
         let at = if *time == old.time { old.step } else { None };
         let action = ScheduledAction { time: *time, text: words.clone(), message };
@@ -109,6 +113,7 @@ impl Session {
                 None,
             ));
         }
+
         let description = RunEdit::of(press.inputs.iter().map(|it| &it.input)).at(time);
         self.rerun_with_edits(&dropped, added, description, RerunKind::Edit)
     }
@@ -136,6 +141,7 @@ impl Session {
         let changes: Vec<_> = changes.map(|it| it.to_string()).collect();
         let time = self.clock();
         let mut actions = self.learner_actions();
+
         actions.retain(|it| !changes.contains(&it.text));
         script.lines.retain(|it| !changes.contains(&it.act.to_string()));
         let choice = script.setup.text(name).unwrap_or_default();
@@ -194,6 +200,7 @@ impl Session {
         if indexes.is_empty() {
             return Err(InputError(tr!("you have not injected a fault in this run").into()));
         }
+
         self.rerun_with_edits(
             &indexes,
             Vec::new(),
@@ -251,6 +258,7 @@ impl Session {
             message: refused.message.clone(),
             rejection: Some(refused.reason.clone()),
         });
+
         let by_script = self.problems().filter_map(|problem| self.rejected_line_entry(problem));
         let mut refused: Vec<ChipEntry> = by_learner.collect();
         refused.extend(by_script);
@@ -278,6 +286,7 @@ impl Session {
         let script = self.script_progress()?.runner.script();
         let line = script.lines.iter().position(|line| line.number == problem.line)?;
         let Action::Input(words) = &script.lines[line].act else { return None };
+
         (problem.kind == ProblemKind::Refused).then(|| ChipEntry {
             step: None,
             time: problem.time,
@@ -338,6 +347,7 @@ impl Session {
                 self.run_to(action.time, last);
             }
             own_time = own_time.or(is_own.then(|| (self.position(), action.time)));
+
             if let Err(why) = self.reapply(&action) {
                 refused.push((action.text.clone(), why.0.clone()));
                 let ScheduledAction { time, text, message } = action;
@@ -378,6 +388,7 @@ impl Session {
                     (origin.step, origin.time).min((earlier.step, earlier.time));
             }
         }
+
         self.runs[self.current_index].undo_target =
             Some(UndoTarget { run: kept, first_step_after_edit, edited_chip: chip });
     }
@@ -502,6 +513,7 @@ impl Session {
             let Envelope { kind, from, to, .. } = original;
             return Err(InputError(tr!("no {kind} from {from} to {to} is in flight at that time")));
         };
+
         let old = message_id_in(words).map_or_else(String::new, |id| id.to_string());
         let word = |word: &str| if word == old { now.id.to_string() } else { word.to_string() };
         let words: Vec<String> = words.split(' ').map(word).collect();

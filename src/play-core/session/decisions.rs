@@ -30,6 +30,7 @@ impl Session {
         let mut run = self.run.snapshot();
         let until = self.clock() + LOOKAHEAD;
         let mut runner = self.script_progress().map(|progress| progress.runner.clone());
+
         for _ in 0..STEPS_PER_MOVE_MAX {
             let step = if run.next_step() < self.history().len() {
                 self.history().replay(run.as_mut())
@@ -41,6 +42,7 @@ impl Session {
                     _ => continue,
                 }
             };
+
             let lines = [run.deciding_lines(), run.firing_lines()];
             let mut firings = lines.into_iter().flat_map(|lines| step.fired.iter().zip(lines));
             if firings.any(|(firing, line)| matches(firing.rule, line)) {

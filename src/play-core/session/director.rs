@@ -23,12 +23,14 @@ impl Session {
         if !is_open_ended || self.lab().designer.is_some() || self.lab().program.is_some() {
             return None;
         }
+
         let mut moments = Moments::default();
         let mut times = vec![self.clock()];
         let all = moments
             .up_to(self, self.clock() + CHANGE_MAX.min(Span(tempo.us() * LOOK_AHEAD_SECONDS)))
             .iter()
             .map(|it| it.time);
+
         times.extend(all.filter(|it| *it > self.clock()));
         times.push(times[times.len() - 1] + tempo);
         let segment = |pair: &[Time]| Segment::shown_for(pair[0], pair[1], MOMENT_US);

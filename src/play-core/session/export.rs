@@ -14,6 +14,7 @@ impl Session {
     pub fn resumable(&self) -> Script {
         let mut script = self.script();
         let Some(following) = self.script_progress() else { return script };
+
         // Drop the recording's final `stop`.
         script.lines.pop();
         let (completed, left) = following.runner.completed_and_remaining_lines();
@@ -21,6 +22,7 @@ impl Session {
         let every_lines = completed.iter().filter(|line| matches!(line.trigger, Trigger::Every(_)));
         lines.extend(every_lines.cloned());
         lines.extend(left.iter().cloned());
+
         // If the first pending line has a relative delay, make its time absolute. The delay must count from the
         // preceding script line, but in the exported script a relative delay would count from the last recorded action.
         if let (Some(first), Some(line)) =
@@ -29,6 +31,7 @@ impl Session {
         {
             line.trigger = Trigger::At(following.runner.previous_line_time() + span);
         }
+
         renumber_lines(&mut lines);
         Script { lines, digest: None, ..script }
     }
@@ -56,6 +59,7 @@ impl Session {
                 self.resumable()
             };
         }
+
         let mut script = self.script();
         script.lines = self.with_expectations(script.lines);
         renumber_lines(&mut script.lines);
@@ -77,6 +81,7 @@ impl Session {
             };
             Some((index, line, *before))
         });
+
         let annotations = timed.filter(|(_, line, _)| line.is_expectation_or_caption()).filter_map(
             |(index, line, time)| {
                 let at = following.completed_position(index)?;
@@ -88,6 +93,7 @@ impl Session {
                 Some((at, Line { trigger, ..line.clone() }))
             },
         );
+
         // The final `stop` comes after all expectations and captions.
         let steps = self.inputs().map(|recorded| recorded.step).chain([StepIndex::MAX]);
         merge_by_position(annotations, steps.zip(record))
@@ -114,6 +120,7 @@ fn merge_by_position(
         }
         lines.push(input);
     }
+
     lines.extend(annotations.map(|(_, annotation)| annotation));
     lines
 }

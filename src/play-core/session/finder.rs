@@ -52,17 +52,20 @@ impl Finder {
         let known = session.marks().len();
         let chunks = if filter.words.is_empty() { CHUNKS_PER_CALL } else { TEXT_CHUNKS_PER_CALL };
         let near = self.scanned.start..=self.scanned.end + chunks * EVENTS_PER_CHUNK;
+
         let same = self.run == Some(run) && self.filter == *filter && self.scanned.end <= known;
         if !same || !near.contains(&position) {
             let filter = filter.clone();
             let scanned = position..position;
             *self = Finder { filter, run: Some(run), scanned, matches: VecDeque::new() };
         }
+
         for _ in 0..chunks {
             let before = self.matches_before(position);
             let start = self.scanned.start;
             let end = self.scanned.end;
             let lacks_earlier = before < MATCHES_BEFORE && start > 0;
+
             let lacks_later = self.matches.len() - before < MATCHES_AFTER && end < known;
             // First extend the scanned range forwards to the current position. Then look for earlier matches, and
             // finally for later matches.
@@ -81,6 +84,7 @@ impl Finder {
             } else {
                 return false;
             }
+
             // Drop matches that have fallen far behind the current position.
             while self.matches_before(position) > 2 * MATCHES_BEFORE + EVENTS_PER_CHUNK as usize {
                 self.scanned.start = self.matches.pop_front().map_or(0, |step| step + 1);
@@ -111,12 +115,14 @@ impl Finder {
                 && node.is_none_or(|node| mark.node == Some(node))
                 && kind.is_none_or(|kind| mark.kind == kind)
         };
+
         let mut matching: Vec<StepIndex> =
             session.marks().range(steps).filter(fits).map(|(step, _)| step).collect();
         let words = words.trim().to_lowercase();
         let (Some(&first), Some(&last)) = (matching.first(), matching.last()) else {
             return matching;
         };
+
         if !words.is_empty() {
             let records = session.steps(first..last + 1);
             matching.retain(|step| {

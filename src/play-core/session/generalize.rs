@@ -25,8 +25,10 @@ impl Session {
     pub fn timed_story(&self) -> Script {
         let mut story = self.story();
         let Ok(mut session) = Session::play_script(&story) else { return story };
+
         session.follow_script(REPLAY_MAX);
         let Some(following) = session.script_progress() else { return story };
+
         for (index, line) in story.lines.iter_mut().enumerate() {
             let waits =
                 matches!(line.trigger, Trigger::Every(_) | Trigger::When(Condition::Sent { .. }));
@@ -52,6 +54,7 @@ impl Session {
                 .parse::<Script>()
                 .map_err(|error| error.message)?
         };
+
         script.setup.set_param(name, value)?;
         script.lines.retain(|line| !matches!(line.act, Action::Expect(_)));
         Ok(script)
@@ -64,6 +67,7 @@ impl Session {
             let role = replaceable_node(&recorded.input)
                 .and_then(|node| self.role_of_node(recorded, node));
             let act = role.and_then(|role| with_selector(&recorded.input, role, self.lab()));
+
             // Before the first action, wait until some node has the role.
             if let Some(_) = &act
                 && let Some(role) = role
@@ -73,10 +77,12 @@ impl Session {
                 let some = Condition::MeansSome(role);
                 lines.push(unnumbered_line(Trigger::When(some.clone()), Action::Expect(some)));
             }
+
             let act = act.unwrap_or_else(|| Action::from(recorded.input.clone()));
             lines.push(unnumbered_line(Trigger::After(recorded.time.since(last)), act));
             last = recorded.time;
         }
+
         for (index, line) in lines.iter_mut().enumerate() {
             line.number = index + 2;
         }

@@ -214,6 +214,7 @@ impl History {
         self.end = step.time;
         self.remember(step);
         self.tip = None;
+
         if self.len().is_multiple_of(self.keyframe_interval) {
             self.keyframes.push(Keyframe::capture(run));
             self.thin_keyframes();
@@ -260,11 +261,13 @@ impl History {
             }
             self.keyframes.push(Keyframe::capture(run.as_ref()));
         }
+
         if let Some(time) = self.tip.take().map(|tip| tip.now()) {
             let mut tip = self.run_at(self.len(), time);
             tip.wait_until(time);
             self.save_tip(tip);
         }
+
         self.cached_blocks.clear();
         self.recent.clear();
     }
@@ -281,6 +284,7 @@ impl History {
         fork.recent.retain(|step| step.index < position);
         fork.end = time;
         fork.cached_blocks.retain(|&start, _| start < position);
+
         if let Some((&start, block)) = fork.cached_blocks.last_key_value()
             && start + block.steps.len() as StepIndex > position
         {
@@ -296,6 +300,7 @@ impl History {
         if end == self.len() {
             self.formats_until = end + STEPS_FORMATTED_AHEAD;
         }
+
         let mut steps = Vec::new();
         let mut next = range.start;
         while next < end {
@@ -369,6 +374,7 @@ impl History {
                 || history.snapshots().map(|run| run.messages_in_flight()).sum::<usize>()
                     > backlog_max
         };
+
         while too_heavy(self) && self.keyframes.len() > 2 {
             self.keyframe_interval *= 2;
             let interval = self.keyframe_interval;
@@ -384,6 +390,7 @@ impl History {
             self.evict_if_full();
             self.cached_blocks.insert(start, StepBlock::default());
         }
+
         if let Some(block) = self.cached_blocks.get_mut(&start)
             && block.steps.len() == before
         {
@@ -407,6 +414,7 @@ impl History {
             }
             self.cached_blocks.entry(start).or_default().steps.extend(fresh);
         }
+
         self.access_counter += 1;
         let block = self.cached_blocks.get_mut(&start).expect("the block was just filled");
         block.last_used = self.access_counter;

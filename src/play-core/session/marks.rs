@@ -49,6 +49,7 @@ impl Mark {
             Cause::Undelivered { .. } => MarkKind::Undelivered,
             Cause::Held(_) => MarkKind::Held,
         };
+
         let turning = step.is_turning_point();
         let Step { time, node, parent, blames, .. } = *step;
         Mark { time, node, kind, turning, parent, blames }

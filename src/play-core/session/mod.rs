@@ -152,6 +152,7 @@ impl Session {
         let history = History::new(setup, run.as_ref());
         let saved_position = (0, Time::ZERO);
         let rejected_actions = Vec::new();
+
         let id = RunId(0);
         let first = SavedRun {
             id,
@@ -163,6 +164,7 @@ impl Session {
             undo_target: None,
             action_numbers: Vec::new(),
         };
+
         Session {
             runs: vec![first],
             current_index: 0,

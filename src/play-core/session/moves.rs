@@ -52,6 +52,7 @@ impl Session {
             if !matches!(halt, Halt::There | Halt::Quiet) {
                 return halt;
             }
+
             match self.run.next_at() {
                 Some(next)
                     if self.is_network_manual() && self.next_at() == Some(next) && next > time =>

@@ -63,6 +63,7 @@ impl Session {
         let changes_field = |step: &Step| {
             step.node == Some(node) && step.changes.iter().any(|change| change.field == field)
         };
+
         let mut end = here;
         while end > first {
             let start = end.saturating_sub(STEPS_PER_BATCH).max(first);
@@ -71,6 +72,7 @@ impl Session {
             }
             end = start;
         }
+
         let first_step = self
             .marks()
             .range(0..STEPS_PER_BATCH.min(here))

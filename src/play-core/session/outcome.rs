@@ -173,6 +173,7 @@ impl RunId {
             msg!("Ninth run"),
             msg!("Tenth run"),
         ];
+
         match ORDINALS.get(self.0 as usize) {
             Some(ordinal) => translate(ordinal).into(),
             None => tr!("Run {number}", number = self.0 + 1),

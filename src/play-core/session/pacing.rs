@@ -76,6 +76,7 @@ impl Rhythm {
             at = segment.until;
             left -= rest;
         }
+
         (at > now).then(|| at.since(now))
     }
 
@@ -115,16 +116,19 @@ impl Session {
         if self.lab().designer.is_some() {
             return None;
         }
+
         let limits = Limits { steps: PRECOMPUTED_STEPS_MAX, ..Limits::default() };
         let mut player = ScriptPlayer::new(self.followed()?, limits, true).ok()?;
         let mut turning_points = Vec::new();
         let mut first_act = None;
+
         let mut actions = Vec::new();
         while let Some(turn) = player.advance() {
             let PlaybackEvent::Step { step, .. } = turn else { continue };
             if let Cause::Input { input, .. } = &step.cause {
                 actions.push((step.time, input.to_string()));
             }
+
             if step.time > Time::ZERO && step.is_turning_point() {
                 turning_points.push(step.time);
                 if first_act.is_none() && matches!(step.cause, Cause::Input { .. }) {
@@ -132,15 +136,18 @@ impl Session {
                 }
             }
         }
+
         if player.run().next_step() == PRECOMPUTED_STEPS_MAX {
             return None;
         }
+
         let end = player.run().now();
         turning_points.push(end);
         let spread = Span(end.since(Time::ZERO).us() * 1_000_000 / DURATION_MIN_US);
         let mut segments = split_into_segments(&turning_points, self.tempo().unwrap_or(spread));
         let acts = segments.partition_point(|segment| Some(segment.until) <= first_act);
         let (before, after) = segments.split_at_mut(acts);
+
         scale_playback_into_range(before, 0, PRELUDE_MAX_US);
         let begun = total_playback_us(before);
         scale_playback_into_range(after, DURATION_MIN_US - begun, DURATION_MAX_US - begun);

@@ -29,6 +29,7 @@ impl Session {
                 what: what.to_string(),
             }),
         };
+
         self.runs.iter().enumerate().map(tab).collect()
     }
 
@@ -67,6 +68,7 @@ impl Session {
         let here = self.current_position();
         let left = std::mem::replace(&mut self.run, run);
         self.history_mut().save_tip(left);
+
         let rejected_actions = Vec::new();
         let start = (0, Time::ZERO);
         let before = self.switch_to_fork(
@@ -74,6 +76,7 @@ impl Session {
             start,
             RunEdit::Named(description),
         );
+
         for saved in self.runs.iter_mut().filter(|saved| saved.id == before) {
             saved.saved_position = here;
         }
@@ -122,6 +125,7 @@ impl Session {
             }
             self.merge_actions_into_opening();
         }
+
         self.play_through(time);
         Ok(())
     }
@@ -156,6 +160,7 @@ impl Session {
                 recording_line(step, time, crowded, Action::from(recorded.input.clone()))
             })
             .collect();
+
         let crowded = run.next_at().is_some_and(|next| next <= time);
         lines.push(recording_line(run.next_step(), time, crowded, Action::Stop));
         for (index, line) in lines.iter_mut().enumerate() {

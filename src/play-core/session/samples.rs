@@ -48,6 +48,7 @@ impl Samples {
         if let Some(old) = self.run.replace(run) {
             self.other_runs.push((old, std::mem::take(&mut self.samples)));
         }
+
         let index_of = |run: RunId| self.other_runs.iter().position(|(other, _)| *other == run);
         match (index_of(run), fork_point) {
             (Some(own), _) => self.samples = self.other_runs.remove(own).1,
@@ -59,9 +60,11 @@ impl Samples {
             }
             (None, None) => {}
         }
+
         if self.other_runs.len() > RUNS_MAX {
             self.other_runs.remove(0);
         }
+
         for (time, metrics) in known {
             if let Err(free) = find_sample(&self.samples, time) {
                 self.samples.insert(free, (time, metric_values(&metrics)));
@@ -83,12 +86,14 @@ impl Samples {
                 self.samples.insert(free, (now, values));
             }
         }
+
         if self.samples.len() > SAMPLES_MAX {
             let mut odd = false;
             self.samples.retain(|_| {
                 odd = !odd;
                 odd
             });
+
             let span = match (self.samples.first(), self.samples.last()) {
                 (Some((first, _)), Some((last, _))) => last.since(*first),
                 (Some(_), None) | (None, _) => Span::ZERO,
@@ -104,6 +109,7 @@ impl Samples {
             let before = self.samples.iter().take_while(|taken| taken.0 < *now);
             let values = before.map(|(time, values)| (*time, values)).chain([(*now, last)]);
             let points = values.filter_map(|(time, values)| Some((time, *values.get(index)?)));
+
             // Omit the unit if the metric's name already contains it.
             let name = metric.name.as_bytes();
             let name_contains =
@@ -113,6 +119,7 @@ impl Samples {
                 unit if name_contains(unit) => ("", 0),
                 unit => (unit, 0),
             };
+
             Panel::Series {
                 title: metric.name,
                 scale: Scale { unit, decimals: shift },
@@ -120,6 +127,7 @@ impl Samples {
                 marks: Vec::new(),
             }
         };
+
         metrics.iter().take(METRICS_MAX).enumerate().map(series).collect()
     }
 }
@@ -177,11 +185,13 @@ mod tests {
         for ms in [10, 20, 30] {
             samples.note(Time(ms), &metric(ms));
         }
+
         assert!(samples.is_other(RunId(1)));
         open(&mut samples, 1, Some((RunId(0), Time(15))));
         samples.note(Time(20), &metric(7));
         samples.note(Time(40), &metric(8));
         assert_eq!(plotted_points(&samples), [(Time(10), 10), (Time(20), 7), (Time(40), 8)]);
+
         open(&mut samples, 0, None);
         samples.note(Time(40), &metric(40));
         let first = [(Time(10), 10), (Time(20), 20), (Time(30), 30), (Time(40), 40)];

@@ -91,6 +91,7 @@ impl Session {
         {
             return self.seek_step(known + 1);
         }
+
         let mut changed = false;
         let moved = self.step_forward_until(until, STEPS_PER_MOVE_MAX, |step| {
             changed = step.is_turning_point();
@@ -111,6 +112,7 @@ impl Session {
         let from = self.current_position();
         let (end, _) = self.end();
         self.move_to_step(end);
+
         let mut left = max_steps;
         let halt = loop {
             if self.waits_for().is_none() {
@@ -119,12 +121,14 @@ impl Session {
             if left == 0 {
                 break Halt::Busy;
             }
+
             left -= 1;
             match self.step().halt {
                 Halt::There | Halt::Unchanged => {}
                 halt @ (Halt::Quiet | Halt::Busy | Halt::Stop | Halt::Full) => break halt,
             }
         };
+
         MoveResult { from, to: self.current_position(), halt }
     }
 
@@ -224,6 +228,7 @@ impl Session {
         if self.is_network_manual() {
             return;
         }
+
         let goal = self.lab().recovers_to;
         let works = |session: &Session| {
             let scene = session.scene();
@@ -233,15 +238,18 @@ impl Session {
                 && scene.service.failing == 0
                 && session.holds(goal) != Some(false)
         };
+
         for _ in 0..200 {
             if works(self) || self.clock() > Time(20_000_000) {
                 break;
             }
             self.step_to_change_within(Span::from_ms(250));
         }
+
         if self.clock() == Time::ZERO {
             self.play_for(Span::from_secs(1), 10_000);
         }
+
         let has_no_answer =
             |session: &Session| session.run.outline().requests.totals().served() == 0;
         let scene = self.scene();
@@ -249,6 +257,7 @@ impl Session {
         if !has_picture && scene.nodes.iter().any(|node| node.view.look == Look::Client) {
             self.play_for(CLUSTER_WARM_UP, 10_000);
         }
+
         for _ in 0..100 {
             if has_picture && (self.clock() < Time(1_000_000) || has_no_answer(self)) {
                 self.play_for(Span::from_ms(100), 10_000);
@@ -292,9 +301,11 @@ impl Session {
             if left == 0 {
                 break Halt::Busy;
             }
+
             if self.position() >= STEPS_MAX {
                 break Halt::Full;
             }
+
             match self.process_next(&mut on_step) {
                 AdvanceResult::Step(SeekControl::Continue) => left -= 1,
                 AdvanceResult::Step(SeekControl::Stop) => break Halt::There,
@@ -304,6 +315,7 @@ impl Session {
                 AdvanceResult::ScriptStop => break Halt::Stop,
             }
         };
+
         MoveResult { from, to: self.current_position(), halt }
     }
 
@@ -318,6 +330,7 @@ impl Session {
                 self.history_mut().extend_to(clock);
             }
         }
+
         match (quiet, end < until) {
             (true, _) => Halt::Quiet,
             (false, true) => Halt::Full,
@@ -335,6 +348,7 @@ impl Session {
             history.remember(step.into());
             return AdvanceResult::Step(control);
         }
+
         let runner = script_progress.as_mut().map(|script_progress| &mut script_progress.runner);
         let needs_text = history.is_being_read()
             || runner.as_ref().is_some_and(|runner| runner.needs_step_records());
@@ -353,6 +367,7 @@ impl Session {
                             joined: false,
                         }
                     });
+
                 match recording {
                     Recording::Full => history.push(step, recorded, run.as_ref()),
                     Recording::Outline | Recording::Off => {
@@ -379,6 +394,7 @@ impl Session {
                 AdvanceResult::NoStep
             }
         };
+
         history.extend_to(run.now());
         if let Some(script_progress) = script_progress {
             script_progress.record_state(run.as_ref());

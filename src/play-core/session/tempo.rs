@@ -18,11 +18,13 @@ impl Session {
         if let Some(tempo) = self.run.tempo() {
             return Some(tempo);
         }
+
         // Labs in which the learner designs a system show request rates instead of single messages, so they play in
         // real time.
         if self.lab().designer.is_some() {
             return Some(Span::from_secs(1));
         }
+
         let mut run = self.run.snapshot();
         let begin = run.now();
         let mut arrived = 0;
@@ -33,6 +35,7 @@ impl Session {
             let step = run.step();
             arrived += u64::from(step.is_some_and(|it| matches!(it.cause, Cause::Deliver(_))));
         }
+
         Some(Span(
             run.now().since(begin).us() * MESSAGES_PER_SECOND / std::num::NonZero::new(arrived)?,
         ))

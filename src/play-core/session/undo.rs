@@ -44,12 +44,14 @@ impl Session {
                     next.joined
                         || next.is_scripted() && press.is_some_and(|it| it.contains(next.step))
                 };
+
                 let mut acts = recorded.chunk_by(is_one_press).rev();
                 let last = acts
                     .find(|act| act[0].step < here && act.iter().any(|it| self.is_undoable(it)));
                 let Some(last) = last else {
                     return Err(InputError(tr!("there is nothing to undo").into()));
                 };
+
                 let chip_indexes: Vec<usize> = last
                     .iter()
                     .filter_map(|recorded| self.chip_index_of_step(recorded.step))

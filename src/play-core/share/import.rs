@@ -32,14 +32,17 @@ pub fn import(text: &str) -> Result<Import, String> {
     if text.len() > FILE_MAX {
         return Err(tr!("the file is too large: at most 256 MiB").into());
     }
+
     let script = if text.trim_start_matches(['\u{feff}', ' ', '\n', '\r', '\t']).starts_with('{') {
         script_from_json_lines(text)?
     } else {
         text.to_string()
     };
+
     if script.len() > TEXT_MAX {
         return Err(tr!("the script is too long: at most {TEXT_MAX_LABEL}"));
     }
+
     let lab = lab_of(&script)?.id;
     Ok(Import { lab, script })
 }

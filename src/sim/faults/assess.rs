@@ -62,6 +62,7 @@ impl Ledger {
         if self.non_dormant_indices.is_empty() {
             return None;
         }
+
         let pending = self.pending();
         let recoveries = pending.recovery_representatives.iter();
         let recoveries =
@@ -180,6 +181,7 @@ impl Ledger {
         if !self.pending().recovery_representatives.iter().any(|index| is_due(self, *index)) {
             return;
         }
+
         for index in self.harmful_fault_indices() {
             if is_due(self, index) {
                 self.mark_recovered(index, requests, at);
@@ -196,6 +198,7 @@ impl Ledger {
             self.error = error.map(|phrase| Rc::new(Error { text: phrase.to_string(), phrase }));
             self.error_since = Some(at);
         }
+
         match (self.is_failing, is_failing) {
             (false, true) => self.last_failing_period = (now, now),
             (true, _) => self.last_failing_period.1 = now,
@@ -209,12 +212,14 @@ impl Ledger {
         if !fails && !failed_before {
             return;
         }
+
         let failures = Rc::make_mut(&mut self.failure_intervals);
         match failures.last_mut() {
             // Extend the current interval, which ends when users are served again.
             Some((_, until)) if failed_before => *until = now,
             Some(_) | None => failures.push((now, now)),
         }
+
         if failures.len() > FAILURES_MAX {
             let pause = |index: &usize| failures[*index].0.since(failures[index - 1].1);
             let shortest =
@@ -246,6 +251,7 @@ impl Ledger {
         if std::mem::replace(&mut self.last_attribution, state) == state && !has_news {
             return;
         }
+
         let harmful = self.harmful_fault_indices();
         let mut blamed = if self.is_failing && harmful.iter().any(|index| self.has_failed(*index)) {
             self.faults_joining_failure(signs, requests, at)
@@ -258,16 +264,19 @@ impl Ledger {
             // is blamed for it again.
             Vec::new()
         };
+
         // Lost data explains new damage better than a node that is merely down.
         let is_wipe =
             |it: &usize| matches!(self.input(self.faults[*it].id), Some(crate::Input::Wipe(_)));
         if requests.is_damaged_now() && blamed.iter().any(is_wipe) {
             blamed.retain(is_wipe);
         }
+
         blamed.extend(self.faults_prolonging(&harmful, requests));
         if signs.harm == Harm::Unexplained && blamed.is_empty() {
             blamed.extend(self.blame_aggravating_setting(requests, at));
         }
+
         let mut erring = blamed.clone();
         // An error that has outlived all of its known causes belongs to the next fault that is detected.
         let has_cause =
@@ -277,6 +286,7 @@ impl Ledger {
             let detected = detected.filter_map(|change| self.index_of(change.fault?));
             erring.extend(detected.filter(|it| self.faults[*it].present));
         }
+
         if signs.has_new_error && (blamed.is_empty() || self.is_failing) {
             erring.extend(self.faults_acting_now(true, requests));
         }
@@ -294,6 +304,7 @@ impl Ledger {
                 }
             }
         }
+
         for index in blamed {
             if self.is_failing && !self.has_failed(index) {
                 self.enter_stage(index, FaultStage::Failure, at, &|| describe_failure(requests));
@@ -320,6 +331,7 @@ impl Ledger {
             return;
         };
         let [index] = self.harmful_fault_indices()[..] else { return };
+
         let fault = &self.faults[index];
         let is_rival = |other: &FaultRecord| other.id != fault.id && other.is_active(now, settle);
         if fault.present
@@ -345,6 +357,7 @@ impl Ledger {
             {
                 self.end_fault(id, at);
             }
+
             let is_recovered = self.flaw_recovery_due().is_some_and(|due| due <= at.time);
             if let Some(index) = index.filter(|&index| is_recovered && self.faults[index].harms()) {
                 self.enter_stage(index, FaultStage::Recovered, at, &|| {
@@ -353,6 +366,7 @@ impl Ledger {
             }
             return;
         };
+
         let index = index.filter(|&index| self.faults[index].present);
         let index = index.unwrap_or_else(|| self.introduce_design_flaw(flaw.into(), at));
         self.design_flaw = Some((self.faults[index].id, at.time));
@@ -400,11 +414,13 @@ impl Ledger {
         if requests.has_open_request_before(at_risk_until.max(self.backlog_grew_at)) {
             return None;
         }
+
         let since = if fault.has_reached_since_recovery(FaultStage::Failure) {
             self.last_failing_period.0
         } else {
             quiet_start
         };
+
         let wait = match self.min_quiet_period(fault.id) {
             Some(least) => self.recovery_hold_time().max(least),
             None if requests.has_served_all_since(since) => {
@@ -436,6 +452,7 @@ impl Ledger {
             .service
             .clone()
             .map(|it| if it.failed { requests.service_without_flaw() } else { it });
+
         let mut note = service.as_ref().map(ToString::to_string).unwrap_or_default();
         if let Some(error) = self.error() {
             note = tr!("{note}; still wrong: {error}", error = translate(error));
@@ -443,6 +460,7 @@ impl Ledger {
         if let Some(damage) = requests.damage() {
             note = tr!("{note}; lasting damage: {damage}");
         }
+
         let time = self.healthy_since(&self.faults[index]).unwrap_or(at.time);
         let at = RunPoint { time, node: if time == at.time { at.node } else { None }, ..at };
         self.enter_stage(index, FaultStage::Recovered, at, &|| note.clone());
@@ -485,9 +503,11 @@ impl Ledger {
                 }
             }
         }
+
         if std::mem::replace(&mut self.is_open_count_current, true) {
             return;
         }
+
         let faults = Rc::clone(&self.faults);
         self.non_dormant_indices.retain(|index| !faults[*index].is_dormant());
         self.pending_faults.take();

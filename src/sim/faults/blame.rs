@@ -31,28 +31,33 @@ impl Ledger {
     pub(super) fn revoke_recent_recoveries(&mut self, at: RunPoint) {
         let settle = self.settle;
         let since = Time(at.time.0.saturating_sub(settle.0));
+
         for index in 0..self.faults.len() {
             let Some(recovered) = self.faults[index].recovery_index_after(since) else { continue };
             if self.is_design_flaw(index) {
                 continue;
             }
+
             let FaultRecord { history, present, .. } = &*self.faults[index];
             let time = history[recovered].time;
             let mut episode = history[..recovered]
                 .iter()
                 .rev()
                 .take_while(|it| it.stage != FaultStage::Recovered);
+
             // If clients are not being harmed, an error alone does not revoke the recovery of a fault that has ended,
             // or of a fault that had caused a failure.
             if !self.is_failing && (!present || episode.any(|it| it.stage == FaultStage::Failure)) {
                 continue;
             }
+
             let newer = |other: &FaultRecord| {
                 other.introduced().time >= time && other.may_be_cause(at.time, settle)
             };
             if self.last_input_at <= time && self.newest_suspect(Weight::Minor, newer).is_none() {
                 self.mark_intermittent(self.faults[index].id);
                 self.record_mut(index).revoke_recovery(recovered);
+
                 // The log has already shown the recovery, so report the relapse too.
                 let (stage, note) = match &self.service {
                     Some(service) if self.is_failing && self.has_failed(index) => {
@@ -62,8 +67,10 @@ impl Ledger {
                         (FaultStage::Error, self.error().unwrap_or_default().to_string())
                     }
                 };
+
                 let fault = Some(self.faults[index].id);
                 self.step_changes.push(StageChange { fault, stage, by: at.node, note });
+
                 // The fault is waiting for its recovery again.
                 self.open_fault_count = self.open_fault_count.max(1);
             }
@@ -116,6 +123,7 @@ impl Ledger {
             };
             (acts && !self.is_design_flaw(index)).then_some(index)
         };
+
         self.step_changes.iter().filter_map(acts).collect()
     }
 
@@ -138,8 +146,10 @@ impl Ledger {
                 }
                 _ => false,
             };
+
             (prolongs && !blamed.is_empty() && !self.is_design_flaw(index)).then_some(index)
         };
+
         self.step_changes.iter().filter_map(prolongs).collect()
     }
 
@@ -190,12 +200,14 @@ impl Ledger {
                 signs.is_worse || evidence.is_indirect() && !evidence.follows_unexplained_harm
             });
         }
+
         // Once a crash or a cut keeps every user from being served, a delay or a further cut has nothing to add.
         let is_blocking = |index: usize| {
             matches!(self.evidence[index].kind, FaultKind::Stop | FaultKind::Loss)
                 && self.faults[index].present
                 && self.has_failed(index)
         };
+
         if !signs.is_worse && !self.open_faults_where(is_blocking).is_empty() {
             joining.retain(|index| {
                 let evidence = &self.evidence[*index];
@@ -219,6 +231,7 @@ impl Ledger {
                     || self.faults[it].harms()
             });
         }
+
         let only = |condition: &dyn Fn(usize) -> bool| {
             let chosen: Vec<usize> = suspects.iter().copied().filter(|it| condition(*it)).collect();
             (!chosen.is_empty()).then_some(chosen)
@@ -227,6 +240,7 @@ impl Ledger {
             let suspects = only(&|it| !self.evidence[it].is_survivable()).unwrap_or(suspects);
             return self.without_later_cuts(self.without_bygones(suspects));
         };
+
         // The system survived these obstacles before, so a newer fault that acts indirectly is the better explanation.
         let last = self.last_injection(&obstacles);
         only(&|it| {
@@ -245,6 +259,7 @@ impl Ledger {
                 && fault.harms()
                 && !fault.has(FaultStage::Detected)
         });
+
         suspects.retain(|&it| {
             let fault = &self.faults[it];
             let evidence = &self.evidence[it];
@@ -284,10 +299,12 @@ impl Ledger {
             // The system has never worked, so faults that were injected later cannot be the cause.
             return vec![self.setup_fault(at)];
         }
+
         let mut blamed = self.proven_faults(at.time);
         if blamed.is_empty() {
             blamed = self.faults_acting_now(!is_severe, requests);
         }
+
         if blamed.is_empty() && harmful.is_empty() {
             // A repair can expose an error too, as when a node returns with outdated state.
             blamed = self.open_faults_where(|it| {
@@ -299,9 +316,11 @@ impl Ledger {
                     && (is_immediate || self.faults[it].has(FaultStage::Error))
             });
         }
+
         if blamed.is_empty() && harmful.is_empty() {
             blamed.extend(self.fault_behind_recent_alarm(settle, at));
         }
+
         if blamed.is_empty() {
             // A crash or a cut that preceded the error, and was not blamed for it, is not blamed for its consequence.
             let last = self.last_injection(&harmful);
@@ -309,6 +328,7 @@ impl Ledger {
                 matches!(self.evidence[it].kind, FaultKind::Stop | FaultKind::Loss)
                     && Some(self.faults[it].introduced().step) < last
             };
+
             let suspects = self.open_faults_where(|it| {
                 harmful.contains(&it)
                     || self.has_harmed_request(it, at.time)
@@ -316,10 +336,12 @@ impl Ledger {
             });
             blamed = self.narrow(suspects, at.time);
         }
+
         if blamed.is_empty() {
             let sent_at = requests.harm_at_current_time().map_or(at.time, |(sent, _)| sent);
             return self.unlikely_causes(is_severe, sent_at, at);
         }
+
         self.mark_returning(&blamed);
         blamed
     }
@@ -352,6 +374,7 @@ impl Ledger {
                 && self.weight(*index) == Weight::Major
                 && !self.is_design_flaw(*index)
         };
+
         let tolerated: Vec<usize> = (0..self.faults.len()).filter(tolerated).collect();
         let intervention = self.harmful_intervention(settle, at);
         if intervention.map(|it| self.interventions[it].at.step) < self.last_injection(&tolerated) {
@@ -359,10 +382,12 @@ impl Ledger {
             self.mark_returning(&blamed);
             return blamed;
         }
+
         // Additional message loss explains more than a fault that has had no effect.
         if is_severe && let Some(loss) = self.blame_network_change(at) {
             return self.index_of(loss).into_iter().collect();
         }
+
         let is_recent = |fault: &FaultRecord| fault.is_active(at.time, BLAME_WINDOW);
         let is_unexplained = intervention.is_none()
             && self.is_setup_sound()
@@ -376,6 +401,7 @@ impl Ledger {
                     Weight::None => false,
                 }
         };
+
         match (0..self.faults.len()).rfind(is_possible) {
             Some(index) => vec![index],
             None if is_severe => vec![self.fallback_cause(settle, at)],
@@ -454,6 +480,7 @@ impl Ledger {
         let Some(intervention) = self.harmful_intervention(settle, at) else {
             return self.setup_fault(at);
         };
+
         let index = self.introduce_intervention(intervention, at);
         self.mark_activated(index, at);
         index

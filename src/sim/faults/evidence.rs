@@ -129,6 +129,7 @@ impl Ledger {
     /// Counts the outcomes of the requests since the last assessment for or against their obstacles.
     pub(super) fn weigh_outcomes(&mut self, requests: &RequestLog, now: Time) -> Harm {
         let mut harm = Harm::None;
+
         for &(obstacles, is_harmed) in requests.fresh_outcomes() {
             let indices = obstacles.map(|id| id.and_then(|id| self.index_of(id)));
             let indices = || indices.into_iter().flatten();
@@ -144,9 +145,11 @@ impl Ledger {
                     evidence.harmed_at = Some(now);
                 }
             }
+
             if !is_harmed {
                 continue;
             }
+
             if indices().any(|it| self.has_failed(it) || !self.evidence[it].is_survivable()) {
                 harm = harm.max(Harm::Explained);
             } else {

@@ -124,6 +124,7 @@ impl Ledger {
                 stage,
                 FaultStage::Introduced | FaultStage::Latent | FaultStage::Detected
             );
+
             let slot = match stage {
                 FaultStage::Error => &mut incident.error,
                 FaultStage::Detected => &mut incident.detection,

@@ -58,12 +58,14 @@ impl Ledger {
             at,
             param,
         };
+
         let interventions = Rc::make_mut(&mut self.interventions);
         let same = |old: &Intervention| new.param.is_some() && old.param == new.param;
         let before = interventions.iter().position(same).map(|index| interventions.remove(index));
         if interventions.len() == INTERVENTIONS_MAX {
             interventions.remove(0);
         }
+
         interventions.push(new);
         // The setting's previous value can no longer do harm.
         if let Some(fault) = before.and_then(|intervention| intervention.fault) {

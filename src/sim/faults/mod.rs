@@ -259,11 +259,13 @@ impl Ledger {
             Rc::make_mut(&mut self.inputs.0).remove(&forgotten);
             self.intermittent_faults.retain(|(id, _)| *id != forgotten);
             self.non_dormant_indices.retain(|index| *index != evicted_index);
+
             for index in self.non_dormant_indices.iter_mut().filter(|index| **index > evicted_index)
             {
                 *index -= 1;
             }
         }
+
         let known = at.step;
         let record = FaultRecord {
             id,
@@ -273,6 +275,7 @@ impl Ledger {
             history: Vec::new(),
             known,
         };
+
         Rc::make_mut(&mut self.faults).push(Rc::new(record));
         Rc::make_mut(&mut self.evidence).push(evidence::Evidence::default());
         let last = self.faults.len() - 1;
@@ -371,6 +374,7 @@ impl Ledger {
             let Some(harmful) = self.harmful_fault_noticed_by(by) else { return };
             known = Some(harmful);
         }
+
         let index = known
             .or_else(|| self.harmful_fault_noticed_by(by))
             .or_else(|| {
@@ -381,6 +385,7 @@ impl Ledger {
             })
             .or_else(|| self.contained_network_fault(at.time))
             .unwrap_or_else(|| self.fallback_cause(self.settle, at));
+
         // Record at most one detection per episode. If the fault has been detected before and does no harm now, record
         // none.
         let fault = &self.faults[index];
@@ -395,6 +400,7 @@ impl Ledger {
     pub(super) fn detect_overload(&mut self, by: NodeId, at: RunPoint) {
         let noticed = self.harmful_fault_noticed_by(by);
         self.unclaimed_overload = noticed.is_none().then_some((by, at.time));
+
         // A link that works again, or that only carries answers to a client, fills no queue.
         let is_revealed = |fault: &FaultRecord| {
             let is_unrelated = match self.input(fault.id) {
@@ -404,6 +410,7 @@ impl Ledger {
             };
             !is_unrelated && !fault.has_reached_since_recovery(FaultStage::Detected)
         };
+
         if let Some(index) = noticed.filter(|&it| is_revealed(&self.faults[it])) {
             self.enter_stage(
                 index,
@@ -426,6 +433,7 @@ impl Ledger {
                 && (is_one_off
                     || fault.reached(FaultStage::Detected).is_some_and(|it| it.by == Some(node)))
         };
+
         self.newest_fault_where(is_known).or_else(|| self.newest_fault_where(FaultRecord::harms))
     }
 
@@ -437,6 +445,7 @@ impl Ledger {
         let index = known
             .or_else(|| self.newest_fault_after_interventions(has_just_ended, at))
             .unwrap_or_else(|| self.fallback_cause(self.settle, at));
+
         alarm.fault = Some(self.faults[index].id);
         let at = RunPoint { node: Some(alarm.by), ..at };
         self.enter_stage(index, FaultStage::FalseAlarm, at, &|| {
@@ -446,6 +455,7 @@ impl Ledger {
                 suspect = alarm.of
             )
         });
+
         let alarms = Rc::make_mut(&mut self.alarms);
         if alarms.len() == RECORDS_MAX {
             alarms.remove(0);
@@ -492,10 +502,12 @@ impl Ledger {
             let id = self.error.as_ref().filter(|it| it.text == note).map(|it| it.id());
             Rc::make_mut(&mut self.evidence)[index].error_id = id;
         }
+
         self.open_fault_count = self.open_fault_count.max(1);
         let fault = Some(self.faults[index].id);
         self.step_changes.push(StageChange { fault, stage, by, note: note.clone() });
         self.untracked_stages.push((stage, note.clone()));
+
         let fault = self.record_mut(index);
         if fault.history.len() == HISTORY_MAX {
             fault.evict_history_entry();

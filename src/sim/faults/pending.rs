@@ -31,6 +31,7 @@ impl Ledger {
     fn summarize_pending(&self) -> PendingFaults {
         let mut pending = PendingFaults::default();
         let mut groups = Vec::new();
+
         for &index in &self.non_dormant_indices {
             let fault = &self.faults[index];
             if self.is_design_flaw(index) {

@@ -106,6 +106,7 @@ impl FaultRecord {
             }
             (false, _) => (FaultStage::Latent, msg!("it came and went without effect")),
         };
+
         (!self.has(FaultStage::Masked) && !self.has(stage)).then_some((stage, note))
     }
 

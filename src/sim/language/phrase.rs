@@ -35,6 +35,7 @@ impl Display for Phrase {
         fn values(arguments: &[Phrase]) -> Vec<&dyn Display> {
             arguments.iter().map(|it| it as &dyn Display).collect()
         }
+
         match &self.0 {
             Content::Template(key, arguments) => super::format(key, &values(arguments)).fmt(f),
             Content::Plural(count, [one, other], arguments) => {

@@ -8,6 +8,7 @@ fn use_entries(entries: &[(&str, &str, &[&str])]) {
     let mut entries: Vec<_> =
         entries.iter().map(|(one, other, all)| (fingerprint("", one, other), forms(all))).collect();
     entries.sort();
+
     let mut catalogue = Catalogue::default();
     catalogue.has_decimal_comma = true;
     catalogue.plural_forms =

@@ -80,9 +80,11 @@ impl ClientHistory {
         let wrong = shown.first().copied();
         let since = shown.get(1).map(|index| all[*index].op);
         let mut others: Vec<usize> = (0..all.len()).filter(|it| !shown.contains(it)).collect();
+
         others.sort_by_key(|index| starts[*index]);
         shown.extend(others.into_iter().rev());
         shown.truncate(BARS_MAX);
+
         let finding = match search {
             Ok(order) => Finding::Order(
                 order.into_iter().filter(|it| shown.contains(it)).map(|it| all[it].op).collect(),
@@ -92,6 +94,7 @@ impl ClientHistory {
             }
             Err(Stop::TooManyOrders) => Finding::Undecided,
         };
+
         let bar = |index: usize| {
             let it = all[index];
             let ended = it.answered.as_ref().map(|(_, time)| *time);
@@ -103,6 +106,7 @@ impl ClientHistory {
             };
             Bar { op: it.op, label: label(it), tone, begun: it.begun, ended }
         };
+
         let bars = shown.into_iter().map(bar).collect();
         ClientHistory { key: None, bars, total: all.len(), finding }
     }
@@ -139,6 +143,7 @@ fn find_order<O: Object>(
         }
         frontier.end(response, &mut moves)?;
     }
+
     Ok(frontier.order(&moves))
 }
 
@@ -147,6 +152,7 @@ fn find_order<O: Object>(
 fn evidence<O: Object>(all: &[&Operation<O>], mut starts: Vec<u64>, answer: usize) -> Vec<usize> {
     let mut earlier = 0..all.partition_point(|it| interval_of(it).1 < starts[answer]);
     let mut found = vec![answer];
+
     while !earlier.is_empty() {
         let since = earlier.start.midpoint(earlier.end);
         starts[answer] = interval_of(all[since]).1 - 1;
@@ -156,6 +162,7 @@ fn evidence<O: Object>(all: &[&Operation<O>], mut starts: Vec<u64>, answer: usiz
                     order.split_at(order.iter().take_while(|it| **it != answer).count());
                 let writes = |it: &&usize| **it != answer && !O::only_reads(&all[**it].act);
                 let around = [after.iter().find(writes), before.iter().rfind(writes)];
+
                 // Of several responses at one instant, the answer contradicts the one that it has to precede.
                 let is_tied = |it: &usize| interval_of(all[*it]).1 == interval_of(all[since]).1;
                 let missed = after.iter().copied().find(is_tied).unwrap_or(since);
@@ -182,6 +189,7 @@ impl<K: Ord + Clone + Display> Store<K> {
                     history.operations().filter_map(|it| it.answered).map(|(_, time)| time.0).max()
                 }
             })?;
+
         let all: Vec<_> = checked.operations().collect();
         let answer = all.last()?.op;
         let history = ClientHistory::check(all, &register_label);
@@ -191,6 +199,7 @@ impl<K: Ord + Clone + Display> Store<K> {
             (Verdict::Broken, _) => Finding::Contradiction { answer, since: None },
             (Verdict::Explained | Verdict::Unknown, _) => Finding::Undecided,
         };
+
         Some(ClientHistory { key: Some(key.to_string()), finding, ..history })
     }
 }

@@ -107,11 +107,13 @@ impl<O: Object> History<O> {
         if pending.any(|it| it.operation.op == op) {
             return;
         }
+
         let start = self.answered.len();
         let abandoned_before = self.abandoned.len();
         let operation = Operation { op, act, begun: now, answered: None };
         let entry = Entry { id: start + abandoned_before + self.awaited.len(), start, operation };
         let frontier_before = self.frontier.clone();
+
         if self.verdict == Verdict::Explained {
             self.frontier.begin(&entry);
         }
@@ -143,6 +145,7 @@ impl<O: Object> History<O> {
         if self.verdict != Verdict::Explained {
             return Ok(());
         }
+
         let mut moves = Vec::new();
         match self.search_again(&ended, &mut moves) {
             Ok(frontier) => self.frontier = frontier,
@@ -198,6 +201,7 @@ impl<O: Object> History<O> {
         let awaited = self.awaited.iter_mut().map(|it| (&it.entry, Some(&mut it.frontier_before)));
         let mut later: Vec<_> = past.chain(awaited).filter(|it| it.0.id > ended.entry.id).collect();
         later.sort_by_key(|(entry, _)| std::cmp::Reverse(entry.id));
+
         let mut frontier = ended.frontier_before.clone();
         frontier.begin(&ended.entry);
         for (answered, position) in self.answered.range(responses.clone()).zip(responses) {
@@ -222,6 +226,7 @@ impl<O: Object> History<O> {
                 answers.extend((!answers.contains(&answer)).then_some(answer));
             }
         }
+
         answers.retain(|answer| {
             ended.entry.operation.answered = Some((answer.clone(), Time::ZERO));
             self.search_again(&ended, &mut Vec::new()).is_ok()

@@ -101,6 +101,7 @@ impl<O: Object> Frontier<O> {
                 self.configurations.push(next);
             }
         }
+
         let mut settled =
             self.configurations.first().ok_or(Stop::Unexplained(id))?.unanswered.clone();
         settled.retain(|id| self.configurations.iter().all(|it| it.unanswered.contains(id)));
@@ -122,11 +123,13 @@ impl<O: Object> Frontier<O> {
         let (groups, observer_count) = self.groups();
         // An unanswered operation is useful only if the next one depends on it.
         let observers = &groups[..observer_count];
+
         for index in 0..CONFIGURATIONS_MAX {
             let Some(from) = found.get(index) else { return Ok(found) };
             if from.answered.contains(&id) {
                 continue;
             }
+
             for group in if from.is_after_unanswered { observers } else { &groups } {
                 let Some((entry, state)) = found[index].try_next(group) else { continue };
                 let is_after_unanswered = entry.operation.answered.is_none();
@@ -134,6 +137,7 @@ impl<O: Object> Frontier<O> {
                 let used =
                     if is_after_unanswered { &mut next.unanswered } else { &mut next.answered };
                 used.insert(used.partition_point(|it| *it < entry.id), entry.id);
+
                 let is_useful =
                     !is_after_unanswered || observers.iter().any(|it| next.try_next(it).is_some());
                 if is_useful && !found.iter().any(|it| it.subsumes(&next)) {
@@ -141,11 +145,13 @@ impl<O: Object> Frontier<O> {
                     moves.push(Move { previous, id: entry.id, state: next.state.clone() });
                     found.push(next);
                 }
+
                 // A read that fits changes nothing, so delaying it cannot help.
                 if O::only_reads(&entry.operation.act) {
                     break;
                 }
             }
+
             if found.len() > CONFIGURATIONS_MAX {
                 break;
             }
@@ -168,6 +174,7 @@ impl<O: Object> Frontier<O> {
                 None => groups.push(vec![entry]),
             }
         }
+
         groups.sort_by_key(|it| {
             (O::only_writes(&it[0].operation.act), !O::only_reads(&it[0].operation.act))
         });

@@ -19,6 +19,7 @@ use RegisterOp::{Cas, Get, Put};
 fn replay_history(events: &[Event]) -> (Store<char>, Result<(), String>) {
     let mut store = Store::default();
     let mut numbers = [0; 256];
+
     for event in events {
         let outcome = match *event {
             Invoke(client, act) => {
@@ -32,6 +33,7 @@ fn replay_history(events: &[Event]) -> (Store<char>, Result<(), String>) {
                 Ok(())
             }
         };
+
         if outcome.is_err() {
             return (store, outcome);
         }
@@ -148,6 +150,7 @@ fn abandoned_write_may_take_effect_later_but_at_most_once() {
         ]
         .concat(),
     );
+
     assert_linearizable(
         &[
             &begin[..],
@@ -158,6 +161,7 @@ fn abandoned_write_may_take_effect_later_but_at_most_once() {
         ]
         .concat(),
     );
+
     expect_violation(
         &[&begin[..], &completed_get(1, 2), &completed_put(1, 3), &completed_get(1, 2)].concat(),
     );
@@ -172,6 +176,7 @@ fn abandoned_read_does_not_affect_linearizability() {
         &completed_get(2, 2),
     ]
     .concat();
+
     assert_linearizable(&history);
     let (store, _) = replay_history(&history);
     assert_eq!(store.histories[0].1.width(), (0, 1));
@@ -220,8 +225,10 @@ fn unread_abandoned_writes_do_not_grow_the_search_space() {
     for value in 100..200 {
         events.extend([completed_put(50, value), completed_get(51, value)].concat());
     }
+
     let (store, outcome) = replay_history(&events);
     assert_eq!((outcome, store.histories[0].1.width()), (Ok(()), (29, 1)));
+
     // A write whose value was read has taken effect, and is no longer pending.
     let (store, outcome) =
         replay_history(&[&events[..], &completed_get(51, 7), &completed_get(51, 9)].concat());
@@ -265,6 +272,7 @@ fn to_operations(events: &[Event]) -> Vec<RecordedOp> {
             Abandon(_) => {}
         }
     }
+
     all.into_iter().map(|(_, recorded)| recorded).collect()
 }
 
@@ -274,6 +282,7 @@ fn is_linearizable_by_brute_force(state: Option<u64>, left: &[RecordedOp]) -> bo
     if left.iter().all(|recorded| recorded.response.is_none()) {
         return true;
     }
+
     let first_answer =
         left.iter().filter_map(|recorded| recorded.response).map(|(time, _)| time).min();
     left.iter().enumerate().any(|(index, recorded)| {
@@ -292,10 +301,12 @@ fn random_history(seed: u64) -> Vec<Event> {
     let mut state = None;
     let mut pending: [Option<(RegisterOp, Option<Answer>)>; 4] = [None; 4];
     let mut events = Vec::new();
+
     let clients = 2 + rng.below(3);
     while events.len() < 14 {
         let at = rng.below(clients) as usize;
         let client = at as u8 + 1;
+
         match pending[at] {
             None => {
                 let act = match rng.below(6) {
@@ -304,6 +315,7 @@ fn random_history(seed: u64) -> Vec<Event> {
                     4 => RegisterOp::Delete,
                     _ => Cas { expected: Some(rng.below(3)), new: rng.below(3) },
                 };
+
                 let early = rng.below(3) == 0;
                 let answer = early.then(|| apply_to_register(&mut state, act));
                 pending[at] = Some((act, answer));
@@ -352,7 +364,9 @@ fn checker_agrees_with_brute_force_on_every_history_prefix() {
                 break;
             }
         }
+
         linearizable += u32::from(replay_history(&events).1.is_ok());
     }
+
     assert!(linearizable > 500 && not > 500, "{linearizable} and {not}");
 }

@@ -85,6 +85,7 @@ struct Handlers<P: Model> {
 impl<P: Model> Handlers<P> {
     fn call<T>(&self, slot: usize, handler: impl FnOnce(&mut Cx<'_, P>) -> T) -> (T, Effects<P>) {
         let mut effects = Effects::new();
+
         let result = handler(&mut Cx {
             default_link: &crate::LinkSettings::reliable(crate::Latency::Constant(
                 crate::Span::ZERO,
@@ -118,6 +119,7 @@ impl<P: Model> Handlers<P> {
                 TimerEffect::Cancel(timer) => local.timers.retain(|pending| *pending != timer),
             }
         }
+
         local.history = local.node.record(local.history, &effects.sends);
         let from = self.roster.ids()[local.slot];
         let sent = effects.sends.into_iter().map(|(to, msg)| {
@@ -163,6 +165,7 @@ impl<P: Model> Machines for Handlers<P> {
                 local.node = P::start(local.disk.clone(), cx);
             }
         });
+
         local.node.is_within(self.rounds).then(|| self.apply(local, effects))
     }
 

@@ -81,18 +81,22 @@ impl Search {
         if bounds.crashes > CRASHES_MAX {
             return Err(tr!("the bound “Crashes” must be from 0 to {CRASHES_MAX}"));
         }
+
         let starts = system.0.start(bounds.rounds);
         if starts.len() > NODES_MAX {
             return Err(tr!("this setup is too large: use at most {NODES_MAX} nodes"));
         }
+
         let mut turns = Turns::new(system.0, bounds.crashes, is_reduced);
         let mut places = [0; NODES_MAX];
         for (place, start) in places.iter_mut().zip(&starts) {
             *place = turns.place(start.local, Vec::new());
         }
+
         for &(to, letter) in starts.iter().flat_map(|start| &start.sent) {
             places[to] = turns.with_letter(places[to], letter);
         }
+
         Ok(Search {
             turns,
             node_count: starts.len(),
@@ -189,11 +193,13 @@ impl Search {
                 if cost.crashes > self.turns.crashes_max {
                     continue;
                 }
+
                 let mut places = state.places;
                 places[slot] = turn.place;
                 for &(to, letter) in &turn.reaction.sent {
                     places[to] = self.turns.with_letter(places[to], letter);
                 }
+
                 if places != state.places {
                     let route = Route { cost, parent: index as u32, turn: (place, number) };
                     self.offer(State { places, crashes: cost.crashes }, route);

@@ -110,10 +110,12 @@ impl Turns {
         if let Some(known) = self.arrivals.get(&(place, letter)) {
             return *known;
         }
+
         let Place { local, mut inbox } = self.places.keys()[place as usize].clone();
         if let Err(index) = inbox.binary_search(&letter) {
             inbox.insert(index, letter);
         }
+
         let next = self.place(local, inbox);
         self.arrivals.insert((place, letter), next);
         next
@@ -144,6 +146,7 @@ impl Turns {
         let mut turns = Vec::<Turn>::new();
         let mut costs = Map::<LocalId, Vec<Cost>>::from_iter([(first, vec![Cost::default()])]);
         let mut queue = BTreeSet::from([(Cost::default(), first, Vec::new())]);
+
         let beats = |one: Cost, other: Cost| one <= other && one.crashes <= other.crashes;
         while let Some((before, local, steps)) = queue.pop_first() {
             let deliveries = inbox.iter().copied().map(Event::Deliver);
@@ -153,6 +156,7 @@ impl Turns {
                     continue;
                 }
                 let Some(reaction) = self.react(local, event) else { continue };
+
                 let steps = || [&steps[..], &[(local, event)]].concat();
                 let is_silent =
                     reaction.sent.is_empty() && self.machines.history(reaction.local) == history;

@@ -27,6 +27,7 @@ impl Roster {
             *range = (ids.len(), usize::from(count));
             ids.extend((1..=count).map(|number| NodeId::new(letter, number)));
         }
+
         let peers = ids
             .iter()
             .map(|me: &NodeId| {
@@ -45,6 +46,7 @@ impl Roster {
         for peers in &mut self.peers {
             peers.retain(|peer| *peer != id);
         }
+
         for (start, count) in &mut self.ranges_by_letter {
             *count -= usize::from((*start..*start + *count).contains(&slot));
             *start -= usize::from(*start > slot);

@@ -81,6 +81,7 @@ impl RequestLog {
                 }
             }
         };
+
         let mut states: Vec<_> = (0..self.client_statuses.len()).map(state).collect();
         // Damage counts as a failure without naming a unit. It goes to those that are worst off.
         let mut worst_first: Vec<_> = states.iter_mut().collect();

@@ -249,6 +249,7 @@ impl RequestLog {
             self.fresh_origin = Some(open.origin);
             return;
         }
+
         self.overdue_requests.retain(|overdue| overdue.id != request.id);
         if request.count > 0 {
             self.has_requests = true;
@@ -361,6 +362,7 @@ impl RequestLog {
             self.history.add(self.now, harm, harmed.into());
             self.next_sample = self.now + SAMPLE_INTERVAL;
         }
+
         self.dependents_service = Some(service);
     }
 
@@ -388,14 +390,17 @@ impl RequestLog {
             }
             self.next_expiry = self.next_expiry.map(|expiry| expiry + elapsed);
         }
+
         self.now = now;
         self.is_starting = is_starting;
         self.fresh_origin = None;
         self.fresh_outcomes.clear();
         self.backlog.advance(now);
+
         if self.next_expiry.is_some_and(|expiry| expiry <= now) {
             self.expire_requests();
         }
+
         // Keep the last harmful outcome: only a later request can show that the failure is over.
         self.forget_outcomes(now, |log, outcome, _| {
             log.crowd_outcomes.len() == 1 && outcome.is_harmful()
@@ -426,6 +431,7 @@ impl RequestLog {
             }
             false
         });
+
         self.next_expiry = open.iter().map(Request::expires_at).min();
         self.open_requests = open;
     }
@@ -465,6 +471,7 @@ impl RequestLog {
                 is_outdated: false,
             };
         };
+
         update(&mut self.latest_status);
         match self.audience {
             Audience::Items(..) if is_timing => {}
@@ -482,11 +489,13 @@ impl RequestLog {
             }
             Audience::Dependents => {}
         }
+
         // A late answer was already counted when its deadline passed, and a served part says nothing about its group.
         let is_obstructed = request.obstacles[0].is_some() && !request.is_part;
         if outcome != Outcome::Late && (!is_served || is_obstructed) {
             self.fresh_outcomes.push((request.obstacles, !is_served));
         }
+
         if is_served {
             self.served_since_harm += request.count;
             self.last_served_at = Some(now);

@@ -27,9 +27,11 @@ impl RequestLog {
             }
             counts
         };
+
         for request in with_origin(&mut self.open_requests, origin) {
             add(request);
         }
+
         // An overdue request is harmed already, and each obstacle keeps its client waiting.
         for request in with_origin(&mut self.overdue_requests, origin) {
             if add(request) {

@@ -177,6 +177,7 @@ impl RequestHistory {
                 |pair: &[OutcomeCounts]| pair.iter().fold(Default::default(), OutcomeCounts::plus);
             *intervals = intervals.chunks(2).map(sum).collect();
         }
+
         let index = (time.0 / self.interval_width.0) as usize;
         if intervals.len() <= index {
             intervals.resize(index + 1, OutcomeCounts::default());

@@ -81,6 +81,7 @@ fn failure_status_is_tracked_separately_for_each_item() {
         log.answer(0, outcome);
         assert_eq!(log.service().failing, failing);
     }
+
     log.send(Request::new(0, TIMEOUT));
     assert_eq!(advance_to(&mut log, 101).service().failing, 3);
     log.send(Request::new(1, TIMEOUT).client(1));

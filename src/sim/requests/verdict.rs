@@ -170,6 +170,7 @@ impl RequestLog {
             !self.overdue_requests.is_empty()
                 && self.overdue_requests.iter().any(|it| it.client == client)
         };
+
         let (users, failing, total) = match self.audience {
             Audience::Clients(users, total) => {
                 let clients = self.client_statuses.iter().enumerate();
@@ -198,6 +199,7 @@ impl RequestLog {
                 None => ("clients", 0, 0),
             },
         };
+
         let failing =
             failing.max(self.unrepaired_clients).max(self.damage_window_end().is_some().into());
         Service { users, failing, total: total.max(failing), failed: failing > 0 }
@@ -219,6 +221,7 @@ impl RequestLog {
         } else {
             None
         };
+
         let leaves_window = oldest.map(|(at, ..)| *at + WINDOW).filter(|end| *end > self.now);
         let harm_ends = Time::earliest(harm_ends, leaves_window);
         let expiry = if !self.are_deadlines_frozen { self.next_expiry } else { None };

@@ -103,6 +103,7 @@ impl Graph {
                 .iter()
                 .map(|card| (card.node.to_string(), card.describe(translate(group.kind))))
         });
+
         let edge = |edge: &Edge| {
             let count = edge.calls_per_second;
             let rate = trn!(count, "{count} calls a second", "{count} calls a second");

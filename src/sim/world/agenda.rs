@@ -37,6 +37,7 @@ impl Agenda {
         if self.overflow_heap.peek().is_some_and(|Reverse(first)| *first <= event) {
             return self.overflow_heap.push(Reverse(event));
         }
+
         self.sorted.push(event);
         // Shift the earlier events towards the end, until the gap is where the new event belongs.
         let mut slots = self.sorted.iter_mut().rev();
@@ -48,6 +49,7 @@ impl Agenda {
             *gap = *slot;
             gap = slot;
         }
+
         *gap = event;
         if self.sorted.len() > MAX_SORTED_EVENTS {
             self.spill_to_heap();

@@ -17,6 +17,7 @@ pub fn diff_views(mut before: NodeView, after: &NodeView, changes: &mut Vec<Chan
             notable: after.look != Look::Client,
         });
     }
+
     for (index, new) in after.fields.iter().enumerate() {
         let old = match before.fields.get_mut(index) {
             Some(old)
@@ -31,6 +32,7 @@ pub fn diff_views(mut before: NodeView, after: &NodeView, changes: &mut Vec<Chan
                 old.map_or(Value::None, |old| old.value.clone())
             }
         };
+
         if !is_same_value(&old, &new.value) {
             changes.push(Change {
                 field: new.name,

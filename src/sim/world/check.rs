@@ -169,6 +169,7 @@ impl Core {
         if groups.iter().filter(|group| !group.is_empty()).count() < 2 {
             return refuse(tr!("a partition has at least two groups: partition n1 n2 | n3"));
         }
+
         let mut members: Vec<(usize, usize)> = Vec::new();
         for (group, nodes) in groups.iter().enumerate() {
             for &node in nodes {
@@ -179,6 +180,7 @@ impl Core {
                 members.push((slot, group));
             }
         }
+
         let mut cut = Vec::new();
         let mut heal = Vec::new();
         let mut kept = Vec::new();
@@ -193,9 +195,11 @@ impl Core {
                 }
             }
         }
+
         if cut.is_empty() && heal.is_empty() {
             return refuse(tr!("the network already has this partition"));
         }
+
         // A partition that regroups the nodes of an earlier one takes over the links that stay cut.
         let owner = |&(from, to): &(usize, usize)| self.links[self.link_index(from, to)].cut_fault;
         kept.retain(|link| !cut.is_empty() && heal.iter().any(|it| owner(it) == owner(link)));
@@ -215,6 +219,7 @@ impl Core {
                 tr!("{msg} is no longer in flight")
             });
         };
+
         let flight = self.flights.get(index).expect("the message was just found");
         match (flight.fate, &tamper) {
             (DeliveryOutcome::Waiting, _) => {

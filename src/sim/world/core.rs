@@ -93,6 +93,7 @@ impl Core {
         for slot in 0..count {
             queue.push(Time::ZERO, EventKind::Start(slot as u16));
         }
+
         Core {
             seed,
             now: Time::ZERO,
@@ -166,6 +167,7 @@ impl Core {
         let Some(event) = self.queue.pop() else {
             return false;
         };
+
         self.advance_clock(event.time);
         match event.kind {
             EventKind::Start(slot) => self.start_node(nodes, usize::from(slot), recording),
@@ -174,6 +176,7 @@ impl Core {
             }
             EventKind::Deliver(index) => self.handle_arrival(nodes, index, event.time, recording),
         }
+
         if self.is_manual {
             self.intercept_new_events(nodes);
         }
@@ -200,6 +203,7 @@ impl Core {
         last.sent.clear();
         self.origin = NO_ORIGIN;
         self.obstructions.clear();
+
         // Fault stages can change before the run starts. The first step does not clear these changes, so that it can
         // report them.
         if self.next_step > 0 {
@@ -208,6 +212,7 @@ impl Core {
         self.next_step += 1;
         self.digest.write_u64(self.now.0);
         self.digest.write_u8(slot.map_or(u8::MAX, |slot| slot as u8));
+
         self.record = cause.map(|cause| {
             Box::new(Step {
                 index: self.last_step.index,
@@ -272,22 +277,26 @@ impl Core {
             if nodes.has_active_fault(slot) { self.newest_triggered_fault(slot) } else { None };
         nodes.handle(self, slot, call);
         self.obstruct_by_lab_faults(slot, hung_by);
+
         if let Some(fault) = hung_by
             && !nodes.has_active_fault(slot)
         {
             self.slots[slot].ended_fault = Some((fault, self.now));
         }
+
         self.slots[slot].started = true;
         if !self.slots[slot].lab_faults.is_empty() && !nodes.has_active_fault(slot) {
             self.slots[slot].ended_fault =
                 self.newest_active_lab_fault(slot).map(|fault| (fault, self.now));
             self.end_lab_faults(slot);
         }
+
         let Some(record) = &mut self.record else { return };
         let after = nodes.view(slot);
         if let (Some(before), Some(after)) = (before, &after) {
             diff_views(before, after, &mut record.changes);
         }
+
         if self.cached_views.is_empty() {
             self.cached_views.resize_with(self.slots.len(), || None);
         }

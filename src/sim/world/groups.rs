@@ -12,12 +12,14 @@ pub fn expand(input: &Input, roster: &Roster) -> Vec<Input> {
         members => members,
     };
     let each = |node, make: &dyn Fn(NodeId) -> Input| members(node).into_iter().map(make).collect();
+
     let pairs = |from, to, make: &dyn Fn(NodeId, NodeId) -> Input| {
         members(from)
             .into_iter()
             .flat_map(|from| members(to).into_iter().map(move |to| make(from, to)))
             .collect()
     };
+
     match input {
         Input::Crash(node) => each(node, &Input::Crash),
         Input::Restart(node) => each(node, &Input::Restart),

@@ -39,6 +39,7 @@ impl Core {
                 Err(error) => refusal = refusal.or(Some(error)),
             }
         };
+
         let slot = first.node().and_then(|node| self.roster.slot(node));
         let is_harmful = input.is_fault() && !self.only_heals(&checked);
         let fault = is_harmful.then(|| self.ledger.next_fault_id());
@@ -46,28 +47,33 @@ impl Core {
         if let Some(index) = index {
             self.update_arrival(index);
         }
+
         let cause = recording.then(|| {
             let found = index.and_then(|index| Some((index, self.flights.get(index)?)));
             let message = found.map(|(index, flight)| self.flights.envelope(index, flight, nodes));
             Cause::Input { input: input.clone(), fault, message }
         });
+
         let kind = match &checked {
             ValidatedInput::Restart(_) => StepKind::Start,
             ValidatedInput::Timer(..) => StepKind::Timer,
             ValidatedInput::Command(_) | ValidatedInput::Fault(_) => StepKind::Asked,
             _ => StepKind::Disturbed,
         };
+
         self.begin_step(nodes, slot, kind, None, cause);
         self.digest.write(input.to_string().as_bytes());
         self.passes_since_input = 0;
         self.record_in_ledger(nodes, input, slot, is_harmful);
         self.apply_validated(nodes, &first, checked, fault);
+
         for member in members {
             if let Ok(checked) = self.validate_input(nodes, &member) {
                 nodes.begin_step();
                 self.apply_validated(nodes, &member, checked, fault);
             }
         }
+
         if self.is_manual {
             self.intercept_new_events(nodes);
         }
@@ -86,10 +92,12 @@ impl Core {
         self.ledger.record_input(self.now);
         // With a manual network, firing its timer is how a client sends an ordinary request.
         let is_client_move = self.is_manual && slot.is_some_and(|slot| is_client(nodes, slot));
+
         if is_harmful {
             let moment = self.last_step_position();
             let id = self.ledger.introduce_fault(input.to_string(), moment);
             self.ledger.set_input(id, input.clone());
+
             let kind = self.fault_kind(nodes, input, slot);
             self.ledger.set_kind(id, kind, self.now);
             match input {
@@ -185,6 +193,7 @@ impl Core {
                     }
                     self.add_lab_fault(nodes, slot, fault, text);
                 }
+
                 self.call_handler(nodes, slot, HandlerCall::Input);
             }
             ValidatedInput::Set => {
@@ -204,12 +213,14 @@ impl Core {
         let paused_by = std::mem::replace(&mut self.slots[slot].down_fault, fault);
         self.end_fault(paused_by);
         self.end_volatile_faults(slot);
+
         let had_timers = !self.slots[slot].timers.is_empty();
         let this = &mut self.slots[slot];
         this.timers.clear();
         nodes.forget_timers(slot);
         this.suspects.clear();
         this.busy_until = self.now;
+
         // If the node was paused, events may be waiting at it. Requeue them, so that they are handled like any other
         // event for a crashed node.
         let waiting = std::mem::take(&mut this.held_events);
@@ -253,6 +264,7 @@ impl Core {
         let id = self.slots[slot].id;
         let crashed_by = self.slots[slot].down_fault.take();
         self.slots[slot].ended_fault = crashed_by.map(|fault| (fault, self.now));
+
         let has_crashed_itself = std::mem::take(&mut self.slots[slot].has_crashed_itself);
         let crashed_by = if !has_crashed_itself { crashed_by } else { None };
         if let Some(wiped) = self.slots[slot].wipe_fault.take() {
@@ -260,6 +272,7 @@ impl Core {
             self.ledger.record_activation(wiped, moment, &|| tr!("{id} starts with an empty disk"));
             self.end_fault(Some(wiped));
         }
+
         self.set_condition(slot, Condition::Up);
         self.slots[slot].busy_until = self.now;
         self.call_handler(nodes, slot, HandlerCall::Start);
@@ -313,6 +326,7 @@ impl Core {
         let this = &mut self.slots[slot];
         let old = this.clock;
         this.clock = Clock { ppm, local: old.local_time(now), global: now };
+
         let waits = |seq| this.held_events.iter().any(|(_, waiting)| *waiting == seq);
         for pending in this.timers.iter_mut().filter(|pending| !waits(pending.seq)) {
             let left = pending.due.since(now);
@@ -330,6 +344,7 @@ impl Core {
             let link = self.link_index(from, to);
             healed.extend(self.links[link].cut_fault.take());
         }
+
         for &(from, to) in cut {
             let link = self.link_index(from, to);
             self.links[link].cut_fault = fault;
@@ -422,6 +437,7 @@ impl Core {
         let flight = self.flights.get_mut(index).expect("the input was validated");
         flight.arrives_at = time;
         flight.seq = seq;
+
         let Some(delay) = fault else { return };
         let before = (flight.fault, flight.fault_ends_with_message);
         if flight.fate == DeliveryOutcome::Travelling {

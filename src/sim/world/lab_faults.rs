@@ -40,6 +40,7 @@ impl Core {
             is_latent: nodes.parsed_fault_is_latent(),
             is_stored: nodes.parsed_fault_is_stored(),
         });
+
         self.end_fault(replaced);
     }
 
@@ -149,6 +150,7 @@ impl Core {
                 .collect(),
             None => self.active_lab_faults(slot).collect(),
         };
+
         for fault in found {
             self.ledger.record_detection(
                 Some(fault),
@@ -163,6 +165,7 @@ impl Core {
     pub fn update_dormant_fault(&mut self, slot: usize, injected_in: StepIndex, cured: bool) {
         let dormant = &mut self.slots[slot].dormant_faults;
         let Some(index) = dormant.iter().position(|(step, _)| *step == injected_in) else { return };
+
         if cured {
             let (_, fault) = dormant.remove(index);
             self.end_fault(Some(fault));

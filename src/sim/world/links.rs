@@ -25,6 +25,7 @@ impl Core {
         if busy > Span::ZERO {
             self.activate_slowdown_fault(self.slots[slot].slow_fault, busy);
         }
+
         if saved {
             let disk = self.slots[slot].disk_delay;
             if disk > Span::ZERO {
@@ -35,6 +36,7 @@ impl Core {
                 record.saved = true;
             }
         }
+
         // An input can reach a node that is still busy. The messages that the node sends in response leave only after
         // its work in progress has finished.
         let departs = self.slots[slot].busy_until.max(self.now) + busy;
@@ -59,16 +61,19 @@ impl Core {
         let Some(to_slot) = self.roster.slot(to) else {
             panic!("{sender} sends to {to}, which does not exist");
         };
+
         assert_ne!(from, to_slot, "{sender} sends a message to itself");
         let link = self.link_index(from, to_slot);
         let mut rng = self.link_rng(link, sender, to);
         let (settings, altered_by) = self.link_settings(from, to_slot);
+
         // Do not reorder these draws: that would change the run that every shared URL replays.
         let lost = rng.chance(settings.loss);
         let corrupted = rng.chance(settings.corruption);
         let duplicated = rng.chance(settings.duplication);
         let latency = settings.latency.draw(&mut rng);
         let mut fate = DeliveryOutcome::Travelling;
+
         let mut fault = None;
         if let Some(cut) = self.links[link].cut_fault {
             fate = DeliveryOutcome::Cut;
@@ -89,6 +94,7 @@ impl Core {
             let usual = self.default_link.latency.draw(&mut rng);
             self.obstruct(altered_by, Span(latency.0.abs_diff(usual.0)));
         }
+
         let flight = Flight { fate, fault, ..self.new_flight(from, to_slot, departs, latency) };
         let copy_of = Some(flight.id);
         let index = self.launch(flight);
@@ -153,10 +159,12 @@ impl Core {
         if self.flights.len() >= IN_FLIGHT_MAX && flight.fate == DeliveryOutcome::Travelling {
             flight.fate = DeliveryOutcome::Overflow;
         }
+
         let arrives_at = flight.arrives_at;
         self.digest.write_u64(arrives_at.0);
         self.digest.write_u8(flight.to_slot as u8);
         flight.seq = self.queue.allocate_seq();
+
         let seq = flight.seq;
         let index = self.flights.insert(flight);
         self.queue.push_with_seq(Event { time: arrives_at, seq, kind: EventKind::Deliver(index) });
@@ -168,11 +176,13 @@ impl Core {
     pub fn record_sent(&mut self, index: u32, nodes: &dyn Nodes) {
         self.flights.cache_content(index, nodes);
         let Some(flight) = self.flights.get(index) else { return };
+
         let sent = SentMessage {
             message: self.flights.envelope(index, flight, nodes),
             fate: flight.fate,
             copy_of: flight.copy_of,
         };
+
         if let Some(record) = &mut self.record {
             record.sent.push(sent);
         }

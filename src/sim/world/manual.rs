@@ -49,6 +49,7 @@ impl Core {
                 flight.arrives_at = flight.arrives_at + elapsed;
             }
         }
+
         let timers = self.slots.iter_mut().flat_map(|slot| &mut slot.timers);
         for timer in timers.filter(|it| it.is_waiting()) {
             timer.set_at = timer.set_at + elapsed;
@@ -62,6 +63,7 @@ impl Core {
         if was_manual == self.is_manual {
             return;
         }
+
         let mut flights: Vec<_> = self.flights.iter().map(|(index, it)| (it.id.0, index)).collect();
         flights.sort_unstable();
         for (_, index) in flights {
@@ -72,6 +74,7 @@ impl Core {
                 None => {}
             }
         }
+
         for slot in 0..self.slots.len() {
             for index in 0..self.slots[slot].timers.len() {
                 let timer = self.slots[slot].timers[index];
@@ -90,6 +93,7 @@ impl Core {
         for index in self.last_step.sent.clone() {
             self.intercept_message(nodes, index);
         }
+
         for slot in 0..self.slots.len() {
             for index in 0..self.slots[slot].timers.len() {
                 // Resuming a node or skewing its clock schedules its older timers again.
@@ -111,6 +115,7 @@ impl Core {
             }
             _ => false,
         };
+
         match self.flights.get_mut(index) {
             Some(flight) if waits => flight.seq = UNSCHEDULED,
             _ => self.reschedule(index, sent_at, None),
@@ -147,9 +152,11 @@ impl Core {
         if !self.is_manual {
             return None;
         }
+
         let flights = self.flights.iter().filter(|(_, flight)| flight.is_waiting());
         let mut messages: Vec<u64> = flights.map(|(_, flight)| flight.id.0).collect();
         messages.sort_unstable();
+
         let mut timers = Vec::new();
         for (slot, node) in self.slots.iter().enumerate() {
             for (index, timer) in node.timers.iter().enumerate() {
@@ -160,6 +167,7 @@ impl Core {
                 }
             }
         }
+
         Some(Rc::new(Waiting { messages, timers }))
     }
 }

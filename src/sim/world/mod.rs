@@ -219,6 +219,7 @@ impl<P: Protocol> World<P> {
                 )
             }
         };
+
         let me = self.core.slots[slot].id;
         let now = self.core.slots[slot].clock.local_time(event.time);
         Some(Viewpoint { me, node: self.node(me)?, now, config: self.config(), message, timer })

@@ -177,6 +177,7 @@ impl<P: Protocol> ProtocolNodes<P> {
             effects: &mut self.effects,
             is_recording,
         };
+
         let Slot { node, durable, timers } = &mut self.slots[slot];
         let Some(node) = node else {
             assert!(
@@ -187,6 +188,7 @@ impl<P: Protocol> ProtocolNodes<P> {
             *node = Some(P::start(durable.clone(), &mut cx));
             return;
         };
+
         match call {
             HandlerCall::Start => *node = P::start(durable.clone(), &mut cx),
             HandlerCall::Message { from, index } => {
@@ -213,15 +215,18 @@ impl<P: Protocol> ProtocolNodes<P> {
         if let Some(trace) = self.effects.resumed {
             core.resume_request(trace);
         }
+
         let saved = self.effects.saved_state.take();
         let departs = core.schedule_departure(slot, saved.is_some());
         if let Some(durable) = saved {
             self.slots[slot].durable = durable;
         }
+
         let mut sends = std::mem::take(&mut self.effects.sends);
         if let Some(record) = core.full_record() {
             reserve_if_empty(&mut record.sent, sends.len());
         }
+
         for (to, msg) in sends.drain(..) {
             let (index, copy) = core.send(slot, to, departs);
             self.store_message(core, index, msg);
@@ -229,6 +234,7 @@ impl<P: Protocol> ProtocolNodes<P> {
                 self.copy_message(core, index, *copy);
             }
         }
+
         self.effects.sends = sends;
         for effect in self.effects.timers.drain(..) {
             let timers = &mut self.slots[slot].timers;
@@ -248,6 +254,7 @@ impl<P: Protocol> ProtocolNodes<P> {
                 }
             }
         }
+
         if let Some(reports) = &self.effects.reports {
             core.apply_reports(self, slot, reports);
             if reports.crashes {

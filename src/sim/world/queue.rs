@@ -88,6 +88,7 @@ impl Queue {
         if self.backlogs.is_empty() {
             return self.agenda.pop();
         }
+
         let first = self.peek()?;
         match self.backlogs.iter().position(|backlog| backlog.first() == first) {
             None => drop(self.agenda.pop()),
@@ -110,6 +111,7 @@ impl Queue {
             self.agenda.pop();
             return BacklogEvents::from([(first.seq, first.kind)]);
         };
+
         let Backlog { slot, due_at: at, mut events } = self.backlogs.swap_remove(index);
         if let Some(other) = self.peek().filter(|other| other.time == at) {
             // Always pop at least the first event, so that the queue advances.
@@ -130,10 +132,12 @@ impl Queue {
         if events.is_empty() {
             return;
         }
+
         let is_same = |backlog: &&mut Backlog| backlog.slot == slot && backlog.due_at == until;
         let Some(backlog) = self.backlogs.iter_mut().find(is_same) else {
             return self.backlogs.push(Backlog { slot, due_at: until, events });
         };
+
         // Insert the shorter list into the longer one.
         if events.len() > backlog.events.len() {
             std::mem::swap(&mut events, &mut backlog.events);
@@ -254,6 +258,7 @@ impl Core {
             }
             pending.queued_event = (pending.due, pending.seq);
         }
+
         self.queue.postpone(slot, until, events);
     }
 

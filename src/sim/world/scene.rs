@@ -37,6 +37,7 @@ impl Core {
             panels: Vec::new(),
             stage: Stage::default(),
         };
+
         let frame = scene.frame_mut();
         frame.waiting = self.waiting(nodes);
         frame.fault_inputs = self.ledger.inputs.clone();
@@ -83,6 +84,7 @@ impl Core {
                 if link.cut_fault.is_none() && !link.has_override {
                     continue;
                 }
+
                 links.push(SceneLink {
                     from: self.slots[from].id,
                     to: self.slots[to].id,
@@ -106,6 +108,7 @@ impl Core {
                 due: pending.due,
             })
             .collect();
+
         timers.sort_by(|one, other| one.name.cmp(&other.name));
         SceneNode {
             id: slot.id,

@@ -24,18 +24,22 @@ impl Core {
         for (injected_in, note) in &reports.detections {
             self.record_self_detection(slot, *injected_in, note);
         }
+
         for &(injected_in, cured) in &reports.dormant_changes {
             self.update_dormant_fault(slot, injected_in, cured);
         }
+
         let mut explained = Vec::new();
         for &(suspect_id, waited) in &reports.timeouts {
             if self.record_timeout(nodes, slot, suspect_id, waited) {
                 explained.push(suspect_id);
             }
         }
+
         for &suspect_id in &reports.tentative_suspicions {
             self.record_tentative_suspicion(nodes, slot, suspect_id);
         }
+
         for &(suspect_id, suspected) in &reports.suspicions {
             self.update_suspicion(
                 nodes,
@@ -45,6 +49,7 @@ impl Core {
                 explained.contains(&suspect_id),
             );
         }
+
         // A correct suspicion in the same step has already identified the fault.
         let is_attributed = reports.tentative_suspicions.iter().any(|id| {
             self.roster.slot(*id).is_some_and(|suspect| self.cannot_answer(nodes, suspect, slot))
@@ -57,6 +62,7 @@ impl Core {
                 &|| note.clone(),
             );
         }
+
         if reports.reports_overload {
             if self.record.is_some()
                 && let Some(fault) = self.ledger.newest_harmful_fault()
@@ -88,6 +94,7 @@ impl Core {
             }
             (true, Ok(_)) | (false, Err(_)) => return,
         }
+
         let Some(suspect) = self.roster.slot(suspect_id) else { return };
         let by = self.slots[slot].id;
         let moment = self.last_step_position();
@@ -95,9 +102,11 @@ impl Core {
         if let Some(record) = &mut self.record {
             record.blames = record.blames.or(step);
         }
+
         if is_explained || is_client(nodes, slot) {
             return;
         }
+
         // A node that has just been resumed has heard from nobody, because it was not listening.
         let own_pause = self.slots[slot].ended_fault.filter(|(_, ended)| *ended == self.now);
         let own_pause = if self.blocking_fault(slot, suspect).is_none() && slot != suspect {
@@ -105,6 +114,7 @@ impl Core {
         } else {
             None
         };
+
         let fault = own_pause.map(|(pause, _)| pause).or(fault);
         if own_pause.is_none() && self.cannot_answer(nodes, suspect, slot) {
             self.record_detection(fault, slot, suspect, &|| {
@@ -119,6 +129,7 @@ impl Core {
             let fault =
                 fault.or_else(|| step.and_then(|_| self.ledger.blame_network_change(moment)));
             let RunPoint { time, step, .. } = moment;
+
             // If a message from the suspect has just arrived, the suspicion was caused by that message and not by
             // silence.
             let has_answered = self.links[self.link_index(suspect, slot)].last_delivery == self.now;
@@ -172,10 +183,12 @@ impl Core {
         let target = &self.slots[suspect];
         let recent_fault =
             target.ended_fault.filter(|(_, ended)| *ended >= sent_at).map(|(fault, _)| fault);
+
         // A cut that has lost nothing yet is not why an earlier request is unanswered.
         let has_had_effect = |id: &FaultId| {
             self.ledger.faults().any(|it| it.id == *id && it.has(FaultStage::Activated))
         };
+
         // Nor is a crash or a cut, if the request had already met a defect that has been detected.
         let record = |id: &FaultId| self.ledger.faults().find(|it| it.id == *id);
         let was_present =
@@ -183,11 +196,13 @@ impl Core {
         let met_defect = self.active_lab_faults(suspect).any(|id| {
             was_present(&id) && record(&id).is_some_and(|it| it.has(FaultStage::Detected))
         });
+
         let fault = self
             .blocking_fault(slot, suspect)
             .filter(|id| has_had_effect(id) && (!met_defect || was_present(id)))
             .or_else(|| self.newest_active_lab_fault(suspect))
             .or(self.latest_link_fault_since(slot, suspect, sent_at));
+
         let hangs_by = || {
             if nodes.has_active_fault(suspect) {
                 self.newest_triggered_fault(suspect)
@@ -195,9 +210,11 @@ impl Core {
                 None
             }
         };
+
         let Some(fault) = fault.or(recent_fault).or(target.slow_fault).or_else(hangs_by) else {
             return false;
         };
+
         self.blame_step_on_fault(fault);
         let by = self.slots[slot].id;
         self.record_detection(Some(fault), slot, suspect, &|| {
@@ -247,6 +264,7 @@ impl Core {
         let target = &self.slots[suspect];
         let inbound = &self.links[self.link_index(suspect, by)];
         let outbound = &self.links[self.link_index(by, suspect)];
+
         // The node is still busy with an event.
         let hangs = target.busy_until > self.now;
         let recent_fault = self.recently_ended_fault(target, inbound).is_some();
@@ -278,6 +296,7 @@ impl Core {
         if let Some(fault) = self.blocking_fault(slot, suspect) {
             return caused_by(fault);
         }
+
         for link in [inbound, outbound] {
             match link.last_loss {
                 Some((_, Some(fault))) => return caused_by(fault),
@@ -285,6 +304,7 @@ impl Core {
                 None => {}
             }
         }
+
         if let Some(fault) = self.recently_ended_fault(target, inbound) {
             // A node that has been heard since then is silent for another reason.
             let is_back =
@@ -295,6 +315,7 @@ impl Core {
                 _ => caused_by(fault),
             };
         }
+
         let lasting = target.slow_fault.or(target.slow_disk_fault).or(target.skew_fault);
         let altered = self.link_settings(suspect, slot).1.or(self.link_settings(slot, suspect).1);
         let recently = Time(self.now.0.saturating_sub(self.ledger.settle.0));

@@ -80,6 +80,7 @@ impl Core {
                     flight.origin = origin;
                 }
             }
+
             if let Some(slot) = self.last_step.node.and_then(|node| self.roster.slot(node)) {
                 let timers = self.slots[slot].timers.iter_mut();
                 let step = self.last_step.index;
@@ -88,6 +89,7 @@ impl Core {
                 }
             }
         }
+
         while let Some((fault, delay)) = self.obstructions.pop() {
             log.obstruct(self.origin, fault, delay);
         }

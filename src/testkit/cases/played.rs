@@ -77,6 +77,7 @@ impl PlayedCase {
     pub fn section(&self, name: &str) -> Result<Vec<String>, String> {
         let run = &*self.outcome.run;
         let scene = self.outcome.scene();
+
         Ok(match name {
             "violations" => scene.violations.iter().map(|it| it.invariant.into()).collect(),
             "faults" => scene.faults.iter().map(describe_fault).collect(),
@@ -119,6 +120,7 @@ fn count_shapes(marks: &[Mark]) -> Vec<String> {
         (Paint::None | Paint::Surface, _) => format!("{edge:?} line"),
         _ => format!("{fill:?}"),
     };
+
     for mark in marks.iter().filter(|it| it.key.0.0 != "shadow") {
         let (name, count) = match &mark.ink {
             MarkShape::Sign { sign, .. } => (format!("{sign:?} sign"), 1),
@@ -131,8 +133,10 @@ fn count_shapes(marks: &[Mark]) -> Vec<String> {
             MarkShape::Outline(it) => (painted(it.fill, it.edge, it.dashed), 1),
             _ => continue,
         };
+
         *counts.entry(name).or_default() += count;
     }
+
     let counts: Vec<_> = counts.iter().map(|(name, count)| format!("{count} {name}")).collect();
     wrap(counts.iter().map(String::as_str))
 }

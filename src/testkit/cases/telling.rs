@@ -44,6 +44,7 @@ impl Telling {
             ["never", "tells", names @ ..] => (true, names),
             _ => return None,
         };
+
         let names = names.iter().flat_map(|it| it.split(',')).filter(|it| !it.is_empty());
         Some(Telling {
             line: line.trim().into(),

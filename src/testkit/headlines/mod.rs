@@ -72,6 +72,7 @@ impl Checker {
                 steps = 0;
                 turning_points = 0;
             }
+
             steps += 1;
             turning_points += u64::from(step.is_turning_point());
             if self.checks_every_step
@@ -82,6 +83,7 @@ impl Checker {
                 self.check(run, &mut found);
             }
         };
+
         let outcome = watch_script(script, Limits::default(), &mut observe);
         let run = outcome.unwrap_or_else(|error| panic!("{error}\n{script}")).run;
         self.check(&*run, &mut found);
@@ -92,9 +94,11 @@ impl Checker {
         if self.file.entries.is_empty() {
             return;
         }
+
         let scene = run.outline();
         let shown = CheckedHeadline::of(self.lab, run, &scene);
         self.shown.insert(shown.id);
+
         let form = form_problem(&shown).map(|problem| (shown.id, problem));
         for (id, problem) in false_claims(self.lab, run, &scene).into_iter().chain(form) {
             found.entry(id).or_insert((run.now(), problem));
@@ -118,6 +122,7 @@ impl Checker {
             if self.problems.contains_key(id) {
                 continue;
             }
+
             let mut smallest = (FaultRun { end, ..run.clone() }, problem);
             smallest.0.inputs.retain(|input| input.at <= end);
             for index in (0..smallest.0.inputs.len()).rev() {
@@ -129,6 +134,7 @@ impl Checker {
                     smallest = (smaller, problem);
                 }
             }
+
             self.problems.insert(id, format!("{}\n{}", smallest.1, one_line(&smallest.0.script())));
         }
         last
@@ -144,6 +150,7 @@ impl Checker {
                 faults.inputs.push(TimedInput { at: run.now(), input });
             }
         }
+
         // A headline that is shown at the start and at the end of this time has probably been there throughout.
         let mut headline_after = |span: Span| {
             faults.end = run.now() + span;
@@ -155,9 +162,11 @@ impl Checker {
                 && scene.violations.is_empty();
             if has_recovered { Some(CheckedHeadline::of(self.lab, &*run, &scene)) } else { None }
         };
+
         let first = headline_after(EXPIRY);
         let last = headline_after(Span::from_ms(3_700));
         let Some((first, last)) = first.zip(last) else { return };
+
         let must_expire = self.file.entry(last.id).is_some_and(|entry| !entry.is_lasting);
         if first.id == last.id
             && must_expire
@@ -196,6 +205,7 @@ fn form_problem(headline: &CheckedHeadline) -> Option<String> {
         () if headline.id != "violation" && text.chars().count() > LENGTH_MAX => "is too long",
         () => return None,
     };
+
     Some(format!("“{text}” {problem}"))
 }
 
@@ -212,10 +222,12 @@ pub fn headlines_are_true_in_every_script_and_all_are_shown(suite: &Suite) {
     if checker.file.entries.is_empty() {
         return;
     }
+
     let mut scripts = [all_scripts(lab), runs::exercise_scripts(lab)].concat();
     for script in &scripts {
         checker.check_script(script);
     }
+
     let mut wrong = Vec::new();
     for Case { line, script, expected } in runs::cases(lab) {
         let shown = checker.check_script(&script);
@@ -225,6 +237,7 @@ pub fn headlines_are_true_in_every_script_and_all_are_shown(suite: &Suite) {
         }
         scripts.push(script);
     }
+
     // The sample can miss a brief headline. A line in `headline_cases.txt` that ends with it saves this search.
     checker.checks_every_step = true;
     for script in &scripts {
@@ -232,6 +245,7 @@ pub fn headlines_are_true_in_every_script_and_all_are_shown(suite: &Suite) {
             checker.check_script(script);
         }
     }
+
     let unshown = checker.unshown().into_iter();
     wrong.extend(unshown.map(|id| format!("[{id}] is never shown: add it to headline_cases.txt")));
     wrong.extend(checker.problems());

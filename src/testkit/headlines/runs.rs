@@ -41,6 +41,7 @@ impl FaultRun {
             let end = played.run.now() + Span::from_ms(ms as u64);
             run_until(&mut *played.run, end);
         };
+
         wait(&mut played, 1_000);
         for round in 0..2 + below(FAULTS_MAX - 1) {
             let scale = [50, 500, 4_000][below(3)];
@@ -49,6 +50,7 @@ impl FaultRun {
             let ids: Vec<_> = scene.nodes.iter().map(|node| node.id).collect();
             let node = ids[below(ids.len())];
             let other = ids[below(ids.len())];
+
             let suggested = suggested_actions(suite.lab, &scene);
             match below(8) {
                 0..3 if !suggested.is_empty() => {
@@ -76,12 +78,14 @@ impl FaultRun {
                 }
             }
         }
+
         wait(&mut played, 1_000 + below(5_000));
         for input in search::healing(&*played.run, &setup) {
             if below(3) > 0 {
                 played.act(input);
             }
         }
+
         wait(&mut played, 3_000);
         FaultRun { end: played.run.now(), inputs: played.acts, setup }
     }
@@ -127,6 +131,7 @@ fn card_script(card: &Card) -> Script {
             session.play_for(task.time.unwrap_or(Span::from_secs(10)), STEPS_PER_MOVE_MAX);
         }
     }
+
     let inputs = session.inputs().map(|it| TimedInput { at: it.time, input: it.input.clone() });
     FaultRun { setup: session.setup().clone(), inputs: inputs.collect(), end: session.clock() }
         .script()
@@ -165,6 +170,7 @@ pub fn cases(lab: &'static Lab) -> Vec<Case> {
         let script = case_script(lab, run).unwrap_or_else(|why| panic!("{line}\n{why}"));
         Case { line: line.into(), script, expected: Expected(expected.into()) }
     };
+
     lines.map(case).collect()
 }
 
@@ -173,12 +179,14 @@ fn case_script(lab: &'static Lab, run: &str) -> Result<Script, String> {
     if run.ends_with(".txt") {
         return parse(&fs::read_to_string(run).map_err(|error| error.to_string())?);
     }
+
     let mut parts = run.split("; press ");
     let script = parse(&parts.next().unwrap_or_default().replace("; ", "\n"))?;
     let presses: Vec<&str> = parts.collect();
     if presses.is_empty() {
         return Ok(script);
     }
+
     let mut played = AttackResult { acts: Vec::new(), run: script.setup.start()?, failure: None };
     let wait = |played: &mut AttackResult, span: Span| {
         let end = played.run.now() + span;
@@ -187,6 +195,7 @@ fn case_script(lab: &'static Lab, run: &str) -> Result<Script, String> {
         }
         played.run.wait_until(end);
     };
+
     wait(&mut played, Span::from_secs(5));
     for press in presses {
         let (label, span) = press.rsplit_once(", ").ok_or("expected `press LABEL, TIME`")?;
@@ -197,5 +206,6 @@ fn case_script(lab: &'static Lab, run: &str) -> Result<Script, String> {
         action.inputs.iter().for_each(|input| played.act(input.clone()));
         wait(&mut played, span.parse()?);
     }
+
     Ok(FaultRun { setup: script.setup, end: played.run.now(), inputs: played.acts }.script())
 }

@@ -31,6 +31,7 @@ pub fn main_menu(
         shows_protocol_names: protocol_names,
         ..now.clone()
     });
+
     html! {
         <Menu class="end" label={html! { <>{ Icon::Menu.html() }<span class="word">{ tr!("Menu") }</span></> }}>
             { first }

@@ -72,6 +72,7 @@ pub fn Bar(props: &BarProps) -> Html {
         .next()
         .filter(|_| matches!(props.subject, PlayerContent::Lab { .. }));
     let experiments = props.experiment_items();
+
     let share = props.share_items();
     let moved = [
         lesson
@@ -81,6 +82,7 @@ pub fn Bar(props: &BarProps) -> Html {
         share.clone().filter(|_| !is_wide),
         props.page_specific_items(),
     ];
+
     let first = html! { for items in moved.into_iter().flatten() { { items }<hr /> } };
     html! {
         <header class="bar">
@@ -129,6 +131,7 @@ impl BarProps {
                 let detail = join_phrases(&parts.map(translate).into_iter().collect::<Vec<_>>());
                 let restart = self.dispatch_on_click(|| Msg::from(PlaybackMsg::Reset));
                 let current_scenario = Some(scenario.unwrap_or_default());
+
                 (
                     label(translate(self.lab.title), &detail),
                     html! { <Picker lab={self.lab} {current_scenario} {restart} /> },
@@ -158,9 +161,11 @@ impl BarProps {
                         { MenuItem::new(Icon::Reset, tr!("To the start")).into_button(self.dispatch_on_click(|| Msg::from(PlaybackMsg::ToTime(Default::default())))) }
                     </>
                 };
+
                 (label(tr!("Side by side"), &detail), items)
             }
         };
+
         html! { <Menu class="picker" button="button" {label}>{ items }</Menu> }
     }
 
@@ -168,6 +173,7 @@ impl BarProps {
         let PlayerContent::Comparison { is_opened_from_lab, .. } = self.subject else {
             return None;
         };
+
         Some(if is_opened_from_lab {
             html! {
                 <button type="button" class="button quiet" onclick={self.dispatch_on_click(|| Msg::Comparison(ComparisonMsg::Close))}>
@@ -185,6 +191,7 @@ impl BarProps {
         else {
             return None;
         };
+
         let run = |run: &RunTab| {
             let id = run.id;
             let origin = run.origin.as_ref().map(|origin| {
@@ -195,6 +202,7 @@ impl BarProps {
             item.with_current(run.current)
                 .into_button(self.dispatch_on_click(move || Msg::from(Edit::SwitchRun(id))))
         };
+
         Some(html! {
             <>
                 if *searches {
@@ -229,6 +237,7 @@ impl BarProps {
             ),
             PlayerContent::Lesson(..) => return None,
         };
+
         Some(
             html! { <>{ MenuItem::new(Icon::Share, tr!("Copy a link to this moment")).into_button(link) }{ more }</> },
         )

@@ -30,6 +30,7 @@ pub struct PickerProps {
 pub fn Picker(&PickerProps { lab, current_scenario, ref restart }: &PickerProps) -> Html {
     let query = use_state(String::new);
     let shows_all = use_state(|| false);
+
     // On a touch screen, the focus would open a keyboard over the menu.
     use_effect_with((), |()| _ = browser::has_mouse() && browser::focus(".menu .search input"));
     let oninput = {
@@ -40,11 +41,13 @@ pub fn Picker(&PickerProps { lab, current_scenario, ref restart }: &PickerProps)
         let shows_all = shows_all.clone();
         move |_| shows_all.set(!*shows_all)
     };
+
     let scenario = |it: &Scenario| {
         MenuItem::new(Icon::Play, translate(it.title))
             .with_current(current_scenario == Some(it.id))
             .into_link(&scenario_hash(lab, it))
     };
+
     let progress = progress::load();
     let wanted = query.trim().to_lowercase();
     let matches =
@@ -57,6 +60,7 @@ pub fn Picker(&PickerProps { lab, current_scenario, ref restart }: &PickerProps)
             lab.scenarios.iter().filter(|it| matches(&[it.title, it.shows])).map(scenario);
         labs.chain(scenarios).collect::<Vec<_>>()
     };
+
     let story = Item::Story(lab.id);
     let labs = progress::path().through(story).labs();
     let place = labs.iter().position(|it| it.id == lab.id);
@@ -70,6 +74,7 @@ pub fn Picker(&PickerProps { lab, current_scenario, ref restart }: &PickerProps)
                 .into_link(&lab_hash(other.id)),
         )
     });
+
     let count = if *shows_all { usize::MAX } else { SCENARIOS_SHOWN };
     html! {
         <>

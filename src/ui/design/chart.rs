@@ -148,23 +148,28 @@ impl Charts<'_> {
             .iter()
             .map(|it| seconds.clone().map(|second| value(*it, second)).collect())
             .collect();
+
         let peak = lines.iter().flatten().flatten().copied().max().unwrap_or(0);
         if !(measure.applies)(part, peak) {
             return None;
         }
+
         let top = axis_top(peak);
         let mut without_errors = recorder.metrics(node, cursor);
         without_errors.errors = 0;
+
         let gap = if (measure.value)(without_errors).is_some() {
             tr!("latency of requests" => "refused")
         } else {
             tr!("latency of requests" => "none")
         };
+
         let reading = value(node, cursor).map_or(gap.into(), |it| measure.unit.format(it));
         let path = |(replica, values): (&NodeId, &Vec<Option<u64>>)| {
             let class = classes!(node.covers(*replica).then_some("is-chosen"));
             html! { <path {class} d={path_data(values, top)} /> }
         };
+
         // The chosen replica is drawn last, over the others.
         let paths = |is_chosen: bool| {
             part.replicas
@@ -173,6 +178,7 @@ impl Charts<'_> {
                 .filter(move |(it, _)| node.covers(**it) == is_chosen)
                 .map(path)
         };
+
         let dot = if part.replicas.contains(&node) { value(node, cursor) } else { None };
         let across = (cursor + 1).saturating_sub(seconds.start) as f64 / length as f64;
         let up = dot.unwrap_or(0) as f64 / top as f64;
@@ -180,6 +186,7 @@ impl Charts<'_> {
         let onpointerdown = self.on_pointer();
         let onpointerleave = self.on_move.reform(|_| CursorMove::Hover(None));
         let has_names = lines.len() > 1;
+
         // Translators: {when} is "at 15:53" or "at 5 s".
         let title = translate(measure.title);
         let when = at_time(&format_time(cursor + 1));
@@ -238,6 +245,7 @@ impl Charts<'_> {
                 "End" => seconds.end,
                 _ => return,
             };
+
             event.prevent_default();
             event.stop_propagation();
             on_move.emit(CursorMove::Pin(Some(second.clamp(seconds.start, seconds.end - 1))));

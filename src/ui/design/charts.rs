@@ -104,11 +104,13 @@ impl Component for ChartsTab {
         let parts = recorder.parts();
         let chosen = parts.iter().find(|part| Some(part.id) == self.node.map(NodeId::group));
         let Some(part) = chosen.or(parts.first()) else { return crate::widgets::empty_view() };
+
         let node = self.node.filter(|node| part.replicas.contains(node)).unwrap_or(part.id);
         let button = |id: NodeId, label: String, is_chosen: bool| {
             let onclick = ctx.link().callback(move |_| ChartsMsg::ShowNode(id));
             html! { <button type="button" aria-pressed={is_chosen.to_string()} {onclick}>{ label }</button> }
         };
+
         html! {
             <div class="design-charts" aria-busy={self.slice_timer.is_some().to_string()}>
                 <header>
@@ -138,6 +140,7 @@ impl ChartsTab {
             self.recorder = Err(why);
             return;
         }
+
         let deadline = browser::now_ms() + SLICE_MS;
         while !recorder.advance(STEPS_PER_CHECK) {
             if browser::now_ms() > deadline {
@@ -159,10 +162,12 @@ impl ChartsTab {
         let Some(last) = recorder.seconds().checked_sub(1) else {
             return html! { <p class="soft">{ tr!("The charts begin after the first second. Play the run to see them.") }</p> };
         };
+
         let second = self.pinned.unwrap_or(last).min(last);
         let on_move = ctx.link().callback(ChartsMsg::MoveCursor);
         let follow = on_move.reform(|_: MouseEvent| CursorMove::Pin(None));
         let on_choose = ctx.link().callback(move |id| ChartsMsg::ShowTrace(second, id));
+
         let cursor = self.hovered.unwrap_or(second).min(last);
         html! {
             <>

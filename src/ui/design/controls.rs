@@ -51,6 +51,7 @@ pub fn render_control(editor: &DesignContext, control: &Control) -> Html {
             } else {
                 Icon::Check
             };
+
             let inputs = action.inputs.clone();
             let onclick = editor
                 .dispatch
@@ -101,6 +102,7 @@ pub fn SliderField(SliderProps { slider, onchange }: &SliderProps) -> Html {
     let Some((_, shown)) = slider.steps.get(position).cloned() else {
         return crate::widgets::empty_view();
     };
+
     let step_of = move |event: &Event| {
         browser::target_value(event).parse::<usize>().unwrap_or_default().min(last)
     };
@@ -108,6 +110,7 @@ pub fn SliderField(SliderProps { slider, onchange }: &SliderProps) -> Html {
         let dragged = dragged.clone();
         move |event: InputEvent| dragged.set(Some(step_of(&event)))
     };
+
     let released = {
         let dragged = dragged.clone();
         let steps = slider.steps.clone();
@@ -117,6 +120,7 @@ pub fn SliderField(SliderProps { slider, onchange }: &SliderProps) -> Html {
             value
         })
     };
+
     let steps = slider.steps.clone();
     let typed = onchange.reform(move |event: Event| {
         let text = browser::target_value(&event);
@@ -126,6 +130,7 @@ pub fn SliderField(SliderProps { slider, onchange }: &SliderProps) -> Html {
             .find(|(_, label)| label.eq_ignore_ascii_case(text.trim()))
             .map_or(text, |(value, _)| value.clone())
     });
+
     html! {
         <div class="setting" role="group" aria-label={slider.label}>
             <span aria-hidden="true">{ slider.label }</span>

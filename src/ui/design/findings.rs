@@ -72,6 +72,7 @@ impl Component for Findings {
 
     fn update(&mut self, ctx: &Context<Findings>, msg: FindingsMsg) -> bool {
         let editor = &ctx.props().editor;
+
         match msg {
             FindingsMsg::StartSearch => {
                 if let Err(error) = (editor.designer().check)(Draft::of(&editor.setup).text()) {
@@ -199,6 +200,7 @@ fn replay_callback(editor: &DesignContext, report: &SearchReport) -> Option<Call
     if editor.is_lesson_task {
         return None;
     }
+
     let lab = editor.setup.lab();
     // Start the replay shortly before the fault is injected.
     Some(
@@ -248,6 +250,7 @@ fn goal_gauge(goal: &GoalStatus, names_part: bool, scene: &Scene) -> Html {
         && ppm > Some(0)
         && last_second.all(|it| it.served() == 0);
     let period = if is_outdated { tr!("in an earlier 5 s") } else { tr!("in a 5 s window") };
+
     let (tone, icon, word) = if ppm.is_none() {
         ("", Icon::Clock, tr!("No data"))
     } else if goal.is_met() {
@@ -255,6 +258,7 @@ fn goal_gauge(goal: &GoalStatus, names_part: bool, scene: &Scene) -> Html {
     } else {
         ("is-fault", Icon::Cross, tr!("goal" => "Missed"))
     };
+
     let figure = ppm.map_or("–".into(), format_share);
     let share = goal.required_fraction;
     let time = goal.time_limit;
@@ -263,6 +267,7 @@ fn goal_gauge(goal: &GoalStatus, names_part: bool, scene: &Scene) -> Html {
     } else {
         tr!("Goal: {share} within {time}")
     };
+
     html! {
         <div class="goal-gauge">
             <p>

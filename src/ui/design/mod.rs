@@ -155,6 +155,7 @@ fn Tools(props: &ToolsProps) -> Html {
     let search = editor
         .dispatch
         .reform(|_: MouseEvent| Msg::Panel(PanelMsg::SetDialog(Some(Dialog::FaultSearch))));
+
     html! {
         <>
             <button type="button" class="button break" onclick={search}>{ Icon::Bolt.html() }{ tr!("Break it for me") }</button>

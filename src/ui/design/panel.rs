@@ -39,6 +39,7 @@ pub fn Panel(PanelProps { editor, previous, run }: &PanelProps) -> Html {
     let chosen = use_state_eq(|| 0);
     let form = editor.form();
     *use_mut_ref(|| None).borrow_mut() = Some(wiring::listen(editor));
+
     let tab = |index: usize| {
         let (id, word) = TABS[index];
         let is_chosen = *chosen == index;
@@ -54,11 +55,13 @@ pub fn Panel(PanelProps { editor, previous, run }: &PanelProps) -> Html {
             pressed.set(next);
             browser::focus(&format!("#{}", TABS[next].0));
         };
+
         html! {
             <button type="button" class="tab" role="tab" {id} aria-selected={is_chosen.to_string()} aria-controls="design-panel"
                 tabindex={if is_chosen { "0" } else { "-1" }} onclick={move |_| clicked.set(index)} {onkeydown}>{ translate(word) }</button>
         }
     };
+
     let body = match *chosen {
         0 => render_form(editor, &form, run),
         1 => html! { <TextEditor editor={editor.clone()} line={form.line} /> },
@@ -68,11 +71,13 @@ pub fn Panel(PanelProps { editor, previous, run }: &PanelProps) -> Html {
             lazy_view(vec![&CHARTS], move || CHARTS.get()(editor.clone(), run.clone()))
         }
     };
+
     let compare = previous.clone().map(|setup| {
         editor.dispatch.reform(move |_: MouseEvent| {
             Msg::Comparison(ComparisonMsg::CompareWith(setup.clone(), None))
         })
     });
+
     // Opening another form removes the focused control, so move the focus to the new form's title.
     let is_first = use_mut_ref(|| true);
     let has_selection = editor.subject() != FormSubject::Whole;
@@ -87,6 +92,7 @@ pub fn Panel(PanelProps { editor, previous, run }: &PanelProps) -> Html {
             form.scroll_into_view();
         }
     });
+
     html! {
         <>
             <div class="tab-list" role="tablist" aria-label={tr!("Design")}>{ for (0..TABS.len()).map(tab) }</div>
@@ -113,6 +119,7 @@ fn render_form(editor: &DesignContext, form: &Form, run: &RunSoFar) -> Html {
             .first()
             .is_some_and(|first| !(editor.is_lesson_task && matches!(first, Control::Action(_))))
     };
+
     html! {
         // A new key recreates the element, which scrolls the panel to the top.
         <div key={form.title.clone()} class="design-form">

@@ -127,6 +127,7 @@ impl Component for TextEditor {
                 classes!(error.map(|_| "wrong"), (*selected == Some(number)).then_some("chosen"));
             html! { <div {class}>{ highlight_line(text, error) }{ "\n" }</div> }
         };
+
         let text = self.text.clone();
         let copy = editor
             .dispatch
@@ -178,8 +179,10 @@ fn highlight_line(line: &str, error: Option<&TextError>) -> Html {
             word if word.ends_with('=') || is_clause || index == 0 && !is_call => "is-seen",
             _ => "",
         };
+
         is_clause |= word.contains(':');
         html! { <span class={classes!(colour, error.filter(|error| columns.contains(&error.column)).map(|_| "mistake"))}>{ word }</span> }
     };
+
     html! { <><>{ for code.split_inclusive([' ', '=']).enumerate().map(word) }</><span class="soft">{ comment }</span></> }
 }

@@ -25,6 +25,7 @@ pub fn render_requests(
     let Some(shown) = traces.iter().find(|it| Some(it.id) == chosen).or(traces.first()) else {
         return html! { <p class="soft">{ tr!("No request ended at this time.") }</p> };
     };
+
     html! {
         <>
             { render_request_list(recorder, &traces, Some(shown.id), on_choose) }
@@ -52,6 +53,7 @@ pub fn render_request_list(
         } else {
             tr!("no. {number}", number = id.number)
         };
+
         html! {
             <button type="button" aria-pressed={(Some(id) == shown).to_string()} onclick={on_choose.reform(move |_| id)}>
                 <span class="soft">{ name }</span>{ " " }
@@ -60,6 +62,7 @@ pub fn render_request_list(
             </button>
         }
     };
+
     html! { <div class="trace-list" role="group" aria-label={tr!("Requests")}>{ for traces.iter().map(button) }</div> }
 }
 
@@ -90,16 +93,19 @@ fn render_waterfall(
             SpanKind::Work => "is-own-work",
             _ => "is-work",
         };
+
         let label = match clock.filter(|_| row.span.end.is_none()) {
             Some(clock) => row.label.replace(&number(recorder.now().since(Time::ZERO)), clock),
             None => row.label.clone(),
         };
+
         // The label goes where there is the most room: in the bar, after it, or before it.
         let place = match (from, to - from, 1.0 - to) {
             (before, inside, after) if inside >= before.max(after) => "inside",
             (before, _, after) if after >= before => "after",
             _ => "before",
         };
+
         html! {
             <li ~style={format!("--depth:{};--from:{from:.4};--to:{to:.4}", row.depth)}>
                 <span>{ &row.name }</span>{ " " }
@@ -107,6 +113,7 @@ fn render_waterfall(
             </li>
         }
     };
+
     let goal = time_limit.filter(|limit| *limit <= axis);
     html! {
         <div class={classes!("waterfall", goal.map(|_| "has-goal"))} ~style={format!("--goal:{:.4}", goal.map_or(0.0, share))}>

@@ -32,10 +32,12 @@ fn on_pointer(editor: &DesignContext, kind: &str, event: &PointerEvent) -> Optio
     if kind == "pointerdown" && event.button() == 0 && event.pointer_type() == "mouse" {
         return target?.set_attribute(SOURCE_ATTRIBUTE, "").ok();
     }
+
     let source = browser::query_selector(&format!("[{SOURCE_ATTRIBUTE}]"))?;
     if kind == "pointermove" && event.buttons() == 1 {
         return point_wire(&source, event);
     }
+
     source.remove_attribute(SOURCE_ATTRIBUTE).ok()?;
     let from = part_of(&source)?;
     let to = part_of(&target?)?;

@@ -63,6 +63,7 @@ impl LaneLabels {
         let size = (lane_spacing * 0.95).min(14.0 * unit).max(least);
         let letters = diagram.lanes.iter().map(|lane| lane.id.to_string().len()).max();
         let width = letters.unwrap_or_default() as f64 * size * 0.68 + 3.0;
+
         // Leave space for the tallest common system font, Noto Sans. When time runs downwards, the names are side by
         // side, so their width matters instead of their height.
         let long = if down { width } else { size * 0.95 };
@@ -94,12 +95,14 @@ impl Axes {
         let (long, across) =
             if down { (height - top, width) } else { (width - left, height - TIME_LABEL_HEIGHT) };
         let long = long.max(1.0);
+
         let breadth = across.max(1.0);
         let span = diagram.to.since(diagram.from).us().max(1);
         let origin_time = Time(
             diagram.from.0 / (WINDOWS_PER_ORIGIN_SHIFT * span) * (WINDOWS_PER_ORIGIN_SHIFT * span),
         );
         let px_per_us = long / span as f64;
+
         let window = (diagram.from, diagram.to);
         Axes {
             is_vertical: down,

@@ -50,6 +50,7 @@ fn histogram_path(
         if top(bin) == line {
             continue;
         }
+
         for (index, (along, across)) in corners.into_iter().enumerate() {
             let (x, y) = axes.to_xy(along, across);
             d.push(if index == 0 { 'M' } else { 'L' });

@@ -69,12 +69,14 @@ fn lay_out_badges(diagram: &Diagram, axes: Axes) -> Vec<Badge<'_>> {
             if along + room * axes.text_scale > next {
                 continue;
             }
+
             next = along;
             let (x, y) = axes.to_xy(along, axes.lane_position(row));
             let key = format!("{row}@{} {text}", time.0);
             all.push(Badge { key, position: (x + 3.0, y - 7.0), text });
         }
     }
+
     if all.len() > 60 { Vec::new() } else { all }
 }
 
@@ -87,6 +89,7 @@ fn render_message_arrows(props: &EventsProps, mut taken: Vec<(f64, f64)>) -> Htm
     let has_labels = diagram.slants.len() <= MAX_LABELLED_ARROWS
         && axes.lane_position(1) - axes.lane_position(0) > 14.0 * unit;
     let mut labelled: Vec<(NodeId, &'static str, Time)> = Vec::new();
+
     let mut is_free = |arrow: &MessageArrow| {
         let (x, y) = label_position(&axes, arrow, diagram.row(arrow.from), diagram.row(arrow.to));
         let wide = LABEL_SPACING.0 * unit;
@@ -97,6 +100,7 @@ fn render_message_arrows(props: &EventsProps, mut taken: Vec<(f64, f64)>) -> Htm
         }
         free
     };
+
     html! {
         <g class="slants">
             { for diagram.slants.iter().map(|arrow| {
@@ -160,6 +164,7 @@ fn ArrowPicture(picture: &ArrowPictureProps) -> Html {
     let mut end = axes.time_position(arrow.ends_at);
     let top = axes.lane_position(picture.lanes.0);
     let mut bottom = axes.lane_position(picture.lanes.1);
+
     let (class, dead) = match arrow.end {
         ArrowEnd::Arrived => ("arrived", false),
         ArrowEnd::Lost(_) => ("lost", true),
@@ -172,11 +177,13 @@ fn ArrowPicture(picture: &ArrowPictureProps) -> Html {
             | DeliveryOutcome::Overflow,
         ) => ("flying", false),
     };
+
     if dead {
         // Stop short of the receiver, since the message never arrived.
         end = start + (end - start) * 0.8;
         bottom = top + (bottom - top) * 0.8;
     }
+
     let class = classes!(
         "slant",
         class,
@@ -185,6 +192,7 @@ fn ArrowPicture(picture: &ArrowPictureProps) -> Html {
         is_highlighted.then_some("lit"),
         in_causal_chain.then_some("chain")
     );
+
     let end = axes.to_xy(end, bottom);
     let (line, line_with_head) = arrow_paths(axes.to_xy(start, top), end);
     let (word_x, word_y) = label_position(axes, arrow, picture.lanes.0, picture.lanes.1);
@@ -269,6 +277,7 @@ fn PointPicture(picture: &PointPictureProps) -> Html {
         Some(row) => axes.lane_position(row),
         None => axes.lane_offset - 11.0,
     };
+
     let (kind, size) = match point.kind {
         PointKind::Timer => ("timer", 4.0),
         PointKind::Input => ("input", 7.0),
@@ -277,6 +286,7 @@ fn PointPicture(picture: &PointPictureProps) -> Html {
         PointKind::Arrival => ("arrival", 2.8),
         PointKind::Violation => ("violation", 9.0),
     };
+
     let class = classes!(
         "point",
         kind,
@@ -284,6 +294,7 @@ fn PointPicture(picture: &PointPictureProps) -> Html {
         is_highlighted.then_some("lit"),
         in_causal_chain.then_some("chain")
     );
+
     let (x, y) = axes.to_xy(along, across);
     let step = point.step;
     let is_act = point.kind == PointKind::Input;
@@ -297,6 +308,7 @@ fn PointPicture(picture: &PointPictureProps) -> Html {
             Msg::from(PlaybackMsg::ToStep(step + 1))
         }
     });
+
     html! {
         <g {class} transform={format!("translate({} {})", px(x), px(y))} onpointerdown={seek} data-step={step.to_string()}>
             <title>{ point.text.clone() }</title>

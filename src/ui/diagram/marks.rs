@@ -27,6 +27,7 @@ pub fn render_diagram_svg(props: &DiagramViewProps) -> Html {
     } else {
         (axes.length, axes.breadth + TIME_LABEL_HEIGHT)
     };
+
     html! {
         <svg class={classes!("diagram-picture", axes.is_vertical.then_some("down"))}
             width={px(width)} height={px(height)} aria-hidden="true">
@@ -80,10 +81,12 @@ fn lane_label(props: &DiagramViewProps, axes: Axes, row: usize, lane: &Lane) -> 
             axes.lane_position(row) + axes.lane_labels.font_size * 0.36,
         )
     };
+
     let selected = props.selection == Selection::Node(lane.id);
     if !selected && !row.is_multiple_of(axes.lane_labels.stride) {
         return html! {};
     }
+
     html! {
         <text class={classes!("lane-id", selected.then_some("selected"))} x={px(x)} y={px(y)}
             font-size={px(axes.lane_labels.font_size)}>
@@ -101,6 +104,7 @@ fn render_time_ticks(diagram: &Diagram, axes: Axes) -> Html {
     let times = (0..60)
         .map(|i| Time(first + i * step))
         .take_while(|time| *time <= diagram.to + Span(span.us() / 4));
+
     html! {
         <g class="ticks">
             { for times.map(|time| {
@@ -135,12 +139,14 @@ fn failure_area(axes: Axes, interval: &Stretch) -> Html {
     let along =
         (axes.clamped_time_position(interval.from), axes.clamped_time_position(interval.to));
     let wide = along.1 - along.0 > if axes.is_vertical { 22.0 } else { 70.0 * axes.text_scale };
+
     // The label goes at the start of the interval if time runs down, otherwise below the lanes.
     let (words_along, words_across) = if axes.is_vertical {
         (along.0 + 14.0, axes.lane_offset + 4.0)
     } else {
         (along.0 + 6.0, axes.breadth - 6.0)
     };
+
     html! {
         <g class="failing">
             <title>{ interval.text.clone() }</title>
@@ -172,6 +178,7 @@ fn fault_bars(diagram: &Diagram, axes: Axes) -> Html {
         let from = axes.clamped_time_position(interval.from);
         (from, axes.clamped_time_position(interval.to).max(from + 3.0))
     };
+
     let bars: Vec<(f64, f64)> = diagram.faults.iter().map(along).collect();
     html! {
         { for diagram.faults.iter().enumerate().map(|(index, interval)| {
@@ -222,6 +229,7 @@ fn render_lifeline(diagram: &Diagram, axes: Axes, row: usize, lane: &Lane) -> Ht
     let across = axes.lane_position(row);
     let last = lane.states.len().saturating_sub(1);
     let narrow = axes.lane_position(1) - axes.lane_position(0) < 5.0;
+
     html! {
         <g class={classes!("life", narrow.then_some("narrow"))}>
             <>{ for lane.states.iter().enumerate().map(|(index, &(from, to, state))| {

@@ -11,6 +11,7 @@ use super::axes::Axes;
 pub fn render_cursor(props: &DiagramViewProps, axes: Axes) -> Html {
     let diagram = &*props.diagram;
     let Some(cursor) = props.cursor else { return html! {} };
+
     let at_step = |point: &&faultline_draw::LanePoint| Some(point.step) == cursor.step;
     let by_point = diagram.points.iter().find(at_step).map(|point| point.time);
     let by_slant = || {
@@ -18,6 +19,7 @@ pub fn render_cursor(props: &DiagramViewProps, axes: Axes) -> Html {
         ended.filter(|arrow| arrow.step.is_some()).map(|arrow| arrow.ends_at)
     };
     let Some(time) = by_point.or_else(by_slant) else { return html! {} };
+
     let (x, y) = axes.to_xy(axes.time_position(time), axes.lane_position(diagram.row(cursor.node)));
     html! { <circle class="cursor" cx={px(x)} cy={px(y)} r="11" /> }
 }

@@ -38,6 +38,7 @@ pub fn SequenceView(props: &SequenceViewProps) -> Html {
         };
         rows.iter().enumerate().map(row).collect::<Html>()
     };
+
     let onkeydown = Callback::from(|event: KeyboardEvent| {
         if let (key @ ("ArrowDown" | "ArrowUp"), Some(list)) =
             (event.key().as_str(), browser::closest(&event, "ol"))
@@ -47,6 +48,7 @@ pub fn SequenceView(props: &SequenceViewProps) -> Html {
             browser::focus_next(&list, "[tabindex]", key == "ArrowDown");
         }
     });
+
     html! {
         <div class="sequence" ~style={format!("--columns:{}", columns.len().max(1))}>
             <div class="heads" aria-hidden="true">{ for columns.iter().map(|id| props.render_column_heading(*id)) }</div>
@@ -89,6 +91,7 @@ impl SequenceViewProps {
                 Msg::from(PlaybackMsg::ToStep(step + 1))
             }
         });
+
         let content = match &row.content {
             RowContent::Message { from, to, label, name, travelled } => {
                 let class = classes!(topic_class(label.topic), travelled.map(|_| "flying"));
@@ -108,6 +111,7 @@ impl SequenceViewProps {
                 html! { <span class="fold">{ Icon::Right.html() }{ text }<b>{ tr!("Unfold") }</b></span> }
             }
         };
+
         let name = join_phrases(&[&format_clock(row.time), &row.description()]);
         let name = if is_folded { tr!("{row}. Unfold", row = name) } else { name };
         html! {
@@ -138,6 +142,7 @@ impl SequenceViewProps {
             decimal((end - start).abs(), 2),
             decimal(travelled * 100.0, 0)
         );
+
         html! {
             <span class={classes!("arrow", class, (end < start).then_some("leftward"))} ~style={style}>
                 <i /><span>{ text.to_string() }if let Some(name) = name { <small lang="en">{ format!(" {name}") }</small> }</span>
@@ -152,6 +157,7 @@ impl SequenceViewProps {
             EventKind::Detection => ("is-seen", Icon::Eye),
             EventKind::Change => ("is-work", Icon::Flag),
         };
+
         // Put the label on the side with more space.
         let x = node.map_or(3.0, |node| self.lifeline_position_percent(node));
         let (side, gap) = if x > 50.0 { ("right", 100.0 - x) } else { ("left", x) };

@@ -71,11 +71,13 @@ pub fn Dock(props: &DockProps) -> Html {
         && !props.is_task
         && shown.borrow().past_actions == props.past_actions
         && browser::query_selector(".dock .offered:hover").is_some();
+
     let mut props = props.clone();
     if is_kept {
         props.suggested_actions.clone_from(&shown.borrow().suggested_actions);
         props.is_story = shown.borrow().is_story;
     }
+
     *shown.borrow_mut() = props.clone();
     let props = &props;
     let onpointerover =
@@ -97,6 +99,7 @@ pub fn Dock(props: &DockProps) -> Html {
         }
         (None | Some(_), _) => ("busy", selection::render_selection_actions(props)),
     };
+
     html! {
         <div class={classes!("dock", mode)} data-room={props.layout.id()} data-dock="" data-stage="" role="group" aria-label={tr!("Actions")}
             {onpointerover}>
@@ -217,6 +220,7 @@ impl DockProps {
         let qualifier = added
             .filter(|it| act.inputs.len() == 1 && it.starts_with([',', '，']))
             .unwrap_or_default();
+
         let label = &act.label[..act.label.len() - qualifier.len()];
         html! {
             <button type="button" class={classes!("button", "offered", is_main.then_some("break"), action_class(act))}

@@ -28,6 +28,7 @@ pub fn render_selection_actions(props: &DockProps) -> Html {
         (None, Selection::Message(id)) => message_actions(props, id),
         (None, Selection::Request(it)) => request_actions(props, it),
     };
+
     let deselect = props.on_click(|| Msg::from(SelectionMsg::Select(Selection::Nothing)));
     html! { <>
         { actions }
@@ -75,6 +76,7 @@ fn node_actions(props: &DockProps, id: NodeId) -> Html {
     let lab = props.settings.lab;
     let name = spoken_name_in(lab, id);
     let title = if has_name(lab, id) { lab.node_name(id) } else { name.clone() };
+
     let takes_commands =
         lab.commands_of(id).iter().any(|it| props.allowed.includes_own("command", id, it));
     let ask = takes_commands.then(|| {
@@ -86,11 +88,13 @@ fn node_actions(props: &DockProps, id: NodeId) -> Html {
             move || Msg::Panel(PanelMsg::SetDialog(Some(Dialog::SendCommand(id)))),
         )
     });
+
     let now = match node.condition {
         Condition::Up => translate(node.view.role),
         Condition::Paused => tr!("paused"),
         Condition::Down => tr!("crashed"),
     };
+
     let repeats_role =
         format!(" {} ", title.to_lowercase()).contains(&format!(" {} ", now.to_lowercase()));
     let cut = isolation_inputs(&props.scene, id);
@@ -129,6 +133,7 @@ pub fn isolation_inputs(scene: &Scene, id: NodeId) -> Vec<Input> {
     let others: Vec<NodeId> = others.collect();
     let joined = |&&other: &&NodeId| !(scene.is_cut(id, other) && scene.is_cut(other, id));
     let open: Vec<NodeId> = others.iter().filter(joined).copied().collect();
+
     let elsewhere = scene.links.iter().any(|link| link.cut && link.from != id && link.to != id);
     if open.is_empty() {
         Vec::new()
@@ -153,12 +158,14 @@ fn link_actions(props: &DockProps, a: NodeId, b: NodeId) -> Html {
         (link.from, link.to) == (a, b) || (link.from, link.to) == (b, a)
     };
     let altered = props.scene.links.iter().filter(own).any(|link| link.settings.is_some());
+
     let default = props.scene.default_link;
     let set = |change: &dyn Fn(&mut LinkSettings)| {
         let mut settings = default;
         change(&mut settings);
         vec![Input::Link(a, b, settings), Input::Link(b, a, settings)]
     };
+
     let lossy = set(&|settings| settings.loss = Ppm::percent(30));
     let usual = vec![Input::Link(a, b, default), Input::Link(b, a, default)];
     let cut = cut_both_directions(&props.scene, a, b);
@@ -167,6 +174,7 @@ fn link_actions(props: &DockProps, a: NodeId, b: NodeId) -> Html {
         .filter(|(cut, ..)| *cut)
         .map(|(_, from, to)| Input::Heal(from, to))
         .collect();
+
     html! {
         <>
             { render_title(tr!("link {first} to {second}")) }
@@ -211,6 +219,7 @@ fn message_actions(props: &DockProps, id: MsgId) -> Html {
     let kind = faultline_play_core::explain::words::kind_name(
         kind.map_or("", |flight| flight.message.kind),
     );
+
     html! {
         <>
             { render_title(tr!("message {number}, {kind}")) }
@@ -235,6 +244,7 @@ fn request_actions(props: &DockProps, request: Request) -> Html {
         .find(|(other, _)| *other == request)
         .map_or("", |(_, look)| translate(look.word()));
     let why = move || Msg::Panel(PanelMsg::ShowCausalChain(Some(WhySubject::Arrival(node, came))));
+
     let later = Input::Fault(node, format!("delay {number} 500ms"));
     html! {
         <>
@@ -257,11 +267,13 @@ fn partition_editor(props: &DockProps, groups: &PartitionDraft) -> Html {
         (tr!("Bridge"), PartitionPreset::Bridge),
         (tr!("Leader cannot receive"), PartitionPreset::LeaderCannotReceive),
     ];
+
     let has_leader = props
         .scene
         .nodes
         .iter()
         .any(|it| it.view.look == Look::Leader && it.condition != Condition::Down);
+
     let presets = presets.into_iter().filter(|it| {
         has_leader || matches!(it.1, PartitionPreset::Halves | PartitionPreset::Bridge)
     });

@@ -55,8 +55,10 @@ impl DockSettings {
                         }
                     }
                 });
+
                 msg.unwrap_or_else(|why| Msg::Notify(NotifyMsg::ShowError(why)))
             });
+
         let key = params[0].0.name;
         let changed =
             params.iter().find(|(param, _)| self.replayable.as_deref() == Some(param.name));
@@ -64,6 +66,7 @@ impl DockSettings {
             self.dispatch
                 .reform(move |_: MouseEvent| Msg::from(Edit::ReplayWith(param.name, value)))
         });
+
         html! {
             <div {key} class="replayable">
                 <Setting lab={self.lab} {params} {onchange} />
@@ -82,6 +85,7 @@ impl DockSettings {
                 .reform(move |_: MouseEvent| Msg::from(Edit::ReplayWith(param.name, value)));
             html! { <button type="button" aria-pressed={(value == chosen).to_string()} {onclick}>{ choice_label(self.lab, param, word) }</button> }
         };
+
         html! {
             <div key={param.name} class="setting replays" role="group" aria-label={translate(param.label)}>
                 <span aria-hidden="true">{ translate(param.label) }</span>
@@ -103,6 +107,7 @@ impl DockSettings {
             let onclick = (value != is_manual).then(|| self.dispatch.reform(set));
             html! { <button type="button" aria-label={name} aria-pressed={(value == is_manual).to_string()} {onclick}>{ word }</button> }
         };
+
         let choices = [
             (false, tr!("Automatic"), tr!("Automatic network")),
             (true, tr!("You"), tr!("You are the network")),
@@ -127,6 +132,7 @@ impl DockSettings {
             (VariantKind::AsPrinted, msg!("As printed")),
             (VariantKind::Mutation, msg!("With a bug")),
         ];
+
         let kinds = kinds
             .into_iter()
             .filter(|(kind, _)| variants.iter().any(|variant| variant.kind == *kind));
@@ -144,6 +150,7 @@ impl DockSettings {
                 None => Msg::Panel(PanelMsg::SetDialog(Some(Dialog::Setup))),
             }
         });
+
         html! { <><p class="eyebrow">{ tr!("program code" => "Code") }</p>{ segmented_control(tr!("program code" => "Code"), kinds, &setup.variant().kind, &choose) }<hr /></> }
     }
 }
@@ -169,6 +176,7 @@ pub fn InlineSettings(props: &InlineSettingsProps) -> Html {
             _ => props.settings.render_setting(params),
         })
         .collect();
+
     if shown.is_empty() {
         return crate::widgets::empty_view();
     }
@@ -199,6 +207,7 @@ pub fn MenuSettings(props: &MenuSettingsProps) -> Html {
         .into_iter()
         .take(MAX_VISIBLE_SETTINGS)
         .skip(group_params(&settings.live_params).len().min(*in_dock));
+
     let reseed = |setup: &Setup| {
         let setup = setup.clone();
         settings.dispatch.reform(move |_: MouseEvent| {
@@ -207,6 +216,7 @@ pub fn MenuSettings(props: &MenuSettingsProps) -> Html {
             Msg::Panel(PanelMsg::LoadSetup(setup))
         })
     };
+
     html! {
         <>
             { settings.setup.as_ref().map(|setup| settings.variant_selector(setup)) }

@@ -48,6 +48,7 @@ impl StoryBar<'_> {
             0 => tr!("Story").into(),
             number => tr!("Part {number} of {total}"),
         };
+
         let detail = match self.part {
             // A story without an opening relies on the name of its measure.
             _ if story.problem.is_empty() => translate(story.measure.title).into(),
@@ -56,6 +57,7 @@ impl StoryBar<'_> {
             }
             None => trn!(total, "{total} part", "{total} parts"),
         };
+
         html! { <p class="position"><b>{ title }</b>{ " " }<span>{ detail }</span></p> }
     }
 

@@ -35,6 +35,7 @@ impl WaitingControls<'_> {
             self.scene.waiting_messages().map(|it| Input::Hurry(it.id)).collect();
         let count = deliveries.len();
         let oldest = deliveries.first().cloned();
+
         // The button stays enabled without a message, so that it keeps the focus.
         let deliver_oldest = self.dispatch.reform(move |_: MouseEvent| match oldest.clone() {
             Some(input) => Msg::from(Edit::ApplyInputs(vec![input])),
@@ -44,6 +45,7 @@ impl WaitingControls<'_> {
         let messages =
             self.scene.waiting_messages().take(MESSAGES_MAX).map(|it| self.message_row(it));
         let timers = self.scene.waiting_timers().iter().map(|it| self.timer_row(it));
+
         let heading = match count {
             0 => tr!("No message is waiting").into(),
             1..=MESSAGES_MAX => tr!("Messages, oldest first").into(),
@@ -54,6 +56,7 @@ impl WaitingControls<'_> {
                 shown = MESSAGES_MAX
             ),
         };
+
         html! {
             <>
                 if may_deliver {
@@ -117,6 +120,7 @@ impl WaitingControls<'_> {
             });
             html! { <li key={index}><p>{ title.clone() }<small lang="en">{ detail.clone() }</small></p><div>{ for buttons }</div></li> }
         };
+
         html! { <ul>{ for rows.into_iter().enumerate().map(row) }</ul> }
     }
 

@@ -35,6 +35,7 @@ fn render(query: Vec<(String, String)>) -> Html {
         Ok((id, block)) => (labs::find(id).expect("the id is from the catalogue"), Rc::new(block)),
         Err(error) => return render_error(&error.to_string()),
     };
+
     let mut chunks: Vec<&'static dyn AnyChunk> = vec![lab];
     if block.kind == Kind::Lesson {
         chunks.push(&LESSON);
@@ -49,11 +50,13 @@ fn open(block: &Rc<Block>, lab: &'static Lab) -> Result<Html, String> {
         // The key replaces the figure when the URL changes.
         return Ok(html! { <FigurePage key={browser::hash()} block={block.clone()} {figure} /> });
     }
+
     if block.kind == Kind::Lesson {
         (LESSON.get().load_custom)(&block.text, lab)?;
     } else if block.has_script() {
         block.script(lab).map_err(describe)?;
     }
+
     let url = browser::absolute_url(&block.route().map_err(describe)?);
     // Replacing the URL adds nothing to the host page's history. It fails only while the page is closing.
     let _ = browser::window().location().replace(&url);

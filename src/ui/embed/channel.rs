@@ -149,6 +149,7 @@ pub fn listen_to_parent(on_message: impl Fn(HostMessage) + 'static) -> EventList
         let from_parent = parent_window().is_some_and(|parent| {
             event.source().is_some_and(|source| js_sys::Object::is(&source, &parent))
         });
+
         let text = js_sys::JSON::stringify(&event.data()).ok().and_then(|text| text.as_string());
         if from_parent
             && let Some(text) = text

@@ -83,6 +83,7 @@ impl Component for FigurePage {
         let embed = block.embed();
         let theme = Theme::from_id(embed.theme.word()).unwrap_or(Theme::Auto);
         Settings { theme, motion: embed.motion, ..Settings::defaults() }.apply();
+
         let on_visibility = ctx.link().callback(FigureMsg::Visibility);
         let on_message = ctx.link().callback(FigureMsg::FromHost);
         let mut page = FigurePage {
@@ -128,6 +129,7 @@ impl Component for FigurePage {
             FigureMsg::Act(actions) => drop(self.act(&actions)),
             FigureMsg::FromHost(message) => self.handle_host_message(&message),
         }
+
         if !self.is_running() {
             self.animation_frame = None;
             self.last_frame_at = None;
@@ -136,6 +138,7 @@ impl Component for FigurePage {
             let request = gloo_render::request_animation_frame(move |now| on_frame.emit(now));
             self.animation_frame = Some(request);
         }
+
         if needs_render {
             self.update_view();
         } else {
@@ -151,6 +154,7 @@ impl Component for FigurePage {
     fn rendered(&mut self, _ctx: &Context<FigurePage>, is_first: bool) {
         self.view.attach_to_dom(0, self.dispatch.clone());
         self.view.paint(self.figure.session.clock(), self.is_running());
+
         // A browser reports no resizes to a frame that is out of view.
         if !self.is_visible
             && let Some(stage) = self.view.node_refs.0.cast::<web_sys::Element>()
@@ -158,6 +162,7 @@ impl Component for FigurePage {
             let (width, height) = browser::client_size(&stage);
             self.dispatch.emit(Msg::Browser(BrowserEvent::StageResized(width, height)));
         }
+
         if is_first {
             let version = env!("CARGO_PKG_VERSION");
             let lab = self.figure.session.lab().id;
@@ -204,10 +209,12 @@ impl FigurePage {
             }
             return !self.figure.has_ended();
         }
+
         self.rested_ms = 0.0;
         let before = self.figure.session.position();
         self.figure.advance(Span((self.figure.speed.us() as f64 * elapsed / 1_000.0) as u64));
         self.is_playing = self.figure.is_looping || !self.figure.has_ended();
+
         let needs_render = self.view.picture.is_some()
             || self.figure.has_ended()
             || (self.figure.session.position() != before && self.view.flows.is_none())
@@ -227,6 +234,7 @@ impl FigurePage {
         if self.view.picture.take().is_none() {
             return true;
         }
+
         let lab = self.figure.session.lab();
         let unit = browser::drawing_scale();
         if has_new_width {
@@ -236,6 +244,7 @@ impl FigurePage {
                 (most.0.max(least * unit), most.1.max(ideal * unit))
             });
         }
+
         // A picture keeps the smallest scale that it has needed so far.
         for scene in self.figure.preview.iter().step_by(2) {
             self.view.show_scene(lab, scene.clone());
@@ -252,6 +261,7 @@ impl FigurePage {
             // The reader's actions can lead to a taller picture than the script does.
             self.heights.0 = self.heights.0.max(picture.needed_height * browser::drawing_scale());
         }
+
         if self.view.picture.is_none() && self.figure.has_picture() {
             let speed = SPEEDS.partition_point(|speed| *speed < self.figure.speed);
             self.view.show_traces(&mut self.figure.session, speed.min(SPEEDS.len() - 1));
@@ -260,6 +270,7 @@ impl FigurePage {
             self.view.panel_data.update_presses(&self.figure.session);
             self.view.panel_data.update_faults(&self.figure.session, &self.view.scene);
         }
+
         if self.figure.is_changed() {
             let is_playing = self.is_playing && !self.figure.has_ended();
             self.headline.follow(
@@ -269,6 +280,7 @@ impl FigurePage {
                 browser::now_ms(),
             );
         }
+
         self.channel.report_values(&self.figure.session);
     }
 }

@@ -91,6 +91,7 @@ impl Frame {
         if !self.channel.wants_steps() || first_unreported >= position {
             return;
         }
+
         // After a long seek, report only the last steps.
         for step in session
             .steps(first_unreported.max(position.saturating_sub(MAX_REPORTED_STEPS))..position)
@@ -110,12 +111,14 @@ impl Frame {
         let before = self.reported_checks.replace(tried.clone());
         let same = before.iter().zip(&tried).take_while(|(before, now)| before == now).count();
         let of = current_grade(session).of;
+
         let met =
             |tried: &[ExpectationResult]| tried.iter().filter(|tried| tried.met).count() as u64;
         for index in (same..before.len()).rev() {
             let grade = Grade { met: met(&before[..index]), of };
             self.channel.notify(&Notice::Uncheck { line: before[index].line as u64, grade });
         }
+
         for index in same..tried.len() {
             let ExpectationResult { line, met: pass } = tried[index];
             let grade = Grade { met: met(&tried[..=index]), of };
@@ -130,6 +133,7 @@ impl Frame {
         if !over || self.reported_grade.replace(Some(grade)) == Some(grade) {
             return;
         }
+
         self.channel.notify(&Notice::Completed(grade));
         self.send_statement(Verb::Completed, None);
         if grade.of > 0 {
@@ -162,6 +166,7 @@ pub fn handle_host_message(
     if frame.channel.answer_prose(message) {
         return Vec::new();
     }
+
     let (id, result) = match HostRequest::read(&message.text) {
         Ok(HostRequest { id, request }) => {
             (id, answer_request(frame, request, &message.origin, session))
@@ -169,6 +174,7 @@ pub fn handle_host_message(
         Err(RequestError::NotOurs) => return Vec::new(),
         Err(RequestError::Malformed { id, why }) => (id, Err(why)),
     };
+
     let (answer, msgs) = result.unwrap_or_else(|why| (Notice::Error { why }, Vec::new()));
     // Reply only to the origin that sent the request.
     reply(&answer.write(&id), &message.origin);
@@ -263,6 +269,7 @@ fn load_state(frame: &Frame, mut state: String) -> Result<(), String> {
             "`state` must be a result of getState in this frame; it begins with {path}"
         ));
     }
+
     // The run reloads only if the URL changes. Toggling the version parameter makes the URL change even if the
     // state is the same.
     if !browser::hash().contains("&v=") {

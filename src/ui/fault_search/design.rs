@@ -53,6 +53,7 @@ impl Component for DesignSearchProgress {
         {
             return true;
         }
+
         self.runner.cancel();
         ctx.props().on_end.emit(
             self.search

@@ -91,6 +91,7 @@ impl Component for SearchForm {
         let choose = link.callback(|event: Event| {
             SearchFormMsg::Choose(browser::target_value(&event).parse().unwrap_or(0))
         });
+
         let wipe =
             link.callback(|event: Event| SearchFormMsg::SetWipeDisks(browser::is_checked(&event)));
         html! {
@@ -128,6 +129,7 @@ impl SearchForm {
             }
             SearchObjective::Target(target) => target,
         };
+
         let lasts = if target.lasts() {
             values::span(duration, "s").map_err(|why| tr!("for at least: {why}"))?
         } else {
@@ -156,6 +158,7 @@ impl SearchObjective {
                 .trim_end_matches(['.', '。'])
                 .replace('`', "")
         };
+
         match self {
             SearchObjective::Promise(promise) => (0, translate(promise.challenge).into()),
             SearchObjective::Target(Target::Users) => (1, tr!("Leave users unserved").into()),

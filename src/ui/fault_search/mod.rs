@@ -110,10 +110,12 @@ impl Component for FaultSearch {
                 self.pause_at = now + PAUSE_AFTER_MS;
             }
         }
+
         let Some(search) = &mut self.search else { return false };
         if now > self.pause_at {
             search.stop_exploring();
         }
+
         let was_running = std::mem::replace(&mut self.is_running, self.runner.drive(search));
         self.has_just_ended |= was_running && !self.is_running;
         if !self.is_running
@@ -122,6 +124,7 @@ impl Component for FaultSearch {
         {
             ctx.props().dispatch.emit(Msg::from(Edit::Open(Box::new(run))));
         }
+
         !(was_running && self.is_running) || now - self.rendered_at > PROGRESS_INTERVAL_MS
     }
 
@@ -154,6 +157,7 @@ fn render_progress(ctx: &Context<FaultSearch>, search: &Search) -> Html {
     } else {
         tr!("nothing broken so far")
     };
+
     html! {
         <div class="row">
             <progress aria-label={tr!("Searching")} />
@@ -178,11 +182,13 @@ fn render_result(ctx: &Context<FaultSearch>, search: &Search) -> Html {
             </div>
         };
     };
+
     let open = |run: NewRun| {
         ctx.props()
             .dispatch
             .reform(move |_: MouseEvent| Msg::from(Edit::Open(Box::new(run.clone()))))
     };
+
     let replay = open(run.clone());
     let inspect = open(NewRun { start: StartPosition::PausedAt(found.step + 1), ..run.clone() });
     let count = search.progress().runs;
@@ -191,6 +197,7 @@ fn render_result(ctx: &Context<FaultSearch>, search: &Search) -> Html {
     } else {
         trn!(count, "Broken after {count} run", "Broken after {count} runs")
     };
+
     html! {
         <div class="stack search-result">
             <p class="eyebrow">{ effort }</p>
@@ -215,6 +222,7 @@ fn found_run(search: &Search) -> Option<NewRun> {
             tr!("The corrected variant breaks in the same way.").into()
         }
     }));
+
     Some(NewRun {
         script: found.story(),
         name: tr!("found by \u{201c}Break it for me\u{201d}").into(),

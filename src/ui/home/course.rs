@@ -32,6 +32,7 @@ pub fn Course(CourseProps { path, progress }: &CourseProps) -> Html {
         use_state(|| browser::IS_BROWSER.then(|| query_param("q")).flatten().unwrap_or_default());
     let is_searching = !query.trim().is_empty();
     use_effect_with((), move |()| _ = is_searching && browser::focus(".course-search input"));
+
     let setter = query.setter();
     let set_query = Callback::from(move |text| setter.set(text));
     // The address has the query, so that Back returns to the results.
@@ -40,8 +41,10 @@ pub fn Course(CourseProps { path, progress }: &CourseProps) -> Html {
         browser::replace_hash(&format!("/?q={}", browser::percent_encode(&text)));
         text
     });
+
     let steps = path.steps();
     let done = steps.iter().filter(|it| progress.is_finished(**it)).count();
+
     // `assets/stills.js` learns from this list which labs exist.
     let lab_ids = catalogue::listing().iter().map(|it| it.id).collect::<Vec<_>>().join(" ");
     html! {

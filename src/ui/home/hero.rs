@@ -70,6 +70,7 @@ impl Component for Hero {
             ctx.link()
                 .send_future_batch(async move { lab.fetch().await.then_some(HeroMsg::Loaded) });
         }
+
         Hero {
             run: None,
             headline: None,
@@ -119,12 +120,14 @@ impl Component for Hero {
             }
             (HeroMsg::Stage(_), _) => has_changed = false,
         }
+
         let Some((session, view)) = &mut self.run else { return false };
         let link = ctx.link().clone();
         let runs = self.is_playing && self.is_visible;
         self.animation_frame = runs.then(|| {
             gloo_render::request_animation_frame(move |now| link.send_message(HeroMsg::Frame(now)))
         });
+
         if has_changed {
             view.scene.update(session.scene());
             let headline =
@@ -226,6 +229,7 @@ impl Hero {
             Halt::Quiet => self.is_playing = false,
             _ => {}
         }
+
         let has_changed = session.position() != before
             || !self.is_playing
             || now - self.rendered_at >= IDLE_RENDER_INTERVAL_MS;
@@ -255,6 +259,7 @@ impl Hero {
                 view.and_then(RunView::leader).map(Input::Crash),
             ),
         };
+
         let is_disabled = input.is_none().to_string();
         let onclick = filter_map_callback(&self.dispatch, move |_: MouseEvent| {
             Some(Msg::from(Edit::ApplyInputs(vec![input.clone()?])))

@@ -21,6 +21,7 @@ pub fn Licences() -> Html {
         let set_answer = set_answer.clone();
         browser::fetch_text(LICENCES_FILE, move |text| set_answer.set(Some(text)));
     };
+
     let shown = match &*answer {
         Some(Some(text)) => html! { <pre class="code" lang="en">{ text.clone() }</pre> },
         Some(None) => {
@@ -28,6 +29,7 @@ pub fn Licences() -> Html {
         }
         None => Html::default(),
     };
+
     html! {
         <>
             <p><a class="button" href={LICENCES_FILE} {onclick}>{ tr!("Licences and third-party notices") }</a></p>

@@ -169,6 +169,7 @@ fn translate_thumbnail(svg: &str) -> String {
         ("undo", tr!("thumbnail" => "undo")),
         ("write", tr!("thumbnail" => "write")),
     ];
+
     words.iter().fold(svg.to_owned(), |svg, (english, translated)| {
         let escaped = escape_html(translated);
         svg.replace(&format!(">{english}</"), &format!(">{escaped}</"))
@@ -185,6 +186,7 @@ fn render_entry_points(path: &Path, progress: &Record) -> Html {
             </a>
         }
     };
+
     let next = path.remaining(progress).into_iter().next().map(|it| {
         let title =
             if progress.places.is_empty() { tr!("Start the course") } else { tr!("Continue") };
@@ -196,6 +198,7 @@ fn render_entry_points(path: &Path, progress: &Record) -> Html {
             format!("{} · {}", translate(it.title()), course::kind(it)),
         )
     });
+
     let outages = catalogue::outages();
     let outage = outages
         .iter()
@@ -205,6 +208,7 @@ fn render_entry_points(path: &Path, progress: &Record) -> Html {
         let text = tr!("Handle a real outage with only the dashboards to go by.").into();
         way(Item::Task(&it.exercise).address(), "is-fault", Icon::Pager, tr!("Go on call"), text)
     });
+
     let teach = tr!("A plan for the term, notes for every lab, and tasks to grade.").into();
     html! {
         <nav class="wrap ways" aria-label={tr!("Ways to start")}>

@@ -30,6 +30,7 @@ pub fn OfflineCopy() -> Html {
             drop(callback);
         }
     });
+
     let Some((state, percent, bytes)) = &*status else { return Html::default() };
     let is_saving = state == "saving";
     let is_saved = state == "saved";
@@ -40,6 +41,7 @@ pub fn OfflineCopy() -> Html {
         "failed" => tr!("The copy is incomplete. Check your connection and your free disk space, and try again.").into(),
         _ => tr!("What you have opened works offline. The whole site is a download of about {megabytes} MB."),
     };
+
     html! {
         <>
             <h2>{ tr!("Offline use") }</h2>

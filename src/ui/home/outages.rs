@@ -44,6 +44,7 @@ fn render_outage_card(outage: &'static OutageEntry, progress: &Record) -> Html {
     let point =
         |(index, digit): (usize, u8)| (index as f64 * step, 94.0 - f64::from(digit - b'0') * 10.0);
     let line = svg_polyline_path(&failures.bytes().enumerate().map(point).collect::<Vec<_>>());
+
     let is_done = progress.is_finished(Item::Task(listed));
     html! {
         <a class="card outage" href={format!("#{}", learn_hash(listed.id))}>

@@ -27,6 +27,7 @@ pub fn Results(ResultsProps { query, progress }: &ResultsProps) -> Html {
             });
         }
     });
+
     let mut matches = search(query);
     let mut pages = Vec::new();
     for found in passages.iter().flat_map(|it| it.search(query)) {
@@ -41,12 +42,14 @@ pub fn Results(ResultsProps { query, progress }: &ResultsProps) -> Html {
             _ => pages.push(render_match(found.address.clone(), &found.title, &found.source)),
         }
     }
+
     let summary = match matches.labs.len() + matches.tasks.len() + matches.terms.len() + pages.len()
     {
         _ if passages.is_none() => "…".into(),
         0 => tr!("Nothing matches. Try fewer or shorter words.").into(),
         count => trn!(count, "There is {count} result.", "There are {count} results."),
     };
+
     let tiles = matches.labs.iter().map(|lab| render_lab_tile(lab, progress, None));
     let tasks = matches.tasks.into_iter().map(Item::Task).map(|it| {
         let lab = it.lab().map_or("", |lab| translate(lab.title));
@@ -55,6 +58,7 @@ pub fn Results(ResultsProps { query, progress }: &ResultsProps) -> Html {
     let terms = matches.terms.iter().map(|it| {
         render_match(format!("#/glossary/{}", it.id()), translate(it.name), translate(it.means))
     });
+
     html! {
         <>
             <p class="soft" role="status">{ summary }</p>

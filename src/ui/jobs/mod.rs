@@ -69,9 +69,11 @@ impl<T: Task> JobRunner<T> {
             let ticket = self.pool.send(self.task_kind, &task.labs(), &encode(&task));
             self.in_flight.push((ticket, task));
         }
+
         if self.pool.has_failed() {
             self.run_slice(job);
         }
+
         let is_busy = job.upcoming().next().is_some();
         if !is_busy {
             self.cancel();

@@ -95,12 +95,14 @@ impl WorkerPool {
         {
             self.workers.extend(self.start_worker());
         }
+
         let request = Array::of4(
             &self.last_task_id.into(),
             &(handler as u8).into(),
             &labs.join(" ").into(),
             &task.into(),
         );
+
         match self.workers.iter_mut().min_by_key(|member| member.pending_task_ids.len()) {
             Some(member) if member.worker.post_message(&request).is_ok() => {
                 member.pending_task_ids.push(self.last_task_id)
@@ -117,6 +119,7 @@ impl WorkerPool {
                 .pending_task_ids
                 .retain(|ticket| replies.iter().all(|(answered, _)| answered != ticket));
         }
+
         if self.has_failed() {
             self.workers.clear();
         }
@@ -136,6 +139,7 @@ impl WorkerPool {
         if let Some(packed) = language::packed_catalogue() {
             worker.post_message(&packed.into()).ok()?;
         }
+
         let inbox = self.inbox.clone();
         let on_message = EventListener::new(&worker, "message", move |event| {
             let reply = Array::from(&event.unchecked_ref::<MessageEvent>().data());
@@ -143,6 +147,7 @@ impl WorkerPool {
             inbox.replies.borrow_mut().push((ticket, reply.get(1).as_string()));
             inbox.on_wake.emit(());
         });
+
         let inbox = self.inbox.clone();
         let cancelable = EventListenerOptions::enable_prevent_default();
         let on_error =
@@ -152,6 +157,7 @@ impl WorkerPool {
                 inbox.has_failed.set(true);
                 inbox.on_wake.emit(());
             });
+
         Some(PoolWorker {
             worker,
             pending_task_ids: Vec::new(),

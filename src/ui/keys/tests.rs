@@ -53,11 +53,13 @@ fn shortcut_help_labels_match_the_bound_keys() {
                 key if key.starts_with("digit") => "1 to 9",
                 key => key.trim_start_matches("arrow").trim_start_matches("key"),
             };
+
             assert!(shown.contains(name), "{} does not name {name}", binding.label);
             let modifiers = [(chord.control, "ctrl"), (chord.alt, "alt")];
             for (needed, name) in modifiers {
                 assert_eq!(needed, shown.contains(name), "{}: {name}", binding.label);
             }
+
             // Typing a question mark needs Shift on some layouts but not on others.
             assert!(
                 !chord.shift || shown.contains("shift") || chord.key == "?",
@@ -65,6 +67,7 @@ fn shortcut_help_labels_match_the_bound_keys() {
                 binding.label
             );
         }
+
         assert!(
             !binding.description.is_empty() && !binding.description.ends_with('.'),
             "{}",
@@ -86,6 +89,7 @@ fn no_key_is_bound_twice_in_one_region() {
                 FocusRegion::Timeline,
                 FocusRegion::Elsewhere,
             ];
+
             let both = |&region: &FocusRegion| {
                 one.scope.is_active_in(region) && two.scope.is_active_in(region)
             };
@@ -116,9 +120,11 @@ fn character_shortcuts_are_scoped_by_focus_and_can_be_disabled() {
         if chord.control || chord.alt {
             continue;
         }
+
         let here = region_for(binding.scope);
         let off = KeyPress { character_keys_enabled: false, ..key_press(chord, here) };
         assert_eq!(command_for_key(&off), None, "{}", binding.label);
+
         let typing = KeyPress { is_typing: true, ..key_press(chord, here) };
         assert_eq!(command_for_key(&typing), None, "{}", binding.label);
         if chord.command != Command::Help {
@@ -137,6 +143,7 @@ fn commands_are_reachable_without_character_shortcuts() {
     let reached = |wanted: Command| {
         all_chords().any(|(_, chord)| chord.command == wanted && !chord.is_character())
     };
+
     // Enter reaches the selection's actions, and F6 reaches the playback controls.
     for wanted in [
         Command::FocusActions,

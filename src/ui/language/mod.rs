@@ -155,11 +155,13 @@ async fn download(tag: &'static str) -> Option<Loaded> {
     if known.is_some() || tag == ENGLISH {
         return known;
     }
+
     let url = browser::build_file_url(&format!("languages/{tag}.txt"));
     let response = browser::window().fetch_with_str(&url);
     let mut catalogue = unpack(&browser::response_text(response).await?)?;
     catalogue.has_decimal_comma =
         reader_uses_decimal_comma(tag).unwrap_or(catalogue.has_decimal_comma);
+
     let loaded = Loaded { packed: pack(&catalogue).leak(), catalogue: catalogue.leak() };
     DOWNLOADED.with_borrow_mut(|all| all.push((tag, loaded)));
     Some(loaded)
@@ -171,6 +173,7 @@ fn reader_uses_decimal_comma(tag: &str) -> Option<bool> {
     let own =
         names.iter().filter_map(|it| it.as_string()).find(|it| find_language(it) == Some(tag))?;
     let half = js_sys::Number::from(0.5);
+
     // An invalid tag makes the method throw.
     let format = js_sys::Function::from(
         js_sys::Reflect::get(&js_sys::Object::get_prototype_of(&half), &"toLocaleString".into())

@@ -27,6 +27,7 @@ pub fn language_menu() -> Html {
             <span class="language-name" translate="no">{ language }</span>
         </>
     };
+
     html! { <Menu class="end" name={tr!("Language: {language}")} {label}><LanguagePicker /></Menu> }
 }
 
@@ -56,6 +57,7 @@ fn render_choice((tag, name): (&'static str, &'static str)) -> Html {
             });
         }
     };
+
     html! { <button type="button" lang={tag} translate="no" aria-pressed={(tag == chosen_tag()).to_string()} {onclick}>{ name }</button> }
 }
 

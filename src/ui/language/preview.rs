@@ -60,6 +60,7 @@ async fn add_file(file: &File) -> Result<(), String> {
     if file.size() > FILE_SIZE_MAX as f64 {
         return Err(format!("a file may have at most {} KiB", FILE_SIZE_MAX >> 10));
     }
+
     let translation = read(&read_bytes(file).await?).map_err(|problem| problem.to_string())?;
     let name = file.name();
     FILES.with_borrow_mut(|files| {
@@ -91,6 +92,7 @@ async fn preview(files: Vec<File>) {
     for file in &files {
         problems.extend(add_file(file).await.err().map(|why| format!("{}: {why}", file.name())));
     }
+
     let has_new_file = problems.len() < files.len();
     let translations = FILES.with_borrow(|files| shown_files(files, &mut problems));
     let previewed = translations.first().map(|it| it.language.as_str());
@@ -107,6 +109,7 @@ async fn preview(files: Vec<File>) {
         CHOSEN.set(Some(Loaded { packed: pack(&catalogue).leak(), catalogue: catalogue.leak() }));
         notify(LanguageChange::Catalogue);
     }
+
     let translated = translations.iter().map(|it| it.translated).sum();
     show_report(&problems, previewed.map(|name| (name, translated)));
 }
@@ -123,6 +126,7 @@ fn show_report(problems: &[String], previewed: Option<(&str, usize)>) {
             ),
             None => tr!("No file could be read.").into(),
         };
+
         html! {
             <aside class="translation-preview notice plain" lang={catalogue.map_or(ENGLISH, |it| &it.language)} aria-label={tr!("Translation preview")}>
                 <p role="alert">{ summary }</p>
@@ -133,5 +137,6 @@ fn show_report(problems: &[String], previewed: Option<(&str, usize)>) {
             </aside>
         }
     });
+
     notify(LanguageChange::Report(report));
 }

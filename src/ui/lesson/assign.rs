@@ -90,6 +90,7 @@ impl Component for AssignForm {
 
     fn update(&mut self, ctx: &Context<AssignForm>, msg: AssignMsg) -> bool {
         self.status = "";
+
         match msg {
             AssignMsg::SelectTask(id) => {
                 self.task = listed(&id).unwrap_or(self.task);
@@ -136,6 +137,7 @@ impl Component for AssignForm {
                     self.runner.cancel();
                     return false;
                 };
+
                 self.name_seeds = if self.runner.drive(check) {
                     NameSeedState::Checking(check.passed_seeds)
                 } else {
@@ -165,12 +167,14 @@ impl Component for AssignForm {
         let homework =
             ctx.link().callback(|event: Event| AssignMsg::SetHomework(is_checked(&event)));
         let copy = ctx.link().callback(|_: MouseEvent| AssignMsg::Copy);
+
         let options = |kind: &'static str, list: Vec<&'static Listed>| {
             let option = move |listed: &'static Listed| {
                 html! { <option value={listed.id} selected={self.custom_text.is_none() && listed == self.task}>{ format!("{kind}: {}", listed.title) }</option> }
             };
             list.into_iter().map(option).collect::<Vec<Html>>()
         };
+
         let is_round = self.custom_text.as_deref().is_some_and(practice::is_request);
         let is_on = !matches!(self.name_seeds, NameSeedState::Off | NameSeedState::Unsupported(_));
         html! {
@@ -249,6 +253,7 @@ impl AssignForm {
             Some(text) => custom_lesson_hash(text),
             None => learn_hash(self.task.id),
         };
+
         let options = [
             (self.name_seeds == NameSeedState::On, "seed=name"),
             (self.is_homework && self.custom_text.is_none(), "homework=1"),

@@ -32,6 +32,7 @@ pub fn render_card(
         1 => tr!("The task, about {minutes} min"),
         steps => tr!("The task, step {step} of {steps}", step = view.step),
     };
+
     let count = check_count(task);
     let texts =
         task.goals.iter().map(|it| it.text.as_str()).chain([translate(CheckReport::RUN_CHECK)]);
@@ -39,6 +40,7 @@ pub fn render_card(
         .take(count)
         .enumerate()
         .map(|(index, it)| render_check(index, it, lesson, task.checks.as_ref(), link));
+
     // The task makes room for the picture once a program runs. The learner can unfold it again.
     let is_open = task.checks.is_none() || browser::viewport_rem().1 >= SHORT_WINDOW_REM;
     // The style sheet needs a class, because `:has([open])` would slow down every frame.
@@ -46,6 +48,7 @@ pub fn render_card(
         let details: web_sys::Element = yew::TargetCast::target_unchecked_into(&event);
         details.set_class_name(if details.has_attribute("open") { "unfolded" } else { "" });
     };
+
     html! { <>
         <section class="assignment-task" aria-label={tr!("Lesson")} tabindex="0">
             { learner }
@@ -110,6 +113,7 @@ fn render_checks_header(task: &TaskView) -> Html {
             )
         }
     };
+
     html! { <header><h3 aria-live="polite">{ title }</h3><span>{ detail }</span></header> }
 }
 
@@ -128,6 +132,7 @@ fn render_check(
         }
         _ => Html::default(),
     };
+
     let text = html! { <span id={format!("check-{index}")}>{ render_prose(goal) }</span> };
     match checks.map(|checks| (checks, &checks.failures[index])) {
         Some((_, (1.., why))) if why.is_empty() => html! {

@@ -32,6 +32,7 @@ pub fn player_classes(view: &CardView) -> String {
         let is_asking = view.question.as_ref().is_some_and(|question| question.chosen.is_none());
         return classes + if is_asking { " locked asking" } else { " locked" };
     };
+
     for (action, word) in Action::ALL {
         if !task.kinds.contains(action) {
             classes.push_str(&format!(" no-action-{word}"));
@@ -48,6 +49,7 @@ pub fn render_card(
     let view = &lesson.card;
     let class = lesson.classroom.as_ref();
     let is_program = |task: &&TaskView| task.is_assignment && lab.designer.is_none();
+
     // The summary of a single task, or beside an editor, shares the task's card.
     let is_at_end =
         lesson.shows_ending || view.steps == 1 || view.task.iter().any(|it| is_program(&it));
@@ -62,6 +64,7 @@ pub fn render_card(
             { lesson.guide.render_other_version() }
         </>
     };
+
     let footer = html! {
         <>
             if let Some(ending) = ending {
@@ -75,12 +78,14 @@ pub fn render_card(
             } }
         </>
     };
+
     if lesson.shows_ending {
         return html! { <section class="lesson-card" aria-label={tr!("Lesson")}>{ header }{ footer }</section> };
     }
     if let Some(task) = view.task.as_ref().filter(is_program) {
         return assignment::render_card(lesson, task, exercise, header, footer, link);
     }
+
     html! {
         <section class="lesson-card" aria-label={tr!("Lesson")}>
             { header }
@@ -148,6 +153,7 @@ fn question_form(question: &QuestionView, selected_answer: Option<usize>, link: 
             </label>
         }
     });
+
     html! {
         <form class="lesson-ask" {onsubmit}>
             <fieldset>
@@ -184,6 +190,7 @@ fn outcome_view(question: &QuestionView, outcome: &Outcome, link: &Link) -> Html
     } else {
         (Icon::Cross, tr!("Not quite"))
     };
+
     let see = outcome.turned.map(|step| show_step_callback(step, link));
     html! {
         <div class={classes!("lesson-ask", if outcome.is_right { "right" } else { "wrong" })}>
@@ -218,6 +225,7 @@ fn task_view(task: &TaskView, lab: &'static Lab, lesson: &Lesson, link: &Link) -
             <li class={classes!(goal.is_reached.then_some("reached"))}>{ icon.html() }<span><span class="unseen">{ hints::lead_in(word) }</span>{ render_prose(&goal.text) }</span></li>
         }
     });
+
     let is_open = !done && task.missed.is_none() && task.seeds.is_none() && task.trouble.is_none();
     html! {
         <div class="lesson-ask">
@@ -319,6 +327,7 @@ fn render_navigation(
     let back = if lesson.shows_ending { show_ending(false) } else { go(Move::Back) };
     let next = if view.is_last { show_ending(true) } else { go(Move::Next) };
     let submit = link.callback(|_: MouseEvent| LessonMsg::SetSubmitDialogOpen(true));
+
     let is_assigned =
         task_page::is_homework(exercise) || task_page::requires_learner_name(exercise);
     html! {

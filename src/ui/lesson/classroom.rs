@@ -124,6 +124,7 @@ fn message_for_key(event: &KeyboardEvent, has_open_question: bool) -> Option<Cla
     if event.ctrl_key() || event.meta_key() || event.alt_key() || browser::dialog_is_open() {
         return None;
     }
+
     match event.key().as_str() {
         "PageDown" => Some(ClassroomMsg::Next),
         "PageUp" => Some(ClassroomMsg::Back),
@@ -200,6 +201,7 @@ pub fn question_view(question: &QuestionView, class: &Classroom, link: &Link) ->
             </li>
         }
     });
+
     let now = match (outcome, is_open, class.has_discussed) {
         (Some(_), ..) => "",
         (None, false, _) => tr!("Now watch what happens."),
@@ -208,6 +210,7 @@ pub fn question_view(question: &QuestionView, class: &Classroom, link: &Link) ->
             tr!("Talk about it with your neighbour. Then raise your hands again.")
         }
     };
+
     html! {
         <div class="lesson-ask">
             <p class="asked-of">{ render_prose(&question.text) }</p>
@@ -224,6 +227,7 @@ fn vote_counts(class: &Classroom, answer: usize, is_open: bool, link: &Link) -> 
     let oninput = link.reform(move |event: yew::InputEvent| {
         ClassroomMsg::SetVotes(answer, browser::target_value(&event).trim().parse().unwrap_or(0))
     });
+
     let counted = (0..2).filter(|round| class.has_voted(*round) && !(is_open && *round == now));
     html! {
         <span class="hands number">
@@ -346,6 +350,7 @@ pub fn fit_card_text() {
     let Some(card) = card.and_then(|card| card.dyn_into::<web_sys::HtmlElement>().ok()) else {
         return;
     };
+
     for factor in ["1", ".92", ".84", ".77", ".7", ".64", ".58"] {
         // Setting a custom property cannot fail.
         let _ = card.style().set_property("--fit", factor);

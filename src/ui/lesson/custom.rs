@@ -20,9 +20,11 @@ pub fn catalogue_entry(text: &str) -> Option<&'static Listed> {
     let known = CUSTOM_LESSONS.with_borrow(|written| {
         written.iter().find(|(it, own)| *own == text && it.title == title).copied()
     });
+
     if let Some((exercise, _)) = known {
         return Some(exercise);
     }
+
     let LessonRef { id, sum, .. } = LessonRef::new(None, text);
     let id = Box::leak(format!("{id}-{sum}").into_boxed_str());
     let title = Box::leak(title.into_boxed_str());

@@ -24,18 +24,21 @@ pub fn render_summary(
         solved_tasks: solved,
         solutions_shown: shown,
     } = ending;
+
     let scores = [
         (*questions > 0).then(|| tr!("{right} of {questions} predictions right")),
         (*tasks > 0).then(|| tr!("{solved} of {tasks} tasks solved")),
         // Translators: the number of tasks whose solution was shown.
         (*shown > 0).then(|| tr!("{shown} shown")),
     ];
+
     let title = match (is_challenge, *solved == *tasks) {
         (false, _) if review.is_none() && solved == tasks => tr!("Lesson mastered"),
         (false, _) => tr!("Lesson finished"),
         (true, true) => tr!("Challenge solved"),
         (true, false) => tr!("Solution shown: now try it yourself"),
     };
+
     html! {
         <section class="ending" aria-label={tr!("Summary")}>
             if is_step { <h2 id="lesson-heading" tabindex="-1">{ title }</h2> } else { <h3>{ title }</h3> }

@@ -157,6 +157,7 @@ impl GradingView {
         if let Some(Ok(class)) = &mut self.class_list {
             class.allow_teams(self.allows_teams);
         }
+
         let mut rows = self.grading.rows();
         let (done, all) = self.grading.progress();
         // Do not report missing students until all submissions have been replayed.
@@ -180,9 +181,11 @@ impl GradingView {
             self.is_fetching = true;
             ctx.link().send_future(async move { GradeMsg::LabFetched(lab.fetch().await) });
         }
+
         if (is_busy || self.is_fetching) && now - self.rendered_at < TABLE_REFRESH_MS {
             return false;
         }
+
         self.update_rows();
         self.rendered_at = now;
         true
@@ -199,6 +202,7 @@ impl GradingView {
             // Reset the input, so that choosing the same files again fires another event.
             input.set_value("");
         });
+
         let link = ctx.link().clone();
         let ondrop = Callback::from(move |event: DragEvent| {
             event.prevent_default();
@@ -210,12 +214,14 @@ impl GradingView {
                 read_files(files, link).await;
             });
         });
+
         let onsubmit = ctx.link().callback(|event: SubmitEvent| {
             event.prevent_default();
             let text = browser::field_value(&event, "text");
             browser::set_field_value(&event, "text", "");
             GradeMsg::AddFile { file: "pasted".into(), bytes: Ok(text.into_bytes()) }
         });
+
         let link = ctx.link().clone();
         let onclass = Callback::from(move |event: Event| {
             let input =
@@ -230,6 +236,7 @@ impl GradingView {
                 });
             }
         });
+
         html! {
             <div class="grade-in" {ondrop}>
                 <p>{ "Drop files or a folder here, or choose them: the archive from Moodle or Canvas, a form’s CSV export, emails, Word documents or text files, up to 256 MiB each. If you wrote the lesson yourself, add its file here too, or paste its text below." }</p>
@@ -258,6 +265,7 @@ impl GradingView {
         if of == 0 {
             return html! {};
         }
+
         let save = ctx.link().callback(|_: MouseEvent| GradeMsg::SaveMarks);
         let clear = ctx.link().callback(|_: MouseEvent| GradeMsg::Clear);
         let matching = self.rows.iter().filter(|row| row.is_as_claimed).count();
@@ -266,6 +274,7 @@ impl GradingView {
         } else {
             format!("{matching} of {of} match their replay.")
         };
+
         html! {
             <>
                 <div class="row">

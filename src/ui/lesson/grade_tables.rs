@@ -30,10 +30,12 @@ fn render_row(row: &Row, time: Option<String>) -> Html {
         "wrong" => Some(Icon::Cross.html()),
         _ => None,
     };
+
     let mut same = row.equal_to.clone();
     same.extend(row.nearly_equal_to.iter().map(|name| format!("{name} (nearly)")));
     let note =
         if row.name.is_empty() { format!("{}: {}", row.file, row.note) } else { row.note.clone() };
+
     let shown = (row.shown_how > 0).then(|| format!(" ({} with solution shown)", row.shown_how));
     html! {
         <tr>
@@ -57,6 +59,7 @@ fn render_row(row: &Row, time: Option<String>) -> Html {
 pub fn missed_questions(rows: &[Row]) -> Html {
     let mut missed = questions(rows);
     missed.retain(|it| it.wrong > 0);
+
     html! {
         if !missed.is_empty() {
             <h3>{ "What the class got wrong" }</h3>

@@ -112,6 +112,7 @@ fn task_checkbox(
         options.tasks.extend(is_checked(&event).then(|| task.clone()));
         chosen.set(options);
     };
+
     // The last task cannot be unchecked, because an empty choice means the default.
     let is_graded = graded_tasks.contains(title);
     html! {

@@ -42,6 +42,7 @@ impl Guide {
             let store = store.clone();
             move |playing: &LessonPlayer| store.save_programs(playing.programs())
         };
+
         let host =
             LessonHost::new(playing, session, move |card| on_change.emit(card), store_programs);
         Guide {
@@ -87,6 +88,7 @@ impl Guide {
                 break true;
             }
         };
+
         if is_auditing || self.offers_editor() {
             // The learner's own run keeps playing during the checks.
             self.host.send(LessonCommand::Poll);
@@ -117,6 +119,7 @@ impl Guide {
         let Some(text) = program::editor_text().filter(|_| self.offers_editor()) else {
             return (recorded, None);
         };
+
         let work = self.host.lesson().work_with_program(&text);
         let replaces_success = recorded.iter().any(|(card, done)| {
             matches!(done, CardWork::Tried(it) if it.was_reached && !it.was_shown)

@@ -14,6 +14,7 @@ pub fn hint_list(task: &TaskView, lesson: &Lesson, link: &Scope<Lesson>) -> Html
     if lesson.card.is_done && task.solution.is_none() {
         return html! {};
     }
+
     let next = task.hints.len();
     let hint_item = |index: usize| {
         let is_pointer = index > 0 && lesson.guide.host.lesson().is_pointing_hint(index);
@@ -27,6 +28,7 @@ pub fn hint_list(task: &TaskView, lesson: &Lesson, link: &Scope<Lesson>) -> Html
             None => html! { <li class="soft">{ label }</li> },
         }
     };
+
     let show = link.callback(|_: MouseEvent| LessonMsg::Navigate(Move::ShowHow));
     html! {
         <ol class="hints" aria-label={tr!("Hints")} aria-live="polite">

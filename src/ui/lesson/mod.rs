@@ -383,6 +383,7 @@ impl Component for Lesson {
             classroom::fit_card_text();
             classroom::store_position((!self.shows_ending).then_some(self.card.step));
         }
+
         if let Some(focus) = self.pending_focus.take() {
             browser::focus(focus);
             card::scroll_to(focus);
@@ -400,6 +401,7 @@ impl Lesson {
         if std::mem::take(&mut self.awaits_translation) {
             return;
         }
+
         self.shows_ending &= self.card.ending.is_some() || self.classroom.is_some();
         let focus = focus_target_after_change(&was, &self.card);
         match &mut self.classroom {
@@ -408,6 +410,7 @@ impl Lesson {
             // Save work only outside classroom mode: a class's answers belong to no learner.
             None => self.save_progress(ctx.props()),
         }
+
         if let Some(panel) = self.card.panel
             && focus == Some(HEADING_SELECTOR)
         {
@@ -415,6 +418,7 @@ impl Lesson {
                 lesson::PANELS.into_iter().zip(Tab::ALL).find(|it| it.0 == panel).map(|it| it.1);
             tab.into_iter().for_each(|tab| self.guide.send(Msg::Panel(PanelMsg::SelectTab(tab))));
         }
+
         // Pause when an attempt fails, so that the failure stays on screen.
         if has_failed(&self.card) && !has_failed(&was) {
             self.guide.host.send(PlaybackMsg::SetPlaying(false));
@@ -434,6 +438,7 @@ impl Lesson {
             self.card.ending.is_some(),
             task.is_some_and(|task| task.missed.is_some()),
         );
+
         let item = Item::Task(props.exercise);
         progress::note(
             item,
@@ -449,6 +454,7 @@ impl Lesson {
         let Some(class) = &mut self.classroom else { return };
         let question = self.card.question.as_ref();
         let open = question.filter(|question| question.chosen.is_none());
+
         match msg {
             ClassroomMsg::Back if self.shows_ending => self.shows_ending = false,
             ClassroomMsg::Back => self.guide.host.go_to_card(Move::Back),
@@ -537,6 +543,7 @@ fn focus_target_after_change(was: &CardView, is: &CardView) -> Option<&'static s
     let card = |view: &CardView| {
         (view.step, view.texts.clone(), view.question.as_ref().map(|it| it.text.clone()))
     };
+
     if card(was) != card(is) {
         Some(HEADING_SELECTOR)
     } else if !answered(was) && answered(is) {

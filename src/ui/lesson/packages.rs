@@ -34,6 +34,7 @@ pub fn SavePackageButton(
         let lessons = lessons.clone();
         let set_problem = set_problem.clone();
         set_problem.set(None);
+
         let report_error = Callback::from(move |why| set_problem.set(Some(why)));
         spawn_local(async move {
             if SHARE.fetch().await {
@@ -43,6 +44,7 @@ pub fn SavePackageButton(
             }
         });
     };
+
     html! {
         <>
             <button type="button" class="button" {onclick}>{ *label }<span class="soft number">{ " SCORM 1.2, cmi5 .zip" }</span></button>
@@ -65,12 +67,14 @@ pub fn CourseExportForm() -> Html {
         Some((index, week)) => (week_title(index, week.labs), &plan[index..=index]),
         None => ("Faultline: the whole course".into(), &plan[..]),
     };
+
     let query = if *is_homework { "?homework=1" } else { "" };
     let item = |it: &'static Listed| Item {
         title: it.title.into(),
         hash: format!("/embed{}{query}", learn_hash(it.id)),
         is_challenge: !catalogue::lessons().contains(it),
     };
+
     let lessons = Lessons { title, items: weeks.iter().flat_map(Week::tasks).map(item).collect() };
     let set_count = count.setter();
     let set_week = week.setter();

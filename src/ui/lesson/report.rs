@@ -32,6 +32,7 @@ impl ScoreReport {
         if !is_framed() {
             return None;
         }
+
         post_progress_to_host(&origin, "null");
         let report = ScoreReport {
             replay: replay(),
@@ -40,6 +41,7 @@ impl ScoreReport {
             has_missed_goal: has_missed,
             slice_timer: None,
         };
+
         let report = Rc::new(RefCell::new(report));
         report.borrow_mut().slice_timer = Some(schedule_slice(Rc::downgrade(&report)));
         Some(report)

@@ -177,6 +177,7 @@ impl Component for SubmitDialog {
 
     fn update(&mut self, ctx: &Context<SubmitDialog>, msg: SubmitMsg) -> bool {
         let (work_store, _) = &*ctx.props().snapshot;
+
         match msg {
             SubmitMsg::UsePassedWork(is_used) => {
                 self.uses_passed_work = is_used;
@@ -192,6 +193,7 @@ impl Component for SubmitDialog {
                     self.submission_text = Some(Err(tr!("Write your name first.").into()));
                     return true;
                 }
+
                 let name = self.name.clone();
                 let work = self.chosen_work();
                 *work = work_store.claim(&name, work);
@@ -203,6 +205,7 @@ impl Component for SubmitDialog {
                     self.slice_timer = Some(schedule_slice(ctx));
                     return false;
                 };
+
                 self.replay = None;
                 self.slice_timer = None;
                 let now = (js_sys::Date::now() / 1e3) as i64;
@@ -249,6 +252,7 @@ impl Component for SubmitDialog {
             event.prevent_default();
             SubmitMsg::CreateSubmission(browser::field_value(&event, "name"))
         });
+
         let body = html! {
             <>
                 if work.is_empty() { <p class="notice">{ tr!("You have not answered or done anything yet.") }</p> }
@@ -278,6 +282,7 @@ impl Component for SubmitDialog {
                 }
             </>
         };
+
         html! { <div class="hand-in">{ render_dialog(tr!("Submit"), &close, body) }</div> }
     }
 

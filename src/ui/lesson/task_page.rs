@@ -211,6 +211,7 @@ impl TaskPage {
             event.prevent_default();
             TaskPageMsg::Begin(browser::field_value(&event, "name"))
         });
+
         html! {
             <main class="page lost">
                 <h1>{ translate(exercise.title) }</h1>
@@ -252,6 +253,7 @@ fn learner_of(props: &TaskPageProps, name: String) -> Result<Learner, String> {
             read(lesson_text(props.exercise), &[props.lab]).map_err(|why| why.to_string())?;
         Some(for_name(&lesson, &name)?.0)
     };
+
     Ok(Learner { name, seed })
 }
 

@@ -107,6 +107,7 @@ impl TaskStore {
                 store.note(self.desk, &self.position_key(), position)
             }
         });
+
         store::warn_unless(is_saved);
     }
 

@@ -42,6 +42,7 @@ fn render_history(lab: &Lab, scene: &Scene, history: &ClientHistory) -> Html {
     let mut markup = format!(r#"<svg width="{width:.0}" height="{height:.0}" aria-hidden="true">"#);
     marks.iter().for_each(|mark| svg::mark(&mut markup, mark));
     markup.push_str("</svg>");
+
     let (verdict, why) = explanation(lab, history);
     let mut bars: Vec<&Bar> = history.bars.iter().take(shown).collect();
     // The list follows the dots, if there are any.
@@ -49,6 +50,7 @@ fn render_history(lab: &Lab, scene: &Scene, history: &ClientHistory) -> Html {
         Finding::Order(order) => order.iter().take_while(|op| **op != bar.op).count() as u64,
         _ => bar.interval().0,
     });
+
     let rows: Html = bars.into_iter().map(|bar| render_row(lab, bar)).collect();
     html! {
         <div class="client-history">

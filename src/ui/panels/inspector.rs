@@ -57,6 +57,7 @@ pub fn SelectionDetails(props: &SelectionDetailsProps) -> Html {
         }
         Selection::Nothing | Selection::Request(_) => None,
     };
+
     shown.unwrap_or_else(crate::widgets::empty_view)
 }
 
@@ -102,6 +103,7 @@ fn render_beliefs(beliefs: &[Belief]) -> Html {
     if beliefs.is_empty() {
         return html! {};
     }
+
     html! {
         <section class="facts">
             <table class="table beliefs">
@@ -181,6 +183,7 @@ fn render_incoming_messages(props: &SelectionDetailsProps, node: &SceneNode) -> 
     if incoming.is_empty() {
         return html! {};
     }
+
     incoming.sort_by_key(|item| item.message.arrives_at);
     let line = |flight: &&Flight| {
         let message = &flight.message;
@@ -188,6 +191,7 @@ fn render_incoming_messages(props: &SelectionDetailsProps, node: &SceneNode) -> 
         let select = props
             .dispatch
             .reform(move |_: MouseEvent| Msg::from(SelectionMsg::Select(Selection::Message(id))));
+
         let when = match flight.fate {
             DeliveryOutcome::Waiting => tr!("waits").to_string(),
             DeliveryOutcome::Travelling
@@ -202,6 +206,7 @@ fn render_incoming_messages(props: &SelectionDetailsProps, node: &SceneNode) -> 
                 )
             }
         };
+
         html! {
             <li>
                 <button type="button" class="node-line" onclick={select}>
@@ -211,6 +216,7 @@ fn render_incoming_messages(props: &SelectionDetailsProps, node: &SceneNode) -> 
             </li>
         }
     };
+
     let more = incoming.len().saturating_sub(MAX_LISTED_MESSAGES);
     html! {
         <section class="facts">
@@ -230,6 +236,7 @@ fn timer_line(props: &SelectionDetailsProps, node: &SceneNode, timer: &SceneTime
     let fire = props
         .dispatch
         .reform(move |_: MouseEvent| Msg::from(Edit::ApplyInputs(vec![input.clone()])));
+
     let (least, greatest) = timer.range;
     // Show a range of at most one microsecond as a fixed delay.
     let range = if greatest.us() <= least.us() + 1 {
@@ -237,6 +244,7 @@ fn timer_line(props: &SelectionDetailsProps, node: &SceneNode, timer: &SceneTime
     } else {
         tr!("drawn from {least} to {greatest}")
     };
+
     html! {
         <li>
             <span class="timer-name"><span lang="en">{ &timer.name }</span><span class="small soft">{ range }</span></span>
@@ -260,6 +268,7 @@ fn message_details(props: &SelectionDetailsProps, flight: &Flight) -> Html {
     let pair = |name: &'static str, value: String| {
         html! { <div><dt>{ name }</dt><dd class="number">{ value }</dd></div> }
     };
+
     html! {
         <>
             <p class="inspect-head"><strong>{ tr!("message {number}", number = id.0) }</strong><span lang="en">{ message.kind }</span></p>

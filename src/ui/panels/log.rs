@@ -89,6 +89,7 @@ fn render_filters(props: &LogProps) -> Html {
             Msg::Panel(PanelMsg::SetLogFilter(filter))
         })
     };
+
     let filter = &props.filter;
     let turning = change(|filter, event| filter.key_events = browser::is_checked(event));
     let node = change(|filter, event| filter.node = browser::target_value(event).parse().ok());
@@ -97,6 +98,7 @@ fn render_filters(props: &LogProps) -> Html {
         filter.kind =
             FILTERABLE_EVENT_KINDS.iter().find(|(_, known)| *known == word).map(|(kind, _)| *kind);
     });
+
     let words = change(|filter, event| filter.words = browser::target_value(event));
     let words = words.reform(|event: InputEvent| event.into());
     html! {
@@ -132,6 +134,7 @@ fn render_log_row(props: &LogProps, row: &LogRow, here: bool) -> Html {
         here.then_some("here"),
         is_highlighted.then_some("lit")
     );
+
     html! {
         <li key={step} {class} data-step={step.to_string()} data-here={(is_highlighted || here && props.highlighted_step.is_none()).then(|| step.to_string())}>
             <button type="button" onclick={seek} aria-current={here.then_some("step")}>

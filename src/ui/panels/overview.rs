@@ -34,6 +34,7 @@ pub fn Overview(props: &OverviewProps) -> Html {
     let scene = &props.scene;
     // A lab's first panel is its main chart.
     let (picture, others) = scene.panels.split_at(scene.panels.len().min(1));
+
     html! {
         <>
             <p class="lead">{ render_prose(translate(props.lab.summary)) }</p>
@@ -61,6 +62,7 @@ fn render_violations(props: &OverviewProps) -> Html {
     if props.scene.violations.is_empty() {
         return html! {};
     }
+
     html! {
         <ul class="stack">
             { for props.scene.violations.iter().map(|violation| {
@@ -90,11 +92,13 @@ fn node_line(props: &OverviewProps, node: &SceneNode) -> Html {
         Condition::Paused => tr!("paused"),
         Condition::Down => tr!("crashed"),
     };
+
     let icon = match node.condition {
         Condition::Up => Icon::for_role(node.view.look),
         Condition::Paused => Icon::Pause,
         Condition::Down => Icon::Cross,
     };
+
     html! {
         <li>
             <button type="button" class="node-line" {onclick}>

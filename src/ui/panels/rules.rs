@@ -76,6 +76,7 @@ fn rule_list(props: &RulesProps, book: &Rulebook) -> Html {
     let rules: Vec<&RuleText> = rules.collect();
     let first = now.first().map(|fired| fired.rule);
     let is_listed = |fired: &&&RuleFiring| rules.iter().any(|rule| rule.name == fired.rule);
+
     let elsewhere = now.iter().find(|fired| !is_listed(fired)).copied();
     html! {
         <>
@@ -106,6 +107,7 @@ fn other_version_notice(props: &RulesProps, fired: &RuleFiring) -> Html {
             msg!("{rule} fired just now. It is one of the corrected rules."),
         ),
     };
+
     let show =
         props.dispatch.reform(move |_: MouseEvent| Msg::Panel(PanelMsg::SetRulesForm(format)));
     html! {
@@ -131,6 +133,7 @@ fn version_selector(props: &RulesProps, book: &Rulebook) -> Html {
             <button type="button" class="button small" aria-pressed={chosen} {onclick}>{ words }</button>
         }
     };
+
     let both = book.rules.iter().any(is_as_printed_rule);
     html! {
         <div class="row choose" role="group" aria-label={tr!("Version of the rules")}>
@@ -175,11 +178,13 @@ fn firing_details(props: &RulesProps, fired: &RuleFiring) -> Html {
     } else {
         tr!("last fired {ago} ago by {who}")
     };
+
     let step = fired.step;
     let seek = props.dispatch.reform(move |_: MouseEvent| Msg::from(PlaybackMsg::ToStep(step + 1)));
     let why = props.dispatch.reform(move |_: MouseEvent| {
         Msg::Panel(PanelMsg::ShowCausalChain(Some(WhySubject::Step(step))))
     });
+
     html! {
         <p class="because">
             <button type="button" class="chip" data-step={step.to_string()} onclick={seek} aria-label={tr!("{when}: go there")}>{ when }</button>

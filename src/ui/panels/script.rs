@@ -28,6 +28,7 @@ pub fn Script(props: &ScriptProps) -> Html {
     let copy = props
         .dispatch
         .reform(move |_: MouseEvent| Msg::Notify(NotifyMsg::Copy(text.clone(), "script")));
+
     // Let the share dialog build the link, so that the compression code stays out of the panels' chunk.
     let share =
         props.dispatch.reform(|_: MouseEvent| Msg::Panel(PanelMsg::SetDialog(Some(Dialog::Share))));

@@ -228,6 +228,7 @@ impl Component for SourceView {
             {
                 crate::browser::try_focus(&button);
             }
+
             // The condition precedes the marked line, so most of the room goes to the code above it.
             let own = line.get_bounding_client_rect();
             let area = list.get_bounding_client_rect();

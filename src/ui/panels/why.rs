@@ -25,6 +25,7 @@ pub fn Why(props: &WhyProps) -> Html {
     let Some(first) = props.chain.first() else {
         return html! { <p class="soft">{ tr!("Nothing has happened yet.") }</p> };
     };
+
     let here = props.position.checked_sub(1);
     let last = props.dispatch.reform(|_: MouseEvent| Msg::Panel(PanelMsg::ShowCausalChain(None)));
     html! {

@@ -56,6 +56,7 @@ fn chart_picture(panel: &Panel) -> Html {
             <>{ for chart.marks.iter().map(|mark| vertical_marker(&chart, mark)) }</>
         </svg>
     };
+
     html! { <>{ picture }if !chart.note.is_empty() { <p class="small soft">{ &chart.note }</p> }</> }
 }
 
@@ -94,6 +95,7 @@ fn render_line(index: usize, aside: bool, line: &Polyline) -> Html {
         "curve third thin",
         "curve fourth thin",
     ][index % 8];
+
     let through: String = line.pieces.iter().map(|piece| svg_polyline_path(piece)).collect();
     html! { <g class={classes!(class, aside.then_some("aside"))}><path d={through} />{ legend_entry(&line.name, line.name_at) }</g> }
 }

@@ -54,11 +54,13 @@ impl MarkLayer {
                 Some(distance) => self.shapes.remove(index + distance),
                 None => Shape::new(mark),
             };
+
             let _ = self
                 .root
                 .insert_before(&shape.element, self.shapes.get(index).map(|it| &*it.element));
             self.shapes.insert(index, shape);
         }
+
         self.shapes.drain(marks.len()..).for_each(|it| it.element.remove());
     }
 }
@@ -72,6 +74,7 @@ impl Shape {
             mark: mark.clone(),
             origin: if glides { xy(0.0, 0.0) } else { mark.at },
         };
+
         shape.draw();
         if glides {
             let _ = shape.element.set_attribute(
@@ -91,6 +94,7 @@ impl Shape {
             self.mark.ink = mark.ink.clone();
             self.draw();
         }
+
         if has_moved || has_changed && matches!(mark.ink, MarkShape::Arm { .. }) {
             self.place();
         }
@@ -102,6 +106,7 @@ impl Shape {
         if let MarkShape::Arm { degrees, .. } = &mut mark.ink {
             *degrees = 0.0;
         }
+
         svg::mark(&mut markup, &mark);
         // Setting `innerHTML` would make Chromium restyle everything that a `:has()` rule can affect.
         while let Some(child) = self.element.first_element_child() {

@@ -64,6 +64,7 @@ pub fn circuit_breaker(
         BreakerState::HalfOpen => ("half-open", (207.0, 27.0)),
         BreakerState::Open => ("open", (180.0, 2.0)),
     };
+
     let [succeeded, failed, refused] = count_call_results(recent);
     let picture = html! {
         <>
@@ -82,6 +83,7 @@ pub fn circuit_breaker(
             </p>
         </>
     };
+
     html! {
         <>
             { accessible_figure("switch-of", panel, picture) }
@@ -106,6 +108,7 @@ pub fn render_web_page(panel: &Panel, blocks: &[Block]) -> Html {
             Form::Simple => "block simple",
             Form::Gone => "block gone",
         };
+
         html! {
             <div {class}>
                 <span class="small">{ block.name }</span><strong>{ block.shows }</strong>
@@ -113,5 +116,6 @@ pub fn render_web_page(panel: &Panel, blocks: &[Block]) -> Html {
             </div>
         }
     };
+
     accessible_figure("page-of", panel, html! { <>{ for blocks.iter().map(block) }</> })
 }

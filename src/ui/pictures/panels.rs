@@ -20,6 +20,7 @@ fn render_panel(panel: &Panel) -> Html {
     if let Panel::Table { title, .. } = panel {
         return html! { <section class="facts"><h2 lang={language_of(title)}>{ translate(title) }</h2>{ table(panel) }</section> };
     }
+
     html! {
         <section class="facts">
             <h2 lang={language_of(panel.title())}>{ translate(panel.title()) }</h2>
@@ -88,6 +89,7 @@ fn log_entry(entry: &LogEntry, index: u64, committed: u64, applied: u64) -> Html
         () if index <= committed => ("committed", "committed"),
         () => ("not committed", "open"),
     };
+
     let title = format!("entry {index}, term {}, {state}: {}", entry.term, entry.text);
     html! {
         <li class={classes!("entry", class)} title={title.clone()}>

@@ -61,6 +61,7 @@ pub fn CustomStage(props: &CustomStageProps) -> Html {
         decimal(*height, 0),
         decimal(scale, 3)
     );
+
     // On a phone, the stage is at least as tall as its contents at the smallest scale, and the page scrolls.
     let high = format!("--high:{}px", decimal((needed_height * unit).ceil() + 2.0, 0));
     let is_whole = height * zoom <= props.picture.room.1 + 1.0;
@@ -71,6 +72,7 @@ pub fn CustomStage(props: &CustomStageProps) -> Html {
             dispatch.emit(Msg::from(SelectionMsg::Select(Selection::Nothing)));
         }
     });
+
     html! {
         <div class={classes!("stage", "parts-stage", is_whole.then_some("is-whole"), faultline_picture::subject_of(&props.scene).map(|_| "has-drawing"))} data-stage="" ref={props.node_ref.clone()} role="group"
             aria-label={with_run_name(&props.run_name, tr!("Stage"))} ~style={high} {onclick}>
@@ -106,6 +108,7 @@ impl CustomStageProps {
             ClickAction::Message(message) => (None, Some(message.to_string())),
             ClickAction::Do(_) | ClickAction::Link(..) | ClickAction::Request(_) => (None, None),
         };
+
         let waits = matches!(touch, ClickAction::Message(id) if self.scene.is_waiting(*id));
         // A cluster member gets the same accessible name as on the ring. That name describes the node's whole state.
         let name = match touch {
@@ -114,6 +117,7 @@ impl CustomStageProps {
             }
             _ => waits.then(|| tr!("Deliver: {words}")),
         };
+
         let is_card = node.is_some() && area.width().min(area.height()) >= CARD_SIDE_MIN;
         let picture = self.picture.clone();
         let onclick = self.dispatch.reform(move |event: MouseEvent| {
@@ -127,6 +131,7 @@ impl CustomStageProps {
                 touch => click_message(touch),
             }
         });
+
         html! {
             <button type="button" class={classes!("part-spot", is_card.then_some("is-card"))} key={format!("{}-{}", key.0, key.1)} ~style={style} {onclick} data-node={node} data-hit={hit}
                 data-tip={waits.then_some(translate(DELIVERY_TIP))}
@@ -141,6 +146,7 @@ impl CustomStageProps {
         });
         let paths: BTreeMap<_, _> =
             links.map(|link @ ((a, b), _)| ((a.min(b), a.max(b)), link)).into_iter().collect();
+
         let button = |(pair, &((a, b), ref path)): (_, &DrawnLink)| {
             let name = describe_link(self.lab, &self.scene, a, b);
             let area = Rect::around(point_along(path, 0.5).0, 15.0);
@@ -150,6 +156,7 @@ impl CustomStageProps {
                     onclick={self.dispatch.reform(move |_| click_message(&ClickAction::Link(a, b)))} />
             }
         };
+
         paths.into_iter().map(button).collect()
     }
 
@@ -159,6 +166,7 @@ impl CustomStageProps {
         let (within, _) =
             target.within.iter().find(|(_, touch)| *touch == ClickAction::Request(request))?;
         let left = target.area.left;
+
         let top = target.area.top;
         let area = Rect {
             left: left + within.left,
@@ -166,11 +174,13 @@ impl CustomStageProps {
             right: left + within.right,
             bottom: top + within.bottom,
         };
+
         let name = tr!(
             "Request {number} at {node}",
             number = request.number,
             node = self.lab.node_in_sentence(request.node)
         );
+
         Some(html! {
             <button type="button" class="part-spot part-request" ~style={position_style(&area)} data-request=""
                 aria-label={with_run_name(&self.run_name, &name)} aria-pressed="true"></button>

@@ -52,6 +52,7 @@ impl Player {
             }
             Kind::Setups | Kind::Runs => Vec::new(),
         };
+
         PlayerContent::Comparison {
             title: self.comparison_title(),
             scenarios,

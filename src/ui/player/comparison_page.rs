@@ -18,6 +18,7 @@ impl Player {
     pub fn comparison_page(&self, ctx: &Context<Player>) -> Html {
         let Some(comparison_state) = self.controller.comparison() else { return html! {} };
         let count = self.views.len();
+
         html! {
             <div key={format!("runs {}", ctx.props().settings.language_changes)} class={yew::classes!("compare", "lab", (self.window_state.layout == crate::state::Layout::Phone).then_some("is-phone"))} data-layout={self.window_state.layout.id()} data-count={count.to_string()} data-inside={self.panels.is_side_panel_open.to_string()}
                 data-playing={self.controller.playback().is_playing().to_string()}>
@@ -47,6 +48,7 @@ impl Player {
         } else {
             self.controller.runs().design_result()
         };
+
         let about = match self.controller.runs().kind {
             Kind::Labs(pair) => match comparison_state.request.story {
                 // A story's result may not hold once the user has changed the runs.
@@ -66,6 +68,7 @@ impl Player {
                 tr!("Your runs, from the same beginning. Your actions apply to all of them.")
             }
         };
+
         let first = comparison_state.differences.first().and_then(|first| Some(first.as_ref()?.0));
         let divergence = comparison_state.divergence.as_ref().map(|divergence| divergence.time);
         let divergence = divergence.filter(|time| first != Some(*time) && *time > Time::ZERO);
@@ -111,6 +114,7 @@ impl Player {
         let (onpointerover, onfocusin) = highlight::hover_listeners(&self.dispatch(side));
         let fate = if outcome.failed || outcome.broken > 0 { "ill" } else { "well" };
         let difference = comparison_state.differences.get(side).cloned().flatten();
+
         // An event is a detail that belongs to "Look inside".
         let difference = if self.panels.is_side_panel_open { difference } else { None };
         html! {

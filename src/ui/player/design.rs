@@ -32,11 +32,13 @@ impl Player {
         if self.is_within_story() {
             return None;
         }
+
         let previous = self
             .controller
             .previous_design()
             .filter(|setup| setup.program() != editor.setup.program())
             .cloned();
+
         let session = self.session(0);
         let run = RunSoFar {
             inputs: session.inputs().cloned().collect(),
@@ -45,6 +47,7 @@ impl Player {
         let panel = lazy_view(vec![&DESIGN], move || {
             (DESIGN.get().panel)(editor.clone(), previous.clone(), run.clone())
         });
+
         Some(
             html! { <aside class="side design" id="region-side" tabindex="-1" aria-label={tr!("Design")}>{ panel }</aside> },
         )

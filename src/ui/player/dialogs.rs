@@ -37,6 +37,7 @@ impl Player {
             Dialog::Share => Some("embedding"),
             _ => None,
         };
+
         let manual = page.map(|it| crate::manual::link(it, "button small quiet manual-link"));
         crate::widgets::render_dialog(
             self.dialog_title(dialog),
@@ -79,6 +80,7 @@ impl Player {
         let session = self.session(side);
         let scene = self.views[side].scene.clone();
         let lab = session.lab();
+
         let setup = session.setup().clone();
         match dialog {
             Dialog::Help => {
@@ -159,6 +161,7 @@ impl Player {
         if self.controller.runs().has_single_side() {
             return draw(self, 0);
         }
+
         html! {
             <div class="compare-each">
                 { for self.controller.runs().sides().iter().enumerate().map(|(side, run)| html! {
@@ -178,6 +181,7 @@ impl Player {
         let tables = html! { <TableDialog {scene} summary={view.panel_data.summary.clone()} lab={self.session(side).lab()} faults={view.panel_data.faults.clone()} metrics={view.panel_data.metrics.clone()} {log} dispatch={self.dispatch(side)} /> };
         let (width, height) = view.diagram_size;
         let size = format!("width:{}px;height:{}px", decimal(width, 0), decimal(height, 0));
+
         html! { <>
             { tables }
             <div class="on-paper" ~style={size}>{ self.render_diagram(side, true, NodeRef::default()) }</div>
@@ -189,6 +193,7 @@ impl Player {
         let session = self.session(side);
         let lab = session.lab();
         let scenario = self.controller.scenario_id().and_then(|id| lab.scenario(id));
+
         // A link to the scenario is enough only if the run still uses the scenario's setup.
         let is_own = |scenario: &&Scenario| {
             let own = read_with(scenario.script, &[lab]);
@@ -199,6 +204,7 @@ impl Player {
             (None, Some(script)) => Link::of_script(script, None),
             (None, None) => Link::new(session.setup().clone()),
         };
+
         let theme = ctx.props().settings.theme;
         let window = self.controller.playback().pace.window_start;
         ShareData {

@@ -46,6 +46,7 @@ pub fn command_for_event(event: &KeyboardEvent, character_keys_enabled: bool) ->
     if event.is_composing() {
         return None;
     }
+
     let press = KeyPress {
         key: &event.key(),
         code: &event.code(),
@@ -57,8 +58,10 @@ pub fn command_for_event(event: &KeyboardEvent, character_keys_enabled: bool) ->
         is_typing: browser::is_typing(),
         character_keys_enabled,
     };
+
     let native = matches!(press.key, " " | "Enter") || press.key.starts_with("Arrow");
     let scrolls = press.key.starts_with("Page") && browser::focus_is_in(SCROLLABLE_SELECTOR);
+
     // Enter activates an unselected stage element. If the element is already selected, Enter moves the focus to the
     // element's actions.
     let presses_part =
@@ -66,6 +69,7 @@ pub fn command_for_event(event: &KeyboardEvent, character_keys_enabled: bool) ->
     if scrolls || presses_part || native && browser::focus_is_in("[data-dock]") {
         return None;
     }
+
     let command = keys::command_for_key(&press)?;
     // Dialogs and menus handle their own keys, including Escape.
     (!browser::dialog_is_open() && !browser::focus_is_in(".menu")).then_some(command)
@@ -266,6 +270,7 @@ impl Player {
             browser::focus(&spot);
             return;
         }
+
         if browser::focus_is_in("[data-stage], [data-plot], [data-chip]") {
             self.send(
                 self.controller.selection().selected_run,
@@ -274,6 +279,7 @@ impl Player {
             browser::focus("#region-transport");
             return;
         }
+
         if browser::focus_is_in("#region-side") && self.host.is_none() {
             self.set_side_panel_open(false);
             browser::focus(".look-inside");

@@ -63,6 +63,7 @@ impl Player {
                 trn!(count, "One message is waiting.", "{count} messages are waiting.")
             }
         };
+
         html! { <p class="network-line">if may_deliver { { tr!("You are the network.") }{ " " } }{ state }</p> }
     }
 }

@@ -148,6 +148,7 @@ impl Component for Player {
         self.announcement_level = ctx.props().settings.announcement_level;
         self.url_state.on_theme_change(ctx.props().settings.theme);
         self.window_state.apply_settings(&ctx.props().settings, self.dispatch(0));
+
         if ctx.props().settings.language_changes != old.settings.language_changes {
             self.retranslate(&ctx.props().request);
         }
@@ -246,17 +247,20 @@ impl Player {
         if let Some(next) = self.pending_focus.take() {
             browser::focus(&next);
         }
+
         if self.panels.dialog.is_some()
             && let Some(dialog) = browser::query_selector("dialog")
         {
             browser::open_dialog(&dialog);
         }
+
         for (view, dispatch) in self.views.iter_mut().zip(&self.dispatch) {
             view.attach_to_dom(self.controller.playback().pace.zoom, dispatch.clone());
         }
         if let Some(view) = self.views.first() {
             view.attach_clocks();
         }
+
         self.paint();
         self.window_state
             .scroll_to_current(self.panels.tab, self.controller.selection().hovered_step.is_some());

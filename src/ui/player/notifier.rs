@@ -44,6 +44,7 @@ impl Player {
             let link = Link { look: Look::default(), ..self.current_link(self.session(0)) };
             return self.copy_to_clipboard(&(SHARE.get().share_url)(&link), "link");
         }
+
         let dispatch = self.dispatch(0);
         spawn_local(async move {
             dispatch.emit(Msg::Notify(if SHARE.fetch().await {
@@ -63,6 +64,7 @@ impl Player {
             "The code" => tr!("Code copied."),
             _ => tr!("Text copied."),
         };
+
         browser::copy_to_clipboard(text, move |done| {
             dispatch.emit(Msg::from(if done {
                 NoticeMsg::Confirm(copied.into())

@@ -110,6 +110,7 @@ pub fn render_lab(
     if host.is_some() {
         request.story = StoryRequest::None;
     }
+
     let (settings, request) = apply_display_options(settings, request, &query);
     let mut key = lab.id.to_string();
     let run = query.iter().filter(|(name, _)| name != "theme");
@@ -157,6 +158,7 @@ fn apply_display_options(
             }
         }
     }
+
     if let Some(view) = &request.display_options.view
         && !Tab::ALL.iter().any(|tab| tab.id() == view)
     {
@@ -206,6 +208,7 @@ impl Player {
     fn new(ctx: &Context<Player>, controller: Controller) -> Player {
         let PlayerProps { settings, host, .. } = ctx.props();
         let dispatch = [0, 1, 2, 3].map(|side| ctx.link().callback(move |msg: Msg| (side, msg)));
+
         Player {
             views: RunView::of_each(&controller),
             panels: Panels::new(controller.session(0)),

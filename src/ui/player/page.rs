@@ -48,6 +48,7 @@ impl Player {
     pub fn lab_page(&self, ctx: &Context<Player>) -> Html {
         let (onpointerover, onfocusin) = highlight::hover_listeners(&self.dispatch(0));
         let is_printed = self.saved_screen_layout.is_some();
+
         html! {
             <div key={ctx.props().settings.language_changes} class={classes!("lab", (self.window_state.layout == Layout::Phone).then_some("is-phone"))} data-side="0" {onpointerover} {onfocusin} data-layout={self.window_state.layout.id()}
                 data-playing={self.controller.playback().is_moving().to_string()}>
@@ -103,6 +104,7 @@ impl Player {
                 </section>
             };
         }
+
         html! {
             <section class="stage-region" id="region-stage" tabindex="-1" aria-label={tr!("Stage and actions")} aria-describedby="stage-about">
                 <StageDescription summary={self.views[0].panel_data.summary.clone()} lab={self.session(0).lab()} scene={self.views[0].panel_data.scene.clone()} />
@@ -149,6 +151,7 @@ impl Player {
             .next()
             .filter(|it| ".,:。，：".contains(*it))
             .map_or(0, char::len_utf8);
+
         let is_good_news = || Story::of(self.session(0)).is_good_news(headline.id);
         let tone = match headline.priority {
             Priority::Point if !view.scene.service.failed && is_good_news() => "is-good",
@@ -156,6 +159,7 @@ impl Player {
             Priority::Calm => "is-work",
             Priority::Notable | Priority::Wrong | Priority::Failing | Priority::Point => "is-doubt",
         };
+
         let is_long = text_metrics::width(text, HEADLINE_SIZE * browser::drawing_scale(), true)
             > view.stage_size.0 * HEADLINE_SHARE;
         html! {
@@ -180,6 +184,7 @@ impl Player {
                 </div>
             };
         }
+
         let host_shows_captions = self.controller.options().shows_captions;
         let session = self.session(0);
         let scenario = self.controller.scenario_id().and_then(|id| session.lab().scenario(id));
@@ -188,6 +193,7 @@ impl Player {
         } else {
             None
         };
+
         let network = self.manual_view(|views| views.network_line);
         let plain = AuthorText::new(caption.unwrap_or_default()).to_plain();
         let is_told = caption.is_some() || network.is_some();
@@ -243,6 +249,7 @@ impl Player {
                 />
             };
         }
+
         let hovered_step = self.controller.selection().hovered_step_in(side);
         html! {
             <RingStage
@@ -281,6 +288,7 @@ impl Player {
             ..1_130.0 => Layout::Medium,
             _ => Layout::Wide,
         };
+
         if let Some(bar) = self.story_bar() {
             let is_narrow = view.stage_size.0 / browser::drawing_scale() < STORY_ROW_WIDTH_MIN;
             return bar.render(
@@ -288,6 +296,7 @@ impl Player {
                 self.window_state.layout != Layout::Phone,
             );
         }
+
         let (mut actions, is_story) = self.controller.offered_actions(side);
         if let Some(node) = view.scene.nodes.first()
             && actions.is_empty()
@@ -298,6 +307,7 @@ impl Player {
                 vec![Input::Restart(node.id)],
             ));
         }
+
         let moves = self.manual_view(|views| views.move_controls);
         // In a lesson, replace the lab's suggestions, which could mislead or give away the solution.
         let guidance = self.controller.guidance();
@@ -312,6 +322,7 @@ impl Player {
             let is_needed = |it: &&Button| moves.is_none() || it.action != "deliver oldest";
             actions = guidance.buttons.iter().filter(is_needed).filter_map(offered).collect();
         }
+
         actions.retain(|action| action.inputs.iter().all(|input| session.permits(input)));
         for other in self
             .controller
@@ -326,6 +337,7 @@ impl Player {
                 action.inputs.iter().all(|input| run.apply(input).is_ok())
             });
         }
+
         html! {
             <Dock
                 scene={view.scene.clone()}
@@ -350,6 +362,7 @@ impl Player {
     fn dock_settings(&self, side: usize) -> DockSettings {
         let session = self.session(side);
         let is_compared = self.controller.comparison().is_some();
+
         // A lesson shows the permitted settings on its card instead.
         let is_lesson = self.controller.options().is_exercise;
         let offers_setup = !is_compared && self.controller.options().offers_setup;
@@ -360,6 +373,7 @@ impl Player {
                 !is_lesson && !param.is_network_switch() && (param.live || offers_setup)
             })
             .map(|param| (param, session.param(param.name)));
+
         let has_switch =
             !is_lesson && !is_compared && session.lab().params.iter().any(Param::is_network_switch);
         DockSettings {
@@ -396,6 +410,7 @@ impl Player {
         } else {
             None
         };
+
         let description = match run.name.as_str() {
             "" => self.cursor_description(side),
             name => tr!("Messages of {name}, to scale"),
@@ -437,6 +452,7 @@ fn StageDescription(props: &StageDescriptionProps) -> Html {
         }
         None => tr!("Try this: press Play and listen.").to_string(),
     };
+
     html! {
         <div class="unseen" id="stage-about">
             <p>{ translate(props.lab.summary) }</p>

@@ -139,6 +139,7 @@ impl PanelData {
             self.recent_events.update(LogRow::recent(session));
         }
         self.is_searching = false;
+
         let focus = wanted.hovered_step.or_else(|| session.position().checked_sub(1));
         match wanted.tab {
             Some(Tab::Diagram) if let Some(options) = wanted.sequence => {
@@ -207,11 +208,13 @@ impl PanelData {
         if self.firing_index.run != Some(run) || self.firing_index.scanned_until > position {
             self.firing_index = FiringIndex { run: Some(run), ..FiringIndex::default() };
         }
+
         let from =
             self.firing_index.scanned_until.max(position.saturating_sub(FIRING_SEARCH_STEPS));
         for step in session.steps(from..position) {
             record_firings(&mut self.firing_index.last_by_rule, &step, false);
         }
+
         self.firing_index.scanned_until = position;
         let mut last = self.firing_index.last_by_rule.clone();
         if let Some(step) = focus.and_then(|focus| session.step_at(focus)) {

@@ -160,6 +160,7 @@ impl Player {
         let stored = |name| if self.host.is_none() { browser::storage_get(name) } else { None };
         let tab = |id: &str| Tab::ALL.into_iter().find(|tab| tab.id() == id && self.has_tab(*tab));
         let asked = view.and_then(tab);
+
         // An embedded page has no option that selects the "Why?" tab, so never use it as the default tab.
         let first = Tab::ALL.into_iter().find(|tab| *tab != Tab::Why && self.has_tab(*tab));
         let is_open = match &self.host {
@@ -207,6 +208,7 @@ impl Player {
             },
             None => None,
         };
+
         self.send(side, SelectionMsg::SelectRun);
         for view in &mut self.views {
             view.panel_data.clear_causal_chain();

@@ -46,11 +46,13 @@ impl Player {
             }
             return screen.is_some() || tables;
         }
+
         // A frame is printed as a part of its host page, in the room that it has there.
         let is_inset = is_framed() && browser::query_selector(".frame-full").is_none();
         if is_inset || self.panels.dialog.is_some() || self.saved_screen_layout.is_some() {
             return false;
         }
+
         if self.controller.runs().has_single_side() {
             self.send(0, PlaybackMsg::Interrupt);
             let paper = MediaLayout {
@@ -95,6 +97,7 @@ impl Player {
             layout: self.window_state.layout,
             theme: browser::root_attribute("data-theme"),
         };
+
         view.resize_stage(next.stage_size);
         view.resize_diagram(next.diagram_size);
         self.window_state.layout = next.layout;
@@ -108,6 +111,7 @@ impl Player {
         if self.saved_screen_layout.is_none() {
             return html! {};
         }
+
         let session = self.session(0);
         let scenario = self.controller.scenario_id().and_then(|id| session.lab().scenario(id));
         html! {
@@ -127,15 +131,18 @@ impl Player {
         if self.saved_screen_layout.is_none() {
             return html! {};
         }
+
         let session = self.session(0);
         let chips = self.views[0].panel_data.markers.iter().filter(|chip| chip.refused.is_none());
         let mut acts: Vec<String> =
             chips.map(|chip| format!("{} {}", format_clock(chip.time), chip.words)).collect();
+
         // Also list the script's remaining lines, which are part of the experiment.
         if let (Some(script), Some(next)) = (session.followed(), session.waits_for()) {
             let left = script.lines.iter().filter(|line| line.number >= next.number);
             acts.extend(left.map(|line| tr!("then {line}")));
         }
+
         let more = acts.len().saturating_sub(MAX_PRINTED_ACTIONS);
         html! {
             <footer class="paper-foot">

@@ -54,6 +54,7 @@ impl Player {
         let flows = self.views.iter().any(|view| view.flows.is_some());
         let has_ring = (0..self.views.len()).any(|side| self.shows_nodes(side));
         let is_moving = !browser::prefers_reduced_motion();
+
         // A selection or an open question changes the picture, and the controls on it.
         let is_plain = self.controller.selection().selection == Selection::Nothing
             && self.controller.guidance().is_none_or(|it| !it.conceals_outcome);
@@ -62,6 +63,7 @@ impl Player {
             () if has_ring && self.throttle.is_stale && !flows => RING_RENDER_INTERVAL_MS,
             () => IDLE_RENDER_INTERVAL_MS,
         };
+
         if now - self.throttle.animation_rendered_at < interval {
             for side in 0..self.views.len() {
                 if is_plain && is_moving && !self.shows_nodes(side) {
@@ -71,11 +73,13 @@ impl Player {
             self.paint();
             return Redraw::Nothing;
         }
+
         self.throttle.is_stale = false;
         self.throttle.animation_rendered_at = now;
         if now - self.throttle.page_rendered_at < PANEL_RENDER_INTERVAL_MS {
             return Redraw::Animated;
         }
+
         self.throttle.page_rendered_at = now;
         // Yew postpones `rendered` for as long as every frame is slow, which would freeze the playhead.
         self.views[0].attach_clocks();
@@ -87,11 +91,13 @@ impl Player {
         if draw == Redraw::Nothing {
             return;
         }
+
         self.send(0, Message::Refresh { is_whole_page: draw == Redraw::All });
         self.update_views();
         if draw == Redraw::All {
             self.update_panels();
         }
+
         self.update_crash_report();
         self.sync_url();
     }
@@ -104,6 +110,7 @@ impl Player {
             .playback()
             .is_moving()
             .then_some(self.controller.playback().pace.effective_speed);
+
         let differs =
             |side: usize| self.controller.runs().sides()[side].differs().map(|it| it.time);
         let first = (0..self.views.len()).find_map(differs);
@@ -114,10 +121,12 @@ impl Player {
             self.saved_screen_layout.is_some() || self.panels.dialog == Some(Dialog::Table);
         let shows_diagram =
             is_on_paper || self.panels.is_side_panel_open && (is_to_scale || !alone);
+
         let shows_nodes: Vec<bool> =
             (0..self.views.len()).map(|side| self.shows_nodes(side)).collect();
         let keeps_logs =
             self.has_lab_page() && (self.host.is_none() || self.controller.options().is_exercise);
+
         let reached_from = anchor_node(self.controller.selection().selection);
         for ((side, view), differs) in self.views.iter_mut().enumerate().zip(moments) {
             let from =
@@ -169,6 +178,7 @@ impl Player {
                 hovered_step: self.controller.selection().hovered_step_in(side),
                 is_playing: self.controller.playback().is_playing(),
             };
+
             view.panel_data.update(self.controller.session_for_reading(side), &view.scene);
             if INSIDE.is_loaded() {
                 (INSIDE.get().update_open_panels)(
@@ -178,6 +188,7 @@ impl Player {
                 );
             }
         }
+
         if !self.controller.playback().is_playing()
             && self.views.iter().any(|view| view.panel_data.is_searching)
         {
@@ -200,6 +211,7 @@ impl Player {
             let step = session.step_at(position.checked_sub(1)?)?;
             Some(session.sentence(&step))
         });
+
         TimelineState {
             time: self.controller.runs().clock(),
             simulated_until: self.controller.runs().end(),
@@ -226,6 +238,7 @@ impl Player {
             .map(|side| (side.session().run_id().0, side.session().inputs().len()))
             .chain([(self.controller.selection().selected_run as u32, 0)])
             .collect();
+
         let shown = sides[self.controller.selection().selected_run].session();
         if self.throttle.reported_runs != written {
             self.throttle.reported_runs = written;
@@ -241,6 +254,7 @@ impl Player {
                 script: scripts.join("\n"),
             }));
         }
+
         crash_report::record_event(shown.position());
         if self.panic_at_step.is_some_and(|fail| shown.position() >= fail) {
             panic!("deliberate panic, requested by the URL's `fail` parameter");

@@ -62,6 +62,7 @@ impl WindowState {
         if scrolled == self.last_scroll.0 {
             return;
         }
+
         let back = self.last_scroll.1 && !is_step_hovered;
         self.last_scroll = (scrolled, is_step_hovered);
         if let Some(here) = here
@@ -78,6 +79,7 @@ impl Player {
         if self.defer_resize_while_printing(&msg) {
             return;
         }
+
         let changed = match msg {
             BrowserEvent::StageResized(width, height) => {
                 self.views[side].resize_stage((width, height))
@@ -99,6 +101,7 @@ impl Player {
                 false
             }
         };
+
         if changed {
             self.redraw = Redraw::All;
         }
@@ -127,6 +130,7 @@ fn create_listeners(
     let printed = dispatch.clone();
     let character_keys = character_keys.clone();
     let blank_screen = Rc::new(super::blank::BlankScreen::default());
+
     let clicked_screen = blank_screen.clone();
     let listeners = [
         EventListener::new(&browser::document(), "click", move |_| clicked_screen.set(false)),
@@ -145,6 +149,7 @@ fn create_listeners(
             }
         }),
     ];
+
     let print =
         browser::on_print(move |begins| printed.emit(Msg::Browser(BrowserEvent::Print(begins))));
     let report_error = dispatch.reform(|why| Msg::Notify(NotifyMsg::ShowError(why)));

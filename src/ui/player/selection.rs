@@ -21,6 +21,7 @@ impl Player {
                 SelectionMsg::SelectMessage(id, flight.or_else(|| self.last_message_times(side)))
             }
         };
+
         self.send(side, message);
     }
 
@@ -31,9 +32,11 @@ impl Player {
         let kind = session.marks().get(step)?.kind;
         let ended = matches!(kind, MarkKind::Deliver | MarkKind::Undelivered);
         let step = session.step_at(step)?;
+
         if !ended {
             return None;
         }
+
         match &step.cause {
             Cause::Deliver(message) | Cause::Undelivered { message, .. } => {
                 Some((message.sent_at, step.time))
@@ -53,6 +56,7 @@ impl Player {
             scene,
             self.controller.selection().selection_in(side),
         );
+
         let report = join_sentences(&[
             run,
             selected,

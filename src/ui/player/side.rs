@@ -25,6 +25,7 @@ impl Player {
             let onclick = self.dispatch(0).reform(move |_| Msg::from(PlaybackMsg::Navigate(to)));
             html! { <button type="button" class={classes!("button", "small", "quiet", class)} {onclick}>{ icon.html() }{ label }</button> }
         };
+
         html! {
             <aside class="side inspector" id="region-side" tabindex="-1" aria-label={tr!("Look inside")}>
                 <Tabs {tabs} selected={tab} dispatch={self.dispatch(0)} />
@@ -48,6 +49,7 @@ impl Player {
         let show = self.dispatch(0).reform(Msg::Panel);
         let data = &view.panel_data;
         let dispatch = self.dispatch(0);
+
         html! {
             <>
                 <div class="panel-tools">
@@ -80,6 +82,7 @@ impl Player {
         let data = &self.views[side].panel_data;
         let selection = self.controller.selection().selection_in(side);
         let lab = session.lab();
+
         let scene = data.scene.clone();
         match self.panels.tab {
             Tab::Diagram => self.messages_panel(),

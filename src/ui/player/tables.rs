@@ -73,6 +73,7 @@ impl Player {
             chip.ahead.then_some("ahead"),
             chip.refused.is_some().then_some("refused")
         );
+
         let title = chip.refused.clone().unwrap_or_else(|| tr!("Go there").to_string());
         html! {
             <li>
@@ -91,6 +92,7 @@ impl Player {
         if pair.table.is_empty() {
             return html! {};
         }
+
         let onclick =
             self.dispatch(0).reform(|_: MouseEvent| Msg::Comparison(ComparisonMsg::MeasureLabPair));
         let progress = comparison_state.sweep.as_ref().map(|sweep| sweep.progress());
@@ -182,6 +184,7 @@ fn source_run_links(runs: &[MeasuredRun]) -> Html {
     if runs.is_empty() {
         return html! {};
     }
+
     let count = trn!(runs.len(), "{count} run", "{count} runs", count = runs.len());
     html! {
         <details class="small">

@@ -30,6 +30,7 @@ impl TabsProps {
         let onclick =
             self.dispatch.reform(move |_: MouseEvent| Msg::Panel(PanelMsg::SelectTab(tab)));
         let before = self.tabs[(index + count - 1) % count];
+
         let after = self.tabs[(index + 1) % count];
         let onkeydown = filter_map_callback(&self.dispatch, move |event: KeyboardEvent| {
             let next = match event.key().as_str() {
@@ -41,6 +42,7 @@ impl TabsProps {
             browser::focus(&format!("#tab-{}", next.id()));
             Some(Msg::Panel(PanelMsg::SelectTab(next)))
         });
+
         html! {
             <button type="button" role="tab" id={format!("tab-{}", tab.id())} class="tab" aria-controls="panel"
                 aria-selected={is_selected.to_string()} tabindex={if is_selected { "0" } else { "-1" }} {onclick} {onkeydown}>

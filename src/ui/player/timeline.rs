@@ -27,6 +27,7 @@ impl Player {
                 &view.count,
                 self.dispatch(side),
             );
+
             html! { <Chain ..props /> }
         });
         let bands = runs().map(|(_, (run, view))| RunBand {
@@ -84,11 +85,13 @@ impl Player {
             let from = Time(now.0 / span.us() * span.us());
             return TimeScale { from, to: from + span };
         }
+
         let compared = self.controller.comparison().map(|_| self.clock.simulated_until).or(self
             .controller
             .options()
             .excerpt
             .map(|[.., end]| end));
+
         let whole = TimeScale::for_run(
             self.clock.simulated_until,
             compared.or(self.controller.playback().pace.scenario_rhythm.as_ref().map(Rhythm::end)),
@@ -108,8 +111,10 @@ impl Player {
             .iter()
             .filter(|_| session.is_untouched())
             .flat_map(Rhythm::actions);
+
         let upcoming =
             planned.skip(session.inputs().len()).map(|(time, words)| (*time, words.clone()));
+
         // A host's marks replace the actions, which would crowd them out.
         let marks: Vec<_> = self.host.iter().flat_map(|it| it.0.marks()).collect();
         Markers {

@@ -93,16 +93,19 @@ impl Player {
         if self.host.is_some() || self.controller.is_preparing() {
             return;
         }
+
         let encoded: Vec<RunSummary> =
             self.controller.runs().sides().iter().map(RunSummary::from_side).collect();
         if encoded == self.url_state.encoded_runs {
             return;
         }
+
         let acted = encoded.len() != self.url_state.encoded_runs.len()
             || encoded
                 .iter()
                 .zip(&self.url_state.encoded_runs)
                 .any(|(new, old)| (new.run, new.action_count) != (old.run, old.action_count));
+
         // During playback, keep the initial URL as long as the user has performed no action, so that a copy of the URL
         // also starts playing when it is opened.
         if self.controller.playback().is_playing()
@@ -111,11 +114,13 @@ impl Player {
         {
             return;
         }
+
         let wait = match (acted, self.controller.playback().is_playing()) {
             (true, false) => DELAY_AFTER_ACTION_MS,
             (true, true) | (false, false) => DELAY_AFTER_SEEK_MS,
             (false, true) => DELAY_WHILE_PLAYING_MS,
         };
+
         let wait = wait.max((self.url_state.last_update_ms / MAX_URL_UPDATE_TIME_FRACTION) as u32);
         if self.url_state.update_timer.as_ref().is_none_or(|(_, before)| wait < *before) {
             let dispatch = self.dispatch(0);
@@ -138,6 +143,7 @@ impl Player {
         if browser::hash() != self.url_state.own_hash {
             return;
         }
+
         let begun = browser::now_ms();
         if let Some(hash) = self.current_url_hash() {
             if std::mem::take(&mut self.url_state.adds_history_entry) {
@@ -157,6 +163,7 @@ impl Player {
         let [side] = self.controller.runs().sides() else {
             return Some((COMPARE.get().route)(self));
         };
+
         let session = side.session();
         let story = self.controller.story_with_bar();
         if let Some(opened) = &self.url_state.initial_hash
@@ -168,6 +175,7 @@ impl Player {
                 return Some(opened_at(opened, session.position()));
             }
         }
+
         if !SHARE.is_loaded() {
             let dispatch = self.dispatch(0);
             spawn_local(async move {
@@ -177,6 +185,7 @@ impl Player {
             });
             return None;
         }
+
         let progress =
             story.map(|it| format!("&{STORY_PARAM}={}", it.address())).unwrap_or_default();
         Some((SHARE.get().route)(&self.current_link(session)) + &progress)

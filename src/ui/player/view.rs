@@ -91,6 +91,7 @@ impl RunView {
         let empty = Diagram::new(Time::ZERO, Time(1), &scene, &[], &BTreeMap::new());
         let stage_size = (720.0, 430.0);
         let unit = browser::drawing_scale();
+
         RunView {
             ring: Shared::new(Ring::new(&scene.nodes, stage_size.0, stage_size.1, unit)),
             panel_data: PanelData::new(&scene),
@@ -121,9 +122,11 @@ impl RunView {
         self.update_picture(session.lab(), options.playing.is_some(), &|input| {
             session.permits(input)
         });
+
         let recent = self.recent_steps(session, &options);
         self.traced_steps.update(recent);
         let Some((from, span)) = options.window else { return };
+
         let mut diagram = self.diagram_reader.read(session, &self.scene, from, from + span);
         diagram.moments = options.time_markers;
         self.diagram.update(diagram);
@@ -169,6 +172,7 @@ impl RunView {
             self.picture = None;
             return;
         }
+
         let (width, height) = self.stage_size;
         let unit = browser::drawing_scale();
         let mut next = fit_to_area_with_names(
@@ -177,6 +181,7 @@ impl RunView {
             if playing { self.picture.as_deref() } else { None },
             (width / unit, height / unit),
         );
+
         // A control that a task forbids must not cover the node beneath it.
         next.touches.retain(|it| !matches!(&it.touch, ClickAction::Do(input) if !permits(input)));
         self.marks.show(&next.marks);
@@ -199,10 +204,12 @@ impl RunView {
             steps.retain(|step| step.index + 1 >= played_from);
             return steps;
         }
+
         self.flows = None;
         if let Some(hovered_step) = options.hovered_step {
             return session.steps(hovered_step..hovered_step + 1);
         }
+
         let position = session.position();
         let clock = session.clock();
         let since = if options.is_only_run {
@@ -241,6 +248,7 @@ impl RunView {
             if watch.as_ref().map(|(watched, _)| watched) == element.as_ref() {
                 continue;
             }
+
             *watch = element.clone().map(|element| {
                 let resized =
                     dispatch.reform(move |(width, height)| Msg::Browser(msg(width, height)));
@@ -251,11 +259,13 @@ impl RunView {
                 (element, watch)
             });
         }
+
         let [stage, surface] = elements;
         if let Some(stage) = stage {
             self.painter.attach_timer_arcs(&stage, &self.scene);
             self.painter.attach_messages(&stage, &self.scene, &self.ring);
         }
+
         self.painter.attach_diagram(
             surface.map(|it| frame_updater(&it, self.diagram.clone(), self.diagram_size, zoom)),
         );
@@ -302,11 +312,13 @@ fn playback_traces(
     let now = session.clock();
     let glow = Span(SPEEDS[speed].us() * TRACE_DURATION_MS / 1_000);
     let since = session.marks().between(now - glow, now).start.min(position);
+
     let least = if flows.is_some() { MIN_EVENTS_TO_KEEP_FLOWS } else { MIN_EVENTS_TO_SHOW_FLOWS };
     if position - since < least {
         *flows = None;
         return session.steps(since.max(position.saturating_sub(TRACES_MAX))..position);
     }
+
     // Aggregate over the last wall-clock second, up to `FLOW_STEPS_MAX` events.
     let second = now - SPEEDS[speed];
     let first = session.marks().between(second, now).start.min(position);
@@ -317,8 +329,10 @@ fn playback_traces(
     };
     let mut steps = session.outlines(counted);
     let streams = streams(&steps, since, now);
+
     steps.retain(|step| step.index + TRACES_MAX >= position && !is_part_of_flow(&streams, step));
     *flows = Some(Shared::new(streams));
+
     // Only a message that is drawn on its own needs its text.
     let with_text = |step: Rc<Step>| match step.cause {
         Cause::Deliver(_) | Cause::Undelivered { .. } => session.step_at(step.index),

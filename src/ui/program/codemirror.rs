@@ -51,6 +51,7 @@ async fn add_script() -> Result<JsValue, JsValue> {
         script.set_text_content(JsFuture::from(response.text()?).await?.as_string().as_deref());
         return browser::body().append_child(&script).map(JsValue::from);
     }
+
     script.set_attribute("src", &url)?;
     let loaded = Promise::new(&mut |resolve, reject| {
         _ = script.add_event_listener_with_callback("load", &resolve);

@@ -52,6 +52,7 @@ impl Component for Console {
                 </li>
             }
         };
+
         html! {
             <div class={if lines.is_empty() && *omitted == 0 { "console is-empty" } else { "console" }}>
                 <h2 id="console-title">{ tr!("Print output") }</h2>

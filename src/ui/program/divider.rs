@@ -47,11 +47,13 @@ pub fn Divider(&DividerProps { edge }: &DividerProps) -> Html {
             (0.0, 5.0, 40.0),
         ),
     };
+
     let bounded = move |percent: f64| percent.clamp(least, most).round();
     let position = use_state_eq(|| {
         let stored = browser::storage_get(name)?.parse::<u8>().ok()?;
         Some(bounded(stored.into()))
     });
+
     use_effect_with(*position, move |position| {
         if let (Some(percent), Some(root)) = (position, browser::document().document_element()) {
             _ = root
@@ -61,6 +63,7 @@ pub fn Divider(&DividerProps { edge }: &DividerProps) -> Html {
             browser::storage_set(name, &percent.to_string());
         }
     });
+
     let element = use_node_ref();
     let current = position.unwrap_or(usual);
     let onpointerdown = {
@@ -70,6 +73,7 @@ pub fn Divider(&DividerProps { edge }: &DividerProps) -> Html {
             _ = element.cast::<Element>().map(|it| it.set_pointer_capture(event.pointer_id()));
         }
     };
+
     let onpointermove = {
         let element = element.clone();
         let position = position.clone();
@@ -82,6 +86,7 @@ pub fn Divider(&DividerProps { edge }: &DividerProps) -> Html {
             }
         }
     };
+
     let onkeydown = move |event: KeyboardEvent| {
         if let Some(index) = keys.iter().position(|key| *key == event.key()) {
             event.prevent_default();
@@ -89,6 +94,7 @@ pub fn Divider(&DividerProps { edge }: &DividerProps) -> Html {
             position.set(Some(bounded(current + [-KEY_STEP_PERCENT, KEY_STEP_PERCENT][index])));
         }
     };
+
     html! {
         <div class="editor-divider" role="separator" tabindex="0" aria-label={label} aria-orientation={orientation}
             aria-valuemin={least.to_string()} aria-valuemax={most.to_string()} aria-valuenow={current.to_string()}

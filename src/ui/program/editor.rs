@@ -43,6 +43,7 @@ pub fn view(setup: &Setup, state: &ProgramState, dispatch: &Callback<Msg>) -> Ht
     {
         _ = setup.set_program(&own);
     }
+
     html! { <>
         <Editor {setup} marks={marks(state)} dispatch={dispatch.clone()} />
         <Divider edge={Edge::Bottom} />
@@ -125,12 +126,14 @@ impl Component for Editor {
             _store_listeners: store::on_change(move || link.send_message(EditorMsg::StoreChanged)),
             _heartbeat: watchdog::start_heartbeat(),
         };
+
         editor.load_program(&ctx.props().setup);
         if let Some(text) = watchdog::take_crashed() {
             editor.text = text;
             editor.has_crashed = true;
             editor.is_saved = editor.draft.save(&editor.text);
         }
+
         if !codemirror::is_loaded() {
             ctx.link().send_message(EditorMsg::Load);
         }
@@ -146,6 +149,7 @@ impl Component for Editor {
 
     fn update(&mut self, ctx: &Context<Editor>, msg: EditorMsg) -> bool {
         let EditorProps { setup, dispatch, .. } = ctx.props();
+
         match msg {
             EditorMsg::Load => {
                 ctx.link().send_future(async { EditorMsg::Loaded(codemirror::load().await) })
@@ -198,6 +202,7 @@ impl Component for Editor {
         if EDITOR_TEXT.with_borrow(|it| it.as_ref() != Some(&self.text)) {
             EDITOR_TEXT.set(Some(self.text.clone()));
         }
+
         if self.codemirror.is_none()
             && let Some(parent) = self.container.cast::<Element>()
             && codemirror::is_loaded()
@@ -206,12 +211,14 @@ impl Component for Editor {
             let run = ctx.link().callback(|()| EditorMsg::Run);
             self.codemirror = Some(CodeMirror::attach(&parent, &self.text, typed, run));
         }
+
         let marks = self.marks(ctx);
         let is_running = self.matches_running_program(&ctx.props().setup);
         // While the text differs from the running program, existing marks move with the edits. Keep these marks only if
         // they include an error, because the learner is then fixing that error.
         let is_editing_errors =
             |shown: &Vec<Mark>| !is_running && shown.iter().any(|it| it.kind != MarkKind::Waiting);
+
         let marks = if is_running { marks.to_vec() } else { Vec::new() };
         if let Some(codemirror) = &self.codemirror
             && !self
@@ -228,6 +235,7 @@ impl Component for Editor {
             {
                 codemirror.scroll_to_line(line);
             }
+
             self.shown_marks = Some(marks);
         }
     }
@@ -241,6 +249,7 @@ impl Component for Editor {
         let setup = &ctx.props().setup;
         let on = |msg: fn() -> EditorMsg| ctx.link().callback(move |_: MouseEvent| msg());
         let problem = self.marks(ctx).first().filter(|mark| mark.kind != MarkKind::Waiting);
+
         html! { <>
             { self.render_toolbar(ctx) }
             <p id="editor-keys" class="unseen">{ tr!("Control+Enter runs the program. Tab indents; press Escape and then Tab to leave.") }</p>
@@ -292,6 +301,7 @@ impl Editor {
                 draft.remove();
             }
         }
+
         watchdog::set_running(setup.written_program());
         self.start_errors =
             setup.written_program().map(|_| marks_at_start(setup)).unwrap_or_default();
@@ -342,6 +352,7 @@ impl Editor {
                 Tab::Changes => tr!("Your changes").into(),
                 Tab::Reference => tr!("What you can call").into(),
             };
+
             html! {
                 <button type="button" class="tab" role="tab" key={tab as usize} id={format!("editor-tab-{}", tab as usize)}
                     translate={(tab == Tab::Code).then_some("no")}
@@ -350,6 +361,7 @@ impl Editor {
                     onclick={link.callback(move |_: MouseEvent| EditorMsg::ShowTab(tab))}>{ label }</button>
             }
         };
+
         let tabs = self.tabs(&ctx.props().setup);
         let current = tabs.iter().position(|tab| *tab == self.tab).unwrap_or_default();
         let neighbours = [1, tabs.len() - 1].map(|step| tabs[(current + step) % tabs.len()]);
@@ -360,6 +372,7 @@ impl Editor {
             browser::focus(&format!("#editor-tab-{}", next as usize));
             Some(EditorMsg::ShowTab(next))
         });
+
         let onchange = link.batch_callback(|event: Event| {
             let input: HtmlInputElement = event.target_unchecked_into();
             let file = input.files()?.get(0);
@@ -367,6 +380,7 @@ impl Editor {
             input.set_value("");
             file.map(EditorMsg::Open)
         });
+
         html! {
             <div class="editor-bar">
                 <div class="tab-list" role="tablist" aria-label={tr!("Program")} {onkeydown}>{ for tabs.into_iter().map(tab) }</div>
@@ -395,6 +409,7 @@ fn file_name(setup: &Setup) -> String {
 fn create_listeners(ctx: &Context<Editor>) -> [EventListener; 3] {
     let dropped = ctx.link().callback(EditorMsg::Open);
     let hidden = ctx.link().callback(EditorMsg::PageHidden);
+
     // Listen in the capture phase, so that neither CodeMirror nor the player handles the file.
     let first = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
     let drop = EventListener::new_with_options(&browser::window(), "drop", first, move |event| {
@@ -405,6 +420,7 @@ fn create_listeners(ctx: &Context<Editor>) -> [EventListener; 3] {
             dropped.emit(file);
         }
     });
+
     // Ignore these events after a crash, when the editor is no longer in the document. Handling them would clear the
     // watchdog's record of the crashed program.
     let hidden = move |is_hidden| {
@@ -414,6 +430,7 @@ fn create_listeners(ctx: &Context<Editor>) -> [EventListener; 3] {
             watchdog::clear_heartbeat();
         }
     };
+
     let left = hidden.clone();
     [
         drop,

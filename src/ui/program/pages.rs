@@ -101,6 +101,7 @@ pub fn render_changes(initial: &str, text: &str) -> Html {
         DiffLine::Removed(text) => html! { <li><span /><del>{ format!("− {text}") }</del></li> },
         DiffLine::Gap => html! { <li><span>{ "⋮" }</span></li> },
     };
+
     html! {
         <div class="editor-changes">
             if changes.is_empty() {

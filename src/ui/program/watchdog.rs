@@ -34,11 +34,13 @@ pub fn try_start_program(text: &str) -> bool {
     if is_framed() {
         return true;
     }
+
     let heartbeat = browser::storage_get(HEARTBEAT_KEY).and_then(|it| it.parse::<f64>().ok());
     let has_crashed = !RECORDED_BY_THIS_PAGE.get()
         && heartbeat.is_none_or(|time| (Date::now() - time).abs() > HEARTBEAT_TIMEOUT_MS)
         && browser::storage_get(RUNNING_KEY)
             .is_some_and(|running| running.trim_end() == text.trim_end());
+
     if has_crashed {
         browser::storage_set(CRASHED_KEY, text);
     } else {

@@ -24,6 +24,7 @@ pub(super) fn curves_chart(batch: &Batch, curves: &Curves, (up, across): Axes<'_
             )
         },
     );
+
     let share = |at: u32| format!("{}.{}%", at / 10, at % 10);
     let rows: String = curves.up.iter().map(|tick| format!("M0 {}H{SIDE}", tick.at)).collect();
     let line = |(index, curve): (usize, &Curve)| {
@@ -31,6 +32,7 @@ pub(super) fn curves_chart(batch: &Batch, curves: &Curves, (up, across): Axes<'_
             <g class={format!("set-{index}")}><path class="spread-line" d={curve.path.clone()} /></g>
         }
     };
+
     html! {
         <figure class="spread">
             <svg class="spread-heights soft" aria-hidden="true">
@@ -62,6 +64,7 @@ pub(super) fn distribution_chart(batch: &Batch, chart: &Chart, measure: &Measure
     if chart.shapes.is_empty() {
         return html! { <p class="soft">{ tr!("No run got that far.") }</p> };
     }
+
     html! {
         <figure class="spread">
             <div class="spread-up soft" aria-hidden="true"><span>{ "100 %" }</span><span>{ "50 %" }</span><span>{ "0" }</span></div>

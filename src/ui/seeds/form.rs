@@ -58,12 +58,14 @@ impl FormValues {
             script::change_setup(&mut setup, text)?;
             others.push(setup);
         }
+
         if others.len() >= MAX_COMPARED_SETUPS {
             return Err(tr!(
                 "at most {count} setups can be compared at once",
                 count = MAX_COMPARED_SETUPS
             ));
         }
+
         let figures = figures(&script.setup)?;
         let mut measures = Measure::offered(&script, &figures);
         for name in study.iter().flat_map(|study| study.against.into_iter().chain([study.measure]))
@@ -73,6 +75,7 @@ impl FormValues {
                 measures.push(measure);
             }
         }
+
         let batch = if self.sweep.trim().is_empty() {
             Batch::new(script, others, measures, seeds, Limits::default())
         } else {

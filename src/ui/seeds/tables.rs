@@ -21,12 +21,14 @@ pub(super) fn curves_table(batch: &Batch, curves: &Curves, axes: Axes<'_>) -> Ht
             <th><span class={format!("swatch set-{index}")} />{ setup_name(batch, index * values.len()) }</th>
         }
     };
+
     // The theoretical curve, if any, is the last column.
     let formula = curves.expected.iter().map(|(name, _)| {
         html! {
             <th><span class={format!("swatch set-{}", curves.lines.len())} />{ translate(name) }</th>
         }
     });
+
     let lines = || curves.lines.iter().chain(curves.expected.iter().map(|(_, curve)| curve));
     let row = |(at, value): (usize, &u64)| {
         let cell = |curve: &Curve| html! { <td class="number">{ curve.words(at, axes) }</td> };
@@ -37,6 +39,7 @@ pub(super) fn curves_table(batch: &Batch, curves: &Curves, axes: Axes<'_>) -> Ht
             </tr>
         }
     };
+
     html! {
         <div class="scroll" tabindex="0">
             <table class="table spread-table">
@@ -73,6 +76,7 @@ pub(super) fn render_summary_table(
             </tr>
         }
     };
+
     html! {
         <div class="scroll" tabindex="0">
             <table class="table spread-table">
@@ -96,6 +100,7 @@ fn setup_name(batch: &Batch, index: usize) -> Html {
         let apart = setup_difference(&setups[index], &setups[0]);
         return if apart.is_empty() { tr!("same settings").into() } else { in_script_words(apart) };
     }
+
     // Compare only with setups that have the same value of the swept parameter.
     let each = batch.sweep().map_or(1, |sweep| sweep.values().len());
     let mut words: Vec<String> = Vec::new();
@@ -106,6 +111,7 @@ fn setup_name(batch: &Batch, index: usize) -> Html {
             }
         }
     }
+
     if words.is_empty() { tr!("as in the script").into() } else { in_script_words(words.join(" ")) }
 }
 
@@ -117,6 +123,7 @@ pub(super) fn render_run_list(batch: &Batch, measure: usize) -> Html {
         let at = order.partition_point(|&known| value(known) >= value(index));
         order.insert(at, index);
     }
+
     let left_out = order.len().saturating_sub(MAX_LISTED_RUNS);
     order.truncate(MAX_LISTED_RUNS);
     html! {
@@ -142,12 +149,14 @@ fn render_run_row(batch: &Batch, index: usize, measure: usize) -> Html {
     let value = played.values[measure];
     let value =
         value.map_or(tr!("never").to_string(), |value| batch.measures()[measure].words(value));
+
     let wrong = played.violations.first().map(|broken| {
         tr!(
             "broke {invariant}",
             invariant = faultline_play_core::explain::labels::keyword_label(broken)
         )
     });
+
     let wrong = wrong.or(played.problems.first().cloned()).unwrap_or_default();
     html! {
         <tr>

@@ -138,6 +138,7 @@ fn import_field(share: &ShareData) -> Html {
         // Reset the input, so that the same file can be chosen again after the user has corrected it.
         input.set_value("");
     });
+
     html! {
         <label class="field share-drop">
             <span>{ tr!("Import a run: choose a file or drop it here. It can be a script or a run as JSON lines.") }</span>
@@ -169,6 +170,7 @@ async fn route_for_import(imported: Imported) -> Result<String, String> {
         }
         Imported::File(file) => read_text(&file).await?,
     };
+
     // A link to a run is accepted as well as a script.
     let is_run = |place: &String| place.starts_with("/lab/") || place.starts_with("/compare/");
     if is_url(&text)
@@ -179,6 +181,7 @@ async fn route_for_import(imported: Imported) -> Result<String, String> {
     if is_lesson(&text) {
         return Ok(custom_lesson_hash(&text));
     }
+
     let Import { lab, script } = check_playable(import(&text)?).await?;
     Ok(format!("/lab/{lab}?script={}", browser::percent_encode(&script)))
 }
@@ -210,6 +213,7 @@ fn single_file_button(share: &ShareData) -> Html {
                 .for_each(|page| download_blob(SINGLE_FILE_BUILD_NAME, page));
         });
     });
+
     html! {
         <div class="row">
             <button type="button" class="button" {onclick}>{ tr!("All of Faultline in one file") }<span class="soft number" lang="en">{ " .html" }</span></button>
@@ -262,6 +266,7 @@ pub fn save_lessons(mut lessons: Lessons, report_error: Callback<String>) {
         item.hash = language::with_chosen_language(&item.hash);
         item.title = language::in_chosen(|| translate(&item.title).to_owned());
     }
+
     save_package(report_error, move |page, licences| {
         (
             format!("faultline-{}.zip", lessons.name()),

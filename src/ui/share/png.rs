@@ -31,9 +31,11 @@ fn render_to_canvas(svg: &str, scale: f64) -> Result<HtmlCanvasElement, JsValue>
     let canvas: HtmlCanvasElement = browser::document().create_element("canvas")?.unchecked_into();
     canvas.set_width((number_attribute(&root, "width", 0.0) * scale).round() as u32);
     canvas.set_height((number_attribute(&root, "height", 0.0) * scale).round() as u32);
+
     let context = canvas.get_context("2d")?.ok_or(JsValue::NULL)?;
     let context: CanvasRenderingContext2d = context.unchecked_into();
     context.scale(scale, scale)?;
+
     let shapes = document.query_selector_all("rect, path, circle, text")?;
     for index in 0..shapes.length() {
         if let Some(shape) = shapes.item(index) {
@@ -51,10 +53,12 @@ fn draw_shape(context: &CanvasRenderingContext2d, shape: &Element) -> Result<(),
     apply_transforms(context, shape)?;
     let fill = inherited_attribute(shape, "fill").unwrap_or_default();
     context.set_fill_style_str(&fill);
+
     let stroke = shape.get_attribute("stroke");
     context.set_stroke_style_str(stroke.as_deref().unwrap_or_default());
     context.set_line_width(number_attribute(shape, "stroke-width", 1.0));
     context.set_line_dash(&dash_pattern(shape))?;
+
     let at = |name: &str| number_attribute(shape, name, 0.0);
     let path = match shape.tag_name().as_str() {
         "rect" => {
@@ -70,11 +74,13 @@ fn draw_shape(context: &CanvasRenderingContext2d, shape: &Element) -> Result<(),
         "text" => return draw_text(context, shape, stroke.is_some()),
         _ => Path2d::new_with_path_string(&shape.get_attribute("d").unwrap_or_default())?,
     };
+
     if fill != "none" {
         context.set_global_alpha(number_attribute(shape, "fill-opacity", 1.0));
         context.fill_with_path_2d(&path);
         context.set_global_alpha(1.0);
     }
+
     if stroke.is_some() {
         context.stroke_with_path(&path);
     }
@@ -110,11 +116,13 @@ fn draw_text(
     let weight = given("font-weight", "400");
     let size = given("font-size", "16");
     context.set_font(&format!("{weight} {size}px {}", given("font-family", "sans-serif")));
+
     context.set_text_align(match shape.get_attribute("text-anchor").as_deref() {
         Some("middle") => "center",
         Some("end") => "right",
         Some(_) | None => "left",
     });
+
     let words = shape.text_content().unwrap_or_default();
     let x = number_attribute(shape, "x", 0.0);
     let y = number_attribute(shape, "y", 0.0);

@@ -62,6 +62,7 @@ impl Component for ProgressTransfer {
                     }
                     Err(why) => self.status = as_sentence(&why),
                 }
+
                 store::announce_change();
             }
         }
@@ -74,6 +75,7 @@ impl Component for ProgressTransfer {
             .link()
             .callback(|event: InputEvent| ProgressTransferMsg::EditText(target_value(&event)));
         let copy = ctx.link().callback(|_: MouseEvent| ProgressTransferMsg::Copy);
+
         let add = ctx.link().callback(|_: MouseEvent| ProgressTransferMsg::Import);
         html! {
                 <div class="stack along">

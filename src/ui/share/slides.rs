@@ -117,6 +117,7 @@ impl Component for SlideExportForm {
         let onclick = ctx.link().callback(|_: MouseEvent| SlidesMsg::Save);
         let waits = self.is_rendering
             || CAPTURE_MODES[self.capture_mode_index].0.is_some() && self.series.is_none();
+
         let word = if self.is_rendering { tr!("Drawing…") } else { tr!("Save images") };
         html! {
             <fieldset class="stack">

@@ -36,6 +36,7 @@ pub(super) fn length_notice(url: &str) -> Html {
             "color:var(--fault);font-weight:700",
         ),
     };
+
     html! {
         <p class="small number" role="status" ~style={style}>{ trn!(length, "{length} character: {advice}.", "{length} characters: {advice}.") }</p>
     }

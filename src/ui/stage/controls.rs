@@ -95,6 +95,7 @@ pub fn MessageButtons(props: &MessageButtonsProps) -> Html {
     };
     let mut singles: Vec<&Flight> = props.scene.messages.iter().filter(is_drawn).collect();
     singles.sort_by_key(|flight| flight.message.id);
+
     let spot = |flight: &Flight| {
         let message = &flight.message;
         let own = props.context.button_props(
@@ -105,6 +106,7 @@ pub fn MessageButtons(props: &MessageButtonsProps) -> Html {
         let delivery = props.scene.is_waiting(message.id).then_some(message.id);
         html! { <StageButton key={message.id.to_string()} {delivery} title={message.text.to_string()} ..own /> }
     };
+
     html! { <>{ for singles.into_iter().map(spot) }</> }
 }
 
@@ -133,6 +135,7 @@ pub fn NodeButtons(props: &NodeButtonsProps) -> Html {
         if *is_demo {
             return kill_or_restart_button(context, view);
         }
+
         // The node's accessible name already mentions any cut links, so add only the node's group in the draft
         // partition.
         let name = match view.partition_letter.filter(|_| *is_editing_partition) {
@@ -140,6 +143,7 @@ pub fn NodeButtons(props: &NodeButtonsProps) -> Html {
             Some(group) => tr!("{node}, group {group}", node = view.accessible_name),
             None => view.accessible_name.clone(),
         };
+
         let own = context.button_props(Selection::Node(view.id), Some(view.position), &name);
         // The stage's only tab stop is the selected item, or the first node if nothing is selected.
         let is_tab_stop = own.is_tab_stop || context.selection == Selection::Nothing && index == 0;
@@ -147,6 +151,7 @@ pub fn NodeButtons(props: &NodeButtonsProps) -> Html {
         let size = Some((view.radius * 2.0 + 8.0).max(room));
         html! { <StageButton key={view.id.to_string()} {size} {is_tab_stop} {node_to_regroup} ..own /> }
     });
+
     html! { <>{ for nodes }</> }
 }
 
@@ -158,6 +163,7 @@ fn kill_or_restart_button(context: &ButtonContext, view: &NodeViewData) -> Html 
             (tr!("Kill {name}", name = view.id), Input::Crash(view.id))
         }
     };
+
     let onclick = context
         .dispatch
         .reform(move |_: MouseEvent| Msg::from(Edit::ApplyInputs(vec![input.clone()])));
@@ -166,6 +172,7 @@ fn kill_or_restart_button(context: &ButtonContext, view: &NodeViewData) -> Html 
         position_style(view.position),
         decimal((view.radius * 2.0 + 8.0).max(TOUCH_TARGET_MIN), 0)
     );
+
     html! {
         <button key={view.id.to_string()} type="button" class="spot node-spot" ~style={style} {onclick}
             aria-label={join_sentences(&[&*tr!("{clause}.", clause = action), &view.accessible_name])} title={action.clone()} />
@@ -205,6 +212,7 @@ fn StageButton(props: &StageButtonProps) -> Html {
         // The ring has no buttons for these.
         Selection::Nothing | Selection::Request(_) => return html! {},
     };
+
     let target = props.target;
     // Tabbing through the stage must not select anything, because a selection replaces the dock's buttons.
     let onfocus = (!props.is_tab_stop && props.delivery.is_none() || props.selected).then(|| {

@@ -92,6 +92,7 @@ pub fn Flights(props: &FlightsProps) -> Html {
             />
         }
     };
+
     html! {
         <g class="flights">
             <g>{ for props.traffic.pills.iter().map(|pill| flow_label(pill, unit)) }</g>
@@ -114,6 +115,7 @@ fn FlightPicture(props: &FlightPictureProps) -> Html {
     let SingleMessage { id, tag, topic, is_reply, way, fate, label } = &props.message;
     let u = props.unit;
     let room = label_rect(Point { x: 0.0, y: 0.0 }, tag, u);
+
     // Put the arrow at the label's leading end.
     let side = if way.1.x < way.0.x { -1.0 } else { 1.0 };
     let arrow = format!(
@@ -121,6 +123,7 @@ fn FlightPicture(props: &FlightPictureProps) -> Html {
         px(side * (room.right - 15.0 * u)),
         px(direction_degrees(*way))
     );
+
     let rect = |class: &'static str, grow: f64| {
         let it = room.inset(-grow);
         html! { <rect {class} x={px(it.left)} y={px(it.top)} width={px(it.width())} height={px(it.height())} rx={px(it.bottom)} /> }
@@ -181,6 +184,7 @@ impl TracesProps {
         let (Cause::Deliver(message) | Cause::Undelivered { message, .. }) = &step.cause else {
             return None;
         };
+
         let (from, to) = message_path(ring, message.from, message.to);
         let label = stage_label(message, ring);
         // Omit labels during playback, where they would only flicker.
@@ -189,10 +193,12 @@ impl TracesProps {
                 .filter(|_| !self.is_playing && self.recent.len() == 1);
             html! { <g transform={translation(at)}>{ render_label(label.as_ref()) }</g> }
         };
+
         let Cause::Undelivered { why, .. } = step.cause else {
             let is_shown = !self.is_playing || label.topic != Topic::Routine;
             return is_shown.then(|| html! { <g key={step.index}>{ self.render_arrow("arrival", message) }{ words(from.towards(to, 0.5), arrival_label(message, ring, step.time)) }</g> });
         };
+
         let end = loss_position(&step.cause, ring)?;
         Some(html! {
             <g key={step.index} class="death">

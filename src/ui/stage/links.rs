@@ -36,6 +36,7 @@ pub fn Links(props: &LinksProps) -> Html {
     pairs.retain(|&(a, b)| {
         !props.ring.are_in_different_regions(a, b) || props.selection == Selection::Link(a, b)
     });
+
     let clients: Vec<_> =
         props.scene.nodes.iter().filter_map(|node| client_link(props, node)).collect();
     let line = |&(a, b): &(NodeId, NodeId)| rim_to_rim(&props.ring, a, b);
@@ -44,6 +45,7 @@ pub fn Links(props: &LinksProps) -> Html {
         .chain(&pairs)
         .map(|it| (*it, <[Point; 2]>::from(line(it)).to_vec()))
         .collect();
+
     let notes = link_notes(&props.scene, &props.ring);
     html! {
         <g class="ties">
@@ -104,6 +106,7 @@ fn link_picture_props(
     let is_own = |(from, to): (NodeId, NodeId)| (from, to) == (a, b) || (to, from) == (a, b);
     let own = |link: &&SceneLink| is_own((link.from, link.to));
     let handle = ring.ties.iter().find(|tie| (tie.a, tie.b) == (a, b)).map(|tie| tie.handle);
+
     let cut = (scene.is_cut(a, b), scene.is_cut(b, a));
     LinkPictureProps {
         endpoints: rim_to_rim(ring, a, b),
@@ -154,6 +157,7 @@ fn LinkPicture(props: &LinkPictureProps) -> Html {
         notes,
         ..
     } = props;
+
     let class = classes!(
         "tie",
         selected.then_some("selected"),
@@ -161,6 +165,7 @@ fn LinkPicture(props: &LinkPictureProps) -> Html {
         (*cut != (false, false) || props.is_dead).then_some("dead"),
         has_custom_settings.then_some("altered")
     );
+
     html! {
         <g {class}>
             { svg_line("open", *a, *b) }
@@ -206,6 +211,7 @@ fn render_cut_direction(from: Point, to: Point, at: f64) -> Html {
         let y = tip.y - uy * 11.0 + ux * 6.0 * side;
         format!("{} {}", px(x), px(y))
     };
+
     let d = format!("M{} L{} {} L{}", wing(1.0), px(tip.x), px(tip.y), wing(-1.0));
     html! { <path class="way-cut" {d} /> }
 }

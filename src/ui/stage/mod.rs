@@ -83,17 +83,20 @@ pub fn RingStage(props: &RingStageProps) -> Html {
             <div class="stage" data-stage="" ref={props.node_ref.clone()} role="group" aria-label={name}></div>
         };
     }
+
     let views = node_views(props);
     let (width, height) = (px(ring.width), px(ring.height));
     let view = format!("0 0 {width} {height}");
     let node = |view: &NodeViewData| html! { <NodePicture key={view.id.to_string()} view={view.clone()} /> };
     let nodes: Html = views.iter().map(node).collect();
+
     let logs = ring.logs.map(|area| (area, Logs::of(scene)));
     let log_descriptions = if !props.is_playing {
         logs.as_ref().map(|(_, logs)| logs::describe(scene, logs))
     } else {
         None
     };
+
     let logs = logs.map(|(area, logs)| {
         html! { <logs::LogPicture {logs} {area} unit={ring.unit} named={props.named.clone()} /> }
     });
@@ -103,6 +106,7 @@ pub fn RingStage(props: &RingStageProps) -> Html {
             None
         }
     };
+
     let streams = streams.as_ref().map(|streams| streams.as_slice());
     let traffic =
         Rc::new(traffic(scene, ring, selected_message, props.is_playing, streams, recent));
@@ -112,9 +116,11 @@ pub fn RingStage(props: &RingStageProps) -> Html {
     let trails = render_trails(&traffic.singles);
     let flights =
         html! { <Flights traffic={traffic.clone()} ring={ring.clone()} {selected_message} /> };
+
     // In the `Dots` layout, a link can cross a third node, so draw messages behind the nodes.
     let behind = ring.detail == Detail::Dots;
     let (behind, before) = if behind { (Some(flights), None) } else { (None, Some(flights)) };
+
     // A click on the background clears the selection. Keyboard users have a button in the dock.
     let player = dispatch.clone();
     let onclick = Callback::from(move |event: MouseEvent| {
@@ -122,6 +128,7 @@ pub fn RingStage(props: &RingStageProps) -> Html {
             player.emit(Msg::from(SelectionMsg::Select(Selection::Nothing)));
         }
     });
+
     html! {
         <div class="stage" data-stage="" ref={props.node_ref.clone()} role="group"
             aria-label={with_run_name(&props.run_name, tr!("Stage"))} {onclick}>
@@ -165,6 +172,7 @@ fn render_controls(props: &RingStageProps, views: Vec<NodeViewData>, traffic: Rc
         selection: *selection,
         dispatch: dispatch.clone(),
     };
+
     html! {
         <div class="controls">
             if !props.is_demo {
@@ -201,6 +209,7 @@ fn node_views(props: &RingStageProps) -> Vec<NodeViewData> {
         let impairment = card.states.get(usize::from(!scene.suspected_by(node.id).is_empty()));
         let trouble = if node.condition == Condition::Up { impairment } else { Some(&card.role) };
         let trouble = if ring.detail == Detail::Dots { trouble } else { None };
+
         let own = node.caption.as_ref();
         Some(NodeViewData {
             id: node.id,
@@ -231,5 +240,6 @@ fn node_views(props: &RingStageProps) -> Vec<NodeViewData> {
             accessible_name: describe_node(props.lab, scene, node),
         })
     };
+
     scene.nodes.iter().filter_map(node_view).collect()
 }

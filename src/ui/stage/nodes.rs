@@ -59,6 +59,7 @@ pub fn status_icons_for(scene: &Scene, node: &SceneNode) -> Vec<(&'static str, I
         (node.slow > Span::ZERO || node.slow_disk > Span::ZERO, "is-doubt", Icon::Snail),
         (node.skew_ppm != 0, "is-doubt", Icon::Clock),
     ];
+
     all.into_iter()
         .filter(|(applies, ..)| *applies)
         .map(|(_, class, icon)| (class, icon))
@@ -85,6 +86,7 @@ pub fn NodePicture(props: &NodePictureProps) -> Html {
         Look::Client => "client",
         Look::Server | Look::Store | Look::Relay => "machine",
     };
+
     let is_voteless = matches!(view.standing, Some(Standing::Learns | Standing::Outside));
     let class = classes!(
         "node",
@@ -93,6 +95,7 @@ pub fn NodePicture(props: &NodePictureProps) -> Html {
         is_voteless.then_some("voteless"),
         view.is_highlighted.then_some("lit")
     );
+
     let ring = r + (5.0 * u).min(r * 0.2);
     html! {
         <g {class} data-id={view.id.to_string()} transform={format!("translate({} {})", px(view.position.x), px(view.position.y))}>
@@ -149,6 +152,7 @@ fn node_content(view: &NodeViewData) -> Html {
         let size = (r * 0.52).max(12.0 * u).min(r * 1.1);
         html! { <text class="node-id" y={px(y + size * 0.36)} font-size={px(size)}>{ view.id.to_string() }</text> }
     };
+
     let has_caption = !view.caption_lines.is_empty();
     match (view.condition, view.look, view.votes) {
         (Condition::Down, ..) if has_caption => html! {},
@@ -198,6 +202,7 @@ fn status_icons(view: &NodeViewData) -> Html {
             </g>
         }
     };
+
     html! {
         <>
             <>{ for view.status_icons.iter().zip(corners).map(|(&(class, icon), at)| icon_badge(class, icon, at, size)) }</>

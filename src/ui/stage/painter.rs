@@ -65,6 +65,7 @@ impl Painter {
                 let flight = scene.messages.iter().find(|flight| flight.message.id == id)?;
                 let button_style = find(format!("[data-hit='{id}']"))
                     .and_then(|hit| Some(hit.dyn_ref::<HtmlElement>()?.style()));
+
                 let trail = find(format!("[data-trail='{}']", id.0));
                 Some(AnimatedMessage {
                     element: picture,
@@ -93,6 +94,7 @@ impl Painter {
                     drawn_percent: Cell::new(None),
                 })
             });
+
         *self.timer_arcs.borrow_mut() = shown.collect();
     }
 
@@ -124,6 +126,7 @@ impl Painter {
         for arc in self.timer_arcs.borrow().iter() {
             arc.paint(now);
         }
+
         let wall = browser::now_ms();
         let lays_out =
             !running || wall - self.clock_text_updated_at.get() >= CLOCK_TEXT_INTERVAL_MS;
@@ -133,12 +136,14 @@ impl Painter {
                 self.playhead_share.set(share);
                 let _ = style.set_property("--at", &decimal(share, 4));
             }
+
             let shift = format!(
                 "translateX({}px)",
                 decimal((share - self.playhead_share.get()) * width, 0)
             );
             let _ = style.set_property("transform", if running { &shift } else { "" });
         }
+
         if lays_out {
             self.clock_text_updated_at.set(wall);
             for clock in self.clock_labels.borrow().iter() {
@@ -150,6 +155,7 @@ impl Painter {
                     .set_text_content(Some(&format_clock(now)));
             }
         }
+
         if let Some(updater) = self.diagram_updater.borrow().as_ref() {
             updater(now);
         }
@@ -165,6 +171,7 @@ impl AnimatedMessage {
         if let Some(trail) = &self.trail {
             let _ = (trail.set_attribute("x2", &x), trail.set_attribute("y2", &y));
         }
+
         if let Some(hit) = &self.button_style {
             let _ = hit.set_property("transform", &format!("translate({x}px,{y}px)"));
         }

@@ -66,6 +66,7 @@ impl Component for StoredTextArea {
                 self.draft.text().into()
             }
         };
+
         ctx.props().on_change.emit(self.text.clone());
         true
     }
@@ -74,6 +75,7 @@ impl Component for StoredTextArea {
         let StoredTextAreaProps { label, rows, given, .. } = ctx.props();
         let edit = ctx.link().callback(TextAreaMsg::Edited);
         let oninput = edit.reform(|event: InputEvent| browser::target_value(&event));
+
         html! {
             <>
                 if !self.can_store {

@@ -20,6 +20,7 @@ pub fn render_page((): ()) -> Html {
     let has_manual = crate::manual::is_available();
     let guide =
         if has_manual { "manual/lessons/".into() } else { format!("#{}", teach_hash(GUIDE_PATH)) };
+
     html! {
         <main class="page teach">
             <h1>{ "For teachers" }</h1>

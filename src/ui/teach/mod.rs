@@ -72,6 +72,7 @@ pub fn worksheet(id: Option<&str>) -> Html {
     let Some(id) = id else {
         return lazy_render(&WORKSHEETS, |sheets| sheets.page, None);
     };
+
     match lesson::listed(id).and_then(|listed| Some((listed, labs::find(listed.lab)?))) {
         Some((listed, lab)) => {
             lazy_view(vec![lab, &WORKSHEETS], move || (WORKSHEETS.get().page)(Some(listed)))

@@ -63,6 +63,7 @@ fn render_vocabulary(lab: &'static Lab) -> Html {
             }
         }
     };
+
     html! {
         <details>
             <summary>{ "Keywords for lessons about this lab" }</summary>

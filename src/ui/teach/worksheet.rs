@@ -110,6 +110,7 @@ impl Worksheet {
                 return Err(errors.iter().map(|error| error.to_string()).collect());
             }
         }
+
         let lesson = read(&self.text, &labs).map_err(|error| vec![error.to_string()])?;
         let route = match props.exercise {
             Some(exercise) => learn_hash(exercise.id),

@@ -71,6 +71,7 @@ impl ChainProps {
             FaultStage::Detected | FaultStage::FalseAlarm => "is-seen",
             FaultStage::Recovered | FaultStage::Masked => "is-good",
         };
+
         let icon = Icon::for_fault_stage(step.stage);
         let content = html! {
             <>
@@ -78,11 +79,13 @@ impl ChainProps {
                 <b>{ step.title() }</b>{ " " }<small>{ step.when().to_string() }</small>
             </>
         };
+
         let stage = step.stage.word().replace(' ', "-");
         let meaning = stage_meaning(step.stage);
         let Some(occurrence) = &step.reached else {
             return html! { <li key={step.title()} data-stage-name={stage}><span title={meaning}>{ content }<span class="unseen">{ ": " }{ tr!("not reached") }</span></span></li> };
         };
+
         let name = with_run_name(&self.run_name, &format!("{} {}", step.title(), step.when()));
         let event = if self.run_name.is_empty() { occurrence.step } else { None };
         let ask = (step.stage == FaultStage::Failure).then(|| self.ask(Question::Failure));

@@ -86,6 +86,7 @@ impl Markers {
             let follows = dragged.zip(chip.step).is_some_and(|(press, step)| press.contains(step));
             self.drag.filter(|(it, _)| *it == index || follows).map_or(chip.time, |it| it.1)
         };
+
         let done = self.chips.iter().enumerate();
         let done = done.map(|(index, chip)| TrackAction {
             chip_index: Some(index),
@@ -93,31 +94,37 @@ impl Markers {
             text: &chip.words,
             press: press_of(chip),
         });
+
         let upcoming = self.upcoming.iter().map(|(time, words)| TrackAction {
             chip_index: None,
             time: *time,
             text: words,
             press: None,
         });
+
         let mut all: Vec<TrackAction<'_>> = done.chain(upcoming).collect();
         // Always keep the focused marker, so that keyboard navigation has a starting point. If that marker is outside
         // the visible time range, it is clamped to the edge of the track.
         all.retain(|it| place(it.time, it.text).1 || it.chip_index == Some(self.focused_index));
         all.sort_by_key(|it| it.time);
+
         let left = |it: &TrackAction<'_>| {
             (place(it.time, it.text).0 * width).min(width - ICON_MARKER_WIDTH * unit).max(0.0)
         };
         let offsets: Vec<f64> = all.iter().map(left).collect();
+
         let held = self.drag.map(|it| it.0).or(self.is_focus_chosen.then_some(self.focused_index));
         let marker = |range: std::ops::Range<usize>| {
             let group = &all[range.clone()];
             let end = offsets.get(range.end).unwrap_or(&width);
+
             // Reversed, so that the earliest of equally important actions wins.
             let shown = group.iter().rev().max_by_key(|it| {
                 let is_held = held.is_some() && it.chip_index == held;
                 (is_held, it.chip_index.is_some(), it.press.is_some(), self.effect_of(it))
             });
             let shown = shown.unwrap_or(&group[0]);
+
             // Place the label at its own action, so that earlier events do not look like its effects.
             let x = left(shown).min(end - ICON_MARKER_WIDTH * unit).max(offsets[range.start]);
             let room = end - x;
@@ -130,6 +137,7 @@ impl Markers {
             let fits = (text_metrics::width(&label, 12.0, true) + LABEL_PADDING) * unit <= room;
             let count = (presses > 1).then(|| format!("+{}", (presses - 1).min(99)));
             let text = if fits { Some(label) } else { count };
+
             let key = shown
                 .chip_index
                 .map_or_else(|| format!("at {}", range.start), |index| index.to_string());
@@ -137,6 +145,7 @@ impl Markers {
                 group.iter().filter(|it| it.chip_index.is_some()).map(|it| it.text).collect();
             html! { <li {key} data-actions={done.join("\n")} ~style={format!("left:{}px", px(x))}>{ self.render_marker(shown, text, fits, is_tab_stop, scale, width) }</li> }
         };
+
         html! {
             <ul class="markers" id="region-script" tabindex="-1" aria-label={tr!("Actions in this run")}>
                 { for group_overlapping(&offsets, ICON_MARKER_WIDTH * unit).into_iter().map(marker) }
@@ -161,6 +170,7 @@ impl Markers {
                 .ok()
                 .map(|input| ActionEffect::of(&input, action.time, &self.scene)),
         };
+
         effect.unwrap_or(ActionEffect::Neutral)
     }
 
@@ -180,6 +190,7 @@ impl Markers {
             ActionEffect::Repair => (Icon::Restart, Some("repair")),
             _ => (Icon::Bolt, None),
         };
+
         let class = classes!("marker", tone);
         let Some(index) = placed.chip_index else {
             let name = tr!(
@@ -189,6 +200,7 @@ impl Markers {
             );
             return html! { <span class={classes!(class, "ahead")} role="img" aria-label={name.clone()} title={name}>{ icon.html() }{ text }</span> };
         };
+
         let chip = &self.chips[index];
         // Voice control needs the visible words in the name.
         let number = fault.and_then(|it| it.number);
@@ -201,12 +213,14 @@ impl Markers {
             browser::capture_pointer(&event);
             MarkerMsg::Press(index, event.client_x())
         });
+
         let per_pixel = scale.to.since(scale.from).us() as f64 / width.max(1.0);
         let can_drag = self.can_drag;
         let onpointermove = filter_map_callback(&edit, move |event: PointerEvent| {
             (can_drag && event.buttons() & 1 == 1)
                 .then(|| MarkerMsg::Drag(event.client_x(), per_pixel))
         });
+
         let drop = edit.reform(|_: PointerEvent| MarkerMsg::Release);
         html! {
             <button type="button" class={classes!(class, chip.ahead.then_some("ahead"), chip.refused.as_ref().map(|_| "refused"))}

@@ -62,6 +62,7 @@ pub fn Transport(props: &TransportProps) -> Html {
     } else {
         (Icon::Play, if props.is_over { tr!("Replay") } else { tr!("Play") })
     };
+
     html! {
         <div class="transport">
             <button type="button" class="button main play" onclick={toggle} disabled={props.is_preparing}>

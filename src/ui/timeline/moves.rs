@@ -35,6 +35,7 @@ pub fn MoveTrack(props: &MoveTrackProps) -> Html {
     let current = scale.number_at(clock.time);
     let count = scale.count();
     let length = scale.length();
+
     let at = |number: usize| format!("--at:{}", decimal(number as f64 / length as f64, 4));
     let signs = actions.iter().enumerate().filter(|(_, (time, _))| has_move_at(&scale, *time)).map(|(index, (time, words))| {
         let number = scale.number_at(*time);
@@ -42,11 +43,13 @@ pub fn MoveTrack(props: &MoveTrackProps) -> Html {
         let shape = if MoveScale::is_dot(words) { "move-dot" } else { "move-pin" };
         html! { <i class={classes!(shape, (number > current || is_refused).then_some("unmade"))} ~style={at(number)} /> }
     });
+
     let is_clear = |number: &usize| {
         number.abs_diff(current) as f64 / length as f64 * width > PLAYHEAD_CLEARANCE
     };
     let ticks = (0..=length).step_by(length / 4).filter(is_clear);
     let (position, _) = clock.position_and_step_count.unwrap_or_default();
+
     let oninput = markers.dispatch.reform({
         let scale = scale.clone();
         move |event: InputEvent| {
@@ -56,6 +59,7 @@ pub fn MoveTrack(props: &MoveTrackProps) -> Html {
             Msg::from(PlaybackMsg::Seek(scale.time_of(number)))
         }
     });
+
     html! {
         <div class="band move-band">
             <div class="track" ref={track_ref}>
@@ -87,6 +91,7 @@ fn render_markers(mut markers: Markers, scale: &MoveScale, width: f64) -> Html {
         let first = markers.chips.iter().position(|chip| place(chip.time, &chip.words).1);
         markers.focused_index = first.unwrap_or(usize::MAX);
     }
+
     // Dragging a marker by one move shifts it by the mean time between two moves.
     let from = scale.time_of(0);
     let mean = scale.time_of(scale.count()).since(from).us() / scale.count().max(1) as u64;

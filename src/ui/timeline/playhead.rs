@@ -24,6 +24,7 @@ pub fn render_playhead(clock: &TimelineState, label: Html, dispatch: &Callback<M
         parse_seek_target(&browser::field_value(&event, "moment"))
             .map_or_else(|why| Msg::Notify(NotifyMsg::ShowError(why)), Msg::from)
     });
+
     let add =
         MenuItem::new(Icon::Bolt, tr!("Add an action at {time}", time = format_clock(clock.time)));
     html! {

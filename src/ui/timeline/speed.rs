@@ -33,6 +33,7 @@ pub fn SpeedMenu(props: &SpeedMenuProps) -> Html {
     let is_automatic = props.is_automatic == Some(true);
     let name = if is_automatic { tr!("Speed: Auto {word}") } else { tr!("Speed: {word}") };
     let label = html! { <>if is_automatic { <small>{ tr!("Auto") }{ " " }</small> }<span>{ word }</span>{ Icon::Down.html() }</> };
+
     let set_mode = play.reform(move |is_automatic| {
         if is_automatic {
             PlaybackMsg::UseAutomaticSpeed(speed)
@@ -40,6 +41,7 @@ pub fn SpeedMenu(props: &SpeedMenuProps) -> Html {
             PlaybackMsg::SetSpeed(speed)
         }
     });
+
     let oninput = play.reform(move |event: InputEvent| {
         PlaybackMsg::SetSpeed(browser::target_value(&event).parse().unwrap_or(speed))
     });

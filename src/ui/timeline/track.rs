@@ -68,6 +68,7 @@ pub fn Track(props: &TrackProps) -> Html {
             dispatch.emit(Msg::from(PlaybackMsg::Seek(Time(time / 1_000 * 1_000))));
         }
     };
+
     let onpointerdown = {
         let held = held.clone();
         let seek = seek.clone();
@@ -81,6 +82,7 @@ pub fn Track(props: &TrackProps) -> Html {
             }
         }
     };
+
     let onpointermove = {
         let held = held.clone();
         move |event: PointerEvent| {
@@ -90,6 +92,7 @@ pub fn Track(props: &TrackProps) -> Html {
             if event.buttons() & 1 != 1 {
                 return;
             }
+
             if (event.client_x() - from).abs() >= DRAG_THRESHOLD_PX
                 || !browser::is_on_button(&event)
             {
@@ -97,6 +100,7 @@ pub fn Track(props: &TrackProps) -> Html {
             }
         }
     };
+
     let onpointerup = move |_: PointerEvent| *held.borrow_mut() = None;
     let unit = browser::text_scale();
     let scale = props.scale;
@@ -147,12 +151,14 @@ fn render_track_svg(props: &TrackProps, width: f64, height: f64) -> Html {
         let y = FIRST_LINE_Y + LINE_SPACING * index as f64;
         render_requests(&band.scene, props.scale, props.clock.time, width, y)
     };
+
     // Each fault has a pin at its start, and a line for its duration.
     let faults = props.bands[0]
         .scene
         .faults
         .iter()
         .filter(|fault| fault.introduced().time <= props.scale.to);
+
     let mut pins = String::new();
     let mut spans = String::new();
     for fault in faults.filter(|fault| fault.introduced().time > Time::ZERO) {
@@ -165,6 +171,7 @@ fn render_track_svg(props: &TrackProps, width: f64, height: f64) -> Html {
             let _ = write!(spans, "M{} 12H{}", px(from), px(to));
         }
     }
+
     let tick = |(time, label): (Time, String)| {
         let at = x(time);
         let label = faultline_sim::language::number(label);
@@ -175,10 +182,12 @@ fn render_track_svg(props: &TrackProps, width: f64, height: f64) -> Html {
         } else {
             "middle"
         };
+
         // Omit an axis label if the playhead's time label would cover it.
         let clearance = if anchor == "middle" { 58.0 } else { 76.0 };
         html! { if (at - now).abs() > clearance { <text x={px(at)} y={px(height - 5.0)} text-anchor={anchor}>{ label }</text> } }
     };
+
     html! {
         <svg class="track-picture" viewBox={format!("0 0 {} {}", px(width.max(1.0)), px(height))} aria-hidden="true">
             <>{ for props.bands.iter().enumerate().map(band) }</>
@@ -202,6 +211,7 @@ pub fn render_requests(scene: &Scene, scale: TimeScale, now: Time, width: f64, y
         let to = px(x(to));
         let _ = write!(outages, "M{from} {}H{to}v{BAR_HEIGHT_BELOW}H{from}z", y + 2.0);
     }
+
     html! {
         <g>
             <path class="still-unserved" d={outages} />
@@ -243,11 +253,13 @@ fn render_scrubber(props: &TrackProps) -> Html {
         last_event: last,
         ..
     } = &props.clock;
+
     let oninput = props.dispatch.reform(|event: InputEvent| {
         Msg::from(PlaybackMsg::Seek(Time(
             browser::target_value(&event).parse().unwrap_or_default(),
         )))
     });
+
     let here = events.map(|(position, _)| position);
     let until = *until;
     let onkeydown = filter_map_callback(&props.dispatch, move |event: KeyboardEvent| {
@@ -261,9 +273,11 @@ fn render_scrubber(props: &TrackProps) -> Html {
             ("End", _) => PlaybackMsg::ToTime(until),
             _ => return None,
         };
+
         event.prevent_default();
         Some(Msg::from(msg))
     });
+
     let (name, value_text) = match events {
         Some((position, end)) => (
             tr!("Position in the run"),
@@ -271,6 +285,7 @@ fn render_scrubber(props: &TrackProps) -> Html {
         ),
         None => (tr!("Time in all runs"), tr!("{time} of {until}")),
     };
+
     html! {
         <input type="range" class="scrubber" min="0" max={props.scale.to.max(until).0.to_string()} step="1"
             value={time.0.to_string()} aria-label={name} aria-valuetext={value_text} {oninput} {onkeydown} />

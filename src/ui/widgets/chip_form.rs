@@ -42,6 +42,7 @@ fn render_edit_view(props: &ChipFormProps, index: usize, chip: &Chip) -> Html {
             <button type="button" class="button" {onclick}>{ icon.html() }{ words }</button>
         }
     };
+
     html! {
         <div class="stack" key={format!("{} {}", chip.words, chip.time)}>
             if let Some(why) = &chip.refused {
@@ -96,12 +97,14 @@ fn render_fields_form(props: &ChipFormProps, index: usize, chip: &Chip) -> Html 
         for index in 0..all.len() {
             values.push(value(index));
         }
+
         let words = action_text(&all, &values);
         match parse_time(&browser::field_value(&event, "time")) {
             Ok(time) => Msg::from(MarkerMsg::Change(index, ChipEdit::Change { time, words })),
             Err(why) => Msg::Notify(NotifyMsg::ShowError(why)),
         }
     });
+
     html! {
         <form class="stack" {onsubmit}>
             <div class="row act-fields">
@@ -128,6 +131,7 @@ fn render_field_input(props: &ChipFormProps, index: usize, field: &ActionField) 
             </select>
         }
     };
+
     let entry = match field.kind {
         FieldKind::Verb => choice(&compatible_verbs(&field.value)),
         FieldKind::Node => choice(&props.nodes.iter().map(String::as_str).collect::<Vec<_>>()),
@@ -136,6 +140,7 @@ fn render_field_input(props: &ChipFormProps, index: usize, field: &ActionField) 
             <input type="text" name={name.clone()} ~defaultValue={field.value.clone()} />
         },
     };
+
     html! { <label class="field"><span>{ &field.label }</span>{ entry }</label> }
 }
 
@@ -164,6 +169,7 @@ fn render_text_form(props: &ChipFormProps, index: usize, chip: &Chip) -> Html {
             Err(why) => Msg::Notify(NotifyMsg::ShowError(why)),
         }
     });
+
     html! {
         <form class="acts-form wide" {onsubmit}>
             <label class="field"><span>{ tr!("As text") }</span>
@@ -194,6 +200,7 @@ fn render_add_form(props: &ChipFormProps) -> Html {
             Err(why) => Msg::Notify(NotifyMsg::ShowError(why)),
         }
     });
+
     html! {
         <>
             <form class="row act-fields" {onsubmit}>

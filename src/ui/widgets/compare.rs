@@ -34,6 +34,7 @@ pub fn CompareDialog(props: &CompareDialogProps) -> Html {
             Err(why) => Msg::Notify(NotifyMsg::ShowError(why)),
         }
     });
+
     let lab = props.setup.lab();
     let seed = props.setup.seed + 1;
     html! {
@@ -103,6 +104,7 @@ fn render_mutations(props: &CompareDialogProps) -> Html {
     if count == 0 {
         return html! {};
     }
+
     html! {
         <details>
             <summary>{ trn!(count, "{count} mutations, each with one deliberate bug", "{count} mutations, each with one deliberate bug") }</summary>
@@ -118,6 +120,7 @@ fn render_variant(props: &CompareDialogProps, variant: &Variant) -> Html {
     if setup.set_variant(variant.name).is_err() {
         return html! {};
     }
+
     let here = setup.clone();
     let onclick = props.dispatch.reform(move |_: MouseEvent| {
         Msg::Comparison(ComparisonMsg::CompareWith(here.clone(), None))
@@ -176,6 +179,7 @@ fn setup_from_form(setup: &Setup, event: &SubmitEvent) -> Result<Setup, String> 
         let choice = param.choices.iter().copied().find(|word| keyword_label(word) == typed);
         other.set_param(param.name, param.read(choice.unwrap_or(&typed))?)?;
     }
+
     change_setup(&mut other, &field("more"))?;
     if other == *setup {
         return Err(tr!("choose a parameter and another value for it, or another seed").to_string());

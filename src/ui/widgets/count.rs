@@ -11,6 +11,7 @@ pub fn render_count(count: &UserCount, service: &Service) -> Html {
     let Some(CountText { label, parts, .. }) = CountText::new(count, service) else {
         return html! { <p class="status" /> };
     };
+
     let parts = parts.into_iter().enumerate().map(|(index, (state, text))| {
         let tone = match state {
             Some(UserState::Served) => Some("is-good"),
@@ -20,5 +21,6 @@ pub fn render_count(count: &UserCount, service: &Service) -> Html {
         };
         html! { <>if index > 0 { { comma_list(&["", ""]) } }<span class={tone}>{ text }</span></> }
     });
+
     html! { <p class="status"><small>{ tr!("{label}: {value}", value = "") }</small><>{ for parts }</></p> }
 }

@@ -56,6 +56,7 @@ pub fn Help(props: &HelpProps) -> Html {
         announcement_level: Level::read(&browser::target_value(&event)).unwrap_or(Level::KeyEvents),
         ..settings.clone()
     });
+
     let settings = props.settings.clone();
     let theme = props.set_settings.reform(move |event: Event| Settings {
         theme: Theme::from_id(&browser::target_value(&event)).unwrap_or(Theme::Auto),
@@ -66,6 +67,7 @@ pub fn Help(props: &HelpProps) -> Html {
         motion: parse_motion(&browser::target_value(&event)),
         ..settings.clone()
     });
+
     html! {
         <>
             <label class="field row">
@@ -106,10 +108,12 @@ fn render_shortcuts(scope: Scope, is_comparison: bool) -> Html {
         let counts = |chord: &Chord| !is_comparison || chord.command.applies_to_comparison();
         binding.scope == scope && binding.keys.iter().all(counts)
     };
+
     let bindings: Vec<&Binding> = BINDINGS.iter().filter(has).collect();
     if bindings.is_empty() {
         return html! {};
     }
+
     html! {
         <section class="stack">
             <h2 class="keys-head">{ scope.heading() }</h2>
@@ -151,11 +155,13 @@ pub fn CommandDialog(props: &CommandDialogProps) -> Html {
     let node = props.node;
     let mut commands = props.lab.commands_of(node);
     commands.retain(|command| props.allowed.includes_own("command", node, command));
+
     let example = commands.first().map_or(String::new(), |command| command.example());
     let onsubmit = props.dispatch.reform(move |event: SubmitEvent| {
         event.prevent_default();
         Msg::from(Edit::SendCommand(node, browser::field_value(&event, "words")))
     });
+
     html! {
         <form class="stack" {onsubmit}>
             <label class="field">

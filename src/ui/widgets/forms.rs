@@ -66,6 +66,7 @@ pub fn NodeForm(props: &NodeFormProps) -> Html {
     if props.down {
         return super::empty_view();
     }
+
     let name = spoken_name_in(props.lab, id);
     html! {
         <section class="facts">
@@ -97,6 +98,7 @@ fn render_action_form(
     if example.rsplit_once(' ').is_some_and(|(action, _)| !props.allowed.includes(action)) {
         return html! {};
     }
+
     let onsubmit = props.dispatch.reform(move |event: SubmitEvent| {
         event.prevent_default();
         match read(id, &browser::field_value(&event, "number")) {
@@ -104,6 +106,7 @@ fn render_action_form(
             Err(why) => Msg::Notify(NotifyMsg::ShowError(why)),
         }
     });
+
     html! {
         <form class="acts-form" {onsubmit}>
             { render_text_field(label, "number", values[1].to_string(), tr!("{label}: {value}", label = words, value = label)) }
@@ -121,6 +124,7 @@ fn render_lab_fault_form(props: &NodeFormProps, fault: &'static Definition) -> H
     if !props.allowed.includes_own("fault", id, fault) {
         return html! {};
     }
+
     let onsubmit = props.dispatch.reform(move |event: SubmitEvent| {
         event.prevent_default();
         Msg::from(Edit::ApplyInputs(vec![Input::Fault(
@@ -128,12 +132,14 @@ fn render_lab_fault_form(props: &NodeFormProps, fault: &'static Definition) -> H
             browser::field_value(&event, "words").trim().to_string(),
         )]))
     });
+
     let is_fixed = !fault.name.contains(' ');
     let (kind, label) = if is_fixed {
         ("hidden", labels::action_label(props.lab, &format!("fault {id} {}", fault.name)))
     } else {
         ("text", tr!("Inject into {node}", node = spoken_name_in(props.lab, id)))
     };
+
     html! {
         <form class="row" {onsubmit}>
             <input type={kind} name="words" aria-label={tr!("Fault: {fault}", fault = fault.name)} ~defaultValue={fault.example()} />
@@ -168,6 +174,7 @@ pub fn LinkForm(props: &LinkFormProps) -> Html {
         let set = |name: &str| {
             settings.set(&values::link_setting(name, &browser::field_value(&event, name)))
         };
+
         match ["latency", "loss", "duplication", "corruption"].into_iter().try_for_each(set) {
             Ok(()) => Msg::from(Edit::ApplyInputs(link_inputs(
                 &browser::field_value(&event, "way"),
@@ -178,6 +185,7 @@ pub fn LinkForm(props: &LinkFormProps) -> Html {
             Err(why) => Msg::Notify(NotifyMsg::ShowError(why)),
         }
     });
+
     let first = short_in(props.lab, a);
     let second = short_in(props.lab, b);
     let choice = |value: &'static str, words: String| {
@@ -187,6 +195,7 @@ pub fn LinkForm(props: &LinkFormProps) -> Html {
             </label>
         }
     };
+
     html! {
         <>
             <p class="inspect-head"><strong>{ tr!("link {first} to {second}") }</strong></p>

@@ -50,6 +50,7 @@ pub fn Menu(props: &MenuProps) -> Html {
             move || drop(listeners)
         }
     });
+
     // Focus the button before an item opens a dialog, so that closing the dialog returns the focus to the button.
     let close = {
         let is_open = is_open.clone();
@@ -59,6 +60,7 @@ pub fn Menu(props: &MenuProps) -> Html {
             is_open.set(false);
         }
     };
+
     let toggle = {
         let is_open = is_open.clone();
         let onopen = props.onopen.clone();
@@ -69,6 +71,7 @@ pub fn Menu(props: &MenuProps) -> Html {
             is_open.set(!*is_open);
         }
     };
+
     let choose = {
         let close = close.clone();
         move |event: MouseEvent| {
@@ -77,6 +80,7 @@ pub fn Menu(props: &MenuProps) -> Html {
             }
         }
     };
+
     let onkeydown = {
         let opened = *is_open;
         let root = root.clone();
@@ -89,10 +93,12 @@ pub fn Menu(props: &MenuProps) -> Html {
                 }
                 _ => return,
             }
+
             event.prevent_default();
             event.stop_propagation();
         }
     };
+
     html! {
         <div class={classes!("menu-anchor", props.class.clone())} ref={root} {onkeydown}>
             <button type="button" class={props.button.clone()} ref={button} onclick={toggle}

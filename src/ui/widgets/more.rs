@@ -61,6 +61,7 @@ fn render_node_actions(props: &MoreActionsProps, node: &SceneNode) -> Html {
             </li>
         }
     };
+
     let timers = node.condition != Condition::Down
         && !node.timers.is_empty()
         && props.allowed.includes(&format!("fire {}", node.id));
@@ -96,6 +97,7 @@ fn render_message_actions(props: &MoreActionsProps, id: MsgId) -> Html {
             .reform(move |_: MouseEvent| Msg::from(Edit::ApplyInputs(vec![input.clone()])));
         html! { <button type="button" class="button small" {onclick}>{ words }</button> }
     };
+
     let onsubmit = props.dispatch.reform(move |event: SubmitEvent| {
         event.prevent_default();
         let text = browser::field_value(&event, "number");
@@ -104,6 +106,7 @@ fn render_message_actions(props: &MoreActionsProps, id: MsgId) -> Html {
             Err(why) => Msg::Notify(NotifyMsg::ShowError(why)),
         }
     });
+
     html! {
         <>
             <p><strong>{ tr!("message {number}", number = id.0) }</strong></p>

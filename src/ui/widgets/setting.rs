@@ -57,13 +57,16 @@ pub fn Setting(props: &SettingProps) -> Html {
             values::param(param, &browser::target_value(&event)).map(|value| (param, value))
         })
     };
+
     if !param.choices.is_empty() {
         return render_choice_setting(props.lab, param, value, read(param));
     }
+
     let steps = slider_stops(&props.params);
     let shown = |index: usize| {
         dragged.filter(|(own, _)| *own == index).map_or(props.params[index].1, |it| it.1)
     };
+
     let step_of = |index: usize| steps.partition_point(|step| *step < shown(index));
     let slider = |(index, &(param, _)): (usize, &ParamSetting)| {
         let value_at = {
@@ -75,11 +78,13 @@ pub fn Setting(props: &SettingProps) -> Html {
                     .min(steps.len() - 1)]
             }
         };
+
         let oninput = {
             let dragged = dragged.clone();
             let value_at = value_at.clone();
             move |event: InputEvent| dragged.set(Some((index, value_at(&event))))
         };
+
         let dragged = dragged.clone();
         let onchange = props.onchange.reform(move |event: Event| {
             dragged.set(None);
@@ -90,6 +95,7 @@ pub fn Setting(props: &SettingProps) -> Html {
                 aria-label={translate(param.label)} aria-valuetext={labels::setting_label(param, shown(index))} {oninput} {onchange} />
         }
     };
+
     let share = |index: usize| step_of(index) as f64 / (steps.len() - 1).max(1) as f64;
     let (name, filled, output) = match props.params[..] {
         [_, (high, _)] => {
@@ -106,6 +112,7 @@ pub fn Setting(props: &SettingProps) -> Html {
             render_number_field(param, shown(0), read(param)),
         ),
     };
+
     html! {
         <div class="setting act-load" role="group" aria-label={name.clone()}>
             <span aria-hidden="true" title={name.clone()}>{ name }</span>
@@ -151,6 +158,7 @@ fn render_number_field(param: &Param, value: u64, onchange: Callback<Event>) -> 
     } else {
         join_phrases(&[translate(param.label), unit])
     };
+
     html! {
         <span class="value">
             <input type="text" inputmode="numeric" maxlength="40" ~style={format!("--digits:{}", text.len())}
@@ -177,6 +185,7 @@ fn slider_stops(params: &[ParamSetting]) -> Vec<u64> {
                 .collect()
         }
     };
+
     // Limit a range slider to values near its defaults, so that its two thumbs do not overlap. The setup dialog
     // accepts any value.
     let (least, greatest) = match params {
@@ -186,6 +195,7 @@ fn slider_stops(params: &[ParamSetting]) -> Vec<u64> {
         ),
         _ => (least, greatest),
     };
+
     steps.extend(
         params.iter().flat_map(|(param, value)| [*value, param.default]).chain([least, greatest]),
     );

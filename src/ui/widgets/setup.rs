@@ -31,6 +31,7 @@ pub fn SetupDialog(props: &SetupDialogProps) -> Html {
             Err(why) => Msg::Notify(NotifyMsg::ShowError(why)),
         }
     });
+
     html! {
         <form class="stack" {onsubmit}>
             { render_variant_choices(&props.setup) }
@@ -57,6 +58,7 @@ fn setup_from_form(old: &Setup, event: &Event) -> Result<Setup, String> {
             values::param(param, &browser::field_value(event, param.name))?,
         )?;
     }
+
     setup.start().map(|_| setup)
 }
 
@@ -73,6 +75,7 @@ fn render_variant_choices(setup: &Setup) -> Html {
             </label>
         }
     };
+
     let broken = |variant: &&Variant| variant.kind == VariantKind::Mutation;
     let (broken, usual): (Vec<&'static Variant>, Vec<_>) =
         setup.lab().variants.iter().partition(broken);
@@ -117,18 +120,21 @@ fn render_param_field(props: &SetupDialogProps, param: &'static Param) -> Html {
                 Err(why) => Msg::Notify(NotifyMsg::ShowError(why)),
             }
         });
+
         html! {
             <button type="button" class="button" {onclick}>
                 { tr!("Set now") }<span class="unseen">{ format!(": {}", translate(param.label)) }</span>
             </button>
         }
     });
+
     let value = props.setup.param(param.name);
     let entry = if param.choices.is_empty() {
         render_number_field(param, value)
     } else {
         render_choice_field(props.setup.lab(), param, value)
     };
+
     html! {
         <div class="param">
             <label class="field">
@@ -147,12 +153,14 @@ fn render_number_field(param: &Param, value: u64) -> Html {
         "" => msg!("{label}; {least} to {greatest}"),
         _ => msg!("{label}, {unit}; {least} to {greatest}"),
     };
+
     let parts = [
         ("label", label),
         ("unit", translate(param.unit).into()),
         ("least", least.into()),
         ("greatest", greatest.into()),
     ];
+
     html! {
         <>
             <span>{ with_markup(template, &parts) }</span>

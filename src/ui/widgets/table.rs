@@ -103,6 +103,7 @@ fn render_node_row(props: &TableDialogProps, node: &SceneNode) -> Html {
         </> },
         Condition::Down => action_button(props, tr!("Restart {name}"), Input::Restart(id)),
     };
+
     html! {
         <tr>
             <th scope="row">{ props.lab.node_name(id) }</th>
@@ -193,6 +194,7 @@ fn render_link_cell(props: &TableDialogProps, from: NodeId, to: NodeId) -> Html 
     if from == to {
         return html! {};
     }
+
     let cut = props.scene.is_cut(from, to);
     let its = |link: &&SceneLink| (link.from, link.to) == (from, to);
     let settings = props.scene.links.iter().find(its).and_then(|link| link.settings.as_ref());
@@ -201,6 +203,7 @@ fn render_link_cell(props: &TableDialogProps, from: NodeId, to: NodeId) -> Html 
     let onclick = props
         .dispatch
         .reform(move |_: MouseEvent| Msg::from(Edit::ApplyInputs(vec![input.clone()])));
+
     html! {
         <button type="button" class="button small" aria-pressed={cut.to_string()} {onclick}>
             <span class="unseen">{ props.lab.with_node_names(&tr!("From {from} to {to}:")) }{ " " }</span>
@@ -213,6 +216,7 @@ fn render_messages_table(props: &TableDialogProps) -> Html {
     if props.scene.messages.is_empty() {
         return html! { <p>{ tr!("No messages are in flight.") }</p> };
     }
+
     html! {
         <section class="stack">
             <h3>{ tr!("Messages in flight") }</h3>
@@ -244,6 +248,7 @@ fn render_recent_events(props: &TableDialogProps) -> Html {
             </tr>
         }
     };
+
     html! {
         <section class="stack">
             <h3>{ tr!("What happened, latest first") }</h3>

@@ -33,6 +33,7 @@ fn render_toast(props: &ToastsProps, toast: &Toast) -> Html {
             <button type="button" class="button small" {onclick}>{ tr!("Back to the earlier run") }</button>
         }
     });
+
     html! {
         <div class={classes!("notice", (!toast.is_error).then_some("plain"))}>
             <p>{ toast.text.clone() }</p>

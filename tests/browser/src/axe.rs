@@ -19,6 +19,7 @@ impl Page {
         if self.eval("typeof globalThis.axe") != "object" {
             self.eval_async(&format!("{};\ndone();", *AXE_SCRIPT));
         }
+
         let found = self.eval_async(
             "const wanted = { iframes: false, preload: false, resultTypes: ['violations'],
                               rules: { 'target-size': { enabled: true } } };
@@ -27,6 +28,7 @@ impl Page {
                  `${id}: ${node.target.join(' ')} ${node.html.slice(0, 160)}: ${node.failureSummary.split('\\n').slice(1).join(';')}`))),
                error => done([String(error)]));",
         );
+
         let lines = found.as_array().expect("axe returns a list");
         lines.iter().filter_map(Value::as_str).map(str::to_owned).collect()
     }

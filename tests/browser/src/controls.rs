@@ -92,6 +92,7 @@ fn parse_control(node: &Value) -> Option<Control> {
     if node["ignored"].as_bool() == Some(true) {
         return None;
     }
+
     let role = node["role"]["value"].as_str()?;
     let property = |name: &str| {
         let properties = node["properties"].as_array()?;
@@ -100,10 +101,12 @@ fn parse_control(node: &Value) -> Option<Control> {
             .find(|property| property["name"] == name)
             .map(|property| &property["value"]["value"])
     };
+
     let is = |name: &str| property(name).is_some_and(|value| value == true || value == "true");
     if role == "RootWebArea" || !(is("focusable") || CONTROL_ROLES.contains(&role)) {
         return None;
     }
+
     let on = ["pressed", "checked", "selected"].into_iter().find_map(property);
     Some(Control {
         role: role.to_owned(),

@@ -65,6 +65,7 @@ impl Driver {
                 Err(last) => printed = last,
             }
         }
+
         panic!(
             "the driver ended {MAX_START_ATTEMPTS} times before it listened. Its output:\n{}",
             printed.join("\n")
@@ -79,6 +80,7 @@ impl Driver {
             Browser::Firefox => (browsers::find_geckodriver(), &["--port=0", "--websocket-port=0"]),
             Browser::WebKit => return Self::try_start_webkit(),
         };
+
         let program =
             program.unwrap_or_else(|| panic!("no driver: `cargo xtask test` installs it"));
         let mut process = Command::new(&program)
@@ -87,12 +89,14 @@ impl Driver {
             .stderr(Stdio::piped())
             .spawn()
             .unwrap_or_else(|error| panic!("{} cannot be started: {error}", program.display()));
+
         let (found, port) = mpsc::channel();
         let printed = Arc::new(Mutex::new(Vec::new()));
         let out = process.stdout.take();
         let err = process.stderr.take();
         spawn_output_reader(out.expect("its output is piped"), found.clone(), printed.clone());
         spawn_output_reader(err.expect("its errors are piped"), found, printed.clone());
+
         let port = port.recv();
         let driver = Self {
             browser,
@@ -101,6 +105,7 @@ impl Driver {
             port: port.unwrap_or_default(),
             output_lines: printed,
         };
+
         if port.is_err() {
             return Err(std::mem::take(&mut *driver.output_lines.lock().expect(NOT_POISONED)));
         }
@@ -114,16 +119,19 @@ impl Driver {
                 found.expect("`cargo xtask test --full` installs it"),
             )
         };
+
         let mut display = program(browsers::find_xvfb())
             .args(["-displayfd", "1", "-screen", "0", "1280x900x24", "-nolisten", "tcp"])
             .stdout(Stdio::piped())
             .stderr(Stdio::null())
             .spawn()
             .expect("Xvfb starts");
+
         let mut number = String::new();
         BufReader::new(display.stdout.take().expect("its output is piped"))
             .read_line(&mut number)
             .expect("Xvfb names its display");
+
         let port = TcpListener::bind("127.0.0.1:0")
             .and_then(|it| it.local_addr())
             .expect("a port is free")
@@ -135,6 +143,7 @@ impl Driver {
             .stderr(Stdio::null())
             .spawn()
             .expect("WebKitWebDriver starts");
+
         let mut driver = Self {
             browser: Browser::WebKit,
             process,
@@ -142,6 +151,7 @@ impl Driver {
             port,
             output_lines: Arc::default(),
         };
+
         while TcpStream::connect(("127.0.0.1", port)).is_err() {
             if let Ok(Some(status)) = driver.process.try_wait() {
                 return Err(vec![status.to_string()]);
@@ -159,6 +169,7 @@ impl Driver {
             Browser::Firefox => firefox_capabilities(storage),
             Browser::WebKit => json!({}),
         };
+
         let wanted: Capabilities = wanted.as_object().expect("this is an object").clone();
         let address = format!("http://127.0.0.1:{}", self.port);
         let mut errors = Vec::new();
@@ -169,6 +180,7 @@ impl Driver {
                 Err(error) => errors.push(error.to_string()),
             }
         }
+
         panic!("the browser could not be started:\n{}", errors.join("\n"))
     }
 
@@ -200,6 +212,7 @@ fn spawn_output_reader(
                 .iter()
                 .find_map(|before| line.split_once(before))
                 .and_then(|(_, port)| port.trim_end_matches('.').parse().ok());
+
             if let Some(port) = port {
                 // Ignore a send error: if the port is printed a second time, the receiver has already been dropped.
                 let _ = port_sender.send(port);
@@ -239,9 +252,11 @@ fn chromium_capabilities(storage: StoragePolicy) -> Value {
         "--enable-features=NetworkServiceInProcess2",
         "--window-size=1280,900",
     ];
+
     if is_headless() {
         arguments.push("--headless=new");
     }
+
     let mut options = json!({ "args": arguments });
     // The shell has no window, and no preferences with which to block storage.
     let shell = if is_headless() && storage == StoragePolicy::Allowed {
@@ -249,14 +264,17 @@ fn chromium_capabilities(storage: StoragePolicy) -> Value {
     } else {
         None
     };
+
     if let Some(program) = shell.or_else(browsers::find_chromium)
         && !is_snap(&program, browsers::find_chromedriver())
     {
         options["binary"] = json!(program);
     }
+
     if storage == StoragePolicy::Blocked {
         options["prefs"] = json!({ "profile.default_content_setting_values.cookies": 2 });
     }
+
     json!({
         "browserName": "chrome",
         "goog:chromeOptions": options,
@@ -272,9 +290,11 @@ fn firefox_capabilities(storage: StoragePolicy) -> Value {
         "browser.dom.window.dump.enabled": true,
         "ui.prefersReducedMotion": 1,
     });
+
     if storage == StoragePolicy::Blocked {
         preferences["network.cookie.cookieBehavior"] = json!(2);
     }
+
     let mut options = json!({ "args": arguments, "prefs": preferences });
     if let Some(program) = browsers::find_firefox()
         && !is_snap(&program, browsers::find_geckodriver())

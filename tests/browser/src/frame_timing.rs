@@ -23,6 +23,7 @@ pub fn measure_raft(cpu_slowdown: u32) -> Vec<(String, f64)> {
     page.click("Node 1,…");
     page.throttle_cpu(f64::from(cpu_slowdown));
     page.click("Play");
+
     let frames = page.eval_async(&frame_times_js());
     page.click("Pause");
     let answers = page.eval_async(&format!(
@@ -44,9 +45,11 @@ pub fn measure_raft(cpu_slowdown: u32) -> Vec<(String, f64)> {
          }};
          press();"
     ));
+
     let frames = to_f64_vec(&frames);
     let mut answers = to_f64_vec(&answers);
     answers.sort_by(f64::total_cmp);
+
     let mean = frames.iter().sum::<f64>() / frames.len() as f64;
     let longest = frames.iter().copied().fold(0.0, f64::max);
     let answer = answers[answers.len() * 95 / 100];
@@ -61,6 +64,7 @@ pub fn measure_fifty_swim_members(cpu_slowdown: u32) -> Vec<(String, f64)> {
     let page = Page::open_with_motion("#/lab/swim?scenario=fifty-nodes&at=1500");
     page.throttle_cpu(f64::from(cpu_slowdown));
     page.click("Play");
+
     let mut frames = to_f64_vec(&page.eval_async(&frame_times_js()));
     frames.sort_by(f64::total_cmp);
     let mean = frames.iter().sum::<f64>() / frames.len() as f64;
@@ -82,11 +86,13 @@ pub fn measure_heavy_traffic() -> Vec<(String, f64)> {
     page.set_speed(REAL_TIME_SLIDER_POSITION);
     page.click("Play");
     page.eval_async("setTimeout(done, 2000)");
+
     let mut all = measure_work(&page, "1000-requests-a-second");
     page.click("Pause");
     page.choose_menu_item("Experiments", "Run many seeds…");
     page.set_value("Script to run with each seed", script);
     page.set_value("Seeds", "10");
+
     let before = page.performance_metric("TaskDuration");
     page.set_timeout(std::time::Duration::from_secs(120));
     page.click("Run them");
@@ -109,6 +115,7 @@ pub fn measure_slowest_step() -> Vec<(String, f64)> {
         ("shed", "s1"),
         ("detectors", "n3"),
     ];
+
     let measure = |(lab, node)| {
         let page = Page::open(&format!("#/lab/{lab}?seed=1&f=1s_crash_{node}&at=0"));
         page.wait_for_control("Step");
@@ -124,9 +131,11 @@ pub fn measure_slowest_step() -> Vec<(String, f64)> {
              };
              setTimeout(press, 500);",
         );
+
         let slowest = to_f64_vec(&times).into_iter().fold(0.0, f64::max);
         (format!("page/slowest-step/{lab}"), slowest * 1e6)
     };
+
     crashes.map(measure).to_vec()
 }
 
@@ -144,9 +153,11 @@ pub fn measure_main_pages() -> Vec<(String, f64)> {
             results.extend(measure_work(&page, &format!("{slowdown}x-slower/{lab}")));
         }
     }
+
     let page = Page::open_with_motion("#/compare/bully-raft?story=leader-crash&at=1000");
     page.click("Play");
     results.extend(measure_work(&page, "comparison"));
+
     let chapter = page.eval("new URL('read/overload/', document.baseURI).href");
     page.goto_url(chapter.as_str().expect("an address is a string"));
     page.wait_until("the figure", "(it => (it?.scrollIntoView(), it?.dataset.state === 'ready'))(document.querySelector('fault-line'))");
@@ -162,6 +173,7 @@ fn measure_work(page: &Page, name: &str) -> Vec<(String, f64)> {
         ("style", "RecalcStyleDuration"),
         ("layout", "LayoutDuration"),
     ];
+
     page.enable_cpu_metrics();
     let before = parts.map(|(_, metric)| page.performance_metric(metric));
     let frames = to_f64_vec(&page.eval_async(&frame_times_js()));
@@ -170,6 +182,7 @@ fn measure_work(page: &Page, name: &str) -> Vec<(String, f64)> {
         .zip(before)
         .map(|((part, metric), before)| (*part, page.performance_metric(metric) - before));
     let seconds = seconds.chain([("frame", frames.iter().sum::<f64>() / 1e3)]);
+
     seconds
         .map(|(part, total)| (format!("page/{name}/{part}"), total * 1e9 / frames.len() as f64))
         .collect()

@@ -37,9 +37,11 @@ fn first_visit_ms(route: &str, selector: &str) -> f64 {
         "(function look() {{ if (document.querySelector('{selector}')?.checkVisibility()) \
          globalThis.shownAt = performance.now(); else requestAnimationFrame(look); }})()"
     );
+
     page.send_cdp_command("Page.addScriptToEvaluateOnNewDocument", json!({ "source": watch }));
     page.send_cdp_command("Network.enable", json!({}));
     page.send_cdp_command("Network.clearBrowserCache", json!({}));
+
     let connection = json!({
         "offline": false, "latency": LATENCY_MS, "downloadThroughput": BANDWIDTH_BYTES_PER_SEC, "uploadThroughput": -1,
     });

@@ -62,12 +62,14 @@ fn main() {
             page.wait_for_next_frame();
             page.screenshot(&picture);
             println!("{}", picture.display());
+
             if controls {
                 page.controls().iter().for_each(|control| println!("{control}"));
             }
             if text {
                 println!("{}", page.text());
             }
+
             for error in page.console_errors() {
                 println!("console: {error}");
             }
@@ -79,6 +81,7 @@ fn main() {
                 "the page's benchmarks to end (the contract: #bench-result with data-done=\"true\")",
                 "document.getElementById('bench-result')?.dataset.done === 'true'",
             );
+
             let mut all =
                 page.eval("JSON.parse(document.getElementById('bench-result').textContent)");
             let results = all["results"].as_array_mut().expect("`results` is a list");

@@ -133,6 +133,7 @@ impl Page {
                 .then(PointerAction::Up { button: MOUSE_BUTTON_LEFT });
             self.block_on(self.client.perform_actions(touch))
         });
+
         self.wait_until_loaded();
     }
 
@@ -153,6 +154,7 @@ impl Page {
             "mouseReleased" => false,
             _ => self.is_mouse_down.get(),
         });
+
         let buttons = i32::from(self.is_mouse_down.get());
         let button = match (kind, buttons) {
             ("mouseMoved", 0) => "none",
@@ -200,10 +202,12 @@ impl Page {
                     .focused_control()
                     .is_some_and(|control| controls::matches_pattern(&control, name)),
             };
+
             if has_focus {
                 return self.wait_until_loaded();
             }
         }
+
         panic!("200 presses of Tab do not lead to \"{name}\"");
     }
 
@@ -266,6 +270,7 @@ impl Page {
                 }
             }
         };
+
         let found = found.as_array().into_iter().flatten();
         let control = |entry: &Value| {
             let element = entry["element"].as_object()?.values().next()?.as_str()?.to_owned();
@@ -277,6 +282,7 @@ impl Page {
                     .ok()?;
                 Some(asked.as_str()?.to_owned())
             };
+
             Some(Control {
                 role: computed("role")?,
                 name: computed("label")?,
@@ -286,6 +292,7 @@ impl Page {
                 handle: ElementHandle::WebDriverReference(element),
             })
         };
+
         found.filter_map(control).collect()
     }
 
@@ -364,6 +371,7 @@ impl Page {
              }};
              look();"
         );
+
         let timeout = self.timeout.get();
         let result = self.run_or_panic(
             self.client.execute_async(&script, vec![json!(timeout.as_millis() as u64)]),
@@ -496,6 +504,7 @@ impl Page {
         let keep = "function () { globalThis.controlOfTest = this; }";
         let params =
             json!({ "objectId": object["object"]["objectId"], "functionDeclaration": keep });
+
         self.try_send_cdp_command("Runtime.callFunctionOn", params)?;
         let kept = self.execute_script("return globalThis.controlOfTest", vec![])?;
         let reference = kept.as_object().and_then(|kept| kept.values().next()?.as_str());
@@ -508,6 +517,7 @@ impl Page {
             self.logged_errors.borrow_mut().extend(self.instance.driver.take_console_errors());
             return Ok(());
         }
+
         let entries = self.block_on(self.instance.take_console_log())?;
         let errors =
             entries.as_array().into_iter().flatten().filter(|entry| entry["level"] == "SEVERE");
@@ -535,6 +545,7 @@ impl Page {
         {
             eprintln!("what the page looked like: {}", file.display());
         }
+
         if self.read_console().is_ok() {
             eprintln!("its console's errors: {:#?}", self.logged_errors.borrow());
         }
@@ -546,6 +557,7 @@ impl Drop for Page {
         if thread::panicking() {
             self.save_failure_artifacts();
         }
+
         let console = self.read_console();
         self.instance.release(console.is_ok() && !thread::panicking());
         if !thread::panicking() {

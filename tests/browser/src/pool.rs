@@ -53,6 +53,7 @@ impl BrowserInstance {
             eprintln!("replacing a browser that could not be reset");
             running.release(false);
         }
+
         let runtime =
             Builder::new_current_thread().enable_all().build().expect("an async runtime starts");
         let driver = Driver::start(browser);
@@ -87,9 +88,11 @@ impl BrowserInstance {
             Some(own) => ended.push(pool.swap_remove(own)),
             None => {}
         }
+
         if pool.iter().all(|one| one.is_free) {
             ended.append(&mut pool);
         }
+
         // Release the lock first, so that other tests need not wait for the browsers to close.
         drop(pool);
         drop(ended);
@@ -106,10 +109,12 @@ impl BrowserInstance {
                 client.close_window().await?;
             }
         }
+
         client.switch_to_window(fresh).await?;
         let usual = json!({ "script": 30_000, "pageLoad": 300_000, "implicit": 0 });
         client.issue_cmd(SessionCommand::new("timeouts", usual)).await?;
         self.send_cdp_command("Page.bringToFront", json!({})).await?;
+
         let all = json!({ "origin": "*", "storageTypes": "all" });
         self.send_cdp_command("Storage.clearDataForOrigin", all).await?;
         self.send_cdp_command("Browser.setDownloadBehavior", json!({ "behavior": "default" }))

@@ -33,6 +33,7 @@ fn command_in_folder(folder: &Path, line: &str) -> Command {
         .env_remove("FAULTLINE_PAGE")
         .env_remove("CARGO_TARGET_DIR")
         .env_remove("RUSTC_BOOTSTRAP");
+
     // The native programs only have to start. The page has its own profile, and is built as for a user.
     command.envs([
         ("CARGO_PROFILE_DEV_OPT_LEVEL", "0"),
@@ -86,6 +87,7 @@ fn assert_raft_replaces_its_leader(server: &ServerProcess) {
     let page = Page::blank();
     page.goto_url(&format!("{}#/lab/raft", server.url));
     page.wait_for_control("Play");
+
     let killed = leader(&page).expect("the lab opens with a leader");
     page.kill(&killed);
     let next_leader = (0..20).find_map(|_| {
@@ -166,6 +168,7 @@ fn cargo_install_from_the_crate_archive_includes_the_web_app() {
         command_in_folder(&folder, "tar xf")
             .arg(browser::repo_root().join(format!("target/package/{name}.crate"))),
     );
+
     assert_installs(
         "from-archive",
         &["--locked", "--path", &folder.join(name).to_string_lossy()],

@@ -25,22 +25,26 @@ fn commands_give_their_listed_results() {
         else {
             panic!("{case}")
         };
+
         let path = |arg: &str| {
             Some(format!("tests/authoring/{arg}"))
                 .filter(|it| Path::new(it).exists())
                 .unwrap_or(arg.into())
         };
+
         let args: Vec<_> = args.split(' ').map(path).collect();
         let output = run_faultline(
             &args.iter().map(String::as_str).collect::<Vec<_>>(),
             &input.replace("; ", "\n"),
         );
+
         let text = stdout_of(&output) + &String::from_utf8_lossy(&output.stderr);
         if exit_code(&output).to_string() != status || !Regex::new(pattern).unwrap().is_match(&text)
         {
             wrong.push(case);
         }
     }
+
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
 

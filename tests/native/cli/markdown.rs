@@ -194,10 +194,12 @@ fn every_figure_of_a_chapter_has_an_expectation_and_every_link_a_target() {
         let text = fs::read_to_string(&file).unwrap();
         let figures: Vec<&str> = text.split("```").skip(1).step_by(2).collect();
         assert!((6..=10).contains(&figures.len()), "{file:?}");
+
         for figure in figures {
             assert!(figure.starts_with("faultline") && figure.contains(" expect "), "{figure}");
         }
         assert!(link.is_match(&text), "{file:?}");
+
         for found in link.captures_iter(&text) {
             let exists = match &found[1] {
                 "learn" => text_of(&found[2]).is_some(),

@@ -17,6 +17,7 @@ pub fn run_faultline(args: &[&str], input: &str) -> Output {
         .stderr(Stdio::piped())
         .spawn()
         .expect("the program starts");
+
     let mut stdin = child.stdin.take().expect("it has an input");
     // Some commands exit without reading their input.
     let _ = stdin.write_all(input.as_bytes());
@@ -108,6 +109,7 @@ fn json_output_has_a_line_per_step_and_a_final_summary() {
     assert_eq!(exit_code(&output), 0, "{}", stderr_of(&output));
     let lines = json_lines(&output);
     let (end, steps) = lines.split_last().expect("there are lines");
+
     let fields = ["time_us", "node", "cause", "fired", "sent", "changes", "faults", "violation"];
     for (index, step) in steps.iter().enumerate() {
         assert_eq!(step["index"], index);
@@ -115,6 +117,7 @@ fn json_output_has_a_line_per_step_and_a_final_summary() {
             assert!(step.get(field).is_some(), "step {index} has no {field}");
         }
     }
+
     let end = &end["end"];
     assert_eq!(end["steps"], steps.len());
     assert_eq!(end["digest"].as_str().map(str::len), Some(16));
@@ -141,6 +144,7 @@ fn failed_expectation_exits_with_code_1_and_reports_the_line_number() {
         "{}",
         stdout_of(&output)
     );
+
     let output = run_faultline(&["run", "-"], "lab raft\n1s stop\ndigest 0123456789abcdef\n");
     assert_eq!(exit_code(&output), 1);
     assert!(stdout_of(&output).contains("not the recorded one"), "{}", stdout_of(&output));
@@ -155,10 +159,12 @@ fn invalid_script_exits_with_code_2_and_reports_the_error_position() {
         "{output:?}"
     );
     assert!(stdout_of(&output).is_empty());
+
     let output = run_faultline(&["run", "-"], "lab raft election_ms_min=400\n");
     assert_eq!((exit_code(&output), stderr_of(&output).contains("election_ms_min")), (2, true));
     let output = run_faultline(&["run", "-"], "lab raft\n1s restart n1\n");
     assert_eq!((exit_code(&output), stdout_of(&output).contains("n1 is not down")), (2, true));
+
     let output = run_faultline(&["run", "no-such-file"], "");
     assert_eq!((exit_code(&output), stderr_of(&output).contains("no-such-file")), (2, true));
     let output = run_faultline(&["run", "-", "--variant", "none"], RAFT_SCRIPT);
@@ -173,6 +179,7 @@ fn check_command_reports_semantic_errors_in_a_script() {
         "lab raft nodes=3\n1s crash n4\nwhen leader n9: stop\n2s command c1 put x\n3s cut n1 n2\n";
     let output = run_faultline(&["check", "-"], wrong);
     assert_eq!(exit_code(&output), 2);
+
     let errors = stderr_of(&output);
     let place = |line: &str| line.split(':').skip(1).take(2).collect::<Vec<_>>().join(":");
     let places: Vec<String> = errors.lines().map(place).collect();
@@ -301,12 +308,14 @@ fn batch_json_has_a_line_per_run_followed_by_distributions() {
     let more = ["--measure", "elections", "--versus", "election_ms_max=155", "--set", "nodes=3"];
     let output = run_faultline(&[&args[..], &more].concat(), LEADER_CRASH_SCRIPT);
     assert_eq!(exit_code(&output), 0, "{}", stderr_of(&output));
+
     let lines = json_lines(&output);
     let (end, runs) = lines.split_last().expect("there are lines");
     assert_eq!(runs.len(), 10);
     assert_eq!((&runs[3]["run"]["seed"], &runs[3]["run"]["setup"]), (&2.into(), &1.into()));
     assert!(runs[3]["run"]["values"][0].as_u64().is_some_and(|time_us| time_us > 100_000));
     assert_eq!(end["end"]["measures"][1]["name"], "elections");
+
     let setup = end["end"]["setups"][1].as_str().unwrap_or_default();
     assert!(setup.contains("nodes=3") && setup.contains("election_ms_max=155"), "{setup}");
     let spread = &end["end"]["spreads"][0][1];
@@ -320,10 +329,12 @@ fn a_sweep_prints_one_measure_against_another() {
     let args = [&args[..], &["--against", "mean detection"]].concat();
     let output = run_faultline(&[&args[..], &["--across", "setting=2,6"]].concat(), script);
     assert_eq!(exit_code(&output), 0, "{}", stderr_of(&output));
+
     let text = stdout_of(&output);
     let title = "false alarms against mean detection, medians over setting";
     assert!(text.contains(title) && text.matches(" at ").count() == 2, "{text}");
     assert_eq!(exit_code(&run_faultline(&args, script)), 2, "there is no parameter");
+
     let itself = ["--against", "false alarms", "--across", "setting=2,6"];
     let output = run_faultline(&[&args[..6], &itself].concat(), script);
     assert!(
@@ -355,9 +366,11 @@ fn compare_reports_where_runs_diverge() {
     let args = ["compare", "raft", "--scenario", "leader-crash", "--with", "variant=as-printed"];
     let output = run_faultline(&args, "");
     assert_eq!(exit_code(&output), 0, "{}", stderr_of(&output));
+
     let text = stdout_of(&output);
     assert!(text.contains("First difference: step "), "{text}");
     assert!(text.contains("as-printed: role-changes broken at"), "{text}");
+
     let output =
         run_faultline(&["compare", "raft", "--script", "-", "--with", "seed=7"], RAFT_SCRIPT);
     assert!(stdout_of(&output).contains("seed 7: lab raft seed=7"), "{}", stdout_of(&output));
@@ -388,6 +401,7 @@ fn an_unknown_comparison_argument_gets_a_suggestion() {
         assert_eq!((exit_code(&output), stdout_of(&output).as_str()), (2, ""), "{args:?}");
         assert!(stderr_of(&output).contains(expected), "{args:?}: {}", stderr_of(&output));
     }
+
     let output = run_faultline(&["compare", "Raft", "--with", "seed=7"], "");
     assert_eq!(exit_code(&output), 0, "{}", stderr_of(&output));
 }
@@ -427,6 +441,7 @@ fn unreachable_lines_are_reported_before_the_run() {
     assert!(stderr.contains("5:1: warning: the run ends at the `stop` in line 4"), "{stderr}");
     assert_eq!(exit_code(&output), 0, "it is played as ever: {}", stdout_of(&output));
     assert_eq!(exit_code(&run_faultline(&["check", "-"], script)), 2);
+
     // Whether n6 exists depends on the setup.
     let script = "lab raft\nevery leader: crash n6\n1s stop\n";
     let output = run_faultline(&["run", "-"], script);
@@ -440,13 +455,16 @@ fn a_lesson_is_exported_as_a_worksheet_and_an_answer_key() {
     assert_eq!(exit_code(&known), 0, "{}", stderr_of(&known));
     let sheet = stdout_of(&known);
     assert!(sheet.starts_with("<!doctype html>") && sheet.contains("QR code"), "{sheet}");
+
     let own = "lesson Mine\nlab raft seed=1 load=0\nstep One\nwhen agreed: ask Who leads?\n\
         if agreed: Somebody\nif not agreed: Nobody\n+1s answer {leader} does.\n";
     let key = stdout_of(&run_faultline(&["worksheet", "-", "--key"], own));
     assert!(key.contains("✔ Somebody"), "{key}");
+
     let broken = run_faultline(&["worksheet", "-"], &own.replace("if agreed", "if agred"));
     assert_eq!((exit_code(&broken), stdout_of(&broken)), (2, String::new()));
     assert!(stderr_of(&broken).starts_with("standard input:5:"), "{}", stderr_of(&broken));
+
     let missing = run_faultline(&["worksheet", "no-such-lesson"], "");
     assert_eq!(exit_code(&missing), 2);
     assert!(
@@ -463,12 +481,14 @@ fn the_break_command_prints_a_script_that_reproduces_the_failure() {
     let script = stdout_of(&output);
     let why = script.lines().next().unwrap();
     assert!(why.starts_with("# ") && why.contains("were both elected in term"), "{script}");
+
     let played = run_faultline(&["run", "-", "--changes"], &script);
     assert_eq!(
         (exit_code(&played), stdout_of(&played).contains("Violated at")),
         (1, true),
         "{script}"
     );
+
     // `break` also accepts a script instead of a lab name, and uses the script's setup.
     let input = "lab raft variant=two-votes\n1s crash leader\n";
     let output = run_faultline(&["break", "-", "--json"], input);
@@ -482,6 +502,7 @@ fn break_command_reports_when_nothing_fails_and_rejects_invalid_arguments() {
     let output = run_faultline(&["break", "raft", "--what", "invariants", "--seeds", "10"], "");
     assert_eq!((exit_code(&output), stderr_of(&output).as_str()), (0, ""));
     assert!(stdout_of(&output).starts_with("Nothing broke in 10 runs"), "{}", stdout_of(&output));
+
     for (args, expected) in [
         (&["break", "rafft"][..], "did you mean `raft`?"),
         (&["break", "raft", "--what", "agred"], "did you mean `agreed`?"),

@@ -60,6 +60,7 @@ impl Monkey {
             vec![Input::Cut(node, self.node())],
             vec![Input::HealAll],
         ];
+
         choices.extend(self.player.controller.offered_actions(0).0.into_iter().map(|it| it.inputs));
         choices.retain(|inputs| !inputs.is_empty());
         self.pick(&choices)
@@ -69,6 +70,7 @@ impl Monkey {
         let direction = self.pick(&[Direction::Forward, Direction::Back]);
         let moves =
             [Move::Step, Move::Back, Move::NextMessage, Move::LastMessage, Move::LastChange];
+
         let choices = [
             PlaybackMsg::Toggle,
             PlaybackMsg::SetPlaying(true),
@@ -280,6 +282,7 @@ impl Monkey {
             (9..=12, Some(host)) => self.press_in_lesson(&host),
             _ => self.send_any(),
         }
+
         assert_eq!(
             self.player.has_frame_request,
             self.player.is_playing(),

@@ -28,6 +28,7 @@ fn a_part_shows_only_its_moments_and_each_for_long_enough_to_read_it() {
         if !player.has_frame_request {
             break;
         }
+
         if !player.controller.playback().is_moving() {
             shown.last_mut().unwrap().2 += 50.0;
         }

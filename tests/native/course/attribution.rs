@@ -72,6 +72,7 @@ fn grade_one_wrong_task(arguments: &[&str]) -> Output {
         "--gradebook",
         "best",
     ]);
+
     command.args(arguments).current_dir(fixture_path("")).output().unwrap()
 }
 
@@ -87,6 +88,7 @@ fn a_submission_for_the_wrong_task_changes_no_other_grade() {
             column(&String::from_utf8_lossy(&output.stdout), "Grade"),
             ["100.00", "100.00", ""]
         );
+
         let notes = String::from_utf8_lossy(&output.stderr);
         assert!(
             notes.lines().any(|it| it.contains("Cem") && it.contains("The leader in the minority")),
@@ -94,12 +96,14 @@ fn a_submission_for_the_wrong_task_changes_no_other_grade() {
         );
         assert_eq!(output.status.code(), Some(1));
     }
+
     let both =
         grade_one_wrong_task(&["--task", "nobody-leads", "--task", "leader-in-the-minority"]);
     assert_eq!(
         column(&String::from_utf8_lossy(&both.stdout), "Grade"),
         ["50.00", "50.00", "27.78"]
     );
+
     for arguments in [["--task", "nobody-laeds"], ["--column", "Full name"]] {
         let output = grade_one_wrong_task(&arguments);
         assert_eq!((output.status.code(), output.stdout.len()), (Some(2), 0), "{arguments:?}");
@@ -119,6 +123,7 @@ fn conflicting_evidence_assigns_nothing_and_is_noted() {
     let email = format!("From: bob@example.org\n\n{}", submission_by("Ann Able"));
     let mut rows = grade_files(&[("work.eml", email.as_bytes())]);
     class(WORKSHEET).note_unlisted_students(&mut rows);
+
     let report = gradebook_with(&rows, Some(&class(WORKSHEET)), &options(&[], None)).unwrap();
     assert_eq!((column(&report.book.csv, "Grade"), report.is_complete), cells(&["", ""], false));
     for (path, author) in [
@@ -133,6 +138,7 @@ fn conflicting_evidence_assigns_nothing_and_is_noted() {
             "{path}"
         );
     }
+
     let found =
         grades(&class(CANVAS_EXPORT), "Homework 3", &[("homework_3_2026_ann.txt", "Ann Able")]);
     assert_eq!(found, cells(&["10.00", "", ""], true));
@@ -152,6 +158,7 @@ fn numbers_match_only_ids_of_their_own_kind() {
             "{path}"
         );
     }
+
     let found = grades(&class(WORKSHEET), "Grade", &[("ableann_12_9001_x.txt", "Ann Able")]);
     assert_eq!(found, cells(&["100.00", ""], false));
     for (path, author) in [
@@ -218,6 +225,7 @@ fn a_pair_shares_its_mark_only_if_the_teacher_allows_teams() {
         grades(&sheet, "Grade", &[(upload, "Ann Able & Bob Baker")]),
         cells(&["", "100.00"], true)
     );
+
     sheet.allow_teams(true);
     for file in [(upload, "Ann Able & Bob Baker"), ("x.txt", "Able, Ann and Baker, Bob")] {
         assert_eq!(grades(&sheet, "Grade", &[file]), cells(&["100.00", "100.00"], false));
@@ -313,6 +321,7 @@ fn canvas_points_possible_are_read_but_never_changed() {
         );
         assert_eq!(column(&report.unwrap().book.csv, TASK), [maximum, grade, ""]);
     }
+
     assert_eq!(class(CANVAS_EXPORT).grade_columns(), ["Homework 3 (55)"]);
 }
 
@@ -361,6 +370,7 @@ impl File {
 fn arbitrary_file() -> impl Strategy<Value = File> {
     let name = || prop::sample::select(vec!["Ann Able", "Bob Baker", "Cy Cole", "Team Red"]);
     let task = prop::sample::select(vec![TASK, "No answer", "Two leaders"]);
+
     (name(), name(), 0..3usize, 1..6usize, task, 0..=5u64, 5..8u64).prop_map(
         |(author, sender, kind, id, task, got, of)| {
             let file = [
@@ -368,6 +378,7 @@ fn arbitrary_file() -> impl Strategy<Value = File> {
                 format!("{}_{id}_9001_x.txt", sender.to_lowercase().replace(' ', "")),
                 "x.txt".into(),
             ];
+
             let number = (kind < 2).then_some((kind, id));
             let row = Row {
                 name: author.into(),
@@ -377,6 +388,7 @@ fn arbitrary_file() -> impl Strategy<Value = File> {
                 points: Some(Fraction { got, of }),
                 ..Row::default()
             };
+
             File {
                 row,
                 names: std::iter::once(author).chain(number.map(|_| sender)).collect(),

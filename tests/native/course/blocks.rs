@@ -92,6 +92,7 @@ fn each_mistake_is_reported_in_its_own_line() {
     ] {
         assert_eq!(error_lines(&format!("# figure: loop\n{mistake}\n{OUTAGE}")), [2], "{mistake}");
     }
+
     assert_eq!(error_lines("# figure:\noffer Kill: crash leader\nlab raft\n1s explode"), [4]);
     assert_eq!(error_lines("# figure:\n\nlab nothing"), [3]);
 }
@@ -111,6 +112,7 @@ fn contradictions_and_oversized_blocks_are_rejected() {
     ] {
         assert_eq!(error_lines(&text), [1], "{text:.60}");
     }
+
     let offers = "# offer Kill: crash s1\n".repeat(OFFERS_MAX + 1);
     assert_eq!(error_lines(&format!("{offers}{OUTAGE}")), [OFFERS_MAX + 1]);
 }
@@ -137,11 +139,13 @@ fn a_setting_outlasts_the_loop_and_an_action_outlasts_the_stop() {
     figure.act("set rate 5").unwrap();
     play(&mut figure, 7);
     assert!(figure.has_ended());
+
     figure.restart();
     assert_eq!((figure.session.param("rate"), figure.is_changed()), (5, true));
     figure.act("crash s1; restart s1").unwrap();
     play(&mut figure, 8);
     assert!(!figure.has_ended() && figure.session.clock() > Time(7_000_000));
+
     figure.reset();
     assert_eq!((figure.session.param("rate"), figure.is_changed()), (20, false));
     assert!(outage("loop lock").act("crash s1").is_err());
@@ -170,6 +174,7 @@ fn every_lab_makes_a_figure_that_fits_a_column_and_a_phone_without_zoom() {
             }
         }
     }
+
     assert!(zoomed.is_empty(), "{zoomed:?}");
 }
 
@@ -193,14 +198,17 @@ fn the_prose_hears_of_values_only_when_they_change() {
     };
     let mut figure = outage("loop");
     let mut prose = Prose::default();
+
     assert_eq!(parse(prose.answer(&watch(json!(["g1 breaker", "joy"]))))["type"], "done");
     let values = parse(prose.report(&figure.session, "one"))["values"].clone();
     assert_eq!(values, json!({ "g1 breaker": "closed", "joy": null }));
     assert_eq!(prose.report(&figure.session, "one"), None);
+
     play(&mut figure, 6);
     assert_ne!(parse(prose.report(&figure.session, "one"))["values"], values);
     figure.act("crash g1; set rate 7").unwrap();
     prose.answer(&watch(json!(["g1 breaker", "set rate"])));
+
     let values = json!({ "g1 breaker": "down", "set rate": "7" });
     assert_eq!(parse(prose.report(&figure.session, "one"))["values"], values);
     assert_eq!(parse(prose.answer(&watch(json!(vec!["time"; NAMES_MAX + 1]))))["type"], "error");

@@ -86,6 +86,7 @@ impl OpenedLesson {
             let line = faultline::play::script::Line { trigger: Trigger::At(time), ..line };
             TimedAction { line, joined: false }
         });
+
         let acts = acts.collect();
         let until = time + task.time.unwrap_or(Span::from_secs(10));
         TaskWork { acts, until, ..TaskWork::default() }
@@ -138,6 +139,7 @@ fn quote_as_email(text: &str) -> String {
         }
         quoted.push('\n');
     }
+
     quoted + "\nBest regards\n"
 }
 
@@ -169,6 +171,7 @@ fn to_multipart_email(text: &str) -> String {
         .map(|part| part.concat())
         .collect::<Vec<_>>()
         .join("=\n");
+
     let head =
         "Subject: [EXT] my work\nContent-Type: multipart/alternative; boundary=\"b\"\n\n--b\n";
     let part = "Content-Transfer-Encoding: quoted-printable\n\n";
@@ -180,6 +183,7 @@ fn a_submission_survives_email_programs_and_word_processors() {
     let opened = OpenedLesson::built_in("nobody-leads");
     let text = opened.solved_submission("Zoë O’Brien <zoe>", 40);
     let [Ok(plain)] = &find(&text)[..] else { panic!("{text}") };
+
     assert_eq!(plain.name, "Zoë O’Brien <zoe>");
     let one_line = text.replace('\n', " ");
     let twice = format!("{text}\n{}", quote_as_email(&text));
@@ -194,6 +198,7 @@ fn a_submission_survives_email_programs_and_word_processors() {
         assert_ne!(changed, text);
         assert_eq!(find(&changed), [Ok(plain.clone())], "{changed}");
     }
+
     let rows = grade_texts(&[&autocorrect(&text)]);
     assert!(rows[0].is_as_claimed && rows.len() == 1, "{rows:?}\n{}", autocorrect(&text));
 }
@@ -229,6 +234,7 @@ fn saved_unfinished_work_can_be_resumed() {
         3,
         1,
     );
+
     work.remove(&(lesson.cards.len() - 1));
     let text = saved_work("", &about, &lesson, &work);
     let Ok(found) = find(&text).pop().expect("there is one") else { panic!("{text}") };
@@ -286,6 +292,7 @@ fn write_class_submissions(folder: &Path) -> Vec<ExpectedRow> {
         OpenedLesson::custom_challenge(),
         OpenedLesson::built_in("leader-in-the-minority"),
     ];
+
     let full = [[0, 0, 1, 1, 4, 4], [0, 0, 1, 1, 4, 4], [0, 0, 1, 1, 1, 1], [0, 4, 3, 3, 2, 2]];
     let mut expected: Vec<ExpectedRow> = Vec::new();
     let mut texts: Vec<String> = Vec::new();
@@ -294,6 +301,7 @@ fn write_class_submissions(folder: &Path) -> Vec<ExpectedRow> {
         let delay_ms = index as u64 + 1;
         let opened = &lessons[kind];
         let full = full[kind];
+
         // In the lesson with three goals, the deliberately failing `attempt` still reaches one goal.
         let attempted = [0, full[1], u64::from(kind == 3), full[3], 0, full[5]];
         let name = format!("Learner {index:02}");
@@ -343,6 +351,7 @@ fn write_class_submissions(folder: &Path) -> Vec<ExpectedRow> {
                 (text[..text.len() / 2].to_string(), None, false)
             }
         };
+
         let equal_to = if (80..90).contains(&index) {
             vec![format!("Learner {:02}", index - 80)]
         } else {
@@ -351,6 +360,7 @@ fn write_class_submissions(folder: &Path) -> Vec<ExpectedRow> {
         expected.push(ExpectedRow { name, counts, is_as_claimed, equal_to });
         texts.push(text);
     }
+
     // Most submissions have their own file. The last ten share one file, separated by greetings.
     for (index, text) in texts[..90].iter().enumerate() {
         fs::write(folder.join(format!("{index:02}.txt")), text).unwrap();
@@ -377,11 +387,13 @@ fn run_grade_command(args: &[&str]) -> Output {
 fn a_hundred_submissions_are_graded_in_one_command() {
     let folder = create_empty_folder("class");
     let expected = write_class_submissions(&folder);
+
     // The output file may be in the submissions folder.
     fs::write(folder.join("marks.csv"), "").unwrap();
     fs::write(folder.join(".hidden"), "nothing").unwrap();
     let own = folder.with_extension("txt");
     fs::write(&own, CUSTOM_CHALLENGE).unwrap();
+
     let output = run_grade_command(&[folder.to_str().unwrap(), "--lesson", own.to_str().unwrap()]);
     assert_eq!(output.status.code(), Some(1), "some were changed");
     let mut table = csv::Reader::from_reader(&output.stdout[..]);
@@ -393,6 +405,7 @@ fn a_hundred_submissions_are_graded_in_one_command() {
             row[index.unwrap_or_else(|| panic!("there is no column {name}: {columns:?}"))]
                 .to_string()
         };
+
         let counts =
             ["right answers", "questions", "goals reached", "goals", "seeds passed", "seeds"];
         let counts: Vec<u64> = counts.iter().filter_map(|name| cell(name).parse().ok()).collect();
@@ -408,6 +421,7 @@ fn a_hundred_submissions_are_graded_in_one_command() {
                 .collect(),
         }
     });
+
     let mut rows: Vec<ExpectedRow> = rows.collect();
     rows.sort_by(|one, other| one.name.cmp(&other.name));
     for (row, expected) in rows.iter().zip(&expected) {

@@ -40,6 +40,7 @@ fn gradebook_lists_the_best_or_last_attempt_per_student() {
         graded_row("müller, zoë", "", "A", 2),
         graded_row("Zoe M", "7", "B", 5),
     ];
+
     let expected = |a| {
         [
             "name,id,attempts,A (out of 5),B (out of 5),note".into(),
@@ -47,6 +48,7 @@ fn gradebook_lists_the_best_or_last_attempt_per_student() {
             format!("Zoë Müller,7,3,{a},5,"),
         ]
     };
+
     assert_eq!(gradebook_lines(&rows, None, AttemptPolicy::Best), expected(4));
     let last = gradebook_lines(&rows, None, AttemptPolicy::Last);
     assert!(last[2].strip_prefix(&expected(2)[2]).is_some_and(|note| !note.is_empty()), "{last:?}");
@@ -60,6 +62,7 @@ fn moodle_grades_are_scaled_to_the_maximum_grade_column() {
         Some(sheet),
         AttemptPolicy::Best,
     );
+
     assert_eq!(
         filled[1..],
         [
@@ -77,6 +80,7 @@ fn canvas_gradebook_has_one_score_column_per_task() {
         Some(sheet),
         AttemptPolicy::Best,
     );
+
     assert_eq!(
         filled,
         [
@@ -102,12 +106,14 @@ fn missing_and_unlisted_students_are_reported_for_every_roster_format() {
             .filter(|row| !row.note.is_empty())
             .map(|row| (row.name.as_str(), row.note.as_str()))
             .collect();
+
         assert_eq!(
             noted,
             [("Pat O'Brien", "not on the class list"), ("Ann Away", "nothing was submitted")],
             "{list}"
         );
     }
+
     let error = ClassList::read(b"a,b,c\n1,2,3\n").unwrap_err();
     assert!(error.to_string().contains("no column has names"));
 }
@@ -129,6 +135,7 @@ fn a_list_of_names_is_read_whatever_they_contain() {
             );
         }
     }
+
     assert!(ClassList::read(b"Person,Number\nAda,1\nBen,2\n").is_err());
 }
 
@@ -174,6 +181,7 @@ fn question_statistics_report_error_counts_and_the_most_common_wrong_answer() {
             (it.question.as_str(), it.wrong, it.answered, it.most_common_wrong_answer.as_str())
         })
         .collect();
+
     assert_eq!(found, [("Does somebody lead?", 2, 3, "No")]);
 }
 
@@ -185,6 +193,7 @@ fn a_wrong_answer_stays_wrong_if_the_choices_are_swapped() {
         ("quiz", swapped.as_bytes()),
         ("work", quiz_submission(QUIZ_LESSON, "Bo", 1).as_bytes()),
     ])[0];
+
     assert_eq!(
         (row.score.as_ref().unwrap().answers.got, row.points, row.digest_status()),
         (0, Some(Fraction { got: 0, of: 1 }), "other version")
@@ -204,6 +213,7 @@ fn grade_command_fills_the_roster_and_fails_on_missing_students() {
         .args(["--gradebook", "best"])
         .output()
         .unwrap();
+
     assert!(
         String::from_utf8_lossy(&output.stdout).ends_with("\r\nA One,5\r\nAnn Away,\r\n"),
         "{output:?}"

@@ -78,9 +78,11 @@ fn the_stage_conceals_the_answer_while_a_question_is_open() {
             assert!(!player.guidance().conceals_outcome);
             session = player.go(Move::Next).unwrap().expect("there is a question");
         }
+
         assert!(player.guidance().conceals_outcome);
         let mut scene = session.scene();
         assert!(picture_says(session.lab(), &scene, answer), "{id}");
+
         scene.stage.conceal();
         assert!(!picture_says(session.lab(), &scene, answer), "{id}");
         assert!(!format!("{:?}", scene.stage.table()).contains(answer), "{id}");
@@ -94,6 +96,7 @@ fn the_page_and_the_worksheet_shuffle_choices_identically() {
     let lesson = lesson_without_tasks("the-code-that-lies");
     let (mut player, mut session) = LessonPlayer::begin(lesson.clone(), 0).unwrap();
     let mut moved = 0;
+
     for (card, question) in lesson.cards.iter().zip(worksheet_questions(&lesson)) {
         let offers: Vec<String> = player
             .card_view(&session)
@@ -103,6 +106,7 @@ fn the_page_and_the_worksheet_shuffle_choices_identically() {
             .into_iter()
             .map(|(text, _)| text)
             .collect();
+
         assert_eq!(offers, question.choices.iter().map(|it| it.text.clone()).collect::<Vec<_>>());
         let Prompt::Ask(faultline::play::lesson::Question {
             offers: faultline::play::lesson::Offers::Choices(written),
@@ -111,6 +115,7 @@ fn the_page_and_the_worksheet_shuffle_choices_identically() {
         else {
             panic!("it has choices")
         };
+
         moved += usize::from(written[0].text != offers[0]);
         session = player.go(Move::Next).unwrap().unwrap_or(session);
     }
@@ -125,6 +130,7 @@ fn every_task_has_a_hint_and_every_lesson_a_recap() {
             .cards
             .iter()
             .any(|card| matches!(&card.then, Prompt::Try(task) if task.hints.is_empty()));
+
         assert!(
             !lacks_hint && (lesson.steps.len() == 1 || !lesson.recap.is_empty()),
             "{}",
@@ -217,6 +223,7 @@ fn errors_in_several_steps_are_reported_together() {
         lines(&CUSTOM_LESSON.replace("spotlight", "spotlite").replace("allow crash", "allow crsh")),
         [5, 11]
     );
+
     assert_eq!(
         lines(
             &CUSTOM_LESSON
@@ -235,6 +242,7 @@ fn conspicuous_correct_answer_triggers_a_warning() {
             .map(|it| it.message)
             .collect::<String>()
     };
+
     assert_eq!(warnings(CUSTOM_LESSON), "");
     assert!(
         warnings(&CUSTOM_LESSON.replace("Right now", "Yes. It leads"))
@@ -253,10 +261,12 @@ fn selectors_are_accepted_in_place_of_node_ids() {
         goal not agreed: Nobody leads.\nsolution crash leader\n";
     let question = "ask Which?\nif fired commit leader: It commits\nif not leader term 1: It has a new term\n\
         if not leader: Nobody leads\n+0ms command c1 put x 1\n+1s answer So.\n";
+
     let pick = "ask Which rule?\npick rule leader\n+1s answer So.\n";
     for body in [task, question, pick] {
         assert_eq!(check(&format!("{head}{body}"), ALL), [], "{body}");
     }
+
     let refusal = |text: String| check(&text, ALL).remove(0).message;
     let other_node = task.replace("solution crash leader", "solution crash follower");
     assert!(refusal(format!("{head}{other_node}")).contains("does not allow that"));
@@ -296,6 +306,7 @@ fn no_challenge_solution_is_just_the_first_action_button() {
             _ => false,
         })
     };
+
     assert_eq!(CHALLENGES.iter().map(|it| it.id).filter(is_solved).collect::<Vec<_>>(), [""; 0]);
 }
 
@@ -327,10 +338,12 @@ fn is_goal_reached_with_frame_length(limit_ms: u64, frame_ms: u64) -> bool {
     );
     let (mut player, mut session) = LessonPlayer::begin(read(&text, ALL).unwrap(), 0).unwrap();
     session.act_from_text("fault s1 flip 1 5").unwrap();
+
     for _ in 0..2_000 / frame_ms {
         session.play_for(Span::from_ms(frame_ms), u64::MAX);
         player.follow(&session);
     }
+
     let is_done = player.card_view(&session).is_done;
     let key = Key::new(LessonRef::new(None, &text), read(&text, ALL).unwrap());
     let score = Replay::new(key.into(), player.record().work.clone()).finish().unwrap();
@@ -359,6 +372,7 @@ fn no_lesson_reveals_the_solution_of_a_challenge() {
             !all.is_empty() && all.iter().all(|action| times_shown(action) >= times(action))
         })
     };
+
     let ids: Vec<&str> = CHALLENGES.iter().filter(repeats).map(|it| it.id).collect();
     assert_eq!(ids, [""; 0]);
 }

@@ -19,9 +19,11 @@ fn homework_keeps_all_lesson_cards_but_omits_solutions() {
             LessonRef::new(None, text),
             "it is graded with the full text"
         );
+
         assert_eq!(without_solutions(&assigned), assigned);
         let [full, homework] = [text, &assigned].map(|text| read(text, ALL).unwrap().cards);
         assert_eq!(full.len(), homework.len(), "{}", listed.id);
+
         for (full, card) in full.iter().zip(&homework) {
             assert_eq!(full.script.to_string(), card.script.to_string(), "{}", listed.id);
             let Prompt::Try(task) = &card.then else { continue };
@@ -73,6 +75,7 @@ fn lms_package_has_one_item_per_task_and_a_shared_app() {
         hash: format!("/embed/learn/{id}"),
         is_challenge: id == "c",
     };
+
     let week = Lessons { title: "Week 1".into(), items: ["a", "b", "c"].map(item).into() };
     let mut zip = zip::ZipArchive::new(Cursor::new(week.zip(b"program"))).unwrap();
     let mut names: Vec<String> = zip.file_names().map(String::from).collect();
@@ -81,11 +84,13 @@ fn lms_package_has_one_item_per_task_and_a_shared_app() {
         zip.by_name(name).unwrap().read_to_string(&mut text).unwrap();
         text
     };
+
     let values = |xml: &str, tag: &str, attribute: &str| -> Vec<String> {
         let document = roxmltree::Document::parse(xml).unwrap();
         let nodes = document.descendants().filter(|node| node.tag_name().name() == tag);
         nodes.filter_map(|node| node.attribute(attribute).map(String::from)).collect()
     };
+
     let manifest = file("imsmanifest.xml");
     let mut listed = values(&manifest, "file", "href");
     listed.extend(["imsmanifest.xml".into(), "cmi5.xml".into()]);
@@ -101,6 +106,7 @@ fn lms_package_has_one_item_per_task_and_a_shared_app() {
         ["item-1.html", "item-2.html", "item-3.html"]
     );
     assert_eq!(values(&file("cmi5.xml"), "au", "masteryScore"), ["0.6", "0.6", "1.0"]);
+
     let page = file("item-2.html");
     assert!(
         page.contains("faultline.html#/embed/learn/b\"") && page.contains("&lt;b> &amp; co"),

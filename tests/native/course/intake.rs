@@ -85,6 +85,7 @@ fn students_are_identified_in_lms_exports_and_emails() {
         ("named-entities.html", &["Zoë Müller||right"]),
         ("decomposed-name.txt", &["Zoë Müller||right"]),
     ];
+
     for (file, expected) in cases {
         assert_eq!(row_summaries(&grade_fixtures(&[file])), expected, "{file}");
     }
@@ -97,6 +98,7 @@ fn grading_a_folder_reads_form_exports_and_skips_earlier_results() {
     for file in ["forms.csv", "late.txt"] {
         fs::copy(fixture_path("forms-folder").join(file), folder.join(file)).unwrap();
     }
+
     fs::write(folder.join("marks.csv"), csv(&grade_fixtures(&["canvas.zip"]))).unwrap();
     let output =
         Command::new(env!("CARGO_BIN_EXE_faultline")).arg("grade").arg(&folder).output().unwrap();
@@ -117,10 +119,12 @@ fn file_without_a_submission_produces_an_error_row() {
         ("__MACOSX/._work", b"x"),
         ("A One_9_assignsubmission_file/work.txt", good.as_bytes()),
     ]);
+
     let rtf = fs::read(fixture_path("textedit.rtf")).unwrap();
     let rows =
         grade_files(&[("all.zip", &archive), ("cut.zip", &archive[..60]), ("work.rtf", &rtf)]);
     assert_eq!(row_summaries(&rows), ["Ann Ill|7|", "Bo Pdf|8|", "A One|9|right", "||", "||"]);
+
     for (row, why) in rows.iter().zip(["no submission", "PDF", "", "damaged", "RTF"]) {
         assert!(row.note.contains(why), "{row:?}");
     }
@@ -133,6 +137,7 @@ fn grading_reports_missing_lessons_and_accepts_reworded_lessons() {
         alone.score.is_none() && alone.note.contains("add the file of that lesson"),
         "{alone:?}"
     );
+
     for lesson in ["own-title-lesson.txt", "own-title-lesson-reworded.txt"] {
         let row = &grade_fixtures(&["own-title-hand-in.txt", lesson])[0];
         let score = row.score.as_ref().unwrap();
@@ -159,12 +164,14 @@ fn many_duplicate_submissions_share_a_group_id_and_truncated_name_list() {
         (0..40).map(|number| one.replace("A One", &format!("Student {number}"))).collect();
     let mut grading = Grading::default();
     grading.add("all.txt", &all);
+
     let mut reports = Vec::new();
     faultline::play::jobs::run(&mut grading, 3, |grading| {
         reports.push(grading.progress());
         std::ops::ControlFlow::Continue(())
     });
     assert_eq!(reports, (1..=40).map(|done| (done, 40)).collect::<Vec<_>>());
+
     let rows = grading.rows();
     assert!(rows.iter().all(|row| row.equal_to.len() == 20 && row.group == Some(1)));
     assert_eq!(rows, grade_files(&[("all.txt", all.as_bytes())]), "threads change nothing");
@@ -205,12 +212,14 @@ fn check_warns_about_misleading_lesson_text() {
             .message
             .contains("also called `two-bosses`")
     );
+
     assert_eq!(
         warnings(&fixture_text("hash-in-text.txt")).iter().map(|it| it.line).collect::<Vec<_>>(),
         [4]
     );
     assert_eq!(warnings(&fixture_text("link-in-text.txt")), []);
     assert_eq!(warnings(&fixture_text("link-in-text.txt").replace("first.", "and #2.")).len(), 1);
+
     for name in ["allow-word.txt", "pick-rule-word.txt"] {
         assert_eq!(check(&fixture_text(name), ALL), [], "{name}");
     }

@@ -34,6 +34,7 @@ fn play_lesson(id: &str, wrong: bool) -> Vec<CardView> {
     let (mut player, mut session) = LessonPlayer::begin(lesson.clone(), 0).unwrap();
     let key = Key::new(LessonRef::default(), lesson);
     let mut seen = Vec::new();
+
     loop {
         let before = player.card_view(&session);
         if let Some(question) = &before.question {
@@ -45,6 +46,7 @@ fn play_lesson(id: &str, wrong: bool) -> Vec<CardView> {
                 end,
                 "{id}: nobody sees the future before they have answered"
             );
+
             assert!(session.act_from_text("crash n1").is_err());
             let is_right = |shown: usize| {
                 let mut choices = (0..).map_while(|choice| key.choice(seen.len(), choice));
@@ -52,19 +54,23 @@ fn play_lesson(id: &str, wrong: bool) -> Vec<CardView> {
                 let choice = choices.find(|it| session.lab().with_node_names(it.0) == *offer);
                 choice.unwrap_or_else(|| panic!("{id}: “{offer}” is not in the key")).1
             };
+
             let choice = (0..question.offers.len()).find(|choice| is_right(*choice) != wrong);
             player.choose(choice.expect("there are both kinds"), &mut session).unwrap();
             assert!(!player.card_view(&session).is_done);
+
             while !player.follow(&session) {
                 session.play_for(Span::from_ms(100), 100_000);
             }
         }
+
         if before.task.is_some() {
             assert!(!before.is_done);
             session = player.go(Move::ShowHow).unwrap().unwrap();
             while player.is_auditing() {
                 player.examine();
             }
+
             let pace = Span(player.time_scale().us() / 50).max(Span::from_ms(200));
             for _ in 0..10_000 {
                 session.play_for(pace, 100_000);
@@ -74,8 +80,10 @@ fn play_lesson(id: &str, wrong: bool) -> Vec<CardView> {
                     break;
                 }
             }
+
             while player.examine() {}
         }
+
         let after = player.card_view(&session);
         assert!(after.is_done, "{id}, “{}”", after.heading);
         seen.push(after);
@@ -96,6 +104,7 @@ fn play_to_the_end(tasks: &[Listed], wrong: bool) {
     let is_sampled = |listed: &Listed| {
         sample.contains(&listed.lab) && listed.minutes <= 15 && !is_slow(listed.id)
     };
+
     for listed in tasks.iter().filter(|listed| effort(is_sampled(listed), true)) {
         let seen = play_lesson(listed.id, wrong);
         let outcomes = seen.iter().filter_map(|shown| shown.question.as_ref()?.outcome.as_ref());
@@ -105,6 +114,7 @@ fn play_to_the_end(tasks: &[Listed], wrong: bool) {
                 (!wrong, wrong),
                 "{outcome:?}"
             );
+
             assert!(
                 !wrong || outcome.reply.is_some(),
                 "{}: no reply to “{}”",
@@ -112,6 +122,7 @@ fn play_to_the_end(tasks: &[Listed], wrong: bool) {
                 outcome.said
             );
         }
+
         let tasks = seen.iter().filter_map(|shown| shown.task.as_ref());
         assert!(tasks.into_iter().all(|task| task.goals.iter().all(|goal| goal.is_reached)));
     }
@@ -138,6 +149,7 @@ fn an_error_has_a_line_number_and_a_suggestion() {
         ask What now?\nif agreed: All is well.\nif not agreed: Nobody leads.\n+0ms crash leader\n+50ms answer Nobody.\n\
         step Two\nwhen agreed: try Crash somebody.\nallow crash\ngoal not agreed: Nobody leads.\nsolution crash leader\nattempt crash follower\n";
     assert_eq!(format_errors(&check(good, ALL)), "");
+
     for (from, to, line, expected) in [
         ("lesson Two\n", "", 1, "begins with `lesson`"),
         ("ask What", "aks What", 5, "did you mean `ask`"),
@@ -194,14 +206,17 @@ fn a_missed_goal_is_reported_with_the_deciding_event() {
     let missed =
         |player: &LessonPlayer, session: &Session| player.card_view(session).task.unwrap().missed;
     let (mut player, mut session) = LessonPlayer::begin(lesson.clone(), 0).unwrap();
+
     session.play_for(Span::from_secs(4), 100_000);
     player.follow(&session);
     assert_eq!(missed(&player, &session), None, "nobody has tried anything");
+
     let (mut player, mut session) = LessonPlayer::begin(lesson, 0).unwrap();
     session.act_from_text("crash leader").unwrap();
     session.play_for(Span::from_secs(1), 100_000);
     player.follow(&session);
     assert_eq!(missed(&player, &session), None, "there is time left");
+
     session.play_for(Span::from_secs(3), 100_000);
     player.follow(&session);
     let missed = missed(&player, &session).expect("a new leader was elected");
@@ -219,12 +234,15 @@ fn player_rejects_a_seed_dependent_solution_and_shows_the_failing_run() {
     session.act_from_text("crash n4").unwrap();
     session.play_for(Span::from_secs(1), 100_000);
     player.follow(&session);
+
     let shown = |player: &LessonPlayer, session: &Session| player.card_view(session).task.unwrap();
     assert!(shown(&player, &session).goals[0].is_reached);
     while player.examine() {}
+
     let seeds = shown(&player, &session).seeds.expect("other seeds are tried");
     assert!(seeds.has_failed && seeds.passed < 8, "{seeds:?}");
     let missed = seeds.missed.expect("a goal was missed");
+
     // With the failing seed, n4 is not the leader, so crashing n4 never leaves the cluster without a leader.
     assert_eq!((missed.goal.as_str(), missed.event), ("Nobody leads.", None));
     let mut other = player.go(Move::Failed).unwrap().expect("there is such a run");
@@ -256,6 +274,7 @@ fn a_goal_can_be_reached_when_no_event_is_pending() {
     for node in ["n1", "n2", "n3"] {
         session.act_from_text(&format!("crash {node}")).unwrap();
     }
+
     while session.next_at().is_some() {
         session.step();
     }
@@ -296,14 +315,17 @@ fn missed_questions_are_asked_until_they_are_right_and_the_work_keeps_the_first_
         let mut asked = 0;
         let mut next = player.review().unwrap();
         assert!(choice > 1 || !missed.is_empty());
+
         while let Some(mut session) = next {
             player.choose(choice, &mut session).unwrap();
             asked += 1;
             next = player.go(Move::Next).unwrap();
         }
+
         let work = player.record().work.clone();
         assert_eq!((asked, &work), (missed.len(), &*first_work.get_or_insert(work.clone())));
     }
+
     assert!(player.missed_questions().is_empty());
 }
 

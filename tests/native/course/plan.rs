@@ -44,6 +44,7 @@ fn lab_notes_consist_of_four_plain_text_lists() {
         assert_eq!(listed + HEADINGS.len(), lines, "{}", lab.id);
         assert!(notes.iter().all(|chapter| chapter.items.len() >= 2), "{}", lab.id);
     }
+
     assert_eq!(notes_of("nothing"), None);
 }
 
@@ -57,6 +58,7 @@ fn weekly_schedule_lists_every_lab_in_course_order() {
         let most = weeks.iter().map(|labs| labs.len()).max().unwrap_or_default();
         assert!(most <= LISTING.len().div_ceil(count) + 1, "{count} weeks: {most} labs in one");
     }
+
     assert_eq!(weeks(0).len(), *WEEKS.start());
     assert_eq!(weeks(99).len(), LISTING.len());
 }
@@ -94,6 +96,7 @@ fn course_headings_are_nonempty_and_list_labs_in_order() {
             met.push(lab);
         }
     }
+
     let labs: Vec<&str> = LISTING.iter().map(|lab| lab.id).collect();
     assert_eq!(met, labs[..met.len()], "the labs of the text come first, in its order");
     assert!(LISTING[met.len()..].iter().all(|lab| lab.section != LISTING[met.len() - 1].section));
@@ -196,11 +199,13 @@ fn search_finds_a_lab_by_a_term_that_it_demonstrates() {
         ("rate limit", "shed"),
         ("two generals", "request"),
     ];
+
     for (query, lab) in cases {
         assert!(search(query).labs.iter().any(|it| it.id == lab), "{query}");
         assert!(search(query).tasks.iter().any(|it| it.topic == lab), "{query}");
     }
     assert_eq!(search(" Retries ").labs[0].id, "retry");
+
     for query in ["", "?!", "raft zebra", "时钟"] {
         assert_eq!(search(query), Matches::default(), "{query}");
     }

@@ -45,6 +45,7 @@ fn a_corrected_lesson_marks_what_the_students_chose() {
             rows[1].is_as_claimed,
         )
     };
+
     let edit = |old, new| LESSON.replace(old, new).replace("#\nbut", "#");
     for (old, new, points, is_verified) in [
         (choices, swapped, Some(vec![2, 7]), true),
@@ -55,6 +56,7 @@ fn a_corrected_lesson_marks_what_the_students_chose() {
     ] {
         assert_eq!(marks(&[&edit(old, new)]), (points, is_verified), "{new}");
     }
+
     for (old, new, points) in
         [("How many", "How often do", [2, 7]), ("attempts 6", "attempts 5", [1, 8])]
     {

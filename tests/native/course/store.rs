@@ -388,6 +388,7 @@ fn work_that_a_release_saved_under_several_names_stays_with_them() {
             Key::program("two-phase-commit", Some(name), 0),
             Key::done("slow-or-wrong"),
         ];
+
         let values = keys.map(|key| store.get(store.desk(), &key).unwrap_or_default());
         (
             store.name().unwrap(),

@@ -36,6 +36,7 @@ fn start_and_submit(
         about.seed = Some(seed);
         lesson = seeded;
     }
+
     let lesson = if is_homework { lesson.without_solutions() } else { lesson };
     let work = match (&lesson.outage, &lesson.cards[0].then) {
         (Some(outage), _) => {
@@ -53,6 +54,7 @@ fn start_and_submit(
             }
         }
     };
+
     let key = Rc::new(Key::new(about, lesson));
     let work = Work::from([(0, work)]);
     write("Ada & Ben", &key, &work, &Replay::new(key.clone(), work.clone()).finish().unwrap())
@@ -68,6 +70,7 @@ fn every_kind_of_task_starts_and_is_graded_with_every_option() {
         (None, OWN_ASSIGNMENT),
         (None, include_str!("../../released/f98ab79d/own/outage.txt")),
     ];
+
     for (id, text) in tasks {
         for (is_homework, has_name_seed) in
             [(false, false), (false, true), (true, false), (true, true)]
@@ -100,6 +103,7 @@ fn the_command_line_creates_a_submission_that_earns_its_stated_points() {
     let lesson = read(OWN_ASSIGNMENT, ALL).unwrap();
     let solution = &lesson.cards[0].assignment().unwrap().solution.as_ref().unwrap().text;
     fs::write(folder.join("task.txt"), without_solutions(OWN_ASSIGNMENT)).unwrap();
+
     let right = format!("# Mine\n{solution}").replace('\n', "\r\n");
     let cases: [(&str, &str, &[&str], Option<bool>); 5] = [
         ("task.txt", right.as_str(), &["Zoë Müller"][..], Some(true)),
@@ -108,16 +112,19 @@ fn the_command_line_creates_a_submission_that_earns_its_stated_points() {
         ("task.txt", &right, &[" "], None),
         ("nobody-leads", &right, &["Zoë Müller"], None),
     ];
+
     for (task, program, arguments, is_full) in cases {
         fs::write(folder.join("mine.py"), program).unwrap();
         let mut run = Command::new(env!("CARGO_BIN_EXE_faultline"));
         run.args(["run", task, "--program", "mine.py", "--submit"]).args(arguments);
+
         let output = run.current_dir(&folder).output().unwrap();
         assert_eq!(
             output.status.code(),
             Some(is_full.map_or(2, |it| i32::from(!it))),
             "{output:?}"
         );
+
         let Some(is_full) = is_full else { continue };
         let row =
             grade_files(&[("task.txt", OWN_ASSIGNMENT.as_bytes()), ("work.txt", &output.stdout)])

@@ -30,6 +30,7 @@ fn pressed(lab: &'static Lab) -> impl Iterator<Item = (SuggestedAction, Session)
         session.seek_time(Time(1_000_000));
         session
     };
+
     let mut actions = start().scene().stage.acts;
     actions.iter_mut().for_each(|action| action.label = lab.with_node_names(&action.label));
     actions.into_iter().filter_map(move |action| {
@@ -67,11 +68,13 @@ fn a_press_with_several_inputs_is_moved_and_undone_as_a_whole_after_a_reload() {
     let (action, session) = pressed(&heartbeat::LAB).find(|it| has_several_faults(&it.0)).unwrap();
     let mut session = reloaded(&session);
     assert_eq!((session.scene().faults.len(), faults(&session).len()), (action.inputs.len(), 1));
+
     let before = Presses::of(&session);
     assert_eq!(before.updated(&session), None);
     let mut undone = reloaded(&session);
     undone.undo().unwrap();
     assert_eq!(before.updated(&undone), Some(Presses::default()));
+
     session.move_press(&before.all()[0], Time(500_000)).unwrap();
     let after = before.updated(&session).unwrap();
     let [press] = after.all() else { panic!("{after:?}") };

@@ -33,6 +33,7 @@ fn bit_flip_is_shown_as_detected_only_after_a_read() {
     };
     let unread = scene_at(script, 1_500);
     let read = scene_at(script, 2_100);
+
     assert!(picture_texts(&unread).contains("Not read yet"), "{}", picture_texts(&unread));
     assert!(picture_texts(&read).contains("Repaired bit 5"), "{}", picture_texts(&read));
     assert_eq!((shows_detection(&unread), shows_detection(&read)), (false, true));
@@ -47,6 +48,7 @@ fn steady_load_label_shows_the_configured_rate() {
             assert!(texts.contains(label), "{lab} at {ms} ms: {texts}");
         }
     }
+
     let texts = picture_texts(&scene_at("lab health seed=1", 5_600));
     assert!(texts.contains("Users 40 pages/s"), "{texts}");
     let overloaded = scene_at("lab shed seed=1 policy=bounded threads=1 work_ms=50 rate=40", 4_990);

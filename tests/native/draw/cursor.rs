@@ -25,6 +25,7 @@ fn horizontal_cursor_movement_visits_exactly_the_events_of_one_node() {
     let own = marks.range(0..marks.len()).filter(|(_, mark)| mark.node == Some(nodes[1]));
     let own: Vec<StepIndex> = own.map(|(step, _)| step).collect();
     let mut cursor = Cursor::at(marks, nodes[1], 0).toward(marks, &nodes, Direction::First);
+
     let mut seen = vec![cursor.step.unwrap()];
     loop {
         let next = cursor.toward(marks, &nodes, Direction::After);
@@ -34,6 +35,7 @@ fn horizontal_cursor_movement_visits_exactly_the_events_of_one_node() {
         cursor = next;
         seen.push(cursor.step.unwrap());
     }
+
     assert_eq!(seen, own);
     assert_eq!(cursor, cursor.toward(marks, &nodes, Direction::Last));
     let back = cursor.toward(marks, &nodes, Direction::Before);
@@ -50,6 +52,7 @@ fn vertical_cursor_movement_selects_a_nearby_event_on_the_adjacent_node() {
     assert_eq!(below.node, nodes[1]);
     assert_eq!(marks.get(below.step.unwrap()).unwrap().node, Some(nodes[1]));
     assert_eq!(below.toward(marks, &nodes, Direction::Up).node, nodes[0]);
+
     assert_eq!(
         cursor.toward(marks, &nodes, Direction::Up),
         cursor,

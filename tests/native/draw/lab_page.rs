@@ -47,6 +47,7 @@ fn sequence_diagram_collapses_heartbeats_but_not_crashes() {
         };
         Sequence::new(&raft::LAB, &scene, &steps, options).rows
     };
+
     let folded: Vec<String> = rows(true).iter().map(|row| row.description()).collect();
     assert!(folded[folded.len() - 2].ends_with("rounds of heartbeats from n4"), "{folded:#?}");
     assert_eq!(folded[folded.len() - 1], "Kill n4");
@@ -65,6 +66,7 @@ fn node_caption_shows_the_role_and_known_leader() {
             .map(|line| line.text)
             .collect::<Vec<_>>()
     };
+
     assert_eq!(lines(raft_session_at("", 900), "n4"), ["Leader", "term 1"]);
     assert_eq!(lines(raft_session_at("", 900), "n1"), ["Follower", "follows n4"]);
     assert_eq!(
@@ -98,6 +100,7 @@ fn write_in_a_minority_partition_is_replicated_but_not_committed() {
             ))
         })
         .collect();
+
     assert_eq!(holders, [("n1".to_string(), false), ("n4".to_string(), false)]);
 }
 
@@ -137,6 +140,7 @@ fn failed_requests_appear_on_the_timeline_only_after_the_fault() {
         5_000,
     )
     .scene();
+
     let scale = TimeScale::for_run(scene.time, None);
     assert_eq!(scale.to, Time(5_000_000));
     let bars = scale.request_bars(&scene.requests, 900.0);

@@ -13,6 +13,7 @@ fn the_legend_explains_exactly_what_is_on_the_stage() {
         legend(&session.scene()).into_iter().map(|(_, means)| means).collect()
     };
     session.seek_time(Time::ZERO + Span::from_ms(290));
+
     let before = means(&session);
     assert!(before.contains(&"leader".to_string()) && !before.contains(&"crashed".to_string()));
     session.follow_script(100_000);

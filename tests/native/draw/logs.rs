@@ -89,6 +89,7 @@ fn the_columns_cover_every_index_and_the_shapes_stay_in_their_area() {
                         }
                         Shape::Line { .. } | Shape::Crown { .. } => true,
                     };
+
                     assert!(fits, "{run} {ms} {stage:?}: {shape:?}");
                 }
             }
@@ -107,6 +108,7 @@ fn a_client_that_reaches_both_sides_is_beyond_the_end_of_the_wall() {
             assert!(is_beyond, "{stage:?}: {client:?}, {start:?} to {end:?}");
         }
     }
+
     assert_eq!(ring(&scene, STAGES[0]).borders.len(), 1);
 }
 

@@ -42,6 +42,7 @@ fn a_message_at_a_paused_node_is_labelled_as_unread() {
         7_373,
         "message",
     );
+
     let labels = shapes.iter().filter_map(|(_, shape)| match shape {
         MarkShape::Text { text, .. } => Some(text.starts_with("Unread")),
         _ => None,

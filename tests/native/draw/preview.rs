@@ -18,6 +18,7 @@ fn every_lab_thumbnail_is_small_and_shows_all_nodes() {
             let bottom = number("y") + number("height");
             assert!(top > 1 && bottom < HEIGHT - 1, "{}: from {top} to {bottom}", lab.id);
         }
+
         let mut session = Session::new(Setup::new(lab, 1)).unwrap();
         session.seek_time(BEGIN);
         assert_eq!(nodes.len(), session.scene().nodes.len(), "{}", lab.id);

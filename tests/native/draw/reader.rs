@@ -46,11 +46,14 @@ fn diagram_shades_an_outage_caused_by_overload() {
     let mut session = Session::new(setup).unwrap();
     let to = Time(4_000_000);
     session.seek_time(to);
+
     let scene = session.scene();
     assert!(scene.service.failed);
     assert!(scene.faults[0].what.starts_with("200 requests/s"), "{:?}", scene.faults);
+
     let diagram = DiagramReader::default().read(&mut session, &scene, Time(0), to);
     let [failing] = &diagram.failing[..] else { panic!("{:?}", diagram.failing) };
+
     assert!(failing.from < Time(2_000_000) && failing.lasts, "{failing:?}");
     assert_eq!(failing.text, "requests of the last second fail");
 }
@@ -64,6 +67,7 @@ fn diagram_shades_unanswered_requests_as_an_outage_except_during_startup() {
     for (name, value) in params.into_iter().chain(spans) {
         setup.set_param(name, value).unwrap();
     }
+
     let mut session = Session::new(setup).unwrap();
     let mut failing = |to: Time| {
         session.seek_time(to);
@@ -71,9 +75,11 @@ fn diagram_shades_unanswered_requests_as_an_outage_except_during_startup() {
         let diagram = DiagramReader::default().read(&mut session, &scene, Time(0), to);
         (scene.service.failed, diagram.failing)
     };
+
     assert_eq!(failing(Time(400_000)), (false, Vec::new()));
     let (failed, shaded) = failing(Time(8_000_000));
     let [stretch] = &shaded[..] else { panic!("{shaded:?}") };
+
     // The failure starts when the first requests have waited five seconds. Sixty arrive per second.
     let begins = Time(5_000_000)..Time(5_100_000);
     assert!(failed && begins.contains(&stretch.from), "{stretch:?}");

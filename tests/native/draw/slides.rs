@@ -44,10 +44,12 @@ fn slides_cover_the_initial_state_and_each_change_in_numbered_order() {
         turning += usize::from(step.time > Time::ZERO && step.is_turning_point());
     })
     .expect("it starts");
+
     let (pictures, all) = render_series(scenario, Moments::Changes);
     assert_eq!((pictures.len(), all), (turning + 1, turning + 1));
     assert_eq!(pictures[0].name, "lab-01");
     assert!(pictures.iter().map(|picture| &picture.name).is_sorted());
+
     let crash = pictures.iter().find(|picture| picture.caption.starts_with("1.000 s"));
     let caption = &crash.expect("a node crashes at that time").caption;
     assert!(caption.contains("The leader n") && caption.contains(" crashes."), "{caption}");
@@ -65,6 +67,7 @@ fn headline_change_adds_a_slide_unless_only_numbers_differ() {
         let words = sentence.split_inclusive('.').next().unwrap_or_default().split(' ');
         words.filter(|word| word.parse::<u64>().is_err()).collect::<Vec<_>>().join(" ")
     };
+
     let sentences: Vec<String> = pictures.iter().map(sentence).collect();
     assert!(sentences.len() > 2, "{sentences:#?}");
     assert!(sentences.windows(2).all(|two| two[0] != two[1]), "{sentences:#?}");
@@ -104,6 +107,7 @@ fn slides_of_every_lab_use_portable_svg_and_large_text() {
             for word in ["var(", "url(", "rgb(", "color-mix", "class=", "style="] {
                 assert!(!svg.contains(word), "{name}: {word}");
             }
+
             let document = roxmltree::Document::parse(&svg).expect("it is XML");
             for shape in document.descendants().filter(roxmltree::Node::is_element) {
                 assert!(shapes.contains(shape.tag_name().name()), "{name}: {shape:?}");
@@ -128,6 +132,7 @@ fn text_elements<'a>(
             |name| text.attribute(name).map_or(0.0, |value| value.parse().expect("a number"));
         let mut size: f64 = number("font-size");
         let mut x: f64 = number("x");
+
         let mut y: f64 = number("y");
         for group in text.ancestors().filter_map(|group| group.attribute("transform")) {
             let numbers: Vec<f64> =
@@ -137,6 +142,7 @@ fn text_elements<'a>(
             x = x * scale + left;
             y = y * scale + top;
         }
+
         (size, x, y, text.text().unwrap_or_default())
     })
 }
@@ -149,6 +155,7 @@ fn each_say_line_gets_one_picture_in_order() {
         slide.scene().nodes.iter().all(|node| node.condition == faultline::sim::Condition::Up)
     };
     assert_eq!((slides.iter().map(is_all_up).collect::<Vec<_>>(), count), (vec![true, false], 2));
+
     let all = [Moments::Changes, Moments::Sentences].map(|moments| render_series(text, moments).0);
     for pictures in all.into_iter().chain([pictures("lab", &slides)]) {
         let showing = |caption: &str| -> Vec<usize> {

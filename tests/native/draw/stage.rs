@@ -104,6 +104,7 @@ fn labels_crossed_by_wires(picture: &Picture) -> BTreeSet<&str> {
             points.extend(steps.map(|point| point.moved(mark.at.x, mark.at.y)));
         }
     }
+
     let texts = picture.marks.iter().filter(|mark| mark.key.0.0 == "node").filter_map(|mark| {
         let MarkShape::Text { text, .. } = &mark.ink else { return None };
         let area = mark.area().inset(1.0);
@@ -137,10 +138,12 @@ fn stream_dots_move_forward_and_backward_with_the_playhead() {
         let marks = picture(&session.scene(), 1_376.0, 520.0).marks;
         marks.into_iter().filter(|mark| mark.key.0.0 == "stream").collect::<Vec<_>>()
     };
+
     let before = dots_at(2_000);
     let after = dots_at(2_020);
     let again = dots_at(2_000);
     assert_eq!(before, again);
+
     let moves = before
         .iter()
         .filter_map(|dot| Some(after.iter().find(|it| it.key == dot.key)?.at.x - dot.at.x));
@@ -161,6 +164,7 @@ fn stage_marks_a_node_with_a_cut_link_that_it_uses() {
             .filter(|mark| matches!(mark.ink, MarkShape::Sign { sign: Sign::Cut, .. }))
             .count()
     };
+
     assert_eq!((cuts_at(900), cuts_at(1_500)), (0, 2));
 }
 
@@ -241,10 +245,12 @@ fn queue_selects_the_clicked_request_and_defaults_to_the_first() {
     let script: Script = "lab shed seed=1 policy=none rate=200".parse().expect("the text is valid");
     let mut session = Session::play_script(&script).expect("the setup is valid");
     session.seek_time(Time::ZERO + Span::from_secs(2));
+
     let Picture { touches, .. } = picture(&session.scene(), 1_376.0, 520.0);
     let queue =
         touches.iter().find(|target| target.within.len() > 10).expect("many requests are queued");
     assert_eq!(queue.touch, queue.within[0].1);
+
     for (area, touch) in &queue.within {
         assert_eq!(queue.at(Point { x: area.left + 2.0, y: area.bottom - 2.0 }), touch);
     }

@@ -37,6 +37,7 @@ fn an_idle_link_is_not_a_stream() {
     let text = "lab breaker seed=1 rate=1000 threads=100\n2s pause s1\n4s stop\n";
     let mut session = Session::play_script(&text.parse().unwrap()).unwrap();
     session.seek_time(Time(3_900_000));
+
     let since = Time(2_900_000);
     let now = session.clock();
     let steps = session.marks().between(since, now);

@@ -105,6 +105,7 @@ fn an_update_keeps_true_assertions() {
         r#"shows "crash s1" in section faults"#,
         "never anything in section violations",
     ];
+
     let case = format!("{BREAKER}{}\n", lines.join("\n"));
     assert_eq!(update(&case), Ok(case));
 }
@@ -151,6 +152,7 @@ fn of_two_opposite_assertions_an_update_accepts_at_most_one() {
         ["2", "red", "wrong", "sign", "dots", "anything", "\"Crashed\"", "\"", "é", "in", "s1"];
     let case = "# Why.\nlab breaker seed=1\n1ms crash s1\n2ms stop\n";
     let vocabulary = Vocabulary::of(&lab_folder("breaker"));
+
     let mut accepted = 0;
     for seed in 0..300 {
         let mut rng = Rng::new(seed, Purpose::Outside(1), 0);
@@ -164,6 +166,7 @@ fn of_two_opposite_assertions_an_update_accepts_at_most_one() {
         assert!(shows.is_err() || never.is_err(), "{rest}");
         accepted += usize::from(shows.is_ok() || never.is_ok());
     }
+
     assert!(accepted > 20, "{accepted}");
 }
 

@@ -31,6 +31,7 @@ fn parameters_shown_beside_the_stage_are_live_or_replay_a_choice() {
                 lab.id
             );
         }
+
         // A lab with a load parameter shows it first among the controls beside the stage.
         let rate = lab.params.iter().any(|param| param.name == path::params::RATE.name);
         assert_eq!(lab.beside_stage.first() == Some(&"rate"), rate, "{}", lab.id);
@@ -49,10 +50,12 @@ fn lab_lists_only_supported_commands_and_faults_for_each_node() {
     assert!(
         names(lab.commands_of(gateway)).contains(&"off recommendations|reviews|delivery|wallet")
     );
+
     let mut run = Setup::new(lab, 1).start().unwrap();
     run_until(run.as_mut(), Time::ZERO);
     let refused = run.apply(&Input::Command(NodeId::new('s', 1), "off reviews".into()));
     assert_eq!(refused.unwrap_err().0, "s1 has no toggles; only g1 does");
+
     let refused = run.apply(&Input::Fault(client, "failing 100%".into()));
     assert_eq!(refused.unwrap_err().0, "c1 does no work of its own; servers do");
     assert_eq!(path::SLOW.example(), "slow 200ms");

@@ -51,6 +51,7 @@ impl WitnessRun {
                 .filter(|change| change.field == field)
                 .map(|it| (step.time, &it.new))
         });
+
         let number = |(time, value): (Time, &Value)| match value {
             Value::Number(number) => (time, *number),
             other => panic!("{field} is {other}"),
@@ -223,6 +224,7 @@ fn ls_5_server_oscillates_between_serving_and_shedding_all_requests() {
         .map(|second| served.iter().filter(|time| time.0 / 1_000_000 == second).count())
         .collect();
     let turns = by_second.windows(2).filter(|two| two[0].abs_diff(two[1]) > 50).count();
+
     assert!(turns > 12, "{by_second:?}");
     // A load balancer's health check is shed like any other request.
     let asks = |step: &&Step| matches!(&step.cause, Cause::Input { input: Input::Command(..), .. });

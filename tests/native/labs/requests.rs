@@ -35,6 +35,7 @@ fn a_queued_or_running_request_can_be_dropped_without_a_reply() {
         let gone = format!("request {} is not at {}", request.number, request.node);
         assert_eq!(inject_request_fault(run.as_mut(), request, "drop it"), Err(gone));
     }
+
     let lasts = |fault: &FaultRecord| fault.present && fault.what.contains("drop");
     assert!(!run.faults().iter().any(lasts), "{:?}", run.faults());
 }

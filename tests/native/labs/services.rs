@@ -43,6 +43,7 @@ fn scenario_actions_start_within_6s_and_playback_ends_within_120s() {
                 Some(time) => time.parse().expect("the scenario starts with a time"),
                 None => Span::ZERO,
             };
+
             let end =
                 run_script(&script, Limits::default()).expect("the script is valid").run.now();
             let on_screen = |span: Span| span.us() / tempo.us().max(1);
@@ -57,6 +58,7 @@ fn scenario_actions_start_within_6s_and_playback_ends_within_120s() {
             }
         }
     }
+
     assert!(slow.is_empty(), "{}", slow.join("\n"));
 }
 
@@ -94,6 +96,7 @@ fn all_failures_are_marked_recovered_when_a_scenario_ends_healthy() {
             if scene.failures.last().is_some_and(|(_, until)| *until >= outcome.time) {
                 continue;
             }
+
             for fault in &scene.faults {
                 let last = |stage| fault.history.iter().rposition(|it| it.stage == stage);
                 let over = last(FaultStage::Recovered) >= last(FaultStage::Failure);
@@ -120,6 +123,7 @@ fn harmful_load_settings_and_leaks_are_reported_as_faults() {
         ));
         let fault = scene.faults.iter().find(|fault| fault.what == what);
         let fault = fault.unwrap_or_else(|| panic!("{lab}/{scenario}: {:?}", scene.faults));
+
         // Restarts keep the leak under control, so users barely notice it.
         let worst = if scenario == "a-leak-is-lived-with" { Detected } else { Failure };
         for stage in [Introduced, Activated, Error, worst, Recovered] {
@@ -166,6 +170,7 @@ fn repeated_restarts_back_off_exponentially() {
     let times: Vec<Time> = story.steps.iter().filter(orders).map(|step| step.time).collect();
     let waits: Vec<u64> =
         times.windows(2).map(|pair| pair[1].since(pair[0]).us() / 1_000_000).collect();
+
     assert!(waits.len() >= 4, "{waits:?}");
     for (wait, least) in waits.iter().zip([1, 2, 4, 8, 16, 30]) {
         // Allow one more second, because each restart also waits for the server to start and for a check to fail.
@@ -186,12 +191,14 @@ fn simulate_outage(settings: &str) -> (usize, Option<Time>, usize) {
         let request = matches!(&step.cause, Cause::Deliver(message) if message.kind == "Request");
         request && step.time > Time(1_000_000) && step.node.is_some_and(|id| id.to_string() == "s1")
     };
+
     let rules = find("breaker").unwrap().rulebook();
     let fired = |rule: &str| -> Vec<Time> {
         assert!(rules.get(rule).is_some(), "the lab has no rule {rule}");
         let fires = |step: &&Step| step.fired.iter().any(|firing| firing.rule == rule);
         story.steps.iter().filter(fires).map(|step| step.time).collect()
     };
+
     let opened = fired("trip_failures").first().copied();
     (story.steps.iter().filter(reaches).count(), opened, fired("refuse_open").len())
 }
@@ -233,6 +240,7 @@ fn timeout_frees_the_thread_only_when_configured() {
         let field = gateway.view.fields.iter().find(|field| field.name == "threads").unwrap();
         field.value.to_string().parse::<u64>().unwrap()
     };
+
     // Service A gets twenty calls per second. Each call holds a thread for 200 ms if the timeout frees the thread, and
     // for the full ten seconds otherwise.
     let freed = busy("is-free");
@@ -253,6 +261,7 @@ fn vegas_limiter_handles_sustained_overload_but_gradient2_does_not() {
         let scene = play_script_text(&text).scene();
         (scene.service.failing, scene.service.total)
     };
+
     let (failing, total) = served("gradient2");
     assert_eq!(failing, total, "all are served too late");
     let (failing, total) = served("vegas");

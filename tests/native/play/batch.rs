@@ -16,11 +16,13 @@ fn new_batch(text: &str, measures: &[&str], others: &[&str], seeds: u64) -> Batc
     let lab = script.setup.lab();
     let read = |text: &&str| Measure::read(text, lab, &figures).expect("there is such a measure");
     let measures = measures.iter().map(read).collect();
+
     let other = |change: &&str| {
         let mut setup = script.setup.clone();
         script::change_setup(&mut setup, change).expect("the lab has these parameters");
         setup
     };
+
     let others: Vec<Setup> = others.iter().map(other).collect();
     Batch::new(script, others, measures, seeds, Limits::default()).expect("it can be played")
 }
@@ -35,16 +37,19 @@ fn leader_failover_times_match_raft_paper_figure_16() {
     let others = ["election_ms_min=12 election_ms_max=24 heartbeat_ms=5", "election_ms_max=155"];
     let mut batch = new_batch(&crash, &["last act to leader"], &others, 200);
     while batch.advance(1_000_000) {}
+
     let [usual, short, narrow] = [0, 1, 2].map(|setup| batch.distribution(setup, 0));
     for spread in [&usual, &short, &narrow] {
         assert_eq!((spread.runs(), spread.runs_without_value()), (200, 0));
     }
+
     let ms = |value: Option<u64>| value.expect("every run has a value") / 1_000;
     // A follower's election timeout is between 150 and 300 ms. The timeout counts from the last heartbeat that the
     // follower received, not from the crash.
     assert!(ms(usual.quantile(0)) >= 130, "{:?}", usual.quantile(0));
     assert!(ms(usual.quantile(50)) < 300 && ms(usual.quantile(99)) < 1_000);
     assert!(ms(short.quantile(50)) * 5 < ms(usual.quantile(50)));
+
     // With a timeout range that is only 5 ms wide, other servers become candidates before a vote request arrives. Most
     // first elections therefore have no winner, and the second election starts at least 150 ms later. In one run of
     // ten, the second election has no winner either.
@@ -61,6 +66,7 @@ fn batch_results_match_individual_runs() {
     let mut batch = new_batch(text, &measures, &["variant=majority-of-the-living"], 6);
     while batch.advance(1_000_000) {}
     assert_eq!(batch.played().len(), 12);
+
     for played in batch.played() {
         let script = batch.script(played.setup, played.seed);
         assert_eq!(script.setup.seed, played.seed);
@@ -69,6 +75,7 @@ fn batch_results_match_individual_runs() {
         let recovered =
             faults[0].history.iter().find(|reached| reached.stage == FaultStage::Recovered);
         let span = recovered.map(|to| to.time.since(faults[0].introduced().time).us());
+
         assert_eq!(played.values[0], span);
         let scene = outcome.scene();
         let figure = scene.metrics.iter().find(|metric| metric.name == "elections");
@@ -76,6 +83,7 @@ fn batch_results_match_individual_runs() {
         assert_eq!(played.values[2], Some(outcome.violations.len() as u64));
         assert_eq!(played.problems.len(), outcome.problems.len());
     }
+
     assert!(batch.played().iter().any(|played| played.values[0].is_some()));
 }
 
@@ -114,6 +122,7 @@ fn the_default_measure_is_the_first_with_a_nonzero_value() {
         batch.played()[0].first_nonzero_measure(0)
     };
     assert_eq!(first(LEADER_CRASH_SCRIPT, &["last act to leader", "elections"]), 0);
+
     // The service never fails, so the first measure is always zero.
     let measures = ["last act to service", "violations", "served"];
     assert_eq!(first("lab shed\n5s stop\n", &measures), 2);
@@ -128,6 +137,7 @@ fn offered_measures_parse_and_unknown_measure_errors_list_the_alternatives() {
         for measure in Measure::offered(&script, &figures) {
             assert_eq!(Measure::read(&measure.to_string(), lab, &figures), Ok(measure));
         }
+
         let wrong = |text: &str| Measure::read(text, lab, &figures).expect_err(text);
         assert!(wrong("speed").contains("`violations`"), "{}", wrong("speed"));
         assert!(wrong("start to nowhere").contains("`last act`"), "{}", wrong("start to nowhere"));
@@ -145,12 +155,14 @@ fn a_run_converts_to_a_seed_independent_script_with_selectors() {
     while session.find("leader").is_none() {
         session.step();
     }
+
     let elected = session.clock();
     session.seek_time(elected + Span::from_ms(40));
     let leader = session.find("leader").expect("the leader is still up");
     session.act(Input::Crash(leader)).expect("it is up");
     session.seek_time(elected + Span::from_ms(2_040));
     session.act(Input::Restart(leader)).expect("it is down");
+
     let story = session.story().to_string();
     let lines: Vec<&str> = story.lines().skip(1).collect();
     let restart = format!("+2s restart {leader}");
@@ -164,6 +176,7 @@ fn session_keeps_the_original_script_until_the_first_user_action() {
     let mut session = Session::play_script(&script).expect("the setup is valid");
     session.seek_time(Time::ZERO + Span::from_secs(2));
     assert_eq!(session.story(), script);
+
     let crashed = session.inputs().find_map(|recorded| match recorded.input {
         Input::Crash(node) => Some(node),
         _ => None,
@@ -189,15 +202,18 @@ fn client_contention_reproduces_the_aws_jitter_article() {
         script::change_setup(&mut setup, change).expect("the lab has these parameters");
         setup
     };
+
     let others = ["backoff=none jitter=none", "jitter=none", "jitter=equal", "jitter=decorrelated"]
         .map(other);
     let sweep = Sweep::read("rate=20,80,40", lab).expect("the lab has this parameter");
     assert_eq!(sweep.values(), [20, 40, 80]);
+
     let measures = vec![read("calls"), read("start to answered")];
     let limits = Limits::default();
     let mut batch = Batch::swept(script, others.to_vec(), sweep, measures, 5, limits).unwrap();
     while batch.advance(1_000_000) {}
     assert_eq!(batch.total_runs(), 5 * 5 * 3);
+
     let medians = |measure: usize, line: usize| {
         let curves = Curves::new(&batch, measure, None).expect("something is swept");
         curves.lines[line].medians.iter().map(|median| median.unwrap()).collect::<Vec<u64>>()
@@ -205,9 +221,11 @@ fn client_contention_reproduces_the_aws_jitter_article() {
     let [full, none, exponential, equal, decorrelated] = [0, 1, 2, 3, 4];
     let calls = |line| medians(0, line);
     let time = |line| medians(1, line);
+
     // Without backoff the work grows almost as N²: twice as many clients make about three times as many calls.
     let without = calls(none);
     assert!(without[2] > 3 * without[1] && without[1] * 2 > 5 * without[0], "{without:?}");
+
     // Backoff alone helps, and jitter helps much more because it keeps the clients from all retrying at the same time.
     for jittered in [equal, full, decorrelated] {
         assert!(calls(none)[2] > calls(exponential)[2]);
@@ -216,6 +234,7 @@ fn client_contention_reproduces_the_aws_jitter_article() {
         let short = time(jittered)[2];
         assert!(long > 2 * short, "{long} {short}");
     }
+
     // Equal jitter makes more calls than full jitter, as in the article.
     assert!(calls(equal)[2] > calls(full)[2], "{:?} {:?}", calls(equal), calls(full));
 }
@@ -232,11 +251,13 @@ fn plot_has_a_line_per_detector_and_a_point_per_setting() {
     let read = |text: &str| Measure::read(text, lab, &figures).expect("there is such a measure");
     let mut timeout = script.setup.clone();
     script::change_setup(&mut timeout, "detector=timeout").expect("the lab has this parameter");
+
     let sweep = Sweep::read("setting=2,4,6", lab).expect("the lab has this parameter");
     let measures = vec![read("false alarms"), read("mean detection")];
     let limits = Limits::default();
     let mut batch = Batch::swept(script, vec![timeout], sweep, measures, 10, limits).unwrap();
     while batch.advance(1_000_000) {}
+
     let curves = Curves::new(&batch, 0, Some(1)).expect("something is swept");
     assert_eq!(curves.lines.len(), 2);
     for line in &curves.lines {
@@ -246,6 +267,7 @@ fn plot_has_a_line_per_detector_and_a_point_per_setting() {
         assert!(line.medians.is_sorted_by(|a, b| a >= b), "{line:?}");
         assert_eq!(line.path.matches('v').count(), 3, "a cross for each setting: {line:?}");
     }
+
     assert!(curves.across.iter().any(|tick| tick.label.ends_with("ms")), "{:?}", curves.across);
     // The medians are the same when the x axis shows the swept setting instead of the detection time.
     let over_setting = Curves::new(&batch, 0, None).expect("something is swept");
@@ -271,10 +293,12 @@ fn setup_difference_includes_parameters_reset_to_defaults() {
     let script = labs::find("retry").unwrap().scenario("one-row").unwrap().script;
     let batch = new_batch(script, &[], &["jitter=none", "base_ms=100 variant=no-cap"], 1);
     let [own, none, base] = batch.setups() else { panic!("expected three setups") };
+
     assert_eq!(
         (setup_difference(own, own), setup_difference(none, own)),
         (String::new(), "jitter=none".into())
     );
+
     // 100 ms is the lab's default for `base_ms`, but `base_ms=100` is still listed as a difference, because the
     // scenario sets another value.
     assert_eq!(setup_difference(base, own), "base_ms=100 variant=no-cap");
@@ -291,6 +315,7 @@ fn every_predefined_experiment_is_valid() {
             let measures: Vec<&str> = study.against.into_iter().chain([study.measure]).collect();
             let batch = new_batch(script, &measures, &versus, 1);
             assert_eq!(batch.setups().len(), 1 + versus.len(), "{}", study.title);
+
             if !study.across.is_empty() {
                 let sweep = Sweep::read(study.across, lab).expect("it can be swept");
                 assert!(sweep.values().len() > 1, "{}", study.title);
@@ -306,9 +331,11 @@ fn a_timed_script_applies_the_same_actions_under_other_settings() {
     let script: Script = text.parse().unwrap();
     let mut session = Session::play_script(&script).unwrap();
     session.follow_script(100_000);
+
     let resumed = session.inputs().last().unwrap().time;
     let mut timed = session.timed_story();
     script::change_setup(&mut timed.setup, "breaker=off").unwrap();
+
     let mut other = Session::play_script(&timed).unwrap();
     other.follow_script(100_000);
     let done: Vec<Time> = other.inputs().map(|made| made.time).collect();

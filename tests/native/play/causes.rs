@@ -51,6 +51,7 @@ fn a_timeout_leads_to_its_own_lost_call_and_to_the_crash() {
                 && step.node.is_some_and(|it| it.to_string() == node)
         });
         assert!(!chains.is_empty(), "{script}");
+
         for chain in chains {
             let lost = chain.iter().find_map(|step| match &step.cause {
                 Cause::Undelivered { message, .. } => Some(message),
@@ -59,6 +60,7 @@ fn a_timeout_leads_to_its_own_lost_call_and_to_the_crash() {
             let lost = lost.unwrap_or_else(|| panic!("{script}: {chain:?}"));
             let call =
                 chain.iter().find(|step| step.sent.iter().any(|it| it.message.id == lost.id));
+
             assert_eq!(call.map(|step| step.index), chain[0].parent, "{script}");
             assert!(chain.iter().any(is_fault), "{script}: {chain:?}");
             assert!(chain.windows(2).all(|pair| pair[1].index < pair[0].index), "{script}");
@@ -74,6 +76,7 @@ fn each_of_many_overlapping_timeouts_leads_to_the_call_that_was_sent_one_timeout
     let is_timeout = |step: &Step| step.cause == Cause::Timer("timeout".into());
     let chains = last_chains(&mut play(script), MarkKind::Timer, is_timeout);
     assert_eq!(chains.len(), 3);
+
     for chain in chains {
         let [timeout, .., call, fault] = &chain[..] else { panic!("{chain:?}") };
         assert_eq!((timeout.time.since(call.time).us(), call.node), (700_000, timeout.node));
@@ -89,6 +92,7 @@ fn an_error_in_the_shop_leads_to_the_crash_of_its_database() {
         |step| matches!(&step.cause, Cause::Deliver(it) if it.kind == "Error" && it.to.to_string() == "people"),
     );
     assert_eq!(chains.len(), 3);
+
     for chain in chains {
         let [.., oldest, crash] = &chain[..] else { panic!("{chain:?}") };
         assert!(is_fault(crash), "{chain:?}");

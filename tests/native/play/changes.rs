@@ -10,11 +10,13 @@ fn stepping_back_visits_the_same_changes_as_stepping_forward() {
     session.step_to_change();
     let leader = session.find("leader").unwrap_or(session.scene().nodes[0].id);
     session.act(Input::Crash(leader)).unwrap();
+
     let mut there = vec![session.position()];
     for _ in 0..5 {
         session.step_to_change();
         there.push(session.position());
     }
+
     for expected in there.into_iter().rev().skip(1) {
         session.back_to_change();
         assert_eq!(session.position(), expected);

@@ -58,6 +58,7 @@ fn forked_runs_first_differ_at_the_forking_action() {
     let comparison = prepared_comparison(&request);
     let difference = comparison.sides()[1].differs().expect("they differ");
     assert_eq!((difference.step, difference.time), (acted.step, acted.time));
+
     let sentence = difference.sentence("First run", "Second run");
     let begins = format!("First difference: step {} at 0.9", acted.step);
     assert!(sentence.starts_with(&begins), "{sentence}");
@@ -102,6 +103,7 @@ fn all_runs_share_one_clock() {
         prepared_comparison(&parse_request("bully-raft", &[("story", "leader-crash")]));
     let end = comparison.clock();
     assert_eq!(side_clocks(&comparison), [end, end]);
+
     comparison.seek(time_from_ms(2_100), STEP_BUDGET);
     assert_eq!(side_clocks(&comparison), [time_from_ms(2_100), time_from_ms(2_100)]);
     let mut seen = Vec::new();
@@ -110,9 +112,11 @@ fn all_runs_share_one_clock() {
         seen.push(comparison.clock());
         assert_eq!(side_clocks(&comparison), [comparison.clock(); 2]);
     }
+
     assert!(seen.windows(2).all(|pair| pair[0] < pair[1]), "{seen:?}");
     comparison.back();
     assert_eq!(comparison.clock(), seen[8]);
+
     comparison.next_change();
     assert!(comparison.clock() >= seen[9]);
     assert_eq!(side_clocks(&comparison), [comparison.clock(); 2]);
@@ -128,6 +132,7 @@ fn high_load_runs_stay_synchronized_under_a_step_budget() {
         // A tenth of a second is about 600 steps in each run.
         comparison.seek(Time(comparison.clock().0 + 100_000), 400);
     }
+
     let clocks: Vec<u64> = side_clocks(&comparison).iter().map(|clock| clock.0 - begun).collect();
     // 20,000 steps per run cover more than three seconds.
     assert!(clocks.iter().all(|us| *us > 2_000_000), "{clocks:?}");
@@ -147,10 +152,12 @@ fn metrics_are_unchanged_after_seeking_back_to_a_time() {
     let mut comparison =
         prepared_comparison(&parse_request("bully-raft", &[("story", "minority-cut")]));
     comparison.seek(time_from_ms(3_000), STEP_BUDGET);
+
     let figures = comparison.figures();
     let verdicts = comparison.verdicts();
     comparison.seek(time_from_ms(6_000), STEP_BUDGET);
     assert_ne!(comparison.figures(), figures);
+
     comparison.seek(time_from_ms(500), STEP_BUDGET);
     comparison.seek(time_from_ms(3_000), STEP_BUDGET);
     assert_eq!((comparison.figures(), comparison.verdicts()), (figures, verdicts));
@@ -162,9 +169,11 @@ fn partition_causes_split_brain_in_bully_but_not_in_raft() {
         prepared_comparison(&parse_request("bully-raft", &[("story", "minority-cut")]));
     comparison.seek(time_from_ms(4_900), STEP_BUDGET);
     assert_eq!(cell_texts(&find_metric(&comparison, "Most leaders at once")), ["2", "1"]);
+
     let leaders: Vec<u32> = comparison.sides().iter().map(|s| s.outcome().leaders).collect();
     assert_eq!(leaders, [2, 1]);
     assert_eq!(cell_texts(&find_metric(&comparison, "Writes lost")), ["not applicable", "0"]);
+
     let divergence = comparison.first_divergence().expect("the outcomes differ");
     assert!(
         (time_from_ms(2_000)..time_from_ms(3_000)).contains(&divergence.time),
@@ -179,10 +188,12 @@ fn comparison_metrics_match_a_standalone_run() {
     let mut comparison =
         prepared_comparison(&parse_request("bully", &[("script", script), ("b", "seed=2")]));
     comparison.seek(time_from_ms(2_500), STEP_BUDGET);
+
     let mut session = Session::play_script(&script.parse().unwrap()).unwrap();
     session.seek_time(time_from_ms(2_500));
     let sent: usize = session.steps(0..session.position()).iter().map(|step| step.sent.len()).sum();
     assert_eq!(find_metric(&comparison, "Messages").cells[0].text, sent.to_string());
+
     // The comparison's metric agrees with the one that the lab measures itself.
     let own = find_metric(&comparison, "Lab: time without a leader").cells[0].text.clone();
     assert_eq!(find_metric(&comparison, "Without a leader").cells[0].text, own);
@@ -193,15 +204,18 @@ fn an_action_applies_to_all_runs_or_is_rejected_with_a_reason() {
     let mut comparison =
         prepared_comparison(&parse_request("bully-raft", &[("story", "leader-crash")]));
     comparison.seek(time_from_ms(1_500), STEP_BUDGET);
+
     let acted = comparison.act(0, &[Input::Pause(NodeId::server(2))]);
     assert!(acted.told.iter().all(Result::is_ok) && acted.changed_past);
     assert_eq!(comparison.end(), time_from_ms(1_500), "another future begins");
+
     let put = Input::Command(NodeId::client(1), "put x 1".into());
     let acted = comparison.act(1, &[put]);
     let refused = acted.told[0].as_ref().expect_err("Bully has no clients");
     assert!(refused.0.contains("put") || refused.0.contains("c1"), "{refused}");
     assert!(acted.told[1].is_ok() && !acted.is_refused());
     assert!(comparison.act(0, &[Input::Crash(NodeId::server(9))]).is_refused());
+
     comparison.seek(time_from_ms(4_000), STEP_BUDGET);
     let paused = |side: usize| comparison.sides()[side].session().scene().nodes[1].condition;
     assert_eq!((paused(0).word(), paused(1).word()), ("paused", "paused"));
@@ -269,9 +283,11 @@ fn a_message_action_applies_to_the_matching_message_in_the_other_run() {
             there.iter().any(|other| alike(&other.message, message))
                 && there.iter().all(|other| other.message.id != message.id)
         };
+
         if let Some(message) = here.iter().map(|flight| &flight.message).find(twin) {
             break message.clone();
         }
+
         assert!(
             comparison.clock() < time_from_ms(10_000),
             "with other heartbeats, messages have other names"
@@ -301,6 +317,7 @@ fn stepping_by_message_keeps_the_clocks_synchronized() {
     let mut comparison =
         prepared_comparison(&parse_request("bully-raft", &[("story", "leader-crash")]));
     comparison.seek(time_from_ms(1_000), STEP_BUDGET);
+
     let node = NodeId::server(3);
     let delivered = |comparison: &mut Comparison| {
         let clock = comparison.clock();
@@ -313,6 +330,7 @@ fn stepping_by_message_keeps_the_clocks_synchronized() {
             })
         })
     };
+
     let mut seen = Vec::new();
     for _ in 0..4 {
         comparison.next_message(Some(node));
@@ -320,6 +338,7 @@ fn stepping_by_message_keeps_the_clocks_synchronized() {
         assert_eq!(side_clocks(&comparison), [comparison.clock(); 2]);
         seen.push(comparison.clock());
     }
+
     for before in seen.iter().rev().skip(1) {
         comparison.last_message(Some(node));
         assert_eq!(comparison.clock(), *before);
@@ -343,10 +362,12 @@ fn as_printed_and_corrected_variants_can_be_compared_in_every_lab() {
         let request = parse_request(lab.id, &[]);
         assert_eq!((request.kind == Kind::Setups, request.parts.len()), (true, 2), "{}", lab.id);
         prepared_comparison(&request);
+
         let printed = lab.variants.iter().find(|v| v.kind == VariantKind::AsPrinted);
         let Some(variant) = printed.filter(|variant| !variant.witnesses.is_empty()) else {
             continue;
         };
+
         let witness = format!("{}:1", variant.name);
         let with = format!("variant={}", variant.name);
         let comparison = prepared_comparison(&parse_request(
@@ -354,12 +375,14 @@ fn as_printed_and_corrected_variants_can_be_compared_in_every_lab() {
             &[("witness", &witness), ("a", ""), ("b", &with)],
         ));
         let breaks = variant.witnesses[0].breaks;
+
         let verdicts = comparison.verdicts();
         let told =
             verdicts.iter().find(|figure| match lab.goals.iter().find(|g| g.name == breaks) {
                 Some(goal) => figure.name == goal.means.trim_end_matches('.'),
                 None => figure.name == "Invariants",
             });
+
         let told = told.unwrap_or_else(|| panic!("{}: nothing is said of {breaks}", lab.id));
         let run = comparison.sides()[1].session();
         let known = run.scene().violations.iter().any(|v| v.invariant == breaks);
@@ -394,12 +417,14 @@ fn url_encodes_the_entire_comparison() {
     other.seed = 9;
     other.set_variant("as-printed").unwrap();
     other.set_param("heartbeat_ms", 20).unwrap();
+
     let setups = Request::of_setups(&script, &[script.setup.clone(), other]);
     assert_eq!(setups.parts[1].name, "as-printed, Heartbeat interval 20 ms, seed 9");
     for request in [setups, Request::of_runs(&mut forked_session(3)).unwrap()] {
         let (what, query) = &request.address;
         let again = Request::read(what, query, labs::ALL).unwrap();
         assert!(again.kind == request.kind && again.notices.is_empty());
+
         let scripts = |request: &Request| {
             request
                 .parts
@@ -419,11 +444,13 @@ fn comparison_url_includes_actions_applied_after_loading() {
         let opened = &request.address.1;
         let mut comparison = prepared_comparison(&request);
         assert_eq!(&comparison.query(opened), opened, "nothing was done yet");
+
         comparison.seek(time_from_ms(1_500), STEP_BUDGET);
         comparison.act(0, &[Input::Crash(NodeId::server(2))]);
         let again = Request::read(what, &comparison.query(opened), labs::ALL).unwrap();
         assert!(again.kind == request.kind && again.at == Some(time_from_ms(1_500)), "{what}");
         assert_eq!(again.story, request.story);
+
         let mut again = prepared_comparison(&again);
         again.seek(time_from_ms(1_500), STEP_BUDGET);
         let told = |comparison: &Comparison| {
@@ -472,12 +499,14 @@ fn every_lab_pair_refers_to_existing_labs_and_invariants() {
                     lab.id
                 );
             }
+
             assert!(
                 pair.table.is_empty() || read_action("crash leader", lab).is_ok(),
                 "{}",
                 lab.id
             );
         }
+
         for story in pair.stories {
             let request = parse_request(pair.id, &[("story", story.id)]);
             assert_eq!(request.notices, Vec::<String>::new(), "{}", story.id);
@@ -497,13 +526,16 @@ fn bully_raft_scenarios_behave_as_described() {
         let find = |side: usize| sides[side].session().find("leader").map(|n| n.to_string());
         ([sides[0].outcome().leaders, sides[1].outcome().leaders], [find(0), find(1)])
     };
+
     assert_eq!(at("leader-crash", 1_990).1, [Some("n5".into()), Some("n5".into())]);
     assert_eq!(at("leader-crash", 5_000).0, [1, 1]);
     assert_eq!(at("leader-cut-off", 4_900).0, [2, 2]);
     assert_eq!(at("leader-cut-off", 8_000).0, [1, 1]);
+
     let (_, leaders) = at("flapping-top-node", 14_000);
     assert_eq!(leaders[0].as_deref(), Some("n5"));
     assert_ne!(leaders[1].as_deref(), Some("n5"));
+
     let agreed = |time: u64| {
         let mut comparison =
             prepared_comparison(&parse_request("bully-raft", &[("story", "majority-gone")]));
@@ -521,14 +553,17 @@ fn bully_raft_table_is_computed_from_reproducible_runs() {
     while sweep.run_next().unwrap() {}
     let (done, all) = sweep.progress();
     assert!(done == all && all > 200, "{done} of {all}");
+
     let table = sweep.table();
     let row = |name: &str| table.iter().find(|row| row.name == name).unwrap();
     assert_eq!(row("Use Cases").words, ["Simple coordination", "Critical consensus"]);
     assert!(row("Use Cases").measured.is_empty());
+
     let cuts = &row("Consistency").measured[0];
     assert_eq!(cuts.figures[0], "two leaders in 10 of 10");
     assert_ne!(cuts.figures[1], cuts.figures[0]);
     assert_eq!(row("Fault Tolerance").measured[0].figures, ["4 of 5", "2 of 5"]);
+
     let seven = &row("Network Messages").measured[2];
     assert!(seven.figures[0].starts_with("41 "), "{:?}", seven.figures);
     for (lab, runs) in seven.runs.iter().enumerate() {
@@ -536,6 +571,7 @@ fn bully_raft_table_is_computed_from_reproducible_runs() {
         let outcome = run_script(&runs[0].script.parse().unwrap(), Limits::default()).unwrap();
         assert!(outcome.holds("agreed") && outcome.problems.is_empty());
     }
+
     let recovery = &row("Recovery Time").measured[0];
     let script: Script = recovery.runs[0][0].script.parse().unwrap();
     let took = run_script(&script, Limits::default()).unwrap().time.since(time_from_ms(2_000)).us()
@@ -563,6 +599,7 @@ fn a_saga_exposes_the_missing_money_while_two_phase_commit_blocks() {
         [saga.holds("middle"), commit.holds("balanced"), commit.holds("both-locked")]
             .map(Option::unwrap)
     };
+
     assert_eq!(observe("service-crash", 3_599), [false, true, true]);
     assert_eq!(observe("service-crash", 3_601), [true, true, true]);
     assert_eq!(observe("service-crash", 10_299), [true, true, true]);

@@ -44,6 +44,7 @@ fn misspelling_any_name_is_an_error() {
                 .chain(lab.all_selectors())
                 .map(|it| it.name.into()),
         );
+
         valid.extend(run.kinds().iter().map(|kind| format!("sent {kind} * *")));
         for text in valid {
             wrong.extend(checked(&text, lab, run).err());
@@ -59,6 +60,7 @@ fn misspelling_any_name_is_an_error() {
             }
         }
     }
+
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
@@ -77,6 +79,7 @@ fn every_value_in_a_scenario_is_valid_from_the_start() {
                     .changes
                     .iter()
                     .any(|it| !matches!(it.new, Value::Number(_) | Value::Text(_)));
+
                 let texts =
                     if is_news && step.time.0 > 0 { field_conditions(run) } else { Vec::new() };
                 for text in
@@ -89,6 +92,7 @@ fn every_value_in_a_scenario_is_valid_from_the_start() {
             assert!(played.is_ok());
         }
     }
+
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
@@ -106,6 +110,7 @@ fn no_field_of_a_crashed_node_has_a_value() {
         for node in run.outline().nodes {
             run.apply(&faultline_sim::Input::Crash(node.id)).unwrap();
         }
+
         for text in conditions {
             assert!(
                 !checked(&text, lab, &*run).is_ok_and(|it| it.holds(&*run)),

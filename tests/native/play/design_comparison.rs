@@ -18,11 +18,13 @@ fn the_cure_of_the_retry_storm_is_reported_as_an_improvement() {
     let request = Request::of_designs(&retry_storm(15), &retry_storm(200).setup);
     let mut runs = Comparison::new(request.kind, &request.parts).unwrap();
     while !runs.prepare(5_000) {}
+
     let names: Vec<&str> = runs.sides().iter().map(|side| side.name.as_str()).collect();
     assert_eq!(names, ["Previous design", "This design"]);
     assert_eq!(runs.changed_design_lines(0), ["database db threads=5 work=50ms queue=200"]);
     assert_eq!(runs.changed_design_lines(1), ["database db threads=5 work=50ms queue=15"]);
     assert_eq!(runs.clock(), Time(43_000_000), "the last action is at 13 s");
+
     let result = runs.design_result().unwrap();
     let shares: Vec<f64> = result.split([' ', '%']).filter_map(|word| word.parse().ok()).collect();
     assert!(matches!(shares[..], [before, now] if before < 30.0 && now > 85.0), "{result}");
@@ -38,6 +40,7 @@ fn the_previous_design_is_the_last_one_that_was_opened_searched_or_broken() {
         baseline.after_edit(session);
         baseline.previous().unwrap().clone()
     };
+
     for queue in [100, 90, 80] {
         assert!(edit(&mut baseline, &mut session, queue) == retry_storm(200).setup);
     }
@@ -45,6 +48,7 @@ fn the_previous_design_is_the_last_one_that_was_opened_searched_or_broken() {
     for queue in [70, 60] {
         assert!(edit(&mut baseline, &mut session, queue) == retry_storm(80).setup);
     }
+
     session.act_from_text("crash db").unwrap();
     assert!(edit(&mut baseline, &mut session, 50) == retry_storm(60).setup);
 }
@@ -57,6 +61,7 @@ fn a_solved_design_challenge_finds_the_recovery_of_its_run() {
     let mut session = player.run_program(&cured).unwrap();
     session.seek_time_fully(Time(8_000_000)).unwrap();
     assert_eq!(player.design_recovery(&session), None, "the design has not been checked yet");
+
     while player.examine() {}
     player.follow(&session);
     assert!(session.service().failed);
@@ -121,9 +126,11 @@ fn a_comparison_leads_with_damage_that_only_one_design_has() {
         );
         read_with(&text, &[&LAB]).unwrap()
     };
+
     let request = Request::of_designs(&script(" delay=1s"), &script(" deliveries=1").setup);
     let mut runs = Comparison::new(request.kind, &request.parts).unwrap();
     while !runs.prepare(5_000) {}
+
     let dropped = runs.sides()[0].session().scene().damage.unwrap();
     assert_eq!(
         runs.design_result().unwrap(),

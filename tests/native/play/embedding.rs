@@ -27,8 +27,10 @@ fn manual_has_an_example_of_every_host_request() {
             HostRequest::read(example).unwrap_or_else(|why| panic!("{example}: {why:?}"))
         })
         .collect();
+
     let unknown = HostRequest::read(r#"{"ns":"faultline","v":1,"id":"7","type":"explode"}"#);
     let Err(RequestError::Malformed { why: unknown, .. }) = unknown else { panic!("{unknown:?}") };
+
     let (_, known) =
         unknown.split_once("expected one of ").expect("the error lists the valid values");
     for word in known.split(", ").map(|word| word.trim_matches('`')) {
@@ -59,6 +61,7 @@ fn documented_notifications_match_the_serialized_messages() {
         ("one", Notice::FocusExit),
         ("7", Notice::Error { why: "`seek` takes `t` in milliseconds, or `step`".into() }),
     ];
+
     let json = |text: &str| serde_json::from_str::<Value>(text).expect("it is JSON");
     let shown: Vec<Value> =
         example_messages("### Messages from the lab").into_iter().map(json).collect();
@@ -69,6 +72,7 @@ fn documented_notifications_match_the_serialized_messages() {
     ];
     let quoted = |text: &str| json!(text).to_string();
     let public = public.map(|public| json(&public.write("one", quoted)));
+
     assert_eq!(shown, public.into_iter().chain(notices).collect::<Vec<_>>());
     let (_, block) = FRAMES_MANUAL.split_once("```json\n").expect("there is a statement");
     let shown = json(block.lines().next().unwrap_or_default());
@@ -84,6 +88,7 @@ fn every_embed_option_is_a_custom_element_attribute() {
     let (options, _) = options.split_once("\n## ").unwrap();
     let rows = options.lines().filter_map(|line| line.strip_prefix("| `"));
     let names = rows.flat_map(|row| row.split_once("` |").unwrap().0.split("`, `"));
+
     assert_eq!(names.clone().count(), list.matches('"').count() / 2 + 1, "the manual has them all");
     // Skip the `id` option, because the element sets it separately, from its own HTML `id` attribute.
     let missing = |name: &&str| *name != "id" && !list.contains(&format!("\"{name}\""));

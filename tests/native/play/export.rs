@@ -22,6 +22,7 @@ fn script_with_faults(lab: &str) -> Script {
          4s restart n3\n\
          6s stop\n"
     );
+
     text.parse().unwrap_or_else(|error| panic!("{error}"))
 }
 
@@ -53,6 +54,7 @@ fn every_line_of_a_shiviz_export_matches_the_shiviz_format() {
         let mut parts = file.splitn(3, '\n');
         let [parser, delimiter, log] = [(); 3].map(|()| parts.next().expect("it has three lines"));
         assert_eq!((parser, delimiter), ("", ""), "{lab}: as usual");
+
         for log in [log, file.trim()] {
             let events = shiviz_events(log);
             assert_eq!(events.len() * 2, log.lines().count(), "{lab}: two lines per event");
@@ -74,6 +76,7 @@ fn vector_clocks_are_consistent_with_causality() {
             let before = known.get(host).cloned().unwrap_or_default();
             let own = before.get(host).copied().unwrap_or(0);
             assert_eq!(clock[host], own + 1, "{lab}: {host}, {event}");
+
             for (other, count) in clock {
                 assert!(*count >= before.get(other).copied().unwrap_or(0), "{lab}: {event}");
                 if other != host {
@@ -82,8 +85,10 @@ fn vector_clocks_are_consistent_with_causality() {
                     learned += u64::from(before.get(other) != Some(count));
                 }
             }
+
             known.insert(host.clone(), clock.clone());
         }
+
         assert!(learned > 100, "{lab}: messages propagate the clock");
     }
 }
@@ -94,6 +99,7 @@ fn the_csv_has_one_row_of_six_cells_per_step() {
     let table = export_run(&script, Format::Csv);
     let mut reader = csv::Reader::from_reader(table.as_bytes());
     assert_eq!(reader.headers().unwrap().len(), 6);
+
     let rows: Vec<csv::StringRecord> =
         reader.records().map(|row| row.expect("six cells")).collect();
     let steps = export_run(&script, Format::JsonLines).lines().count();
@@ -109,17 +115,21 @@ fn metrics_csv_has_a_column_per_metric_and_final_values_last() {
             format!("lab {lab} seed=3\n1s crash n1\n8s stop\n").parse().expect("it is a script");
         let mut session = Session::play_script(&script).expect("it starts");
         session.follow_script(100_000);
+
         let here = (session.position(), session.clock());
         let end = session.end().0;
         let table = metrics(&mut session);
         assert_eq!((session.position(), session.clock()), here, "the session stays where it is");
+
         let mut reader = csv::Reader::from_reader(table.as_bytes());
         let columns = reader.headers().unwrap().len();
         assert_eq!(columns, 2 + session.scene().metrics.len());
         assert!(table.is_ascii(), "{lab}: any spreadsheet reads it");
+
         let rows: Vec<csv::StringRecord> =
             reader.records().map(|row| row.expect("as many cells as columns")).collect();
         assert!(rows.len() > 1 && rows.len() <= 1_001, "{lab}: {}", rows.len());
+
         let last = rows.last().expect("there are rows");
         let scene = session.scene();
         let now: Vec<String> =
@@ -162,6 +172,7 @@ fn diagram_svg(lab: &str, blank: bool) -> (String, Vec<String>) {
     let sheet = DiagramOptions { title: "Two & <more>".into(), from, to, blank };
     let here = (session.position(), session.clock());
     let picture = svg::diagram(&mut session, &sheet);
+
     assert_eq!((session.position(), session.clock()), here, "the session stays where it is");
     let document = roxmltree::Document::parse(&picture).expect("it is well-formed");
     let texts = document.descendants().filter(|node| node.is_text());
@@ -212,6 +223,7 @@ fn a_json_export_can_be_imported() {
     watch_script(&script, Limits::default(), &mut |step, _| text.push_str(&exporter.step(step)))
         .expect("it starts");
     text.push_str(&exporter.tail(&script));
+
     let imported = import(&text).unwrap();
     assert_eq!((imported.lab, imported.script.parse()), ("raft", Ok(script.clone())));
     let imported = import(&format!("# mine\n\n{script}")).unwrap();

@@ -99,11 +99,13 @@ fn unsuccessful_search_reports_run_and_event_counts_and_can_resume() {
     let events = search.progress().events;
     assert_eq!((runs, search.found().is_none()), (20, true));
     assert!(events > 1_000, "{events}");
+
     let message = search.nothing_found();
     assert!(
         message.contains("20 runs") && message.contains(&format!("{events} events")),
         "{message}"
     );
+
     search.resume(5);
     while search.advance(1_000_000) {}
     assert_eq!(search.progress().runs, 25);
@@ -177,6 +179,7 @@ fn violated_guarantee_has_a_reproducing_script_and_a_short_explanation() {
                 search.found().unwrap_or_else(|| panic!("{}: {}", lab.id, search.nothing_found()));
             assert!(found.why.ends_with('.') && !found.why.contains(". "), "{found}");
             assert!(found.acts.len() <= 10, "{found}");
+
             let outcome = replay_with_variant(found, "corrected");
             assert_eq!(outcome.problems, [], "{found}");
             assert!(
@@ -221,6 +224,7 @@ fn counterexample_faults_are_temporary_and_use_round_numbers() {
         "the fault does not end:\n{found}"
     );
     assert!(found.acts.iter().all(|act| act.at.0.is_multiple_of(100_000)), "{found}");
+
     let significant = |action: &String| {
         action.rsplit(' ').next().unwrap().matches(|digit| ('1'..='9').contains(&digit)).count()
     };

@@ -10,6 +10,7 @@ fn each_graded_expectation_has_a_readable_description() {
                 every agreed: expect led\nwhen leader: expect agreed\n9s stop";
     let script: script::Script = text.parse().expect("it is a script");
     let lab = labs::find("bully").expect("it is there");
+
     let agreed = "Every live node follows the highest live node, which believes it is leader.";
     let expected = [
         format!("At 3.000 s: This is false: {agreed}"),

@@ -112,13 +112,16 @@ fn the_headline_is_deterministic_and_suggests_only_valid_actions() {
                 run.as_mut(),
                 Time::ZERO + Span::from_secs(second),
             );
+
             let scene = run.scene();
             let again = run.snapshot().scene();
             assert_eq!(headline(lab, &scene), headline(lab, &again), "{}", lab.id);
+
             let acts = suggested_actions(lab, &scene);
             if !scene.has_picture() && run.find("leader").is_none() {
                 continue;
             }
+
             assert!((1..=3).contains(&acts.len()), "{}: {acts:?}", lab.id);
             for act in &acts {
                 let mut other = run.snapshot();
@@ -128,6 +131,7 @@ fn the_headline_is_deterministic_and_suggests_only_valid_actions() {
                         .unwrap_or_else(|error| panic!("{}: {}: {error}", lab.id, act.label));
                 }
             }
+
             run.apply(&acts[0].inputs[0]).expect("it was just tried");
         }
     }
@@ -138,10 +142,12 @@ fn headline_reports_the_newer_of_two_leaders() {
     let mut run =
         Setup::new(&faultline::labs::raft::LAB, 1).start().expect("the defaults are valid");
     faultline_play_core::analysis::search::run_until(run.as_mut(), Time(2_000_000));
+
     let old = leader(&run.scene()).expect("a leader exists");
     let others = run.scene().nodes.iter().map(|node| node.id).filter(|id| *id != old).collect();
     run.apply(&Input::Partition(vec![vec![old], others])).expect("links can be cut");
     faultline_play_core::analysis::search::run_until(run.as_mut(), Time(5_000_000));
+
     let scene = run.scene();
     let leading = scene.nodes.iter().filter(|node| node.view.role == "leader").count();
     assert_eq!(leading, 2);

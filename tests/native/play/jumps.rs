@@ -53,6 +53,7 @@ fn playback_formats_text_only_while_it_is_read() {
         session.outlines(steps).iter().filter(|step| !step.fired.is_empty()).count()
     };
     assert_eq!(formatted(&mut session, 0..100), 0);
+
     let flows = |steps: Vec<_>| faultline::draw::streams(&steps, Time::ZERO, Time(1_000_000));
     let from_outlines = flows(session.outlines(0..100));
     assert!(!from_outlines.is_empty() && from_outlines == flows(session.steps(0..100)));
@@ -67,6 +68,7 @@ fn the_next_firing_is_found_in_the_future_and_the_past_without_moving() {
     let find = |session: &Session| session.next_firing(&|rule, _| rule == "suspect_leader");
     let (step, time) = find(&session).unwrap();
     assert_eq!(session.end().0, 0);
+
     session.seek_time(Time(9_000_000));
     assert!(find(&session).is_err());
     let record = session.step_at(step).unwrap();

@@ -93,12 +93,14 @@ fn a_link_reproduces_a_recorded_run() {
                 // instant.
                 continue;
             }
+
             let mut text = format!("{}\n", Setup::new(lab, seed));
             for act in &attacked.acts {
                 text.push_str(&format!("{} {}\n", act.at.to_script(), act.input));
             }
             text.push_str(&format!("{} stop\n", attacked.run.now().to_script()));
             text.push_str(&format!("digest {}\n", attacked.run.digest()));
+
             let hash = assert_round_trip(&Link::of_script(&parse_script(&text), Some(3)));
             let again = parse_link(lab, &hash).link.script().expect("the link has actions");
             let outcome = run_script(&again, Limits::default()).expect("it starts");
@@ -119,12 +121,14 @@ fn links_are_short_and_readable() {
             let time = Time(1_000_000 + 350_000 * index + us);
             text.push_str(&format!("{} {act}\n", time.to_script()));
         }
+
         if recorded {
             text.push_str(&format!("{} stop\n", Time(1_000_000 + 350_000 * acts + 77).to_script()));
         }
         text.push_str("digest 0123456789abcdef\n");
         assert_round_trip(&Link::of_script(&parse_script(&text), recorded.then_some(4_321)))
     };
+
     assert_eq!(Link::new(Setup::new(lab, 42)).hash(), "/lab/raft?seed=42");
     for (recorded, begins) in [
         (false, "f=k1@1000~r1@1350~p12-345@1700~h@2050"),
@@ -149,6 +153,7 @@ fn link_parameters_override_the_scenario_setup() {
         let reader = Reader { acts: read_actions, script: read_with };
         link.story(reader, &query).expect("there is such a scenario").setup
     };
+
     let own = story("");
     let other = story("&nodes=7&seed=9&variant=as-printed");
     assert_eq!((other.param("nodes"), other.seed, other.variant().name), (7, 9, "as-printed"));
@@ -266,6 +271,7 @@ fn any_query_parses_into_a_link_that_round_trips() {
         "999999999999s",
         "1us",
     ];
+
     let mut readable = 0;
     for index in 0..random_text_count() {
         let mut rng = Rng::new(3, Purpose::Outside(12), index);
@@ -274,6 +280,7 @@ fn any_query_parses_into_a_link_that_round_trips() {
         for _ in 0..rng.below(14) {
             text.push_str(bits[rng.below(bits.len() as u64) as usize]);
         }
+
         let (query, _) = link::unpack(&link::pairs(&text));
         let Reading { link, notices } = Link::read(lab, &query);
         // Printing the parsed link gives a link that parses without notices.
@@ -281,6 +288,7 @@ fn any_query_parses_into_a_link_that_round_trips() {
         assert_eq!(again, Reading { link, notices: Vec::new() }, "{text}");
         readable += u64::from(notices.is_empty());
     }
+
     assert!(readable > 0, "some of the inputs are valid");
 }
 
@@ -340,6 +348,7 @@ fn sharing_an_exercise_preserves_expectations_and_digest() {
     let lab = &faultline::labs::bully::LAB;
     let exercise = "/lab/bully?seed=1&f=k5@1000~3s_expect_not_agreed~5s_expect_agreed~6s_stop";
     let exercise = parse_link(lab, exercise).link.script().expect("the link has actions");
+
     for (seconds, is_over) in [(0, false), (4, false), (6, true)] {
         let mut session = Session::play_script(&exercise).expect("it starts");
         session.seek_time(Time::ZERO + Span::from_secs(seconds));
@@ -395,6 +404,7 @@ fn truncation_is_detected_at_every_position() {
     let (stop, acts) = link.lines.split_last().expect("the link has actions");
     let mut lines: Vec<Line> = acts.iter().cycle().take(100).cloned().collect();
     lines.push(stop.clone());
+
     let long = Link { lines, ..link.clone() };
     for (link, hash) in [(&link, link.hash()), (&long, long.short_hash())] {
         let whole = parse_possibly_damaged_link(&hash);
@@ -402,12 +412,14 @@ fn truncation_is_detected_at_every_position() {
         for cut in first..hash.len() {
             let Reading { link: read, notices } = parse_possibly_damaged_link(&hash[..cut]);
             let short = notices.len() == 1 && notices[0].len() < 100;
+
             // If there is no notice, the run must be unchanged. Only the position at which the run opens may be lost.
             let placed = Link { at: whole.link.at, ..read.clone() };
             let is_whole = notices.is_empty() && placed == whole.link;
             // Truncating within the first ten characters damages the `sum=` parameter, which is needed to detect
             // truncation. For these positions, the test therefore accepts any notices.
             assert!(short || is_whole || cut < first + 10, "{}: {notices:?}", &hash[..cut]);
+
             // No action is played that was not in the original link.
             let known = |line| link.lines.contains(line);
             assert!(read.lines.iter().all(known), "{}: {:?}", &hash[..cut], read.lines);
@@ -434,6 +446,7 @@ fn a_link_survives_escaping_and_trailing_punctuation() {
             );
         }
     }
+
     // Links from version 0.1 lack the `sum` and `end` parameters that detect truncation.
     let lines = parse_possibly_damaged_link("/lab/raft?f=k1@1000~r1@ 500~ 250ms_skew_n2_ 500ppm")
         .link
@@ -537,13 +550,16 @@ fn scripts_and_links_include_the_program() {
     let text = "# Grüße ✅\ndef start():\n\n    print('a | b  # c')   \n\n\n";
     let mut setup = Setup::new(lab, 1);
     setup.set_program(text).unwrap();
+
     let kept = "# Grüße ✅\ndef start():\n\n    print('a | b  # c')\n";
     assert_eq!(setup.written_program(), Some(kept));
     let script: Script = format!("{setup}\n1s crash n1\n").parse().unwrap();
     assert_eq!(script.setup, setup);
     assert_eq!(script.lines.len(), 1);
+
     let hash = assert_round_trip(&Link::of_script(&script, None));
     assert!(hash.len() < 200, "{hash}");
+
     // A link omits the lab's default program.
     let own = setup.lab().program.unwrap()(&setup);
     setup.set_program(&own.replace('\n', "\r\n")).unwrap();

@@ -100,6 +100,7 @@ fn ill_formed(moments: &[Moment]) -> impl Iterator<Item = String> {
             || text.contains(" .")
             || text.starts_with(' ')
     };
+
     moments.iter().filter(is_ill_formed).map(describe_moment)
 }
 
@@ -205,6 +206,7 @@ fn a_fault_and_its_repair_take_few_steps_in_both_directions() {
                 session.play_through(next.time);
                 next
             });
+
             assert_eq!(
                 stops.take(3).find(|it| it.time >= moment.time).as_ref(),
                 Some(moment),
@@ -306,6 +308,7 @@ fn a_story_has_an_opening_units_short_parts_and_an_ending() {
             wrong.push(format!("{}: the chain has no ending", lab.id));
         }
     }
+
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
@@ -323,6 +326,7 @@ fn ids_of_part(lab: &str, label: &str) -> Vec<&'static str> {
         session.play_through(point);
         progress.follow(&session);
     }
+
     panic!("{lab} has no press “{label}”");
 }
 

@@ -34,6 +34,7 @@ fn a_resumed_lesson_shows_the_earlier_answer() {
         }
         (player, session)
     };
+
     let (mut player, mut session) = at_question();
     player.choose(1, &mut session).unwrap();
     let (mut resumed, mut session) = at_question();
@@ -56,6 +57,7 @@ fn judge(
         session.play_for(action.after, u64::MAX);
         session.act_from_text(&action.words).unwrap();
     }
+
     // Only a try that is shorter than the solution needs the "Run it" button.
     let rhythm = match &lesson.cards[0].then {
         Prompt::Try(task) if actions.len() < task.solution.len() => {
@@ -63,6 +65,7 @@ fn judge(
         }
         _ => player.direct(&session, tempo),
     };
+
     for frame in 0..10_000 {
         player.follow(&session);
         let task = player.card_view(&session).task.unwrap();
@@ -74,6 +77,7 @@ fn judge(
         let usual = Span(tempo.us() * FRAME.us() / 1_000_000);
         session.play_for(fixed.or(directed).unwrap_or(usual), u64::MAX);
     }
+
     panic!("{}: the try is never judged", lesson.title)
 }
 
@@ -98,6 +102,7 @@ fn a_finished_try_is_judged_within_five_seconds_and_alike_at_every_speed() {
             let expected_mark = mark(&lesson, work);
             assert!(took <= Span::from_secs(5), "{}: {took} after {actions:?}", lesson.title);
             assert_eq!(!goals.contains(&false), *actions == task.solution, "{}", lesson.title);
+
             let slow = Span::from_ms(70).max(Span(task.time.map_or(0, Span::us) / 2_000));
             for per_frame in [slow, Span::from_secs(6)] {
                 let (other, _, work) = judge(&lesson, actions, Some(per_frame));

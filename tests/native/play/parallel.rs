@@ -62,6 +62,7 @@ fn fault_search_results_are_identical_on_all_executors() {
             while executor.is_none() && search.advance(10_000) {}
             (search.progress(), search.found().map(ToString::to_string))
         });
+
         assert_eq!(found.is_some(), is_found, "{setup}: {found:?}");
     }
 }
@@ -75,6 +76,7 @@ fn design_search_results_are_identical_on_all_executors() {
             "users people rate=20\nservice web threads=1\npeople -> web: retry, timeout 500ms",
         )
         .unwrap();
+
     let report = assert_same_on_all_executors(|executor| {
         let mut search = (lab.designer.unwrap().search)(&setup).unwrap();
         executor.inspect(|executor| {
@@ -83,6 +85,7 @@ fn design_search_results_are_identical_on_all_executors() {
         while executor.is_none() && search.advance(10_000) {}
         search.report()
     });
+
     assert!(report.runs > 10 && report.script.is_some(), "{report:?}");
 }
 
@@ -101,10 +104,12 @@ fn batch_results_are_identical_on_all_executors() {
             Limits::default(),
         )
         .unwrap();
+
         executor.inspect(|executor| executor.run(&mut batch));
         while executor.is_none() && batch.advance(10_000) {}
         batch.played().to_vec()
     });
+
     assert_eq!((runs.len(), runs[401].setup, runs[401].seed), (402, 1, 207));
     assert!(
         runs.iter().any(|run| !run.violations.is_empty())
@@ -127,6 +132,7 @@ fn grading_results_are_identical_on_all_executors() {
         while executor.is_none() && grading.advance(ALL) {}
         grading.rows()
     });
+
     assert_eq!(rows.iter().map(|row| row.is_as_claimed).collect::<Vec<_>>(), [true, false, false]);
 }
 
@@ -139,10 +145,12 @@ fn check_solution(text: &str, program: Option<&str>, executor: Option<Executor>)
         Some(program) => player.run_program(program).unwrap(),
         None => player.go(Move::ShowHow).unwrap().unwrap(),
     };
+
     session.play_for(Span::from_secs(2), u64::MAX);
     player.follow(&session);
     let mut job = SolutionCheckJob { player: &mut player, source: &source };
     assert!(job.upcoming().next().is_some(), "there is something to check");
+
     while {
         executor.inspect(|executor| executor.run(&mut job));
         job.player.examine()
@@ -158,6 +166,7 @@ fn multi_seed_check_results_are_identical_on_all_executors() {
             "challenge Test\nlab raft seed=1\n1s try Go.\nallow crash\ngoal no-leader: Nobody leads.\nseeds 6\n{solution}"
         )
     };
+
     let general = challenge(
         "solution crash n1\nsolution crash n2\nsolution crash n3\nsolution crash n4\nsolution crash n5",
     );
@@ -165,6 +174,7 @@ fn multi_seed_check_results_are_identical_on_all_executors() {
         assert_same_on_all_executors(|executor| check_solution(&general, None, executor)).seeds,
         None
     );
+
     let lucky = assert_same_on_all_executors(|executor| {
         check_solution(&challenge("solution crash leader"), None, executor)
     });

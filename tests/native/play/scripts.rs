@@ -44,6 +44,7 @@ fn documented_example_script_passes_and_matches_the_module_docs() {
     let script: Script = format!("lab {example}").parse().expect("the example parses");
     let outcome = run_script(&script, Limits::default()).expect("the setup is valid");
     assert!(outcome.is_success(), "{:#?}", outcome.problems);
+
     let lines: Vec<String> =
         format!("lab {example}").lines().map(|l| format!("//! {l}\n")).collect();
     let page = include_str!("../../../src/play-core/script/mod.rs");
@@ -68,6 +69,7 @@ fn a_session_and_the_script_runner_give_the_same_run() {
             let ended = matches!(moved.halt, Halt::Quiet | Halt::Full);
             assert!(!ended, "{name} ends early: {:?}", moved.halt);
         }
+
         assert_eq!(session.digest(), alone.digest, "{name}");
         let recording = session.script();
         let again = run_script(&recording, Limits::default()).expect("the setup is valid");
@@ -85,18 +87,21 @@ fn every_sent_message_kind_is_declared() {
                 let script = script.with_variant(variant).expect("the variant exists");
                 let mut sent = Vec::new();
                 let limits = Limits { steps: 5_000, ..Limits::default() };
+
                 // Not every script is valid for every variant.
                 let Ok(outcome) = watch_script(&script, limits, &mut |step, _| {
                     sent.extend(step.sent.iter().map(|sent| sent.message.kind));
                 }) else {
                     continue;
                 };
+
                 let kinds = outcome.run.kinds();
                 // Only the built-in programs declare their message kinds, so skip scripts that bring their own
                 // program.
                 if kinds.is_empty() && lab.program.is_some() {
                     continue;
                 }
+
                 let missing = sent.iter().find(|kind| !kinds.contains(kind));
                 assert_eq!(missing, None, "{name}, {variant}: {kinds:?}");
             }
@@ -116,11 +121,13 @@ fn random_action(lab: &Lab, scene: &Scene, rng: &mut Rng) -> String {
     let message = scene.messages.get(rng.below(count) as usize);
     let message = message.map_or("m1".into(), |flight| flight.message.id.to_string());
     let selector = lab.selectors[rng.below(lab.selectors.len() as u64) as usize].name;
+
     let timers: Vec<String> = scene
         .nodes
         .iter()
         .flat_map(|node| node.timers.iter().map(|timer| format!("{} {}", node.id, timer.name)))
         .collect();
+
     let timer = timers.get(rng.below(timers.len() as u64) as usize);
     match rng.below(18) {
         0 => format!("crash {selector}"),
@@ -186,6 +193,7 @@ fn a_recorded_script_reproduces_any_session() {
             let variant = &lab.variants[seed as usize % lab.variants.len()];
             let mut setup = Setup::new(lab, seed);
             setup.set_variant(variant.name).expect("the variant exists");
+
             let mut rng = Rng::new(seed, Purpose::Outside(3), 0);
             let mut session = Session::new(setup).expect("the defaults are valid");
             for _ in 0..8 {
@@ -194,6 +202,7 @@ fn a_recorded_script_reproduces_any_session() {
                 assert_reproducible(&session);
             }
         }
+
         // The test would prove nothing if most actions were rejected.
         assert!(acts > effort(10, 100), "{}: only {acts} acts", lab.id);
     }
@@ -225,6 +234,7 @@ fn seeking_restores_the_scene_at_any_step() {
             }
             seen.push((session.position(), session.digest(), session.scene()));
         }
+
         for _ in 0..100 {
             let (position, digest, scene) = &seen[rng.below(seen.len() as u64) as usize];
             session.seek_step(*position);
@@ -239,6 +249,7 @@ fn parser_never_panics_on_arbitrary_text() {
     for (_, script) in ALL.iter().flat_map(|lab| built_in_scripts(lab)) {
         lines.extend(script.to_string().lines().map(str::to_string));
     }
+
     let pieces: Vec<char> =
         " :#@+|=.,*%mn0159sxé\u{1F4A5}\t\r\u{0}-“•–\u{200b}/'&;ｎ３".chars().collect();
     let mut read = 0;
@@ -256,14 +267,17 @@ fn parser_never_panics_on_arbitrary_text() {
                     _ => line.truncate(index),
                 }
             }
+
             text.extend(line);
             text.push('\n');
         }
+
         if let Ok(script) = text.parse::<Script>() {
             read += 1;
             assert_eq!(script.to_string().parse(), Ok(script), "{text}");
         }
     }
+
     assert!(read > effort(15, 100), "only {read} were read at all");
 }
 
@@ -278,6 +292,7 @@ fn replay_from_start(session: &Session) -> Box<dyn Run> {
         run.wait_until(act.time);
         run.apply(&act.input).expect("it was accepted the first time");
     }
+
     while run.next_step() < session.position() {
         assert!(run.skip());
     }
@@ -296,6 +311,7 @@ fn a_session_matches_a_replay_from_the_start() {
                 let naive = replay_from_start(&session);
                 assert_eq!(session.digest(), naive.digest(), "{} {seed}", lab.id);
                 assert_eq!(session.scene(), naive.scene(), "{} {seed}", lab.id);
+
                 let marks = session.marks();
                 assert_eq!(marks.len(), session.end().0);
                 assert!(
@@ -304,6 +320,7 @@ fn a_session_matches_a_replay_from_the_start() {
                             .get(session.position().saturating_sub(1))
                             .map_or(Time::ZERO, |m| m.time)
                 );
+
                 assert!(session.inputs().is_sorted_by_key(|act| act.step));
             }
         }
@@ -318,10 +335,12 @@ fn random_input(lab: &Lab, rng: &mut Rng) -> Input {
             None => NodeId::server(number),
         }
     };
+
     let span = |rng: &mut Rng| {
         let scale = [1, 1_000, 1_000_000][rng.below(3) as usize];
         Span(rng.below(600) * scale)
     };
+
     let share = |rng: &mut Rng| Ppm(rng.below(1_000_001) as u32);
     let settings = |rng: &mut Rng| LinkSettings {
         latency: match rng.below(4) {
@@ -336,6 +355,7 @@ fn random_input(lab: &Lab, rng: &mut Rng) -> Input {
         duplication: share(rng),
         corruption: share(rng),
     };
+
     let message = MsgId(rng.below(u64::MAX));
     let one = node(rng);
     let other = node(rng);
@@ -398,6 +418,7 @@ fn runs_never_panic_with_in_range_parameters() {
                     let value = [param.range.0, param.range.1][rng.below(2) as usize];
                     text.push_str(&format!(" {}={value}", param.name));
                 }
+
                 let live: Vec<&Param> = lab.params.iter().filter(|param| param.live).collect();
                 for second in 1..6 {
                     let Some(param) = live.get(rng.below(live.len() as u64) as usize) else {
@@ -406,6 +427,7 @@ fn runs_never_panic_with_in_range_parameters() {
                     let value = [param.range.0, param.range.1][rng.below(2) as usize];
                     text.push_str(&format!("\n{second}s set {} {value}", param.name));
                 }
+
                 let script: Script = text.parse().unwrap_or_else(|error| panic!("{error}\n{text}"));
                 // Ignore the result: a setup whose minimum exceeds its maximum is rejected. The test requires only that
                 // an accepted setup does not cause a panic.

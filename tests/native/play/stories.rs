@@ -35,6 +35,7 @@ fn every_press_of_every_lab_has_a_checked_figure() {
 fn the_points_survive_any_exploring_and_a_reload() {
     let (mut progress, mut session) = begin("bully");
     let expected: Vec<_> = (0..5).map(|_| press(&mut progress, &mut session)).collect();
+
     for seed in 0..6 {
         let (mut progress, mut session) = begin("bully");
         let mut rng = Rng::new(seed, Purpose::Outside(0), 0);
@@ -50,8 +51,10 @@ fn the_points_survive_any_exploring_and_a_reload() {
                         progress = StoryProgress::resume(&progress.address(), &mut session).unwrap()
                     }
                 }
+
                 progress.follow(&session);
             }
+
             progress.return_to(number, &mut session).unwrap();
             assert_eq!(&session.digest(), digest, "{seed}");
         }
@@ -96,6 +99,7 @@ fn a_replay_has_the_new_value_from_the_start() {
     for action in ["crash d1", "set attempts 3"] {
         session.act_from_text(action).unwrap();
     }
+
     session.replay_with("attempts", 3).unwrap();
     assert_eq!(
         (session.setup().param("attempts"), session.inputs().len(), session.clock()),

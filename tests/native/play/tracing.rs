@@ -42,6 +42,7 @@ fn troubled_shop(seed: u64) -> Script {
 7s stop
 "
     );
+
     read_with(&text, &[&LAB]).unwrap()
 }
 
@@ -82,10 +83,12 @@ fn every_span_belongs_to_its_request() {
                 assert_eq!(node, Some(span.node), "seed {seed}: {trace:?}");
                 kinds.insert(span.id.kind);
             }
+
             let Waterfall { rows, axis, .. } = Waterfall::new(trace, None, end);
             assert!(rows.iter().all(|row| row.extent.0 <= row.extent.1 && row.extent.1 <= axis));
         }
     }
+
     assert!(kinds.contains(&SpanKind::Backoff) && kinds.contains(&SpanKind::Waiting), "{kinds:?}");
 }
 
@@ -95,16 +98,19 @@ fn the_recorder_agrees_with_the_complete_traces() {
     session.seek_time_fully(Time(7_000_000)).unwrap();
     let mut recorder = Recorder::new(session.setup()).unwrap();
     catch_up(&mut recorder, &session);
+
     let (log, _) = all_traces(&troubled_shop(1));
     let requests = || log.traces().map(|it| it.root()).filter(|it| it.id.kind == SpanKind::Request);
     let parts = recorder.parts().iter().map(|it| format!("{} {}", it.id, it.replicas.len()));
     let parts: Vec<String> = parts.collect();
     assert_eq!(parts, ["people 1", "db 1", "items 1", "jobs 1", "lb 1", "web 2", "worker 1"]);
+
     let people = series(&recorder, "people");
     assert_eq!(people.iter().map(|it| it.requests).sum::<u64>(), requests().count() as u64);
     let failures = requests().filter(|root| root.has_failed()).count() as u64;
     assert!(failures > 0);
     assert_eq!(people.iter().map(|it| it.errors).sum::<u64>(), failures);
+
     for trace in (0..7).flat_map(|second| recorder.traces(second)) {
         assert!(log.traces().any(|complete| *complete == trace), "{trace:?}");
     }
@@ -126,6 +132,7 @@ fn the_recorder_hides_the_future_and_follows_a_changed_past() {
         assert!((0..7).all(|second| recorder.traces(second) == fresh.traces(second)));
         series(&recorder, "web2")
     };
+
     let original = check_at(&mut session, 6_000);
     check_at(&mut session, 2_300);
     session.act_from_text("crash web2").unwrap();
@@ -170,6 +177,7 @@ fn the_export_conforms_to_otlp() {
         assert!((1..=time("endTimeUnixNano")).contains(&time("startTimeUnixNano")), "{span}");
         assert!(matches!(span["kind"].as_u64(), Some(1..=5)), "{span}");
         assert!(matches!(span["status"]["code"].as_u64(), Some(0..=2)), "{span}");
+
         if span["name"] == "job" {
             let link = &span["links"][0];
             let cause = &spans[&(id(&link["traceId"], 32), id(&link["spanId"], 16))];
@@ -178,9 +186,11 @@ fn the_export_conforms_to_otlp() {
                 ("handle".into(), &span["startTimeUnixNano"])
             );
         }
+
         let is_root = matches!(span["name"].as_str().unwrap(), "request" | "job");
         assert_eq!(is_root, span["parentSpanId"] == "", "{span}");
         assert!(is_root || spans.contains_key(&(*trace, id(&span["parentSpanId"], 16))), "{span}");
+
         for value in list(&span["attributes"]).iter().map(|attribute| &attribute["value"]) {
             assert!(value["stringValue"].is_string() || value["intValue"].is_string(), "{span}");
         }

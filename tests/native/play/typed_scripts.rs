@@ -39,10 +39,12 @@ fn play_file(file: &str) -> PlayResult {
     let out = String::from_utf8(output.stdout).expect("it writes UTF-8");
     let mut messages = String::from_utf8(output.stderr).expect("it writes UTF-8");
     let end: Option<Value> = out.lines().last().and_then(|line| serde_json::from_str(line).ok());
+
     let end = end.as_ref().map(|end| &end["end"]);
     for problem in end.and_then(|end| end["problems"].as_array()).into_iter().flatten() {
         messages.push_str(problem["message"].as_str().expect("a problem has a message"));
     }
+
     let text = |name: &str| Some(end?[name].as_str()?.to_string());
     PlayResult {
         digest: text("digest"),
@@ -56,6 +58,7 @@ fn loosely_formatted_scripts_run_or_produce_a_helpful_error() {
     let table = fs::read_to_string(format!("{FIXTURE_DIR}/right.tsv")).expect("it is there");
     let reference = play_file("scripts/00-reference.txt");
     assert!(reference.digest.is_some() && reference.diagnostics.is_empty(), "{reference:?}");
+
     let mut seen = BTreeSet::new();
     let mut otherwise = 0;
     let mut wrong = Vec::new();
@@ -63,6 +66,7 @@ fn loosely_formatted_scripts_run_or_produce_a_helpful_error() {
         let [file, right, reason] = row.split('\t').collect::<Vec<_>>()[..] else {
             panic!("a row has three cells: {row}")
         };
+
         seen.insert(file.to_string());
         otherwise += usize::from(!reason.is_empty());
         let played = play_file(file);
@@ -73,10 +77,12 @@ fn loosely_formatted_scripts_run_or_produce_a_helpful_error() {
             (_, Some(words)) => script.contains(words),
             (words, None) => words.split(" & ").all(|words| messages.contains(words)),
         };
+
         if !is_right {
             wrong.push(format!("{file}: not `{right}`, but {messages:?}"));
         }
     }
+
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     assert!(otherwise * 10 <= seen.len(), "{otherwise} of {} give another result", seen.len());
     for folder in ["scripts", "silent"] {
@@ -97,6 +103,7 @@ fn mangle_line(line: &str, rng: &mut Rng) -> String {
         .any(|word| ["command", "fault", "sent", "deliver", "drop", "duplicate"].contains(word));
     let (first, rest) = line.split_once(' ').unwrap_or((line, ""));
     let is_time = first.starts_with(|c: char| c.is_ascii_digit() || c == '+');
+
     // A line of an embedded program must stay verbatim, so only add text around the line, such as an email quote mark.
     let is_program = line.starts_with('|');
     match rng.below(20) {
@@ -144,6 +151,7 @@ fn serialized_scripts_parse_after_common_formatting_changes() {
         let scenarios = lab.scenarios.iter().map(|scenario| scenario.script);
         scenarios.chain(witnesses.map(|witness| witness.script))
     });
+
     let forms = "lab raft seed=7 nodes=5 heartbeat_ms=60 variant=as-printed\n1.250s crash n3\n\
                  +200ms restart n3\n@54 cut n2 n3\nwhen leader n3: wipe n3\nwhen not leader: pause n1\n\
                  every agreed: resume n1\nwhen sent RequestVote n1 *: delay it 20ms\n\
@@ -152,6 +160,7 @@ fn serialized_scripts_parse_after_common_formatting_changes() {
                  3.000s link n1 n2 latency=5ms..15ms loss=20%\n3.000s hurry m17\n\
                  3.000s fire n1 election\n3.000s command c1 put x 1\n3.000s set heartbeat_ms 50\n\
                  4.000s expect not leader\n8.000s stop\ndigest 0123456789abcdef\n";
+
     let ends = ["\n", "\r\n", "\r", "\u{b}", "\u{2028}", "\u{85}"];
     for (index, text) in scripts.chain([forms; 100]).enumerate() {
         let script: Script = text.parse().unwrap_or_else(|error| panic!("{error}\n{text}"));

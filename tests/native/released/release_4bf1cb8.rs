@@ -31,6 +31,7 @@ fn v0_1_links_replay_identically_without_warnings() {
         let (path, query) = hash.split_once('?').expect("it has a query");
         let (kind, what) = path.trim_start_matches('/').split_once('/').expect("it has two parts");
         compressed += usize::from(query.contains("&z="));
+
         let (query, damaged) = unpack(&pairs(query));
         assert_eq!(damaged, [""; 0], "{address}");
         let given = if kind == "lab" {
@@ -49,9 +50,11 @@ fn v0_1_links_replay_identically_without_warnings() {
             let given = request.parts.iter().map(|part| run_digest(&part.script));
             given.collect::<Vec<_>>().join(" ")
         };
+
         let expected: Vec<_> = digests.split(' ').map(expected_digest).collect();
         assert_eq!(given, expected.join(" "), "{address}");
     }
+
     assert!(ALL.len() >= 13 && compressed >= 13 && compared > 13, "{compressed}, {compared}");
     let released = "bully raft breaker retry bulkhead shed toggle heartbeat health swim phi detectors supervisor";
     assert!(released.split(' ').all(|lab| labs.iter().any(|known| known == lab)));
@@ -70,6 +73,7 @@ fn v0_1_scripts_replay_identically() {
         assert_eq!(run_digest(&script), expected_digest(recorded), "{}", lab.id);
         records += 1;
     }
+
     assert_eq!(records, 13, "one for each lab that was released");
 }
 

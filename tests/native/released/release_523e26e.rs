@@ -41,16 +41,19 @@ fn released_links_replay_identically() {
         let (link, released) = row.split_once('\t').unwrap();
         let (lab, query) = link.strip_prefix("/lab/").unwrap().split_once('?').unwrap();
         let (mut query, damage) = unpack(&pairs(query));
+
         // The page handles the version parameter itself.
         query.retain(|(name, _)| name != "v");
         let reading = Link::read(find(lab).unwrap(), &query);
         assert_eq!((damage, reading.notices), (vec![], vec![]), "{link}");
+
         let today = run_digest(&reading.link.script().unwrap());
         if today != expected_digest(released) {
             changed.push(format!("{released}\t{today}\t{link}"));
         }
         labs.insert(lab);
     }
+
     assert!(changed.is_empty(), "{}", changed.join("\n"));
     assert_eq!(labs.len(), 26);
 }
@@ -104,6 +107,7 @@ fn current_lessons_are_compatible_with_work_saved_by_the_release() {
         }
         (then, now) => discriminant(then) == discriminant(now),
     };
+
     for file in list_release_files("lessons") {
         let id = Path::new(&file).file_stem().unwrap().to_str().unwrap();
         let released = read_release_file(&file);
@@ -111,6 +115,7 @@ fn current_lessons_are_compatible_with_work_saved_by_the_release() {
         let is_known = LessonRef::new(Some(id), &released)
             .is_compatible_with(&LessonRef::new(Some(id), today));
         assert!(is_known, "{id} has changed: add its released text to the lab's `earlier!`");
+
         let [then, now] =
             [released.as_str(), today].map(|text| lesson::read(text, ALL).unwrap().cards);
         let unfit: Vec<usize> = then
@@ -119,6 +124,7 @@ fn current_lessons_are_compatible_with_work_saved_by_the_release() {
             .filter(|cards| !fits(*cards))
             .map(|(card, _)| card.line)
             .collect();
+
         assert!(then.len() <= now.len() && unfit.is_empty(), "{id}: lines {unfit:?}");
     }
 }
@@ -132,6 +138,7 @@ fn released_submissions_get_the_same_marks() {
         .current_dir(RELEASE_DATA_DIR)
         .output()
         .unwrap();
+
     // Later versions add columns at the end.
     let cells = |table: &str| -> Vec<Vec<String>> {
         let rows = csv::ReaderBuilder::new()
@@ -140,6 +147,7 @@ fn released_submissions_get_the_same_marks() {
             .into_records();
         rows.map(|row| row.unwrap().iter().take(15).map(String::from).collect()).collect()
     };
+
     assert_eq!(
         cells(&String::from_utf8(output.stdout).unwrap()),
         cells(&read_release_file("grades.csv"))

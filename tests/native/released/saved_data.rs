@@ -94,6 +94,7 @@ fn released_links_replay_identically() {
         );
         labs.insert(path);
     }
+
     assert_eq!(labs.len(), 33);
 }
 
@@ -186,6 +187,7 @@ fn released_tasks_start_and_remain_known_to_the_grader() {
             released.is_compatible_with(&today),
             "{id} has changed: add its released text to the lab's `earlier!`"
         );
+
         let lesson = lesson::read(&text, ALL).unwrap_or_else(|error| panic!("{id}: {error}"));
         match lesson.outage {
             Some(outage) => drop(OnCallShift::new(Rc::new(*outage)).unwrap()),
@@ -201,12 +203,14 @@ fn changed_marks(release: &str) -> Vec<[String; 2]> {
     let files: Vec<String> = names.map(|name| format!("submissions/{name}.txt")).collect();
     let mut grade = program_in(release);
     let output = grade.args(["grade", "own"]).args(&files).output();
+
     // Compares the released columns except for the note, whose wording may change.
     let cells = |table: &[u8]| -> BTreeSet<Vec<String>> {
         let rows = csv::Reader::from_reader(table).into_records().map(Result::unwrap);
         let rows = rows.filter(|row| files.iter().any(|file| *file == row[14]));
         rows.map(|row| (0..13).chain(14..19).map(|column| row[column].into()).collect()).collect()
     };
+
     let released = cells(read_file(release, "grades.csv").as_bytes());
     assert_eq!(released.len(), files.len());
     let today = cells(&output.unwrap().stdout);

@@ -35,6 +35,7 @@ fn examples_starting_with(page: &str, keyword: &str) -> Vec<String> {
                 .find(|line| !line.starts_with("# "))
                 .is_some_and(|line| line.starts_with(keyword))
         });
+
     let examples: Vec<_> = examples.map(|text| text.replace("lab mylab", "lab request")).collect();
     assert!(!examples.is_empty(), "{page} has no example that starts with `{keyword}`");
     examples
@@ -91,9 +92,11 @@ fn tutorial_diffs_apply_to_the_request_lab() {
         "view/machines.rs",
         "view/actions.rs",
     ];
+
     let source = files.map(|file| read_repo_file(format!("src/labs/request/{file}"))).concat();
     let diffs = code_blocks("docs/adding_a_lab.md", "diff");
     assert!(!diffs.is_empty());
+
     for diff in diffs {
         let before = diff.lines().filter_map(|line| line.strip_prefix([' ', '-']));
         let before = before.collect::<Vec<_>>().join("\n");
@@ -139,6 +142,7 @@ fn every_relative_link_resolves() {
             count += 1;
         }
     }
+
     assert!(count > 50, "only {count} links were found");
     assert_eq!(broken, [""; 0]);
 }

@@ -23,6 +23,7 @@ fn rust_sources(folder: &str) -> Vec<(PathBuf, String)> {
             }
         }
     }
+
     found.sort();
     assert!(!found.is_empty(), "there are sources in {folder}");
     found
@@ -62,6 +63,7 @@ fn every_lab_has_the_same_entries_and_says_where_to_start_reading() {
             "{}",
             lab.id
         );
+
         let introduction = fs::read_to_string(folder.join("lib.rs")).unwrap();
         let pointer =
             introduction.split("//!\n").find(|it| it.contains("Start reading")).expect(lab.id);
@@ -76,6 +78,7 @@ fn a_protocol_imports_nothing_about_checking_or_drawing() {
     let forbidden = Regex::new(r"(crate|super)::(\{[^;]*)?\b(spec|view)\b|faultline_(picture|draw)|::stage\b|\b(Spec|World)\b").unwrap();
     let files =
         rust_sources("labs").into_iter().filter(|(path, _)| path.iter().any(|it| it == "protocol"));
+
     let found: Vec<_> = files
         .filter_map(|(path, text)| {
             let code = text
@@ -83,6 +86,7 @@ fn a_protocol_imports_nothing_about_checking_or_drawing() {
                 .next()?
                 .lines()
                 .filter_map(|it| it.split("//").next());
+
             Some((
                 path,
                 forbidden
@@ -144,6 +148,7 @@ fn portable_code_uses_no_platform_float_function() {
         ".hypot(",
         ".tanh()",
     ];
+
     for module in PORTABLE_FOLDERS {
         assert_words_absent(module, &platform, "use the libm crate");
     }
@@ -154,11 +159,13 @@ fn referenced_modules(path: &str, text: &str, modules: &BTreeSet<String>) -> BTr
     let code: Vec<&str> =
         text.lines().map(|line| line.split("//").next().unwrap_or(line)).collect();
     let code = code.join("\n");
+
     // In a top-level module's own file, the crate root is `super`. In its submodules it is `super::super`.
     let first = !path.contains('/') || path.ends_with("/mod.rs");
     let above = if first { "super::" } else { "super::super::" };
     let uses = Regex::new(&format!(r"(?:crate::|\b{above})(?:\{{([^}}]*)\}}|(\w+))")).unwrap();
     let words = Regex::new(r"(?:^|,)\s*(\w+)").unwrap();
+
     let mut named = BTreeSet::new();
     for found in uses.captures_iter(&code) {
         match (found.get(1), found.get(2)) {
@@ -171,6 +178,7 @@ fn referenced_modules(path: &str, text: &str, modules: &BTreeSet<String>) -> BTr
             (None, None) => {}
         }
     }
+
     named.retain(|name| modules.contains(name));
     named
 }
@@ -184,6 +192,7 @@ fn ui_modules_have_no_dependency_cycle() {
         .map(|(path, text)| (path.to_string_lossy().replace('\\', "/"), text))
         .filter(|(path, _)| path != "lib.rs")
         .collect();
+
     let module = |path: &str| path.split(['/', '.']).next().unwrap_or_default().to_string();
     let modules: BTreeSet<String> = files.iter().map(|(path, _)| module(path)).collect();
     let mut needs: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
@@ -192,6 +201,7 @@ fn ui_modules_have_no_dependency_cycle() {
         named.remove(&module(path));
         needs.entry(module(path)).or_default().extend(named);
     }
+
     assert!(needs["player"].contains("stage"), "module dependencies are detected: {needs:#?}");
     // Repeatedly remove a module without dependencies. Any modules that remain form a cycle.
     while let Some(free) = needs.iter().find(|(_, others)| others.is_empty()) {
@@ -201,6 +211,7 @@ fn ui_modules_have_no_dependency_cycle() {
             others.remove(&free);
         }
     }
+
     assert!(needs.is_empty(), "these modules of `src/ui` form or depend on a cycle: {needs:#?}");
 }
 
@@ -226,6 +237,7 @@ fn every_colour_has_a_fallback_for_browsers_without_light_dark() {
         let has_colours = fs::read_to_string(&file).unwrap().contains("light-dark(");
         assert_eq!(has_colours, file.ends_with("tokens.css"), "{}", file.display());
     }
+
     let tokens = fs::read_to_string(styles.join("tokens.css")).unwrap();
     let (colours, fallback) = tokens.split_once("@supports not").unwrap();
     for colour in Regex::new(r"([\w-]+): light-dark\(([^,]+),").unwrap().captures_iter(colours) {

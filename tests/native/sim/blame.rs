@@ -65,6 +65,7 @@ fn a_failure_belongs_to_the_faults_that_harm_clients() {
         ("lab phi seed=1", "10s crash n1; 20s crash n2; 30s", &[1, 2]),
         ("lab shed seed=1 policy=none", "500ms skew c1 +1ppm; 1s set rate 400; 9s", &[2]),
     ];
+
     let mut wrong = Vec::new();
     for (setup, actions, expected) in cases {
         let faults = play(&format!("{setup}; {actions} stop")).faults;
@@ -73,6 +74,7 @@ fn a_failure_belongs_to_the_faults_that_harm_clients() {
             wrong.push(format!("{actions}: {faults:?}"));
         }
     }
+
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
@@ -97,6 +99,7 @@ fn a_delay_or_cut_adds_nothing_while_no_user_can_be_served() {
     ] {
         play(&format!("{run} expect not fault 2 failure; +0ms expect fault 1 failure; +0ms stop"));
     }
+
     play(
         "lab retry seed=1; 1s crash d1; 4s cut c1 s1; 9s restart d1; 14s expect fault 2 failure; +0ms stop",
     );
@@ -217,6 +220,7 @@ fn no_fault_recovers_while_a_backlog_grows_towards_the_next_failure() {
             stages.extend(step.faults.iter().map(|change| (change.stage, step.time)));
         })
         .expect(text);
+
         let last_failure = stages.iter().rposition(|(stage, _)| *stage == FaultStage::Failure);
         let before = &stages[..last_failure.expect(text)];
         assert!(
@@ -253,11 +257,13 @@ fn observe(start: &dyn Run, mut inputs: Vec<(Time, Input)>) -> Option<Observed> 
                 used_links.insert((message.from, message.to));
             }
         }
+
         run.wait_until(time);
         if let Some(input) = input {
             run.apply(&input).ok()?;
         }
     }
+
     Some(Observed { run, used_links, busy_nodes })
 }
 
@@ -278,6 +284,7 @@ fn a_fault_that_changes_no_outcome_has_no_failure() {
             observe(start.as_ref(), crashes.clone()).filter(|it| !it.run.failures().is_empty())
         });
         let Some(base) = failing else { continue };
+
         let ids = || (0..nodes.len()).map(|offset| pick(offset).id);
         let mut pairs = ids().flat_map(|from| ids().map(move |to| (from, to)));
         let unused = pairs.find(|link| link.0 != link.1 && !base.used_links.contains(link));
@@ -290,12 +297,14 @@ fn a_fault_that_changes_no_outcome_has_no_failure() {
                 unused.map(|(from, to)| Input::Cut(from, to)),
                 idle.map(Input::Crash),
             ];
+
             for input in mild.into_iter().flatten() {
                 let inputs = crashes.iter().cloned().chain([(time, input.clone())]).collect();
                 let Some(Observed { run, .. }) = observe(start.as_ref(), inputs) else { continue };
                 if run.outline().requests.totals() != base.run.outline().requests.totals() {
                     continue;
                 }
+
                 compared += 1;
                 let added = run.faults().into_iter().find(|it| it.introduced().time == time);
                 if added.expect("the fault is recorded").has(FaultStage::Failure) {
@@ -307,6 +316,7 @@ fn a_fault_that_changes_no_outcome_has_no_failure() {
             }
         }
     }
+
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     assert!(compared >= 4 * ALL.len(), "only {compared} faults left all outcomes unchanged");
 }

@@ -24,6 +24,7 @@ fn replaying_the_inputs_reproduces_a_run() {
             let setup = Setup::new(lab, seed);
             let plan = Attack { time: Span::from_secs(3), pace: Span::from_ms(60), wipe: true };
             let attacked = attack(&setup, seed, plan).expect("the setup is valid");
+
             // The adversary acts only after all due events have been processed. An action's time is therefore enough to
             // replay the action at the same point in the run.
             let acts: Vec<TimedInput> = attacked.acts;
@@ -44,6 +45,7 @@ fn step_recording_does_not_affect_the_final_state_in_any_variant() {
         let plan = Attack { time: Span::from_secs(15), pace: Span::from_ms(150), wipe: false };
         let attacked = attack(&setup, 7, plan).expect("the defaults are valid");
         assert!(attacked.acts.len() > 30, "{}", lab.id);
+
         for variant in lab.variants {
             setup.set_variant(variant.name).expect("the variant exists");
             let skipped = replay_with(&setup, &attacked.acts, |run| assert!(run.skip()));
@@ -53,6 +55,7 @@ fn step_recording_does_not_affect_the_final_state_in_any_variant() {
                     *run = run.snapshot();
                 }
             });
+
             let seen = (skipped.digest(), skipped.scene());
             assert_eq!(seen, (recorded.digest(), recorded.scene()), "{} {}", lab.id, variant.name);
         }
@@ -72,11 +75,13 @@ fn replay_with(
         }
         run.wait_until(time);
     };
+
     for act in acts {
         go_to(&mut run, act.at);
         // An action that is valid in one variant may be rejected in another.
         let _ = run.apply(&act.input);
     }
+
     let end = run.now() + Span::from_secs(1);
     go_to(&mut run, end);
     run

@@ -56,12 +56,14 @@ fn a_fencing_token_masks_a_paused_lock_holder() {
             "{lab}"
         );
         assert_eq!(unguarded.run.holds("in-order"), Some(false), "{lab}");
+
         let guarded = play_scenario(lab, "job-paused-holder", &[("fencing", 1)]);
         assert_eq!(
             stage_note(&find_fault(&guarded, "pause w1"), FaultStage::Failure),
             None,
             "{lab}"
         );
+
         assert_eq!(guarded.run.holds("in-order"), Some(true), "{lab}");
         assert!(metric_value(&guarded, "writes fenced off") > 0, "{lab}");
     }
@@ -175,6 +177,7 @@ fn client_keys_never_collide_with_internal_job_keys() {
             format!("lab raft seed=1 load=0 job={job}\n1s expect agreed\n{}", writes.concat());
         let outcome = run_script(&text.parse().unwrap(), Limits::default()).unwrap();
         assert!(outcome.is_success(), "{text}: {:?} {:?}", outcome.problems, outcome.violations);
+
         let c1 =
             outcome.scene().nodes.into_iter().find(|node| node.id.to_string() == "c1").unwrap();
         let answer = c1.view.fields.iter().find(|field| field.name == "last answer").unwrap();
@@ -193,6 +196,7 @@ fn a_new_primary_serves_within_a_second_of_a_crash() {
             let outcome = run_script(&text.parse().unwrap(), Limits::default()).unwrap();
             let service = outcome.scene().service;
             assert_eq!((service.failing, service.total), (0, 2), "{text}");
+
             // Failing over took longer than any pause between two writes, and less than a second.
             let gap = metric_value(&outcome, "longest without a write");
             assert!((100_000..1_000_000).contains(&gap), "{text}: {gap} µs");

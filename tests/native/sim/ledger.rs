@@ -46,6 +46,7 @@ fn false_alarm_is_not_attributed_to_an_unrelated_crash() {
         assert_eq!(errors, 1, "{text}{:?}", crash.history);
         later += alarms.iter().filter(|&&of| of != NodeId::server(1)).count();
     }
+
     assert!(later > 0, "there were false alarms");
 }
 
@@ -55,6 +56,7 @@ fn false_alarm_is_attributed_to_the_causing_fault() {
     let text = "lab phi seed=1 nodes=4\n3s crash n1\n+20s link n2 m1 loss=60%\n+30s stop\n";
     let (faults, alarms) = faults_and_false_alarms(text);
     assert!(alarms.contains(&NodeId::server(2)));
+
     let [crash, loss] = &faults[..] else { panic!("two faults, not {faults:?}") };
     assert!(is_shown_as_detected(crash), "{:?}", crash.history);
     assert!(
@@ -152,10 +154,12 @@ fn failure_ends_when_service_resumes_despite_a_remaining_error() {
     assert!(!scene.service.failed && scene.service.failing == 0, "{:?}", scene.service);
     let error = scene.error.as_deref().expect("two nodes consider themselves leader");
     assert!(error.starts_with("split brain"), "{error}");
+
     let partition = scene.faults.last().unwrap();
     assert_eq!(partition.stage(), FaultStage::Recovered, "{:?}", partition.history);
     let recovered = partition.reached(FaultStage::Recovered).unwrap();
     assert!(recovered.note.contains(error), "{}", recovered.note);
+
     let (_, until) = *scene.failures.last().unwrap();
     assert_eq!(until, recovered.time, "the diagram ends the failure where the strip does");
     assert!(until < Time(2_000_000), "{until}");
@@ -186,6 +190,7 @@ fn a_brief_gap_in_failures_is_not_a_recovery() {
         FaultStage::Detected,
         FaultStage::Failure,
     ];
+
     assert_eq!(stages, once);
 }
 
@@ -268,6 +273,7 @@ fn harmful_setting_counts_as_a_fault_until_reverted() {
     let text = "lab shed seed=1 policy=none\n1s set rate 400\n+10s expect not serving\n+0ms stop\n";
     let scene = final_scene(text);
     let [load] = &scene.faults[..] else { panic!("one fault: {:?}", scene.faults) };
+
     assert_eq!((load.what.as_str(), load.introduced().time), ("set rate 400", Time(1_000_000)));
     assert!(load.present && load.reached(FaultStage::Failure).is_some(), "{:?}", load.history);
     let text = text.replace("+0ms stop", "+0ms set rate 50\n+100s expect serving\n+0ms stop");
@@ -324,6 +330,7 @@ fn the_down_selector_restarts_the_crashed_node() {
             }
             run.scene().nodes
         };
+
         let node =
             nodes.iter().find(|node| node.view.look != Look::Client).expect("a server exists").id;
         for seed in 1..4 {

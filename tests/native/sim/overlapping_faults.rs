@@ -54,6 +54,7 @@ fn harmless_moves_in_a_manual_network_are_not_blamed() {
             "crash a1",
         ),
     ];
+
     for (run, cause) in cases {
         let faults = session_at(run, 1_100).scene().faults;
         let blamed = faults.iter().filter(|it| it.has(FaultStage::Error));

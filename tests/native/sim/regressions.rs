@@ -13,8 +13,10 @@ fn a_cascading_overload_is_a_failure_caused_by_load() {
     let script = scenario.script.parse().expect("the script is valid");
     let scene = run_script(&script, Limits::default()).expect("the script is valid").scene();
     assert_eq!(scene.faults[0].what, "command s1 load 90", "{:?}", scene.faults);
+
     let (first, _) = scene.failures.first().expect("there was a failure");
     let (_, last) = scene.failures.last().expect("there was a failure");
+
     // Nothing fails before s1 is busy, and the service is still failing at the end of the run.
     assert!(*first > Time(1_500_000), "{:?}", scene.failures);
     assert!(scene.time.since(*last) < Span::from_ms(100), "{:?}", scene.failures);

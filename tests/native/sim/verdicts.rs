@@ -30,10 +30,12 @@ fn affected_user_count_grows_sublinearly_with_canary_size() {
             );
             play_and_narrate(&text).0.scene().metrics[0].value
         };
+
         let mut all: Vec<u64> = (1..=15).map(hurt).collect();
         all.sort_unstable();
         all[all.len() / 2]
     };
+
     let [small, medium, large] = [1, 10, 50].map(median);
     assert!(small < medium && medium < large && large < 50 * small, "{small}, {medium}, {large}");
 }
@@ -51,6 +53,7 @@ fn the_narration_omits_false_or_redundant_sentences() {
         ),
         ("lab checkpoint; 40s fault w1 die; +60s stop", "repeated 2"),
     ];
+
     for (script, words) in cases {
         let (outcome, sentences) = play_and_narrate(script);
         assert_eq!(
@@ -71,6 +74,7 @@ fn stage_labels_agree_with_the_breaker_and_fault_state() {
         });
         picture_says(lab, &play_and_narrate(&format!("{script}{until} stop")).0.scene(), words)
     };
+
     assert!(says("breaker", "outage-with-a-breaker", "1136ms", "5 of 10"));
     let is_dormant = |until: &str| says("progression", "the-day-of-the-sale", until, "dormant");
     assert!(is_dormant("5001ms") && !is_dormant("7s"));

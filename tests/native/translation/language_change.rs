@@ -37,11 +37,13 @@ fn a_session_equals_one_that_was_played_in_the_new_language() {
         session.undo().unwrap();
         session
     };
+
     let look = |session: &mut Session| {
         let steps = session.steps(0..session.position());
         let sentences: Vec<_> = steps.iter().map(|step| session.sentence(step)).collect();
         (session.clock(), session.runs().len(), session.run().faults(), sentences)
     };
+
     let mut changed = play();
     in_chinese(|| {
         let mut expected = play();
@@ -68,6 +70,7 @@ fn a_lesson_keeps_its_answers_hints_and_tries() {
             player.follow(&session);
             (player, session)
         };
+
         let (mut player, mut session) = play();
         in_chinese(|| {
             player.retranslate().unwrap();

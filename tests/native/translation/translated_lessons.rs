@@ -43,6 +43,7 @@ fn play(
             None => play_cards(&lesson, &mut record, &mut shown),
         };
         let key = Rc::new(Key::new(LessonRef::new(id, text), lesson));
+
         record.score = Replay::new(key.clone(), work.clone()).finish().unwrap();
         record.submission = write("李华", &key, &work, &record.score);
         (record, shown)
@@ -58,10 +59,12 @@ fn play_cards(lesson: &Lesson, record: &mut Record, shown: &mut Vec<String>) -> 
             player.choose(choice, &mut session).unwrap();
             record.choices.push(player.record().work.get(&index).cloned());
         }
+
         if let Prompt::Try(task) = &card.then {
             task.hints.iter().for_each(|_| player.reveal_hint());
             session = player.go(Move::ShowHow).unwrap().unwrap();
         }
+
         for _ in 0..120 {
             player.follow(&session);
             while player.examine() {}
@@ -70,11 +73,13 @@ fn play_cards(lesson: &Lesson, record: &mut Record, shown: &mut Vec<String>) -> 
             }
             session.play_for(Span::from_secs(1), u64::MAX);
         }
+
         record.digests.push(session.digest());
         shown.extend(texts_of(player.card_view(&session)));
         shown.extend(player.guidance().buttons.into_iter().map(|it| it.label));
         session = player.go(Move::Next).unwrap().unwrap_or(session);
     }
+
     player.record().work.clone()
 }
 
@@ -86,6 +91,7 @@ fn texts_of(view: CardView) -> Vec<String> {
             question.outcome.into_iter().flat_map(|it| it.reply.into_iter().chain(it.answer)),
         );
     }
+
     if let Some(task) = view.task {
         texts.extend(task.goals.into_iter().map(|it| it.text));
         texts.extend([vec![task.text], task.hints, task.done].concat());
@@ -126,6 +132,7 @@ fn assert_only_texts_differ(id: Option<&str>, text: &str) {
     } else {
         effort(vec![chinese(), pseudo()], all().to_vec())
     };
+
     for catalogue in catalogues {
         let (record, shown) = play(id, text, Some(catalogue));
         assert_eq!(record, english, "{id:?} in {}", catalogue.language);

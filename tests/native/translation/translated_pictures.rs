@@ -42,6 +42,7 @@ fn scenes(lab: &'static Lab) -> Vec<Scene> {
     for action in session.scene().stage.acts.into_iter().take(effort(2, usize::MAX)) {
         scenes.extend(scenes_after(&mut at_rest(lab), action.inputs));
     }
+
     let mut session = Story::opening(lab, 1).unwrap();
     let mut progress = StoryProgress::begin(Story::of(&session), &session).unwrap();
     for _ in Story::of(&session).steps {
@@ -49,6 +50,7 @@ fn scenes(lab: &'static Lab) -> Vec<Scene> {
         session.play_through(point);
         scenes.push(session.scene());
     }
+
     for scenario in effort(&[][..], lab.scenarios) {
         let mut session = Session::play_script(&scenario.script.parse().unwrap()).unwrap();
         session.follow_script(STEPS_PER_MOVE_MAX);
@@ -72,6 +74,7 @@ fn texts(lab: &Lab, scene: &Scene) -> Vec<(String, Option<usize>)> {
             texts.extend(ring_texts(lab, scene, size));
             continue;
         }
+
         let picture = fit_to_area_with_names(lab, scene, None, size);
         for line in picture.marks.iter().filter_map(Mark::line) {
             let kept = line.shown.trim_end_matches('…');
@@ -104,16 +107,19 @@ fn problems(lab: &'static Lab, tag: &str) -> Vec<String> {
     for scene in scenes(lab) {
         let layout = picture_problems_with_names(lab, &scene, false);
         problems.extend(layout.into_iter().map(|it| (kind(&it), it)));
+
         for (text, kept) in texts(lab, &scene) {
             if lab.id == "workbench" && PROGRAM_FIELDS.iter().any(|it| text.starts_with(it)) {
                 continue;
             }
+
             if is_pseudo {
                 let mut words = languages::unmarked_words(&text);
                 // A design's author chooses the names of its parts.
                 words.retain(|word| {
                     scene.nodes.iter().all(|node| node.id.group().to_string() != *word)
                 });
+
                 let words = words.join(" ");
                 if !words.is_empty() {
                     problems
@@ -125,6 +131,7 @@ fn problems(lab: &'static Lab, tag: &str) -> Vec<String> {
             }
         }
     }
+
     for (kept, text) in cuts.values() {
         println!("cut: {tag} {}: {kept} characters fit of “{text}”", lab.id);
     }

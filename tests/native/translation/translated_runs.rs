@@ -45,6 +45,7 @@ impl Observations {
             seen.facts.push(format!("{}: {problems:?} {:?}", scenario.id, outcome.goals));
             seen.look(lab, outcome.run.as_ref(), &Presses::default());
         }
+
         (0..effort(1, 4)).for_each(|index| seen.press(lab, index));
         seen
     }
@@ -55,21 +56,25 @@ impl Observations {
         session.play_for(Span::from_secs(1), 5_000);
         let actions = suggested_actions(lab, &session.scene());
         let Some(action) = actions.into_iter().nth(index) else { return };
+
         self.texts.insert(action.label);
         for input in action.inputs {
             self.facts.push(format!("{input}: {}", session.act(input.clone()).is_ok()));
         }
+
         let start = session.position();
         let presses = Presses::of(&session);
         for _ in 0..effort(4, 16) {
             session.play_for(Span::from_ms(700), effort(1_000, 20_000));
             self.look(lab, session.run(), &presses);
         }
+
         for step in session.steps(start.saturating_sub(1)..session.position().min(start + 50)) {
             // Rules and fields stay in English.
             let mut step = (*step).clone();
             step.fired.clear();
             step.changes.clear();
+
             let cause = serde_json::to_string(&step.cause).expect("it is plain data");
             let sentence = session.sentence(&step);
             let data =
@@ -79,6 +84,7 @@ impl Observations {
                 let word = word.to_lowercase();
                 data.to_lowercase().contains(&word) || self.data.contains(&word)
             };
+
             if !languages::unmarked_words(&sentence).iter().all(is_data) {
                 self.texts.insert(sentence);
             }
@@ -94,6 +100,7 @@ impl Observations {
                     .map(String::from),
             );
         }
+
         let faults = Fault::all(&Setup::new(lab, 1), &scene, presses);
         self.facts.push(run.digest());
         for headline in CheckedHeadline::candidates(lab, run, &scene) {
@@ -101,11 +108,13 @@ impl Observations {
             self.facts.push(format!("{}: {} {:?}", scene.time, headline.id, headline.added));
             self.texts.extend([headline.sentence.text, headline.more]);
         }
+
         for step in incident_chain(lab, &scene, &faults) {
             self.facts.push(format!("{:?} at {:?}", step.stage, step.time()));
             self.texts.insert(step.title().into());
             self.texts.extend(step.reached.into_iter().flat_map(|it| [it.text, it.when]));
         }
+
         let count = ServedCount::new(run, &scene);
         self.facts.push(format!("served: {:?}", (count.served, count.waiting, count.total)));
         self.texts.insert(count.text);
@@ -129,6 +138,7 @@ fn runs_headlines_and_chains_are_the_same_in_every_language() {
             }
         }
     }
+
     assert!(findings.is_empty(), "{}", findings.join("\n"));
 }
 
@@ -151,6 +161,7 @@ fn headlines_chains_counts_actions_and_announcements_are_translated() {
             }
         }
     }
+
     assert!(findings.is_empty(), "{}", findings.join("\n"));
 }
 
@@ -164,6 +175,7 @@ fn replaying_a_translated_session_gives_the_english_log() {
             session.follow_script(1_000);
             session
         };
+
         let mut english = play();
         let translated = language::with(Some(languages::pseudo()), play);
         let [mut expected, mut actual] = [(); 2].map(|()| Exporter::new(Format::JsonLines, lab));

@@ -33,6 +33,7 @@ pub fn crates() -> Result<Vec<Component>> {
     if capture_stdout(cargo_command().args(["deny", "--version"])).is_none() {
         bail!("this task needs cargo-deny. Install it with: cargo install --locked cargo-deny");
     }
+
     run(cargo_command().args(["deny", "--locked", "check", "licenses"]))?;
     // Unlike `check`, `list` ignores `all-features` in `deny.toml`.
     let listed = cargo_json(&[
@@ -43,6 +44,7 @@ pub fn crates() -> Result<Vec<Component>> {
         "--format=json",
         "--layout=crate",
     ])?;
+
     let metadata = cargo_json(&["metadata", "--locked", "--all-features", "--format-version=1"])?;
     let mut crates = Vec::new();
     for package in metadata["packages"].as_array().context("Cargo lists no packages")? {
@@ -57,6 +59,7 @@ pub fn crates() -> Result<Vec<Component>> {
             crates.push(component(name, package, files, &authors)?);
         }
     }
+
     ensure!(!crates.is_empty(), "the output of `cargo deny list` names no known crate");
     Ok(crates)
 }
@@ -104,6 +107,7 @@ fn component(
     let holders = supplements::copyright(name)
         .map(String::from)
         .or_else(|| (!authors.is_empty()).then(|| format!("Authors: {}", authors.join(", "))));
+
     let is_choice = !licence.contains(" AND ");
     if texts.is_empty() {
         let Some(holders) = holders.as_ref().filter(|_| is_choice && licence.contains("MIT"))
@@ -114,9 +118,11 @@ fn component(
         };
         texts.push(mit_notice(holders));
     }
+
     if is_choice && texts.iter().any(|text| text.contains(MIT_START)) {
         texts.retain(|text| text.contains(MIT_START) || !text.contains("TERMS AND CONDITIONS"));
     }
+
     for text in texts.iter_mut().filter(|text| text.trim_start().starts_with(MIT_START)) {
         if let Some(holders) = &holders {
             *text = format!("{holders}\n\n{text}");

@@ -70,6 +70,7 @@ mod tests {
             let updated = cargo.replace(&start, &format!("{start}9"));
             assert_eq!(checksum(&updated, &npm) != current, matters, "{name}");
         }
+
         for (name, matters) in [("crelt", true), ("typescript", false)] {
             let mut updated = npm.clone();
             updated["packages"][format!("node_modules/{name}")]["version"] = "99.0.0".into();

@@ -40,11 +40,13 @@ pub fn update() -> Result<()> {
     let mut components = components::crates()?;
     components.extend(components::npm_packages(|_| true)?);
     components.extend(supplements::unlisted_components());
+
     let own = ["LICENSE-MIT", "LICENSE-APACHE"].map(|file| read_file(&repo_root().join(file)));
     let mut sections = vec![INTRODUCTION.to_owned()];
     for text in own {
         sections.push(text?.trim_end().to_owned());
     }
+
     sections.extend([text::inventory(&components), text::notices(&components), footer()?]);
     fs::write(repo_root().join(PATH), sections.join(text::SEPARATOR))?;
     println!("wrote {PATH}: {} components", components.len());
@@ -87,6 +89,7 @@ mod tests {
         for file in ["LICENSE-MIT", "LICENSE-APACHE"] {
             assert!(notices.contains(read_file(&repo_root().join(file)).unwrap().trim()), "{file}");
         }
+
         let holders = [
             "WHATWG (Apple, Google, Mozilla, Microsoft)", // a crate with several licences
             "Pydantic Services",                          // a crate without a licence file
@@ -98,6 +101,7 @@ mod tests {
             "Lucide Contributors",
             "The Crossbeam Project Developers",
         ];
+
         for holder in holders {
             assert!(notices.contains(holder), "{holder}");
         }

@@ -39,6 +39,7 @@ pub fn notices(components: &[Component]) -> String {
             names.entry(heading.trim()).or_default().push(name);
         }
     }
+
     let sections = groups.into_values().map(|(terms, names)| {
         let headings = names.into_iter().map(|(heading, mut names)| {
             names.dedup();
@@ -48,6 +49,7 @@ pub fn notices(components: &[Component]) -> String {
         });
         headings.collect::<String>() + terms.trim_matches('\n').trim_end()
     });
+
     sections.collect::<Vec<_>>().join(SEPARATOR)
 }
 
@@ -62,13 +64,16 @@ mod tests {
             licence: "MIT".into(),
             texts: vec![text],
         };
+
         let text = notices(&[
             component("a", mit_notice("Copyright Ada")),
             component("b", mit_notice("Copyright Ben").replace(".\n", ".  \n\n")),
             component("c", mit_notice("Copyright Cy") + "One more condition."),
         ]);
+
         let sections: Vec<_> = text.split(SEPARATOR).collect();
         let [shared, own] = sections[..] else { panic!("{text}") };
+
         assert!(shared.starts_with("* a\n    Copyright Ada\n\n* b\n    Copyright Ben\n"), "{text}");
         assert_eq!(shared.matches(MIT_START).count(), 1);
         assert!(own.contains("Copyright Cy") && own.ends_with("One more condition."), "{text}");

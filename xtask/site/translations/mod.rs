@@ -38,6 +38,7 @@ pub fn run(task: &Task) -> Result<()> {
             update(&folder, &language, &wanted).map_err(Error::msg)?;
         }
     }
+
     languages()?.iter().try_for_each(|language| print_coverage(language, &templates))
 }
 
@@ -66,6 +67,7 @@ fn print_coverage(language: &str, templates: &Templates) -> Result<()> {
     let has_entry = |key: u64| entries.binary_search_by_key(&key, |(key, _)| *key).is_ok();
     let mut all_translated = 0;
     let mut total = 0;
+
     let mut incomplete = String::new();
     for (name, messages) in templates {
         let translated = messages.iter().filter(|message| has_entry(message.fingerprint())).count();
@@ -77,6 +79,7 @@ fn print_coverage(language: &str, templates: &Templates) -> Result<()> {
             total += messages.len();
         }
     }
+
     print!(
         "{language}: {all_translated} of {total} messages, not counting the optional rules\n{incomplete}"
     );

@@ -38,11 +38,13 @@ pub fn check(args: &CheckArgs, stages: &Stages) -> Result<()> {
         "no file has changed. Name a folder, or an earlier commit with --since"
     );
     setup::ensure_lint_tools()?;
+
     let (build, site) = in_parallel(
         || stages.run("compile and lint", || compile(&checks)),
         || check_sources_and_build_page(&checks, stages),
     )?;
     build.deny_warnings()?;
+
     let runs = build.native_tests().filter_map(|program| planned_run(program, &checks));
     stages
         .run("native tests", || in_parallel(|| run_all(runs, stages), || check_lessons(&checks)))?;
@@ -68,6 +70,7 @@ fn changed_files(args: &CheckArgs) -> Result<Vec<String>> {
         }
         return Ok(files);
     }
+
     let since = |commit| git_files(&["diff", "-z", "--name-only", "--no-renames", commit, "--"]);
     let mut files = since(args.since.as_deref().unwrap_or("HEAD"))?;
     files.extend(git_files(&["ls-files", "-zo", "--exclude-standard"])?);
@@ -105,6 +108,7 @@ fn compile(checks: &BTreeSet<Check>) -> Result<TestBuild> {
     if checks.contains(&Check::Workspace) {
         return test_build::check_npm_installer().and_then(|()| TestBuild::everything());
     }
+
     let packages: Vec<_> = checks
         .iter()
         .filter_map(|check| match check {
@@ -113,6 +117,7 @@ fn compile(checks: &BTreeSet<Check>) -> Result<TestBuild> {
             _ => None,
         })
         .collect();
+
     // A shared crate may have integration tests, and its change must not break the browser tests.
     let is_shared = checks.iter().any(|check| matches!(check, Check::Crate(_) | Check::Journey));
     TestBuild::of(&packages, &["--lib", if is_shared { "--test=*" } else { "--test=native" }])
@@ -126,6 +131,7 @@ fn planned_run(program: &TestProgram, checks: &BTreeSet<Check>) -> Option<TestRu
         });
         return Some(program.with_args(&filters.into_iter().collect::<Vec<_>>()));
     }
+
     let is_in = |folder: &str| program.folder.starts_with(repo_root().join(folder));
     checks.iter().find_map(|check| match check {
         Check::Crate(name) if is_in(&format!("src/{name}")) => Some(program.whole()),
@@ -148,6 +154,7 @@ fn check_lessons(checks: &BTreeSet<Check>) -> Result<()> {
             ["lessons/", "challenges/"].iter().any(|it| file.starts_with(it))
                 && file.ends_with(".txt")
         });
+
         if !files.is_empty() {
             let program = test_build::output_dir().join("faultline");
             run(Command::new(program).arg("check").args(files).current_dir(folder))?;

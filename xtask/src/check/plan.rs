@@ -31,6 +31,7 @@ fn checks_for_file(file: &str) -> Vec<Check> {
     let own = |name: &str| Check::Crate(name.into());
     let samples = SAMPLE_LABS.map(Check::SampleLab);
     let shared = |name| [&[own(name)], &samples[..]].concat();
+
     let (mut checks, native): (_, &[&str]) = match file.split('/').collect::<Vec<_>>()[..] {
         ["src", "labs", lab, ..] => {
             (vec![Check::Lab(lab.into())], &["catalogue::", "exports::", "manual::", "tidy::"])
@@ -85,6 +86,7 @@ mod tests {
             ("tests/native/draw/slides.rs", Check::Native("slides::".into())),
             ("unknown.txt", Check::Workspace),
         ];
+
         for (file, _) in &expected {
             for (other, check) in &expected {
                 assert_eq!(

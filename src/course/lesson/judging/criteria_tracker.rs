@@ -52,6 +52,7 @@ impl CriteriaTracker {
             reached_at: None,
             has_failed: false,
         };
+
         let statuses = criteria.map(status).collect();
         let mut watch = CriteriaTracker {
             statuses,
@@ -73,6 +74,7 @@ impl CriteriaTracker {
             self.last_action_at = step.time;
             self.statuses.iter_mut().for_each(|status| status.longest_hold = Span::ZERO);
         }
+
         if let Some(node) = step.node {
             self.fired_rules.extend(step.fired.iter().map(|firing| (node, firing.rule)));
         }
@@ -110,6 +112,7 @@ impl CriteriaTracker {
                 | Criterion::Given(_) => false,
             };
         }
+
         for index in 0..if self.counts_reached_goals { self.statuses.len() } else { 0 } {
             let status = &mut self.statuses[index];
             if status.holds {
@@ -162,6 +165,7 @@ impl CriteriaTracker {
     fn evaluate(&mut self, run: &dyn Run, step: Option<&Step>) {
         let fired = &self.fired_rules;
         let now = run.now();
+
         // Skip criteria that have already failed, so that they still refer to the step at which they failed.
         for status in self.statuses.iter_mut().filter(|status| !status.has_failed) {
             let holds = match &status.criterion {
@@ -177,6 +181,7 @@ impl CriteriaTracker {
                 }
                 Criterion::Design(_) | Criterion::Took(..) | Criterion::Given(_) => false,
             };
+
             if holds != status.holds {
                 status.holds = holds;
                 status.changed_at = now;

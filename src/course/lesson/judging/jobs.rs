@@ -138,6 +138,7 @@ impl CardSource {
     ) -> Option<bool> {
         let card = self.load_card()?;
         let Prompt::Try(task) = &card.then else { return None };
+
         let mut test = SeedTest::new(task, actions);
         test.passed_seeds = offset - 1;
         test.total_seeds = offset;

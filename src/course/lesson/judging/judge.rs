@@ -55,12 +55,14 @@ pub fn answer_key(card: &Card, question: &Question) -> Result<AnswerKey, String>
         Offers::Choices(choices) => choices,
         Offers::Rule(_) => &no_choices,
     };
+
     let mut watch = CriteriaTracker::new(
         choices.iter().map(|choice| &choice.proof),
         card.script.setup.lab(),
         player.run(),
     );
     watch.set_asked_at(asked.0);
+
     let mut rules: Vec<(&'static str, StepIndex)> = Vec::new();
     while let Some(turn) = player.advance() {
         let PlaybackEvent::Step { step, .. } = turn else { continue };
@@ -74,6 +76,7 @@ pub fn answer_key(card: &Card, question: &Question) -> Result<AnswerKey, String>
             }
         }
     }
+
     let run = finished_run(player, &question.until)?;
     let now = run.now();
     let name = |text: &String| expand_placeholders(translate(text), run.as_ref());
@@ -95,17 +98,21 @@ pub fn answer_key(card: &Card, question: &Question) -> Result<AnswerKey, String>
                         .map_or(asked.1, |step| step.index.max(asked.1)),
                 }
             };
+
             (choices.iter().zip(watch.statuses()).map(offer).collect(), right)
         }
         Offers::Rule(node) => rule_options(&question.until, *node, &rules),
     };
+
     let explanation = question.answer.iter().map(name).collect();
     let (offers, right): (Vec<AnswerOption>, _) = options();
+
     // The English texts decide the order, so that a class can mix languages.
     let display_order = shuffled_order(
         &question.text,
         in_english(options).0.iter().map(|offer| offer.text.as_str()),
     );
+
     let text = expand_placeholders(translate(&question.text), open_session(card, None)?.run());
     Ok(AnswerKey {
         options: offers,
@@ -128,14 +135,17 @@ fn rule_options(
     let last = newest.last().map(|(rule, _)| *rule);
     let name_of_node = script.setup.lab().with_node_names(&node.to_string());
     let mut offers = Vec::new();
+
     let mut right = Vec::new();
     for rule in script.setup.lab().rulebook().rules {
         let Some((name, step)) = newest.iter().find(|(name, _)| *name == rule.name) else {
             continue;
         };
+
         if last == Some(name) {
             right.push(offers.len());
         }
+
         let text = translate(&say_why(&rule.say, "")).to_string();
         let feedback = Some(tr!(
             "{name_of_node} ran that rule earlier: {reason}",
@@ -163,6 +173,7 @@ fn finished_run(player: ScriptPlayer, script: &Script) -> Result<Box<dyn Run>, S
     let outcome = player.finish();
     // An invalid `expect` line is reported by `check`, and does not keep a saved lesson from opening.
     let is_invalid = |line| condition_errors(script).iter().any(|it| it.line == line);
+
     match outcome
         .problems
         .iter()
@@ -222,6 +233,7 @@ pub fn longest_hold_time(task: &Task) -> Span {
         | Criterion::Upheld(..)
         | Criterion::Unviolated(_) => Span::ZERO,
     });
+
     spans.max().unwrap_or_default()
 }
 
@@ -241,9 +253,11 @@ impl Attempt {
             session.lab(),
             begin.as_ref(),
         );
+
         if task.assignment.is_some() {
             watch.start_counting();
         }
+
         let replay_run = begin.snapshot();
         Attempt {
             task: task.clone(),
@@ -265,6 +279,7 @@ impl Attempt {
             let goals = self.task.goals.iter().map(|goal| &goal.proof);
             self.tracker = CriteriaTracker::new(goals, session.lab(), self.replay_run.as_ref());
         }
+
         let first = self.first_counted_step(session);
         // In a programming assignment, the run fails if a scripted fault cannot be applied.
         let is_strict = self.task.assignment.as_ref().is_some_and(|it| !it.allows_skipped_faults)
@@ -276,6 +291,7 @@ impl Attempt {
                 watch.fail_unmet_criteria();
             }
         };
+
         while let Some(step) = session.replay_step(self.replay_run.as_mut()) {
             fail_if_refused(&mut self.tracker, step.index);
             // Progress towards the goals counts only once the learner has performed a first action.
@@ -291,6 +307,7 @@ impl Attempt {
                 }
             }
         }
+
         fail_if_refused(&mut self.tracker, self.replay_run.next_step());
         let mut now = session.end().1;
         if session.next_at().is_none() && session.waits_for().is_none() {
@@ -298,6 +315,7 @@ impl Attempt {
             now = (now + longest_hold_time(&self.task))
                 .max(latest_goal_deadline(&self.task).unwrap_or_default());
         }
+
         // A run that ends exactly at the time limit is judged at that time; see `judge_at_limit`.
         now = self.time_limit().filter(|limit| *limit == session.end().1).unwrap_or(now);
         if first.is_some() && self.is_within_limits(session, now) {
@@ -386,6 +404,7 @@ impl Attempt {
             .changed_by
             .as_ref()
             .map(|step| (step.index, timed_event(step.time, &session.sentence(step))));
+
         // The violation may precede the task: a program with a syntax error stops as soon as it starts.
         let earlier = self.initial_run.violations().iter().find(|it| goal.proof.is_failed_by(it));
         let event = event.or_else(|| {
@@ -393,11 +412,13 @@ impl Attempt {
             let why = faultline_play_core::explain::labels::note_with_names(session.lab(), &it.why);
             Some((it.step, timed_event(it.time, &why)))
         });
+
         let reason = if matches!(goal.proof, Criterion::Design(_)) {
             self.audits.failure_reason().map(str::to_string)
         } else {
             None
         };
+
         // With too many actions, the goals are not tracked.
         let is_tracked = self.exceeded_limits(session).0 == 0;
         let is_program = self.task.assignment.is_some() && session.lab().designer.is_none();
@@ -476,6 +497,7 @@ pub fn open_session(card: &Card, filter: Option<ActionFilter>) -> Result<Session
     if let Some(filter) = filter {
         session.forbid(filter);
     }
+
     while !session.is_over() {
         match session.follow_script(u64::MAX).halt {
             Halt::There | Halt::Unchanged | Halt::Stop | Halt::Busy => {}
@@ -504,6 +526,7 @@ pub fn action_filter(task: &Task) -> ActionFilter {
             Some(tr!("this task injects its own faults: change the program").into())
         });
     }
+
     let allowed = task.allowed.clone();
     Rc::new(move |input: &Input| {
         let words = input.to_string();
@@ -512,6 +535,7 @@ pub fn action_filter(task: &Task) -> ActionFilter {
                 .strip_prefix(act.as_str())
                 .is_some_and(|rest| rest.is_empty() || rest.starts_with(' '))
         };
+
         (!allowed.iter().any(fits)).then(|| {
             tr!("this task does not allow that: use its buttons and settings, or ask for a hint")
                 .into()

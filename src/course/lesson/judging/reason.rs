@@ -32,6 +32,7 @@ pub(crate) fn missed_goal_reason(
                     "After the last action, the goal held for at most {held} at a time, and must hold for {needed}."
                 );
             }
+
             (
                 tr!(
                     "After the last action, the goal held for only {held} of the required {needed}."
@@ -41,11 +42,13 @@ pub(crate) fn missed_goal_reason(
         }
         _ => (String::new(), judged_at),
     };
+
     let run = session.run_at_time(time);
     let headline = CheckedHeadline::of(session.lab(), &*run, &run.outline());
     let clock = format_clock(time);
     let state = headline.sentence.text;
     let more = headline.more;
+
     // Translators: {clock} is a time, and {state} is a whole sentence.
     let state = tr!("At {clock}: {state}");
     join_sentences(&[measured.as_str(), &state, &more]).trim().into()

@@ -35,6 +35,7 @@ impl TaskTrial {
         let mut session = open_session(card, None).map_err(|why| (card.line, why))?;
         let attempt = Attempt::begin(task, &mut session);
         session.forbid(action_filter(task));
+
         let named = latest_goal_deadline(task).unwrap_or_default().since(session.clock());
         let settle = task.time.unwrap_or(SETTLE_TIME.max(named + CHECK_INTERVAL));
         let next_due_at = session.clock() + actions.first().map_or(settle, |action| action.after);
@@ -52,6 +53,7 @@ impl TaskTrial {
         if self.attempt.advance_audits() {
             return Ok(None);
         }
+
         for _ in 0..CHECKS_PER_SLICE {
             while self.session.clock() >= self.next_due_at
                 && let Some(action) = self.pending_actions.pop_front()
@@ -60,10 +62,12 @@ impl TaskTrial {
                 self.next_due_at = self.next_due_at
                     + self.pending_actions.front().map_or(self.settle_time, |next| next.after);
             }
+
             let now = self.session.clock();
             if now >= self.next_due_at {
                 return Ok(Some(false));
             }
+
             let halt = self
                 .session
                 .play_for(CHECK_INTERVAL.min(self.next_due_at.since(now)), u64::MAX)
@@ -71,6 +75,7 @@ impl TaskTrial {
             if self.pending_actions.is_empty() {
                 self.attempt.process_new_steps(&self.session);
             }
+
             if self.attempt.has_reached_all_goals()
                 || self.attempt.has_failed_goal()
                 || halt == Halt::Full
@@ -116,6 +121,7 @@ pub fn reaches_goals(
             break reached;
         }
     };
+
     // Test the other seeds with resolved actions, as for a learner: `crash leader` becomes a crash of the node that
     // led in the first run.
     let mut seed_test = SeedTest::new(task, trial.attempt.learner_actions(&trial.session));
@@ -207,8 +213,10 @@ impl SeedTest {
         if self.is_over() {
             return;
         }
+
         let card = with_seed_offset(card, self.passed_seeds + 1);
         let Prompt::Try(task) = &card.then else { return };
+
         // Drop the action limit. The limit was already checked in the original attempt, where inputs applied together
         // counted as one action.
         let task = Task { acts: None, ..task.clone() };
@@ -216,6 +224,7 @@ impl SeedTest {
             Some(trial) => Ok(trial),
             None => TaskTrial::new(&card, &task, &self.actions),
         };
+
         let mut trial = match trial {
             Ok(trial) => trial,
             // The task cannot start with this seed. That is a mistake in the lesson, not the learner's mistake, so the
@@ -228,6 +237,7 @@ impl SeedTest {
                 return;
             }
         };
+
         match trial.advance() {
             Ok(Some(true)) => self.passed_seeds += 1,
             Ok(None) => self.current_trial = Some(trial),

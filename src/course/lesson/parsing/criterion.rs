@@ -21,17 +21,20 @@ pub(crate) fn parse_criterion_and_text(
             "expected a `:` between the condition and the text",
         );
     };
+
     let (before, _) = words[last].text.split_once(':').expect("the word contains a colon");
     let (_, after) = words[last].prose.split_once([':', '：']).unwrap_or_default();
     let mut condition = words[1..last.max(1)].to_vec();
     if !before.is_empty() && last > 0 {
         condition.push(Word::new(words[last].column, before));
     }
+
     let mut text = after.to_string();
     for word in &words[last + 1..] {
         text.push_str(if text.is_empty() { "" } else { " " });
         text.push_str(word.prose);
     }
+
     if text.is_empty() {
         return error_at_column(end_column(words), "expected a text after the condition");
     }
@@ -51,9 +54,11 @@ fn parse_criterion(words: &[Word<'_>], column: usize, lab: &'static Lab) -> Pars
         let goal = DesignGoal::parse(join_words(&words[1..]).to_lowercase(), lab);
         return goal.map(Criterion::Design).map_err(|message| ParseError { column, message });
     }
+
     if is(words.first(), "took") {
         return parse_time_range(&words[1..], column);
     }
+
     let time = |words: &[Word<'_>]| {
         let text: String = words.iter().map(|word| word.text).collect();
         values::time(&text, "").map_err(|message| ParseError { column, message })
@@ -66,15 +71,18 @@ fn parse_criterion(words: &[Word<'_>], column: usize, lab: &'static Lab) -> Pars
             error_at_column(column, "expected an end time, such as `no violation until 20s`")
         };
     }
+
     let invariant = |word: &Word<'_>| {
         let mut names = lab.invariants.iter().map(|invariant| invariant.name);
         names.find(|name| name.eq_ignore_ascii_case(word.text.trim_end_matches(',')))
     };
+
     let invariants: Vec<&'static str> = words.iter().map_while(invariant).collect();
     if !invariants.is_empty() && is(words.get(invariants.len()), "until") {
         let end = time(&words[invariants.len() + 1..])?;
         return Ok(Criterion::Upheld(invariants, end));
     }
+
     let last = |known: &str| words.iter().rposition(|word| is(Some(word), known));
     if let (Some(from), Some(to)) = (last("from"), last("to"))
         && from < to
@@ -84,18 +92,21 @@ fn parse_criterion(words: &[Word<'_>], column: usize, lab: &'static Lab) -> Pars
         if end < begin {
             return error_at_column(words[to].column, "the second time is before the first");
         }
+
         return Ok(Criterion::During(
             parse_state_condition(&words[..from], column, lab)?,
             begin,
             end,
         ));
     }
+
     // The word may also be part of a field's name, as in `voted for n2`.
     let is_before_number = |index: &usize| {
         words
             .get(index + 1)
             .is_some_and(|it| it.text.starts_with(|c: char| c.is_ascii_digit() || c == '.'))
     };
+
     let (condition, span) = match last("for").filter(is_before_number) {
         Some(for_index) => {
             let span: String = words[for_index + 1..].iter().map(|word| word.text).collect();
@@ -105,6 +116,7 @@ fn parse_criterion(words: &[Word<'_>], column: usize, lab: &'static Lab) -> Pars
         }
         None => (words, Span::ZERO),
     };
+
     Ok(Criterion::Holds(parse_state_condition(condition, column, lab)?, span))
 }
 
@@ -117,6 +129,7 @@ fn parse_rule_and_node(
     let [rule, node] = words else {
         return error_at_column(column, "expected `fired`, a rule and a node: `fired commit n1`");
     };
+
     let book = lab.rulebook();
     if book.get(rule.text).is_none() {
         let near =
@@ -127,6 +140,7 @@ fn parse_rule_and_node(
             format!("{} has no rule `{}`{near}", lab.title, rule.text),
         );
     }
+
     let node = parse_node_id(lab, node.text)
         .or_else(|_| values::node(node.text))
         .map_err(|message| ParseError { column: node.column, message })?;

@@ -34,6 +34,7 @@ impl Lesson {
             |text: &&str| Goal { line: 1, proof: Criterion::Given(false), text: text.to_string() };
         let mut task = Task::new(1, file.outage.alert.clone(), script.clone());
         task.goals = GOALS.iter().map(goal).collect();
+
         match file.par {
             Some(par) => {
                 task.acts = Some(par.actions);
@@ -42,6 +43,7 @@ impl Lesson {
             }
             None => task.goals.truncate(1),
         }
+
         let (line, text) = file.question.unwrap_or_default();
         let choices = file.choices.into_iter().map(|choice| Choice {
             line: choice.line,
@@ -49,6 +51,7 @@ impl Lesson {
             text: choice.text,
             but: choice.feedback,
         });
+
         let offers = Offers::Choices(choices.collect());
         let question = Question { line, text, offers, until: script.clone(), answer: file.answer };
         let card = |then| Card { then, ..Card::new(0, line, script.clone()) };

@@ -45,6 +45,7 @@ impl Lesson {
                     .for_each(|it| digest.write_u8((it.proof == Criterion::Given(true)).into()));
             }
         }
+
         digest.text()[..8].into()
     }
 }
@@ -56,6 +57,7 @@ fn card(question: &practice::Question, step: usize) -> Card {
         fields.iter().map(|(label, value)| format!(" {label}: {value}.")).collect::<String>()
     };
     let say = decision.say.replace("{from}", &facts.from.unwrap_or(facts.me).to_string());
+
     let mut texts = vec![format!("You are {}.{}", facts.me, list(&facts.memory))];
     texts.extend(facts.panel.iter().map(|(title, tiles)| {
         let tiles = tiles.iter().map(|[value, detail, caption]| {
@@ -63,6 +65,7 @@ fn card(question: &practice::Question, step: usize) -> Card {
         });
         format!("{title}: {}", tiles.into_iter().collect::<Vec<_>>().join(" "))
     }));
+
     texts.push(say + &list(&facts.event));
     // The same words for every sender let a teacher count the answers of a class.
     let choices = decision.choices.iter().enumerate().map(|(index, (_, label))| Choice {
@@ -71,6 +74,7 @@ fn card(question: &practice::Question, step: usize) -> Card {
         text: label.replace("{from}", "the sender"),
         but: None,
     });
+
     let ask = Question {
         line: 0,
         text: format!("{} What do you do?", decision.policy),

@@ -19,6 +19,7 @@ impl CardView {
                 texts.extend(outcome.reply.iter_mut().chain(&mut outcome.answer));
             }
         }
+
         if let Some(task) = &mut self.task {
             texts.push(&mut task.text);
             texts.extend(task.hints.iter_mut().chain(&mut task.done));
@@ -26,6 +27,7 @@ impl CardView {
             let with_other_seed = task.seeds.iter_mut().flat_map(|seeds| &mut seeds.missed);
             texts.extend(task.missed.iter_mut().chain(with_other_seed).map(|it| &mut it.goal));
         }
+
         texts.extend(self.ending.iter_mut().flat_map(|ending| &mut ending.recap));
         rename(lab, texts);
         self
@@ -50,6 +52,7 @@ impl PaperCard {
                 texts.extend(task.goals.iter_mut().chain(&mut task.done));
             }
         }
+
         rename(lab, texts);
         self
     }

@@ -37,9 +37,11 @@ pub fn outline(text: &str) -> Outline {
             ..outline
         };
     }
+
     for line in clean::lines(text) {
         let words = line.words();
         let [first, rest @ ..] = strip_bullet(&words) else { continue };
+
         match first.text.to_lowercase().trim_end_matches(':') {
             kind @ ("lesson" | "challenge" | "outage") if outline.title.is_empty() => {
                 outline.title = join_prose(rest);

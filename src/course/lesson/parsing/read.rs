@@ -111,6 +111,7 @@ pub(crate) fn read_with_all_errors(
             .map(|it| (Lesson::from_outage(it), GoalExplanations::new()))
             .map_err(|error| vec![error]);
     }
+
     let mut errors = Vec::new();
     let mut is_skipping = false;
     let missing = |(line, message)| ScriptError { line, column: 1, message };
@@ -120,9 +121,11 @@ pub(crate) fn read_with_all_errors(
             format!("the lesson is too long: at most {LINES_MAX} lines and {TEXT_MAX_LABEL}"),
         ))
     };
+
     if text.len() > TEXT_MAX {
         return Err(vec![too_long()]);
     }
+
     let mut parser = LessonParser { resolved_role: None, labs, ..LessonParser::default() };
     for line in clean::lines(text) {
         if line.number > LINES_MAX {
@@ -132,13 +135,16 @@ pub(crate) fn read_with_all_errors(
             program.push(more);
             continue;
         }
+
         let words = line.words();
         let words = strip_bullet(&words);
         let Some(first) = words.first() else { continue };
+
         is_skipping &= !first.text.eq_ignore_ascii_case("step");
         if is_skipping {
             continue;
         }
+
         let read = parser.finish_program().map_err(missing).and_then(|()| {
             parser.line_number = line.number;
             parser.parse_line(words).map_err(|wrong| wrong.on_line(line.number))
@@ -148,6 +154,7 @@ pub(crate) fn read_with_all_errors(
             parser.card = None;
             parser.program = None;
             is_skipping = true;
+
             // Without a lab, no other line can be parsed.
             if parser.current_run.is_none()
                 || first.text.eq_ignore_ascii_case("lab")
@@ -157,9 +164,11 @@ pub(crate) fn read_with_all_errors(
             }
         }
     }
+
     if !errors.is_empty() {
         return Err(errors);
     }
+
     let explanations = std::mem::take(&mut parser.explanations);
     let lesson = parser.finish_program().and_then(|()| parser.finish());
     let mut lesson = lesson.map_err(|error| vec![missing(error)])?;
@@ -210,6 +219,7 @@ impl LessonParser<'_> {
         if self.lesson.is_none() {
             return self.begin_lesson(verb, words);
         }
+
         let names = self.resolve_roles(verb, words)?;
         let words = &roles::replace_words(words, &names)[..];
         let rest = &words[1..];
@@ -268,6 +278,7 @@ impl LessonParser<'_> {
                 None => no_lab,
             }
         })?;
+
         if let Some((trigger, keyword_index)) = match_text_statement(words, &TIMED_KEYWORDS, lab) {
             let verb = words[keyword_index].text.to_lowercase();
             return self.add_text_line(
@@ -277,6 +288,7 @@ impl LessonParser<'_> {
                 words[0],
             );
         }
+
         let (trigger, act) = parse_line_leniently(words, lab)
             .map_err(|wrong| suggestions::improve_line_error(words, wrong))?;
         if act == Action::Stop {
@@ -285,6 +297,7 @@ impl LessonParser<'_> {
                 "a lesson ends with its last step, without `stop`",
             );
         }
+
         self.push_script_line(trigger, act);
         Ok(())
     }
@@ -303,6 +316,7 @@ impl LessonParser<'_> {
                     recap: Vec::new(),
                     outage: None,
                 });
+
                 match verb {
                     "challenge" => self.begin_step(words),
                     _ => Ok(()),
@@ -347,12 +361,14 @@ impl LessonParser<'_> {
         let number = self.line_number;
         let steps = &mut self.lesson_mut().steps;
         steps.push(title);
+
         if steps.len() > STEPS_MAX {
             return error_at_column(
                 words[0].column,
                 format!("a lesson has at most {STEPS_MAX} steps; split it into two lessons"),
             );
         }
+
         self.step_line_numbers.push(number);
         Ok(())
     }
@@ -392,11 +408,13 @@ impl LessonParser<'_> {
         if self.lesson.is_none() {
             return Err((1, "a lesson begins with `lesson` and its title".into()));
         }
+
         self.finish_card()?;
         let lesson = self.lesson.take().expect("the lesson was checked above");
         if lesson.cards.is_empty() {
             return Err((1, "this lesson has no step with a `say`, `ask` or `try`".into()));
         }
+
         let empty =
             (0..lesson.steps.len()).find(|step| lesson.cards.iter().all(|card| card.step != *step));
         match empty {

@@ -26,6 +26,7 @@ pub fn improve_line_error(words: &[Word<'_>], error: ParseError) -> ParseError {
     if let Some(near) = nearest_keyword(first.text) {
         return unknown_line_error(first, &format!("; did you mean `{near}`?"));
     }
+
     // A script line begins with a trigger: a digit, a sign or a script keyword.
     let is_word = first.text.chars().all(char::is_alphabetic);
     if is_word
@@ -37,6 +38,7 @@ pub fn improve_line_error(words: &[Word<'_>], error: ParseError) -> ParseError {
             &format!("; a line begins with {}, or a time", LESSON_KEYWORDS.join(", ")),
         );
     }
+
     let there = words.iter().find(|word| word.column == error.column);
     let near = there.and_then(|word| {
         Some((word, suggest::nearest_match(word.text, TIMED_KEYWORDS.into_iter())?))

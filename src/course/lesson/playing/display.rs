@@ -87,6 +87,7 @@ impl LessonPlayer {
         let reached = |was_shown: bool| {
             self.recorder.work.values().filter(|done| matches!(done, CardWork::Tried(it) if it.was_reached && it.was_shown == was_shown)).count()
         };
+
         LessonSummary {
             recap: self.lesson.recap.clone(),
             question_count: count(|then| matches!(then, Prompt::Ask(_))),
@@ -109,6 +110,7 @@ impl LessonPlayer {
                 return None;
             }
         };
+
         let offer = |offer: &AnswerOption| (offer.text.clone(), offer.code.clone());
         Some(QuestionView {
             text: key.text.clone(),
@@ -132,6 +134,7 @@ impl LessonPlayer {
                 return None;
             }
         };
+
         let goals = task.goals.iter().zip(attempt.reached_goals());
         let goals =
             goals.map(|(goal, is_reached)| GoalView { text: goal.text.clone(), is_reached });
@@ -148,12 +151,14 @@ impl LessonPlayer {
                 ))
             }
         };
+
         let is_late = seed_test.is_none()
             && !reached
             && !attempt.is_auditing()
             && (attempt.exceeded_limits(session).1
                 || attempt.has_failed_goal()
                 || attempt.is_overdue(session));
+
         let name = |text: &String| expand_placeholders(translate(text), session.run());
         Some(TaskView {
             text: name(&task.text),
@@ -209,12 +214,14 @@ fn describe_solution(task: &Task, session: &Session) -> Vec<String> {
             }
             (None, None) => labels::detailed_action_label(session.lab(), &solution_step.words),
         };
+
         if solution_step.after > Span::ZERO && !session.is_network_manual() {
             tr!("After {delay}: {action}", delay = solution_step.after)
         } else {
             action
         }
     };
+
     task.solution.iter().map(step).collect()
 }
 

@@ -13,6 +13,7 @@ impl LessonPlayer {
             program: self.program.clone(),
             lesson: source.clone(),
         };
+
         match (&self.phase, &self.checks) {
             (_, Some(checks)) => Box::new(
                 checks

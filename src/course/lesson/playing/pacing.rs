@@ -62,6 +62,7 @@ impl LessonPlayer {
         if !is_design_task || !matches!(self.phase, Phase::GoalsReached(_)) {
             return None;
         }
+
         let mut ahead = Session::play_script(session.followed()?).ok()?;
         ahead.follow_script(faultline_play_core::REPLAY_MAX);
         let last_action = ahead.inputs().last()?.time;

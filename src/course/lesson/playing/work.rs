@@ -41,6 +41,7 @@ impl LessonPlayer {
                 .map(str::trim_end)
                 .eq(text.trim_end().lines().map(str::trim_end))
         };
+
         let is_recorded = matches!(work.get(&self.card_index), Some(CardWork::Tried(it)) if it.program.as_deref().is_some_and(is_same));
         let is_given =
             given.is_solution(text) || given.script.setup.program().is_some_and(|it| is_same(&it));
@@ -75,6 +76,7 @@ impl LessonPlayer {
                 );
             }
         }
+
         self.recorder.work = work;
     }
 
@@ -91,6 +93,7 @@ impl LessonPlayer {
                 self.answers.extend(shown.map(|shown| (index, shown)));
             }
         }
+
         self.replay_answer(session);
         self.earlier_work = self.recorder.work.clone();
         self.replay_moves(session);
@@ -105,11 +108,13 @@ impl LessonPlayer {
         else {
             return;
         };
+
         let play_to = |session: &mut Session, time: Time| {
             if time > session.clock() {
                 session.play_for(time.since(session.clock()), REPLAY_MAX);
             }
         };
+
         for action in acts {
             match action.line.trigger {
                 Trigger::Before(step) => {
@@ -118,10 +123,12 @@ impl LessonPlayer {
                 Trigger::At(time) => play_to(session, time),
                 _ => return,
             }
+
             if action.apply(session).is_err() {
                 return;
             }
         }
+
         play_to(session, until);
         self.follow(session);
     }

@@ -58,6 +58,7 @@ pub(crate) fn parse_program(
                 "replace" => &given,
                 _ => solution.ok_or("`change` edits the solution, so `solution` must come first")?,
             };
+
             if text.contains(old) {
                 Ok(text.replace(old, new.trim()))
             } else {
@@ -81,6 +82,7 @@ fn invariant_lines(task: &Task) -> String {
     let text = setup.program().unwrap_or_default();
     let appended = text.lines().filter(|line| line.starts_with(ASSIGNMENT_LINE_PREFIX));
     let appended: String = appended.flat_map(|line| ["\n", line]).collect();
+
     // The invariants of the lab's own example apply only if a goal asks for them.
     let names_them = |goal: &Goal| matches!(&goal.proof, Criterion::Upheld(names, _) if names.contains(&"own-invariant"));
     let is_meant = setup.written_program().is_some() || task.goals.iter().any(names_them);
@@ -133,6 +135,7 @@ impl Card {
             _ => return Err(tr!("the program cannot be changed in this task").into()),
         };
         crate::lesson::judging::design::store_original_design(task);
+
         let invariants = invariant_lines(task);
         let given = task.meanwhile.setup.program();
         let mut text = learner_program(text);
@@ -141,6 +144,7 @@ impl Card {
             text = format!("{}{invariants}", text.trim_end());
             task.meanwhile.setup.set_program(&text)?;
         }
+
         card.script.setup.set_program(&text)?;
         Ok(card)
     }
@@ -152,10 +156,12 @@ impl Card {
         else {
             return;
         };
+
         // The release that introduced `vary` used it in every assignment, and also made skipped faults fail a run.
         if rules == ReleasedRules::Before030 {
             assignment.allows_skipped_faults = assignment.variations.is_empty();
         }
+
         for setup in [&mut self.script.setup, &mut meanwhile.setup] {
             if setup.lab().param("legacy").is_some() {
                 setup.set_param("legacy", rules as u64).expect("it has a value for each release");

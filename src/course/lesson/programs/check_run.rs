@@ -100,16 +100,19 @@ impl CheckRun {
         let mut task = task.clone();
         let assignment = task.assignment.take().unwrap_or_default();
         task.meanwhile.setup.seed += offset;
+
         let recovery = assignment.recovery().filter(|it| it.applies_to(offset));
         let is_varied = offset > 0 && recovery.is_none();
         if is_varied {
             task = apply_variations(task, &assignment.variations);
         }
+
         let after = |time: Time, line: &Line| match line.trigger {
             Trigger::At(at) => time.max(at),
             Trigger::After(span) => time + span,
             _ => time,
         };
+
         let kept = card.script.lines.len() - 1;
         let begin = task.meanwhile.lines.iter().take(kept).fold(Time::ZERO, after);
         let random_faults = recovery.map(|recovery| {
@@ -121,6 +124,7 @@ impl CheckRun {
                 offset,
             )
         });
+
         let script = task.meanwhile.clone();
         let run = runner::start_run(&script)?;
         let default_end =
@@ -135,6 +139,7 @@ impl CheckRun {
         } else {
             None
         };
+
         Ok(CheckRun {
             runner: ScriptRunner::new(Rc::new(script.clone()), run.as_ref()),
             ends_at: task.time.map_or(default_end, |limit| begin + limit),
@@ -159,6 +164,7 @@ impl CheckRun {
             let is_stuck = self.actions_at.1 > ACTIONS_PER_INSTANT_MAX;
             self.result.has_exceeded_limit |=
                 has_failed && (is_stuck || self.run.holds("within-limits") == Some(false));
+
             let open_goal = self.undecided_goals().next();
             let is_over = match open_goal {
                 Some(_) if has_failed && !judges_every_goal => true,
@@ -172,6 +178,7 @@ impl CheckRun {
                 }
                 None => has_failed || !self.advance_adversary(),
             };
+
             if is_over {
                 return Some(std::mem::take(&mut self.result));
             }
@@ -202,6 +209,7 @@ impl CheckRun {
             Some(deadline) => deadline.min(self.ends_at),
             None => self.ends_at,
         };
+
         let next_fault = self.random_faults.as_ref().and_then(RandomFaults::next_time);
         let until = until.min(next_fault.unwrap_or(until));
         let turn =
@@ -224,12 +232,14 @@ impl CheckRun {
             }
             (_, None) => {}
         }
+
         if let PlaybackEvent::Step { step, .. } = &turn
             && matches!(step.cause, Cause::Input { .. })
         {
             let (time, count) = self.actions_at;
             self.actions_at = (step.time, if time == step.time { count + 1 } else { 1 });
         }
+
         // Overlapping faults make some inputs redundant, and the run refuses those.
         if let Some(input) = self.random_faults.as_mut().and_then(|it| it.take_due(run, is_quiet))
             && let Ok(step) = run.apply(&input)
@@ -239,6 +249,7 @@ impl CheckRun {
             self.script.lines.push(Line { number: 0, trigger, act: input.into() });
             self.tracker.iter_mut().for_each(|it| it.observe(&step, run));
         }
+
         let is_out_of_time = is_quiet && run.now() >= self.ends_at;
         if let PlaybackEvent::Problem(it) = turn
             && it.kind == ProblemKind::Refused
@@ -249,6 +260,7 @@ impl CheckRun {
                 reason = it.message
             ));
         }
+
         for index in self.undecided_goals().collect::<Vec<_>>() {
             let is_lost =
                 self.tracker.as_ref().is_some_and(|watch| watch.statuses()[index].has_failed);
@@ -258,6 +270,7 @@ impl CheckRun {
                 self.reasons[index] = self.current_reason(index);
             }
         }
+
         if self.undecided_goals().next().is_none() {
             self.fail_if_nobody_served();
             self.fail_if_trigger_pending();
@@ -273,12 +286,14 @@ impl CheckRun {
         if self.random_faults.is_some() || !self.task.has_served_nobody(self.run.as_ref()) {
             return;
         }
+
         let failures = &self.result.failures;
         let is_violated =
             |index: &usize| failures[*index].as_ref().is_some_and(|it| it.is_violation);
         let (violated, others): (Vec<usize>, Vec<usize>) =
             (0..failures.len()).partition(is_violated);
         self.result.obstacle = None;
+
         if violated.is_empty() {
             let why = self.run.why_unmet(None);
             let why = why.as_deref().unwrap_or(tr!("the program has not done its job even once"));
@@ -304,10 +319,12 @@ impl CheckRun {
     fn advance_adversary(&mut self) -> bool {
         let duration = self.assignment().adversary.unwrap_or_default();
         let Some((adversary, end)) = &mut self.adversary else { return false };
+
         let run = self.run.as_mut();
         let end = *end.get_or_insert(run.now() + duration);
         let known = run.violations().len();
         let time = run.now() + adversary.next_delay();
+
         // The script's `every` lines stay in force, as they do when the run is replayed.
         let has_every_lines =
             self.script.lines.iter().any(|it| matches!(it.trigger, Trigger::Every(_)));
@@ -323,10 +340,12 @@ impl CheckRun {
             } else {
                 run.next_at().is_some_and(|next| next <= time) && run.skip()
             };
+
             if !has_advanced {
                 break;
             }
         }
+
         if run.violations().len() == known {
             run.wait_until(time);
             if let Some(input) = adversary.choose_action(run).filter(is_allowed_fault)
@@ -340,6 +359,7 @@ impl CheckRun {
                 });
             }
         }
+
         let covers = |goal: &crate::lesson::Goal| {
             run.violations()[known..].iter().any(|it| goal.proof.is_failed_by(it))
         };
@@ -360,6 +380,7 @@ impl CheckRun {
             None if follows_violation => None,
             None => self.explain_once(index),
         };
+
         let failure = self.failure(&self.task.goals[index].text, event);
         self.result.failures[index] = Some(Failure { is_violation, ..failure });
     }
@@ -375,6 +396,7 @@ impl CheckRun {
         if self.reported_reasons.iter().any(|earlier| reason.repeats(earlier)) {
             return None;
         }
+
         let (time, step) = reason.missed_at;
         let event = (step, timed_event(time, &reason.text));
         self.reported_reasons.push(reason);
@@ -388,10 +410,12 @@ impl CheckRun {
             Criterion::During(condition, begin, _) => (condition, self.ends_at.min(*begin)),
             _ => return None,
         };
+
         let status = &self.tracker.as_ref()?.statuses()[index];
         if status.holds || self.run.next_at().is_some_and(|next| next < deadline) {
             return None;
         }
+
         Some(Reason {
             text: self.run.why_unmet(Some(&condition.to_string()))?,
             condition: condition.clone(),

@@ -91,11 +91,13 @@ impl AssignmentChecks {
             return None;
         }
         let Prompt::Try(task @ Task { assignment: Some(_), .. }) = &card.then else { return None };
+
         let goal = |goal: &crate::lesson::Goal| GoalReport {
             text: goal.text.clone(),
             failed_runs: 0,
             first_failure: None,
         };
+
         let goals = task.goals.iter().map(goal).collect();
         Some(AssignmentChecks {
             card: card.clone(),
@@ -131,6 +133,7 @@ impl AssignmentChecks {
                     .map(Box::new),
             )
         };
+
         match running.or_else(&mut start) {
             None => return false,
             Some(Ok(mut run)) => match run.advance(self.judges_every_goal) {
@@ -140,6 +143,7 @@ impl AssignmentChecks {
             // A run whose setup cannot start counts as finished but not passed.
             Some(Err(_)) => self.report.finished_runs += 1,
         }
+
         !self.report.is_complete()
     }
 
@@ -207,6 +211,7 @@ impl CheckReport {
             // Translators: {event} is a time, a colon and what happened then.
             Some(tr!("Seed {seed}, at {event}", seed = it.script.setup.seed))
         };
+
         let failures = self.goals.iter().map(|it| {
             (it.failed_runs, it.first_failure.as_ref().and_then(why).unwrap_or_default())
         });
@@ -238,6 +243,7 @@ impl CheckReport {
                 first_failure: None,
             });
         }
+
         for (goal, failure) in
             self.goals.iter_mut().zip(result.failures.into_iter().chain([result.obstacle]))
         {

@@ -90,15 +90,18 @@ impl RandomFaults {
                 _ => None,
             })
             .collect();
+
         let mut kinds = fault_kinds(&inputs);
         // One kind of fault can hide the effect of another, as a restart does for a stuck timer.
         while kinds.len() > 2 && rng.below(3) > 0 {
             kinds.remove(rng.below(kinds.len() as u64) as usize);
         }
+
         let story = latest_goal_deadline(task)
             .map_or(SHORT, |end| end.max(begin).since(begin))
             .min(STORY_MAX);
         let end = begin + SHORT + Span(story.us() / (task.seeds + 1) * offset);
+
         // The program starts undisturbed.
         let mut schedule = RandomFaults::default();
         let mut now = begin + SHORT;
@@ -111,15 +114,18 @@ impl RandomFaults {
                 2 => (long, 0),
                 _ => (long, rng.below(4 + long.us() / HASTE_MAX.us())),
             };
+
             for index in 0..=others {
                 let kind = pick(&kinds, &mut rng);
                 let fault = with_other_nodes(pick(kind, &mut rng), variations, &mut rng);
+
                 // The first fault lasts for the whole round.
                 let from = if index == 0 { start } else { start + up_to(length, &mut rng) };
                 let to = from + if index == 0 { length } else { brief(&mut rng) };
                 if let Input::Crash(node) = fault {
                     schedule.fragile.push((node, start..to + SHORT, INTERRUPTED_SAVES_MAX));
                 }
+
                 // A short fault must not end the round's first one.
                 let is_new = |it: &Input| {
                     !schedule.inputs.iter().any(|(time, other)| *time > to && other == it)
@@ -129,6 +135,7 @@ impl RandomFaults {
                 now = now.max(to);
             }
         }
+
         schedule.inputs.make_contiguous().sort_by_key(|(time, _)| *time);
         schedule.fragile.iter_mut().for_each(|(_, during, _)| during.end = during.end.min(now));
         schedule.adapt_goals(task, now + recovery.within);
@@ -180,6 +187,7 @@ impl RandomFaults {
         if is_idle {
             return self.inputs.pop_front_if(|(time, _)| *time <= now).map(|(_, input)| input);
         }
+
         let mut fragile =
             self.fragile.iter_mut().filter(|(_, during, left)| *left > 0 && during.contains(&now));
         let (node, _, left) = fragile.find(|(node, ..)| run.find("saving") == Some(*node))?;
@@ -200,6 +208,7 @@ fn fault_kinds(inputs: &[&Input]) -> Vec<Vec<Input>> {
             Input::Cut(..) | Input::Partition(_) | Input::Fault(..) | Input::Skew(..)
         ),
     };
+
     for input in inputs.iter().copied().filter(is_fault) {
         match kinds.iter_mut().find(|kind| discriminant(&kind[0]) == discriminant(input)) {
             Some(kind) if kind.contains(input) => {}

@@ -30,11 +30,13 @@ impl Variation {
         if let Some((time, span)) = words.to_lowercase().split_once(" by ") {
             return Ok(Variation::Delay(values::time(time, "")?, values::span(span, "")?));
         }
+
         let names = words.split([' ', ',']).filter(|name| !name.is_empty());
         let mut nodes: Vec<NodeId> =
             names.map(values::node).collect::<Result<_, _>>().unwrap_or_default();
         nodes.sort();
         nodes.dedup();
+
         if nodes.len() < 2 {
             return Err(
                 "expected `vary 5s by 3s`, or two or more nodes as in `vary n1 n2 n3`".into()
@@ -54,6 +56,7 @@ pub(crate) fn apply_variations(mut task: Task, variations: &[Variation]) -> Task
         Rng::new(seed, Purpose::Outside(46), draws).below(limit)
     };
     let mut delays = Vec::new();
+
     let mut swaps = Vec::new();
     for variation in variations {
         match variation {
@@ -63,10 +66,12 @@ pub(crate) fn apply_variations(mut task: Task, variations: &[Variation]) -> Task
             Variation::Nodes(_) => swaps.extend(variation.swaps(&mut below)),
         }
     }
+
     let delay = |time: &mut Time| {
         let delays = delays.iter().filter(|(from, _)| from <= time);
         *time = delays.fold(*time, |time, (_, delay)| time + *delay);
     };
+
     // Returns `None` for a text that names none of the nodes.
     let swap = |text: String| {
         let word = |word: &str| {
@@ -76,6 +81,7 @@ pub(crate) fn apply_variations(mut task: Task, variations: &[Variation]) -> Task
         };
         Some(text.split(' ').map(word).collect::<Vec<_>>().join(" ")).filter(|new| *new != text)
     };
+
     for line in &mut task.meanwhile.lines {
         if let Some(Ok(swapped)) = swap(line.to_string()).map(|text| read_line(&text, lab)) {
             line.trigger = swapped.trigger;
@@ -85,6 +91,7 @@ pub(crate) fn apply_variations(mut task: Task, variations: &[Variation]) -> Task
             delay(time);
         }
     }
+
     for goal in &mut task.goals {
         if let Criterion::Holds(condition, _) | Criterion::During(condition, ..) = &mut goal.proof
             && let Some(Ok(swapped)) =
@@ -92,12 +99,14 @@ pub(crate) fn apply_variations(mut task: Task, variations: &[Variation]) -> Task
         {
             *condition = swapped;
         }
+
         match &mut goal.proof {
             Criterion::During(_, begin, end) => [begin, end].into_iter().for_each(delay),
             Criterion::Unviolated(end) | Criterion::Upheld(_, end) => delay(end),
             _ => {}
         }
     }
+
     task.time =
         task.time.map(|limit| delays.iter().fold(limit, |limit, (_, delay)| limit + *delay));
     task

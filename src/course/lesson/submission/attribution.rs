@@ -55,6 +55,7 @@ impl ClassList {
                 row.name = self.students[*index].name.clone();
             }
         }
+
         let missing = self.students.iter().enumerate().filter(|(index, _)| !has_row[*index]);
         rows.extend(missing.map(|(index, student)| Row {
             name: student.name.clone(),
@@ -74,12 +75,14 @@ impl ClassList {
             whole @ (_, [_, ..]) => vec![whole],
             _ => authors(&row.name).into_iter().map(named).collect(),
         };
+
         let listed: Vec<usize> = authors.iter().flat_map(|(_, all)| *all).copied().collect();
         let refuse = |sender: &[usize], why: String| Attribution {
             disputed: [&listed[..], sender].concat(),
             notes: vec![format!("no mark was assigned: {why}")],
             ..Attribution::default()
         };
+
         let author = &row.name;
         let sender = match self.sender(row) {
             Sender::Unknown => None,
@@ -121,6 +124,7 @@ impl ClassList {
                 };
             }
         };
+
         self.credit(sender, &authors)
     }
 
@@ -131,6 +135,7 @@ impl ClassList {
             sender,
             ..Attribution::default()
         };
+
         let is_joint = authors.len() > 1;
         for &(name, students) in authors {
             let note = match students {
@@ -151,6 +156,7 @@ impl ClassList {
                 _ if is_joint => format!("{name} matches several students on the class list"),
                 _ => "the name matches several students on the class list".into(),
             };
+
             found.disputed.extend(students);
             found.notes.push(note);
         }
@@ -178,9 +184,11 @@ impl ClassList {
                 sender => sender,
             };
         }
+
         if let members @ [_, ..] = self.by_group.get(&group_key(name)) {
             return Sender::Group(name, members);
         }
+
         match *self.by_id.get(number) {
             [index] if self.by_file_name.get(&squash(name)).contains(&index) => {
                 Sender::Student(index)

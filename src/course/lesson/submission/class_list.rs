@@ -128,11 +128,13 @@ impl ClassList {
         if bytes.starts_with(b"PK\x03\x04") {
             return Err(ClassListError::Archive);
         }
+
         let text = decode_text(bytes);
         let mut sheet = Table::read(&text);
         if sheet.rows.iter().any(|row| row.len() > CELLS_MAX / sheet.rows.len()) {
             return Err(ClassListError::TooLarge);
         }
+
         let has_names = |row: &Vec<String>| {
             find_column(row, &NAME_HEADERS).or(find_column(row, &LAST_NAME_HEADERS)).is_some()
                 || platform_of(row, &[]) == Some(Platform::Moodle)
@@ -150,6 +152,7 @@ impl ClassList {
             }
             None => return Err(ClassListError::NoNameColumn),
         };
+
         let mut class = ClassList {
             platform: platform_of(&sheet.rows[header], &sheet.rows),
             sheet,
@@ -197,12 +200,14 @@ impl ClassList {
             &PERSONAL_HEADERS,
         ]
         .concat();
+
         (0..headers.len()).filter(move |&column| {
             // An assignment may be called "Section 3".
             let is = |names: &[&str]| {
                 find_column(&headers[column..=column], names).is_some()
                     && !headers[column].contains(|c: char| c.is_ascii_digit())
             };
+
             // Canvas marks the totals that it computes as "(read only)".
             let is_computed =
                 maximums.and_then(|row| row.get(column)).is_some_and(|cell| cell.starts_with('('));
@@ -224,6 +229,7 @@ impl ClassList {
         let cell = |headers: &[&str]| {
             find_column(titles, headers).and_then(|at| row.get(at)).map_or("", |it| it.trim())
         };
+
         let name = match find_column(titles, &LAST_NAME_HEADERS) {
             Some(_) if !cell(&FIRST_NAME_HEADERS).is_empty() || cell(&NAME_HEADERS).is_empty() => {
                 format!("{} {}", cell(&FIRST_NAME_HEADERS), cell(&LAST_NAME_HEADERS))
@@ -231,6 +237,7 @@ impl ClassList {
             Some(_) => format!("{} {}", cell(&NAME_HEADERS), cell(&LAST_NAME_HEADERS)),
             None => cell(&NAME_HEADERS).to_string(),
         };
+
         // Moodle writes "Participant 4711", and a spreadsheet may write "4711.0".
         let identifier = cell(&ID_HEADERS);
         let (prefix, id) = identifier.rsplit_once(char::is_whitespace).unwrap_or(("", identifier));
@@ -243,6 +250,7 @@ impl ClassList {
         {
             return;
         }
+
         let index = self.students.len();
         let addresses = row.iter().filter(|it| is_email_address(it));
         let ids =
@@ -250,11 +258,13 @@ impl ClassList {
         let id = ids.clone().find(|id| !id.is_empty()).unwrap_or_default();
         self.by_id.add(ids, index);
         self.by_file_name.add(squashed_spellings(&name), index);
+
         if self.platform == Some(Platform::Moodle) {
             // In an anonymous assignment, every folder is called "Participant".
             self.by_file_name.add([squash(prefix)], index);
             self.by_group.add([group_key(cell(&["group"]))], index);
         }
+
         let name = to_nfc(if key.is_empty() { identifier } else { name.trim() });
         self.by_loose_name.add([loose_name_key(&key)], index);
         self.by_name.add([key], index);

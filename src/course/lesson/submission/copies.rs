@@ -34,6 +34,7 @@ pub fn mark_copies(rows: &mut [Row], fingerprints: &[&Fingerprint]) {
         all.push(index);
         people.entry(&keys[index]).or_insert(index);
     }
+
     let mut solutions: Vec<_> = solutions.into_iter().collect();
     solutions.sort_by_key(|(_, (all, _))| all[0]);
     let mut with_act: BTreeMap<(&str, &str), Vec<usize>> = BTreeMap::new();
@@ -43,6 +44,7 @@ pub fn mark_copies(rows: &mut [Row], fingerprints: &[&Fingerprint]) {
             .iter()
             .for_each(|act| with_act.entry((&fingerprint.lesson, act)).or_default().push(number));
     }
+
     let mut groups = 0;
     for (number, (fingerprint, (all, people))) in solutions.iter().enumerate() {
         let sharing = fingerprint
@@ -58,12 +60,14 @@ pub fn mark_copies(rows: &mut [Row], fingerprints: &[&Fingerprint]) {
             *other != number
                 && *count * 2 >= fingerprint.acts.len().max(solutions[*other].0.acts.len())
         });
+
         let near: Vec<usize> = shared
             .keys()
             .flat_map(|other| solutions[*other].1.1.values())
             .take(SIMILAR_NAMES_MAX + 1)
             .copied()
             .collect();
+
         let equal: Vec<usize> = people.values().take(SIMILAR_NAMES_MAX + 1).copied().collect();
         groups += usize::from(people.len() > 1);
         for &index in all {

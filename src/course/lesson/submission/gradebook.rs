@@ -151,6 +151,7 @@ pub fn gradebook_with(
             Maximum::parse(typed)?.ok_or_else(|| GradebookError::InvalidMaximum(typed.into()))
         })
         .transpose()?;
+
     let mut marks = Marks { tasks: named_tasks(rows, options)?, rows, options, out_of };
     let noted = rows.iter().filter(|row| !row.note.is_empty());
     let mut remarks: Vec<String> = noted.map(|row| remark(row, &row.note)).collect();
@@ -159,6 +160,7 @@ pub fn gradebook_with(
         None if options.column.is_some() => return Err(GradebookError::NoClassList),
         None => table::write(&marks, &mut remarks),
     };
+
     for row in rows.iter().filter(|row| row.points.is_some()) {
         let task = &row.task;
         let of = row.points.unwrap_or_default().of;
@@ -168,6 +170,7 @@ pub fn gradebook_with(
             remarks.push(remark(row, &format!("it is for a version of “{task}” with {of} points")));
         }
     }
+
     let mut seen = BTreeSet::new();
     remarks.retain(|remark| seen.insert(remark.clone()));
     let tasks = marks.tasks.into_keys().collect();
@@ -245,6 +248,7 @@ impl Marks<'_> {
                     share(*one).total_cmp(&share(*other)).then(one.got.cmp(&other.got))
                 });
             }
+
             let last = all().max_by_key(|row| time(row))?;
             if all().any(|row| {
                 row.points != last.points && time(row).is_none_or(|it| Some(it) == time(last))
@@ -253,6 +257,7 @@ impl Marks<'_> {
             }
             last.points
         };
+
         self.tasks.keys().map(of_task).collect()
     }
 
@@ -266,9 +271,11 @@ impl Marks<'_> {
                 *counts.entry(task).or_default() += 1;
             }
         }
+
         for (task, count) in counts {
             by_count.entry(Reverse(count)).or_default().push(task.into());
         }
+
         match by_count.pop_first() {
             Some((_, tasks)) if tasks.len() > 1 => Err(GradebookError::UndecidedTask(tasks)),
             Some((_, tasks)) => {

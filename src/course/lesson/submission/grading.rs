@@ -115,6 +115,7 @@ impl Grading {
                 }
                 Err(why) => self.add_row(ungraded_row(&source, "", why)),
             }
+
             for submission in found {
                 match submission {
                     Ok(submission) => {
@@ -141,6 +142,7 @@ impl Grading {
         if practice::is_request(text) {
             return;
         }
+
         let lesson = LessonRef::new(None, text);
         let graded = self
             .submissions
@@ -191,10 +193,12 @@ impl Grading {
             return true;
         }
         let Some(pending) = self.waiting.pop_front() else { return false };
+
         if self.find_lesson_text(&pending.submission.about).is_none() {
             self.awaiting_lesson.push(pending);
             return true;
         }
+
         match self
             .choose_key(&pending.submission, labs)
             .and_then(|key| Ok((pending.submission.work(&key.lesson)?, key)))
@@ -232,6 +236,7 @@ impl Grading {
                 ),
                 None => format!("its lesson, `{id}`, is not built into Faultline"),
             };
+
             (
                 pending.number,
                 (
@@ -242,6 +247,7 @@ impl Grading {
                 ),
             )
         });
+
         let finished =
             self.rows.iter().map(|(number, (row, print))| (*number, (row.clone(), print)));
         let all: BTreeMap<usize, (Row, &Fingerprint)> = finished.chain(orphans).collect();
@@ -281,6 +287,7 @@ impl Grading {
     ) {
         let Submission { about, version, claims, .. } = &pending.submission;
         let is_revised = key.about.sum != about.sum;
+
         // A corrected key changes nothing but the number of right answers.
         let before =
             Score { answers: claims.answers, digest: replay.digest_with(claims.answers), ..score };
@@ -292,6 +299,7 @@ impl Grading {
             () if is_revised => is_other_lesson.then(|| OTHER_VERSION_NOTE.into()),
             () => describe_mismatch(&pending.submission, &score),
         });
+
         let regraded = match () {
             () if !has_points || score.answers.of == 0 => None,
             () if is_revised => Some(format!(
@@ -302,18 +310,22 @@ impl Grading {
                 self.versions(about).any(|(it, _)| it.sum != about.sum).then(|| OWN_KEY_NOTE.into())
             }
         };
+
         if !has_points {
             score.answers = Fraction::default();
         }
+
         let whole_text = replay.has_own_work().then(|| score.digest.clone());
         let stopped =
             replay.program_error.iter().map(|error| format!("its program stopped: {error}"));
+
         // The learner's page could not test the seed of a teacher's own homework, because it had no solution.
         let is_untested = about.seed.is_some() && listed(&about.id).is_none();
         let unfair = (is_untested && score.seeds.got < score.seeds.of)
             .then(|| verifiable_error(&key.lesson))
             .flatten()
             .map(|why| format!("the task may be unsolvable with this student's seed: {why}"));
+
         let notes: Vec<String> =
             note.iter().cloned().chain(regraded).chain(stopped).chain(unfair).collect();
         let row = Row {
@@ -328,6 +340,7 @@ impl Grading {
             score: Some(score),
             ..pending.ungraded_row(notes.join("; "))
         };
+
         // Actions at the very start of a task have the same time for all students, and so are no evidence of copying.
         // If the submission has no other actions, compare its digest instead.
         let timed_actions = replay.into_moments();
@@ -355,6 +368,7 @@ impl Grading {
         if own.lesson.is_round() && own.about.sum != about.sum {
             return Err(OTHER_ROUND_NOTE.into());
         }
+
         let latest =
             self.versions(about).last().map(|(it, _)| LessonRef { seed: about.seed, ..it.clone() });
         let fits = |key: &Rc<Key>| {
@@ -363,6 +377,7 @@ impl Grading {
                     .work(&key.lesson)
                     .is_ok_and(|work| with_revised_choices(submission, &work, key).is_some())
         };
+
         Ok(latest.and_then(|it| self.load_answer_key(&it, labs).ok()).filter(fits).unwrap_or(own))
     }
 
@@ -371,6 +386,7 @@ impl Grading {
         if let Some(line) = practice::line_of(&about.id) {
             return Some((about.clone(), line));
         }
+
         let exact = self.custom_lessons.iter().find(|(own, _)| own.sum == about.sum);
         let own = exact.or(self.custom_lessons.iter().rfind(|(own, _)| own.id == about.id));
         let built_in = || {
@@ -391,6 +407,7 @@ impl Grading {
         if let Some(key) = self.answer_keys.get(&name) {
             return Ok(key.clone());
         }
+
         let lesson =
             read(&text, labs).map_err(|why| format!("the lesson `{}`: {why}", about.id))?;
         let lesson = about.seed.map_or(lesson.clone(), |seed| lesson.with_seed(seed));
@@ -422,11 +439,13 @@ fn describe_mismatch(
     if version != env!("CARGO_PKG_VERSION") {
         return Some(format!("it was made with Faultline {version}, which may play differently"));
     }
+
     let shares = [
         ("right answers", claims.answers, score.answers),
         ("goals", claims.goals, score.goals),
         ("seeds", claims.seeds, score.seeds),
     ];
+
     let differ = shares.into_iter().find(|(_, claimed, real)| claimed != real);
     Some(match differ {
         Some((label, claimed, real)) => format!(

@@ -122,6 +122,7 @@ fn lesson_checksum(text: &str) -> String {
         let counts = words.chars().filter(|c| c.is_alphanumeric() || *c == '|');
         counts.flat_map(char::to_lowercase).for_each(|c| digest.write_u32(u32::from(c)));
     }
+
     digest.text()[..8].to_string()
 }
 
@@ -132,6 +133,7 @@ impl Lesson {
             let round = Round::read(&self.title, &[self.cards[0].script.setup.lab()], Some(seed));
             return round.map_or(self, |it| Lesson::from_round(&it));
         }
+
         self.outage = self.outage.map(|outage| Box::new(outage.with_seed(seed)));
         for card in &mut self.cards {
             card.script.setup.seed = seed;

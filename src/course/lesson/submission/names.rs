@@ -110,6 +110,7 @@ pub fn for_name(lesson: &Lesson, name: &str) -> Result<(u64, Lesson), String> {
     if lowercase_alphanumerics(name).next().is_none() {
         return Err(tr!("expected a name with letters in it").into());
     }
+
     let mut why = String::new();
     for seed in candidate_seeds(name) {
         let seeded = lesson.clone().with_seed(seed);
@@ -122,6 +123,7 @@ pub fn for_name(lesson: &Lesson, name: &str) -> Result<(u64, Lesson), String> {
             Some(error) => why = format!("with seed {seed}, {error}"),
         }
     }
+
     Err(tr!("this task cannot take its seed from a name: {why}"))
 }
 
@@ -136,6 +138,7 @@ pub fn verifiable_error(lesson: &Lesson) -> Option<String> {
             Err(why) => Some(why.to_string()),
         };
     }
+
     let mut lesson = lesson.clone();
     for card in &mut lesson.cards {
         if matches!(&card.then, Prompt::Try(task) if task.solution.is_empty())
@@ -144,6 +147,7 @@ pub fn verifiable_error(lesson: &Lesson) -> Option<String> {
             card.then = Prompt::Read;
         }
     }
+
     check_parsed_lesson(&lesson).into_iter().next().map(|error| error.message)
 }
 
@@ -173,6 +177,7 @@ fn hard_coded_node_error(lesson: &Lesson, other: &Lesson) -> Option<ScriptError>
         let node_with_role =
             |card: &Card| open_session(card, None).ok().and_then(|run: Session| run.find(role));
         let here = node_with_role(card)?;
+
         let there = node_with_role(other_card)?;
         (here != there && mentions_node(card, here)).then(|| ScriptError {
             line: card.line,
@@ -198,6 +203,7 @@ fn mentions_node(card: &Card, node: NodeId) -> bool {
             texts.extend(task.goals.iter().map(|goal| &goal.text));
         }
     }
+
     let name = node.to_string();
     texts.iter().any(|text| text.split(|c: char| !c.is_alphanumeric()).any(|word| word == name))
 }

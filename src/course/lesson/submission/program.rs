@@ -17,6 +17,7 @@ pub fn submit_program(name: &str, key: Key, program: &str) -> Result<(String, Fr
     if normalize_name(name).is_empty() {
         return Err("a submission needs the name of its author".into());
     }
+
     let key = Rc::new(key);
     let mut cards = key.lesson.cards.iter().enumerate();
     let assignment = cards.find_map(|(index, card)| match &card.then {
@@ -26,6 +27,7 @@ pub fn submit_program(name: &str, key: Key, program: &str) -> Result<(String, Fr
     let (index, card, task) = assignment.ok_or("this lesson has no programming assignment")?;
     let edited = card.with_program(program)?;
     let program = edited.script.setup.program().unwrap_or_default().to_string();
+
     let limit = open_session(&edited, None)?.clock() + task.time.unwrap_or(DEFAULT_RUN_TIME);
     let mut tried = TaskWork {
         was_shown: card.is_solution(&program),
@@ -33,6 +35,7 @@ pub fn submit_program(name: &str, key: Key, program: &str) -> Result<(String, Fr
         until: latest_goal_deadline(task).unwrap_or(limit),
         ..TaskWork::default()
     };
+
     let work = |tried: &TaskWork| Work::from([(index, CardWork::Tried(tried.clone()))]);
     let mut replay = Replay::new(key.clone(), work(&tried));
     let score = loop {

@@ -141,6 +141,7 @@ impl Replay {
                 }
             }
         }
+
         let mut digest = Digest::default();
         digest.write(sum.as_bytes());
         digest.write_u64(key.about.seed.unwrap_or_default());
@@ -198,6 +199,7 @@ impl Replay {
                 of: lesson.steps.len() as u64,
             };
         }
+
         let answers = self.score.answers;
         let tasks = self.task_points;
         Fraction { got: answers.got + tasks.got, of: answers.of + tasks.of }
@@ -218,6 +220,7 @@ impl Replay {
             else {
                 return None;
             };
+
             let (choice, is_right) = self.key.choice(card_index, *choice)?;
             let lesson = &self.key.lesson;
             let question = if lesson.is_round() {
@@ -227,6 +230,7 @@ impl Replay {
             };
             Some(Answer { question: question.clone(), choice: choice.into(), is_right })
         };
+
         self.work.iter().filter_map(answer).collect()
     }
 
@@ -260,6 +264,7 @@ impl Replay {
             self.shift = Some(shift);
             return Ok(());
         }
+
         let reached = match self.key.lesson.par() {
             Some(par) => par.goals_reached(&shift).into_iter().map(u64::from).sum(),
             None => u64::from(shift.end() == Some(ShiftEnd::Restored)),
@@ -269,12 +274,14 @@ impl Replay {
         self.score.seeds.got = seeds;
         self.digest.write(shift.digest().as_bytes());
         self.digest.write_u8(u8::from(tried.was_shown));
+
         let orders = tried.orders.iter().map(|order| format!("{} {}", order.action, order.at));
         orders.clone().for_each(|order| self.digest.write(order.as_bytes()));
         if !tried.was_shown {
             self.task_points.got += reached + seeds;
             self.timed_actions.extend(orders);
         }
+
         self.card_index += 1;
         Ok(())
     }
@@ -288,6 +295,7 @@ impl Replay {
             return self.advance_shift(outage, &tried.clone()).map(|()| true);
         }
         let Some(card) = self.key.lesson.cards.get(self.card_index) else { return Ok(false) };
+
         let heading = || format!("“{}”", self.key.lesson.steps[card.step]);
         match (self.task_replay.take(), self.work.get(&self.card_index), &card.then) {
             (Some(mut replay), done, Prompt::Try(_)) => {
@@ -296,6 +304,7 @@ impl Replay {
                     self.task_replay = Some(replay);
                     return Ok(true);
                 }
+
                 let (reached, seeds) = replay.goals_and_seeds_passed();
                 self.program_error = self.program_error.take().or_else(|| replay.program_error());
                 self.score.goals.got += reached;
@@ -303,6 +312,7 @@ impl Replay {
                 if matches!(done, Some(CardWork::Tried(tried)) if !tried.was_shown) {
                     self.task_points.got += replay.task.points(reached, seeds);
                 }
+
                 self.digest.write(replay.session.digest().as_bytes());
                 [reached, seeds].into_iter().for_each(|count| self.digest.write_u64(count));
             }
@@ -321,6 +331,7 @@ impl Replay {
                         .extend(own.map(|timed| format!("{} {}", self.card_index, timed.line)));
                     self.timed_actions.extend(tried.program.clone());
                 }
+
                 self.task_replay = Some(replay);
                 return Ok(true);
             }
@@ -334,6 +345,7 @@ impl Replay {
             }
             _ => {}
         }
+
         self.card_index += 1;
         Ok(true)
     }
@@ -361,9 +373,11 @@ impl TaskReplay {
     fn begin(card: &Card, tried: TaskWork) -> Result<TaskReplay, String> {
         let card = card.with_optional_program(tried.program.as_deref())?;
         let Prompt::Try(task) = card.then.clone() else { return Err("this is not a task".into()) };
+
         let mut session = open_session(&card, None)?;
         let attempt = Attempt::begin(&task, &mut session);
         session.forbid(action_filter(&task));
+
         // A program is graded on the whole run, even if the learner watched only part of that run.
         let until =
             tried.program.and(latest_goal_deadline(&task)).unwrap_or_default().max(tried.until);
@@ -394,9 +408,11 @@ impl TaskReplay {
             }
             return Ok(seed_test.is_over());
         }
+
         if self.attempt.advance_audits() {
             return Ok(false);
         }
+
         let next = self.pending_actions.front().map(|timed| &timed.line.trigger);
         let halt = match next {
             Some(Trigger::Before(step)) => self.session.seek_step(*step).halt,
@@ -404,6 +420,7 @@ impl TaskReplay {
             Some(_) => return Err("an action has no time".into()),
             None => self.play_to(self.until),
         };
+
         self.attempt.process_new_steps(&self.session);
         match (halt, self.pending_actions.pop_front()) {
             (Halt::Busy, timed) => {
@@ -450,6 +467,7 @@ impl TaskReplay {
         if time <= clock {
             return Halt::There;
         }
+
         // Look for a program's error once a second.
         let is_watched = self.first_error.is_none() && self.session.run().program().is_some();
         let end = if is_watched { time.min(clock + Span::from_secs(1)) } else { time };
@@ -464,6 +482,7 @@ impl TaskReplay {
         if self.task.has_served_nobody(self.session.run()) {
             return (0, 0);
         }
+
         let reached =
             self.attempt.reached_goals().iter().filter(|reached| **reached).count() as u64;
         if let Some(checks) = &self.checks {
@@ -474,6 +493,7 @@ impl TaskReplay {
                 checks.report.passed_runs,
             );
         }
+
         let others = self
             .seed_test
             .as_ref()
@@ -490,6 +510,7 @@ impl TimedAction {
                 return Err(format!("`{}` is not an action", self.line.act));
             }
         };
+
         let done = if self.joined {
             session.input_of(&words).and_then(|input| session.act_too(input))
         } else {

@@ -60,6 +60,7 @@ pub(super) fn with_revised_choices(
             *choice = texts.next()?.find(&choices.into_iter().collect::<Vec<_>>(), *choice)?;
         }
     }
+
     (questions as u64 == submission.claims.answers.of).then_some(work)
 }
 
@@ -83,6 +84,7 @@ pub(super) fn has_same_runs(one: &Lesson, other: &Lesson) -> bool {
                 _ => false,
             }
     };
+
     // The cards of an outage do not contain its run.
     one.outage.is_none()
         && one.cards.len() == other.cards.len()

@@ -124,6 +124,7 @@ fn submission_table(rows: &[Row]) -> Vec<Vec<String>> {
             share(score.map(|it| it.goals)).into_iter().chain(share(score.map(|it| it.seeds))),
         );
         cells.extend([number(score.map(|_| row.shown_how as u64)), row.digest_status().into()]);
+
         cells.extend(
             [
                 &row.equal_to.join(", "),
@@ -134,9 +135,11 @@ fn submission_table(rows: &[Row]) -> Vec<Vec<String>> {
             ]
             .map(|it| escape_formula(it)),
         );
+
         cells.extend(share(row.points).into_iter().chain([number(row.group.map(|it| it as u64))]));
         cells
     };
+
     let header = SUBMISSION_COLUMNS.map(String::from).to_vec();
     std::iter::once(header).chain(rows.iter().map(cells)).collect()
 }
@@ -160,6 +163,7 @@ pub struct QuestionRow {
 pub fn questions(rows: &[Row]) -> Vec<QuestionRow> {
     /// The number of answers to a question, and how often each wrong answer was given.
     type AnswerCounts<'a> = (usize, BTreeMap<&'a str, usize>);
+
     let mut counts: BTreeMap<(String, &str), AnswerCounts<'_>> = BTreeMap::new();
     for (row, answer) in
         rows.iter().flat_map(|row| row.answers_given.iter().map(move |answer| (row, answer)))
@@ -173,6 +177,7 @@ pub fn questions(rows: &[Row]) -> Vec<QuestionRow> {
             *mistakes.entry(&answer.choice).or_default() += 1;
         }
     }
+
     let mut questions: Vec<QuestionRow> = counts
         .into_iter()
         .map(|((task, question), (answered, mistakes))| QuestionRow {
@@ -210,6 +215,7 @@ pub fn questions_csv(rows: &[Row]) -> String {
             escape_formula(&it.most_common_wrong_answer),
         ]
     };
+
     write_csv(b',', std::iter::once(header).chain(questions(rows).into_iter().map(cells)))
 }
 
@@ -221,6 +227,7 @@ pub(super) fn write_csv(separator: u8, rows: impl IntoIterator<Item = Vec<String
         .flexible(true)
         .terminator(csv::Terminator::CRLF)
         .from_writer("\u{feff}".as_bytes().to_vec());
+
     rows.into_iter()
         .for_each(|row| writer.write_record(row).expect("writing to memory cannot fail"));
     String::from_utf8(writer.into_inner().expect("writing to memory cannot fail"))

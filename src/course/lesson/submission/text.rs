@@ -106,6 +106,7 @@ pub fn write(name: &str, key: &Key, work: &Work, score: &Score) -> String {
     };
     let mut text =
         format_header(name, about, lesson) + &format_work(lesson, work, &feedback) + "\n";
+
     let Score { answers, goals, seeds, digest } = score;
     for (what, Fraction { got, of }) in
         [("right answers", answers), ("goals", goals), ("seeds", seeds)]
@@ -114,6 +115,7 @@ pub fn write(name: &str, key: &Key, work: &Work, score: &Score) -> String {
             text.push_str(&format!("[{what}: {got} of {of}]\n"));
         }
     }
+
     text.push_str(&format!("[digest: {digest}]\n"));
     for done in work.values() {
         if let CardWork::Tried(TaskWork { program: Some(program), .. }) = done {
@@ -160,17 +162,20 @@ fn format_work(lesson: &Lesson, work: &Work, feedback: &dyn Fn(usize, usize) -> 
     let mut text = String::new();
     let mut questions = 0;
     let mut tasks = 0;
+
     for (card_index, card) in lesson.cards.iter().enumerate() {
         match card.then {
             Prompt::Read => continue,
             Prompt::Ask(_) => questions += 1,
             Prompt::Try(_) => tasks += 1,
         }
+
         let Some(done) = work.get(&card_index) else { continue };
         text.push('\n');
         if lesson.steps.len() > 1 {
             text.push_str(&format!("{}\n", without_brackets(&lesson.steps[card.step])));
         }
+
         match done {
             CardWork::Answered(choice) => {
                 let feedback_text = feedback(card_index, *choice);
@@ -195,14 +200,17 @@ fn format_task_work(number: usize, tried: &TaskWork, lesson: &Lesson) -> String 
             text.push_str(&format!("[program {}]\n", String::from_utf8_lossy(line)));
         }
     }
+
     for TimedAction { line, joined } in &tried.acts {
         text.push_str(&format!("[{}{line}]\n", if *joined { "and " } else { "" }));
     }
+
     for IssuedAction { action, at } in &tried.orders {
         let label = lesson.outage.as_ref().and_then(|outage| outage.actions.get(*action));
         let label = label.map(|it| without_brackets(&it.label)).unwrap_or_default();
         text.push_str(&format!("[action {} at {at}s] {label}\n", action + 1));
     }
+
     text.push_str(&format!("[until {}]\n", tried.until.to_script()));
     text
 }
@@ -238,6 +246,7 @@ pub fn find_in_plain(text: &str) -> Vec<Result<Submission, InvalidSubmission>> {
             found.push(read);
         }
     };
+
     for (fact, after) in bracketed_fields(&strip_quoting(text)) {
         let lower = fact.to_ascii_lowercase().replace(['–', '—', '‑'], "-");
         if let Some(version) = lower
@@ -255,6 +264,7 @@ pub fn find_in_plain(text: &str) -> Vec<Result<Submission, InvalidSubmission>> {
             }
         }
     }
+
     keep(open);
     found
 }
@@ -296,6 +306,7 @@ impl SubmissionParser {
             let rest = lower.strip_prefix(what)?.trim_start();
             Some(rest.strip_prefix(':').unwrap_or(rest).trim())
         };
+
         let unknown = || format!("`[{fact}]` is not recognized: was it changed?");
         if value("name").is_some() {
             let (_, typed) = fact.split_at(4);
@@ -360,6 +371,7 @@ impl SubmissionParser {
             () if about.sum.is_empty() => Some("it does not say which lesson it is about"),
             () => None,
         };
+
         match self.error.or(missing.map(str::to_string)) {
             Some(why) => Err(InvalidSubmission { name: name.clone(), why }),
             None => Ok(self.submission),
@@ -398,6 +410,7 @@ impl Submission {
             let card_index = card_indexes.get(number - 1).copied();
             card_index.ok_or_else(|| format!("the lesson has no {what} {number}"))
         };
+
         let mut work = Work::new();
         let mut task = None;
         for fact in &self.done {
@@ -415,9 +428,11 @@ impl Submission {
                 task = Some(here);
                 continue;
             }
+
             let Some(CardWork::Tried(tried)) = task.and_then(|task| work.get_mut(&task)) else {
                 return Err("it has an action outside any task".into());
             };
+
             match fact {
                 WorkEntry::Act { words, joined } => {
                     let line =

@@ -84,6 +84,7 @@ impl WorkRecorder {
             }
             Some(_) | None => false,
         };
+
         if !keeps_stored_attempt {
             self.work.insert(card_index, CardWork::Tried(newest.clone()));
         }
@@ -122,6 +123,7 @@ impl TaskWork {
             let line = Line { number: 1, trigger, act: Action::from(made.input.clone()) };
             TimedAction { line, joined: made.joined }
         });
+
         let acts: Vec<TimedAction> = made.collect();
         let until = session.end().1;
         let changed = if session.setup().written_program() != given.written_program() {
@@ -129,6 +131,7 @@ impl TaskWork {
         } else {
             None
         };
+
         let program = changed.map(|text| crate::lesson::learner_program(&text));
         (!acts.is_empty() || program.is_some()).then_some(TaskWork {
             was_reached: false,

@@ -26,6 +26,7 @@ pub fn check(text: &str, labs: &[&'static Lab]) -> Vec<ScriptError> {
         || check_parsed_lesson(&lesson),
         |it| outage::check_graded(it, lesson.par(), it.extra_seeds),
     );
+
     if lesson.seed_from_name && errors.is_empty() {
         name_seed_error(&lesson).into_iter().collect()
     } else {
@@ -47,6 +48,7 @@ pub fn warnings(text: &str) -> Vec<ScriptError> {
         let is_cut = is_text
             && !line.starts_with([' ', '\t', '|'])
             && after.starts_with(char::is_alphanumeric);
+
         is_cut.then(|| {
             error_at_line(
                 index + 1,
@@ -54,6 +56,7 @@ pub fn warnings(text: &str) -> Vec<ScriptError> {
             )
         })
     });
+
     let is_outage = clean::lines(text).any(|line| line.text.starts_with("outage "));
     let braces = clean::lines(text).filter(|line| {
         let has_no_moment = is_outage
@@ -62,6 +65,7 @@ pub fn warnings(text: &str) -> Vec<ScriptError> {
                 .any(|it| line.text.starts_with(it));
         has_no_moment && line.text.split('{').skip(1).any(|it| it.starts_with(char::is_alphabetic))
     });
+
     let braces = braces.map(|line| {
         error_at_line(
             line.number,
@@ -77,6 +81,7 @@ pub fn check_parsed_lesson(lesson: &Lesson) -> Vec<ScriptError> {
     if let Some(outage) = &lesson.outage {
         return outage::check_graded(outage, lesson.par(), 0);
     }
+
     let errors = lesson.cards.iter().flat_map(|card| {
         let invalid = condition_errors(card);
         if !invalid.is_empty() {
@@ -85,6 +90,7 @@ pub fn check_parsed_lesson(lesson: &Lesson) -> Vec<ScriptError> {
         if let Err(why) = script_end(&card.script) {
             return vec![error_at_line(card.line, why)];
         }
+
         let own = match &card.then {
             Prompt::Read => Vec::new(),
             Prompt::Ask(question) => check_question(card, question),
@@ -92,6 +98,7 @@ pub fn check_parsed_lesson(lesson: &Lesson) -> Vec<ScriptError> {
         };
         [own, check_spotlights_and_buttons(card)].concat()
     });
+
     // The cards of a step share the beginning of their script.
     let mut errors: Vec<_> = errors.into_iter().collect();
     errors.sort_by_key(|it| it.line);
@@ -108,6 +115,7 @@ fn check_spotlights_and_buttons(card: &Card) -> Vec<ScriptError> {
         return Vec::new();
     }
     let Ok(session) = open_session(card, None) else { return Vec::new() };
+
     let hints = task.iter().flat_map(|task| &task.hints).map(|hint| (hint.line, &hint.spotlight));
     let unknown = |(line, targets): (usize, &Vec<String>)| {
         Some(error_at_line(
@@ -115,6 +123,7 @@ fn check_spotlights_and_buttons(card: &Card) -> Vec<ScriptError> {
             Spotlight::new(targets, session.run()).unknown_target_error(session.run())?,
         ))
     };
+
     let mut errors: Vec<ScriptError> =
         [(card.line, &card.spotlight)].into_iter().chain(hints).filter_map(unknown).collect();
     for (task, button) in
@@ -144,6 +153,7 @@ fn check_question(card: &Card, question: &Question) -> Vec<ScriptError> {
         Offers::Choices(choices) => choices[index].line,
         Offers::Rule(_) => question.line,
     };
+
     match key.correct_indexes.as_slice() {
         [_] if key.options.len() > 1 => Vec::new(),
         [_] => vec![error_at_line(question.line, "this question has only one choice")],
@@ -165,6 +175,7 @@ fn check_task(card: &Card, task: &Task) -> Vec<ScriptError> {
     if let Some(assignment) = &task.assignment {
         return check_assignment(card, task, assignment);
     }
+
     let mut errors = Vec::new();
     match reaches_goals(card, task, &task.solution) {
         _ if task.solution.is_empty() => {
@@ -176,6 +187,7 @@ fn check_task(card: &Card, task: &Task) -> Vec<ScriptError> {
         }
         Err((line, why)) => errors.push(error_at_line(line, why)),
     }
+
     if let Some(first) = task.attempt.first() {
         match reaches_goals(card, task, &task.attempt) {
             Ok(false) => {}
@@ -192,6 +204,7 @@ fn check_assignment(card: &Card, task: &Task, assignment: &Assignment) -> Vec<Sc
     let Some(solution) = &assignment.solution else {
         return vec![error_at_line(task.line, "this task has no `solution`")];
     };
+
     let expect = |version: &Version, passes: bool, otherwise: &str| {
         let card = match card.with_program(&version.text) {
             Ok(card) => card,
@@ -204,6 +217,7 @@ fn check_assignment(card: &Card, task: &Task, assignment: &Assignment) -> Vec<Sc
                 Err((line, why)) => Some(error_at_line(line, why)),
             };
         };
+
         match (checks.fail_fast(0..=task.seeds).first_failure(), passes) {
             (Some(failure), true) => {
                 Some(error_at_line(version.line, format!("{otherwise}: {}", failure.summary())))
@@ -212,6 +226,7 @@ fn check_assignment(card: &Card, task: &Task, assignment: &Assignment) -> Vec<Sc
             (Some(_), false) | (None, true) => None,
         }
     };
+
     let unchanged = Version {
         line: task.line,
         text: card.script.setup.program().unwrap_or_default().to_string(),
@@ -219,11 +234,13 @@ fn check_assignment(card: &Card, task: &Task, assignment: &Assignment) -> Vec<Sc
     let mut errors = Vec::new();
     errors.extend(expect(&unchanged, false, "the program reaches the goals without any change"));
     errors.extend(expect(solution, true, &solution_failure_message(task)));
+
     if errors.is_empty() && card.script.setup.lab().designer.is_none() {
         let empty = Version { line: task.line, text: String::new() };
         let advice = "an empty program reaches the goals: add a goal that requires the program to do something";
         errors.extend(expect(&empty, false, advice));
     }
+
     for attempt in &assignment.attempts {
         errors.extend(expect(attempt, false, "this attempt should fail, but reaches the goals"));
     }
@@ -255,6 +272,7 @@ pub fn condition_errors(card: &Card) -> Vec<ScriptError> {
             (&task.meanwhile, task.goals.iter().map(|it| (it.line, &it.proof)).collect())
         }
     };
+
     let Ok(run) = script::started_run(&script.setup) else { return Vec::new() };
     let errors = criteria.into_iter().filter_map(|(line, criterion)| {
         let checked = match criterion {
@@ -263,5 +281,6 @@ pub fn condition_errors(card: &Card) -> Vec<ScriptError> {
         };
         Some(error_at_line(line, checked.err()?))
     });
+
     errors.chain(script::condition_errors(script)).collect()
 }

@@ -23,6 +23,7 @@ pub fn shuffled_order<'a>(question: &str, choices: impl Iterator<Item = &'a str>
             .for_each(|letter| digest.write_u32(letter.into()));
         (digest.finish().wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 32, index)
     };
+
     let mut ranks: Vec<(u64, usize)> = choices.enumerate().map(rank).collect();
     ranks.sort_unstable();
     ranks.into_iter().map(|(_, index)| index).collect()
@@ -65,6 +66,7 @@ impl GuessingStrategy {
                 GuessingStrategy::WithoutReason => -i64::from(has_reason(choices[index])),
             }
         };
+
         let best = (0..choices.len()).map(score).max();
         (0..choices.len()).filter(|index| Some(score(*index)) == best).collect()
     }
@@ -84,6 +86,7 @@ pub fn giveaway_warnings(lesson: &Lesson) -> Vec<ScriptError> {
             return None;
         };
         let [right] = answer_key(card, question).ok()?.correct_indexes[..] else { return None };
+
         let right_text = &choices[right].text;
         let others = || {
             choices
@@ -92,6 +95,7 @@ pub fn giveaway_warnings(lesson: &Lesson) -> Vec<ScriptError> {
                 .filter(|(index, _)| *index != right)
                 .map(|(_, choice)| &choice.text)
         };
+
         let length = |text: &String| text.chars().count();
         let message = match () {
             () if others().all(|other| has_reason(other) != has_reason(right_text)) => {
@@ -112,7 +116,9 @@ pub fn giveaway_warnings(lesson: &Lesson) -> Vec<ScriptError> {
             }
             () => return None,
         };
+
         Some(ScriptError { line: choices[right].line, column: 1, message })
     };
+
     lesson.cards.iter().filter_map(warning).collect()
 }

@@ -42,8 +42,10 @@ pub(super) fn operations(map: &SystemMap) -> Vec<Operation> {
             (Reroute(part.id), !part.is_users()),
             (RestoreSettings(part.id), has_policies(part)),
         ];
+
         all.extend(offers.into_iter().filter_map(|(it, is_offered)| is_offered.then_some(it)));
     }
+
     for part in map.parts.iter().filter(|part| part.replicas.len() > 1) {
         for &replica in &part.replicas {
             if !part.is_sharded {
@@ -52,6 +54,7 @@ pub(super) fn operations(map: &SystemMap) -> Vec<Operation> {
             all.extend([Restart(replica), Move(replica)]);
         }
     }
+
     all.extend([25, 60, 100].map(Admit));
     all
 }
@@ -148,6 +151,7 @@ impl Operation {
         let declared = |node, setting: fn(&MapPart) -> String| {
             change(node, &map.part(node).map(setting).unwrap_or_default())
         };
+
         match self {
             Drain(node) => at_callers(node, "drain"),
             Undrain(node) => at_callers(node, "undrain"),

@@ -49,6 +49,7 @@ pub(super) fn places(story: Story, level: Level, map: &SystemMap) -> Vec<Place<'
             }
             _ => part.id == victim.id,
         };
+
         let is_busy = 2 * load_percent(victim) >= highest_load;
         let matters = if level == Level::Lasting || story == Surge {
             is_busy
@@ -57,6 +58,7 @@ pub(super) fn places(story: Story, level: Level, map: &SystemMap) -> Vec<Place<'
         };
         story.fits(part) && is_related && matters
     };
+
     map.parts
         .iter()
         .flat_map(|part| map.parts.iter().map(move |victim| (part, victim)))
@@ -87,12 +89,14 @@ impl Cause {
         let node = pick(&part.replicas, rng).filter(|_| is_one_replica).unwrap_or(part.id);
         let callee = victim.id;
         let onset = 13 + rng.below(6);
+
         // One replica of several must be hit harder to raise the alert.
         let tenths = if node == part.id { 4 } else { 12 } + rng.below(12);
         let slow_ms = (map.time_limit.us() / 1_000 * tenths / 10).clamp(1, 5_000);
         let mut events = Vec::new();
         let mut parts = vec![part.id];
         let mend = (onset + TRIGGER_SECONDS, format!("command {node} mend"));
+
         let surge_percent =
             |load: u64| (10 * load / load_percent(victim).max(1)).clamp(15, 100) * 10;
         let (fault, explanation, cure) = match story {
@@ -173,6 +177,7 @@ impl Cause {
                 )
             }
         };
+
         events.push((onset, fault));
         Cause {
             story,
@@ -191,6 +196,7 @@ impl Cause {
             .callers(victim.id)
             .filter(|it| BadSetting.fits(it) && self.cure != Some(RestoreSettings(it.id)));
         let Some(caller) = callers.max_by_key(|it| it.rate).map(|it| it.id) else { return };
+
         let at = changes::well_before(self.onset, rng);
         let (line, explanation) =
             set_policies(caller, victim, 7 + rng.below(4), 500 + rng.below(200));
@@ -211,6 +217,7 @@ fn set_policies(caller: NodeId, callee: &MapPart, attempts: u64, percent: u64) -
             english(wording::EAGER_RETRIES, &[&caller, &callee, &attempts, &ms]),
         ),
     };
+
     (format!("command {caller} change {callee}: {retry}timeout {ms}ms"), explanation)
 }
 

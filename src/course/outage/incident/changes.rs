@@ -52,6 +52,7 @@ pub(super) fn timeline(cause: &Cause, level: Level, map: &SystemMap, rng: &mut R
     let mut events = cause.events.clone();
     let onset = cause.onset;
     events.extend(pick(&parts, rng).map(|part| chore(onset - rng.below(6), part.id, rng.below(4))));
+
     let mut suspects = vec![(well_before(onset, rng), &others)];
     if level != Level::Plain {
         suspects.extend([
@@ -59,6 +60,7 @@ pub(super) fn timeline(cause: &Cause, level: Level, map: &SystemMap, rng: &mut R
             (well_before(onset, rng), if rng.below(3) > 0 { &guilty } else { &others }),
         ]);
     }
+
     for (at, candidates) in suspects {
         let Some(part) = pick(candidates, rng) else { continue };
         match (part.is_server(), rng.below(6)) {
@@ -67,6 +69,7 @@ pub(super) fn timeline(cause: &Cause, level: Level, map: &SystemMap, rng: &mut R
             (true, kind) => events.push(release(at, part, kind % 2 == 0, rng)),
         }
     }
+
     // Within a minute, the order of the entries must not depend on which one is the cause.
     events.sort();
     events.dedup();

@@ -22,6 +22,7 @@ pub(super) fn explain_relief(draft: &Draft, proof: &Proof) -> Option<String> {
             }
         }
     }
+
     sentences.extend(proof.relief.iter().copied().filter_map(purpose));
     (!sentences.is_empty()).then(|| sentences.join(" "))
 }

@@ -162,6 +162,7 @@ async fn solve(late: &OnCallShift, cause: &Cause, draft: &Draft) -> Result<Proof
         budget_seconds: 0,
         winning_strategies: Vec::new(),
     };
+
     let cure = plan_of(cause.cure.iter(), draft).ok_or(Rejection::NoSolution)?;
     let part = match (play(late, &cure).await, draft.level) {
         (Ok(_), Level::Lasting) => return Err(Rejection::EndsWithItsCause),
@@ -170,6 +171,7 @@ async fn solve(late: &OnCallShift, cause: &Cause, draft: &Draft) -> Result<Proof
         (Err(Some(_)), Level::Misleading) => return Err(Rejection::OutlastsItsCause),
         (Err(Some(part)), _) => part,
     };
+
     let reliefs = match cause.eager_caller {
         Some(caller) => vec![vec![RestoreSettings(caller)], vec![StopRetries(caller)]],
         None => {
@@ -184,6 +186,7 @@ async fn solve(late: &OnCallShift, cause: &Cause, draft: &Draft) -> Result<Proof
                 .collect()
         }
     };
+
     for relief in reliefs {
         if let Some(plan) = plan_of(cause.cure.iter().chain(&relief), draft)
             && let Ok(cost) = play(late, &plan).await
@@ -210,6 +213,7 @@ fn plan_of<'a>(operations: impl Iterator<Item = &'a Operation>, draft: &Draft) -
         steps.extend((*operation == Admit(100)).then_some(PlanStep::Wait(SHEDDING_SECONDS)));
         steps.push(step);
     }
+
     Some(Plan { line: 0, steps })
 }
 
@@ -222,6 +226,7 @@ async fn play(start: &OnCallShift, plan: &Plan) -> Result<u64, Option<NodeId>> {
             PlanStep::Action(action) => shift.perform(action).await,
         }
     }
+
     shift.wait(RECOVERY_SECONDS_MAX).await;
     (shift.end == Some(ShiftEnd::Restored))
         .then(|| shift.budget_spent())

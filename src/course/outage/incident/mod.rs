@@ -108,23 +108,28 @@ async fn search(design: Setup, level: Level, number: u32) -> Result<Incident, St
         .ok_or(tr!("an incident needs a design of the lab `system`"))?;
     let mut rng = Rng::new(number.into(), Purpose::Outside(level as u64), 0);
     let start_minute = rng.below(24 * 60);
+
     let mut furthest = Rejection::FailsWithoutFault;
     for _ in 0..SEEDS_MAX {
         let mut draft = Draft::new(design.clone(), map.clone(), level, number);
         draft.start_minute = start_minute;
+
         // Such a seed does not delay the hidden lines, so the explanation can state their times.
         draft.design.seed = rng.below(1_000_000) * super::shift::FAULT_DELAY_RANGE_SECONDS;
         let shift = OnCallShift::new(draft.trial_outage()?.into())?;
         let Some(percent) = fairness::attainable_goal(shift).await else { continue };
+
         draft.goal_percent = percent;
         match try_stories(draft, level, &mut rng).await? {
             Ok(incident) => return Ok(incident),
             Err(why) => furthest = why,
         }
+
         if furthest > Rejection::NoAlert {
             break;
         }
     }
+
     Err(describe_lack(furthest).into())
 }
 
@@ -149,6 +154,7 @@ async fn try_stories(
             if has_recovered {
                 cause.add_eager_retries(place.1, &map, rng);
             }
+
             draft.events = changes::timeline(&cause, level, &map, rng);
             let shift = OnCallShift::new(draft.trial_outage()?.into())?;
             let why = match fairness::prove(shift, &cause, &draft, rng).await {
@@ -158,6 +164,7 @@ async fn try_stories(
                             Some(caller) != cause.eager_caller
                                 && !(story == Story::BadSetting && cause.parts.contains(&caller))
                         });
+
                     return Ok(Ok(Incident {
                         text: draft.finish(&cause, &proof),
                         cause: story.choice(cause.parts[0]),
@@ -167,6 +174,7 @@ async fn try_stories(
                 }
                 Err(why) => why,
             };
+
             furthest = furthest.max(why);
             has_skipped_lasting |= why == Rejection::OutlastsItsCause;
             match (why, has_recovered) {

@@ -73,6 +73,7 @@ impl Story {
             BadSetting => msg!("One of its calls got a bad timeout or retry setting"),
             Overload => msg!("It stayed overloaded after the cause had gone"),
         };
+
         english(wording::CHOICE, &[&part, &text])
     }
 
@@ -88,6 +89,7 @@ impl Story {
             // A player's own actions can cause these.
             MisledCheck | EmptiedCache | BadSetting | Overload => return None,
         };
+
         Some(english(template, &[&part]))
     }
 }

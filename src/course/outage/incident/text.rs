@@ -66,6 +66,7 @@ impl Draft {
             PlanStep::Action(action) => self.operations[action].label(),
         };
         let steps: Vec<String> = proof.solution.steps.iter().map(step).collect();
+
         // Draining is free, so counting it here leaves room for the repair of the drained server.
         let actions = cause
             .cure
@@ -74,6 +75,7 @@ impl Draft {
             .filter(|it| !matches!(it, Operation::Admit(_)))
             .count()
             .max(1);
+
         let onset = format_time_of_day(self.start_minute, cause.onset);
         let mut lines = vec![
             format!("hint {}", english(wording::HINT, &[&cause.parts[0], &onset])),
@@ -87,6 +89,7 @@ impl Draft {
             ),
             format!("\nask {QUESTION}"),
         ];
+
         let mut right: Vec<_> = cause.parts.iter().map(|part| (cause.story, *part)).collect();
         right.extend(cause.eager_caller.map(|part| (Story::BadSetting, part)));
         right.extend(retrying_callers(self, proof).map(|part| (Story::BadSetting, part)));
@@ -101,11 +104,13 @@ impl Draft {
                 }
             }
         }
+
         lines.push(format!(
             "answer {} {}",
             english(wording::ONSET, &[&onset]),
             cause.explanation.join(" ")
         ));
+
         lines.extend(explain_relief(self, proof).map(|text| format!("answer {text}")));
         self.write(lines)
     }
@@ -119,11 +124,13 @@ impl Draft {
         lines.extend(
             self.design.program().unwrap_or_default().lines().map(|line| format!("| {line}")),
         );
+
         lines.push(format!(
             "clock {}\ngoal {}%\n",
             format_time_of_day(self.start_minute, 0),
             self.goal_percent
         ));
+
         lines.push(RUNBOOK.into());
         let parts = || self.map.parts.iter().filter(|part| !part.is_users());
         let errors =
@@ -135,6 +142,7 @@ impl Draft {
             let servers = self.map.part(*part.callees.first()?)?.replicas.len();
             Some(format!("log {0} in rotation below {servers}: {0}: {CHECKS_LOG}", part.id))
         });
+
         lines.extend(checks.chain(errors).chain(queues).take(LOG_RULES_MAX));
         lines.push(String::new());
         lines.extend(self.events.iter().map(|(at, action)| format!("{at}s {action}")));

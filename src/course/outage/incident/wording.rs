@@ -115,6 +115,7 @@ pub fn translate_text(text: &str) -> String {
     if language::current().is_none() || translated != text {
         return translated.into();
     }
+
     let mut sentences = Vec::new();
     let mut rest = text;
     while !rest.is_empty() {
@@ -126,6 +127,7 @@ pub fn translate_text(text: &str) -> String {
         sentences.push(sentence);
         rest = after.trim_start();
     }
+
     join_sentences(&sentences)
 }
 
@@ -136,6 +138,7 @@ fn translate_start<'a>(template: &str, mut text: &'a str) -> Option<(String, &'a
     while let Some(piece) = pieces.next() {
         text = text.strip_prefix(piece.text)?;
         let (Some(name), Some(next)) = (piece.placeholder, pieces.peek()) else { break };
+
         let end = if next.text.is_empty() { text.len() } else { text.find(next.text)? };
         let (value, rest) = text.split_at(end);
         if PHRASES.contains(&name) {
@@ -147,6 +150,7 @@ fn translate_start<'a>(template: &str, mut text: &'a str) -> Option<(String, &'a
         }
         text = rest;
     }
+
     let value = |name: &str| values.iter().find(|it| it.0 == name).map(|it| it.1.to_string());
     Some((fill(translate(template), &value), text))
 }

@@ -16,6 +16,7 @@ impl OutageFile {
         let briefing = &mut self.briefing;
         let text = entry.text.clone();
         let note = briefing.actions.last_mut().ok_or_else(|| missing_parent_error(entry, "action"));
+
         match entry.keyword {
             "show" if !text.eq_ignore_ascii_case("map") => return Err("expected `show map`".into()),
             "show" if self.outage.setup.lab().designer.is_none() => {
@@ -27,6 +28,7 @@ impl OutageFile {
                 if first == briefing.dashboards.last().map_or(0, |(_, first)| *first) {
                     return Err("the overview or dashboard above this line needs a `chart`".into());
                 }
+
                 push_within_limit(
                     &mut briefing.dashboards,
                     (text, first),
@@ -63,6 +65,7 @@ impl OutageFile {
                 );
             }
         }
+
         for (index, note) in briefing.actions.iter().enumerate() {
             let earlier = briefing.actions[..index].iter().filter(|it| it.target == note.target);
             if earlier.count() == ACTIONS_PER_TARGET_MAX {

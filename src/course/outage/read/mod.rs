@@ -78,11 +78,13 @@ pub(crate) fn read(text: &str, labs: &[&'static Lab]) -> Result<OutageFile, Scri
     while run.next_at() == Some(Time::ZERO) {
         run.skip();
     }
+
     let mut file = OutageFile::new(parts.setup, parts.hidden_lines, run.scene());
     for entry in &parts.keyword_lines {
         let located = |message| ScriptError { line: entry.line, column: entry.column, message };
         file.read_entry(entry).map_err(located)?;
     }
+
     // A plan may name an action that is defined below it.
     for entry in
         parts.keyword_lines.iter().filter(|it| matches!(it.keyword, "solution" | "attempt"))
@@ -90,6 +92,7 @@ pub(crate) fn read(text: &str, labs: &[&'static Lab]) -> Result<OutageFile, Scri
         let located = |message| ScriptError { line: entry.line, column: entry.column, message };
         file.read_plan(entry).map_err(located)?;
     }
+
     file.check_layout()?;
     file.finish().map_err(|message| ScriptError { line: 1, column: 1, message: message.into() })
 }
@@ -141,6 +144,7 @@ impl OutageFile {
             hints: Vec::new(),
             report: IncidentReport::default(),
         };
+
         OutageFile {
             outage,
             briefing: Briefing::default(),
@@ -160,6 +164,7 @@ impl OutageFile {
         let outage = &mut self.outage;
         let line = entry.line;
         let text = entry.text.clone();
+
         match entry.keyword {
             "outage" if self.title.is_empty() => self.title = text,
             "outage" => return Err("a file holds one outage".into()),
@@ -219,6 +224,7 @@ impl OutageFile {
     fn read_monitoring_line(&mut self, entry: &KeywordLine) -> Result<(), String> {
         let outage = &mut self.outage;
         let line = entry.line;
+
         match entry.keyword {
             "chart" => {
                 let (title, metric) = split_at_colon(entry, "chart Failed requests: failed")?;
@@ -241,6 +247,7 @@ impl OutageFile {
                 let Some((metric, threshold)) = above.or(condition.rsplit_once(" below ")) else {
                     return Err(format!("expected `above` or `below`, as in `{example}`"));
                 };
+
                 let rule = LogRule {
                     line,
                     metric: OutageMetric::read(metric, &outage.setup, &self.scene)?,
@@ -277,6 +284,7 @@ impl OutageFile {
             self.briefing.actions.push(ActionNote::default());
             return push_within_limit(actions, action, ACTIONS_MAX, "actions");
         }
+
         let action = actions.last_mut().ok_or_else(|| missing_parent_error(entry, "action"))?;
         match entry.keyword {
             "par" => self.free_actions.push(action.label.clone()),
@@ -315,6 +323,7 @@ impl OutageFile {
                 "a better design needs `otherwise`, followed by a `change` or a `replace` that prevents the outage",
             ),
         ];
+
         match missing.into_iter().find(|(is_missing, _)| *is_missing) {
             Some((_, message)) => Err(message),
             None => Ok(self),
@@ -366,6 +375,7 @@ fn apply_replacement(setup: &mut Setup, text: &str) -> Result<(), String> {
     if !program.contains(old.trim()) {
         return Err(format!("`{}` is not in the text of the system", old.trim()));
     }
+
     setup.set_program(&program.replace(old.trim(), new.trim()))?;
     setup.start().map(drop)
 }
@@ -396,6 +406,7 @@ fn unknown_keyword_error(word: &str) -> String {
             "a line of a design begins with a bar: write `| {word} …` below `lab system`"
         );
     }
+
     match suggest::nearest_match(word, KEYWORDS.into_iter().chain(["lab"])) {
         Some(near) => format!("`{word}` is not an outage keyword; did you mean `{near}`?"),
         None if suggest::action_verbs().any(|verb| verb == word) => {

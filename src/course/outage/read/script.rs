@@ -49,6 +49,7 @@ pub(super) fn split_outage_lines(
         let message = format!("the outage is too long: at most {LINES_MAX} lines and 200 kB");
         return Err(ScriptError { line: 1, column: 1, message });
     }
+
     // Give the extracted script one line for each line of the file, so that script errors report the file's line
     // numbers.
     let mut script = String::new();
@@ -67,6 +68,7 @@ pub(super) fn split_outage_lines(
                 continue;
             }
         };
+
         let word = first.text.trim_end_matches(':').to_lowercase();
         match KEYWORDS.into_iter().find(|keyword| *keyword == word) {
             Some(keyword) if rest.is_empty() => {
@@ -81,6 +83,7 @@ pub(super) fn split_outage_lines(
                         &text,
                     ]);
                 }
+
                 let line = line.number;
                 let column = rest[0].column;
                 let text = text.replace("\\#", "#");
@@ -96,11 +99,13 @@ pub(super) fn split_outage_lines(
         }
         script.push('\n');
     }
+
     let script = read_with(&script, labs).map_err(|mut error| {
         let entry = entries.iter().find(|entry| entry.line == error.line);
         error.column = entry.map_or(error.column, |entry| entry.column);
         error
     })?;
+
     let hidden_lines = assign_script_lines(script.lines, &mut entries)?;
     Ok(OutageLines {
         setup: script.setup,
@@ -138,6 +143,7 @@ fn assign_script_lines(
 ) -> Result<Vec<Line>, ScriptError> {
     let mut hidden = Vec::new();
     let mut hidden_time = Time::ZERO;
+
     // The line number of the current `action` entry, and the time of that action's latest script line.
     let mut action = (0, Time::ZERO);
     for line in lines {
@@ -167,6 +173,7 @@ fn with_absolute_time(line: Line, previous: &mut Time) -> Result<Line, ScriptErr
         Trigger::After(span) => *previous + span,
         _ => return error("the lines of an outage have times, such as `15s` or `+1s`".into()),
     };
+
     if time > Time::ZERO + Span::from_secs(LINE_DELAY_SECONDS_MAX) {
         return error(format!(
             "no shift lasts that long: the latest time is {LINE_DELAY_SECONDS_MAX}s"
@@ -177,6 +184,7 @@ fn with_absolute_time(line: Line, previous: &mut Time) -> Result<Line, ScriptErr
             "an outage has no `expect` or `stop`: its `goal` decides when it ends".into(),
         );
     }
+
     *previous = time;
     Ok(Line { trigger: Trigger::At(time), ..line })
 }

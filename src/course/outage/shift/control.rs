@@ -15,11 +15,13 @@ impl OnCallShift {
         if !self.is_action_in_progress() || self.end.is_some() {
             return;
         }
+
         for line in self.lines_of_latest_action() {
             if let Some(index) = self.script.lines.iter().rposition(|it| *it == line) {
                 self.script.lines.remove(index);
             }
         }
+
         self.issued_actions.pop();
         self.runner.continue_with(Rc::new(self.script.clone()), self.run.as_ref());
         self.end = self.is_restored_if_cancelled.then_some(ShiftEnd::Restored);

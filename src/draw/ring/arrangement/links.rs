@@ -16,6 +16,7 @@ impl Ring {
         {
             self.link_all_pairs(&structure.members);
         }
+
         for pair in structure.columns.windows(2) {
             for &a in &pair[0] {
                 for &b in &pair[1] {
@@ -25,6 +26,7 @@ impl Ring {
                 }
             }
         }
+
         for (caller, called) in &structure.declared_callees {
             called.iter().for_each(|&called| self.add_link(*caller, called));
         }
@@ -69,6 +71,7 @@ impl Ring {
             let nodes = self.seats.iter().map(|seat| seat.at.distance(point) - self.radius);
             handles.chain(nodes).fold(f64::MAX, f64::min)
         };
+
         let shares = [0.5, 0.44, 0.56, 0.38, 0.62, 0.32, 0.68, 0.27, 0.73];
         let mut best = from.towards(to, shares[0]);
         for point in shares.map(|share| from.towards(to, share)) {

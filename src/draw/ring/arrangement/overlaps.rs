@@ -44,6 +44,7 @@ impl Ring {
         if !self.structure.columns.is_empty() || members.len() > MAX_PEERS_WITH_ALL_LINKS_DRAWN {
             return 0;
         }
+
         let apart = self.radius + LINK_CLEARANCE * self.unit;
         let over = |a: NodeId, b: NodeId| {
             if self.are_in_different_regions(a, b) {
@@ -53,6 +54,7 @@ impl Ring {
             let others = members.iter().filter(|&&id| id != a && id != b);
             others.filter(|&&id| distance_to_segment(self.at(id), line) < apart).count()
         };
+
         let pairs = members.iter().enumerate();
         pairs
             .map(|(index, &a)| members[index + 1..].iter().map(|&b| over(a, b)).sum::<usize>())
@@ -64,6 +66,7 @@ impl Ring {
         if !self.structure.columns.is_empty() || self.detail == Detail::Dots {
             return self;
         }
+
         // Skip the clients, whose captions stay aligned with each other.
         for index in 0..self.structure.members.len() {
             let mut least = self.caption_crossings(self.seats[index].id, &self.seats[index].card);
@@ -71,6 +74,7 @@ impl Ring {
                 if least == 0 {
                     break;
                 }
+
                 let old = self.seats[index];
                 let radius = self.radius_of(old.id);
                 let card =
@@ -79,6 +83,7 @@ impl Ring {
                 if crossings >= least {
                     continue;
                 }
+
                 self.seats[index] = Seat { card, ..old };
                 if self.is_valid() {
                     least = crossings;
@@ -99,11 +104,13 @@ impl Ring {
         let ties = self.ties.iter().filter(|tie| crossed(tie.a, tie.b)).count();
         let LayoutStructure { clients, members, .. } = &self.structure;
         let asks = clients.iter().flat_map(|&a| members.iter().map(move |&b| (a, b)));
+
         // Messages to the other side of a partition travel as far as the border.
         let faces_border = members.iter().any(|&other| {
             self.are_in_different_regions(owner, other)
                 && rect.is_crossed(self.at(owner), self.at(other))
         });
+
         // Client links count half, because they carry less traffic.
         2 * ties + usize::from(faces_border) + asks.filter(|&(a, b)| crossed(a, b)).count()
     }

@@ -93,6 +93,7 @@ impl Ring {
         if structure.partition_sides.is_empty() {
             self.place_peers(&structure.members, room, placement, spacing);
         }
+
         for (side, room) in structure
             .partition_sides
             .iter()
@@ -145,6 +146,7 @@ impl Ring {
         if clients.is_empty() {
             return room;
         }
+
         let count = clients.len() as f64;
         let own = self.client_radius() + boxes::RIM_SPACE * self.unit;
         let below = self.caption_rect(Side::Below, true);
@@ -155,6 +157,7 @@ impl Ring {
             Some(_) => are_sides_stacked(room),
             None => room.width() >= NARROW_STAGE_WIDTH * self.unit || room.right < self.width,
         };
+
         if is_at_left {
             let gutter = 2.0 * (below.right.max(own) + gaps.0 * self.unit);
             let high = own + below.bottom.max(own);
@@ -168,17 +171,21 @@ impl Ring {
                     Side::Below,
                 );
             }
+
             return Rect { left: gutter, ..room };
         }
+
         let mut pitch = room.width() / count;
         if wall.is_some() {
             pitch = pitch.min(own + beside.right + 12.0 * self.unit);
         }
+
         let left = wall.map_or(0.0, |share| share * room.width() - pitch * count / 2.0);
         let left = left.min(room.width() - pitch * count).max(0.0);
         let (side, card) =
             if own + beside.right < pitch { (Side::Right, beside) } else { (Side::Below, below) };
         let reach = card.bottom.max(own);
+
         let middle = (card.left.min(-own) + card.right.max(own)) / 2.0;
         for (index, &id) in clients.iter().enumerate() {
             let at = Point {
@@ -187,6 +194,7 @@ impl Ring {
             };
             self.place_node(id, at, side);
         }
+
         Rect { bottom: room.bottom - reach - own - gaps.1 * self.unit, ..room }
     }
 
@@ -209,6 +217,7 @@ impl Ring {
                 (right.right, if is_capped { below.bottom } else { right.bottom })
             }
         };
+
         let margin = (across.max(rim) + 0.5, down.max(rim) + 0.5);
         self.place_on_ellipse(peers, room, margin, spacing, |dx, dy| {
             let is_shoulder = placement == CaptionPlacement::BesideExceptAtSides && dx.abs() > 0.8;
@@ -242,6 +251,7 @@ impl Ring {
             RingShape::Round => half_width.min(half_height * RING_ASPECT_RATIO_MAX),
             RingShape::Flat | RingShape::Wide => half_width,
         };
+
         // Limit the vertical stretch on a tall stage too.
         let half_height = half_height.min(half_width.max(60.0 * self.unit) * 1.5);
         let count = members.len();
@@ -255,6 +265,7 @@ impl Ring {
                 .map(|index| direction_at_turn_fraction(index as f64 / count as f64))
                 .collect(),
         };
+
         // With an odd number of nodes, no node is at the very bottom of the ellipse, so stretch the ring to use the
         // full height.
         let lowest = directions.iter().map(|(_, dy)| *dy).fold(0.0, f64::max);
@@ -323,10 +334,12 @@ fn evenly_spaced_directions(half_width: f64, half_height: f64, count: usize) -> 
         let (dx, dy) = direction_at_turn_fraction(part as f64 / ELLIPSE_SEGMENTS as f64);
         Point { x: dx * half_width, y: dy * half_height }
     };
+
     let mut gone = vec![0.0; ELLIPSE_SEGMENTS + 1];
     for part in 1..=ELLIPSE_SEGMENTS {
         gone[part] = gone[part - 1] + place(part - 1).distance(place(part));
     }
+
     let whole = gone[ELLIPSE_SEGMENTS].max(1.0);
     let directions = (0..count).map(|own| {
         let way = whole * own as f64 / count as f64;

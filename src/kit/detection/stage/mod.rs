@@ -34,6 +34,7 @@ impl Beats {
         let last = world.last();
         let now = world.now();
         let Some(id) = last.node else { return };
+
         if id == watcher {
             match last.happening {
                 StepKind::Deliver { from, .. } if from.letter() == watched => {
@@ -113,11 +114,13 @@ pub fn repair_actions<P: Protocol>(
             }
             Some(Condition::Up) | None => {}
         }
+
         let cut: Vec<Input> = watchers
             .iter()
             .filter(|watcher| world.is_cut(node, **watcher))
             .map(|watcher| Input::Heal(node, *watcher))
             .collect();
+
         if !cut.is_empty() {
             let label = match &cut[..] {
                 [Input::Heal(_, to)] if watchers.len() > 1 => {
@@ -128,6 +131,7 @@ pub fn repair_actions<P: Protocol>(
             acts.push(SuggestedAction::new(label, cut));
         }
     }
+
     acts.truncate(2);
     acts
 }
@@ -145,6 +149,7 @@ pub fn suspicion_claim<P: Protocol>(
         nodes.iter().copied().filter(is_down).collect()
     };
     let crashed = crashed_among(&suspected);
+
     let are_paused = suspected.iter().all(|it| world.condition(*it) == Some(Condition::Paused));
     match (suspected.len(), crashed.len()) {
         (0, _) => {

@@ -62,6 +62,7 @@ pub fn monitored_node_figure<P: Protocol>(
         SLOW => (tr!("{node} is slow"), "", Tone::Bad),
         _ => (tr!("{node} is paused"), "", Tone::Bad),
     };
+
     let scale =
         if world.roster().all(node.letter()).len() > 3 { Scale::Small } else { Scale::Medium };
     Figure::process(node).title(title, tone).note(note, Tone::Bad).scale(scale)
@@ -79,6 +80,7 @@ pub fn belief(node: NodeId, suspected: bool, truth: &str) -> Part {
     } else {
         (tr!("Trusted"), Sign::Right, Tone::Good)
     };
+
     let note = match (suspected, truth) {
         (true, WORKS | WORKS_BUT_CUT) => tr!("but it works"),
         (true, SLOW) => tr!("but it is only slow"),
@@ -87,6 +89,7 @@ pub fn belief(node: NodeId, suspected: bool, truth: &str) -> Part {
         (false, PAUSED) => tr!("but it is paused"),
         _ => "",
     };
+
     Figure::label(title, tone)
         .note(note, Tone::Bad)
         .sign(sign)

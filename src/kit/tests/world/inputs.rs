@@ -22,6 +22,7 @@ fn saved_state_survives_a_crash_but_not_a_wipe() {
     let restarts = |run: &Running<Ping, PingSpec>| run.world().node(N1).map(|node| node.restarts);
     run.apply(&Input::Crash(N1)).unwrap();
     assert_eq!(restarts(&run), None);
+
     run.apply(&Input::Restart(N1)).unwrap();
     assert_eq!(restarts(&run), Some(1));
     run.apply(&Input::Crash(N1)).unwrap();
@@ -46,13 +47,16 @@ fn paused_node_queues_events_in_order_without_loss() {
     let mut run = two_node_run(1);
     run_until_ms(&mut run, 150);
     run.apply(&Input::Pause(N1)).unwrap();
+
     let steps = run_until_ms(&mut run, 450);
     let held = steps.iter().filter(|step| matches!(step.cause, Cause::Held(_))).count();
     assert!(held >= 4, "{held}");
     assert_eq!(run.scene().nodes[0].waiting, held as u64);
+
     let heard = run.world().node(N1).unwrap().received;
     run.apply(&Input::Resume(N1)).unwrap();
     let at_once = run_until_ms(&mut run, 450);
+
     // The silence timer was waiting to be handled too, but a message that was ahead of it in the queue has reset the
     // timer.
     let message = |step: &&Step| matches!(step.cause, Cause::Held(Held::Message(_)));
@@ -101,9 +105,11 @@ fn partition_cuts_inter_group_links_and_heals_intra_group_links() {
     let groups = |a: &[usize], b: &[usize]| {
         Input::Partition([a, b].map(|g| g.iter().map(|&i| nodes[i]).collect()).to_vec())
     };
+
     run.apply(&groups(&[0, 1], &[2, 3])).unwrap();
     assert_eq!(cuts(&run).len(), 8);
     run.apply(&groups(&[0, 2], &[1])).unwrap();
+
     let now = cuts(&run);
     assert!(!now.contains(&(nodes[0], nodes[2])));
     assert!(now.contains(&(nodes[0], nodes[1])) && now.contains(&(nodes[1], nodes[2])));
@@ -118,14 +124,17 @@ fn messages_can_be_dropped_duplicated_delayed_expedited_and_corrupted() {
     let steps = run_until_ms(&mut run, 111);
     let sent: Vec<MsgId> = steps.iter().flat_map(|s| &s.sent).map(|s| s.message.id).collect();
     assert_eq!(sent.len(), 2, "both have pinged");
+
     let [a, b] = sent[..] else { unreachable!() };
     run.apply(&Input::Drop(a)).unwrap();
     let copied = run.apply(&Input::Duplicate(b)).unwrap();
     assert_eq!(copied.sent[0].copy_of, Some(b));
+
     let copy = copied.sent[0].message.id;
     run.apply(&Input::Delay(b, Span::from_ms(30))).unwrap();
     run.apply(&Input::Corrupt(b)).unwrap();
     run.apply(&Input::Hurry(copy)).unwrap();
+
     let steps = run_until_ms(&mut run, 180);
     let end = |id: MsgId| {
         steps.iter().find_map(|step| match &step.cause {
@@ -134,6 +143,7 @@ fn messages_can_be_dropped_duplicated_delayed_expedited_and_corrupted() {
             _ => None,
         })
     };
+
     assert_eq!(end(a).unwrap().0, Some(Loss::Dropped));
     assert_eq!(end(copy), Some((None, Time(111_000))));
     let (why, time) = end(b).unwrap();
@@ -146,6 +156,7 @@ fn a_lossy_link_loses_the_configured_fraction() {
     let mut lossy = TEN_MS_LINK;
     lossy.set("loss=50%").unwrap();
     lossy.set("latency=5ms..15ms").unwrap();
+
     let play = |settings: Option<LinkSettings>| {
         let mut run = two_node_run(9);
         if let Some(settings) = settings {
@@ -155,6 +166,7 @@ fn a_lossy_link_loses_the_configured_fraction() {
         let lost = |s: &&Step| matches!(s.cause, Cause::Undelivered { why: Loss::Lost, .. });
         (steps.iter().filter(lost).count(), steps)
     };
+
     assert_eq!(play(None).0, 0);
     let (lost, steps) = play(Some(lossy));
     let sent = steps.iter().flat_map(|s| &s.sent).filter(|s| s.message.from == N1).count();
@@ -170,6 +182,7 @@ fn a_fast_clock_makes_timers_fire_early() {
             |s: &&Step| s.node == Some(node) && matches!(&s.cause, Cause::Timer(t) if t == "ping");
         steps.iter().filter(ping).count()
     };
+
     let steps = run_until_ms(&mut run, 10_000);
     let fast = pings(&steps, N1);
     let right = pings(&steps, N2);
@@ -186,6 +199,7 @@ fn slow_node_delays_replies_and_queues_events() {
         .filter(|s| s.node == Some(N1) && !matches!(s.cause, Cause::Input { .. }))
         .map(|s| s.time)
         .collect();
+
     assert!(times.windows(2).skip(1).all(|pair| pair[1].since(pair[0]) >= Span::from_ms(40)));
     let answer = steps.iter().find(|s| s.node == Some(N1) && !s.fired.is_empty()).unwrap();
     assert_eq!(answer.sent[0].message.sent_at.since(answer.time), Span::from_ms(40));
@@ -196,6 +210,7 @@ fn backlog_drains_in_order_when_a_slow_node_recovers() {
     let mut run = two_node_run(1);
     run_until_ms(&mut run, 50);
     run.apply(&Input::Slow(N1, Span::from_ms(150))).unwrap();
+
     let slow = run_until_ms(&mut run, 3_000);
     run.apply(&Input::Slow(N1, Span::ZERO)).unwrap();
     let arrivals = |steps: &[Step]| -> Vec<(MsgId, Time)> {
@@ -205,10 +220,12 @@ fn backlog_drains_in_order_when_a_slow_node_recovers() {
         };
         steps.iter().filter_map(arrival).collect()
     };
+
     let before = arrivals(&slow);
     let after = arrivals(&run_until_ms(&mut run, 3_150));
     assert!(before.len() > 5, "{before:?}");
     assert!(before.windows(2).all(|two| two[1].1.since(two[0].1) >= Span::from_ms(150)));
+
     let at_once = after.iter().filter(|(_, time)| *time == after[0].1).count();
     assert!(at_once > 5, "{after:?}");
     assert!([before, after].concat().is_sorted_by_key(|(id, _)| *id));
@@ -272,6 +289,7 @@ fn invalid_inputs_are_refused_and_change_nothing() {
     assert_refused(&mut run, Input::Skew(N1, 600_000), "at most");
     assert_refused(&mut run, Input::Link(N1, N2, TEN_MS_LINK), "already has these settings");
     assert_refused(&mut run, Input::Set("m".into(), 1), "no `m`");
+
     run.apply(&Input::Crash(N1)).unwrap();
     assert_refused(&mut run, Input::Crash(N1), "already down");
     assert_refused(&mut run, Input::Pause(N1), "is down");
@@ -297,9 +315,11 @@ fn a_crash_discards_the_unsent_messages_of_a_slow_node() {
     let mut run = two_node_run(1);
     run_until_ms(&mut run, 20);
     run.apply(&Input::Slow(N1, Span::from_ms(500))).unwrap();
+
     let step = run.apply(&Input::FireTimer(N1, "ping".into())).unwrap();
     let message = &step.sent[0].message;
     assert!(message.sent_at > run.now());
+
     run.apply(&Input::Crash(N1)).unwrap();
     assert_refused(&mut run, Input::Drop(message.id), "no longer in flight");
     let steps = run_until_ms(&mut run, 2_000);
@@ -313,11 +333,13 @@ fn expedited_message_is_not_lost_when_the_slow_sender_crashes() {
     run_until_ms(&mut run, 20);
     run.apply(&Input::Slow(N1, Span::from_ms(500))).unwrap();
     run.apply(&Input::Pause(N2)).unwrap();
+
     let message = run.apply(&Input::FireTimer(N1, "ping".into())).unwrap().sent[0].message.id;
     run.apply(&Input::Hurry(message)).unwrap();
     run_until_ms(&mut run, 30);
     run.apply(&Input::Crash(N1)).unwrap();
     run.apply(&Input::Resume(N2)).unwrap();
+
     let steps = run_until_ms(&mut run, 40);
     let arrives = |step: &&Step| matches!(&step.cause, Cause::Deliver(m) if m.id == message);
     assert!(steps.iter().any(|step| arrives(&step)), "{steps:#?}");
@@ -341,13 +363,16 @@ fn clock_skew_on_a_paused_node_does_not_duplicate_pending_timers() {
     run_until_ms(&mut run, 20);
     run.apply(&Input::Pause(N1)).unwrap();
     run_until_ms(&mut run, 1_000);
+
     let waiting = |run: &Running<Ping, PingSpec>| run.scene().nodes[0].waiting;
     let before = waiting(&run);
     run.apply(&Input::Skew(N1, 1_000)).unwrap();
     run.apply(&Input::Skew(N1, -1_000)).unwrap();
+
     let held = |step: &&Step| matches!(step.cause, Cause::Held(Held::Timer(_)));
     assert_eq!(run_until_ms(&mut run, 1_001).iter().find(held), None);
     assert_eq!(waiting(&run), before);
+
     run.apply(&Input::Resume(N1)).unwrap();
     let fires = |step: &&Step| step.node == Some(N1) && matches!(step.cause, Cause::Timer(_));
     assert_eq!(run_until_ms(&mut run, 1_001).iter().filter(fires).count(), 1);

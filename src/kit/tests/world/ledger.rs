@@ -17,6 +17,7 @@ fn a_crash_passes_through_all_fault_stages_in_order() {
     run_until_ms(&mut run, 1_500);
     use FaultStage::*;
     assert_eq!(fault_stages(&run), [[Introduced, Activated, Error, Failure, Detected, Recovered]]);
+
     let fault = &run.faults()[0];
     assert!(fault.history.is_sorted_by_key(|reached| reached.time));
     assert_eq!(fault.reached(Detected).unwrap().by, Some(N1));
@@ -62,6 +63,7 @@ fn suspecting_a_live_reachable_node_is_a_false_alarm() {
     run.apply(&Input::Link(N1, N2, slow)).unwrap();
     run.apply(&Input::Link(N2, N1, slow)).unwrap();
     run_until_ms(&mut run, 1_000);
+
     let scene = run.scene();
     assert!(scene.false_alarms.iter().any(|alarm| alarm.by == N2 && alarm.of == N1));
     assert!(fault_stages(&run).iter().flatten().any(|&stage| stage == FaultStage::FalseAlarm));
@@ -104,9 +106,11 @@ fn a_lost_or_held_message_is_attributed_to_the_responsible_fault() {
         let step = steps.iter().find(ended).expect("a message is lost or held");
         assert_eq!(step.blames, Some(fault), "{input}");
     };
+
     blamed(Input::Cut(N1, N2));
     blamed(Input::Crash(N2));
     blamed(Input::Pause(N2));
+
     let mut lossy = TEN_MS_LINK;
     lossy.set("loss=100%").unwrap();
     blamed(Input::Link(N1, N2, lossy));
@@ -121,6 +125,7 @@ fn lost_duplicate_message_is_attributed_to_the_link_cut() {
     let mut doubling = TEN_MS_LINK;
     doubling.set("duplication=100%").unwrap();
     run.apply(&Input::Cut(N1, N2)).unwrap();
+
     let cut = run.apply(&Input::Link(N1, N2, doubling)).unwrap().index - 1;
     let steps = run_until_ms(&mut run, 900);
     let ended: Vec<&Step> =
@@ -149,12 +154,14 @@ fn second_crash_after_recovery_creates_a_separate_fault_record() {
     run_until_ms(&mut run, 900);
     run.apply(&Input::Restart(N2)).unwrap();
     assert!(!fault_stages(&run)[0].contains(&FaultStage::Recovered), "the failure may still recur");
+
     run_until_ms(&mut run, 2_000);
     assert!(fault_stages(&run)[0].contains(&FaultStage::Recovered));
     run.apply(&Input::Crash(N2)).unwrap();
     run.apply(&Input::Restart(N2)).unwrap();
     run_until_ms(&mut run, 4_000);
     assert_eq!(run.faults().len(), 2);
+
     for (fault, restart) in run.faults().iter().zip([900_000, 2_000_000]) {
         let recovered = fault.reached(FaultStage::Recovered).expect("it has recovered");
         assert_eq!(recovered.time, Time(restart));
@@ -167,12 +174,14 @@ fn second_crash_after_recovery_creates_a_separate_fault_record() {
 fn truncated_fault_history_keeps_the_first_and_latest_stages() {
     let mut run = two_node_run(1);
     run_until_ms(&mut run, 300);
+
     // A link that loses almost everything causes one false alarm after another.
     let mut deaf = TEN_MS_LINK;
     deaf.set("loss=90%").unwrap();
     run.apply(&Input::Link(N1, N2, deaf)).unwrap();
     run_until_ms(&mut run, 250_000);
     assert!(run.scene().false_alarms.len() > faults::HISTORY_MAX);
+
     let fault = &run.faults()[0];
     assert!(fault.history.len() <= faults::HISTORY_MAX, "{}", fault.history.len());
     assert_eq!(fault.history[0].stage, FaultStage::Introduced);
@@ -189,6 +198,7 @@ fn delay_fault_persists_until_the_message_arrives() {
     run.apply(&Input::Delay(id, Span::from_ms(2_000))).unwrap();
     run_until_ms(&mut run, 1_500);
     assert!(run.faults()[0].present);
+
     // The message is overdue, so the fault is active, but no node depends on the message.
     assert_eq!(
         fault_stages(&run),
@@ -206,6 +216,7 @@ fn dropping_a_delayed_message_ends_the_delay_fault() {
     let id = step.sent[0].message.id;
     run.apply(&Input::Delay(id, Span::from_ms(200))).unwrap();
     run.apply(&Input::Drop(id)).unwrap();
+
     let present: Vec<bool> = run.faults().iter().map(|fault| fault.present).collect();
     assert_eq!(present, [false, true]);
     run_until_ms(&mut run, 500);

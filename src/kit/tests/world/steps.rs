@@ -37,11 +37,13 @@ fn run_resumed_from_a_snapshot_matches_the_original() {
     run_until_ms(&mut run, 500);
     let mut copy = run.snapshot();
     let there = run_until_ms(&mut run, 1_000).len();
+
     let mut steps = 0;
     while copy.next_at().is_some_and(|next| next <= run.now()) {
         copy.step();
         steps += 1;
     }
+
     assert_eq!(steps, there);
     assert_eq!(copy.digest(), run.digest());
 }

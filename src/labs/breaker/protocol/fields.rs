@@ -28,6 +28,7 @@ pub fn breaker_fields(guard: &BreakerGuard) -> Vec<Field> {
         BreakerImpl::Corrected(breaker) => breaker.window.last_rates().failed.into(),
         BreakerImpl::AsPrinted { breaker, .. } => breaker.failure_count.into(),
     };
+
     vec![
         Field::notable("breaker", Value::Word(state.label())),
         Field::new("failures counted", failed),
@@ -63,6 +64,7 @@ pub fn panels(guard: &BreakerGuard, settings: &Settings) -> Vec<Panel> {
                 max: 100,
                 marks: vec![Mark { name: "opens", at: at.into() }],
             };
+
             let failed = settings.failure_percent;
             let slow = settings.slow_percent;
             panels.push(call_volume_gauge(rates.calls, settings));
@@ -70,6 +72,7 @@ pub fn panels(guard: &BreakerGuard, settings: &Settings) -> Vec<Panel> {
             panels.push(share("Slow-call rate", rates.slow_percent(), slow));
         }
     }
+
     if let BreakerImpl::Corrected(Breaker { state: State::HalfOpen(probes), .. }) = &guard.breaker {
         panels.push(permits_panel(probes));
     }

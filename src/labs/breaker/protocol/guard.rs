@@ -157,6 +157,7 @@ impl Mechanism for BreakerGuard {
         let now = cx.now();
         let settings = cx.config().breaker_settings();
         let BreakerImpl::Corrected(breaker) = &mut self.breaker else { return Vec::new() };
+
         if breaker.try_half_open(now, &settings) {
             fire!(cx, HalfOpen::ByTimer, permits = settings.permits);
             cx.decided_at(breaker.deciding_line());
@@ -242,6 +243,7 @@ impl BreakerGuard {
         if let Some(step) = self.start_attempt(job, cx) {
             return step;
         }
+
         let timeout = cx.config().call_timeout;
         match &self.breaker {
             BreakerImpl::None => {
@@ -356,6 +358,7 @@ impl BreakerGuard {
                         return report_transition(breaker, decision, call.outcome, cx);
                     }
                 );
+
                 fire!(cx, StaleOutcome, key, ended);
                 cx.decided_at(breaker.deciding_line());
             }
@@ -428,8 +431,10 @@ fn report_transition(
         Decision::ProbesFailed => fire!(cx, ProbesReopen),
         Decision::Counted | Decision::Ignored | Decision::Stale => return,
     }
+
     cx.decided_at(breaker.deciding_line());
     let State::Open { wait, .. } = breaker.state else { return cx.trust(SERVICE) };
+
     // After a timeout, do not suspect the service here. The shared request-path code already suspects a service
     // after several consecutive timeouts.
     if last != Outcome::TimedOut {
@@ -447,6 +452,7 @@ fn report_count(breaker: &Breaker, result: CallOutcome, is_slow: bool, cx: PathC
     let calls = rates.calls;
     let size = settings.size;
     let minimum = settings.min_calls();
+
     let (bad, ended, percent, threshold) = if is_slow {
         (
             rates.slow,
@@ -462,6 +468,7 @@ fn report_count(breaker: &Breaker, result: CallOutcome, is_slow: bool, cx: PathC
             settings.failure_percent,
         )
     };
+
     // The three rules have the same cases.
     macro_rules! fire_with_counts {
         ($rule:ident) => {
@@ -482,6 +489,7 @@ fn report_count(breaker: &Breaker, result: CallOutcome, is_slow: bool, cx: PathC
             }
         };
     }
+
     match result {
         CallOutcome::Failure => fire_with_counts!(RecordFailure),
         _ if is_slow => fire_with_counts!(RecordSlow),

@@ -12,11 +12,13 @@ pub fn facts(view: &Viewpoint<PathNode<BreakerGuard>>) -> Option<Facts> {
     let Viewpoint { node, now, .. } = view;
     let (_, message) = view.message?;
     let BreakerImpl::Corrected(breaker) = &node.mech.breaker else { return None };
+
     let state = match breaker.state {
         State::Closed => tr!("Closed"),
         State::Open { .. } => tr!("state of a breaker" => "Open"),
         State::HalfOpen(_) => tr!("Half-open"),
     };
+
     let begin = |decision| view.facts(decision).memory(tr!("Breaker"), state);
     Some(match (message, breaker.state) {
         (Msg::Request(request), State::HalfOpen(probes)) => {
@@ -26,6 +28,7 @@ pub fn facts(view: &Viewpoint<PathNode<BreakerGuard>>) -> Option<Facts> {
                 node.calls.values().filter(|it| it.ticket.ticket.generation == breaker.generation);
             let open = open
                 .map(|it| [tr!("no answer yet").into(), ago(now.since(it.sent_at)), String::new()]);
+
             begin("admit")
                 .event(tr!("Time left"), ms(request.left?))
                 .memory(tr!("Probes allowed"), probes.permits)

@@ -39,6 +39,7 @@ impl BreakerGuard {
         else {
             return Step::Answer(Outcome::Failed);
         };
+
         let before = breaker.state;
         if !breaker.try_admit(WallTime::at(now, *back), timeout) {
             let since = now.since(*failed_at);
@@ -48,11 +49,13 @@ impl BreakerGuard {
             fire!(cx, PrintedRefuse, timeout);
             return self.reject_call();
         }
+
         let ticket = Ticket { generation: breaker.transition_count };
         let probe = breaker.state == StateKind::HalfOpen;
         if probe {
             *probes += 1;
         }
+
         match (before, breaker.state) {
             (StateKind::Open, StateKind::HalfOpen) => {
                 self.last_change = (now, ChangeReason::AsPrinted("the timeout is over"));
@@ -61,6 +64,7 @@ impl BreakerGuard {
             (_, StateKind::HalfOpen) => fire!(cx, PrintedAdmitAll, probes),
             _ => fire!(cx, PrintedCall),
         }
+
         call_step(SERVICE, None, CallTicket { ticket, is_probe: probe })
     }
 
@@ -75,16 +79,19 @@ impl BreakerGuard {
         let key = job.key;
         let took = call_result.took;
         let ended = call_result.outcome.ended();
+
         let BreakerImpl::AsPrinted { breaker, clock_set_back: back, failed_at, probes } =
             &mut self.breaker
         else {
             return;
         };
+
         let before = breaker.state;
         let failures = breaker.failure_count;
         if call_result.ticket.is_probe {
             *probes = probes.saturating_sub(1);
         }
+
         let stale = call_result.ticket.ticket.generation != breaker.transition_count;
         match call_result.outcome {
             Outcome::Cancelled => {
@@ -107,6 +114,7 @@ impl BreakerGuard {
                     }
                     _ => fire!(cx, PrintedSuccess, key, ended, took, failures),
                 }
+
                 if before != StateKind::Closed {
                     self.last_change = (now, ChangeReason::AsPrinted("a call succeeded"));
                     cx.trust(SERVICE);
@@ -116,6 +124,7 @@ impl BreakerGuard {
                 let since = now.since(std::mem::replace(failed_at, now));
                 let first = breaker.last_failure_time.is_none();
                 breaker.on_failure(WallTime::at(now, *back), settings.size);
+
                 let failures = breaker.failure_count;
                 match before {
                     _ if call_result.outcome == Outcome::Invalid => {
@@ -127,6 +136,7 @@ impl BreakerGuard {
                     }
                     _ => fire!(cx, PrintedFailure, key, ended, failures),
                 }
+
                 let opened = before != StateKind::Open && breaker.state == StateKind::Open;
                 if opened {
                     self.last_change =

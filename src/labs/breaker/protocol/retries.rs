@@ -119,9 +119,11 @@ impl BreakerGuard {
             let took = since.map_or(call_result.took, |since| cx.now().since(since));
             self.record_result(job, &CallResult { took, ..call_result }, cx);
         }
+
         if !again {
             return AfterCall::Answer(path::forwarded_outcome(GATEWAY, call_result.outcome));
         }
+
         let next = job.note.attempts + 1;
         let ended = call_result.outcome.ended();
         let Retries { max_attempts, delay, .. } = retries;

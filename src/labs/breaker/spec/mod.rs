@@ -199,10 +199,12 @@ impl Spec<PathNode<BreakerGuard>> for BreakerSpec {
         else {
             return Vec::new();
         };
+
         let well = |is_well: bool| Value::Word(if is_well { HEALTHY } else { "unwell" });
         let problem = describe_unhealthy_service(world);
         let believes = state == StateKind::Closed;
         let truth = problem.is_none();
+
         let note = problem.unwrap_or_else(|| format!("{SERVICE} is {HEALTHY}"));
         vec![Belief {
             about: "service",
@@ -275,6 +277,7 @@ impl Spec<PathNode<BreakerGuard>> for BreakerSpec {
             panels.push(fields::time_saved_gauge(&gateway.mech));
             panels.push(path::pools(world, GATEWAY, "Threads of the gateway"));
         }
+
         panels.push(self.flow.panel(world.now()));
         panels.extend(self.flow.latencies.panels(world.now()));
         panels.push(self.history_panel());
@@ -288,9 +291,11 @@ impl BreakerSpec {
         if world.last().happening == StepKind::Start {
             self.last_state = None;
         }
+
         let Some(gateway) = world.node(GATEWAY) else { return Ok(()) };
         self.time_saved_us.observe(gateway.mech.time_saved.us());
         let Some(state) = gateway.mech.state_kind() else { return Ok(()) };
+
         let before = self.last_state.replace(state);
         self.record_outcome(world);
         let results_counted = self.results_counted;
@@ -298,9 +303,11 @@ impl BreakerSpec {
         let clock = gateway.clock;
         let (since, wait) = self.open_period;
         let over = clock > since + wait;
+
         if before != Some(state) {
             self.record_transition(world, before, state);
         }
+
         if before == Some(StateKind::Open) && state == StateKind::Open {
             if world
                 .last_sent()
@@ -311,6 +318,7 @@ impl BreakerSpec {
                     tr!("a call was sent while the breaker was open").into(),
                 );
             }
+
             if over && world.fired().any(is_rejection_by_open_breaker) {
                 let why =
                     tr!("it opened at {since} for {wait}, and still rejects calls at {clock}");
@@ -324,6 +332,7 @@ impl BreakerSpec {
                 return violation("open-for-the-wait", why);
             }
         }
+
         let closes = before == Some(StateKind::HalfOpen) && state == StateKind::Closed;
         // The course's code closes the breaker on any success, so it is exempt from this invariant.
         if closes && results_counted < needed && !world.config().is_printed() {
@@ -334,6 +343,7 @@ impl BreakerSpec {
             );
             return violation("closed-by-its-probes", why);
         }
+
         if before == Some(StateKind::Open) && state != StateKind::Open && !over {
             let why = match state {
                 StateKind::Closed => {
@@ -343,6 +353,7 @@ impl BreakerSpec {
             };
             return violation("open-for-the-wait", why);
         }
+
         check_permits(gateway, self.permits)
     }
 
@@ -366,15 +377,18 @@ impl BreakerSpec {
             self.open_period = (gateway.clock, wait);
             self.times_opened += 1;
         }
+
         if state == StateKind::HalfOpen {
             let settings = world.config().breaker_settings();
             self.permits = settings.permits;
             self.probes_needed = settings.probes_needed();
             self.results_counted = 0;
         }
+
         if state == StateKind::Closed {
             self.recent_calls_failed_or_slow = Rc::default();
         }
+
         // Half-open time does not count as open time, because some calls get through.
         let since = self.open_since.take();
         self.total_open_time += since.map_or(Span::ZERO, |since| now.since(since));
@@ -401,6 +415,7 @@ impl BreakerSpec {
                 | Rule::PrintedSlowUnseen => true,
                 _ => continue,
             };
+
             self.results_counted += 1;
             let outcomes = Rc::make_mut(&mut self.recent_calls_failed_or_slow);
             if outcomes.len() == OUTCOME_WINDOW_SIZE {
@@ -426,6 +441,7 @@ impl BreakerSpec {
                 fields::describe_change(*why).into(),
             ]
         });
+
         Panel::Table {
             title: "State changes of the breaker",
             columns: vec!["at", "to", "because"],
@@ -479,6 +495,7 @@ fn check_permits(gateway: &PathNode<BreakerGuard>, permits: u32) -> Result<(), B
                 );
                 return violation("probes-within-permits", why);
             }
+
             let sum = probes.free + probes.in_flight + probes.completed;
             if sum != permits {
                 let why = trn!(
@@ -510,9 +527,11 @@ fn describe_unhealthy_service(world: &PathWorld) -> Option<String> {
             }
             Some(_) | None => condition.word(),
         };
+
         if state != HEALTHY {
             return Some(format!("{service} is {state}"));
         }
+
         caller = service;
         next = world.config().next_in_chain(service);
     }

@@ -72,6 +72,7 @@ fn last_firing(rule: &str, window: &str, pattern: &str) -> (String, &'static Loc
     let mut last = None;
     run_for(&mut run, Span::from_ms(1));
     run.apply(&Input::Fault(SERVICE, format!("pattern {pattern}"))).unwrap();
+
     for _ in pattern.chars() {
         run.apply(&Input::Command(NodeId::client(1), "request".into())).unwrap();
         let end = run.now() + Span::from_ms(100);
@@ -82,6 +83,7 @@ fn last_firing(rule: &str, window: &str, pattern: &str) -> (String, &'static Loc
             }
         }
     }
+
     last.expect("the rule fires")
 }
 
@@ -107,6 +109,7 @@ fn explanation_for_staying_closed_gives_the_failure_rate_and_threshold() {
     };
     let last = "4 of the last 10 calls failed (40 %), and 50 % would open it";
     assert_eq!(explain("count", 4, 6), last);
+
     let lately = "12 of 40 calls in the last 10 s failed (30 %), and 50 % would open it";
     assert_eq!(explain("time", 12, 28), lately);
     let few = "there are 3 calls in its window, and it needs 10 to decide";
@@ -134,6 +137,7 @@ fn resilience4j_opens_when_the_failure_rate_equals_the_threshold() {
     }
     make_failing_calls(&mut breaker, 0, 4, &SETTINGS);
     assert_eq!(breaker.state, State::Closed);
+
     let decision = make_call(&mut breaker, 0, CallOutcome::Failure, &SETTINGS);
     assert!(
         matches!(decision, Decision::TooManyFailed(rates) if (rates.failed, rates.calls) == (5, 10))
@@ -167,6 +171,7 @@ fn resilience4j_time_window_covers_the_current_and_preceding_seconds() {
     let settings = Settings { window: WindowKind::Time, size: 10, ..SETTINGS };
     let mut breaker = Breaker::new(&settings);
     make_failing_calls(&mut breaker, 500, 9, &settings);
+
     // The failures in the first second stay in the window until the end of the tenth second.
     assert_eq!(breaker.window.rates(at_ms(9_999), &settings).failed, 9);
     assert_eq!(breaker.window.rates(at_ms(10_000), &settings).failed, 0);
@@ -205,11 +210,13 @@ fn resilience4j_half_open_evaluates_all_probes_together() {
         let tickets: Vec<Ticket> =
             (0..10).map(|_| try_admit(&mut breaker, 60_001, &SETTINGS).unwrap()).collect();
         assert_eq!(breaker.admit(at_ms(60_001), &SETTINGS), Admission::NoPermit);
+
         for (n, ticket) in tickets.into_iter().enumerate() {
             assert!(matches!(breaker.state, State::HalfOpen(_)));
             let result = if n < failures { CallOutcome::Failure } else { CallOutcome::Success };
             breaker.record(at_ms(60_002), ticket, result, Span::ZERO, &SETTINGS);
         }
+
         assert_eq!(is_open(&breaker), opens, "{failures} failures");
         assert_eq!(breaker.state == State::Closed, !opens);
     }
@@ -230,6 +237,7 @@ fn resilience4j_leaves_half_open_after_minimum_calls_or_all_probes_complete() {
                 let decided = !matches!(breaker.state, State::HalfOpen(_));
                 assert_eq!(decided, back >= needed, "{back} of {permits}, at least {minimum}");
             }
+
             assert_eq!(breaker.state == State::Closed, result == CallOutcome::Success);
         }
     }
@@ -245,10 +253,12 @@ fn resilience4j_ignored_error_releases_the_permit_and_is_not_counted() {
             Decision::Ignored
         );
     }
+
     assert_eq!(
         make_call(&mut breaker, 60_001, CallOutcome::Success, &settings),
         Decision::ProbesSucceeded
     );
+
     for _ in 0..100 {
         assert_eq!(
             make_call(&mut breaker, 60_002, CallOutcome::Ignored, &settings),
@@ -269,9 +279,11 @@ fn resilience4j_open_timeout_doubles_on_reopening_and_resets_on_closing() {
         now += expected * 1_000 + 1;
         make_call(&mut breaker, now, CallOutcome::Failure, &settings);
     }
+
     now += 16_001;
     make_call(&mut breaker, now, CallOutcome::Success, &settings);
     assert_eq!(breaker.state, State::Closed);
+
     make_failing_calls(&mut breaker, now, 10, &settings);
     let State::Open { wait, .. } = breaker.state else { panic!("the breaker should be open") };
     assert_eq!(wait, Span::from_secs(1));
@@ -311,9 +323,11 @@ fn gobreaker_ignores_results_from_an_earlier_generation() {
         let mut breaker = Breaker::new(&settings);
         let early = try_admit(&mut breaker, 0, &settings).unwrap();
         make_failing_calls(&mut breaker, 0, 10, &settings);
+
         let before = breaker.state;
         assert_eq!(breaker.record(at_ms(1), early, result, Span::ZERO, &settings), Decision::Stale);
         assert_eq!(breaker.state, before);
+
         // The stale result is also ignored while the breaker is half-open, when it could be mistaken for the result of
         // a probe.
         let probe = try_admit(&mut breaker, 60_001, &settings).unwrap();
@@ -336,6 +350,7 @@ fn gobreaker_opens_only_after_six_consecutive_failures() {
         make_failing_calls(&mut breaker, 0, 5, &GOBREAKER_SETTINGS);
         make_call(&mut breaker, 0, CallOutcome::Success, &GOBREAKER_SETTINGS);
     }
+
     make_failing_calls(&mut breaker, 0, 5, &GOBREAKER_SETTINGS);
     assert_eq!(breaker.state, State::Closed);
     assert_eq!(
@@ -352,6 +367,7 @@ fn gobreaker_reopens_unless_every_probe_succeeds() {
             [(); 3].map(|()| try_admit(&mut breaker, 60_001, &GOBREAKER_SETTINGS).unwrap());
         (breaker, probes)
     };
+
     let end = |breaker: &mut Breaker, probe, result| {
         breaker.record(at_ms(60_002), probe, result, Span::ZERO, &GOBREAKER_SETTINGS)
     };
@@ -361,6 +377,7 @@ fn gobreaker_reopens_unless_every_probe_succeeds() {
     assert_eq!(end(&mut breaker, second, CallOutcome::Success), Decision::Stale);
     assert_eq!(end(&mut breaker, third, CallOutcome::Success), Decision::Stale);
     assert!(is_open(&breaker));
+
     let (mut breaker, [first, second, third]) = half_open();
     assert_eq!(end(&mut breaker, first, CallOutcome::Success), Decision::Counted);
     assert_eq!(end(&mut breaker, second, CallOutcome::Success), Decision::Counted);
@@ -439,6 +456,7 @@ fn breaker_prevents_gateway_thread_exhaustion_during_an_outage() {
         run_for(&mut run, Span::from_secs(2));
         run.apply(&Input::Fault(SERVICE, "slow 30s".into())).unwrap();
         run_for(&mut run, Span::from_secs(8));
+
         // Find the thread panel among the scene's panels, because it must be visible without selecting a node.
         let pools = run.scene().panels.into_iter().find_map(|panel| match panel {
             Panel::Pools { pools, .. } => Some(pools),
@@ -460,6 +478,7 @@ fn open_duration_metric_excludes_time_spent_half_open() {
     run_for(&mut run, Span::from_ms(1));
     run.apply(&Input::Fault(SERVICE, "failing 100%".into())).unwrap();
     run.apply(&Input::Command(NodeId::client(1), "batch 10".into())).unwrap();
+
     let mut time_open = |secs| {
         run_for(&mut run, Span::from_secs(secs));
         let scene = run.scene();
@@ -467,6 +486,7 @@ fn open_duration_metric_excludes_time_spent_half_open() {
         let time = scene.metrics.iter().find(|it| it.name == "time open").unwrap().value;
         (opened, time.div_ceil(1_000))
     };
+
     // The breaker is open for one second, then stays half-open because no calls arrive.
     assert_eq!(time_open(2), (true, 1_001));
     assert_eq!(time_open(60), (true, 1_001));
@@ -480,12 +500,14 @@ fn gauges_show_the_thresholds_and_the_minimum_number_of_calls() {
     run.apply(&Input::Fault(SERVICE, "pattern F".into())).unwrap();
     run.apply(&Input::Command(NodeId::client(1), "batch 5".into())).unwrap();
     run_for(&mut run, Span::from_ms(900));
+
     let scene = run.scene();
     let gateway = scene.nodes.iter().find(|node| node.id == GATEWAY).unwrap();
     let gauge = |name: &str| match gateway.panels.iter().find(|panel| panel.title() == name) {
         Some(Panel::Gauge { value, marks, .. }) => (*value, marks[0].at),
         other => panic!("{name}: {other:?}"),
     };
+
     // All calls failed, but the breaker stays closed because its window holds fewer than the minimum number of calls.
     assert_eq!((gauge("Failure rate"), run.holds("closed")), ((100, 50), Some(true)));
     assert_eq!((gauge("Calls in the window"), gauge("Slow-call rate")), ((5, 8), (0, 80)));
@@ -501,6 +523,7 @@ fn time_saved_per_rejection_equals_the_last_failed_call_duration() {
     run_for(&mut run, Span::from_secs(3));
     run.apply(&Input::Fault(SERVICE, "slow 30s".into())).unwrap();
     run_for(&mut run, Span::from_secs(20));
+
     let refused = run.world().node(GATEWAY).unwrap().mech.rejected_calls;
     let saved = run
         .scene()
@@ -509,6 +532,7 @@ fn time_saved_per_rejection_equals_the_last_failed_call_duration() {
         .find(|it| it.name == "time saved by failing fast")
         .unwrap()
         .value;
+
     // Every failed call ran into the timeout of 500 ms, so each rejected call saves 500 ms.
     assert!(refused > 250, "{refused}");
     assert_eq!(saved, refused * 500_000);
@@ -557,6 +581,7 @@ fn cb_3_as_printed_breaker_admits_100_concurrent_probes() {
     let admitted = (0..100).filter(|_| printed.try_admit(wall_time(61_000), OPEN_TIMEOUT)).count();
     (0..admitted).for_each(|_| printed.on_failure(wall_time(62_000), 5));
     assert_eq!((admitted, printed.failure_count), (100, 105));
+
     // The corrected breaker admits only one of 100 simultaneous calls.
     let settings = Settings { permits: 1, ..SETTINGS };
     let mut breaker = open_breaker(&settings);
@@ -633,6 +658,7 @@ fn every_course_code_flaw_has_a_dedicated_rule_and_witness_script() {
 fn the_error_for_an_unknown_fault_lists_every_fault() {
     let parse = str::parse::<faultline_kit::path::message::Fault<crate::protocol::message::Fault>>;
     let Err(error) = parse("melt") else { panic!("`melt` is not a fault") };
+
     for fault in [
         "slow 1s",
         "failing 50%",

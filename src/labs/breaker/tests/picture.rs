@@ -65,6 +65,7 @@ fn closed_breaker_does_not_show_a_threshold_that_its_gauge_has_passed() {
             "rate=30; 2247ms fault s1 slow 30s; 2800ms partition g1 | c1 s1; {end}s stop"
         ))
     });
+
     let full: Vec<_> = gauges.filter(|it| it.failed == it.scale).collect();
     assert!(
         !full.is_empty() && full.iter().all(|it| !it.limit_label(true).contains('%')),
@@ -98,6 +99,7 @@ fn marker_stands_at_its_percentage_of_the_bar() {
             _ => None,
         })
     };
+
     assert_eq!(x(&drawn).unwrap(), x(&Drawn::after("lab breaker seed=1; 1ms stop")).unwrap());
 }
 

@@ -47,11 +47,13 @@ impl Evidence {
                 window,
             })
         };
+
         let breaker = match breaker {
             BreakerImpl::None => return None,
             BreakerImpl::AsPrinted { breaker, .. } => return counter(breaker.failure_count, None),
             BreakerImpl::Corrected(breaker) => breaker,
         };
+
         let is_closed = breaker.state == State::Closed;
         let minimum = settings.min_calls();
         let rates = if is_closed {
@@ -59,11 +61,13 @@ impl Evidence {
         } else {
             breaker.window.last_rates()
         };
+
         let scale = rates.calls.max(match settings.window {
             WindowKind::InARow => return counter(breaker.window.consecutive_failures(), window),
             WindowKind::Count => size,
             WindowKind::Time => minimum,
         });
+
         let were_slow = !is_closed
             && !rates.failed_at_least(settings.failure_percent)
             && rates.slow_at_least(settings.slow_percent);
@@ -72,6 +76,7 @@ impl Evidence {
         } else {
             (rates.failed, settings.failure_percent)
         };
+
         let limit = (rates.calls.max(minimum) * percent).div_ceil(100).max(1);
         Some(Evidence {
             failed,
@@ -121,6 +126,7 @@ impl Evidence {
             _ if is_closed => tr!("Breaker's count: {failed} of {calls} failed"),
             _ => tr!("At {time}, it opened: {failed} of {calls} failed"),
         };
+
         let bar = draw_title(sheet, area, &title);
         let share = |count: u32| f64::from(count) / f64::from(scale.max(1));
         let mut marker = share(self.marker());
@@ -147,6 +153,7 @@ impl Evidence {
                 }
             }
         }
+
         draw_limit(sheet, bar, marker, &self.limit_label(is_closed));
     }
 }

@@ -17,19 +17,24 @@ pub fn claims(world: &PathWorld, requests: &RequestLog, last: Counts) -> Vec<Cla
     if !is_up(GATEWAY) {
         return Vec::new();
     }
+
     let client = NodeId::client(1);
     let has_failed = requests.service().failed;
     let is_connected = world.reaches(client, GATEWAY) && world.reaches(GATEWAY, client);
+
     // The general headline says that users are waiting, and why.
     if !is_connected || !has_failed && requests.waiting(world.now()) > 0 {
         return Vec::new();
     }
+
     // Users time out in front of a gateway with a backlog, whatever its breaker does.
     if has_backlog(world, GATEWAY, world.config().user_timeout) {
         return Vec::new();
     }
+
     let hangs =
         |id: &NodeId| is_up(*id) && world.node(*id).is_some_and(|it| it.health.slow >= HANGS);
+
     // A hang explains nothing if calls are held up before they get there.
     let is_reached = world.is_prompt(GATEWAY)
         && world.reaches(GATEWAY, SERVICE)
@@ -40,11 +45,13 @@ pub fn claims(world: &PathWorld, requests: &RequestLog, last: Counts) -> Vec<Cla
         world.is_sound() && flow::unhealthy_node(world).is_none() && world.longest_down().is_none();
     let calling = gateway.jobs.values().filter(|job| job.open > 0).count();
     let is_blocked = 2 * calling > world.config().gateway_threads as usize;
+
     let outwaits = |service| {
         world
             .node(service)
             .is_some_and(|it| world.config().call_timeout.us() > 10 * it.health.slow.us())
     };
+
     let claim = match (gateway.mech.state_kind(), hanging) {
         // A slow client may still be reading older replies, or not call until the wait is over.
         (Some(StateKind::Open), _) if !world.is_prompt(client) => None,
@@ -68,6 +75,7 @@ pub fn claims(world: &PathWorld, requests: &RequestLog, last: Counts) -> Vec<Cla
         (Some(StateKind::Closed), _) => Some(claim!(closed)),
         (None, _) => Some(claim!(no_breaker)),
     };
+
     claim.into_iter().collect()
 }
 

@@ -28,6 +28,7 @@ impl Facts {
             }
             None => return (tr!("No breaker"), ""),
         };
+
         // Under an open breaker, a pause or a cut would read as the reason why it opened.
         let is_open = self.state == Some(StateKind::Open);
         match () {
@@ -46,14 +47,17 @@ impl Facts {
             Place::Top,
             &[boxes::heading(title, Tone::Plain), boxes::note(note, Tone::Quiet)],
         );
+
         let start = area.at(0.0, 1.0);
         let pivot = area.at(0.16, 1.0);
         let contact = area.at(0.76, 1.0);
         let length = contact.x - pivot.x;
+
         let mut exit = vec![contact, area.at(1.0, 1.0)];
         if self.services.len() > 1 {
             exit = s_curve(contact, areas.services.at(0.0, 0.92), false, 10);
         }
+
         let wire =
             stroke(if self.state.is_some() { Paint::Ink } else { Paint::Line }, length * 0.035);
         if sheet.is_upright() {
@@ -63,6 +67,7 @@ impl Facts {
             sheet.path(&path, wire);
             sheet.link_target((GATEWAY, SERVICE), &path);
         }
+
         sheet.path(&[start, pivot], wire);
         sheet.link_target((GATEWAY, SERVICE), &[start, contact]);
         sheet.path(&[pivot, contact], if self.has_breaker { Brush::RESERVED } else { wire });
@@ -73,12 +78,14 @@ impl Facts {
                 StateKind::HalfOpen => (-14.0, Paint::Doubt),
                 StateKind::Open => (-38.0, Paint::Doubt),
             };
+
             sheet.path(&arc_points(pivot, (length, length), -0.66, 0.0), Brush::RESERVED);
             sheet.circle(
                 contact,
                 length * 0.07,
                 fill(Paint::Surface).edge(Paint::Line, length * 0.025),
             );
+
             sheet.lever(pivot, length, degrees, knob);
             sheet.circle(
                 pivot,
@@ -86,11 +93,13 @@ impl Facts {
                 fill(Paint::Surface).edge(Paint::Ink, length * 0.05),
             );
         }
+
         if self.state.is_none() {
             let knob = pivot.moved(length * 0.79, length * -0.62);
             sheet.path(&[pivot, pivot.towards(knob, 0.9)], Brush::RESERVED);
             sheet.circle(knob, length * 0.1, Brush::RESERVED);
         }
+
         if self.state != Some(StateKind::Open) {
             let drop = if self.has_breaker { length * 0.18 } else { 0.0 };
             let path = [start.moved(0.0, drop), area.at(1.0, 1.0).moved(0.0, drop)];
@@ -107,6 +116,7 @@ impl Facts {
             (StateKind::Open, tr!("state of a breaker" => "Open"), Tone::Doubt),
             (StateKind::HalfOpen, tr!("state of a breaker" => "Half-open"), Tone::Doubt),
         ];
+
         for (index, (state, name, tone)) in states.into_iter().enumerate() {
             let pill = row.cell(index, (3, 1), gap);
             let is_current = self.state == Some(state);
@@ -116,11 +126,13 @@ impl Facts {
                 pill.height() / 2.0,
                 fill(colours.tint).edge(if is_current { colours.line } else { Paint::None }, 2.0),
             );
+
             sheet.write(
                 pill.inset(3.0),
                 Place::Centre,
                 &[boxes::label(name, tone).paint(colours.text)],
             );
+
             if index > 0 {
                 sheet.arrow(
                     &[-0.8, -0.2].map(|share| pill.at(0.0, 0.5).moved(gap * share, 0.0)),
@@ -128,6 +140,7 @@ impl Facts {
                 );
             }
         }
+
         if sheet.is_revealed() {
             sheet.write(foot, Place::Left, &[boxes::note(self.next_step(), Tone::Quiet)]);
         }

@@ -68,6 +68,7 @@ impl Facts {
         let breaker = gateway.map(|it| &it.mech.breaker);
         let users = Users::of(world, requests, carries_answers(world, &path));
         let mut door = traffic.passage(world, &path[..2]);
+
         door.returning.take_if(|(look, _)| *look == Look::Served && !users.get_answers);
         let state = gateway.and_then(|it| it.mech.state_kind());
         let gateway_pool = Pool::of(world, GATEWAY, 0, DOTS_MAX);
@@ -77,6 +78,7 @@ impl Facts {
             })) => Some(Span((*since + *wait).since(clock).us().next_multiple_of(100_000))),
             _ => None,
         };
+
         let oldest = gateway.and_then(|it| it.jobs.values().find_map(|job| job.began));
         Facts {
             users,
@@ -147,16 +149,19 @@ impl Subject for Facts {
             // The badges of the lowest service reach below it.
             areas.evidence.top += sheet.pick(0.0, 0.0, 22.0);
         }
+
         let lever = Rect { bottom: areas.services.bottom, ..areas.lever };
         sheet.part(&["breaker"], lever, |sheet| self.draw_lever(sheet, &areas));
         self.draw_users(sheet, areas.users);
         self.draw_gateway(sheet, &areas);
         sheet.part(&["way"], areas.lanes.inset(-11.0), |sheet| self.draw_lanes(sheet, areas.lanes));
         self.draw_services(sheet, areas.services);
+
         if !self.has_breaker {
             return self
                 .draw_wait(sheet, areas.evidence.union(&areas.outlook.unwrap_or(areas.evidence)));
         }
+
         sheet.part(&["evidence", "judged"], areas.evidence, |sheet| match &self.evidence {
             Some(evidence) => evidence.draw(sheet, areas.evidence, self),
             None => {
@@ -168,6 +173,7 @@ impl Subject for Facts {
                 );
             }
         });
+
         if let Some(area) = areas.outlook {
             sheet.part(&["outlook"], area, |sheet| self.draw_outlook(sheet, area));
         }

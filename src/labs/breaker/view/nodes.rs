@@ -31,6 +31,7 @@ impl Facts {
                     &[boxes::note(pool.queue_label().0, Tone::Doubt)],
                 );
             }
+
             let slots = body
                 .over(areas.lanes, areas.lanes.height() / 2.0)
                 .inset(sheet.pick(10.0, 0.0, 0.0));
@@ -45,6 +46,7 @@ impl Facts {
         let radius = area.height() / 2.0;
         let size = sheet.pick(24.0, 15.0, 15.0);
         let track = stroke(Paint::Sunken, size * 1.45);
+
         let (label, tone) = match self.door.returning {
             Some((Look::Rejected, _)) => (tr!("Turned away"), Tone::Bad),
             Some((Look::Served, _)) => (tr!("Answers return"), Tone::Good),
@@ -55,6 +57,7 @@ impl Facts {
             None if self.users.served > 0 || self.users.is_client_slow => ("", Tone::Quiet),
             None => (tr!("No answers"), Tone::Quiet),
         };
+
         if let Some((Look::Rejected, _)) = self.door.returning {
             sheet.path(
                 &arc_points(area.at(1.0, 0.5), (radius, radius), -FRAC_PI_2, FRAC_PI_2),
@@ -66,22 +69,26 @@ impl Facts {
                 stroke(Paint::Soft, 2.0),
             );
         }
+
         let back = if self.is_way_back_cut { Brush::RESERVED } else { track };
         sheet.path(&[replies[0], area.at(0.0, 1.0)], back);
         sheet.chevron(area.at(-0.01, 1.0), xy(-1.0, 0.0), stroke(palette(tone).line, 2.0));
         draw_call_lane(sheet, (CLIENT, GATEWAY), &calls, track);
         sheet.link_target((CLIENT, GATEWAY), &replies);
         sheet.stream(&calls, self.door.flow(), size, Look::Waits);
+
         if let Some((look, rate)) = self.door.returning {
             sheet.stream(&replies, rate, size, look);
         }
         sheet.write(area.below(1.9 * size), Place::BottomLeft, &[boxes::note(label, tone)]);
+
         let (label, tone) = match () {
             () if !self.door.is_calling => (tr!("No calls"), Tone::Quiet),
             () if self.door.loses_calls => (tr!("Calls are lost"), Tone::Bad),
             () if self.gateway_pool.is_paused => (tr!("Calls pile up"), Tone::Doubt),
             () => (tr!("Calls arrive"), Tone::Special),
         };
+
         if sheet.is_wide() {
             sheet.write(area.above(1.7 * size), Place::TopLeft, &[boxes::note(label, tone)]);
         }
@@ -94,6 +101,7 @@ impl Facts {
             // Leave room for the badges of the lowest service.
             card.bottom -= sheet.pick(0.0, 8.0, 0.0);
         }
+
         for pair in self.services.windows(2) {
             let chip = Rect { top: card.bottom - height, ..card };
             card.bottom = chip.top - gap;
@@ -104,6 +112,7 @@ impl Facts {
             );
             pair[0].draw_chip(sheet, chip);
         }
+
         let (Some(service), pool) = (self.services.last(), &self.service_pool) else { return };
         service.draw_card(sheet, card, &|sheet| {
             let body = service.heading(sheet, card, (tr!("Healthy"), Tone::Good));
@@ -114,6 +123,7 @@ impl Facts {
                     sheet.gap() / 2.0,
                 )
             };
+
             if room.height() > 90.0 {
                 let [upper, lower] = room.rows([sheet.pick(7, 4, 4), 6], sheet.gap() / 2.0);
                 let slots = if sheet.is_wide() {
@@ -124,6 +134,7 @@ impl Facts {
                 pool.draw_threads(sheet, slots, 1.2, &draw_dot);
                 room = lower;
             }
+
             let queue = match pool.abandoned() {
                 abandoned @ 1.. if sheet.is_wide() => (
                     tr!("Queue: {abandoned} of {count} abandoned", count = pool.waiting()),
@@ -131,6 +142,7 @@ impl Facts {
                 ),
                 _ => pool.queue_caption(),
             };
+
             let tray = label(sheet, room, queue);
             pool.draw_queue(sheet, tray, &draw_dot);
         });

@@ -89,6 +89,7 @@ impl Config {
                 self.pool_sizes().into_iter().min().unwrap_or(0) * DEPENDENCIES as u32
             }
         };
+
         validate::overload(path::Config::plan(self), self.work_time, threads).or_else(|| {
             validate::timeout_too_short(tr!("the call timeout"), self.call_timeout, self.latency)
         })

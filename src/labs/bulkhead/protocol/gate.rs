@@ -101,12 +101,14 @@ impl Mechanism for Bulkheads {
         if self.me != GATEWAY {
             return Ok(());
         }
+
         let index = dependency_index(request.class);
         let pool = self.pool(request);
         self.has_free_thread[pool] = load.busy + 1 < load.room.threads;
         if self.isolation == Isolation::Pools && pool != index {
             fire!(cx, Borrow, dependency = DEPENDENCY_NAMES[index]);
         }
+
         match self.isolation {
             Isolation::Pools
                 if cx.config().has(Flaw::CountsAll) && self.has_free_thread.contains(&false) =>
@@ -141,6 +143,7 @@ impl Mechanism for Bulkheads {
     ) -> Dequeue {
         let Some(id) = queue.pop_front() else { return Dequeue::Nobody };
         let Some(job) = jobs.get(id) else { return Dequeue::Nobody };
+
         let key = job.key;
         let now = cx.now();
         if self.me != GATEWAY || !has_waited_too_long(now, job.came, cx.config().wait) {
@@ -150,6 +153,7 @@ impl Mechanism for Bulkheads {
             fire!(cx, WaitForEver, key, age = now.since(job.came));
             return Dequeue::Take(id);
         }
+
         Dequeue::Drop(id, self.on_queue_timeout(job, cx))
     }
 
@@ -162,12 +166,14 @@ impl Mechanism for Bulkheads {
         if self.me != GATEWAY || !cx.config().threads_stay {
             return None;
         }
+
         let key = job.key;
         let dependency = DEPENDENCY_NAMES[dependency_index(job.class)];
         if cx.config().has(Flaw::NoReadTimeout) {
             fire!(cx, WaitWithoutEnd, key, dependency);
             return Some(FOREVER);
         }
+
         fire!(cx, ThreadStaysBusy, key, dependency);
         Some(READ_TIMEOUT)
     }
@@ -180,9 +186,11 @@ impl Mechanism for Bulkheads {
         if job.caller.is_none() {
             self.outcomes.count(job.class.0, outcome.is_good());
         }
+
         if self.me != GATEWAY {
             return;
         }
+
         self.has_free_thread[job.pool.min(DEPENDENCIES - 1)] = true;
         if self.isolation != Isolation::Semaphores {
             return;
@@ -190,6 +198,7 @@ impl Mechanism for Bulkheads {
         if !self.permits.release(index, outcome == Outcome::Failed, cx.config().flaw) {
             return fire!(cx, PermitLeaks, key = job.key);
         }
+
         let (total, free) = self.permits.total_and_free[index];
         fire!(cx, GivePermitBack, free, total, dependency = DEPENDENCY_NAMES[index]);
     }
@@ -206,6 +215,7 @@ impl Mechanism for Bulkheads {
         if self.me != GATEWAY || self.isolation != Isolation::Semaphores {
             return Vec::new();
         }
+
         let pool = |(name, (all, free)): (&'static str, (i64, i64))| Pool {
             name,
             places: all as u64,
@@ -213,6 +223,7 @@ impl Mechanism for Bulkheads {
             waiting: 0,
             demand: None,
         };
+
         let pools =
             DEPENDENCY_NAMES.into_iter().zip(self.permits.total_and_free).map(pool).collect();
         vec![Panel::Pools { title: "Permits", pools }]
@@ -271,6 +282,7 @@ impl Bulkheads {
             }
             Admission::SharedLimitReached(in_use) => fire!(cx, CountAll::Permits, in_use),
         }
+
         cx.decided_at(self.permits.line.get());
         if admission == Admission::Admitted { Ok(()) } else { REFUSED }
     }

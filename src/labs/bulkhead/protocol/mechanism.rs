@@ -53,6 +53,7 @@ impl Permits {
         if *free <= 0 {
             return self.line.mark(Admission::NoPermit);
         }
+
         *free -= 1;
         self.line.mark(Admission::Admitted)
     }
@@ -109,6 +110,7 @@ mod tests {
         acquire_all(&mut permits, A, None);
         permits.resize([3; 3]);
         assert_eq!(permits.total_and_free[A], (3, -2));
+
         for released in 1..=3 {
             permits.release(A, false, None);
             assert_eq!(

@@ -101,6 +101,7 @@ impl Spec<PathNode<Bulkheads>> for BulkheadSpec {
         self.flow.observe(world);
         self.traffic.observe(world);
         let Some((id, node)) = flow::active_node(world) else { return Ok(()) };
+
         if node.is_client() {
             let mut before = self.shares.total;
             self.shares.observe(world.now(), &node.mech.outcomes);
@@ -108,16 +109,19 @@ impl Spec<PathNode<Bulkheads>> for BulkheadSpec {
                 let is_late = latency > path::USER_DEADLINE && !world.is_network_manual();
                 before.good[dependency_index(class)] += u64::from(is_late);
             }
+
             self.recent.observe(world.now(), &before, &self.shares.total);
             for &(class, latency) in &node.waits.just_served {
                 self.latencies[usize::from(class.0).min(DEPENDENCIES - 1)]
                     .add(world.now(), latency);
             }
         }
+
         let capacity_check = self.flow.check_within_capacity(world);
         if id != GATEWAY {
             return capacity_check;
         }
+
         for (flight, message) in world.last_sent() {
             if let path::Msg::Reply(reply) = message
                 && reply.outcome == path::Outcome::Refused
@@ -128,6 +132,7 @@ impl Spec<PathNode<Bulkheads>> for BulkheadSpec {
                 self.rejected_at[dependency_index(job.class)] = Some(world.now());
             }
         }
+
         self.peak_busy_threads =
             self.peak_busy_threads.max(node.pools.iter().map(|pool| pool.busy).sum());
         self.check_concurrency_limits(world, node)
@@ -146,6 +151,7 @@ impl Spec<PathNode<Bulkheads>> for BulkheadSpec {
         if spent {
             return Some(phrase!("too many calls are unanswered"));
         }
+
         has_backlog(world, GATEWAY, BACKLOG_AGE).then(|| phrase!("the gateway has a backlog"))
     }
 
@@ -196,6 +202,7 @@ impl Spec<PathNode<Bulkheads>> for BulkheadSpec {
             let value = self.latencies[index].percentile(99).unwrap_or_default().us();
             Metric { name, unit: "µs", value }
         };
+
         vec![
             Metric { name: msg!("A not served"), unit: msg!("requests"), value: bad[0] },
             Metric { name: msg!("B not served"), unit: msg!("requests"), value: bad[1] },
@@ -242,10 +249,12 @@ impl Spec<PathNode<Bulkheads>> for BulkheadSpec {
             columns: vec!["dependency", "served", "not served"],
             rows: (0..DEPENDENCIES).map(row).collect(),
         };
+
         let mut panels = world.node(GATEWAY).map_or_else(Vec::new, |part| part.mech.panels());
         if panels.is_empty() {
             panels.push(path::pools(world, GATEWAY, "Threads of the gateway"));
         }
+
         // Plot the 99th percentile, because tail latency is where a slow dependency visibly affects the others.
         let names = ["A p99", "B p99", "C p99"];
         let tails =
@@ -275,10 +284,12 @@ impl BulkheadSpec {
         for job in gateway.jobs.values().filter(|job| job.began.is_some()) {
             in_flight[dependency_index(job.class)] += 1;
         }
+
         let before = std::mem::replace(&mut self.in_flight, in_flight);
         if config.walls == Isolation::Shared {
             return Ok(());
         }
+
         for (index, count) in in_flight.into_iter().enumerate() {
             // Calls that started before the limit was lowered may still be in flight. A count above the limit is
             // therefore a violation only if the count has grown in this step.
@@ -291,6 +302,7 @@ impl BulkheadSpec {
                 );
                 return violation("in-flight-within-wall", why);
             }
+
             let (all, free) = gateway.mech.permits.total_and_free[index];
             if config.walls == Isolation::Semaphores && free + i64::from(count) != all {
                 let why = trn!(
@@ -319,15 +331,18 @@ fn check_rejection(world: &PathWorld, gateway: &PathNode<Bulkheads>) -> Result<(
                 | PathRule::Path(path::PathRule::RefuseFull)
         )
     };
+
     if !world.fired().any(refuses) {
         return Ok(());
     }
+
     let index = dependency_index(gateway.turned);
     let (pool_index, permit) = match world.config().walls {
         Isolation::Shared => (0, true),
         Isolation::Pools => (index, true),
         Isolation::Semaphores => (0, gateway.mech.permits.total_and_free[index].1 > 0),
     };
+
     let pool = &gateway.pools[pool_index];
     // After a capacity fault, the gateway may have a free permit but no free thread.
     if permit && pool.busy < gateway.health.threads(pool.room.threads) {
@@ -346,6 +361,7 @@ fn check_queue_wait_limit(world: &PathWorld, gateway: &PathNode<Bulkheads>) -> R
     if !world.fired().any(|rule| rule == PathRule::Path(path::PathRule::StartWork)) {
         return Ok(());
     }
+
     let wait = world.config().wait;
     let late = |job: &&path::Job<()>| job.began == Some(now) && now.since(job.came) > wait;
     match gateway.jobs.values().find(late) {

@@ -42,6 +42,7 @@ fn measure_b_for_a_minute(walls: &str, slow: bool) -> (Vec<Span>, u64) {
         run_for(&mut run, Span::from_ms(1));
         run.apply(&Input::Fault(SERVICE_A, "slow 10s".into())).unwrap();
     }
+
     let mut waits = Vec::new();
     while run.now() < Time(60_000_000) {
         run.skip();
@@ -50,6 +51,7 @@ fn measure_b_for_a_minute(walls: &str, slow: bool) -> (Vec<Span>, u64) {
             waits.push(client.waits.last);
         }
     }
+
     (waits, run.world().node(CLIENT).unwrap().mech.outcomes.bad[1])
 }
 
@@ -84,6 +86,7 @@ fn queued_requests_are_rejected_after_the_queue_timeout() {
     let mut run = build_run(&setup(1, &[("arrivals", "by-hand")]));
     run_for(&mut run, Span::from_ms(1));
     run.apply(&Input::Fault(SERVICE_A, "slow 10s".into())).unwrap();
+
     // Ten requests get a thread, and the other five wait in the queue for 500 ms. Calls time out only after two
     // seconds.
     (0..15).for_each(|_| _ = run.apply(&Input::Command(CLIENT, "request 0".into())).unwrap());
@@ -102,6 +105,7 @@ fn busy_thread_count_is_the_product_of_arrival_rate_and_duration() {
         [("walls", "shared"), ("rate", "30"), ("arrivals", "constant"), ("work", "constant")];
     let mut run = build_run(&setup(1, &params));
     run_for(&mut run, Span::from_ms(10_500));
+
     let [pool] = &gateway_pools(&run)[..] else { panic!("expected one shared pool") };
     let demand = pool.demand.expect("ten seconds have passed");
     assert_eq!(
@@ -119,6 +123,7 @@ fn littles_law_holds_for_every_pool_and_queue() {
     run_for(&mut run, Span::from_ms(1));
     run.apply(&Input::Fault(SERVICE_A, "slow 1s".into())).unwrap();
     run_for(&mut run, Span::from_secs(60));
+
     let panels = run.scene().panels;
     let law = panels.iter().find(|panel| panel.title().starts_with("Little's law")).unwrap();
     let last =
@@ -129,6 +134,7 @@ fn littles_law_holds_for_every_pool_and_queue() {
         .iter()
         .map(|row| (row[0].to_string(), last(&row[1]), last(&row[2])))
         .collect();
+
     assert_eq!(rows.len(), 6, "threads and a queue for each dependency");
     for (label, product, inside) in &rows {
         assert!((product - inside).abs() <= 0.1 + inside / 10.0, "{label}: {product}, {inside}");
@@ -159,15 +165,18 @@ fn the_panel_shows_how_many_threads_a_slow_dependency_needs() {
                 ("work", "constant"),
             ],
         ));
+
         run_for(&mut run, Span::from_ms(1));
         run.apply(&Input::Fault(SERVICE_A, "slow 10s".into())).unwrap();
         run_for(&mut run, Span::from_secs(25));
         gateway_pools(&run)
     };
+
     let pools = busy("pools");
     let taken: Vec<(&str, u64)> = pools.iter().map(|pool| (pool.name, pool.busy())).collect();
     assert_eq!(taken[0], ("A", 10));
     assert!(taken[1].1 <= 2 && taken[2].1 <= 2, "{taken:?}");
+
     let needed = pools[0].demand.unwrap().tenths();
     assert!((400..=600).contains(&needed), "{needed} tenths");
     let shared = busy("shared");

@@ -40,6 +40,7 @@ fn service_is_not_marked_as_served_while_its_requests_wait_behind_stuck_threads(
             assert!(!is_served(&picture, 1), "{ms} ms");
         }
     }
+
     assert!(blocked_moments > 0);
 }
 

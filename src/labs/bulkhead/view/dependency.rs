@@ -15,6 +15,7 @@ impl Dependency {
         let misses_answers =
             self.has_lost_requests || (self.users.is_stale || self.was_served) && !is_client_slow;
         let has_answers = misses_answers || self.calls.answers > 0 && !is_client_slow;
+
         match (served, failed, waiting) {
             _ if condition != Condition::Up => self.users.label(),
             _ if has_answers && self.loses_answers => (tr!("Answers lost").into(), Tone::Bad),
@@ -53,6 +54,7 @@ impl Dependency {
                 (&note, tone),
             )
             .bottom;
+
         self.users.draw_people(sheet, Rect { top, ..area.inset(sheet.pick(10.0, 4.0, 4.0)) }, 3);
     }
 
@@ -66,14 +68,17 @@ impl Dependency {
         } else {
             [xy(gateway.right, middle.y), xy(area.left, middle.y)]
         };
+
         draw_call_lane(sheet, (GATEWAY, first.id), &path, stroke(Paint::Sunken, size * 1.4));
         sheet.stream(&path, self.calls.flow(), size, Look::Waits);
         if self.services.len() == 1 {
             return first.draw_card(sheet, area, &|sheet| self.draw_work(sheet, area));
         }
+
         for (index, service) in self.services.iter().enumerate() {
             service.draw_chip(sheet, card(index));
         }
+
         for (index, pair) in self.services.windows(2).enumerate() {
             sheet.lane(
                 (pair[0].id, pair[1].id),
@@ -91,6 +96,7 @@ impl Dependency {
             Rect { right: card.right + 8.0, ..card },
             (tr!("Healthy"), Tone::Good),
         );
+
         // A random gap between answers is no change in the service.
         let is_serving = self.users.served > 0 && self.calls.answers > 0;
         let replies =
@@ -137,11 +143,13 @@ impl Dependency {
             }
             _ => (0, Look::Waits, tr!("Gets no calls").into()),
         };
+
         let (at, size) = sheet.pick(
             (card.offset(24.0, 84.0), 23.0),
             (card.offset(17.0, 59.0), 16.0),
             (card.offset(17.0, 59.0), 15.0),
         );
+
         for index in 0..count.min(sheet.pick(8, 5, 5)) {
             let centre = at.moved((index as f64 * 1.16 + 0.5) * size, 0.0);
             if look == Look::Waits {
@@ -150,6 +158,7 @@ impl Dependency {
                 sheet.request(centre, size, look)
             }
         }
+
         if sheet.is_wide() || count == 0 {
             sheet.text(
                 at.moved(0.0, if count == 0 { 5.0 } else { 34.0 }),

@@ -18,13 +18,16 @@ impl Facts {
             at if sheet.is_upright() => [xy(at.x, users.bottom), xy(at.x, areas.gateway.top)],
             at => [xy(users.right, at.y), xy(areas.gateway.left, at.y)],
         });
+
         draw_call_lane(sheet, (CLIENT, GATEWAY), &calls, stroke(Paint::Sunken, size * 1.4));
         let dependency = &self.dependencies[index];
+
         // The few calls of a slow client do not come from all groups.
         let share = (self.door.flow() / DEPENDENCIES as u64).max(1);
         let rate =
             if dependency.users.is_client_slow { dependency.calls.first_tries } else { share };
         sheet.stream(&calls, rate.min(self.door.flow()), size, Look::Waits);
+
         let pool = &self.pools[index.min(self.pools.len() - 1)];
         let failed = dependency.users.failed;
         if dependency.was_rejected
@@ -57,6 +60,7 @@ impl Facts {
                 (tr!("Permits limit the calls to each service"), stroke(Paint::Ink, 2.5).dashed())
             }
         };
+
         self.gateway.draw_card(sheet, areas.gateway, &|sheet| {
             let note = if self.was_unreachable {
                 (tr!("Reachable again; messages were lost"), Tone::Bad)
@@ -64,6 +68,7 @@ impl Facts {
                 (note, Tone::Quiet)
             };
             self.gateway.draw_heading(sheet, areas.gateway, note);
+
             for (index, pool) in self.pools.iter().enumerate() {
                 let room = if self.pools.len() == 1 {
                     areas.pools
@@ -71,6 +76,7 @@ impl Facts {
                     third(sheet, areas.pools, index)
                 };
                 sheet.part(&["pool"], room, |sheet| self.draw_pool(sheet, room, pool));
+
                 if index > 0 {
                     let middle =
                         room.centre().towards(third(sheet, areas.pools, index - 1).centre(), 0.5);
@@ -79,6 +85,7 @@ impl Facts {
                     } else {
                         xy(room.width() * 0.54, 0.0)
                     };
+
                     let area = Rect::from_centre_size(middle, 2.0 * reach.x, 2.0 * reach.y);
                     sheet.part(&["wall"], area.inset(-7.0), |sheet| {
                         sheet.path(&[area.at(0.0, 0.0), area.at(1.0, 1.0)], wall)
@@ -115,6 +122,7 @@ impl Facts {
         if pool.is_stuck() {
             sheet.panel(room, Tone::Bad);
         }
+
         let inside = room.inset(sheet.pick(12.0, 5.0, 4.0));
         let split = inside.at(sheet.pick(0.27, 0.35, 0.0), 0.38);
         let (label, tone) = self.pool_label(pool, pool.threads_caption());
@@ -126,12 +134,14 @@ impl Facts {
                 Rect { left: split.x + sheet.pick(20.0, 8.0, 0.0), ..inside },
             )
         };
+
         let size = sheet.pick(17.0, 13.0, 13.0);
         let (waiting, waiting_tone) = if pool.bound == Some(0) && pool.queued.is_empty() {
             (tr!("No queue").into(), Tone::Quiet)
         } else {
             pool.queue_caption()
         };
+
         queue.top =
             sheet.text(queue.offset(4.0, size), &waiting, sheet.note_style(waiting_tone)).bottom
                 + size * 0.3;
@@ -140,12 +150,14 @@ impl Facts {
             &label,
             bold(size, palette(tone).text).wrap(threads.width()),
         );
+
         threads.top += size * if sheet.is_upright() && self.pools.len() > 1 { 2.8 } else { 1.5 };
         if sheet.is_wide() {
             threads.right -= 110.0;
             let style = bold(48.0, if tone == Tone::Bad { Paint::BadInk } else { Paint::Ink })
                 .centred()
                 .fit(116.0);
+
             // Translators: Stands under the number of busy threads.
             let limit = tr!("of {threads} busy", threads = pool.threads);
             sheet.caption(
@@ -155,6 +167,7 @@ impl Facts {
                 (&limit, Tone::Quiet),
             );
         }
+
         pool.draw_queue(sheet, queue, &|sheet, place, call| draw_call(sheet, place, call, true));
         pool.draw_threads(sheet, threads, 1.35, &|sheet, place, call| {
             draw_call(sheet, place, call, call.is_stuck)
@@ -170,6 +183,7 @@ fn draw_call(sheet: &mut Sheet, place: Rect, call: Call, is_held_up: bool) {
         () => (fill(Paint::Blue), Paint::OnBlue),
     };
     sheet.circle(place.centre(), place.width() / 2.0, brush);
+
     if let Some(name) = DEPENDENCY_NAMES.get(usize::from(call.class))
         && place.width() >= sheet.pick(21.0, 15.0, 15.0)
     {

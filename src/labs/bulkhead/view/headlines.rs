@@ -26,6 +26,7 @@ pub fn claims(world: &PathWorld, requests: &RequestLog, recent: &RecentOutcomes)
             Some(Condition::Up) | None => {}
         }
     }
+
     // A slowed client sends too few requests to show what the walls do.
     if !world.is_prompt(CLIENT) && requests.service().failed {
         return Vec::new();
@@ -38,6 +39,7 @@ pub fn claims(world: &PathWorld, requests: &RequestLog, recent: &RecentOutcomes)
     {
         return vec![claim!(hanging, service)];
     }
+
     if requests.serves_everybody(world.now()) {
         return vec![match world.config().walls {
             Isolation::Shared => claim!(shared),
@@ -48,11 +50,13 @@ pub fn claims(world: &PathWorld, requests: &RequestLog, recent: &RecentOutcomes)
     if !requests.service().failed || !is_working(world, CLIENT, GATEWAY) {
         return Vec::new();
     }
+
     let waiting = waiting_requests(world);
     let outcomes: [_; DEPENDENCIES] = std::array::from_fn(|index| {
         let (good, bad) = recent.last_second(world.now(), index);
         (good, bad + waiting[index])
     });
+
     // These failures are no evidence that a service's trouble has crossed a wall.
     if was_gateway_unreachable(world) && outcomes.iter().all(|(_, unserved)| *unserved > 0) {
         let is_only_cause = !world.ledger().faults().any(|it| it.present && it.harms())
@@ -62,6 +66,7 @@ pub fn claims(world: &PathWorld, requests: &RequestLog, recent: &RecentOutcomes)
             && (0..DEPENDENCIES).all(|index| is_chain_working(world, index));
         return is_only_cause.then(|| claim!(lost_earlier)).into_iter().collect();
     }
+
     (0..DEPENDENCIES).filter_map(|index| claim_about(world, index, outcomes)).collect()
 }
 
@@ -87,6 +92,7 @@ fn claim_about(
     if outcomes[index].1 == 0 || !others.iter().all(|other| is_chain_working(world, *other)) {
         return None;
     }
+
     let name = DEPENDENCY_NAMES[index];
     let [second, third] = others.map(|it| DEPENDENCY_NAMES[it]);
     let hanging = chain(world, index).find(|id| hangs(world, *id));
@@ -105,6 +111,7 @@ fn claim_about(
             None => claim!(contained, name, second, third),
         });
     }
+
     let config = world.config();
     let gateway = world.node(GATEWAY)?;
     let running = gateway.jobs.values().filter(|job| job.began.is_some());
@@ -112,6 +119,7 @@ fn claim_about(
     let is_starving = config.walls == Isolation::Shared
         && gateway.pools[0].busy >= config.total_threads()
         && 2 * held > config.total_threads() as usize;
+
     let has_spread = is_starving && others.iter().all(|(_, unserved)| *unserved > 0);
     match hanging {
         Some(service) if has_spread => Some(claim!(hang_spread, service, name, second, third)),
@@ -183,6 +191,7 @@ pub fn fact(
         let index = index()?;
         Some(jobs.filter(move |job| usize::from(job.class.0) == index))
     };
+
     Some(match name {
         "walls" => Isolation::WORDS[world.config().walls as usize].into(),
         "gateway-threads" => world.config().total_threads().into(),

@@ -77,6 +77,7 @@ impl Facts {
             .filter(|(it, _)| it.from == CLIENT || it.to == CLIENT)
             .filter(|(it, _)| !world.is_cut(it.from, it.to) && world.node(it.to).is_some())
             .count() as u64;
+
         let is_gateway_behind = everybody.waiting > 0 && !world.is_prompt(GATEWAY);
         let door = traffic.passage(world, &[CLIENT, GATEWAY]);
         let dependency = |index: usize| {
@@ -90,11 +91,13 @@ impl Facts {
             let (good, bad) = recent.last_second(world.now(), index);
             let held_up = if pool.is_stuck() || is_gateway_behind { own(&pool.queued) } else { 0 };
             let held_up = held_up + if held_up > 0 { own(&pool.running) } else { 0 };
+
             let mut users = everybody;
             users.get_answers = carries_calls(world, &path) && carries_answers(world, &path);
             users.served = good.min(everybody.served);
             users.failed = if everybody.failed > 0 { bad } else { 0 };
             users.waiting = waiting[index].max(held_up);
+
             let calls = traffic.passage(world, &path[..3]);
             let work = Pool::of(world, path[2], 0, DOTS_MAX);
             let was_rejected = rejected_at[index].is_some_and(|at| world.now().since(at) < WINDOW);
@@ -104,6 +107,7 @@ impl Facts {
                 && !has_errors
                 && overdue == 0
                 && was_gateway_unreachable(world);
+
             Dependency {
                 name: DEPENDENCY_NAMES[index],
                 users,
@@ -124,6 +128,7 @@ impl Facts {
                 loses_answers: world.reaches(CLIENT, GATEWAY) && world.is_cut(GATEWAY, CLIENT),
             }
         };
+
         let mut dependencies: [Dependency; DEPENDENCIES] = std::array::from_fn(dependency);
         // The log notices a wait sooner than the rules above.
         if everybody.waiting > 0
@@ -132,6 +137,7 @@ impl Facts {
         {
             dependencies[dependency_index(oldest.class)].users.waiting = 1;
         }
+
         let gateway = Server::of(world, &LAB, GATEWAY);
         let was_unreachable = was_gateway_unreachable(world)
             && dependencies.iter().all(|it| it.users.failed + it.users.waiting > 0);
@@ -149,6 +155,7 @@ fn pools(world: &PathWorld) -> Vec<Pool> {
         (pool.threads, pool.lost) = if pool.threads == 0 { (0, permits) } else { (permits, 0) };
         pool
     };
+
     match world.config().walls {
         Isolation::Shared => vec![pool(0)],
         Isolation::Pools => (0..DEPENDENCIES).map(pool).collect(),
@@ -197,6 +204,7 @@ impl Subject for Facts {
             self.draw_entrance(sheet, &areas, index);
             dependency.draw_services(sheet, third(sheet, areas.services, index), areas.gateway);
         }
+
         sheet.node(CLIENT, areas.users, |sheet| {
             for (index, dependency) in self.dependencies.iter().enumerate() {
                 let area = third(sheet, areas.users, index);

@@ -138,6 +138,7 @@ impl Config {
                 timeout = self.timeout_min
             ));
         }
+
         (self.ok_timeout <= latency + latency).then(|| {
             tr!(
                 "the OK timeout is {timeout}: with a latency of up to {latency} an OK may take {time}",

@@ -16,12 +16,14 @@ pub fn member_view(node: &Member) -> NodeView {
         Role::Leader { may_lead: true, .. } => (msg!("leader"), Look::Leader),
         Role::Leader { may_lead: false, .. } => (msg!("leader without a quorum"), Look::Candidate),
     };
+
     let (asked, answered) = match &node.role {
         Role::Candidate { asked, answered } => {
             (Value::Nodes(asked.clone()), Value::Nodes(answered.clone()))
         }
         Role::Follower { .. } | Role::Leader { .. } => (Value::None, Value::None),
     };
+
     let acknowledged_by = match &node.role {
         Role::Leader { acks, .. } => {
             let mut nodes: Vec<NodeId> = acks.iter().map(|(node, _)| *node).collect();
@@ -30,6 +32,7 @@ pub fn member_view(node: &Member) -> NodeView {
         }
         Role::Follower { .. } | Role::Candidate { .. } => Value::None,
     };
+
     let mut view = NodeView {
         role,
         look,
@@ -54,6 +57,7 @@ pub fn as_printed_node_view(node: &PrintedNode) -> NodeView {
         Some(_) => (msg!("follower"), Look::Follower),
         None => (msg!("idle"), Look::Follower),
     };
+
     let mut blocked_on: Vec<NodeId> = node.threads.iter().filter_map(Thread::blocked_on).collect();
     blocked_on.sort();
     blocked_on.dedup();

@@ -39,6 +39,7 @@ impl Member {
             }
             return self.send_answer(from, Answer::NotLeader(leader), cx);
         }
+
         let jobs = Node::jobs(cx.config());
         let token = self.epoch.0 * TOKENS_PER_EPOCH;
         match self.job_state.decide((me, from), request, (now, token), jobs) {
@@ -55,12 +56,15 @@ impl Member {
         if is_reassignment {
             fire!(cx, HandOutAgain, record);
         }
+
         let now = cx.now();
         fire!(cx, PutOnRecord::InMemory, record);
         self.job_state.record(record, now);
+
         let left = self.job_state.left(now, cx.config().jobs.lease);
         let (from, answer) = record.answer(left);
         self.send_answer(from, answer, cx);
+
         let peers = cx.peers().to_vec();
         for peer in peers {
             self.send(peer, Kind::Job(JobMsg::Copy(record)), cx);

@@ -116,6 +116,7 @@ impl Member {
             job_state: LeaderState::default(),
             faults: ActiveFaults::default(),
         };
+
         fire!(cx, StartWithElection);
         node.hold_election_in_new_epoch(cx);
         node
@@ -135,6 +136,7 @@ impl Member {
         for timer in [Timer::Heartbeat, Timer::Silence, Timer::Ok, Timer::Coordinator] {
             cx.cancel_timer(timer);
         }
+
         let asks_all = self.faults.activate_ask_all(cx);
         let asked: Vec<NodeId> =
             cx.peers().iter().copied().filter(|&peer| peer > self.me || asks_all).collect();
@@ -143,6 +145,7 @@ impl Member {
             fire!(cx, HoldElection::Highest, epoch = self.epoch);
             return self.become_leader(cx);
         }
+
         fire!(cx, HoldElection, epoch = self.epoch, asked = format_list(&asked));
         for &higher in &asked {
             self.send(higher, Kind::Election, cx);
@@ -184,6 +187,7 @@ impl Member {
         let is_new = self.is_new_election(their_epoch);
         self.adopt_epoch(their_epoch, cx);
         self.send(from, Kind::Ok, cx);
+
         match self.role {
             Role::Leader { .. } if is_new => {
                 fire!(cx, RemindOfLeader::NewEpoch, their_epoch);
@@ -220,6 +224,7 @@ impl Member {
         if their_epoch < held || !asked.contains(&from) || answered.contains(&from) {
             return fire!(cx, IgnoreOk::Stale, their_epoch, held);
         }
+
         answered.push(from);
         let is_first = answered.len() == 1;
         fire!(cx, HearOk, from);
@@ -235,12 +240,14 @@ impl Member {
         let Role::Candidate { asked, answered } = &self.role else {
             panic!("only a candidate waits for an OK");
         };
+
         let silent: Vec<NodeId> =
             asked.iter().copied().filter(|node| !answered.contains(node)).collect();
         let none_answered = answered.is_empty();
         for &node in &silent {
             cx.suspect(node);
         }
+
         if !silent.is_empty() {
             fire!(
                 cx,
@@ -249,6 +256,7 @@ impl Member {
                 silent = format_list(&silent)
             );
         }
+
         if none_answered {
             self.become_leader(cx);
         }
@@ -311,6 +319,7 @@ impl Member {
         if from < me {
             return self.on_lower_coordinator(from, cx);
         }
+
         match self.role {
             Role::Follower { leader, .. } if from < leader && their_epoch <= own_epoch => {
                 fire!(cx, RefuseOutrankedCoordinator, leader, from, their_epoch);
@@ -335,6 +344,7 @@ impl Member {
             return mutations::follow_lower_node(self, from, cx)
         );
         fire!(cx, RefuseLowerCoordinator, from);
+
         match self.role {
             // An election is already in progress.
             Role::Candidate { .. } => {}
@@ -385,6 +395,7 @@ impl Member {
         {
             return self.overrule_lower_leader(from, announced_at, cx);
         }
+
         let previous_leader = self.known_leader().unwrap_or(me);
         fire!(cx, MeetRival, from, previous_leader);
         self.hold_election_in_new_epoch(cx);

@@ -21,6 +21,7 @@ pub fn facts(view: &Viewpoint<Node>) -> Option<Facts> {
         (Kind::Heartbeat, _) => "rival",
         _ => return None,
     };
+
     let leader = member.known_leader().map_or(tr!("being elected").into(), |it| it.to_string());
     Some(
         view.facts(decision)

@@ -38,9 +38,11 @@ impl Member {
         if !cx.config().quorum {
             return;
         }
+
         let now = cx.now();
         let validity = cx.config().timeout_min;
         acks.retain(|(_, time)| now.since(*time) < validity);
+
         let supporters = acks.len() + 1;
         let all = cx.peers().len() + 1;
         let has_quorum = supporters > all / 2;

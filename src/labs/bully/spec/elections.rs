@@ -66,10 +66,12 @@ impl ElectionHistory {
         {
             self.record_election_start(by, world.now());
         }
+
         self.had_leader |= leaders(world).next().is_some();
         if !self.in_progress {
             return;
         }
+
         let election =
             Rc::make_mut(&mut self.recent).last_mut().expect("an election is in progress");
         for (flight, msg) in world.last_sent() {
@@ -79,6 +81,7 @@ impl ElectionHistory {
                 "COORDINATOR" => (&mut election.coordinator_messages, None),
                 _ => continue,
             };
+
             *count += 1;
             let pair = (flight.from, flight.to, world.reaches(flight.from, flight.to));
             pairs
@@ -86,6 +89,7 @@ impl ElectionHistory {
                 .filter(|pairs| !pairs.contains(&pair))
                 .for_each(|pairs| pairs.push(pair));
         }
+
         if changed {
             election.settled_at = world.now();
         }
@@ -100,6 +104,7 @@ impl ElectionHistory {
         if newest.len() == MAX_RECENT_ELECTIONS {
             newest.remove(0);
         }
+
         newest.push(ElectionStats {
             number: self.count,
             initiator,

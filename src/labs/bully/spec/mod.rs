@@ -266,6 +266,7 @@ impl<P: ElectionParticipant> Spec<P> for BullySpec {
         self.track_quiescence(world, changed);
         self.track_leadership(world);
         self.elections.observe(world, changed);
+
         let checked = match last_step_member(world) {
             Some((id, node)) => self.check_node_invariants(world, id, node),
             None => Ok(()),
@@ -372,6 +373,7 @@ impl<P: ElectionParticipant> Spec<P> for BullySpec {
         let metric = |name, unit, value| Metric { name, unit, value };
         let mut metrics = self.job_monitor.metrics(world);
         let has_job = !metrics.is_empty();
+
         // At most four metrics are shown. If the leader's job already provides three, the election count appears only
         // in the elections panel.
         if metrics.len() < 3 {
@@ -438,9 +440,11 @@ impl BullySpec {
         let began = world.fired().any(Rule::begins_election);
         let Some(id) = last.node else { return began };
         let Some(slot) = world.roster().slot(id) else { return began };
+
         if last.happening == StepKind::Start {
             self.election_epochs[slot].clear();
         }
+
         let now = world.node(id).map_or(ObservedNode::default(), |node| ObservedNode {
             known_leader: node.known_leader(),
             is_acting_leader: node.is_acting_leader(),
@@ -459,6 +463,7 @@ impl BullySpec {
                 world.fired().any(|rule| rule == Rule::SendFailed)
             }
         };
+
         if disturbed {
             quiescence.required_quiet_time =
                 quiescence.required_quiet_time.max(world.config().settle_time());
@@ -467,12 +472,14 @@ impl BullySpec {
             quiescence.disturbed_at = now;
             quiescence.has_late_messages = true;
         }
+
         if quiescence.has_late_messages {
             let in_time = now + world.config().latency_max();
             quiescence.has_late_messages = world.flights().any(|(flight, _)| {
                 flight.sent_at <= quiescence.disturbed_at || world.arrival(flight) > in_time
             });
         }
+
         if changed || disturbed || quiescence.has_late_messages {
             quiescence.since = now;
         }
@@ -500,6 +507,7 @@ impl BullySpec {
         if world.fired().any(Rule::begins_election) {
             self.check_one_election_per_epoch(world, id, node)?;
         }
+
         let followed = node.known_leader();
         if let Some(leader) = followed.filter(|leader| *leader < id) {
             let why = tr!("{id} follows {leader}");
@@ -509,6 +517,7 @@ impl BullySpec {
             let why = tr!("{id} is waiting without a timer");
             return Err(Broken { invariant: "no-wait-without-timer", why });
         }
+
         if node.is_electing()
             && let Some(leader) = followed
         {
@@ -532,6 +541,7 @@ impl BullySpec {
             let why = tr!("{id} starts a second election in the same epoch");
             return Err(Broken { invariant: "one-election-an-epoch", why });
         }
+
         if held.len() == MAX_STORED_EPOCHS {
             held.remove(0);
         }
@@ -546,6 +556,7 @@ impl BullySpec {
             return Ok(());
         }
         let Some((top, _)) = highest_live_member(world) else { return Ok(()) };
+
         let other = live_members(world).find(|(_, node)| node.known_leader() != Some(top));
         match other {
             None => Ok(()),
@@ -614,6 +625,7 @@ fn leader_note<P: ElectionParticipant>(
     let Some(leader) = believes else {
         return truth.map_or("nobody leads".into(), |truth| format!("{truth} leads"));
     };
+
     match world.condition(leader) {
         Some(Condition::Down) | None => format!("{leader} is down"),
         Some(Condition::Paused) => format!("{leader} is paused"),

@@ -48,6 +48,7 @@ fn apply_input(run: &mut dyn Run, input: &str) {
         "fault" => Input::Fault(node, rest),
         other => panic!("no {other} here"),
     };
+
     run.apply(&input).unwrap();
 }
 
@@ -108,6 +109,7 @@ fn fault_free_election_costs_one_exchange_per_pair_plus_one_announcement() {
         let mut run = corrected_cluster(&setup(&constant));
         run_for(&mut run, SECOND);
         assert_eq!(message_counts(&run), (pairs, pairs, n - 1), "all start at once, n={n}");
+
         apply_input(&mut run, "command n1 election");
         run_for(&mut run, SECOND);
         assert_eq!(message_counts(&run), (pairs, pairs, n - 1), "n1 asks, n={n}");
@@ -126,6 +128,7 @@ fn lost_coordinator_message_causes_one_extra_election() {
             break;
         }
     }
+
     run_for(&mut run, SECOND);
     assert_eq!(run.holds("agreed"), Some(true));
     assert_eq!(message_counts(&run), (5, 2, 2));
@@ -154,6 +157,7 @@ fn as_printed_node_ignores_election_commands_after_a_send_error() {
     run_for(&mut run, SECOND);
     apply_input(&mut run, "fault n1 send-error");
     apply_input(&mut run, "command n1 election");
+
     let sent = run.world().messages_sent();
     for _ in 0..10 {
         apply_input(&mut run, "command n1 election");
@@ -214,9 +218,11 @@ fn a_leader_crash_passes_through_every_fault_stage() {
     let mut run = settled_cluster(5);
     apply_input(&mut run, "crash n5");
     assert!(run.scene().service.failed);
+
     let n1 = run.scene().nodes.remove(0);
     assert_eq!(n1.beliefs[0].note, "n5 is down");
     assert!(!n1.beliefs[0].right);
+
     run_for(&mut run, Span::from_secs(2));
     use FaultStage::{Activated, Detected, Error, Failure, Introduced, Recovered};
     assert_eq!(
@@ -285,9 +291,11 @@ fn run_with_random_faults(seed: u64) -> Box<dyn Run> {
             10 => Input::Command(id, "election".into()),
             _ => Input::Slow(id, Span::from_ms(below(40))),
         };
+
         // Inputs that are invalid in the current state are rejected, which is harmless here.
         let _ = run.apply(&input);
     }
+
     for node in run.scene().nodes {
         for input in [
             Input::HealAll,
@@ -298,6 +306,7 @@ fn run_with_random_faults(seed: u64) -> Box<dyn Run> {
             let _ = run.apply(&input);
         }
     }
+
     run_for(&mut *run, Span::from_secs(8));
     run
 }
@@ -342,6 +351,7 @@ fn phi_detects_a_leader_crash_sooner_than_a_fixed_timeout() {
             .map(|stage| faults[0].reached(stage).expect("the fault reached this stage").time);
         to.since(from)
     };
+
     let timeout = detected(0);
     let phi = detected(3);
     assert!(phi < timeout, "phi {phi}, timeout {timeout}");

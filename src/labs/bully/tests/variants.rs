@@ -42,6 +42,7 @@ fn every_flaw_and_mutation_triggers_the_corresponding_rule() {
             let (outcome, fired) = run_witness(witness, variant.name);
             assert!(outcome.problems.is_empty(), "{context}: {:?}", outcome.problems);
             assert!(fired.contains(&rule.as_str()), "{context} does not fire {rule}");
+
             let (outcome, fired) = run_witness(witness, "corrected");
             assert!(
                 outcome.is_success(),

@@ -24,12 +24,14 @@ fn leader_claim<P: ElectionParticipant>(world: &World<P>, leader: NodeId) -> Opt
     let rival = others().find(|(id, node)| {
         nodes.contains(id) && node.known_leader() == Some(*id) && !node.is_electing()
     });
+
     if let Some((elected, _)) = rival {
         return Some(claim!(rival_without_quorum, leader, elected));
     }
     if !nodes.is_empty() {
         return Some(claim!(leader_unreachable, leader, nodes));
     }
+
     let mut dissenters = others().filter(|(_, node)| node.known_leader() != Some(leader));
     if let Some((node, _)) = dissenters.next() {
         // Without a name, a stopped node would be mistaken for the one that does not follow.
@@ -40,6 +42,7 @@ fn leader_claim<P: ElectionParticipant>(world: &World<P>, leader: NodeId) -> Opt
         }
         return Some(claim!(leader_not_followed, leader));
     }
+
     // A later harmful fault would be taken for the cause of the election.
     let is_news = |former| !world.ledger().has_failing_fault_since_stop(former);
     // A lower node that stopped while it claimed to lead has not been replaced: it would have lost anyway.
@@ -56,10 +59,12 @@ fn leaderless_claim<P: ElectionParticipant>(world: &World<P>) -> Claim {
     if live_members(world).any(|(_, node)| node.is_electing()) {
         return claim!(election);
     }
+
     let elected = live_members(world).filter(|(id, node)| node.known_leader() == Some(*id)).last();
     if let Some((elected, _)) = elected {
         return claim!(no_quorum, elected);
     }
+
     let is_unnoticed = |former: &NodeId| {
         live_members(world).all(|(_, node)| node.known_leader() == Some(*former))
             && !world.ledger().is_stop_detected(*former)
@@ -93,6 +98,7 @@ pub fn fact<P: ElectionParticipant>(
             rivals.iter().any(|it| *it < node)
                 && rivals.iter().all(|it| !world.is_cut(*it, node) && !world.is_cut(node, *it))
         };
+
         let members = world.roster().all('n').iter().copied();
         return Some(Fact::Nodes(
             members
@@ -100,6 +106,7 @@ pub fn fact<P: ElectionParticipant>(
                 .collect(),
         ));
     }
+
     let node = arguments.first()?.node()?;
     match name {
         "followers" => {

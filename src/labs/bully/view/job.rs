@@ -49,11 +49,13 @@ impl JobFacts {
                     && leader
                         .is_some_and(|(_, state)| accepted.any(|number| !state.has_row(id, number)))
             };
+
             let lacks_storage = world
                 .roster()
                 .all('s')
                 .iter()
                 .any(|it| !world.reaches(id, *it) || !world.reaches(*it, id));
+
             let setback = client.and_then(|it| {
                 if has_lost_writes(it) {
                     Some(tr!("lost writes"))
@@ -61,6 +63,7 @@ impl JobFacts {
                     lacks_storage.then_some(tr!("no storage"))
                 }
             });
+
             let (note, sign) = match (client, node.and_then(P::storage)) {
                 (Some(client), _) => {
                     let (note, sign) =
@@ -76,6 +79,7 @@ impl JobFacts {
                 }
                 _ => (tr!("is down").into(), None),
             };
+
             User {
                 id,
                 asks: client.map(JobClient::leader),
@@ -84,6 +88,7 @@ impl JobFacts {
                 has_setback: setback.is_some(),
             }
         };
+
         let users = world.roster().ids().iter().filter(|id| id.letter() != 'n').map(user).collect();
         let is_known = leader.is_some() || matches!(job, Job::Lock | Job::Config);
         Some(JobFacts { job, damage: is_known.then_some(damage), users })
@@ -99,6 +104,7 @@ impl JobFacts {
             xywh(6.0, 246.0, 628.0, 46.0),
             xywh(238.0, 68.0, 98.0, 370.0),
         );
+
         let count = self.users.len();
         let card = |index: usize| {
             if sheet.is_upright() {
@@ -116,6 +122,7 @@ impl JobFacts {
                 )
             }
         };
+
         let cards: Vec<(Rect, &User)> = (0..count).map(card).zip(&self.users).collect();
         let storage = cards.iter().find(|(_, it)| it.is_storage());
         for (card, client) in cards.iter().filter(|(_, it)| !it.is_storage()) {
@@ -131,6 +138,7 @@ impl JobFacts {
                 sheet.link((client.id, storage.id), &path, stroke(Paint::Line, 1.4));
             }
         }
+
         for (card, user) in cards {
             sheet.node(user.id, card, |sheet| user.draw(sheet, card));
         }
@@ -144,12 +152,14 @@ impl JobFacts {
             Job::Tasks => tr!("Tasks done twice or never: {count}"),
             Job::Config => tr!("Reads that went back: {count}"),
         };
+
         let head = sheet.area().inset(8.0);
         let (area, place) = if sheet.is_upright() {
             (head.moved(0.0, 30.0), Place::TopLeft)
         } else {
             (head, Place::TopRight)
         };
+
         sheet.write(
             area,
             place,
@@ -172,6 +182,7 @@ fn describe_client(job: Job, client: &JobClient, state: UserState) -> (String, O
         (Job::Config, _) => tr!("version {newest}"),
         _ => tr!("is idle").into(),
     };
+
     let sign = match state {
         UserState::Served => Some(Sign::Right),
         UserState::Failed => Some(Sign::Wrong),
@@ -222,6 +233,7 @@ impl User {
                 .messages
                 .iter()
                 .any(|it| ends.contains(&(it.message.from, it.message.to)));
+
             if has_message || self.asks == Some(member) {
                 let path = s_curve(start, layout.port(member), !sheet.is_upright(), 24);
                 sheet.link(ends[0], &path, stroke(Paint::Line, 2.0));
@@ -238,6 +250,7 @@ impl User {
         } else {
             Tone::Quiet
         };
+
         let side = sheet.pick(50.0, 26.0, 22.0);
         sheet.card(card, tone);
         let ([icon, words], place) = if sheet.is_upright() {
@@ -245,12 +258,14 @@ impl User {
         } else {
             (card.inset(3.0).columns([2, 5], 0.0), Place::Left)
         };
+
         let icon = icon.centre();
         if self.is_storage() {
             sheet.drum(Rect::around(icon, side / 2.0), tone)
         } else {
             sheet.person(icon, side, Paint::Ink, self.sign)
         }
+
         sheet.write(
             words,
             place,

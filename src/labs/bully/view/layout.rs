@@ -47,12 +47,14 @@ impl Layout {
                 sheet.pick((72.0, 44.0), (36.0, 24.0), (26.0, 20.0)),
             ),
         };
+
         let members = areas[sheet.pick(0, 1, 2)];
         let count = facts.members.len();
         let pitch = members.width().max(members.height()) / count as f64;
         let groups = partition_groups(sheet.scene());
         let side = |id| groups.iter().find(|it| it.0 == id).map(|it| it.1);
         let mut order: Vec<_> = facts.members.iter().map(|it| (it.id, side(it.id))).collect();
+
         order.sort_by_key(|(_, own)| facts.members.iter().rposition(|it| side(it.id) == *own));
         Layout {
             order,

@@ -74,6 +74,7 @@ impl Subject for Facts {
                 },
             )
         });
+
         members.chain(self.job.iter().flat_map(JobFacts::table)).collect()
     }
 
@@ -92,6 +93,7 @@ impl Facts {
         let can_fail = job.is_none() && requests.service().failed;
         let members: Vec<_> =
             world.roster().all('n').iter().map(|id| member(world, *id, can_fail)).collect();
+
         // Hide the whole election once a fault or repair would have changed it. A part of it would look like a new one.
         let unchanged = spec.elections.last().filter(|it| {
             it.election_pairs.iter().all(|(from, to, was_reachable)| {
@@ -99,12 +101,14 @@ impl Facts {
                     && world.reaches(*from, *to) == *was_reachable
             })
         });
+
         // An election from before the last fault would be taken for its effect.
         let last_fault = world.ledger().faults().map(|it| it.introduced().time).max();
         let shown = unchanged.filter(|it| Some(it.settled_at) >= last_fault);
         let mut asked = shown.map(|it| it.election_pairs.clone()).unwrap_or_default();
         let asks = |it: &MemberFacts| matches!(it.state, State::Candidate | State::Outranked(_));
         let is_electing = members.iter().any(asks);
+
         // A slow node can join an election long after the others have left it.
         asked.retain(|pair| !is_electing || members.iter().any(|it| it.id == pair.0 && asks(it)));
         Facts { members, asked, is_electing, job }
@@ -140,6 +144,7 @@ fn state<P: ElectionParticipant>(world: &World<P>, id: NodeId, node: &P) -> Stat
     if let Some(Role::Candidate { answered, .. }) = node.member().map(|it| &it.role) {
         return answered.iter().max().map_or(State::Candidate, |it| State::Outranked(*it));
     }
+
     match node.known_leader() {
         _ if node.is_acting_leader() => State::Leader,
         _ if node.is_electing() && node.is_electing_or_announcing() => State::Candidate,

@@ -21,6 +21,7 @@ pub fn draw(sheet: &mut Sheet, layout: &Layout, facts: &Facts) {
     if facts.job.is_none() {
         sheet.keyed(Key("election", 0), |sheet| draw_election(sheet, layout, facts));
     }
+
     sheet.keyed(Key("cuts", 0), |sheet| draw_cut_links(sheet, layout));
     sheet.keyed(Key("orders", 0), |sheet| draw_leader_arrows(sheet, layout, facts));
     sheet.part(&["nodes"], layout.members, |sheet| {
@@ -36,6 +37,7 @@ fn draw_leader_count(sheet: &mut Sheet, facts: &Facts) {
         1 => (tr!("1 leader").into(), Tone::Special),
         count => (trn!(count, "{count} leader", "{count} leaders"), Tone::Bad),
     };
+
     let head = xywh(8.0, 7.0, sheet.area().width() - 12.0, sheet.pick(49.0, 26.0, 26.0));
     let count = sheet.write(head, Place::Left, &[boxes::figure(title, tone)]);
     if facts.leader_count() != 1 {
@@ -67,6 +69,7 @@ fn draw_camps(sheet: &mut Sheet, layout: &Layout, facts: &Facts) {
         let area = layout.cell(camp[0].id).union(&layout.cell(camp[camp.len() - 1].id));
         sheet.panel(area.inset(1.0), camp[0].camp.map_or(Tone::Quiet, |it| camp_tone(facts, it)));
     }
+
     let ids: Vec<_> = layout.order.iter().map(|it| it.0).collect();
     for (index, pair) in layout.order.windows(2).enumerate() {
         if pair[0].1.zip(pair[1].1).is_some_and(|(one, other)| one != other) {
@@ -77,6 +80,7 @@ fn draw_camps(sheet: &mut Sheet, layout: &Layout, facts: &Facts) {
             } else {
                 [cell.at(1.0, 0.0), cell.at(1.0, 1.0)]
             };
+
             let width = sheet.pick(7.0, 3.0, 3.0);
             let rift = zigzag(layout.across(ends[0], -3.0 * width), ends[1], width);
             sheet.path(&rift, stroke(Paint::Ground, width * 3.0));
@@ -129,6 +133,7 @@ fn draw_election(sheet: &mut Sheet, layout: &Layout, facts: &Facts) {
     } else {
         (Tone::Quiet, Paint::Wire)
     };
+
     let shows_all = layout.count <= MAX_MEMBERS_WITH_ALL_ARCS;
     for &(from, to, was_reachable) in facts.asked.iter().filter(|it| shows_all || it.0 == lowest) {
         let path = layout.election_arc(from, to);
@@ -148,12 +153,14 @@ fn draw_election(sheet: &mut Sheet, layout: &Layout, facts: &Facts) {
             );
         }
     }
+
     let has_won_unheard = |it: &&MemberFacts| {
         let mut asked = facts.asked.iter().filter(|(from, ..)| *from == it.id).peekable();
         it.camp == Some(it.id)
             && asked.peek().is_some()
             && asked.all(|(_, to, reached)| !reached && sheet.condition(*to) != Condition::Paused)
     };
+
     let mut winners = facts.members.iter().filter(has_won_unheard);
     let text = match winners.next().filter(|_| winners.next().is_none()) {
         _ if facts.is_electing => tr!("Election: each candidate asks “Anyone higher?”").into(),
@@ -162,6 +169,7 @@ fn draw_election(sheet: &mut Sheet, layout: &Layout, facts: &Facts) {
         }
         None => tr!("Last election: candidates asked “Anyone higher?”").into(),
     };
+
     sheet.write(sheet.area().inset(6.0), Place::Bottom, &[boxes::label(text, tone)]);
 }
 
@@ -172,16 +180,19 @@ fn draw_leader_arrows(sheet: &mut Sheet, layout: &Layout, facts: &Facts) {
         else {
             continue;
         };
+
         let path = layout.leader_arc(leader, member.id);
         let colours = palette(camp_tone(facts, leader));
         if member.camp.is_none() {
             sheet.link((leader, member.id), &path, Brush::RESERVED);
             continue;
         }
+
         let brush = stroke(colours.line, sheet.pick(3.0, 2.0, 2.0));
         let (tip, direction) = point_along(&path, 1.0);
         sheet.link((leader, member.id), &path, brush);
         sheet.chevron(tip, direction, brush);
+
         // The label is above the leader's outermost arc, where no message of that leader passes.
         if !sheet.is_upright()
             && facts.members.iter().find(|it| it.camp == member.camp) == Some(member)
@@ -225,6 +236,7 @@ fn draw_member(sheet: &mut Sheet, layout: &Layout, member: &MemberFacts, facts: 
     let (title, note, tone) = caption(member, facts);
     let (centre, radius) = layout.disc(id);
     let area = layout.caption(id);
+
     let is_leader = member.state == State::Leader;
     sheet.node(id, Rect::around(centre, radius), |sheet| {
         let has_crown = is_leader && radius > 21.0;
@@ -235,6 +247,7 @@ fn draw_member(sheet: &mut Sheet, layout: &Layout, member: &MemberFacts, facts: 
             if is_leader || tone == Tone::Doubt { tone } else { Tone::Plain },
             if has_crown { "" } else { &name },
         );
+
         if has_crown {
             sheet.glyph(
                 centre.moved(0.0, -0.38 * radius),
@@ -245,17 +258,20 @@ fn draw_member(sheet: &mut Sheet, layout: &Layout, member: &MemberFacts, facts: 
             let [_, lower] = Rect::around(centre, 0.6 * radius).rows([1, 1], 0.0);
             sheet.write(lower, Place::Centre, &[boxes::figure(&name, tone).paint(Paint::OnBlue)]);
         }
+
         let title = if member.state == State::Down { tr!("{id} down") } else { title.into() };
         let texts = [
             boxes::title(title, tone),
             boxes::note(&note, if tone == Tone::Plain { Tone::Quiet } else { tone }),
         ];
+
         let fits = sheet.width_of(&texts[1]) <= area.width() - 8.0;
         sheet.write(
             area.inset(2.0),
             sheet.pick(Place::Top, Place::Top, Place::Centre),
             &texts[..=usize::from(fits)],
         );
+
         let is_suspected = facts.job.is_some() && !sheet.scene().suspected_by(id).is_empty();
         if member.is_failing || is_suspected {
             let sign = if member.is_failing { Sign::Wrong } else { Sign::Seen };

@@ -39,6 +39,7 @@ impl Customer {
             self.results_used += 1;
             fire!(cx, UseResult, piece);
         }
+
         cx.save(Durable::Customer(*self));
     }
 }

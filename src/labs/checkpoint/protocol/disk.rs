@@ -126,6 +126,7 @@ impl Disk {
                 disk.contents[index].blocks[block] = None;
             }
         }
+
         disk.unsynced_directory_changes.truncate((outcome >> unsynced.len()) as usize);
         disk.sync_directory();
         disk.contents
@@ -161,6 +162,7 @@ impl Disk {
                 DirectoryChange::Remove(name) => names.retain(|(other, _)| *other != name),
             }
         }
+
         names.sort_unstable();
         names
     }
@@ -198,6 +200,7 @@ mod tests {
         let mut disk = Disk::default();
         disk.create(NEW_FILE);
         disk.append(NEW_FILE, BLOCK);
+
         // The directory entry and the block survive independently, which gives four outcomes. The two outcomes in which
         // the directory entry is lost both look like an empty disk.
         assert_eq!(disk.power_failure_outcome_count(), 4);

@@ -32,6 +32,7 @@ fn worker_view(worker: &Worker) -> NodeView {
         }
         Some(process) => (msg!("working"), process.pieces_done.into()),
     };
+
     NodeView {
         role,
         look: Look::Server,
@@ -68,5 +69,6 @@ pub fn panels(node: &Node) -> Vec<Panel> {
         };
         vec![name.to_string().into(), state.into()]
     });
+
     vec![Panel::Table { title: "Files", columns: vec!["file", "contents"], rows: rows.collect() }]
 }

@@ -10,6 +10,7 @@ use super::writer::{LoadedCheckpoint, ProgramVersion};
 pub fn load_unchecked(disk: &Disk, version: ProgramVersion) -> LoadResult {
     let files = disk.files();
     let Some((name, blocks)) = files.last() else { return LoadResult::NoCheckpoint };
+
     let parts: Option<Vec<_>> = blocks.iter().copied().collect();
     match parts.as_deref() {
         Some([first, middle, last]) => {

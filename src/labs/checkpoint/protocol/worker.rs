@@ -138,6 +138,7 @@ impl Worker {
                 Machine { disk, ..machine }
             }
         };
+
         let mut worker =
             Worker { machine, process: None, last_event: WorkerEvent::Other, failure_draws: 0 };
         worker.persist_machine(cx);
@@ -171,22 +172,26 @@ impl Worker {
                 return;
             }
         };
+
         let LoadedCheckpoint { number, pieces_done: mut done } = found;
         match number {
             0 => fire!(cx, BeginAnew),
             _ => fire!(cx, Restore, number, done),
         }
+
         if cx.config().has_log() && self.machine.last_logged_piece > done {
             let logged = self.machine.last_logged_piece;
             fire!(cx, ReplayLog, last = logged, first = done + 1);
             done = logged;
         }
+
         self.last_event = WorkerEvent::Restored { pieces_done: done, has_mixed_blocks: mixed };
         self.process = Some(Process {
             pieces_done: done,
             version: self.machine.version,
             ..Process::default()
         });
+
         self.resume_work(cx.config().piece, cx);
         cx.set_timer(Timer::Save, exactly(cx.config().interval));
         self.schedule_failure(cx);
@@ -245,6 +250,7 @@ impl Worker {
         self.last_event = WorkerEvent::Other;
         let process = self.process.as_mut().expect("the timer is set only while the process runs");
         process.pieces_done += 1;
+
         let done = process.pieces_done;
         self.resume_work(cx.config().piece, cx);
         if cx.config().has_log() {
@@ -254,6 +260,7 @@ impl Worker {
         } else {
             fire!(cx, Work, piece = done);
         }
+
         cx.send(CUSTOMER, Msg::Result(done));
     }
 
@@ -266,17 +273,20 @@ impl Worker {
         else {
             return fire!(cx, NotRunning::Busy);
         };
+
         let mut writing = PendingCheckpoint::new(number, process.pieces_done, process.version);
         if cx.config().has(Flaw::InPlace) {
             writing.name = FileName::Checkpoint(0);
         }
         process.pending_checkpoint = Some(writing);
         process.piece_time_left = process.piece_due_at.since(cx.now());
+
         let done = process.pieces_done;
         cx.cancel_timer(Timer::Save);
         if !cx.config().is_printed() {
             cx.cancel_timer(Timer::Work);
         }
+
         fire!(cx, BeginCheckpoint, number, done);
         cx.set_timer(Timer::Step, exactly(cx.config().step_duration()));
     }
@@ -305,16 +315,19 @@ impl Worker {
             .pending_checkpoint
             .as_mut()
             .expect("the timer is set only while a checkpoint is written");
+
         if printed {
             // The course's code does not copy the state first, so the state keeps changing while the checkpoint is
             // written.
             writing.pieces_done = process.pieces_done;
         }
+
         if printed && self.machine.state_contains_set && writing.steps_done == 2 {
             let PendingCheckpoint { name, .. } = *writing;
             fire!(cx, CannotDump, name);
             return self.kill_process(cx);
         }
+
         let step = writing.perform_next_step(steps, keep, &mut self.machine.disk);
         let PendingCheckpoint { number, pieces_done: done, steps_done: taken, .. } = *writing;
         let total = steps.len();
@@ -328,10 +341,12 @@ impl Worker {
                 fire!(cx, WriteStep::DeleteOldCheckpoints, taken, total, number)
             }
         }
+
         if taken == total {
             process.pending_checkpoint = None;
             let left = process.piece_time_left;
             self.last_event = WorkerEvent::Saved { number, pieces_done: done };
+
             let files = self.machine.disk.files();
             let usable = files
                 .iter()
@@ -339,12 +354,14 @@ impl Worker {
                 .count();
             fire!(cx, EndCheckpoint, usable);
             cx.set_timer(Timer::Save, exactly(cx.config().interval));
+
             if !printed {
                 self.resume_work(left, cx);
             }
         } else {
             cx.set_timer(Timer::Step, exactly(cx.config().step_duration()));
         }
+
         self.persist_machine(cx);
     }
 

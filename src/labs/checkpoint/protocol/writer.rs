@@ -117,6 +117,7 @@ impl PendingCheckpoint {
                 names[..old].iter().for_each(|&name| disk.remove(name));
             }
         }
+
         self.steps_done += 1;
         step
     }
@@ -173,14 +174,17 @@ mod tests {
             OLD_CHECKPOINT.pieces_done,
             ProgramVersion::Pieces,
         );
+
         SAFE_WRITE_STEPS
             .iter()
             .for_each(|_| _ = writing.perform_next_step(SAFE_WRITE_STEPS, 1, &mut disk));
+
         let mut writing = PendingCheckpoint::new(
             NEW_CHECKPOINT.number,
             NEW_CHECKPOINT.pieces_done,
             ProgramVersion::Tenths,
         );
+
         let mut found = Vec::new();
         for _ in steps {
             writing.perform_next_step(steps, keep, &mut disk);

@@ -60,6 +60,7 @@ pub fn check_snapshot_total(world: &World<Node>, id: NodeId) -> Result<(), Broke
         }
         Some(BranchEvent::Other) | None => return Ok(()),
     };
+
     // A branch's part may be missing because its disk was wiped. The total cannot be checked then.
     let Some(snapshots) = local_snapshots(world, snapshot_id) else { return Ok(()) };
     let found = snapshot_total(&snapshots);
@@ -67,6 +68,7 @@ pub fn check_snapshot_total(world: &World<Node>, id: NodeId) -> Result<(), Broke
     if found == total {
         return Ok(());
     }
+
     let why = tr!("snapshot {snapshot_id} contains ${found}, but the bank should have ${total}");
     Err(Broken { invariant: "money-kept", why })
 }

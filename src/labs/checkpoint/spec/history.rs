@@ -76,6 +76,7 @@ impl History {
         if world.last().node != Some(WORKER) {
             return;
         }
+
         let process = live_worker(world).and_then(|worker| worker.process);
         let done = process.map(|it| it.pieces_done);
         match (std::mem::replace(&mut self.pieces_done, done), done) {
@@ -89,6 +90,7 @@ impl History {
             }
             _ => {}
         }
+
         let activity = match (world.condition(WORKER), process) {
             (Some(Condition::Down), _) => Activity::Unpowered,
             (_, None) => Activity::Restarting,
@@ -100,6 +102,7 @@ impl History {
             (_, Some(it)) if it.pieces_done < most => Activity::Repeating,
             _ => Activity::Working,
         };
+
         let follows_checkpoint = world.fired().any(|rule| rule == Rule::EndCheckpoint);
         self.current.last_piece = self.current.last_piece.max(done.unwrap_or(0)).max(1);
         if activity != self.current.activity || follows_checkpoint {
@@ -119,6 +122,7 @@ impl History {
             self.last_received = index.map(|index| results.remove(index).1);
             self.is_losing_results = false;
         }
+
         self.is_losing_results |=
             world.last().happening == StepKind::Undelivered && self.pieces_done > Some(delivered);
         for (flight, msg) in world.last_sent() {
@@ -128,6 +132,7 @@ impl History {
                 self.undeliverable_results += u64::from(is_lost && *piece > delivered);
             }
         }
+
         results.drain(..results.len().saturating_sub(RESULTS_MAX));
     }
 }

@@ -113,9 +113,11 @@ impl Spec<Node> for CheckpointSpec {
         let Some(done) = pieces_done(world) else {
             return Some(phrase!("the worker's process is not running"));
         };
+
         if done < self.max_pieces_done {
             return Some(phrase!("lost work must be repeated"));
         }
+
         (!world.reaches(WORKER, CUSTOMER)
             && self.history.is_losing_results
             && done > self.newest_delivered_piece)
@@ -137,6 +139,7 @@ impl Spec<Node> for CheckpointSpec {
         if world.last().node != Some(CUSTOMER) {
             return;
         }
+
         let is_new = customer.newest_piece > self.newest_delivered_piece;
         if is_new {
             self.skipped_results += customer.newest_piece - self.newest_delivered_piece - 1;
@@ -151,6 +154,7 @@ impl Spec<Node> for CheckpointSpec {
                 )
             });
         }
+
         if is_new || world.last().happening == StepKind::Start {
             // Writing a checkpoint delays a result, which is normal, so the deadline allows for it.
             let config = world.config();
@@ -165,6 +169,7 @@ impl Spec<Node> for CheckpointSpec {
         let is_closed =
             |id: &&NodeId| lost.contains(id) || world.condition(**id) == Some(Condition::Paused);
         let failing = branches.iter().filter(is_closed).count();
+
         let total = branches.len();
         Service {
             users: "branches",
@@ -247,6 +252,7 @@ impl Spec<Node> for CheckpointSpec {
             let cut = first.map_or(0, |branch| branch.durable.last_complete_snapshot);
             return vec![metric(msg!("cuts that are complete"), "", cut)];
         }
+
         vec![
             metric(msg!("pieces done again"), "", self.pieces_repeated),
             metric(msg!("time lost"), "%", 100 - self.useful_time_percent(world)),
@@ -261,6 +267,7 @@ impl Spec<Node> for CheckpointSpec {
         if config.failures == Span::ZERO {
             return Vec::new();
         }
+
         let seconds = |span: Span| span.0 / 1_000_000;
         let best = seconds(config.optimal_interval()).max(1);
         // Sample from a tenth of the optimal interval to ten times the optimal interval. Each sampled interval is 25 %
@@ -270,6 +277,7 @@ impl Spec<Node> for CheckpointSpec {
         let points = intervals
             .take_while(|interval| *interval <= 10 * best)
             .map(|interval| (interval, config.expected_total_time_loss(Span::from_secs(interval))));
+
         vec![Panel::Curve {
             title: "Time lost, by checkpoint interval",
             across: ("checkpoint interval", Scale::whole("s")),
@@ -306,6 +314,7 @@ impl CheckpointSpec {
             );
             self.max_pieces_done = self.max_pieces_done.max(done);
         }
+
         match worker.last_event {
             WorkerEvent::Other => Ok(()),
             WorkerEvent::Saved { number, pieces_done: done } => {
@@ -375,6 +384,7 @@ fn check_results_used_once(world: &World<Node>) -> Result<(), Broken> {
     else {
         return Ok(());
     };
+
     if used <= newest {
         Ok(())
     } else {

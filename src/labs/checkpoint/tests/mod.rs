@@ -73,19 +73,23 @@ fn optimal_interval_is_190s_for_5s_checkpoints_and_hourly_failures() {
 /// Returns, for each of many runs, the first snapshot's total minus the bank's true total.
 fn snapshot_discrepancies(variant: &str) -> Vec<i64> {
     let mut errors = Vec::new();
+
     for seed in 0..60 {
         let branches = 3 + seed % 3;
         let params = format!(
             "system=bank branches={branches} interval_s=8 transfer_ms=50 latency_ms_min=1 latency_ms_max=100"
         );
         let mut run = start_with(seed, variant, &params);
+
         // Delay the link from b1 to b3, so that money from b2 can overtake b1's marker.
         let slow = LinkSettings::reliable(Latency::Constant(Span::from_ms(300)));
         run.apply(&Input::Link(INITIATOR, NodeId::new('b', 3), slow)).unwrap();
         run_until_second(&mut run, 15);
+
         let cut =
             audit::live_branch(run.world(), INITIATOR).unwrap().durable.last_complete_snapshot;
         assert_eq!(cut, 1, "seed {seed}: the first snapshot takes too long");
+
         let shares = audit::local_snapshots(run.world(), cut).unwrap();
         errors.push(
             audit::snapshot_total(&shares) as i64 - audit::expected_bank_total(run.world()) as i64,

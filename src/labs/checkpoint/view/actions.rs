@@ -11,11 +11,13 @@ pub fn for_worker(world: &World<Node>) -> Vec<SuggestedAction> {
     let Some(worker) = live_worker(world) else {
         return vec![SuggestedAction::new(tr!("Restore the power"), vec![Input::Restart(WORKER)])];
     };
+
     let cut = vec![Input::Crash(WORKER)];
     let paused = world.condition(WORKER) == Some(Condition::Paused);
     if paused {
         return vec![SuggestedAction::new(tr!("Resume the worker"), vec![Input::Resume(WORKER)])];
     }
+
     match worker.process {
         None => vec![SuggestedAction::new(tr!("Cut the power"), cut)],
         Some(process) if process.pending_checkpoint.is_some() => {
@@ -44,6 +46,7 @@ pub fn for_bank(world: &World<Node>) -> Vec<SuggestedAction> {
         tr!("Take a snapshot of all branches"),
         vec![Input::Command(bank::INITIATOR, "save".into())],
     );
+
     match down {
         Some(id) => vec![SuggestedAction::new(
             tr!("Restart branch {number}", number = id.number()),

@@ -43,6 +43,7 @@ impl Branch {
             Some(Durable::Branch(disk)) => Some(disk.epoch),
             _ => None,
         };
+
         let is_behind = epoch(node).is_some() && epoch(node) < epoch(INITIATOR);
         let status = match world.condition(node) {
             Some(Condition::Down) => (tr!("Crashed"), Tone::Bad),
@@ -52,12 +53,14 @@ impl Branch {
             _ if is_recording => (tr!("Saving"), Tone::Doubt),
             _ => (tr!("state of a bank branch" => "Open"), Tone::Quiet),
         };
+
         let share = match world.durable(node) {
             Some(Durable::Branch(disk)) if snapshot > 0 => {
                 disk.snapshots.iter().find(|it| it.id == snapshot)
             }
             _ => None,
         };
+
         let saved = share.map(|it| (it.balance, it.total() - it.balance));
         Branch { node, balance: live.map(|it| it.balance), status, is_behind, saved }
     }
@@ -72,6 +75,7 @@ impl Branch {
             Tone::Doubt if card.width() > 150.0 => (tr!("Waits for markers"), Tone::Doubt),
             _ => self.status,
         };
+
         let style = sheet.title_style(Tone::Plain).centred().fit(card.width() - 4.0);
         sheet.caption(at, &LAB.node_name(self.node), style, status);
         let (size, top) = sheet.pick((44.0, 16.0), (22.0, 8.0), (22.0, 10.0));
@@ -83,6 +87,7 @@ impl Branch {
             sheet.text(amount, text, bold(size * 0.7, Paint::BadInk).centred());
             return;
         };
+
         sheet.text(amount, &format!("${balance}"), bold(size, Paint::Ink).centred());
         let count = (balance / COIN_VALUE) as usize;
         let grid = tray.grid_for(slots);
@@ -99,15 +104,18 @@ impl Branch {
         let file = xywh(card.centre().x - width / 2.0, panel.top + 10.0, width, height);
         let path = [card.at(0.5, 1.0).moved(0.0, 6.0), file.at(0.5, 0.0).moved(0.0, -4.0)];
         sheet.path(&path, Brush::RESERVED);
+
         let Some((balance, transit)) = self.saved else {
             return draw_paper(sheet, file, Brush::RESERVED);
         };
+
         draw_paper(sheet, file, fill(Paint::Surface).edge(Paint::Blue, 1.8));
         let note = match transit {
             0 => String::new(),
             _ if width > 110.0 => tr!("+${transit} in transit"),
             _ => format!("+${transit}"),
         };
+
         if sheet.is_revealed() {
             let style = bold(sheet.pick(32.0, 18.0, 18.0), Paint::Blue).centred();
             let at = file.at(0.5, if transit == 0 { 0.62 } else { 0.47 });
@@ -126,6 +134,7 @@ impl BankFacts {
         let branches = world.roster().all('b').iter().map(|id| Branch::new(world, *id, snapshot));
         let branches: Vec<Branch> = branches.collect();
         let held = branches.iter().filter_map(|it| it.balance).sum();
+
         let expected_total = audit::expected_bank_total(world);
         BankFacts {
             branches,
@@ -162,6 +171,7 @@ impl BankFacts {
                 if balances + transit == expected_total { Tone::Good } else { Tone::Bad },
             ),
         };
+
         let at = panel.at(0.5, 1.0).moved(0.0, sheet.pick(-40.0, -28.0, -32.0));
         let style = bold(sheet.pick(32.0, 17.0, 18.0), palette(tone).text).centred();
         sheet.caption(at, &title, style, (&note, Tone::Quiet));
@@ -175,6 +185,7 @@ impl Subject for BankFacts {
             (xywh(4.0, 66.0, 632.0, 120.0), xywh(4.0, 204.0, 632.0, 112.0), 10.0),
             (xywh(4.0, 104.0, 350.0, 176.0), xywh(4.0, 304.0, 350.0, 138.0), 5.0),
         );
+
         let count = self.branches.len();
         let richest = self.branches.iter().filter_map(|it| it.balance).max().unwrap_or(0);
         let slots = (richest / COIN_VALUE).max(1).next_multiple_of(20) as usize;
@@ -183,6 +194,7 @@ impl Subject for BankFacts {
             let at = xy(row.right - 2.0, 18.0);
             sheet.text(at, &tr!("${amount} in no branch"), sheet.note_style(Tone::Quiet).right());
         }
+
         let card = |index| row.cell(index, (count, 1), gap);
         sheet.part(&["snapshot"], panel, |sheet| {
             sheet.panel(panel, Tone::Plain);
@@ -191,6 +203,7 @@ impl Subject for BankFacts {
                 branch.draw_file(sheet, card(index), panel);
             }
         });
+
         for (index, branch) in self.branches.iter().enumerate() {
             sheet.node(branch.node, card(index), |sheet| branch.draw(sheet, card(index), slots));
             for (other, peer) in self.branches.iter().enumerate().skip(index + 1) {

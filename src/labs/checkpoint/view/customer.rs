@@ -35,6 +35,7 @@ impl Delivery {
                 && !spec.history.is_losing_results
                 && world.reaches(WORKER, CUSTOMER)
                 && !requests.are_outcomes_outdated();
+
         match (world.condition(CUSTOMER), requests.service().failed) {
             (Some(Condition::Down), _) => Delivery::Crashed,
             (Some(Condition::Paused), _) => Delivery::Paused,
@@ -54,6 +55,7 @@ pub fn status(facts: &Facts) -> (String, Tone, Option<Sign>) {
         }
         next => tr!("Waits for result {next}"),
     };
+
     match facts.delivery {
         Delivery::Flowing => (tr!("Gets new results").into(), Tone::Good, Some(Sign::Right)),
         Delivery::Waiting => (waits(), Tone::Doubt, None),
@@ -73,6 +75,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
             sheet.pick(card.offset(24.0, 37.0), card.offset(20.0, 23.0), card.offset(20.0, 23.0));
         let role = sheet.pick(tr!("The customer"), tr!("Customer"), "");
         sheet.caption(at, "Anna", sheet.title_style(Tone::Plain), (role, Tone::Quiet));
+
         let at = sheet.pick(card.at(0.5, 0.29), card.at(0.5, 0.3), card.at(0.25, 0.42));
         sheet.person(at, sheet.pick(76.0, 46.0, 52.0), Paint::Ink, sign);
         let style = bold(sheet.pick(17.0, 13.0, 13.0), palette(tone).text).centred();
@@ -83,16 +86,19 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
         );
         draw_envelopes(sheet, facts, card);
     });
+
     let path = sheet.pick(
         [xy(1106.0, 284.0), xy(1169.0, 284.0)],
         [xy(507.0, 188.0), xy(527.0, 188.0)],
         [xy(296.0, 214.0), xy(296.0, 233.0)],
     );
+
     let paint = match facts.phase.activity {
         _ if matches!(facts.delivery, Delivery::Flowing | Delivery::Missed) => Paint::Blue,
         Activity::Repeating if facts.is_connected => Paint::DoubtLine,
         _ => return sheet.link((WORKER, CUSTOMER), &path, Brush::RESERVED),
     };
+
     let brush = stroke(paint, sheet.pick(4.0, 2.4, 2.4));
     sheet.link((WORKER, CUSTOMER), &path, brush);
     sheet.chevron(path[1], point_along(&path, 1.0).1, brush);
@@ -110,11 +116,13 @@ fn draw_envelopes(sheet: &mut Sheet, facts: &Facts, card: Rect) {
     } else {
         (fill(Paint::PaleBlue).edge(Paint::Blue, 1.8), Paint::Blue, Paint::Blue)
     };
+
     let count = if is_duplicate { facts.duplicates } else { facts.newest_result };
     for depth in (0..count.clamp(1, 3)).rev() {
         let shift = depth as f64 * width * 0.077;
         sheet.rect(front.moved(shift, -shift), width * 0.09, brush);
     }
+
     sheet.path(
         &[front.at(0.06, 0.08), front.at(0.5, 0.44), front.at(0.94, 0.08)],
         stroke(edge, 1.8),
@@ -126,6 +134,7 @@ fn draw_envelopes(sheet: &mut Sheet, facts: &Facts, card: Rect) {
             bold(width / 4.0, ink).centred().fit(width - 8.0),
         );
     }
+
     let (title, note, tone) = match facts.duplicates {
         _ if facts.missed > 0 && !is_duplicate => {
             let count = facts.missed;
@@ -142,6 +151,7 @@ fn draw_envelopes(sheet: &mut Sheet, facts: &Facts, card: Rect) {
             Tone::Doubt,
         ),
     };
+
     let style =
         bold(sheet.pick(20.0, 13.0, 13.0), palette(tone).text).centred().fit(card.width() - 8.0);
     let at = card.at(0.5, sheet.pick(0.872, 0.915, 0.91));

@@ -35,6 +35,7 @@ pub fn newest_files(disk: &Disk, config: &Config, is_saving: bool) -> Vec<File> 
     if matches!(found.first(), Some((FileName::Temporary, _))) {
         found.rotate_left(1);
     }
+
     let newest = found.last().map(|(name, _)| *name);
     // The course's code loads the newest file even if it is incomplete.
     let loaded =
@@ -51,6 +52,7 @@ pub fn newest_files(disk: &Disk, config: &Config, is_saving: bool) -> Vec<File> 
             (Some(file), _) => File::Other(file.pieces_done),
         }
     };
+
     found[found.len().saturating_sub(FILES_SHOWN_MAX)..].iter().map(file).collect()
 }
 
@@ -67,6 +69,7 @@ pub fn status(facts: &Facts) -> Option<(String, Tone)> {
         Some(_) if facts.files.len() > 1 => (tr!("Checkpoints"), Tone::Quiet),
         Some(_) => return None,
     };
+
     Some((text.into(), tone))
 }
 
@@ -76,11 +79,13 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     let (top, height, margin) =
         sheet.pick((100.0, 170.0, 10.0), (60.0, 86.0, 4.0), (44.0, 70.0, 8.0));
     let height = if status.is_none() { height + 20.0 } else { height };
+
     let width = if facts.files.len() > 1 {
         drum.width() - 2.0 * margin
     } else {
         sheet.pick(140.0, 84.0, 84.0)
     };
+
     let shelf = xywh(drum.centre().x - width / 2.0, drum.top + top, width, height);
     sheet.part(&["disk"], drum, |sheet| {
         sheet.drum(drum, Tone::Plain);
@@ -90,6 +95,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
             if facts.files.is_empty() {
                 draw_paper(sheet, shelf, Brush::RESERVED);
             }
+
             for (index, file) in facts.files.iter().enumerate() {
                 let cell = shelf.cell(index, (facts.files.len(), 1), margin * 0.7);
                 let height = cell.height().min(cell.width() * 1.8);
@@ -100,22 +106,26 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
                 );
             }
         });
+
         if let Some((note, tone)) = status {
             let at = shelf.at(0.5, 1.0).moved(0.0, sheet.pick(28.0, 18.0, 18.0));
             sheet.text(at, &note, sheet.note_style(tone).centred());
         }
     });
+
     let (near, far) = sheet.pick(
         (xy(218.0, 168.0), xy(322.0, 168.0)),
         (xy(124.0, 44.0), xy(144.0, 44.0)),
         (xy(84.0, 233.0), xy(84.0, 215.0)),
     );
+
     let (path, label) = match facts.phase.activity {
         activity if facts.is_saving && activity != Activity::Paused => ([far, near], tr!("Saving")),
         _ if facts.is_restored() => ([near, far], tr!("Restored")),
         _ => return sheet.path(&[near, far], Brush::RESERVED),
     };
     sheet.arrow(&path, stroke(Paint::Blue, sheet.pick(4.0, 2.4, 2.4)));
+
     if sheet.is_wide() {
         sheet.text(near.moved(50.0, -16.0), label, bold(16.0, Paint::Blue).centred());
     }
@@ -160,16 +170,19 @@ fn draw_file(sheet: &mut Sheet, file: File, area: Rect) {
             return sheet.sign(area.at(0.5, 0.28), sheet.pick(32.0, 20.0, 20.0), Sign::Wrong);
         }
     };
+
     let paint = palette(tone).line;
     draw_paper(sheet, area, fill(Paint::Surface).edge(paint, 2.0));
     let count = pieces.min(TILES_PER_FILE_MAX) as usize;
     let columns = (count.saturating_sub(1).isqrt() + 1).max(4);
     let tiles: Vec<Rect> =
         (0..count).map(|it| content.cell(it, (columns, columns), side / 48.0)).collect();
+
     sheet.rects(&tiles, side / 34.0, fill(paint));
     if area.width() > 130.0 && !matches!(file, File::Unsynced(_)) {
         sheet.text(area.offset(14.0, 28.0), tr!("Checkpoint"), bold(16.0, palette(tone).text));
     }
+
     let style = bold(sheet.pick(18.0, 13.0, 13.0), Paint::Ink).centred();
     let labels = [trn!(pieces, "1 piece", "{pieces} pieces"), pieces.to_string()];
     if let Some(label) = labels.iter().find(|it| sheet.text_width(it, style) + 4.0 < area.width()) {

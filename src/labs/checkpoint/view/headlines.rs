@@ -35,6 +35,7 @@ impl Recovery {
             self.restored_pieces = pieces_done;
             self.has_found_checkpoint = rule == Rule::Restore;
         }
+
         if let Some(process) = worker.process {
             self.saving_pieces = process.pending_checkpoint.map(|it| it.pieces_done);
         }
@@ -51,10 +52,12 @@ pub fn worker_claim(
         && live_worker(world).and_then(|it| it.process).is_some_and(|it| {
             it.pending_checkpoint.is_some() && it.pieces_done <= spec.newest_delivered_piece
         });
+
     // Behind a cut, the state of the worker is not the only reason why no results arrive.
     if world.is_cut(WORKER, CUSTOMER) && is_up(CUSTOMER) && !is_only_saving {
         return (spec.history.current.activity == Activity::Repeating).then(|| claim!(repeating));
     }
+
     // A stopped customer would get no results from a running worker either.
     if !is_up(CUSTOMER) && spec.history.current.activity.is_down() {
         return None;
@@ -66,10 +69,12 @@ pub fn worker_claim(
             claim!(power_lost)
         });
     }
+
     let worker = live_worker(world)?;
     if !is_up(WORKER) {
         return None;
     }
+
     let is_printed = world.config().is_printed();
     let Some(process) = worker.process else {
         let files = worker.machine.disk.files();
@@ -81,10 +86,12 @@ pub fn worker_claim(
             claim!(process_failed)
         });
     };
+
     if process.pieces_done < spec.max_pieces_done {
         if spec.history.current.activity == Activity::Saving {
             return (is_up(CUSTOMER) && is_only_saving).then(|| claim!(saving_while_behind));
         }
+
         let Recovery { interrupted_pieces, restored_pieces, has_found_checkpoint, .. } =
             spec.recovery;
         let pieces = spec.max_pieces_done - process.pieces_done;
@@ -96,6 +103,7 @@ pub fn worker_claim(
             (true, 1..) => claim!(from_checkpoint, pieces),
             (true, 0) | (false, 1..) => return None,
         };
+
         let gets_only_duplicates = is_up(CUSTOMER)
             && matches!(world.node(CUSTOMER), Some(Node::Customer(it)) if it.newest_piece > process.pieces_done);
         return if gets_only_duplicates {
@@ -106,6 +114,7 @@ pub fn worker_claim(
             process.pending_checkpoint.is_none().then(|| claim!(repeating))
         };
     }
+
     if process.pending_checkpoint.is_some() && !is_printed {
         // A general headline would blame the wait on a fault.
         let is_waiting = requests.waiting(world.now()) > 0 || requests.service().failed;
@@ -115,15 +124,18 @@ pub fn worker_claim(
         let is_too_often = world.config().save > world.config().interval;
         return Some(if is_too_often { claim!(saves_too_often) } else { claim!(saving) });
     }
+
     let is_connected = world.reaches(WORKER, CUSTOMER) && !requests.are_outcomes_outdated();
     let has_just_repeated =
         spec.history.finished.last().is_some_and(|it| it.activity == Activity::Repeating)
             && spec.history.crashed_at >= Some(spec.newest_delivered_piece)
             && spec.newest_delivered_piece + 1 >= process.pieces_done;
+
     let is_served = requests.serves_everybody(world.now());
     if is_connected && has_just_repeated && !is_served {
         return Some(claim!(caught_up));
     }
+
     let is_current = spec.newest_delivered_piece + 1 >= process.pieces_done;
     if is_connected && is_current && spec.skipped_results > 0 {
         return Some(missed_results_claim(spec));
@@ -147,6 +159,7 @@ pub fn bank_claims(world: &World<Node>) -> Vec<Claim> {
     let mut claims = Vec::new();
     let works = branches.iter().all(is_up) && audit::is_operational(world);
     claims.extend(works.then(|| claim!(transferring)));
+
     let snapshot = audit::live_branch(world, bank::INITIATOR)
         .map(|initiator| initiator.durable.last_complete_snapshot)
         .filter(|snapshot| *snapshot > 0);
@@ -160,11 +173,13 @@ pub fn bank_claims(world: &World<Node>) -> Vec<Claim> {
             claim!(snapshot_inconsistent, money, total)
         });
     }
+
     let is_recording = |id: &NodeId| {
         let state = audit::live_branch(world, *id).and_then(|branch| branch.volatile.as_ref());
         state.is_some_and(|state| state.recording.is_some())
     };
     claims.extend((works && branches.iter().any(is_recording)).then(|| claim!(taking_snapshot)));
+
     let lost = audit::branches_without_balance(world);
     let (down, running): (Vec<NodeId>, Vec<NodeId>) =
         lost.iter().partition(|id| world.condition(**id) == Some(Condition::Down));
@@ -172,6 +187,7 @@ pub fn bank_claims(world: &World<Node>) -> Vec<Claim> {
     let running: Vec<NodeId> = running.into_iter().filter(has_started).collect();
     claims.extend((!down.is_empty()).then(|| claim!(branch_crashed, nodes = down)));
     claims.extend((!running.is_empty()).then(|| claim!(awaiting_rollback, nodes = running)));
+
     if audit::is_operational(world) && !works {
         let paused: Vec<NodeId> = branches.iter().copied().filter(|id| !is_up(id)).collect();
         claims.push(claim!(branch_paused, nodes = paused));

@@ -58,6 +58,7 @@ impl Facts {
         let restored = spec.recovery.restored_pieces;
         let mut files = machine
             .map_or(Vec::new(), |it| disk::newest_files(&it.disk, world.config(), is_saving));
+
         let is_unsynced = matches!(files.last(), Some(disk::File::Unsynced(_)));
         if is_saving || is_unsynced && live_worker(world).is_none() {
             // A file has its final name before it is safe from a power failure.
@@ -66,6 +67,7 @@ impl Facts {
                 files.push(disk::File::Growing(crate::protocol::writer::BLOCKS_PER_CHECKPOINT));
             }
         }
+
         let logged = machine.map_or(0, |it| it.last_logged_piece);
         let done = process.map_or(saved.max(logged), |it| it.pieces_done);
         let saved = saved.max(logged).min(done);
@@ -73,6 +75,7 @@ impl Facts {
         let back_to = if process.is_some() { restored } else { saved };
         let crashed_at =
             if done < most || saved <= back_to { spec.history.crashed_at } else { None };
+
         let has_failures = world.config().failures > Span::ZERO;
         Facts {
             saved,

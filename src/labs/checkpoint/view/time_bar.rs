@@ -19,11 +19,13 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, bar: Rect) {
     let (size, icon) = sheet.pick((17.0, 30.0), (13.0, 19.0), (13.0, 19.0));
     let marker_size = sheet.pick(16.0, 13.0, 13.0);
     let baseline = bar.top - icon / 2.0;
+
     let title = match facts.useful_percent.filter(|_| sheet.is_revealed()) {
         Some(percent) => tr!("Useful time in the whole run: {percent} %"),
         None if start.0 > 0 => tr!("The last {time}", time = brief(now.since(start))),
         None => tr!("Where the time went").into(),
     };
+
     let title = sheet.text(xy(bar.left, baseline), &title, sheet.title_style(Tone::Plain));
     // Markers are placed from right to left, so that the newest ones get the room.
     let mut until = now;
@@ -34,12 +36,14 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, bar: Rect) {
         let area = Rect { left, right: (right - 2.0).max(left + 1.0), ..bar };
         let (brush, ink, labels) = appearance(facts, phase, until.since(phase.from));
         sheet.rect(area, icon / 4.0, brush);
+
         let style = bold(size, ink);
         if let Some(label) =
             labels.iter().find(|it| sheet.text_width(it, style) + 8.0 < area.width())
         {
             sheet.text_in(area, label, style);
         }
+
         until = phase.from;
         right = left;
         let is_crash = phase.activity.is_down() && index > 0;
@@ -50,6 +54,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, bar: Rect) {
         {
             continue;
         }
+
         let (label, style) = if is_crash {
             sheet.sign(at, icon, Sign::Fault);
             (tr!("noun on a timeline" => "Crash"), bold(marker_size, Paint::BadInk))
@@ -57,6 +62,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, bar: Rect) {
             sheet.icon(FLAG, xy(at.x - 1.0, bar.top), icon / 30.0, fill(Paint::Ink));
             (tr!("Checkpoint"), bold(marker_size, Paint::Ink))
         };
+
         let width = sheet.text_width(label, style) + icon;
         let before = left - x_of(phases[index.saturating_sub(1)]).max(title.right);
         if is_crash && before > width + 5.0 * icon {
@@ -66,6 +72,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, bar: Rect) {
         }
         free_until = at.x - icon / 2.0;
     }
+
     if bar.right - free_until < 1.0 || bar.right - x_of(&facts.phase) > 4.0 * icon {
         sheet.text_if_free(
             xy(bar.right - 2.0, baseline),
@@ -97,5 +104,6 @@ fn appearance(facts: &Facts, phase: &Phase, duration: Span) -> (Brush, Paint, [S
             (Paint::Doubt, Paint::OnBright, tr!("{time} of work, not saved yet"), tr!("Unsaved"))
         }
     };
+
     (fill(paint), ink, [long, short.into()])
 }

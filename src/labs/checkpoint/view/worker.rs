@@ -66,6 +66,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
         }
         sheet.caption(at, &LAB.node_name(WORKER), sheet.title_style(Tone::Plain), (&note, tone));
     });
+
     if let count @ 2.. = tiles.pieces_per_tile {
         let at = xy(card.right - sheet.pick(24.0, 10.0, 10.0), sheet.pick(64.0, 45.0, 45.0));
         sheet.text(
@@ -74,6 +75,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
             sheet.note_style(Tone::Quiet).right(),
         );
     }
+
     sheet.part(&["pieces"], Rect { right: card.right - 4.0, ..tiles.area }, |sheet| {
         draw_tiles(sheet, facts, &tiles);
         draw_totals(sheet, facts, &tiles, card.right);
@@ -97,6 +99,7 @@ fn draw_tiles(sheet: &mut Sheet, facts: &Facts, tiles: &Tiles) {
             _ if last <= facts.done => (fill(Paint::Doubt), Paint::OnBright),
             _ => (fill(Paint::PaleBad).edge(Paint::Bad, 1.3).dashed(), Paint::BadInk),
         };
+
         sheet.keyed(Key("tile", index - first), |sheet| {
             sheet.rect(area, radius, brush);
             if has_numbers && ink != Paint::None {
@@ -104,6 +107,7 @@ fn draw_tiles(sheet: &mut Sheet, facts: &Facts, tiles: &Tiles) {
             }
         });
     }
+
     if matches!(facts.phase.activity, Activity::Working | Activity::Repeating) {
         sheet.rect(
             tiles.of_piece(facts.done + 1).inset(sheet.pick(-2.0, -1.5, -1.5)),
@@ -123,11 +127,13 @@ fn draw_totals(sheet: &mut Sheet, facts: &Facts, tiles: &Tiles, right: f64) {
     } else {
         tr!("They are safe on the disk")
     };
+
     let middle = if lost > 0 {
         trn!(unsaved, "{unsaved} repeated", "{unsaved} repeated")
     } else {
         trn!(unsaved, "{unsaved} unsaved", "{unsaved} unsaved")
     };
+
     let mut groups = vec![
         (0..saved, trn!(saved, "{saved} saved", "{saved} saved"), origin, Tone::Special),
         (saved..done, middle, tr!("Only in memory"), Tone::Doubt),
@@ -138,9 +144,11 @@ fn draw_totals(sheet: &mut Sheet, facts: &Facts, tiles: &Tiles, right: f64) {
             Tone::Bad,
         ),
     ];
+
     let is_partly_written =
         matches!(facts.files.last(), Some(File::Growing(1..) | File::Unsynced(_)));
     groups.retain(|(pieces, ..)| !pieces.is_empty());
+
     let per_row = tiles.pieces_per_tile * tiles.columns;
     let mut top = 0;
     let pitch = (tiles.area.height() + tiles.gap) / tiles.rows as f64;
@@ -152,15 +160,18 @@ fn draw_totals(sheet: &mut Sheet, facts: &Facts, tiles: &Tiles, right: f64) {
             xy(tiles.area.right + 2.0 * tiles.gap, tiles.area.top + top as f64 * pitch + 1.0);
         let width = sheet.pick(9.0, 4.0, 4.0);
         let height = (bottom - top) as f64 * pitch - tiles.gap - 2.0;
+
         let corners = [(0.0, 0.0), (width, 0.0), (width, height), (0.0, height)];
         if (tiles.first_row + top) * per_row < most {
             sheet.path(&corners.map(|(x, y)| from.moved(x, y)), stroke(palette(*tone).line, 2.0));
         }
+
         let has_note = sheet.is_wide()
             && sheet.is_revealed()
             && (pieces.end <= saved || !is_partly_written)
             && bottom - top > 1
             && pieces.end - pieces.start > 1;
+
         let at = from.moved(2.3 * width, height / 2.0 + if has_note { -14.0 } else { 5.5 });
         let style = sheet
             .title_style(*tone)
@@ -184,6 +195,7 @@ fn draw_crash(sheet: &mut Sheet, facts: &Facts, tiles: &Tiles, card: Rect) {
         path.push(to);
         sheet.arrow(&path, stroke(Paint::Bad, sheet.pick(4.0, 2.4, 2.4)));
     }
+
     sheet.circle(from, sheet.pick(20.0, 12.5, 12.5), fill(Paint::Surface));
     sheet.sign(from, sheet.pick(34.0, 22.0, 22.0), Sign::Fault);
     let note = match back_to {
@@ -191,6 +203,7 @@ fn draw_crash(sheet: &mut Sheet, facts: &Facts, tiles: &Tiles, card: Rect) {
         0 => tr!("It went back to the start").into(),
         _ => tr!("It went back to piece {back_to}"),
     };
+
     let (at, width) =
         sheet.pick((xy(268.0, 372.0), 264.0), (xy(118.0, 218.0), 100.0), (xy(344.0, 27.0), 200.0));
     let style = bold(sheet.pick(18.0, 14.0, 14.0), Paint::BadInk).right().wrap(width);
@@ -201,5 +214,6 @@ fn draw_crash(sheet: &mut Sheet, facts: &Facts, tiles: &Tiles, card: Rect) {
     } else {
         tr!("Crashed at piece {piece}")
     };
+
     sheet.caption(at, &title, style, (&note, Tone::Quiet));
 }

@@ -145,6 +145,7 @@ impl Protocol for Phone {
             Field::new("Lamport clock", u64::from(self.store.lamport)),
             Field::new("vector clock", format!("{:?}", self.store.vector)),
         ];
+
         NodeView {
             role: msg!("phone"),
             look: Look::Server,
@@ -164,6 +165,7 @@ impl Phone {
         let store = &mut self.store;
         store.lamport += 1;
         store.vector[author] += 1;
+
         let number = store.next_number(author);
         let lamport = store.lamport;
         let vector = store.vector;
@@ -175,6 +177,7 @@ impl Phone {
         cx.save(store.clone());
         cx.begin_request();
         cx.broadcast(Msg::Post(post));
+
         if cx.config().order == Order::Wall {
             cx.activate_fault("clock");
         }
@@ -184,6 +187,7 @@ impl Phone {
         if !self.store.insert(post) {
             return fire!(cx, IgnoreDuplicate, number = post.number, author = NAMES[post.author]);
         }
+
         self.store.held.push(post);
         self.show_ready_posts(cx);
         if self.store.held.last() == Some(&post) {
@@ -220,6 +224,7 @@ impl Phone {
         if !cx.config().has(Flaw::IgnoresTimestamps) {
             store.lamport = store.lamport.max(post.lamport) + 1;
         }
+
         store.vector = merged(store.vector, post.vector);
         if cx.config().has(Flaw::CountsReceipts) {
             store.vector[me] += 1;
@@ -227,6 +232,7 @@ impl Phone {
         fire!(cx, Show, lamport = store.lamport, vector = format!("{:?}", store.vector));
         store.shown.push(post);
         cx.save(store.clone());
+
         if post.kind == Kind::Question && me == (post.author + 1) % PHONES {
             self.drafts.push_back((cx.now() + cx.config().reply, post));
             self.schedule_reply(cx);

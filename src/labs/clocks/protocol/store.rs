@@ -30,6 +30,7 @@ impl Store {
         if posts.get(index).is_some_and(|it| it.number == post.number) {
             return false;
         }
+
         posts.insert(index, post);
         while posts.get(*have as usize).is_some_and(|it| it.number == *have + 1) {
             *have += 1;

@@ -71,6 +71,7 @@ impl History {
             );
             return Err(Broken { invariant: "clock-condition", why });
         }
+
         if post.vector != past {
             let why =
                 tr!("a post has the vector {vector:?} instead of {past:?}", vector = post.vector);
@@ -111,11 +112,13 @@ impl History {
                 _ => (world.now(), Fate::Delivered),
             };
         }
+
         for (flight, msg) in world.last_sent() {
             let Msg::Post(post) = msg else { continue };
             let from = phone_index(flight.from);
             let to = phone_index(flight.to);
             let sent_at = flight.sent_at;
+
             let ends_at = flight.arrives_at;
             self.trips.push_front((
                 flight.key(),
@@ -131,6 +134,7 @@ impl History {
                 },
             ));
         }
+
         self.trips.truncate(TRIPS_MAX);
     }
 }

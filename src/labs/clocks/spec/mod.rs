@@ -89,16 +89,19 @@ impl ClocksSpec {
         {
             return Ok(());
         }
+
         // The disk was wiped.
         if store.shown.len() < reader.shown_at.len() {
             *reader = Reader::default();
         }
+
         let mut result = Ok(());
         while let Some(post) = store.shown.get(reader.shown_at.len()) {
             let is_new = post.id == world.last().index;
             if is_new {
                 result = result.and(self.history.write(*post, world.now()));
             }
+
             let past = self.history.read(phone, post);
             self.expectations[phone]
                 .just_shown
@@ -112,9 +115,11 @@ impl ClocksSpec {
                 result = Err(Broken { invariant: "causes-first", why });
             }
         }
+
         self.mistakes[phone] =
             reader.mistake(store, config.order).filter(|_| !is_down(world, phone));
         self.has_misled |= self.mistakes[phone].is_some();
+
         let recent = store.screen(config, RECENT_POSTS).into_iter();
         let pasts: Vec<_> =
             recent.filter_map(|post| Some(self.history.find(post.id)?.past)).collect();
@@ -180,9 +185,11 @@ impl Spec<Phone> for ClocksSpec {
         if self.is_disordered.contains(&true) {
             return Some(phrase!("a post stands above an older one"));
         }
+
         let mut behind =
             (0..PHONES).filter(|it| self.lacks_lost_post(*it) || self.has_missed_posts(*it, world));
         let phone = phone_id(behind.next()?);
+
         // On a slow link, a post counts as lost only when it would have arrived.
         let is_cut = |to| (0..PHONES).any(|from| world.is_cut(phone_id(from), phone_id(to)));
         let is_also_waiting =
@@ -210,6 +217,7 @@ impl Spec<Phone> for ClocksSpec {
             }
             expectations.report(self.mistakes[phone].is_some(), now, log);
         }
+
         self.is_failing =
             std::array::from_fn(|phone| self.expectations[phone].is_failing(now, log));
         log.set_wronged(self.is_failing.iter().filter(|it| **it).count() as u32);

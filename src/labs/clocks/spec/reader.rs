@@ -42,9 +42,11 @@ impl Reader {
         let post = &shown[newest];
         self.shown_at.push(now);
         self.beyond_gap.insert((post.author, past[post.author]));
+
         while self.beyond_gap.remove(&(post.author, self.consecutive[post.author] + 1)) {
             self.consecutive[post.author] += 1;
         }
+
         let pair = if post.is_answer() {
             (0..newest).rfind(|it| post.answers(&shown[*it])).map(|question| (question, newest))
         } else {
@@ -53,10 +55,12 @@ impl Reader {
                 .last()
                 .map(|answer| (newest, answer))
         };
+
         let Some((question, answer)) = pair else {
             self.orphans.extend(post.is_answer().then_some(newest));
             return post.is_answer();
         };
+
         let is_inverted = |order| {
             shown[answer].sort_key(answer, order, config.flaw)
                 < shown[question].sort_key(question, order, config.flaw)
@@ -67,6 +71,7 @@ impl Reader {
             self.inversions[order as usize] =
                 Some((Mistake { answer: shown[answer], question: Some(shown[question]) }, newest));
         }
+
         post.is_answer() && is_inverted(config.order)
     }
 
@@ -130,6 +135,7 @@ impl Expectations {
         if shown.is_empty() && is_misled != self.is_misled && is_misled != was_wrong {
             shown.push((0, is_misled));
         }
+
         self.is_misled = is_misled;
         for (post, is_wrong) in shown {
             if !self.awaits(post) {

@@ -31,6 +31,7 @@ fn random_chat(seed: u64, causal: u64) -> [Vec<Post>; PHONES] {
         .unwrap()
         .setup;
     let plan = Attack { time: Span::from_secs(6), pace: Span::from_ms(200), wipe: false };
+
     let mut run = crate::start(&setup).unwrap();
     for act in attack(&setup, seed, plan)
         .unwrap()
@@ -43,6 +44,7 @@ fn random_chat(seed: u64, causal: u64) -> [Vec<Post>; PHONES] {
         _ = run.apply(&act.input);
         _ = run.apply(&Input::Command(phone_id((mix(act.at.0) % 3) as usize), "ask".into()));
     }
+
     heal_everything(&mut run, &setup);
     let end = run.now() + Span::from_secs(40);
     run_until(&mut run, end);
@@ -81,6 +83,7 @@ fn vectors_match_the_causal_order_and_lamport_clocks_only_respect_it() {
             has_converse_failed |= !is_before && a.lamport < b.lamport;
         }
     }
+
     assert!(has_converse_failed);
 }
 
@@ -135,6 +138,7 @@ fn only_one_pair_of_cuts_keeps_the_answer_held() {
         .into_iter()
         .flat_map(|one| links.map(|other| (one, other)))
         .filter(|(one, other)| one < other);
+
     let is_stuck = |(one, other): &(&str, &str)| {
         !play(&format!(
             "causal=on; 500ms cut {one}; 500ms cut {other}; 1s command n1 ask; 8400ms stop"
@@ -171,6 +175,7 @@ fn the_search_finds_every_bug_and_breaks_the_promise() {
         let target = Target::read(witness.breaks, &LAB).unwrap();
         Search::new(Plan { target, runs: 2_000, ..Plan::new(script.setup) })
     });
+
     let for_promise = Search::for_promise(Setup::new(&LAB, 1), &LAB.promises[0], 2_000);
     for (index, mut search) in for_bugs.chain([for_promise]).map(Result::unwrap).enumerate() {
         while search.advance(100_000) {}

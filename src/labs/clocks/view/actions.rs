@@ -13,6 +13,7 @@ pub fn suggested_actions(world: &World<Phone>) -> Vec<SuggestedAction> {
     let is_shifted = world.node(ben).is_some_and(Phone::has_active_fault);
     let latency = Latency::Constant(Span::from_secs(2).max(Span(world.config().latency.0 * 5)));
     let slow = LinkSettings { latency, ..world.default_link() };
+
     // The story's first press slows the link as well, so the button beside it does something else.
     let actions = [
         (
@@ -25,6 +26,7 @@ pub fn suggested_actions(world: &World<Phone>) -> Vec<SuggestedAction> {
         (is_up(ben) && is_shifted, tr!("Correct Ben's clock"), Input::Command(ben, "mend".into())),
         (is_slowed, tr!("Heal the network"), Input::HealAll),
     ];
+
     let offered = actions.into_iter().filter(|(applies, ..)| *applies);
     offered.map(|(_, label, input)| SuggestedAction::new(label, vec![input])).collect()
 }

@@ -40,10 +40,12 @@ impl<'a> Diagram<'a> {
         let first = focus.and_then(|focus| {
             chat.posts.iter().find(|it| focus.post.answers(&it.post) || it.at + CONTEXT >= focus.at)
         });
+
         let now = sheet.scene().time;
         let start = Time(
             first.map_or(now, |it| it.at).0.saturating_sub(MARGIN.0 * sheet.pick(3, 2, 4) / 2),
         );
+
         // The diagram stands still while nothing happens.
         let events = chat.screens.iter().filter_map(|it| it.shown.first()).map(|(_, at)| *at);
         let latest = chat.trips.iter().map(|trip| trip.ends_at).chain(events).max().unwrap_or(now);
@@ -56,6 +58,7 @@ impl<'a> Diagram<'a> {
             right: area.right - right,
             bottom: area.bottom - bottom,
         };
+
         Diagram { chat, area, lines, is_upright: sheet.is_upright(), start, end, now, focus }
     }
 
@@ -122,12 +125,14 @@ impl<'a> Diagram<'a> {
         {
             self.draw_past_and_future(sheet, focus);
         }
+
         for level in [0.0, 1.0, 2.0] {
             let [start, now, end] =
                 [self.start, self.now, self.end].map(|time| self.place(time, level));
             sheet.arrow(&[start, end], stroke(Paint::Wire, 1.4).dashed());
             sheet.path(&[start, now], stroke(Paint::Line, 1.6));
         }
+
         self.draw_phones(sheet);
         self.trips().for_each(|trip| self.draw_trip(sheet, trip));
         self.draw_events(sheet);
@@ -163,6 +168,7 @@ impl<'a> Diagram<'a> {
             (52.0, 56.0, -30.0, 0.0),
             (80.0, 28.0, 0.0, -18.0),
         );
+
         let cards = [0.0, 1.0, 2.0].map(|level| {
             Rect::from_centre_size(self.place(self.start, level).moved(x, y), width, height)
         });
@@ -173,6 +179,7 @@ impl<'a> Diagram<'a> {
                 cards[phone].at(along, across)
             }
         };
+
         let (x, y) = sheet.pick((-38.0, 0.0), (-20.0, 0.0), (0.0, -22.0));
         let first = side(0, 0.0, 0.5);
         let last = side(2, 0.0, 0.5);
@@ -187,6 +194,7 @@ impl<'a> Diagram<'a> {
             });
             sheet.lane(ends, &path, stroke(if is_altered { Paint::Bad } else { Paint::Wire }, 2.0));
         }
+
         for (phone, card) in cards.into_iter().enumerate() {
             let is_failing = self.chat.screens[phone].is_failing;
             sheet.node(phone_id(phone), card, |sheet| {
@@ -199,6 +207,7 @@ impl<'a> Diagram<'a> {
                         is_failing.then_some(Sign::Wrong),
                     );
                 }
+
                 let at = xy(
                     card.centre().x + sheet.pick(0.0, 2.0, 3.0),
                     card.bottom - sheet.pick(12.0, 7.0, 9.0),
@@ -224,6 +233,7 @@ impl<'a> Diagram<'a> {
             fate if is_remark || fate == Fate::Duplicate => (Paint::Line, 1.2),
             _ => (Paint::Blue, sheet.pick(2.4, 1.6, 1.6)),
         };
+
         let path = self.path_of(trip);
         let brush = stroke(paint, width);
         let tip = path[path.len() - 1];
@@ -252,6 +262,7 @@ impl<'a> Diagram<'a> {
             sheet.circle(wait[0], radius * 1.4, fill(Paint::Doubt));
             sheet.glyph(wait[0], radius * 1.8, Glyph::Pause, Paint::OnBright);
         }
+
         for Written { post, at, .. } in self.posts() {
             let brush = match post.kind {
                 Kind::Question => fill(Paint::Blue),
@@ -260,6 +271,7 @@ impl<'a> Diagram<'a> {
             };
             sheet.circle(self.place(*at, post.author as f64), radius, brush);
         }
+
         for (phone, screen) in self.chat.screens.iter().enumerate() {
             if let Some(at) = screen
                 .mistake

@@ -23,6 +23,7 @@ pub fn claims(spec: &ClocksSpec, world: &World<Phone>, requests: &RequestLog) ->
     let are_all_up = world.nodes().all(|(_, condition, _)| condition == Condition::Up);
     let late = phones_where(|it| spec.is_waiting(it, world));
     let disordered = phones_where(|it| spec.is_disordered[it]);
+
     // A cut link explains missing posts just as well.
     let is_cut = |to| (0..PHONES).any(|from| world.is_cut(phone_id(from), phone_id(to)));
     let behind = phones_where(|it| spec.has_missed_posts(it, world) && !is_cut(it));

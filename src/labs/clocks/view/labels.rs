@@ -34,6 +34,7 @@ impl Room {
             bounds.union(&it.inset(0.1)) == bounds
                 && !self.taken.iter().any(|other| other.overlaps(it))
         };
+
         let covers =
             |it: &Rect, path: &[Point]| path.windows(2).any(|ends| it.is_crossed(ends[0], ends[1]));
         let free = places
@@ -66,6 +67,7 @@ impl Diagram<'_> {
         } else {
             Rect { left: self.lines.left, ..self.area }
         };
+
         let origins = self.posts().map(|it| self.place(it.at, it.post.author as f64));
         let arrivals = self
             .trips()
@@ -77,11 +79,13 @@ impl Diagram<'_> {
         let is_main = |it: &&Written| {
             self.focus.is_some_and(|focus| focus == *it || focus.post.answers(&it.post))
         };
+
         self.posts().filter(is_main).for_each(|it| self.label_post(sheet, room, it));
         self.label_faults(sheet, room);
         if sheet.is_wide() {
             self.label_consequences(sheet, room);
         }
+
         // Upright, a third bubble would hide the arrows.
         let has_dialogue = self.focus.is_some_and(|it| it.post.is_answer());
         self.posts()
@@ -89,6 +93,7 @@ impl Diagram<'_> {
             .filter(|it| !is_main(it))
             .take(sheet.pick(4, 2, if has_dialogue { 0 } else { 2 }))
             .for_each(|it| self.label_post(sheet, room, it));
+
         if sheet.is_wide() {
             self.label_background(sheet, room);
         }
@@ -101,6 +106,7 @@ impl Diagram<'_> {
             Order::Wall => Some(post.time_of_day()),
             Order::Lamport => Some(post.lamport.to_string()),
         };
+
         let highest = post.vector.into_iter().max().unwrap_or(0).to_string();
         let cells = 3.0
             * (sheet.text_width(&highest, bold(text_size(sheet), Paint::Ink))
@@ -112,17 +118,20 @@ impl Diagram<'_> {
         else {
             return;
         };
+
         draw_bubble(
             sheet,
             Rect { right: area.left + width, ..area },
             &post.label(),
             post_colours(post),
         );
+
         let beside = Rect {
             left: area.right - more,
             right: area.right,
             ..area.inset(sheet.pick(4.0, 1.0, 1.0))
         };
+
         match stamp {
             Some(text) => draw_bubble(
                 sheet,
@@ -142,6 +151,7 @@ impl Diagram<'_> {
                 && it.ends_at <= self.now
                 && sheet.condition(phone_id(it.to)) == Condition::Paused
         };
+
         let troubled = self
             .trips()
             // Once another copy has arrived, this one matters only if it explains a mistake.
@@ -157,6 +167,7 @@ impl Diagram<'_> {
                     || is_queued(it)
                     || self.is_slow(it) && self.progress(it) > 0.3
             });
+
         let rank = |it: &&Trip| {
             let screen = &self.chat.screens[it.to];
             let condition = sheet.condition(phone_id(it.to));
@@ -167,6 +178,7 @@ impl Diagram<'_> {
             let urgency = (!screen.is_failing, is_other);
             (is_down, is_settled, is_paused, urgency, !is_question(it.post), it.sent_at)
         };
+
         if let Some(trip) = troubled.min_by_key(rank) {
             let text = match (trip.fate, is_question(trip.post)) {
                 (Fate::Lost, true) => tr!("Question lost"),
@@ -186,10 +198,12 @@ impl Diagram<'_> {
                     sheet.pick(tr!("Post delayed on the way"), tr!("Delayed"), tr!("Delayed"))
                 }
             };
+
             let is_link_note = self.is_slow(trip) && !is_queued(trip);
             let at = self.place_on(trip, if is_link_note { 0.3 } else { self.progress(trip) });
             room.note(sheet, (at, &[0.0, -1.0, 1.0]), text, Tone::Bad);
         }
+
         for (phone, screen) in
             self.chat.screens.iter().enumerate().filter(|(_, it)| it.shift.0 != 0)
         {
@@ -200,6 +214,7 @@ impl Diagram<'_> {
             } else {
                 tr!("{name}'s clock: set ahead {span}")
             };
+
             // Beside an answer that came too early, the note would look like its cause.
             let has_mistake = self.chat.screens.iter().any(|it| it.mistake.is_some());
             let time = match screen.shifted_at.filter(|it| *it > self.start) {
@@ -217,6 +232,7 @@ impl Diagram<'_> {
             let question = screen.mistake.and_then(|it| screen.shown_at(it.question?.id));
             let is_overtaken = question.is_none() || question > answer;
             let held = self.trips().find(|it| it.to == phone && it.fate == Fate::Held);
+
             for (time, text, tone) in [
                 (answer.filter(|_| is_overtaken), tr!("Answer first"), Tone::Bad),
                 (question.filter(|_| is_overtaken), tr!("Question last"), Tone::Special),
@@ -244,6 +260,7 @@ impl Diagram<'_> {
             Order::Wall => tr!("Each post carries the time on its author's phone"),
             Order::Lamport => tr!("Each post carries its Lamport clock"),
         };
+
         let style = sheet.note_style(Tone::Quiet);
         sheet.text(self.lines.offset(0.0, -62.0), stamps, style);
         sheet.text(self.lines.at(1.0, 0.0).moved(-50.0, -62.0), tr!("time"), style.right());
@@ -251,17 +268,21 @@ impl Diagram<'_> {
             &[-42.0, 0.0].map(|x| self.lines.at(1.0, 0.0).moved(x, -67.0)),
             stroke(Paint::Line, 1.4),
         );
+
         let Some(focus) = self.focus else { return };
         if !sheet.is_revealed() {
             return;
         }
+
         let (before, after) = match focus.post.kind {
             Kind::Question => (tr!("Before the question"), tr!("After the question")),
             Kind::Answer(_) => (tr!("Before the answer"), tr!("After the answer")),
             Kind::Remark => (tr!("Before the remark"), tr!("After the remark")),
         };
+
         let level = focus.post.author as f64;
         let rows: &[f64] = if focus.post.author == 2 { &[-0.8] } else { &[0.8, 2.0] };
+
         // The shading ends at the present.
         room.bounds.right = self.place(self.now, level).x;
         for (edge, inwards, text, tone) in

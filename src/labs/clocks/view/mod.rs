@@ -93,11 +93,13 @@ fn visible_rows(posts: &[&Post], mistake: Option<Mistake>) -> Vec<Row> {
         Some((Some(answer), _)) => posts.len().min(answer + SCREEN_ROWS),
         _ => posts.len(),
     };
+
     // An answer whose question has scrolled away would look like a mistake.
     let mut start = end.saturating_sub(SCREEN_ROWS);
     while mistake.is_none() && start > 0 && start + 1 < end && posts[start].is_answer() {
         start += 1;
     }
+
     // An empty row would suggest that the phone has no other posts.
     let omitted = skipped + start;
     let gap = (omitted > 0 && end - start < SCREEN_ROWS).then_some(Row::Gap(omitted));
@@ -116,6 +118,7 @@ impl Screen {
         let mistake = spec.mistakes[phone];
         let config = world.config();
         let mut rows = visible_rows(&store.screen(config, usize::MAX), mistake);
+
         let held = store.held.first().copied();
         if let (Some(post), None) = (held, mistake) {
             rows.drain(..rows.len().saturating_sub(1));
@@ -128,11 +131,13 @@ impl Screen {
                 },
             ]);
         }
+
         let shown = store.shown.iter().rev().zip(spec.readers[phone].shown_at.iter().rev());
         let covered = rows.iter().map(|row| match row {
             Row::Gap(count) => *count,
             _ => usize::from(matches!(row, Row::Shown(_))),
         });
+
         Screen {
             omitted: store.shown.len().saturating_sub(covered.sum()),
             rows,
@@ -174,6 +179,7 @@ impl Chat {
                 posts.extend(spec.history.find(question));
             }
         }
+
         posts.sort_by_key(|it| it.post.id);
         posts.dedup();
         let awaits = |it: usize, post| screens[it].is_waiting && spec.expectations[it].awaits(post);
@@ -229,6 +235,7 @@ impl Subject for Chat {
             Row::Due => translate(DUE_NOTE).into(),
             Row::Counts { needs, has } => tr!("Needs {needs:?}, has {has:?}."),
         };
+
         let contents = |screen: &Screen| {
             if screen.rows.is_empty() {
                 tr!("No posts yet").into()
@@ -236,6 +243,7 @@ impl Subject for Chat {
                 join_sentences(&screen.rows.iter().map(describe).collect::<Vec<_>>())
             }
         };
+
         (0..PHONES)
             .map(|phone| (LAB.node_name(phone_id(phone)), contents(&self.screens[phone])))
             .collect()

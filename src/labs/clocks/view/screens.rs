@@ -65,18 +65,21 @@ impl Screen {
             }
             _ => Tone::Plain,
         };
+
         let title = match tone {
             Tone::Bad if self.mistake.is_none() && self.is_waiting => tr!("{name} is behind"),
             _ => tr!("{name}'s screen"),
         };
         let (padding, header, size) =
             sheet.pick((14.0, 38.0, 22.0), (7.0, 24.0, 15.0), (10.0, 30.0, 18.0));
+
         sheet.card(card, tone);
         sheet.text(
             card.offset(padding + 2.0, header * 0.7),
             &title,
             bold(text_size(sheet), palette(tone).text),
         );
+
         let corner = xy(card.right - padding - size / 2.0, card.top + header * 0.53);
         match tone {
             _ if self.is_failing => sheet.sign(corner, size, Sign::Wrong),
@@ -92,10 +95,12 @@ impl Screen {
             }
             _ => {}
         }
+
         if self.omitted > 0 && sheet.is_wide() && condition != Condition::Down {
             let style = sheet.note_style(Tone::Quiet).right();
             sheet.text_if_free(corner.moved(-size, 6.0), &self.more_posts(self.omitted), style);
         }
+
         let body = Rect { top: card.top + header, ..card.inset(padding) };
         match condition {
             Condition::Down => {
@@ -129,6 +134,7 @@ impl Screen {
                         &post,
                         (fill(Paint::Lit).edge(Paint::DoubtLine, 1.4).dashed(), Paint::DoubtInk),
                     );
+
                     annotate(
                         sheet,
                         Rect { left: bubble.right, ..area },
@@ -159,6 +165,7 @@ impl Screen {
                 },
             }
         }
+
         match misplaced[..] {
             [answer, question] if question.top - answer.bottom < answer.height() => {
                 let [from, to] = [answer, question].map(|it| it.at(1.0, 0.5).moved(5.0, 0.0));
@@ -167,6 +174,7 @@ impl Screen {
                     &bezier_points([from, xy(bend, from.y), xy(bend, to.y), to], 14),
                     stroke(Paint::Bad, 1.6),
                 );
+
                 annotate(
                     sheet,
                     Rect { left: bend - 20.0, right: body.right + 4.0, ..answer },
@@ -211,6 +219,7 @@ fn draw_post(sheet: &mut Sheet, row: Rect, post: &Post, colours: (Brush, Paint))
         NAMES[post.author],
         Tone::Quiet,
     );
+
     let bubble = Rect { left, right: left + width, ..row };
     draw_bubble(sheet, bubble, &post.label(), colours);
     bubble

@@ -101,6 +101,7 @@ impl NodeRole<Node> for Bank {
             self.account.state = State::Precommitted;
             self.save(cx);
         }
+
         match kind {
             Kind::Prepare => {
                 let vote = self.vote(transfer, cx);
@@ -175,6 +176,7 @@ impl Bank {
             plan_guess(cx);
             bank.ask(cx);
         }
+
         await_read(cx);
         bank
     }
@@ -189,6 +191,7 @@ impl Bank {
             fire!(cx, VoteNo::Unavailable, latest, state = state.word());
             return Kind::No;
         }
+
         if self.refuses {
             fire!(cx, VoteNo);
             cx.activate_fault("refuse");
@@ -202,6 +205,7 @@ impl Bank {
             cx.set_timer(Timer::Timeout, exactly(cx.config().timeout));
             return Kind::Yes;
         }
+
         self.finish(transfer, State::Decided(Decision::Abort), cx);
         Kind::No
     }
@@ -215,6 +219,7 @@ impl Bank {
         } else {
             fire!(cx, Ignore, kind, transfer);
         }
+
         if is_commit && from == COORDINATOR {
             cx.send(from, Kind::Ack.about(transfer));
         }
@@ -228,6 +233,7 @@ impl Bank {
         if cx.config().asks_peer() {
             cx.send(BANKS[1 - bank_index(cx.me())], question);
         }
+
         if cx.config().has_three_phases && self.patience == Patience::Asks {
             self.patience = Patience::DecidesAlone;
         }
@@ -240,6 +246,7 @@ impl Bank {
             self.finish(transfer, State::Decided(Decision::Abort), cx);
             return cx.send(from, Kind::Decided(Decision::Abort).about(transfer));
         }
+
         match self.account.state {
             State::Decided(decision) if transfer == self.account.transfer => {
                 fire!(cx, AnswerPeer, transfer);

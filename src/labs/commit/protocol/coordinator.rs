@@ -55,6 +55,7 @@ impl NodeRole<Node> for Coordinator {
     fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
         let Msg { kind, transfer } = msg;
         let phase = if transfer == self.transfer { self.phase } else { Phase::Idle };
+
         match (phase, kind) {
             (_, Kind::Ask(_)) => answer(phase, from, transfer, cx),
             (Phase::Voting, Kind::No) => {
@@ -115,6 +116,7 @@ impl Coordinator {
             replied: [false; 2],
             crashes_after_votes: false,
         };
+
         match record {
             None => new.enter(Phase::Idle, cx),
             Some(COMMIT) => {
@@ -154,12 +156,14 @@ impl Coordinator {
             Phase::Recovering => fire!(cx, DecideCommit::Recovered),
             _ => fire!(cx, DecideCommit, transfer),
         }
+
         self.announce(COMMIT, cx);
     }
 
     fn time_out(&mut self, cx: &mut Cx<'_, Node>) {
         let Some(bank) = self.awaited().next() else { return };
         self.awaited().for_each(|bank| cx.time_out(bank, cx.config().timeout));
+
         match self.phase {
             Phase::Voting => {
                 fire!(cx, DecideAbort::Timeout, bank);
@@ -250,6 +254,7 @@ fn answer(phase: Phase, bank: NodeId, transfer: u64, cx: &mut Cx<'_, Node>) {
         Phase::Announcing(decision, _) => decision,
         Phase::Idle | Phase::Voting => ABORT,
     };
+
     match reply {
         ABORT => fire!(cx, AnswerBank::Presumed, transfer),
         _ => fire!(cx, AnswerBank, transfer, phase = phase.word()),

@@ -109,6 +109,7 @@ impl Protocol for Node {
                     Field::new("transfer", account.transfer),
                     Field::notable("state", account.state.word()),
                 ];
+
                 NodeView {
                     role: msg!("bank"),
                     look: Look::Store,

@@ -63,6 +63,7 @@ impl Model for Node {
             None if account.is_locked() => Mark::Prepared.of(account.transfer),
             None => 0,
         };
+
         for &(_, Msg { kind, transfer }) in sent {
             if kind == Kind::Ack && history & Mark::Committed.of(transfer) == 0 {
                 history |= Mark::Aborted.of(transfer);
@@ -126,10 +127,12 @@ mod tests {
             ];
             marks.iter().find(|(mark, _)| history & mark.of(1) != 0).map_or("working", |it| it.1)
         };
+
         let search = Search::new(system("commit"), Bounds::new(1, 2)).unwrap();
         let reached = search.reachable_histories().unwrap();
         let pairs: BTreeSet<_> = reached.keys().map(|it| (state(it[1]), state(it[2]))).collect();
         assert_eq!(pairs.len(), 12);
+
         for other in ["working", "aborted"] {
             assert!(
                 !pairs.contains(&("committed", other)) && !pairs.contains(&(other, "committed"))
@@ -145,6 +148,7 @@ mod tests {
         for variant in LAB.variants {
             check(&format!("commit peers=off variant={}", variant.name), 1, 1);
         }
+
         check("commit", 1, 0);
         if effort(false, true) {
             check("commit peers=off", 2, 0);

@@ -75,6 +75,7 @@ impl Transfer {
             let sender = bank_index(flight.from);
             let receiver = bank_index(flight.to);
             let part = &mut self.parts[if flight.to == COORDINATOR { sender } else { receiver }];
+
             match (msg.kind, flight.from, flight.to) {
                 (Kind::Decided(_), COORDINATOR, _) => part.is_told = true,
                 (_, COORDINATOR, _) => {}
@@ -93,6 +94,7 @@ impl Transfer {
                 _ => {}
             }
         }
+
         self.observe_decision(world);
         for (index, account) in accounts(world).into_iter().enumerate() {
             let part = &mut self.parts[index];
@@ -103,6 +105,7 @@ impl Transfer {
                 }
             }
         }
+
         // A bank that takes no part in an aborted transfer will never match the other's commit.
         if self.decision == Some(Decision::Abort) && self.has(Decision::Commit) {
             for (part, account) in self.parts.iter_mut().zip(accounts(world)) {
@@ -172,9 +175,11 @@ impl History {
             self.begin(world);
         }
         self.surplus = total_money(world) as i64 - TOTAL as i64;
+
         for transfer in &mut self.transfers {
             let before = *transfer;
             transfer.observe(world);
+
             // The coordinator may crash in the step in which it decides.
             if transfer.number == self.latest && transfer.decision.is_none() {
                 transfer.decision = world.fired().find_map(|rule| match rule {
@@ -183,6 +188,7 @@ impl History {
                     _ => None,
                 });
             }
+
             transfer.is_vote_failed |=
                 transfer.number == self.latest && world.fired().any(|it| it == Rule::DecideAbort);
             transfer.is_vetoed |= transfer.number == self.latest
@@ -190,9 +196,11 @@ impl History {
                 && world.fired().any(|it| it == Rule::DecideAbort);
             self.contradictions +=
                 u64::from(transfer.is_contradictory() && !before.is_contradictory());
+
             if transfer.is_split() && !before.is_split() {
                 self.last_split = Some(*transfer);
             }
+
             self.surplus -= match transfer.outcomes() {
                 [Some(Decision::Commit), None] => change(transfer.number, 0),
                 [None, Some(Decision::Commit)] => change(transfer.number, 1),
@@ -208,6 +216,7 @@ impl History {
         self.transfers.retain(|old| {
             recent.contains(&old.number) || accounts.iter().any(|it| it.transfer == old.number)
         });
+
         // A coordinator that has lost its disk uses old numbers again.
         if self.transfers.iter().all(|it| it.number != number) {
             let paying = accounts[payer(number)];

@@ -120,6 +120,7 @@ impl CommitSpec {
             self.is_transfer_open = true;
             self.is_number_reused = transfer.outcomes() == [Some(Decision::Commit); 2];
         }
+
         if self.is_number_reused {
             // The banks repeat their old votes, and move no money.
             let outcome = world.fired().find_map(|rule| match rule {
@@ -127,6 +128,7 @@ impl CommitSpec {
                 Rule::DecideAbort => Some(Outcome::Refused),
                 _ => None,
             });
+
             if let Some(outcome) = outcome
                 && self.is_transfer_open
             {
@@ -136,21 +138,26 @@ impl CommitSpec {
             }
             return;
         }
+
         let is_committed = transfer.outcomes() == [Some(Decision::Commit); 2];
         if !self.is_transfer_open || !is_committed && !transfer.has(Decision::Abort) {
             return;
         }
+
         self.is_transfer_open = false;
         if transfer.is_contradictory() {
             // It counts as damage instead.
             return log.withdraw(TRANSFER_REQUEST);
         }
+
         self.committed += u64::from(is_committed);
         self.aborted += u64::from(!is_committed);
         let is_refused = !is_committed && !transfer.lacks_funds;
         self.refused_at = is_refused.then(|| world.now());
+
         let harmed = log.history().totals().harmed();
         log.answer(TRANSFER_REQUEST, if is_refused { Outcome::Refused } else { Outcome::Correct });
+
         // The log ignores a refusal while the service is still starting.
         let is_harmed = log.history().totals().harmed() > harmed;
         self.cannot_pay[payer(transfer.number)] = is_harmed;
@@ -203,6 +210,7 @@ impl Spec<Node> for CommitSpec {
         if (before.decision, before.outcomes()) != (after.decision, after.outcomes()) {
             self.decided_at = world.now();
         }
+
         match self.history.last_split {
             Some(split)
                 if !world.config().has_three_phases && split.bank_with(Source::Guess).is_none() =>
@@ -219,6 +227,7 @@ impl Spec<Node> for CommitSpec {
         if let Some(damage) = self.damage() {
             return Some(damage);
         }
+
         Some(match self.banks_in_doubt(world).len() {
             2 => phrase!("both banks are in doubt"),
             1 => phrase!("a bank is in doubt"),
@@ -307,6 +316,7 @@ impl Spec<Node> for CommitSpec {
             Some(Decision::Abort) => "abort",
             None => otherwise,
         };
+
         let belief = || Belief {
             about: "the decision",
             believes: word(own, "unknown").into(),

@@ -119,6 +119,7 @@ fn a_transfer_can_be_played_by_hand() {
         "fire o1 send",
         "deliver COMMIT o1 s2",
     ];
+
     let moves = moves.map(|it| format!("+10ms {it}")).join("; ");
     play(&format!(
         "network=manual; {moves}; 9s expect locked s3; +0ms expect s2 money 70; +0ms set network automatic; +9s expect not failure; +0ms stop"
@@ -134,10 +135,12 @@ fn each_bug_changes_the_total_and_the_search_finds_it() {
             .unwrap()
             .with_variant(variant.name)
             .unwrap();
+
         assert_eq!(run_script(&script, Limits::default()).unwrap().scene().metrics[2].value, total);
         if effort(variant.name != "vote-not-saved", false) {
             continue;
         }
+
         let target = Target::Invariant("all-or-nothing");
         let mut search =
             Search::new(Plan { target, runs: 10_000, ..Plan::new(script.setup) }).unwrap();

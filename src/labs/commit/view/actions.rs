@@ -20,6 +20,7 @@ pub fn suggested_actions(spec: &CommitSpec, world: &World<Node>) -> Vec<Suggeste
     let is_idle = is_up(service) && coordinator(world).is_some_and(|it| it.phase == Phase::Idle);
     let can_guess = is_up(ben) && spec.banks_in_doubt(world).contains(&ben);
     let command = |node: NodeId, text: &str| Input::Command(node, text.into());
+
     let fault = |node: NodeId, text: &str| Input::Fault(node, text.into());
     let actions = [
         (
@@ -45,6 +46,7 @@ pub fn suggested_actions(spec: &CommitSpec, world: &World<Node>) -> Vec<Suggeste
         (is_up(ben) && !is_faulty(ben), tr!("Let Ben's bank refuse"), fault(ben, "refuse")),
         (is_up(ben) && is_faulty(ben), tr!("Let Ben's bank accept again"), command(ben, "mend")),
     ];
+
     let offered = actions.into_iter().filter(|(applies, ..)| *applies).take(3);
     offered.map(|(_, label, input)| SuggestedAction::new(label, vec![input])).collect()
 }

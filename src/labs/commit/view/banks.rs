@@ -23,6 +23,7 @@ pub fn draw(sheet: &mut Sheet, branch: &Branch, card: Rect) {
     } else {
         (xywh(7.0, 70.0, 156.0, 86.0), xywh(7.0, 163.0, 156.0, 28.0))
     };
+
     let [vault, footer] = [vault, footer].map(|it| it.moved(card.left, card.top));
     sheet.node(node, card, |sheet| {
         sheet.card(card, Tone::Plain);
@@ -41,6 +42,7 @@ pub fn draw(sheet: &mut Sheet, branch: &Branch, card: Rect) {
             sheet.text(card.offset(18.0, 26.0), &name, style);
             sheet.text(card.offset(18.0, 55.0), &balance, bold(25.0, Paint::Ink).fit(84.0));
         }
+
         if branch.refuses {
             sheet.badge(card, Sign::Fault);
         }
@@ -76,6 +78,7 @@ fn draw_vault(sheet: &mut Sheet, branch: &Branch, vault: Rect) {
     } else {
         (Brush::RESERVED, Paint::Surface, Paint::Line, "M15-22v-10a15 15 0 0 1 30 0v6")
     };
+
     sheet.rect(vault, 20.0 * scale, frame);
     let lock = vault.at(sheet.pick(0.5, 0.76, 0.76), 0.0).moved(0.0, -2.0);
     sheet.icon(shackle, lock, scale, stroke(ink, 6.0 * scale));
@@ -84,6 +87,7 @@ fn draw_vault(sheet: &mut Sheet, branch: &Branch, vault: Rect) {
         9.0 * scale,
         fill(body).edge(ink, 3.0 * scale),
     );
+
     let keyhole = fill(if is_locked { Paint::OnBright } else { ink });
     sheet.icon("M-2.5 1a6 6 0 1 1 5 0v10h-5z", lock, scale, keyhole);
     draw_coins(
@@ -102,6 +106,7 @@ fn draw_coins(sheet: &mut Sheet, Branch { account, index, .. }: &Branch, area: R
     } else {
         (owned, owned + moving)
     };
+
     let grid = area.grid_for(all.max(10));
     for coin in 0..all {
         let cell = area.cell(coin, grid, sheet.pick(8.0, 3.0, 3.0));
@@ -111,6 +116,7 @@ fn draw_coins(sheet: &mut Sheet, Branch { account, index, .. }: &Branch, area: R
             _ if coin < owned => (fill(Paint::Doubt).edge(Paint::DoubtLine, 1.8), Paint::OnBright),
             _ => (Brush::RESERVED, Paint::None),
         };
+
         sheet.circle(cell.centre(), radius, brush);
         if coin < owned && radius >= sheet.pick(16.0, 11.5, 11.5) {
             sheet.text_in(cell, &COIN.to_string(), bold(radius * 0.72, paint));
@@ -147,6 +153,7 @@ fn outcome_chip(Branch { account, part, is_behind, is_decided, is_wrong, .. }: &
         (Some(Decision::Commit), _) => (tr!("Committed"), Tone::Good, Glyph::Check),
         (Some(Decision::Abort), _) => (tr!("Aborted"), Tone::Plain, Glyph::Cross),
     };
+
     (text, if *is_wrong { Tone::Bad } else { tone }, Some(glyph))
 }
 
@@ -156,6 +163,7 @@ fn draw_footer(sheet: &mut Sheet, branch: &Branch, area: Rect) {
         None if !branch.account.is_locked() => (tr!("No vote"), Tone::Pending, None),
         _ => (tr!("Voted yes"), Tone::Good, Some(Glyph::Check)),
     };
+
     if branch.is_idle {
         draw_chip(sheet, area, (tr!("No open transfer"), Tone::Pending, None));
     } else if sheet.is_wide() && !branch.is_behind {
@@ -179,6 +187,7 @@ fn draw_chip(sheet: &mut Sheet, mut area: Rect, (text, tone, glyph): Chip) {
         radius,
         if is_open { stroke(colours.line, 1.4).dashed() } else { fill(colours.tint) },
     );
+
     if let Some(glyph) = glyph {
         let at = area.at(0.0, 0.5).moved(radius + 8.0, 0.0);
         sheet.circle(at, radius, fill(colours.solid));
@@ -201,14 +210,17 @@ pub fn draw_exchange(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
         let (tip, direction) = point_along(path, 1.0);
         sheet.chevron(tip, direction, brush);
     }
+
     let Some((asker, answer)) = exchange else { return };
     let middles = paths.map(|path| point_along(&path, 0.5).0);
     let mut ends = sheet.scene().messages.iter().map(|it| [it.message.from, it.message.to]);
+
     // Messages in flight have their own labels.
     if ends.all(|it| it.contains(&COORDINATOR)) && !sheet.scene().is_network_manual() {
         sheet.pill(middles[asker.index], Kind::Ask(Stance::Waiting).label(), Tone::Special);
         sheet.outlined_pill(middles[1 - asker.index], answer.label(), Tone::Special);
     }
+
     if asker.part.questions > 1 && !sheet.is_upright() {
         let at = middles[1].moved(0.0, sheet.pick(54.0, 36.0, 0.0));
         let style = sheet.note_style(Tone::Quiet).centred();
@@ -235,6 +247,7 @@ pub fn draw_total(sheet: &mut Sheet, facts: &Facts, at: Point) {
         surplus @ 1.. => (tr!("${surplus} too much"), Tone::Bad),
         surplus => (tr!("${amount} is lost", amount = -surplus), Tone::Bad),
     };
+
     let style = bold(sheet.pick(46.0, 26.0, 14.0), palette(tone).text).centred();
     if !sheet.is_upright() {
         sheet.caption(at, &format!("${total}"), style, (&note, tone))

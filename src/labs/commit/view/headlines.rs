@@ -15,6 +15,7 @@ use crate::spec::{CommitSpec, is_stopped};
 pub fn claims(spec: &CommitSpec, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
     let transfer = spec.history.latest();
     let progress = progress(&transfer, world).filter(|_| !requests.service().failed);
+
     // A later fault would be mistaken for the reason why the transfer ended as it did.
     let is_news =
         !world.ledger().faults().any(|it| it.present && it.introduced().time > spec.decided_at);
@@ -26,6 +27,7 @@ pub fn claims(spec: &CommitSpec, world: &World<Node>, requests: &RequestLog) -> 
         doubt(spec, world),
         wrong_guess(&transfer, world),
     ];
+
     claims.into_iter().flatten().collect()
 }
 
@@ -52,6 +54,7 @@ fn ending(transfer: &Transfer, world: &World<Node>) -> Option<Claim> {
     if transfer.is_contradictory() || transfer.lacks_funds {
         return None;
     }
+
     let is_over = accounts(world).iter().all(|it| !it.is_locked());
     let with = |source| transfer.bank_with(source).filter(|_| is_over).map(|it| BANKS[it]);
     let objector = transfer.parts.iter().position(|it| it.vote == Some(Kind::No));
@@ -88,6 +91,7 @@ fn damage(spec: &CommitSpec) -> Option<Claim> {
     let index = usize::from(split.parts[1].outcome == Some(Decision::Commit));
     let committer = BANKS[index];
     let other = BANKS[1 - index];
+
     let amount = spec.history.surplus.abs();
     match spec.history.surplus {
         0 => None,
@@ -132,6 +136,7 @@ fn wrong_guess(transfer: &Transfer, world: &World<Node>) -> Option<Claim> {
     if transfer.is_split() {
         return None;
     }
+
     let banks = banks_where(|index| {
         let account = accounts(world)[index];
         account.transfer == transfer.number
@@ -165,6 +170,7 @@ pub fn fact(name: &str, spec: &CommitSpec, world: &World<Node>) -> Option<Fact> 
     let transfer = spec.history.latest();
     let split = spec.history.last_split.unwrap_or_default().outcomes();
     let banks = |test: &dyn Fn(usize) -> bool| Fact::from(banks_where(test));
+
     Some(match name {
         "money" => total_money(world).into(),
         "surplus" => spec.history.surplus.into(),

@@ -72,6 +72,7 @@ impl Facts {
         let mut branches = [0, 1].map(|index| Branch::new(index, spec, world, requests));
         let spoiled = spec.history.last_split.unwrap_or(transfer);
         let payee = 1 - payer(spoiled.number);
+
         let is_fine = |index: usize| branches[index].tone() != Tone::Bad;
         if requests.service().failed
             && is_fine(payee)
@@ -81,6 +82,7 @@ impl Facts {
             branches[payee].experience =
                 if is_unpaid { Experience::Unpaid } else { Experience::Wronged };
         }
+
         Facts {
             transfer,
             phase: service.map(|it| it.phase),
@@ -102,10 +104,12 @@ impl Branch {
         } else {
             spec.history.latest()
         };
+
         let is_closed = account.is_locked() || is_stopped(world, BANKS[index]);
         let waiting_reads = customers.waiting[index].len().min(WAITING_MAX);
         let is_overdue = customers.waiting[index].len() > WAITING_MAX;
         let is_failing = requests.service().failed && !requests.serves_client(index);
+
         let is_locked_out = is_overdue && account.is_locked() && !is_stopped(world, BANKS[index]);
         let experience = if is_failing && is_locked_out {
             Experience::LockedOut
@@ -120,12 +124,14 @@ impl Branch {
         } else {
             Experience::New
         };
+
         let part = transfer.parts[index];
         let is_outdated = transfer.decision == Some(Decision::Abort)
             && !transfer.is_contradictory()
             && !transfer.is_vetoed
             && accounts(world).iter().all(|it| !it.is_locked())
             && spec.is_abort_outdated(world);
+
         Branch {
             index,
             account,
@@ -220,6 +226,7 @@ impl Subject for Facts {
             ),
             (tr!("Its disk").into(), self.record.map_or(tr!("No record"), Kind::label).into()),
         ];
+
         for branch @ Branch { index, account, .. } in &self.branches {
             rows.push((
                 LAB.node_name(BANKS[*index]),

@@ -26,6 +26,7 @@ pub fn draw(sheet: &mut Sheet, branch: &Branch, areas: &Areas) {
     let side = branch.index as f64;
     let [card, queue, barrier] =
         [areas.customer, areas.queue, areas.barrier].map(|it| on_side(sheet, it, index));
+
     sheet.part(&["customers"], card.union(&barrier), |sheet| {
         sheet.rect(queue, 4.0, fill(Paint::Sunken));
         sheet.rect(barrier, 6.0, if branch.is_closed { fill(Paint::Ink) } else { Brush::RESERVED });
@@ -38,6 +39,7 @@ pub fn draw(sheet: &mut Sheet, branch: &Branch, areas: &Areas) {
             };
             sheet.clock(at, sheet.pick(12.0, 6.5, 6.5), Paint::DoubtLine);
         }
+
         sheet.card(card, Tone::Plain);
         sheet.person(card.centre(), card.width() * 0.62, Paint::Ink, None);
         let corner = card.at(0.94 - 0.88 * side, 0.02);
@@ -47,11 +49,13 @@ pub fn draw(sheet: &mut Sheet, branch: &Branch, areas: &Areas) {
             (_, Experience::Served) => sheet.sign(corner, size, Sign::Right),
             _ => {}
         }
+
         let at = if sheet.is_upright() {
             card.at(1.2 - 1.4 * side, 0.55)
         } else {
             card.at(side, 1.0).moved(0.0, sheet.pick(34.0, 22.0, 0.0))
         };
+
         let style = sheet.title_style(branch.tone()).anchor([Anchor::Start, Anchor::End][index]);
         sheet.caption(
             at,

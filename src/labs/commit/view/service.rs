@@ -14,6 +14,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     let disc = areas.service;
     let condition = sheet.condition(COORDINATOR);
     (0..2).for_each(|bank| draw_link(sheet, facts, areas, bank));
+
     let cable = disc.at(1.08, 0.5);
     sheet.path(&[cable, cable.moved(areas.disk.left - cable.x, 0.0)], stroke(Paint::Line, 2.0));
     sheet.node(COORDINATOR, disc, |sheet| {
@@ -22,15 +23,18 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
             Condition::Paused => (tr!("Transfer service is paused"), Tone::Bad),
             Condition::Down => (tr!("Transfer service is down"), Tone::Bad),
         };
+
         let at = disc.offset(sheet.pick(-28.0, -16.0, -13.0), sheet.pick(48.0, 22.0, 14.0));
         let style = sheet.title_style(tone).right().wrap(at.x - 4.0);
         let note = if sheet.is_revealed() { activity(facts, condition) } else { "" };
         sheet.caption(at, title, style, (note, Tone::Quiet));
         draw_process(sheet, facts, disc);
+
         if facts.will_crash {
             sheet.sign(disc.at(0.88, 0.12), sheet.pick(28.0, 18.0, 18.0), Sign::Fault);
         }
     });
+
     sheet.part(&["disk"], areas.disk, |sheet| draw_disk(sheet, facts, areas.disk));
 }
 
@@ -72,6 +76,7 @@ fn draw_link(sheet: &mut Sheet, facts: &Facts, areas: &Areas, bank: usize) {
     let end = on_side(sheet, areas.bank, bank).at(0.5, 0.0).moved(0.0, -3.0);
     let path = s_curve(areas.service.at([0.27, 0.73][bank], 0.97), end, true, 20);
     sheet.link((COORDINATOR, BANKS[bank]), &path, stroke(Paint::Wire, 2.4));
+
     let branch = &facts.branches[bank];
     let is_unsent =
         facts.record == Some(COMMIT) && branch.account.is_locked() && !branch.part.is_told;
@@ -93,18 +98,21 @@ fn draw_disk(sheet: &mut Sheet, facts: &Facts, disk: Rect) {
         sheet.drum(disk, Tone::Plain);
         return sheet.sign(disk.at(0.5, 0.62), disk.height() * 0.4, Sign::Unknown);
     }
+
     let (tone, paint) = if facts.record.is_some() {
         (Tone::Special, Paint::Blue)
     } else {
         (Tone::Plain, Paint::Soft)
     };
     sheet.drum(disk, tone);
+
     let face = Rect { top: disk.at(0.0, 0.25).y, ..disk }.inset(sheet.pick(6.0, 1.0, 3.0));
     sheet.text_in(
         face,
         facts.record.map_or(tr!("No record"), Kind::label),
         bold(sheet.pick(23.0, 16.0, 17.0), paint),
     );
+
     let is_secret =
         facts.transfer.parts.iter().all(|it| !it.is_told && it.outcome != facts.transfer.decision);
     let (title, note) = match facts.record {
@@ -116,6 +124,7 @@ fn draw_disk(sheet: &mut Sheet, facts: &Facts, disk: Rect) {
         }
         None => (tr!("Its disk"), tr!("Survives a crash")),
     };
+
     if sheet.is_upright() {
         sheet.text(
             disk.at(0.5, 1.0).moved(0.0, 17.0),

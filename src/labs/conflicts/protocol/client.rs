@@ -39,6 +39,7 @@ impl Client {
                 exactly(Span(interval / 10 + interval * side_of(cx.me()) as u64)),
             );
         }
+
         Client {
             data: cx.config().data,
             pending: None,
@@ -61,6 +62,7 @@ impl Client {
             ),
             Field::new("answer", self.answer.map_or(Value::None, |it| it.to_string().into())),
         ];
+
         NodeView {
             role: msg!("client"),
             look: Look::Client,
@@ -113,6 +115,7 @@ impl NodeRole<Node> for Client {
             fire!(cx, GiveUp);
             return self.finish(None, cx);
         }
+
         cx.set_timer(Timer::Shop, exactly(cx.config().shop + cx.config().shop));
         if self.pending.is_none() {
             let routine = ROUTINES[side_of(cx.me())];

@@ -96,6 +96,7 @@ impl Protocol for Node {
         let Node::Client(client) = self else {
             return Err(tr!("a replica makes no requests; choose c1 or c2").into());
         };
+
         match (client.data, command) {
             (Data::Cart, Command::Buy) => {
                 Err(tr!("this run has no tickets; set `data` to tickets first").into())

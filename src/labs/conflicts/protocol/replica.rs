@@ -48,6 +48,7 @@ impl Replica {
             cx.save(Some(disk.clone()));
             disk
         });
+
         cx.set_timer(Timer::Sync, exactly(cx.config().sync));
         Replica {
             data: cx.config().data,
@@ -70,6 +71,7 @@ impl Replica {
                     .collect()
             }
         };
+
         NodeView { role: msg!("replica"), look: Look::Store, badge: fields[0].name, fields }
     }
 
@@ -83,6 +85,7 @@ impl Replica {
         if number <= *latest {
             return fire!(cx, IgnoreOld::Request, client);
         }
+
         *latest = number;
         let reads_locally = command == Command::Read && cx.config().has(Flaw::ReadsLocally);
         if cx.config().policy == Policy::Refuse && cx.me() != REPLICAS[0] && !reads_locally {
@@ -91,6 +94,7 @@ impl Replica {
             cx.send(REPLICAS[0], Msg::Request(request));
             return cx.set_timer(Timer::Timeout, exactly(FORWARD_TIMEOUT));
         }
+
         let (result, answer) =
             Shop::apply(&self.disk.state.value(), &Call::new(command, cx.config()));
         fire!(cx, Execute, client, command, answer);
@@ -101,14 +105,17 @@ impl Replica {
                 result,
                 (cx.now(), self.disk.identity),
             );
+
             if let State::Stamped((stamp, writer), _) = *self.disk.state
                 && writer != self.disk.identity
             {
                 fire!(cx, KeepLargerStamp::OwnWrite, now = cx.now(), stamp);
             }
+
             self.save(cx);
             self.send_state(cx);
         }
+
         cx.send(from, Msg::Reply { number, answer: Some(answer) });
     }
 
@@ -123,6 +130,7 @@ impl Replica {
             State::Siblings(_) => fire!(cx, KeepSiblings, value),
             State::Crdt(_) => fire!(cx, UniteChanges, value),
         }
+
         if count > versions_before {
             cx.report_detection(tr!("{replica} finds concurrent versions", replica = cx.me()));
         }

@@ -165,6 +165,7 @@ impl Crdt {
             *own = (*own).max(*removed);
         }
         self.additions.combine(&other.additions, u32::max);
+
         match flaw {
             Some(Flaw::AddsCounts) => {
                 self.sales.combine(&other.sales, |a, b| (a + b).min(COUNT_MAX))

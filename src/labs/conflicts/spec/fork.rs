@@ -56,6 +56,7 @@ impl Forks {
         if fork.merged.is_some() {
             return;
         }
+
         if let (Some((request, Answer::Done)), Some(replica)) = (executed(world), world.last().node)
         {
             let client = side_of(request.client);
@@ -64,11 +65,13 @@ impl Forks {
             fork.commands[client].push(request.command);
             fork.counts[client] += 1;
         }
+
         fork.was_split |= is_split(world);
         let is_old = |it: &Fork| {
             it.merged.as_ref().is_some_and(|(at, _)| *at + CONFLICT_NOTICE < world.now())
         };
         self.conflict.take_if(|it| has_diverged || is_old(it) && replicas.damaged_side().is_none());
+
         if replicas.have_converged() {
             fork.merged = Some((world.now(), replicas.now[0].clone()));
             if fork.is_concurrent() || replicas.lost() > self.lost_at_last_merge {

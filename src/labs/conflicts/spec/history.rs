@@ -83,6 +83,7 @@ impl History {
         let Some(entry) = pending.filter(|it| it.operation.op.number == request.number) else {
             return;
         };
+
         let differs =
             |changes: &Changes| Shop::apply(&changes.expected(), &entry.operation.act).1 != answer;
         entry.outcome = match answer {
@@ -92,6 +93,7 @@ impl History {
             _ if differs(&replica.changes.union(&entry.changes)) => Outcome::Degraded,
             _ => Outcome::Correct,
         };
+
         entry.changes = replica.changes.clone();
     }
 
@@ -107,6 +109,7 @@ impl History {
         entry.outcome = result.err().unwrap_or(entry.outcome);
         entry.ended = now;
         self.outcomes[side] = Some(entry.outcome);
+
         if !Shop::only_reads(&entry.operation.act) {
             self.is_change_refused[side] = entry.outcome == Outcome::Refused;
         }
@@ -137,6 +140,7 @@ impl History {
                 .filter(|it| *it != Answer::Done)
                 .map(Answer::label);
             let command = bar.label.clone();
+
             short_labels.push(answer.as_ref().unwrap_or(&command).clone());
             let label =
                 answer.as_ref().map_or(command.clone(), |answer| tr!("{command}: {answer}"));
@@ -155,11 +159,13 @@ impl History {
                 _ => (label, bar.tone),
             };
         }
+
         let is_linearizable = match history.finding {
             Finding::Order(_) => Some(true),
             Finding::Contradiction { .. } => Some(false),
             _ => None,
         };
+
         let is_sequential = match is_linearizable {
             Some(true) => Some(true),
             _ => (all.len() <= SEQUENTIAL_REQUESTS_MAX).then(|| is_sequential(&all)),
@@ -175,6 +181,7 @@ fn is_sequential(all: &[&Operation<Shop>]) -> bool {
         CLIENTS.map(|client| all.iter().filter(|it| it.op.client == client).collect::<Vec<_>>());
     let mut stack = vec![([0, 0], Shop::default())];
     let mut seen = BTreeSet::new();
+
     while let Some((done, shop)) = stack.pop() {
         if done[0] + done[1] == all.len() {
             return true;
@@ -182,6 +189,7 @@ fn is_sequential(all: &[&Operation<Shop>]) -> bool {
         if !seen.insert((done, shop)) {
             continue;
         }
+
         for (side, requests) in own.iter().enumerate() {
             let Some(operation) = requests.get(done[side]) else { continue };
             let mut next = done;

@@ -96,11 +96,13 @@ impl ConflictsSpec {
             let received = &mut self.history.received[side_of(id)];
             *received = replica.disk.latest_requests[side_of(id)].max(*received);
         }
+
         let replica = &self.replicas.now[side_of(id)];
         let data = world.config().data;
         if let Some(execution) = executed(world) {
             self.history.judge(execution, replica, self.oversold(world) > 0);
         }
+
         if self.applies(NOTHING_LOST, world) && replica.is_damaged() {
             let value = replica.value.read(data).label();
             let expected = replica.changes.expected().read(data).label();
@@ -123,6 +125,7 @@ impl ConflictsSpec {
             self.history.end(side, Err(Outcome::Unanswered), now);
             return Ok(());
         };
+
         for rule in world.fired() {
             match (rule, client.answer, client.pending) {
                 (Rule::TakeReply, Some(answer), _) => {
@@ -143,6 +146,7 @@ impl ConflictsSpec {
                 _ => {}
             }
         }
+
         match client.answer.filter(|_| needs_check && self.applies(LINEARIZABLE, world)) {
             Some(answer) if self.history.consistency().is_linearizable == Some(false) => {
                 let why = tr!(
@@ -180,13 +184,16 @@ impl Spec<Node> for ConflictsSpec {
             Some(id) => self.observe_client(id, world),
             None => Ok(()),
         };
+
         let now = world.now();
         self.behind_since =
             [0, 1].map(|side| self.is_behind(side).then(|| self.behind_since[side].unwrap_or(now)));
+
         let is_overdue =
             self.behind_since.iter().flatten().any(|since| *since + world.config().latency < now);
         self.has_diverged = !self.replicas.have_converged()
             && (is_overdue || is_split(world) || self.replicas.have_same_changes());
+
         let is_sending = || world.flights().any(|(_, msg)| matches!(msg, Msg::State { .. }));
         self.has_missed_change =
             self.has_diverged && (self.has_missed_change || is_overdue || !is_sending());
@@ -215,14 +222,17 @@ impl Spec<Node> for ConflictsSpec {
         log.set_damage(lost.into(), || {
             trn!(lost, "1 accepted change was lost", "{lost} accepted changes were lost")
         });
+
         if oversold > 0 && lost == 0 && executed(world).is_some() {
             log.report_damage(tr!("more tickets were sold than exist"));
         }
+
         let Some(id) = world.last().node.filter(|id| !REPLICAS.contains(id)) else { return };
         let side = side_of(id);
         if world.node(id).is_none() {
             return log.withdraw_all(side);
         }
+
         for rule in world.fired() {
             match (rule, self.history.outcomes[side], world.config().contract) {
                 (Rule::SendRequest, ..) => log.send(Request::of(side, TIMEOUT)),

@@ -94,6 +94,7 @@ impl Replicas {
         if let Some(Node::Replica(replica)) = world.node(id) {
             self.record_revision(side, replica, world);
         }
+
         self.now[side] = match disk_of(world, id) {
             Some(Disk { state, revision, .. }) => Snapshot {
                 state: state.clone(),
@@ -102,6 +103,7 @@ impl Replicas {
             },
             None => Snapshot::initial(world.config().policy),
         };
+
         let Snapshot { value, changes, .. } = &self.now[side];
         self.overwritten += (self.wrong_items() & !wrong_before).count_ones();
         self.overwritten = self.overwritten.max(changes.expected().sold.saturating_sub(value.sold));
@@ -159,6 +161,7 @@ impl Replicas {
             }
             _ => return,
         }
+
         if self.revisions[side].last().is_none_or(|(_, last)| **last != changes) {
             self.revisions[side].push((replica.disk.revision, Rc::new(changes)));
         }
@@ -179,6 +182,7 @@ impl Replicas {
                 }
             }
         }
+
         let all = remaining.union(&self.confirmed);
         self.erased = all.counts.total() - remaining.counts.total();
         self.sales = all.expected().sold;

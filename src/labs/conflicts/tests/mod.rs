@@ -116,12 +116,14 @@ fn the_story_can_be_replayed_under_every_policy() {
             session.act_from_text(action).unwrap();
         }
     }
+
     let results = [
         ("change_refused", vec![Milk, Jam]),
         ("removal_lost", vec![Milk, Eggs, Tea, Jam]),
         ("item_returned", vec![Milk, Eggs, Tea, Jam]),
         ("merged_intact", vec![Milk, Tea, Jam]),
     ];
+
     for (policy, (headline, items)) in (0..).zip(results) {
         session.replay_with("policy", policy).unwrap();
         session.seek_time(Time(30_000_000));
@@ -176,6 +178,7 @@ fn the_search_finds_every_seeded_bug() {
         let witness = &variant.witnesses[0];
         let mut setup = witness.script.parse::<Script>().unwrap().setup;
         setup.set_variant(variant.name).unwrap();
+
         let target = Target::read(witness.breaks, &LAB).unwrap();
         let wipe = witness.script.contains(" wipe ");
         let mut search = Search::new(Plan {
@@ -186,6 +189,7 @@ fn the_search_finds_every_seeded_bug() {
             runs: RUNS_MAX,
         })
         .unwrap();
+
         while search.advance(1_000) {
             if search.effort() >= 500_000 {
                 search.stop_exploring();

@@ -17,6 +17,7 @@ pub fn suggested_actions(spec: &ConflictsSpec, world: &World<Node>) -> Vec<Sugge
         let groups = [0, 1].map(|side| vec![REPLICAS[side], CLIENTS[side]]);
         SuggestedAction::new(tr!("Split the network"), vec![Input::Partition(groups.into())])
     };
+
     let repairs = nodes().filter_map(|id| {
         let name = LAB.node_in_sentence(id);
         match world.condition(id).filter(|_| world.now().0 > 0)? {
@@ -29,6 +30,7 @@ pub fn suggested_actions(spec: &ConflictsSpec, world: &World<Node>) -> Vec<Sugge
             Condition::Up => None,
         }
     });
+
     let requests = [1, 0].into_iter().filter_map(|side| next_request(spec, side, world));
     [network].into_iter().chain(repairs).chain(requests).take(3).collect()
 }
@@ -49,6 +51,7 @@ fn next_request(spec: &ConflictsSpec, side: usize, world: &World<Node>) -> Optio
         }
         Data::Cart => (Command::Add(item), tr!("Let {name} add {item}", item = item.label())),
     };
+
     let accepts = world.condition(id)? == Condition::Up
         && world.node(id)?.accepts_command_now(&command).is_ok();
     accepts.then(|| SuggestedAction::new(label, vec![Input::Command(id, command.to_string())]))

@@ -65,6 +65,7 @@ pub fn draw(facts: &Facts, sheet: &mut Sheet) {
         sheet.part(&["shared"], BASE, |sheet| {
             goods::draw(facts, sheet, BASE, Some(&facts.fork.base), None)
         });
+
         let title = sheet.title_style(Tone::Plain).centred();
         sheet.caption(
             BASE.at(0.5, 1.62),
@@ -73,6 +74,7 @@ pub fn draw(facts: &Facts, sheet: &mut Sheet) {
             (tr!("the same on both replicas"), Tone::Quiet),
         );
     }
+
     draw_network(facts, sheet, areas);
     for side in [0, 1] {
         let client = areas.clients[side];
@@ -82,12 +84,14 @@ pub fn draw(facts: &Facts, sheet: &mut Sheet) {
         } else {
             [client.at(1.0, 0.5), replica.at(0.015, 0.5)]
         };
+
         sheet.link((CLIENTS[side], REPLICAS[side]), &path, flow);
         sheet.arrow(
             &svg_path(areas.merges[side]),
             if facts.common.is_some() { flow } else { Brush::RESERVED },
         );
         sheet.node(CLIENTS[side], client, |sheet| draw_client(facts, sheet, client, side));
+
         sheet.node(REPLICAS[side], replica, |sheet| {
             draw_replica_caption(facts, sheet, areas.captions[side], side);
             goods::draw(
@@ -99,6 +103,7 @@ pub fn draw(facts: &Facts, sheet: &mut Sheet) {
             );
         });
     }
+
     sheet.part(&["merged"], areas.merged, |sheet| draw_merged(facts, sheet, areas));
 }
 
@@ -111,6 +116,7 @@ fn draw_network(facts: &Facts, sheet: &mut Sheet, areas: &Areas) {
     } else {
         [first.at(0.5, 1.0), second.at(0.5, 0.0)]
     };
+
     sheet.link((one, other), &path, stroke(Paint::Wire, 3.0));
     let is_cut = |from, to| sheet.scene().is_cut(from, to);
     let is_across = |client, own, far| is_cut(client, own) && !is_cut(client, far);
@@ -122,6 +128,7 @@ fn draw_network(facts: &Facts, sheet: &mut Sheet, areas: &Areas) {
         (false, false) if facts.fork.was_split => true,
         _ => return draw_clock_gap(facts, sheet, from),
     };
+
     sheet.record_rift(&[one, CLIENTS[0]], &[other, CLIENTS[1]]);
     // The line leaves a gap for the link, which marks its own cut.
     let crossing = path[0].towards(path[1], 0.5);
@@ -132,10 +139,12 @@ fn draw_network(facts: &Facts, sheet: &mut Sheet, areas: &Areas) {
             stroke(Paint::Bad, sheet.pick(3.0, 2.2, 2.2)),
         );
     }
+
     let size = sheet.pick(18.0, 13.0, 13.0);
     if is_healed {
         sheet.sign(crossing, size * 1.3, Sign::Right);
     }
+
     if !sheet.is_upright() {
         let label = if is_healed && !sheet.is_wide() {
             tr!("Network split, now healed")
@@ -144,6 +153,7 @@ fn draw_network(facts: &Facts, sheet: &mut Sheet, areas: &Areas) {
         };
         sheet.text(from.moved(-12.0, 5.0), label, bold(size, Paint::BadInk).right());
     }
+
     if is_healed && sheet.is_wide() {
         sheet.text(to.moved(12.0, 5.0), tr!("Healed"), bold(size, Paint::GoodInk));
     }
@@ -169,16 +179,19 @@ fn draw_client(facts: &Facts, sheet: &mut Sheet, area: Rect, side: usize) {
         _ if count > 0 => Tone::Special,
         _ => Tone::Plain,
     };
+
     let colours = palette(tone);
     sheet.rect(area, height / 2.0, fill(colours.solid).edge(colours.line, 1.2));
     let sign = facts.failures[side].map(|_| Sign::Wrong);
     sheet.person(area.offset(height * 0.58, height * 0.48), height * 0.56, colours.on_solid, sign);
+
     let label = Rect { left: area.left + height * 0.95, right: area.right - 2.0, ..area };
     sheet.text_in(
         label,
         &facts.client_label(side),
         bold(sheet.pick(18.0, 13.0, 13.0), colours.on_solid),
     );
+
     let note = match (facts.failures[side], facts.last_commands[side]) {
         _ if sheet.is_upright() || sheet.condition(CLIENTS[side]) != Condition::Up => return,
         (Some(Outcome::Unanswered), Some(it)) => tr!("Request: {command}", command = it.label()),
@@ -187,6 +200,7 @@ fn draw_client(facts: &Facts, sheet: &mut Sheet, area: Rect, side: usize) {
         }
         _ => return,
     };
+
     sheet.text(area.at(0.5, 1.55), &note, sheet.note_style(Tone::Quiet).centred());
 }
 
@@ -196,12 +210,14 @@ fn draw_replica_caption(facts: &Facts, sheet: &mut Sheet, at: Point, side: usize
     let has_names =
         sheet.text_width(&facts.replica_note(side, true), sheet.note_style(Tone::Quiet)) < room;
     let note = facts.replica_note(side, has_names);
+
     let name = match sheet.condition(REPLICAS[side]) {
         _ if facts.shows_past() => tr!("{name} before merge"),
         Condition::Down => tr!("{name}, crashed"),
         Condition::Paused => tr!("{name}, paused"),
         Condition::Up => name,
     };
+
     let style = sheet.title_style(Tone::Plain).fit(room);
     if sheet.is_wide() || sheet.is_upright() {
         sheet.caption(at, &name, sheet.pick(style, style, style.centred()), (&note, Tone::Quiet));
@@ -215,14 +231,17 @@ fn draw_merged(facts: &Facts, sheet: &mut Sheet, areas: &Areas) {
     let area = areas.merged;
     let scene = sheet.scene();
     goods::draw(facts, sheet, area, facts.common.as_ref(), None);
+
     let (result, tone) = facts.result_label(scene.damage.is_some());
     let (title, rule) = facts.merge_caption();
     if sheet.is_revealed() {
         sheet.text(areas.result, &result, sheet.title_style(tone).centred().fit(area.width()));
     }
+
     if scene.service.failed && facts.failures == [None; 2] {
         sheet.sign(area.at(0.96, 0.0), sheet.pick(24.0, 16.0, 16.0), Sign::Wrong);
     }
+
     if !sheet.is_upright() {
         let rule = if sheet.is_wide() && sheet.is_revealed() { rule } else { "" };
         let style = sheet.title_style(Tone::Plain).centred().fit(area.width());

@@ -61,6 +61,7 @@ fn draw_items(sheet: &mut Sheet, area: Rect, shown: &Snapshot, before: Shop) {
     if items.is_empty() {
         return sheet.text_in(area, tr!("shopping cart" => "empty"), sheet.note_style(Tone::Quiet));
     }
+
     let height = area.height() * 0.82;
     let count = items.len() as f64;
     let pitch = (height * 0.94).min((area.width() - height * 0.3) / count);
@@ -75,6 +76,7 @@ fn draw_items(sheet: &mut Sheet, area: Rect, shown: &Snapshot, before: Shop) {
             _ if before.cart.has(item) => (fill(Paint::Sunken), Paint::Ink),
             _ => (fill(Paint::PaleBlue).edge(Paint::Blue, 1.4), Paint::Blue),
         };
+
         sheet.rect(tile, height * 0.16, brush);
         sheet.icon(
             ICONS[item as usize],
@@ -82,6 +84,7 @@ fn draw_items(sheet: &mut Sheet, area: Rect, shown: &Snapshot, before: Shop) {
             (height / 68.0).min(pitch / 48.0),
             stroke(ink, height / 36.0),
         );
+
         sheet.text(tile.at(0.5, 0.88), item.label(), bold(height * 0.2, ink).centred());
         if !is_present {
             sheet.path(&[tile.at(0.16, 0.58), tile.at(0.84, 0.1)], stroke(ink, 2.0));
@@ -94,6 +97,7 @@ fn draw_tickets(sheet: &mut Sheet, area: Rect, shown: &Snapshot, stock: u32) {
     let sales = shown.changes.expected().sold;
     let count = stock.max(sold).max(sales).min(TICKETS_MAX);
     let tray = xywh(area.left + 14.0, area.top + 6.0, area.width() - 28.0, area.height() * 0.52);
+
     let rows = if count > 6 { 2 } else { 1 };
     for index in 0..count {
         let cell = tray.cell(index as usize, ((count as usize).div_ceil(rows), rows), 3.0);
@@ -105,6 +109,7 @@ fn draw_tickets(sheet: &mut Sheet, area: Rect, shown: &Snapshot, stock: u32) {
         };
         sheet.icon(TICKET, cell.centre(), (cell.width() / 43.0).min(cell.height() / 26.0), brush);
     }
+
     let ink = palette(if sold > stock || sold != sales { Tone::Bad } else { Tone::Plain }).text;
     sheet.text(
         area.at(0.5, 0.88),

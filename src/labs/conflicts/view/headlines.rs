@@ -20,6 +20,7 @@ pub fn claims(spec: &ConflictsSpec, world: &World<Node>, requests: &RequestLog) 
         && !spec.has_diverged
         && !requests.service().failed
         && requests.damage().is_none();
+
     let calm = match world.config().data {
         Data::Cart => claim!(sharing_cart),
         Data::Tickets => claim!(sharing_tickets),
@@ -33,6 +34,7 @@ pub fn claims(spec: &ConflictsSpec, world: &World<Node>, requests: &RequestLog) 
         split_claim(spec, world).filter(|_| are_up && is_split(world)),
         (sales > stock).then(|| claim!(oversold, sales, stock)),
     ];
+
     claims.into_iter().flatten().collect()
 }
 
@@ -65,10 +67,12 @@ fn merge_claim(spec: &ConflictsSpec, world: &World<Node>) -> Option<Claim> {
     if spec.history.is_change_refused[1] {
         return Some(claim!(change_refused));
     }
+
     let (_, merged) = spec.forks.conflict.as_ref()?.merged.as_ref()?;
     if merged.is_damaged() || world.config().policy != Policy::Crdt {
         return None;
     }
+
     match merged.changes.survivor() {
         Some(item) => (spec
             .replicas
@@ -89,6 +93,7 @@ fn damage_claim(spec: &ConflictsSpec, world: &World<Node>) -> Option<Claim> {
         let sales = spec.replicas.sales;
         return (counted < sales && sales > 1).then(|| claim!(sales_lost, replica, counted, sales));
     };
+
     let client = snapshot.changes.author(wrong)?;
     let item = wrong.name();
     match (world.config().policy, snapshot.value.cart.has(wrong)) {
@@ -109,6 +114,7 @@ fn split_claim(spec: &ConflictsSpec, world: &World<Node>) -> Option<Claim> {
     if world.config().policy == Policy::Refuse {
         return (spec.history.outcomes[1] == Some(Outcome::Refused)).then(|| claim!(refused));
     }
+
     match spec.history.finished.last().filter(|it| it.outcome == Outcome::Degraded) {
         // These policies answer during a split, so a timeout has another cause.
         _ if spec.history.outcomes.contains(&Some(Outcome::Unanswered)) => None,
@@ -128,11 +134,13 @@ pub fn fact(
     let node = arguments.first().and_then(Fact::node);
     let item = || arguments.get(1)?.text()?.parse::<Item>().ok();
     let value = || Some(disk_of(world, node?).map(|disk| disk.state.value()).unwrap_or_default());
+
     let has_sent = |command| {
         let mut all =
             history.finished.iter().chain(history.pending.iter().flatten()).map(|it| &it.operation);
         all.any(|it| Some(it.op.client) == node && it.act.command == command)
     };
+
     let last_outcome = || {
         history
             .finished
@@ -140,6 +148,7 @@ pub fn fact(
             .rfind(|it| Some(it.operation.op.client) == node)
             .map(|it| it.outcome)
     };
+
     Some(match name {
         "policy" => Policy::WORDS[config.policy as usize].into(),
         "data" => Data::WORDS[config.data as usize].into(),

@@ -18,6 +18,7 @@ pub fn draw(facts: &Facts, sheet: &mut Sheet) {
     if !sheet.is_revealed() {
         history.finding = Finding::Undecided;
     }
+
     if sheet.is_upright() {
         history
             .bars
@@ -25,12 +26,14 @@ pub fn draw(facts: &Facts, sheet: &mut Sheet) {
             .zip(&facts.consistency.short_labels)
             .for_each(|(bar, short)| bar.label.clone_from(short));
     }
+
     sheet.part(&["history"], card, |sheet| {
         sheet.card(card, Tone::Plain);
         let shown =
             sheet.history_with_endings(bars, &history, &CLIENTS, &facts.consistency.endings);
         let total = history.total;
         let note = sheet.note_style(Tone::Quiet);
+
         let excerpt = (shown < total)
             .then(|| trn!(total, "{shown} of {total} requests", "{shown} of {total} requests"));
         if sheet.is_wide() {
@@ -39,11 +42,13 @@ pub fn draw(facts: &Facts, sheet: &mut Sheet) {
                 tr!("What Anna and Ben saw"),
                 bold(16.0, Paint::Ink),
             );
+
             sheet.text(
                 bars.offset(title.width() + 12.0, -10.0),
                 &excerpt.unwrap_or_default(),
                 note,
             );
+
             let hint = match &history.finding {
                 Finding::Order(order) if !order.is_empty() => {
                     tr!("The green dots show an order that explains every answer")
@@ -56,12 +61,14 @@ pub fn draw(facts: &Facts, sheet: &mut Sheet) {
                 }
                 _ => "",
             };
+
             sheet.text(bars.at(1.0, 0.0).moved(0.0, -10.0), hint, note.right());
         } else if let Some(excerpt) = excerpt
             && !sheet.is_upright()
         {
             sheet.text(bars.at(1.0, 1.0).moved(0.0, 17.0), &excerpt, note.right());
         }
+
         if sheet.is_revealed() {
             draw_verdicts(facts, sheet, bars);
         }
@@ -78,12 +85,14 @@ fn draw_verdicts(facts: &Facts, sheet: &mut Sheet, bars: Rect) {
     } else {
         [tr!("Sequential"), tr!("Not sequential"), tr!("Sequential?")]
     };
+
     let has_converged = (facts.has_converged || facts.has_diverged).then_some(facts.has_converged);
     let apart = if facts.replicas[0].value == facts.replicas[1].value {
         tr!("Not in sync")
     } else {
         tr!("Diverged")
     };
+
     let pending = if facts.are_connected { tr!("Copying") } else { tr!("Not in sync") };
     let verdicts = [
         (
@@ -93,12 +102,14 @@ fn draw_verdicts(facts: &Facts, sheet: &mut Sheet, bars: Rect) {
         (facts.consistency.is_sequential, sequential),
         (has_converged, [tr!("Converged"), apart, pending]),
     ];
+
     for (index, (holds, [yes, no, unknown])) in verdicts.into_iter().enumerate() {
         let (label, sign, tone) = match holds {
             Some(true) => (yes, Sign::Right, Tone::Good),
             Some(false) => (no, Sign::Wrong, Tone::Bad),
             None => (unknown, Sign::Unknown, Tone::Quiet),
         };
+
         let (at, size) = if sheet.is_wide() {
             (bars.at(1.0, 0.0).moved(34.0, 37.0 * index as f64 - 3.0), 22.0)
         } else {
@@ -107,6 +118,7 @@ fn draw_verdicts(facts: &Facts, sheet: &mut Sheet, bars: Rect) {
                 14.0,
             )
         };
+
         sheet.sign(at, size, sign);
         sheet.text(
             at.moved(size * 0.72, size * 0.29),

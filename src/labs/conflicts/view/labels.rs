@@ -19,6 +19,7 @@ impl Facts {
         let changed = self.branch(side).value.cart.difference(self.fork.base.value.cart);
         let rank =
             |it: &&Command| (it.item() != wrong, !it.item().is_some_and(|item| changed.has(item)));
+
         match (
             self.failures[side],
             self.fork.commands[side].iter().min_by_key(rank),
@@ -84,6 +85,7 @@ impl Facts {
             .common
             .as_ref()
             .and_then(|it| it.main_wrong_item().map(|item| (item, it.value.cart.has(item))));
+
         let problem = match (&self.common, wrong) {
             _ if sales > stock => tr!("Oversold by {count}", count = sales - stock),
             (None, _) if self.is_half_merged => {
@@ -115,6 +117,7 @@ impl Facts {
             .merged
             .as_ref()
             .is_some_and(|(_, merged)| Some(merged) != self.common.as_ref());
+
         let title = match self.data {
             _ if has_moved_on => tr!("Merged, with later changes"),
             _ if self.fork.merged.is_none() && self.common.is_some() => {
@@ -124,6 +127,7 @@ impl Facts {
             Data::Cart => tr!("Merged cart"),
             Data::Tickets => tr!("Merged count"),
         };
+
         let rule = match (self.policy, self.data) {
             (Policy::Refuse, _) => tr!("Only replica 1 makes changes, and replica 2 copies them"),
             _ if self.tie_winner().is_some() => {
@@ -159,6 +163,7 @@ fn entries(counts: &Counts, has_names: bool) -> String {
             [.., old, new] => format!("…{old}+{new}"),
         }
     };
+
     let [first, second] = [1, 2].map(of_replica);
     let [anna, ben] = CLIENTS.map(|id| LAB.node_name(id));
     if has_names { format!("{anna} {first}, {ben} {second}") } else { format!("{first}, {second}") }

@@ -57,23 +57,27 @@ impl Facts {
     pub fn new(spec: &ConflictsSpec, world: &World<Node>, requests: &RequestLog) -> Facts {
         let config = world.config();
         let mut latest = spec.forks.latest.clone();
+
         // The winner of a merge need not receive the losing value for the replicas to be identical.
         let [one, other] = &spec.replicas.now;
         let complete = spec.replicas.most_complete();
         if latest.merged.is_none() && one.state == other.state {
             latest.merged = complete.map(|it| (Time::ZERO, it.clone()));
         }
+
         let links = [0, 1].map(|side| world.reaches(REPLICAS[side], REPLICAS[1 - side]));
         let is_copying = !spec.has_diverged && links == [true; 2];
         let common =
             latest.merged.as_ref().map(|(_, merged)| merged).or(is_copying.then_some(&latest.base));
         let [first, second] = REPLICAS.map(|id| world.clock(id).unwrap_or_default().0 as i64);
         let is_failing = |side: usize| world.user_states(requests)[side] == UserState::Failed;
+
         // A paused client does not end its overdue request.
         let outcome = |side: usize| match &spec.history.pending[side] {
             Some(it) if it.operation.begun + TIMEOUT <= world.now() => Some(Outcome::Unanswered),
             _ => spec.history.outcomes[side],
         };
+
         let fork = spec.forks.conflict.as_ref().unwrap_or(&latest);
         Facts {
             policy: config.policy,

@@ -176,6 +176,7 @@ pub fn thresholds(
     const EXPONENTIAL_THRESHOLDS: [f64; SETTING_COUNT] = [0.5, 0.7, 0.9, 1.1, 1.3, 1.6, 2.0, 3.0];
     let quarters = |count: u64| Span(interval.0 / 4 * count);
     let step = setting as u64;
+
     Thresholds {
         timeout: quarters(5 + 3 * step),
         margin: quarters(1 + 3 * step),
@@ -359,6 +360,7 @@ impl DetectorEnsemble {
             self.late_ticks = 0;
             return InstanceSet::default();
         }
+
         self.late_ticks += 1;
         let most = self.late_ticks.min(SETTING_COUNT as u64) as usize;
         self.add_suspicions(
@@ -410,12 +412,14 @@ mod tests {
                 max_learned_interval,
             );
         }
+
         for index in 0..DetectorKind::WITH_DEADLINE.len() {
             let deadlines: Vec<Time> = (0..SETTING_COUNT)
                 .map(|it| ensemble.deadline(index, it, interval, max_learned_interval))
                 .collect();
             assert!(deadlines.is_sorted(), "{deadlines:?}");
         }
+
         for kind in DetectorKind::ALL {
             let bounds: Vec<Span> = (0..SETTING_COUNT)
                 .map(|it| max_timeout(kind, it, interval, max_learned_interval))
@@ -436,6 +440,7 @@ mod tests {
                 all |= InstanceSet::bit(kind, setting);
             }
         }
+
         assert_eq!(InstanceSet(all).count() as usize, INSTANCE_COUNT);
     }
 }

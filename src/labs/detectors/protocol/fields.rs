@@ -27,6 +27,7 @@ pub fn node_view(lab_node: &Node) -> NodeView {
                     .map(|it| it.node)
                     .collect()
             };
+
             let judges: u32 =
                 monitor.monitored.iter().map(|it| it.ensemble.suspecting_instances().count()).sum();
             NodeView {
@@ -67,6 +68,7 @@ fn suspicions_panel(monitor: &Monitor) -> Panel {
         row.extend(DetectorKind::ALL.map(|kind| count(kind).into()));
         row
     };
+
     let rows = monitor.monitored.iter().map(row).collect();
     Panel::Table { title: "How many of eight settings suspect the node", columns, rows }
 }

@@ -181,10 +181,12 @@ impl Monitor {
         if is_old {
             return fire!(cx, RefuseOldBeat, beat, from);
         }
+
         watched.newest_heartbeat = Some(beat);
         let interval = cx.config().interval;
         let longest = cx.config().max_learned_interval();
         fire!(cx, HearHeartbeat, from, beat);
+
         let trust = watched.ensemble.record_heartbeat(cx.now(), interval, longest);
         self.report_suspicions(index, InstanceSet::default(), trust, cx);
         self.set_deadline_timer(index, cx);
@@ -199,6 +201,7 @@ impl Monitor {
             Flaw::WatchesOnce,
             deadline = if self.stopped_watching { None } else { deadline }
         );
+
         match deadline {
             Some(next) => {
                 let left = next.since(cx.now()).max(Span::from_us(1));
@@ -213,12 +216,14 @@ impl Monitor {
         let index = self.index_of(node);
         let interval = cx.config().interval;
         let longest = cx.config().max_learned_interval();
+
         let ensemble = &mut self.monitored[index].ensemble;
         if ensemble.awaits_first_heartbeat() {
             ensemble.mark_first_heartbeat_overdue(cx.now(), interval, longest);
             fire!(cx, ExpectFirst, node);
             return self.set_deadline_timer(index, cx);
         }
+
         let due = ensemble.expire_deadlines(cx.now(), interval, longest);
         if due.is_empty() {
             fire!(cx, NotYet::Deadline, node);
@@ -237,6 +242,7 @@ impl Monitor {
             fire!(cx, NotYet::Interval, passed, interval);
             return cx.set_timer(Timer::Tick, exactly(Span(interval.0 - passed.0)));
         }
+
         self.last_tick_at = now;
         fire!(cx, Tick);
         for index in 0..self.monitored.len() {
@@ -248,6 +254,7 @@ impl Monitor {
                 mutations::declare_again(self, index, cx)
             );
         }
+
         cx.set_timer(Timer::Tick, exactly(interval));
     }
 
@@ -263,6 +270,7 @@ impl Monitor {
             fire!(cx, NotYet::Interval, passed, interval);
             return cx.set_timer(Timer::Period, exactly(Span(interval.0 - passed.0)));
         }
+
         for index in 0..self.monitored.len() {
             let is_answered = std::mem::take(&mut self.monitored[index].probe_answered);
             seeded_bug!(
@@ -270,11 +278,13 @@ impl Monitor {
                 Flaw::WatchesOnce,
                 is_answered = is_answered || self.stopped_watching
             );
+
             if !is_answered {
                 let new = self.monitored[index].ensemble.record_unanswered_probe();
                 self.report_suspicions(index, new, InstanceSet::default(), cx);
             }
         }
+
         self.probe_period += 1;
         self.period_started_at = now;
         let period = self.probe_period;
@@ -282,6 +292,7 @@ impl Monitor {
         for watched in &self.monitored {
             cx.send(watched.node, Msg::Ping { period });
         }
+
         cx.set_timer(Timer::Indirect, exactly(Span(interval.0 / 3)));
         cx.set_timer(Timer::Period, exactly(interval));
     }
@@ -296,6 +307,7 @@ impl Monitor {
         if silent.is_empty() {
             return fire!(cx, AllAnswered);
         }
+
         let count = self.monitored.len();
         for target in silent {
             let index = self.index_of(target);
@@ -315,6 +327,7 @@ impl Monitor {
         if period != self.probe_period {
             return fire!(cx, IgnoreAck::OldPeriod, period);
         }
+
         self.monitored[index].probe_answered = true;
         self.monitored[index].last_answered_period = Some(period);
         fire!(cx, HearAck, target);
@@ -378,6 +391,7 @@ impl Monitor {
                 }
             }
         }
+
         if trust.contains(kind, setting) {
             cx.trust(node);
             seeded_bug!(cx.config(), Flaw::WatchesOnce, self.stopped_watching = true);

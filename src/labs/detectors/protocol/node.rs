@@ -46,11 +46,13 @@ impl Protocol for Node {
         if cx.me() == MONITOR {
             return Node::Monitor(Monitor::start(cx));
         }
+
         let me = cx.me();
         let incarnation = next_incarnation(last_incarnation, cx.now());
         cx.save(incarnation);
         fire!(cx, BeginLife, incarnation);
         cx.set_timer(Timer::Beat, faultline_sim::Span::ZERO..cx.config().interval);
+
         Node::Member(Member {
             me,
             last_heartbeat: Beat { incarnation, number: 0 },

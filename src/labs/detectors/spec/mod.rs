@@ -118,6 +118,7 @@ impl Spec<Node> for DetectorsSpec {
             down_since: None,
             is_timing_skewed: false,
         };
+
         let mut pairs = Pairs::new(world, 'm', 'n');
         pairs.asks_others =
             world.config().kind == DetectorKind::Probe && world.config().helpers > 0;
@@ -144,6 +145,7 @@ impl Spec<Node> for DetectorsSpec {
         self.score_new_suspicions(world);
         self.count_messages(world);
         self.traces.iter_mut().for_each(|trace| Trace::observe(trace, world));
+
         let config = world.config();
         let verdict = |state: &Node, of: NodeId| selected_detector_opinion(state, of, config);
         if world.last().node == Some(MONITOR)
@@ -154,16 +156,19 @@ impl Spec<Node> for DetectorsSpec {
             self.last_suspects =
                 world.roster().all('n').iter().copied().filter(is_suspected).collect();
         }
+
         if self.detection_bound.0 != config.setting_index() {
             self.detection_bound = (config.setting_index(), detection_bound(config));
         }
         self.opinions.observe(world, Some(self.detection_bound.1), verdict)?;
+
         // When the setting changes, the detector may change its opinion of a node twice in one step. Skip the
         // comparison of opinion changes with fired rules in that case.
         if world.living().any(|(_, state)| matches!(state, Node::Monitor(it) if it.setting_changed))
         {
             return Ok(());
         }
+
         let fired = |rule| world.fired().filter(|fired| *fired == rule).count();
         self.opinions.check_events(fired(Rule::Suspect), fired(Rule::TrustAgain))
     }
@@ -175,6 +180,7 @@ impl Spec<Node> for DetectorsSpec {
             return has_backlog(world, MONITOR, world.config().interval)
                 .then(|| phrase!("{node} has fallen behind", node = MONITOR));
         };
+
         Some(match opinion {
             (_, node, true) => phrase!("{node} is wrongly suspected ({detector})"),
             (monitor, node, false) if world.is_cut(node, monitor) => {
@@ -193,6 +199,7 @@ impl Spec<Node> for DetectorsSpec {
                 && is_up(**node)
                 && NodeState::of(world, **node, MONITOR) != NodeState::Works
         };
+
         let failing = service.failing + self.last_suspects.iter().filter(stays_out).count() as u32;
         Service { failing, failed: failing > 0, ..service }
     }
@@ -271,6 +278,7 @@ impl Spec<Node> for DetectorsSpec {
             DetectorKind::ALL.map(|it| instance_index(it, world.config().setting_index()));
         let scores = || instances.iter().map(|instance| &self.scores[*instance]);
         let speed = |score: &&DetectorScore| score.mean_detection_time();
+
         Some(match (name, arguments) {
             ("suspicions", [nodes]) => {
                 let Node::Monitor(monitor) = world.node(MONITOR)? else { return None };
@@ -325,6 +333,7 @@ impl DetectorsSpec {
                 !detector_suspects(world, kind, setting, *node) && has_helper(world, *node)
             };
             let false_alarms = score.false_alarms;
+
             let mean_detection_time = score.mean_detection_time();
             view::DetectorResult {
                 kind,
@@ -339,6 +348,7 @@ impl DetectorsSpec {
                 hears_indirectly: kind == DetectorKind::Probe && silent.iter().any(is_reached),
             }
         };
+
         let mut results = DetectorKind::ALL.map(record);
         results.sort_by_key(|it| (it.mean_detection_time.is_none(), it.mean_detection_time));
         results.into()
@@ -349,6 +359,7 @@ impl DetectorsSpec {
         if !matches!(last.happening, StepKind::Disturbed | StepKind::Start) {
             return;
         }
+
         let now = world.now();
         let long = Span(world.config().interval.0.saturating_mul(LONG_OUTAGE_INTERVALS));
         for truth in &mut self.ground_truth {
@@ -360,11 +371,13 @@ impl DetectorsSpec {
             truth.is_timing_skewed = unreachable && truth.is_timing_skewed
                 || NodeState::of(world, truth.node, MONITOR) == NodeState::Slow
                 || NodeState::of(world, MONITOR, MONITOR) != NodeState::Works;
+
             let ended = if !down { truth.down_since } else { None };
             truth.down_since = if down { truth.down_since.or(Some(now)) } else { None };
             if ended.is_none_or(|since| now.since(since) < long) {
                 continue;
             }
+
             self.long_outages_ended += 1;
             // The node's next heartbeat has not arrived yet, so any detector that does not suspect the node now has
             // missed the outage.
@@ -391,10 +404,12 @@ impl DetectorsSpec {
         else {
             return;
         };
+
         let is_suspicion = |rule: Rule| matches!(rule, Rule::Suspect | Rule::OthersSuspect);
         if !world.fired().any(is_suspicion) {
             return;
         }
+
         let now = world.now();
         for (node, new) in &monitor.new_suspicions {
             let truth = self.ground_truth.iter().find(|truth| truth.node == *node);
@@ -405,6 +420,7 @@ impl DetectorsSpec {
             let follows_outage = silence.fault.is_some_and(|(it, _)| {
                 !it.is_running() || it == NodeState::CutOff && silence.lost > 0
             });
+
             let kind = match unreachable {
                 Some(since) => AlarmKind::Detection(now.since(since)),
                 None if silence.fault.is_none() && is_disturbed => AlarmKind::False,
@@ -412,6 +428,7 @@ impl DetectorsSpec {
                 None if follows_outage || world.is_silent(*node, MONITOR) => AlarmKind::Stall,
                 None => AlarmKind::False,
             };
+
             Rc::make_mut(&mut self.traces[usize::from(node.number()) - 1])
                 .add_alarm(now, *new, kind);
             for instance in new.indexes() {
@@ -419,6 +436,7 @@ impl DetectorsSpec {
                 if is_alive {
                     score.last_wrong_suspicion_times[usize::from(node.number()) - 1] = Some(now);
                 }
+
                 match kind {
                     AlarmKind::Detection(_) if truth.is_some_and(|it| it.is_timing_skewed) => {
                         score.detections += 1;

@@ -160,6 +160,7 @@ impl Trace {
             } else if watched.newest_heartbeat != trace.newest {
                 Rc::make_mut(trace).add_received(watched.newest_heartbeat, world);
             }
+
             if trace.answered_period != watched.last_answered_period {
                 let trace = Rc::make_mut(trace);
                 trace.answered_period = watched.last_answered_period;
@@ -167,15 +168,18 @@ impl Trace {
                     trace.current.relayed_at.get_or_insert(now);
                 }
             }
+
             may_have_new_fault |= trace.current.start == now;
             let suspecting = watched.ensemble.suspecting_instances();
             if trace.current.suspecting != suspecting {
                 Rc::make_mut(trace).current.suspecting = suspecting;
             }
         }
+
         if !trace.current.is_monitor_late && !world.is_prompt(MONITOR) {
             Rc::make_mut(trace).current.is_monitor_late = true;
         }
+
         if may_have_new_fault {
             let state = NodeState::of(world, node, MONITOR);
             let is_hidden = state == NodeState::Paused
@@ -184,6 +188,7 @@ impl Trace {
             let replaces = |(old, _)| {
                 old != state && (old == NodeState::Slow || !state.is_running() && !is_hidden)
             };
+
             if state != NodeState::Works && trace.current.fault.is_none_or(replaces) {
                 Rc::make_mut(trace).current.fault = Some((state, now));
             }
@@ -211,12 +216,14 @@ impl Trace {
         let now = world.now();
         let config = world.config();
         self.newest = beat;
+
         let beats =
             self.current.beats[self.current.beats.len().saturating_sub(BEATS_KEPT)..].to_vec();
         let ended = std::mem::replace(
             &mut self.current,
             Silence { start: now, beats, ..Silence::default() },
         );
+
         // A heartbeat from the backlog postpones the detection of a node that has failed meanwhile.
         self.current.is_monitor_late = ended.is_monitor_late && !world.reaches(self.node, MONITOR);
         // The probe detector ignores heartbeats, so no gap between them can fool it.
@@ -224,6 +231,7 @@ impl Trace {
             kind != DetectorKind::Probe && ended.alarm(kind, config.setting_index()).is_some()
         };
         let is_long = is_long(now.since(ended.start), config.interval);
+
         // A lag spans many silences, so a harmless one says nothing about whether it fooled a detector.
         let is_lag = ended.is_monitor_late || matches!(ended.fault, Some((NodeState::Slow, _)));
         // An old heartbeat does not end a pause or a cut.
@@ -241,6 +249,7 @@ impl Trace {
         {
             self.earlier = Some(Silence { end: Some(now), ..ended });
         }
+
         self.add_beat(now, true);
     }
 

@@ -18,6 +18,7 @@ fn results_remain_while_the_monitor_is_stopped() {
             .iter()
             .any(|it| it.key.0.0 == "beats" && matches!(it.ink, MarkShape::Outline(_)))
     };
+
     let before = after("1s crash n1; 3s stop");
     assert!(has_trace(&before));
     for fault in ["crash m1", "pause m1"] {
@@ -100,6 +101,7 @@ fn the_mean_time_leaves_out_detections_that_another_fault_has_shifted() {
     };
     let expected = means("3s crash m1");
     assert!(expected.iter().all(Option::is_some));
+
     for lines in [
         "3s crash m1; 5s restart m1",
         "3s pause m1; 4s crash n2; 6s resume m1",

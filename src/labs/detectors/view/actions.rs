@@ -18,6 +18,7 @@ pub fn suggested_actions(world: &World<Node>) -> Vec<SuggestedAction> {
     if world.condition(node) == Some(Condition::Up) {
         acts.push(SuggestedAction::new(tr!("Kill {node}"), vec![Input::Crash(node)]));
     }
+
     if has_lossy_link(world) {
         acts.push(SuggestedAction::new(tr!("Stop losing heartbeats"), vec![Input::HealAll]));
     } else {
@@ -25,6 +26,7 @@ pub fn suggested_actions(world: &World<Node>) -> Vec<SuggestedAction> {
         let inputs = nodes.iter().map(|node| Input::Link(*node, MONITOR, link)).collect();
         acts.insert(0, SuggestedAction::new(tr!("Lose a fifth of the heartbeats"), inputs));
     }
+
     acts.truncate(3);
     acts
 }

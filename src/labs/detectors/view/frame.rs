@@ -20,6 +20,7 @@ pub fn draw_nodes(sheet: &mut Sheet, facts: &Facts, shown: &Watched, areas: &Are
     let radius = areas.node.width() / 2.0;
     let end = areas.trace.at(0.0, BASELINE);
     let link = [xy(areas.node.right + 3.0, end.y), end];
+
     let brush = stroke(Paint::Blue, sheet.pick(3.0, 2.0, 2.0));
     if shown.state == NodeState::Crashed
         && shown.trace.current.is_crash()
@@ -35,6 +36,7 @@ pub fn draw_nodes(sheet: &mut Sheet, facts: &Facts, shown: &Watched, areas: &Are
         sheet.link((node, MONITOR), &link, brush);
         draw_numbered_node(sheet, node, centre, radius, Tone::Special);
     }
+
     sheet.link_target((node, MONITOR), &[end, areas.trace.at(1.0, BASELINE)]);
     let grid = if facts.nodes.len() > 4 { (4, 2) } else { (3, 1) };
     for (index, other) in facts.nodes.iter().filter(|it| it.trace.node != node).enumerate() {
@@ -50,6 +52,7 @@ pub fn draw_nodes(sheet: &mut Sheet, facts: &Facts, shown: &Watched, areas: &Are
             tone,
         );
     }
+
     if sheet.is_wide() {
         draw_caption(sheet, facts, shown, areas);
     }
@@ -64,12 +67,14 @@ fn draw_caption(sheet: &mut Sheet, facts: &Facts, shown: &Watched, areas: &Areas
     let is_beating = facts.nodes.iter().all(|it| it.state != NodeState::Slow)
         && !shown.trace.earlier.iter().any(|it| matches!(it.fault, Some((NodeState::Slow, _))))
         && facts.nodes.iter().any(|it| matches!(it.state, NodeState::Works | NodeState::CutOff));
+
     let percent = ((100 * lost + sent / 2) / sent.max(1)).max(1);
     let notes = [
         is_beating.then(|| tr!("A heartbeat every {interval}", interval = facts.interval)),
         // Translators: the share of all heartbeats.
         is_lossy.then(|| tr!("Network loss so far: {percent} %")),
     ];
+
     let [beats, loss] = notes.map(|it| boxes::note(it.unwrap_or_default(), Tone::Quiet));
     sheet.write(
         sheet.area().inset(2.0).over(areas.others, 0.0),
@@ -85,12 +90,14 @@ pub fn draw_monitor(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
             left: if facts.monitor == NodeState::Works { 25.0 } else { 31.0 },
             ..areas.headings()
         };
+
         let title =
             sheet.write(head, Place::Left, &[boxes::title(LAB.node_name(MONITOR), Tone::Plain)]);
         if facts.monitor == NodeState::Slow {
             let (state, tone) = facts.monitor.label();
             sheet.write(head.after(title, sheet.gap()), Place::Left, &[boxes::note(state, tone)]);
         }
+
         for row in (0..facts.results.len()).map(|index| areas.row(index)) {
             sheet.path(&[row.at(0.0, 0.0), row.at(1.0, 0.0)], stroke(Paint::Wire, 0.7));
         }
@@ -104,6 +111,7 @@ pub fn draw_stopped_monitor(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
         _ => tr!("The monitor has crashed"),
     };
     sheet.write(areas.trace, Place::Centre, &[boxes::title(title, Tone::Bad)]);
+
     for (index, result) in facts.results.iter().enumerate() {
         let Some(time) = result.mean_detection_time.map(milliseconds) else { continue };
         let line = Rect { left: areas.earlier.left, ..areas.lines(sheet, index)[1] };
@@ -124,13 +132,16 @@ pub fn draw_detectors(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
         Place::Left,
         &[boxes::label(heading, Tone::Plain)],
     );
+
     for (index, result) in facts.results.iter().enumerate() {
         let [line, _] = areas.lines(sheet, index);
         let count = result.false_alarms;
         sheet.write(line, Place::Left, &[boxes::label(result.kind.name(), Tone::Plain)]);
+
         let tone = if count > 0 { Tone::Bad } else { Tone::Good };
         let number = Rect { right: left + sheet.pick(24.0, 54.0, 64.0), ..line };
         sheet.write(number, Place::Right, &[boxes::title(count, tone)]);
+
         let end = number.at(1.0, 0.5);
         match (count, sheet.is_wide()) {
             (0, true) => {
@@ -144,6 +155,7 @@ pub fn draw_detectors(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
                         _ if stands_out => (tr!("Never fooled"), tone),
                         _ => (tr!("false alarms" => "None"), tone),
                     };
+
                 sheet.write(
                     Rect { right: areas.monitor.right, ..line }.after(number, sheet.gap()),
                     Place::Left,
@@ -182,6 +194,7 @@ pub fn draw_methods(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
             &[boxes::label(tr!("How does it decide?"), Tone::Plain)],
         );
     }
+
     for (index, result) in facts.results.iter().enumerate() {
         let method = match result.kind {
             DetectorKind::CountingLoop => tr!("Counts missed heartbeats"),
@@ -191,6 +204,7 @@ pub fn draw_methods(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
             DetectorKind::PhiExponential => tr!("Multiple of the mean gap"),
             DetectorKind::Probe => tr!("Counts unanswered pings"),
         };
+
         sheet.write(
             Rect { left, ..areas.lines(sheet, index)[1] },
             Place::Left,

@@ -30,6 +30,7 @@ pub fn claims(
     if has_backlog(world, MONITOR, world.config().interval) {
         return vec![claim!(monitor_behind)];
     }
+
     let nodes = world.roster().all('n');
     let silent = silent_nodes(world);
     let suspecting = |node: NodeId| suspecting_detector_count(world, node);
@@ -39,11 +40,13 @@ pub fn claims(
         .filter_map(|it| it.last_false_alarm_at)
         .any(|at| world.now().since(at) <= FALSE_ALARM_DISPLAY_TIME);
     let alarms: u64 = results.iter().map(|it| it.false_alarms).sum();
+
     let is_reached_indirectly = |node: NodeId| {
         is_up(node)
             && results.iter().any(|it| it.hears_indirectly)
             && !detector_suspects(world, DetectorKind::Probe, world.config().setting_index(), node)
     };
+
     // Beside a paused or cut-off node, they would seem to mean the present suspicion.
     let are_notable =
         alarms >= NOTABLE_FALSE_ALARMS && silent.iter().all(|it| world.node(*it).is_none());
@@ -100,6 +103,7 @@ fn tradeoff(results: &[DetectorResult]) -> Option<Claim> {
     if fast <= slow || fastest.mean_detection_time? == slowest.mean_detection_time? {
         return None;
     }
+
     Some(if results.is_sorted_by(|one, next| one.false_alarms >= next.false_alarms) {
         claim!(faster_is_less_accurate, fast, slow)
     } else {

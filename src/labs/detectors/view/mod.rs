@@ -95,6 +95,7 @@ impl Facts {
                 monitor.monitored_node(node).filter(|it| it.newest_heartbeat.is_some())?;
             Some(DetectorKind::ALL.map(|kind| watched.ensemble.patience(kind, config)))
         };
+
         let watched = |trace: &Rc<Trace>| Watched {
             trace: trace.clone(),
             state: NodeState::of(world, trace.node, MONITOR),
@@ -106,6 +107,7 @@ impl Facts {
             has_helper: monitor == NodeState::Works && has_helper(world, trace.node),
             patience: patience(trace.node),
         };
+
         Facts {
             results,
             nodes: traces.iter().map(watched).collect(),
@@ -123,6 +125,7 @@ impl Facts {
         let has_ended = silence.end.is_some();
         let is_reached =
             kind == DetectorKind::Probe && node.state == NodeState::CutOff && node.has_helper;
+
         match silence.alarm(kind, self.setting) {
             Some((at, alarm)) if suspects || has_ended => match alarm {
                 // The time since the fault says nothing about a detector that was already waiting, was not running,
@@ -188,6 +191,7 @@ impl Subject for Facts {
         let Some(shown) = sheet.selected_node().and_then(find).or(find(self.featured)) else {
             return;
         };
+
         frame::draw_monitor(sheet, self, areas);
         sheet.part(&["beats"], areas.trace, |sheet| {
             if self.monitor.is_running() {
@@ -196,8 +200,10 @@ impl Subject for Facts {
                 frame::draw_stopped_monitor(sheet, self, areas)
             }
         });
+
         sheet.part(&["detectors"], areas.rows, |sheet| frame::draw_detectors(sheet, self, areas));
         frame::draw_nodes(sheet, self, shown, areas);
+
         // That a crashed node serves nobody is obvious, but the harm of a suspicion is not.
         let crashed = self.nodes.iter().filter(|it| it.state == NodeState::Crashed).count();
         if self.service.failing as usize > crashed || sheet.is_upright() {
@@ -211,6 +217,7 @@ impl Subject for Facts {
             let count = it.suspicions;
             (LAB.node_name(it.trace.node), tr!("{state}. Detectors that suspect it: {count}"))
         };
+
         let detector = |it: &DetectorResult| {
             let count = it.false_alarms;
             let text = match it.mean_detection_time.map(milliseconds) {
@@ -219,6 +226,7 @@ impl Subject for Facts {
             };
             (it.kind.name().into(), text)
         };
+
         self.nodes.iter().map(node).chain(self.results.iter().map(detector)).collect()
     }
 }
@@ -232,6 +240,7 @@ fn featured_node(world: &World<Node>, traces: &[Rc<Trace>]) -> NodeId {
         let trace = traces.iter().find(|it| it.node == *node && count == DetectorKind::ALL.len());
         (count, trace.map(|it| it.current.start))
     });
+
     let calm = |trace: &&Rc<Trace>| {
         let crashed_at = trace.crash.as_ref().map(|it| it.start);
         (
@@ -241,6 +250,7 @@ fn featured_node(world: &World<Node>, traces: &[Rc<Trace>]) -> NodeId {
             trace.earlier.is_none(),
         )
     };
+
     silent.unwrap_or_else(|| traces.iter().min_by_key(calm).unwrap_or(&traces[0]).node)
 }
 

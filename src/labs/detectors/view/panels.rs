@@ -25,6 +25,7 @@ impl DetectorsSpec {
             let points: Vec<(u64, u64)> = scores.filter_map(point).collect();
             Curve { name: kind.script_name(), points }
         };
+
         let others = DetectorKind::ALL.into_iter().filter(|kind| *kind != config.kind);
         let lines = std::iter::once(config.kind).chain(others).map(line);
         let now =
@@ -76,6 +77,7 @@ impl DetectorsSpec {
                 let lasts = is_alive && detector_suspects(world, kind, setting, truth.node);
                 (is_alive, alarm.map(|at| if lasts { world.now() } else { at }))
             };
+
             let alarms: Vec<_> =
                 self.ground_truth.iter().zip(score.last_wrong_suspicion_times).map(of).collect();
             let accuracy = classify_accuracy(&alarms, world.now());
@@ -83,6 +85,7 @@ impl DetectorsSpec {
                 None => score.false_alarms.to_string(),
                 Some(last) => format!("{}, last at {}", score.false_alarms, format_time(last)),
             };
+
             let crashes = match score.timed_detections {
                 0 => format!("{found} of {all}"),
                 _ => format!(
@@ -90,11 +93,13 @@ impl DetectorsSpec {
                     (score.longest_detection_time.us() + 500) / 1_000
                 ),
             };
+
             let cost = if kind == DetectorKind::Probe {
                 self.probe_messages
             } else {
                 self.heartbeats_sent
             };
+
             vec![
                 kind.script_name().into(),
                 class_label((all > 0).then_some(found == all), accuracy).into(),
@@ -103,6 +108,7 @@ impl DetectorsSpec {
                 cost.into(),
             ]
         };
+
         Panel::Table {
             title: "Completeness and accuracy",
             columns: vec![

@@ -36,6 +36,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, node: &Watched, areas: &Areas) {
     let now = sheet.scene().time;
     let (left, right) = node.shown_silences(now);
     let current = Window::new(facts, node, areas, (right, areas.current), now);
+
     // The two parts of the trace meet at `seam`, so that no time is shown twice.
     let mut trace = areas.trace;
     let mut seam = Time::ZERO;
@@ -46,15 +47,18 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, node: &Watched, areas: &Areas) {
         let is_on_same_axis = current.silence.fault.is_some()
             && start > areas.earlier.at(-0.1, 0.0).x
             && end < areas.earlier.at(0.8, 0.0).x;
+
         if is_on_same_axis {
             earlier.origin = start;
             earlier.units_per_us = current.units_per_us;
         }
         earlier.draw(sheet);
+
         if !is_on_same_axis {
             let right = areas.earlier.right + 6.0;
             let shown = Span(((right - earlier.origin) / earlier.units_per_us) as u64);
             seam = current.silence.start.min(silence.start + shown);
+
             let end = right.min(earlier.x(seam) + earlier.reach());
             earlier.draw_trace(sheet, Rect { right: end, ..trace }, Time::ZERO);
             draw_gap(sheet, Rect { left: end, right, ..trace });
@@ -69,6 +73,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, node: &Watched, areas: &Areas) {
     } else {
         frame::draw_methods(sheet, facts, areas);
     }
+
     current.draw(sheet);
     current.draw_trace(sheet, trace, seam);
 }
@@ -90,9 +95,11 @@ impl<'a> Window<'a> {
             Verdict::Waits => node.patience.map_or(length, |it| it[kind as usize]),
             _ => Span::ZERO,
         };
+
         let longest = DetectorKind::ALL.map(needed).into_iter().max().unwrap_or_default();
         // The axis grows in whole intervals, so that it does not change with every heartbeat.
         let intervals = (longest.us() as f64 / interval).ceil().max(facts.setting as f64 + 3.0);
+
         // After a fault, the trace no longer needs room to scroll.
         let margin = if silence.fault.is_some() { 0.6 } else { USUAL_GAP };
         let units_per_us = band.width() / ((intervals + margin) * interval);
@@ -133,21 +140,25 @@ impl<'a> Window<'a> {
             (None, Some(_)) => (tr!("Who is fooled?"), Paint::Doubt),
             (None, None) => (tr!("How long will it wait?"), Paint::Special),
         };
+
         let band = self.until(self.end, self.band);
         shade(sheet, band, fill(paint).opacity(if paint == Paint::Seen { 0.11 } else { 0.2 }));
         let centre =
             if self.silence.end.is_some() && sheet.is_wide() { band } else { self.band }.centre().x;
         let (title, tone) = self.title(sheet.is_wide());
+
         let head = self.band.above(sheet.pick(52.0, 22.0, 22.0));
         let head = Rect::from_centre_size(
             xy(centre, head.centre().y),
             sheet.pick(340.0, 176.0, 150.0),
             head.height(),
         );
+
         let name = LAB.node_name(self.node.trace.node);
         let time = brief(self.end.since(self.silence.start));
         let onset = self.silence.fault.zip(self.silence.unreachable_since());
         let lead = onset.map_or(Span::ZERO, |((_, at), since)| at.max(since).since(since));
+
         let head_start = self.silence.head_start(self.facts.interval);
         let note = match paint {
             _ if !sheet.is_wide() || self.blames_monitor() => String::new(),
@@ -169,6 +180,7 @@ impl<'a> Window<'a> {
             }
             _ => tr!("Silent for {time}"),
         };
+
         sheet.write(head, Place::Top, &[boxes::title(title, tone), boxes::note(note, Tone::Quiet)]);
         if !sheet.is_upright() {
             sheet.write(
@@ -177,6 +189,7 @@ impl<'a> Window<'a> {
                 &[boxes::label(question, Tone::Plain)],
             );
         }
+
         for (index, result) in self.facts.results.iter().enumerate() {
             let middle = self.areas.row(index).at(0.0, sheet.pick(0.5, 0.5, 0.72));
             self.draw_bar(sheet, result.kind, Rect::around(middle, sheet.pick(11.0, 8.0, 8.0)));
@@ -230,12 +243,14 @@ impl<'a> Window<'a> {
                 }
             };
         };
+
         let is_unreached = match self.silence.end {
             None if self.facts.monitor == NodeState::Works && fault == self.node.state => {
                 !self.node.has_helper
             }
             _ => self.silence.alarm(DetectorKind::Probe, self.facts.setting).is_some(),
         };
+
         let is_present = fault == self.node.state
             || (fault, self.node.state) == (NodeState::CutOff, NodeState::Paused);
         let title = match (fault, self.silence.end.is_none() && is_present) {
@@ -270,6 +285,7 @@ impl<'a> Window<'a> {
         let fault = self.silence.fault.map(|(state, at)| (state, self.until(at, area).right));
         let right =
             fault.filter(|_| is_open).map_or(area.right, |(_, x)| (x + reach).min(area.right));
+
         draw_lost_heartbeats(sheet, area, &beats(false), reach);
         // The time before the oldest recorded heartbeat was not a silence.
         let oldest = shown().next().map_or(self.origin, |it| self.x(it.0));
@@ -277,6 +293,7 @@ impl<'a> Window<'a> {
         draw_gap(sheet, Rect { right: left, ..area });
         draw_heartbeats(sheet, Rect { left, right, ..area }, &beats(true), reach);
         draw_silence(sheet, Rect { left: right, ..area });
+
         if let Some((state, x)) = fault {
             let radius = area.height() * 0.58;
             let at = xy((x + radius * 0.85).min(self.band.right - radius), area.at(0.0, 0.56).y);
@@ -328,6 +345,7 @@ impl<'a> Window<'a> {
             }
             Verdict::Reaches => (self.end, Sign::Right, Tone::Plain, tr!("Reaches it").into()),
         };
+
         let bar = self.until(end, lane);
         if let Verdict::Alarm(at, AlarmKind::Detection(took)) = verdict {
             let before_fault = self.until(Time(at.0 - took.0), lane);
@@ -336,6 +354,7 @@ impl<'a> Window<'a> {
         } else {
             shade(sheet, bar, fill(if sign == Sign::Wrong { Paint::Doubt } else { Paint::Wire }));
         }
+
         self.draw_outcome(sheet, bar, sign, (&label, tone));
     }
 
@@ -345,10 +364,12 @@ impl<'a> Window<'a> {
         let gap = sheet.pick(24.0, 13.3, 13.3);
         let text = boxes::note(label, tone);
         sheet.sign(bar.at(1.0, 0.5), size, sign);
+
         let width = sheet.width_of(&text) + gap;
         let spare =
             if self.band == self.areas.earlier { sheet.pick(96.0, 40.0, 56.0) } else { 6.0 };
         let fits_after = bar.right + width < self.band.right + spare;
+
         let fits_within = width + 2.0 < bar.width();
         if fits_within && (tone == Tone::Plain || !fits_after) {
             let paint = if sign == Sign::Wrong { Paint::OnBright } else { Paint::Ink };
@@ -372,10 +393,12 @@ impl<'a> Window<'a> {
         if !sheet.is_revealed() {
             return;
         }
+
         // A slow monitor or an indirect answer can prolong the wait.
         if self.silence.is_monitor_late || self.end > self.silence.start + patience[kind as usize] {
             return;
         }
+
         let outline = self.until(self.silence.start + patience[kind as usize], lane);
         sheet.rect(outline, 3.0, Brush::RESERVED);
         if sheet.is_wide() && self.node.shown_silences(self.end).0.is_none() {
@@ -385,6 +408,7 @@ impl<'a> Window<'a> {
             } else {
                 faultline_sim::language::format(tr!("at most" => "Up to {time}"), &[&time])
             };
+
             sheet.write(
                 lane.before(self.band, sheet.gap()),
                 Place::Right,

@@ -105,6 +105,7 @@ impl Code {
                 CheckResult::Uncorrectable => DecodeResult::Damaged,
             };
         }
+
         let value = record.to_number(0, data_bits);
         if self.checksum(&Bits::from_number(value, data_bits), label) == record.tail(data_bits) {
             DecodeResult::Clean(value)
@@ -132,6 +133,7 @@ impl Code {
             bytes.push(label.record_number);
             bytes.extend(label.write_number.to_be_bytes());
         }
+
         match self {
             Code::None | Code::Secded => Bits::default(),
             Code::Parity => Bits::from_number(u64::from(data.has_odd_parity()), 1),
@@ -188,6 +190,7 @@ mod tests {
             decode_with_flips(Code::Parity, 8, &[3, 5]),
             DecodeResult::Clean(0x6b ^ 0b10_1000)
         );
+
         for code in [Code::Internet, Code::Crc32, Code::Md5, Code::Keyed] {
             for positions in [&[3][..], &[3, 5]] {
                 assert_eq!(
@@ -197,6 +200,7 @@ mod tests {
                 );
             }
         }
+
         assert_eq!(decode_with_flips(Code::None, 8, &[3]), DecodeResult::Clean(0x6b ^ 0b1000));
     }
 
@@ -222,6 +226,7 @@ mod tests {
         let record = code.encode(value, data, LABEL);
         let mut wrong = 0;
         let mut all = 0;
+
         let mut positions: Vec<usize> = (0..flips).collect();
         loop {
             let mut flipped = record.clone();
@@ -229,9 +234,11 @@ mod tests {
             let found = code.decode(&mut flipped, data, LABEL).value();
             wrong += usize::from(found.is_some_and(|found| found != value));
             all += 1;
+
             // Next combination: advance the last position that can still move, and reset all later positions.
             let end = record.len() - flips;
             let Some(moves) = (0..flips).rev().find(|&at| positions[at] < end + at) else { break };
+
             let from = positions[moves] + 1;
             (moves..flips).for_each(|at| positions[at] = from + at - moves);
         }

@@ -33,6 +33,7 @@ fn client_view(client: &Client) -> NodeView {
             (Value::Number(record.into()), value.map_or(Value::Word("damaged"), Value::Number))
         }
     };
+
     NodeView {
         role: msg!("client"),
         look: Look::Client,

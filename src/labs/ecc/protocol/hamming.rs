@@ -53,6 +53,7 @@ pub fn encode(number: u64, data_bits: usize) -> Bits {
     for (digit, position) in positions.enumerate() {
         word.set(position, number >> digit & 1 == 1);
     }
+
     let syndrome = syndrome(&word);
     for position in (1..word.len()).filter(|&position| is_check_bit(position)) {
         word.set(position, syndrome & position != 0);
@@ -135,6 +136,7 @@ mod tests {
                         (CheckResult::Corrected(a), number),
                         "{data} bits, flip {a}"
                     );
+
                     for b in 0..a {
                         let (finding, _) = decode(with_flipped_bits(&word, &[a, b]));
                         assert_eq!(

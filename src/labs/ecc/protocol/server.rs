@@ -83,6 +83,7 @@ impl NodeRole<Node> for Server {
                 Answer::Written { record, number }
             }
         };
+
         cx.send(from, Msg::Answer(answer));
     }
 
@@ -103,6 +104,7 @@ impl NodeRole<Node> for Server {
     fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
         self.events.clear();
         let records = cx.config().records;
+
         match fault {
             Fault::Flip(record, _) | Fault::Tamper(record, _)
                 if !(1..=records).contains(&record) =>
@@ -155,6 +157,7 @@ impl Server {
             };
             Rc::new((1..=cx.config().records).map(fresh).collect())
         });
+
         let server = Server {
             records,
             events: Vec::new(),
@@ -163,6 +166,7 @@ impl Server {
             corrected_bits: 0,
             uncorrectable_reads: 0,
         };
+
         server.persist_records(cx);
         server.set_timers(cx);
         server
@@ -203,11 +207,13 @@ impl Server {
             cx.config().encode(value, RecordLabel { record_number: record, write_number: number });
         fire!(cx, StoreRecord, record, value, bits);
         self.events.push(RecordEvent::Written(record, value));
+
         let target = match self.next_write_fault.take() {
             None => Some(record),
             Some(WriteFault::Lost) => None,
             Some(WriteFault::Misplaced) => Some(record % cx.config().records + 1),
         };
+
         self.record_mut(record).write_number = number;
         self.record_mut(record).written = bits.clone();
         if let Some(target) = target {
@@ -215,12 +221,14 @@ impl Server {
             stored.bits = bits;
             stored.is_damaged = target != record;
         }
+
         if target != Some(record) {
             cx.activate_fault(if target.is_none() { "lose-write" } else { "misplace-write" });
             self.record_mut(record).is_damaged = true;
             self.events.push(RecordEvent::Replaced(record));
             self.events.extend(target.map(RecordEvent::Replaced));
         }
+
         if !self.has_active_fault() {
             cx.trust(cx.me());
         }
@@ -237,6 +245,7 @@ impl Server {
             cx.activate_fault(format!("flip {record}"));
             cx.activate_fault(format!("tamper {record}"));
         }
+
         match reading {
             DecodeResult::Clean(value) => {
                 fire!(cx, ReadClean, record, value);
@@ -258,6 +267,7 @@ impl Server {
                 fire!(cx, ReportDamage, record);
             }
         }
+
         self.events.push(RecordEvent::Read(record, reading));
         reading
     }
@@ -284,6 +294,7 @@ impl Server {
             self.record_mut(record).bits = cx.config().encode(value, label);
             return self.persist_records(cx);
         }
+
         self.read_record(record, cx);
     }
 

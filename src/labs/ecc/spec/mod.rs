@@ -139,6 +139,7 @@ impl Spec<Node> for EccSpec {
             wrong_answer: None,
             was_misread: false,
         };
+
         let records = (1..=config.records).map(record).collect();
         EccSpec {
             records,
@@ -154,6 +155,7 @@ impl Spec<Node> for EccSpec {
                 if world.last().happening == StepKind::Start {
                     self.records.iter_mut().for_each(|it| it.received = None);
                 }
+
                 let waits = client(world).is_some_and(Client::waits);
                 self.ground_truth.client_waits(waits, world.now());
                 if !waits
@@ -231,6 +233,7 @@ impl Spec<Node> for EccSpec {
         let Some((record, value)) = client(world).and_then(Client::last_read_result) else {
             return Vec::new();
         };
+
         let truth = self.records[usize::from(record) - 1].value;
         let believes = value.map_or(Value::Word("damaged"), Value::Number);
         let note = format!("record {record} should be {truth}");
@@ -283,6 +286,7 @@ impl Spec<Node> for EccSpec {
                 ]
             },
         );
+
         vec![Panel::Table {
             title: "Records",
             columns: vec!["record", "bits written", "bits now", "value written", "value now"],
@@ -301,6 +305,7 @@ impl EccSpec {
             // No handler ran, so the server's events are left over from an earlier step and were already processed.
             StepKind::Disturbed | StepKind::Undelivered | StepKind::Held => return Ok(()),
         };
+
         let mut result = Ok(());
         for event in &server.events {
             match *event {
@@ -344,6 +349,7 @@ impl EccSpec {
                         // A miscorrection leaves a wrong value in memory that passes all parity checks.
                         known.is_replaced |= value != known.value;
                     }
+
                     if asked {
                         let known = &mut self.records[usize::from(record) - 1];
                         known.answered = Some(reading);
@@ -353,12 +359,14 @@ impl EccSpec {
                 }
             }
         }
+
         for (known, stored) in self.records.iter_mut().zip(&server.records[..]) {
             known.wrong_bit_count = known.expected_bits.differences(&stored.bits).len();
             if known.current_bits != stored.bits {
                 known.current_bits = stored.bits.clone();
             }
         }
+
         if self.records[self.focused_record_index].wrong_bit_count == 0 {
             let is_harmful =
                 |it: &TrackedRecord| it.wrong_bit_count > 0 && it.damaged_read.is_some();
@@ -394,6 +402,7 @@ impl EccSpec {
             // The write numbers differ only if the server's memory was wiped. No code guarantees anything in that case.
             return Ok(());
         }
+
         let right = reading.value() == Some(known.value);
         let detected = reading == DecodeResult::Damaged;
         let open = known.is_tampered && !config.is_keyed();
@@ -404,6 +413,7 @@ impl EccSpec {
             _ if config.is_digest() && !open && !right && !detected => "digest-notices",
             _ => return Ok(()),
         };
+
         let wrong = known.wrong_bit_count;
         let value = known.value;
         let why = match reading {
@@ -417,6 +427,7 @@ impl EccSpec {
                 "record {record} is {value} (wrong bits: {wrong}), but the server reads it as damaged"
             ),
         };
+
         Err(Broken { invariant, why })
     }
 

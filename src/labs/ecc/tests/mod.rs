@@ -22,6 +22,7 @@ fn start_idle_run(params: &[(&str, &str)]) -> Running<Node, EccSpec> {
         let value = LAB.param(name).unwrap().read(word).unwrap();
         setup.set_param(name, value).unwrap();
     }
+
     let mut run = build_run(&setup);
     run_for(&mut run, 1);
     run
@@ -43,6 +44,7 @@ fn read_after_faults(params: &[(&str, &str)], faults: &[&str]) -> Option<u64> {
     for fault in faults {
         run.apply(&Input::Fault(SERVER, (*fault).into())).unwrap();
     }
+
     run.apply(&Input::Command(CLIENT, "read 1".into())).unwrap();
     run_for(&mut run, 100);
     assert_eq!(run.violations(), []);

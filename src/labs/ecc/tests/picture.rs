@@ -58,6 +58,7 @@ fn no_two_flip_targets_overlap() {
                     .touches;
             targets.retain(|it| matches!(it.touch, ClickAction::Do(_)));
             assert!(!targets.is_empty() || !setup.is_empty() && layout != Layout::Wide, "{setup}");
+
             for (index, target) in targets.iter().enumerate() {
                 assert!(
                     targets[..index].iter().all(|it| !it.area.overlaps(&target.area)),

@@ -27,11 +27,13 @@ fn for_shown_record(spec: &EccSpec, world: &World<Node>) -> Vec<SuggestedAction>
         &spec.records[spec.focused_record_index];
     let number = spec.focused_record_index + 1;
     let read = Input::Command(CLIENT, format!("read {number}"));
+
     let misled = found.as_ref().is_some_and(|it| it.decode_result.value() != Some(*value));
     if *wrong > 0 || misled {
         let rewrite = Input::Command(CLIENT, format!("write {number} {value}"));
         return vec![SuggestedAction::new(tr!("Rewrite record {number}"), vec![rewrite])];
     }
+
     let flips = |positions: &[usize]| {
         positions.iter().map(|position| flip(number, *position)).chain([read.clone()]).collect()
     };
@@ -42,6 +44,7 @@ fn for_shown_record(spec: &EccSpec, world: &World<Node>) -> Vec<SuggestedAction>
             SuggestedAction::new(tr!("Flip one bit"), flips(&[5])),
         ];
     }
+
     let other = if *value == 13 { 6 } else { 13 };
     let tamper = Input::Fault(SERVER, format!("tamper {number} {other}"));
     let lost = Input::Fault(SERVER, "lose-write".into());

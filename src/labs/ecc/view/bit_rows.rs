@@ -27,6 +27,7 @@ pub fn draw_tile(sheet: &mut Sheet, cell: Rect, text: &str, tone: Tone, is_check
         Tone::Quiet => (fill(Paint::Soft), Paint::Surface),
         _ => (fill(colours.solid), colours.on_solid),
     };
+
     sheet.rect(area, side * if is_check { 0.5 } else { 0.22 }, brush);
     sheet.text_in(area.inset(-4.0), text, bold(side * 0.5, ink));
     area
@@ -66,6 +67,7 @@ impl Facts {
         let is_check =
             if self.can_correct { hamming::is_check_bit(bit) } else { bit >= self.data_width };
         let area = draw_tile(sheet, cell, &text, tone, is_check);
+
         // Where the bits are too small for a finger, a press selects the server, whose actions include the flip.
         if cell.width() >= sheet.pick(31.0, 25.0, 25.0)
             && cell.height() >= sheet.pick(31.0, 26.0, 26.0)
@@ -73,6 +75,7 @@ impl Facts {
             let action = ClickAction::Do(flip(self.number, bit));
             sheet.control(Key("bit", bit as u64), area, action, &tr!("Flip bit {bit}"));
         }
+
         if tone == Tone::Bad && area.height() > 60.0 && matches!(self.damage, Damage::Flips(_)) {
             sheet.circle(area.at(0.86, 0.12), 14.0, fill(Paint::Surface));
             sheet.sign(area.at(0.86, 0.12), 24.0, Sign::Fault);
@@ -97,10 +100,12 @@ fn rows(facts: &Facts) -> Vec<(Row, Vec<Range<usize>>)> {
     let cells = |bits: Range<usize>, size: usize| {
         bits.step_by(size).map(|it| it..it + size).collect::<Vec<_>>()
     };
+
     if facts.can_correct {
         let checks = cells(1..length, 1).into_iter().filter(|it| hamming::is_check_bit(it.start));
         return vec![(Row::Record, cells(0..length, 1)), (Row::ParityChecks, checks.collect())];
     }
+
     let checksum = cells(data..length, (length - data).clamp(1, 8));
     let mut rows = vec![
         (Row::Written, if data <= 8 { cells(0..data, 1) } else { Vec::new() }),
@@ -121,6 +126,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     let (gap, padding) = sheet.pick((10.0, 6.0), (4.0, 2.0), (3.0, 2.0));
     let unit = (areas.bits.height() + gap) / rows.iter().map(|it| weight(it.1.len())).sum::<f64>();
     let mut top = areas.bits.top;
+
     let is_mismatch = facts.found != facts.recomputed;
     for (row, cells) in &rows {
         let band = Rect { top, bottom: top + unit * weight(cells.len()) - gap, ..areas.bits };
@@ -135,6 +141,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
             Row::ComputedChecksum => (tr!("Computed").into(), tr!("from the data")),
             Row::ParityChecks => (tr!("parity checks" => "Checks").into(), tr!("must be even")),
         };
+
         draw_label(sheet, band, &title, note);
         if !matches!(row, Row::Written | Row::Record) {
             let colours = palette(if is_mismatch { facts.alarm_tone() } else { Tone::Quiet });
@@ -146,6 +153,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
                 );
             }
         }
+
         let grid = (columns(cells.len()), lines(cells.len()));
         for (index, range) in cells.iter().enumerate() {
             let cell = band.inset(padding).cell(index, grid, padding);
@@ -178,6 +186,7 @@ fn draw_cell(sheet: &mut Sheet, facts: &Facts, row: Row, cell: Rect, range: &Ran
             (range.start.to_string(), hamming::syndrome(&facts.found) & range.start != 0)
         }
     };
+
     let tone = if fails { facts.alarm_tone() } else { Tone::Pending };
     draw_tile(sheet, cell, &text, tone, !matches!(row, Row::Written));
 }

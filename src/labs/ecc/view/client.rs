@@ -33,6 +33,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
         Reading::Error => ((tr!("Error").into(), None), Tone::Seen),
         Reading::Value(value) => (value_label(value), tone),
     };
+
     let has_failed = sheet.scene().service.failed;
     if has_failed && tone != Tone::Bad {
         note = tr!("Requests have failed");
@@ -41,6 +42,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
         // She may have read the record before a write or her restart.
         note = "";
     }
+
     let sign =
         if has_failed { Some(Sign::Wrong) } else { (tone == Tone::Good).then_some(Sign::Right) };
     let [person, name, written, got] = sheet
@@ -50,6 +52,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
             [(0.11, 0.47), (0.36, 0.32), (0.65, 0.64), (0.87, 0.64)],
         )
         .map(|(x, y)| card.at(x, y));
+
     sheet.node(CLIENT, card, |sheet| {
         sheet.card(card, Tone::Plain);
         sheet.person(person, sheet.pick(80.0, 44.0, 44.0), Paint::Ink, sign);
@@ -60,20 +63,24 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
             style,
             (note, tone),
         );
+
         draw_value(sheet, written, tr!("Written"), &(value_label(facts.value), Tone::Plain));
         draw_value(sheet, got, tr!("the value that was read" => "Read"), &read);
     });
+
     let path = if sheet.is_upright() {
         [xy(got.x, areas.verdict.bottom + 2.0), xy(got.x, card.top - 2.0)]
     } else {
         [xy(areas.verdict.right + 3.0, got.y), xy(card.left - 4.0, got.y)]
     };
+
     let is_answered = read.1 != Tone::Pending;
     let brush = if is_answered {
         stroke(palette(read.1).line, sheet.pick(3.6, 2.4, 2.4))
     } else {
         Brush::RESERVED
     };
+
     sheet.link((SERVER, CLIENT), &path, brush);
     if is_answered {
         sheet.chevron(path[1], point_along(&path, 1.0).1, brush);
@@ -94,12 +101,14 @@ fn draw_value(
         label,
         sheet.note_style(Tone::Quiet).centred(),
     );
+
     let brush = if *tone == Tone::Pending {
         Brush::RESERVED
     } else {
         fill(colours.solid).edge(colours.line, 1.4)
     };
     sheet.rect(tile, height / 5.0, brush);
+
     match sum {
         Some(sum) if !sheet.is_upright() => {
             sheet.text(tile.at(0.5, 0.54), text, bold(height * 0.5, colours.on_solid).centred());

@@ -14,6 +14,7 @@ pub fn claim(spec: &EccSpec, world: &World<Node>, requests: &RequestLog) -> Opti
     if !world.reaches(client, SERVER) || !world.reaches(SERVER, client) {
         return None;
     }
+
     // Damaged bits do not explain why intact records fail.
     let damaged = spec.records.iter().filter(|record| record.wrong_bit_count > 0).count();
     if requests.service().failing as usize > damaged {
@@ -24,6 +25,7 @@ pub fn claim(spec: &EccSpec, world: &World<Node>, requests: &RequestLog) -> Opti
         return (is_only_failure && known.was_misread && known.was_overwritten)
             .then(|| claim!(rewritten_after_wrong_read, record));
     }
+
     let is_waiting = requests.waiting(world.now()) > 0 && !requests.service().failed;
     let is_intact = spec.records.iter().all(|record| record.wrong_bit_count == 0)
         && requests.serves_everybody(world.now())
@@ -44,6 +46,7 @@ fn damage_claim(spec: &EccSpec, world: &World<Node>) -> Option<Claim> {
             Damage::Replaced => None,
         };
     };
+
     let Some(got) = read.decode_result.value() else {
         return (*stored == read.bits && known.wrong_bit_count > 0).then(|| match read.damage {
             Damage::Flips(bits) if world.config().can_correct() => {
@@ -54,6 +57,7 @@ fn damage_claim(spec: &EccSpec, world: &World<Node>) -> Option<Claim> {
             Damage::Replaced => claim!(replacement_detected, record),
         });
     };
+
     if got == known.value {
         let is_recent = world.now().since(read.at) < CORRECTION_NOTICE_DURATION;
         let is_corrected = read.damage == Damage::Flips(1) && known.wrong_bit_count == 0;
@@ -62,6 +66,7 @@ fn damage_claim(spec: &EccSpec, world: &World<Node>) -> Option<Claim> {
     if world.config().unchecked_value(stored) != got {
         return None;
     }
+
     // A value may have 64 bits, which is more than a number in a claim has.
     let written = known.value.to_string();
     let got = got.to_string();
@@ -83,6 +88,7 @@ pub fn fact(spec: &EccSpec, name: &str, arguments: &[Fact], world: &World<Node>)
         return Some(config.can_correct().into());
     }
     let [Fact::Number(record)] = arguments else { return None };
+
     let record_number = u8::try_from(*record).ok()?;
     let index = usize::from(record_number).checked_sub(1)?;
     let known = spec.records.get(index)?;

@@ -68,6 +68,7 @@ impl Facts {
         let found = read.map_or(&stored.bits, |it| &it.bits);
         let label =
             RecordLabel { record_number: index as u8 + 1, write_number: stored.write_number };
+
         let reading = match (world.condition(CLIENT), world.condition(SERVER)) {
             (Some(Condition::Down), _) => Reading::Blocked(tr!("Has crashed")),
             (Some(Condition::Paused), _) => Reading::Blocked(tr!("Is paused")),
@@ -88,6 +89,7 @@ impl Facts {
                 .received
                 .map_or(Reading::NotYet, |it| it.value().map_or(Reading::Error, Reading::Value)),
         };
+
         Some(Facts {
             number: index + 1,
             code: config.describe_code(),
@@ -178,12 +180,14 @@ impl Subject for Facts {
                 );
             }
         });
+
         self.draw_records(sheet, areas.server);
         let labelled = Rect {
             left: 14.0,
             right: areas.bits.right + sheet.pick(90.0, 26.0, 26.0),
             ..areas.bits
         };
+
         sheet.part(&["bits", "place", "check"], labelled, |sheet| {
             if self.can_correct && self.found.len() <= BITS_WITH_CHECK_ROWS_MAX {
                 parity_checks::draw(sheet, self, &areas)
@@ -191,6 +195,7 @@ impl Subject for Facts {
                 bit_rows::draw(sheet, self, &areas)
             }
         });
+
         sheet.part(&["damage"], areas.damage, |sheet| {
             verdict::draw_damage(sheet, self, areas.damage)
         });

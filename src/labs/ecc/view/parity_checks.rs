@@ -25,6 +25,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     let band = |from, to| Rect { top: all.at(0.0, from).y, bottom: all.at(0.0, to).y, ..all };
     let record = band(0.085, 0.235);
     let result = band(0.865, 0.985);
+
     let is_changed = facts.found != facts.current;
     draw_label(
         sheet,
@@ -32,11 +33,13 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
         &facts.record_name(),
         if is_changed { tr!("before repair") } else { tr!("press to flip") },
     );
+
     for bit in 0..facts.found.len() {
         sheet.keyed(Key("bit", bit as u64), |sheet| {
             draw_bit(sheet, facts, column(facts, record, bit), bit)
         });
     }
+
     let checks: Vec<usize> =
         (1..facts.found.len()).filter(|it| is_check_bit(*it)).chain([0]).collect();
     let rows = band(if has_place_values(column(facts, record, 0)) { 0.33 } else { 0.27 }, 0.83);
@@ -46,6 +49,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
             draw_check(sheet, facts, *check, row, areas.verdict)
         });
     }
+
     draw_label(
         sheet,
         result,
@@ -58,6 +62,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
             tr!("none made")
         },
     );
+
     for bit in 0..facts.found.len() {
         let cell = column(facts, result, bit);
         let tone = match facts.current.get(bit) {
@@ -71,8 +76,10 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
             now if now != facts.found.get(bit) => Tone::Good,
             _ => Tone::Plain,
         };
+
         draw_tile(sheet, cell, digit(&facts.current, bit), tone, is_check_bit(bit));
     }
+
     if let Some(bit) = facts.corrected_bit() {
         let frame = all.cell(bit, (facts.found.len(), 1), 0.0);
         sheet.rect(frame, frame.width() / 4.0, stroke(Paint::Seen, 2.4));
@@ -98,6 +105,7 @@ fn draw_bit(sheet: &mut Sheet, facts: &Facts, cell: Rect, bit: usize) {
     let is_roomy = cell.width() > 60.0;
     let name = if is_roomy { tr!("bit {bit}") } else { bit.to_string() };
     sheet.text(cell.at(0.5, 0.0).moved(0.0, sheet.pick(-13.0, -4.0, -3.0)), &name, style);
+
     let note = match place_value(bit) {
         Some(value) if is_roomy => tr!("worth {value}"),
         Some(value) if has_place_values(cell) => format!("×{value}"),
@@ -117,6 +125,7 @@ fn draw_check(sheet: &mut Sheet, facts: &Facts, check: usize, row: Rect, verdict
     let covered = (0..facts.found.len()).filter(|bit| check == 0 || bit & check != 0);
     let is_odd = covered.clone().filter(|bit| facts.found.get(*bit)).count() % 2 == 1;
     let tone = if is_odd { facts.alarm_tone() } else { Tone::Quiet };
+
     // Translators: "Check" is a noun: the parity check with this number.
     let title = if check == 0 { tr!("All bits").into() } else { tr!("Check {check}") };
     draw_label(sheet, row, &title, if check == 1 { tr!("must be even") } else { "" });
@@ -127,16 +136,19 @@ fn draw_check(sheet: &mut Sheet, facts: &Facts, check: usize, row: Rect, verdict
         let tone = if facts.found.get(bit) { tone } else { Tone::Pending };
         draw_tile(sheet, cell, digit(&facts.found, bit), tone, is_check_bit(bit));
     }
+
     let (sign, word, tone) = match tone {
         Tone::Seen => (Sign::Seen, tr!("odd"), tone),
         Tone::Doubt => (Sign::Alert, tr!("odd"), tone),
         _ => (Sign::Right, tr!("even"), Tone::Good),
     };
+
     let at = row.at(1.0, 0.5).moved(sheet.pick(22.0, 14.0, 14.0), 0.0);
     sheet.sign(at, sheet.pick(26.0, 18.0, 18.0), sign);
     if sheet.is_wide() {
         sheet.text(at.moved(19.0, 6.0), word, bold(16.0, palette(tone).text));
     }
+
     if sign == Sign::Seen && !sheet.is_upright() {
         let from = at.moved(sheet.pick(58.0, 10.0, 0.0), 0.0);
         let end = verdict.at(0.0, 0.5);

@@ -25,12 +25,14 @@ impl Verdict {
             note: note.into(),
             tone,
         };
+
         let is_damaged = facts.found != facts.written;
         let passed = if facts.can_correct {
             tr!("All even")
         } else {
             tr!("the checksums are equal" => "Match")
         };
+
         let syndrome = if facts.can_correct { hamming::syndrome(&facts.found) } else { 0 };
         match facts.decoded {
             _ if facts.found.len() == facts.data_width => {
@@ -89,6 +91,7 @@ impl Verdict {
         let note = sheet.pick(self.note.as_str(), "", "");
         let middle = if note.is_empty() { 0.38 } else { 0.26 };
         let area = Rect::from_centre_size(card.at(0.5, middle), width, size);
+
         sheet.text_in(area, &self.evidence, bold(size, palette(self.tone).text));
         let style = bold(sheet.pick(18.0, 14.0, 14.0), Paint::Ink).centred().wrap(width);
         sheet.caption(
@@ -122,6 +125,7 @@ pub fn draw_damage(sheet: &mut Sheet, facts: &Facts, area: Rect) {
         Damage::Flips(_) => trn!(count, "flipped bit", "flipped bits"),
         Damage::Replaced => trn!(count, "wrong bit", "wrong bits"),
     };
+
     let note = match (facts.next_write_fault, facts.damage) {
         (Some(WriteFault::Lost), _) => (tr!("Will lose a write"), Tone::Bad),
         (Some(WriteFault::Misplaced), _) => (tr!("Will misplace a write"), Tone::Bad),
@@ -131,6 +135,7 @@ pub fn draw_damage(sheet: &mut Sheet, facts: &Facts, area: Rect) {
         _ if facts.can_correct => (tr!("Repair limit: 1 bit"), Tone::Quiet),
         _ => (tr!("Repair limit: 0 bits"), Tone::Quiet),
     };
+
     let tone = if count > 0 { Tone::Bad } else { Tone::Plain };
     let number = bold(sheet.pick(56.0, 30.0, 30.0), palette(tone).text).centred();
     sheet.text(area.at(0.5, 0.38), &count.to_string(), number);

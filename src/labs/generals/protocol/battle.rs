@@ -202,11 +202,13 @@ impl BattleState {
         if self.settings.uses_signatures && forged && flaw != Some(Flaw::SkipsSignatures) {
             return ReceiveResult::Forged;
         }
+
         let was_relayed = |(path, heard): (&RelayPath, &Order)| {
             *heard == order && path.length <= self.settings.report_rounds
         };
         let is_known =
             self.settings.uses_signatures && self.received_orders.iter().any(was_relayed);
+
         match self.received_orders.get(&path) {
             Some(_) => return ReceiveResult::Duplicate,
             None => self.received_orders.insert(path, order),
@@ -251,9 +253,11 @@ impl BattleState {
         {
             return Order::Retreat;
         }
+
         if !self.settings.uses_signatures {
             return self.majority_order(direct, flaw);
         }
+
         let ignores = flaw == Some(Flaw::IgnoresProof);
         match self.distinct_orders()[..] {
             [only] => only,
@@ -284,6 +288,7 @@ impl BattleState {
             .relay_targets(path)
             .map(|other| self.majority_order(path.with_speaker(other), flaw));
         let mut attack = 0;
+
         let mut retreat = 0;
         for order in reports.chain([direct]) {
             match order {
@@ -291,6 +296,7 @@ impl BattleState {
                 Order::Retreat => retreat += 1,
             }
         }
+
         if attack == retreat && flaw == Some(Flaw::BelievesCommander) {
             direct
         } else if attack > retreat {

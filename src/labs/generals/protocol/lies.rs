@@ -65,6 +65,7 @@ pub fn simulate_battle(
     let mut states: Vec<BattleState> =
         settings.participants().map(|me| BattleState::new(me, settings)).collect();
     states[0].received_orders.insert(RelayPath::default(), order);
+
     let mut queue = VecDeque::from([(COMMANDER, RelayPath::default())]);
     while let Some((speaker, path)) = queue.pop_front() {
         for (to, statement) in
@@ -76,6 +77,7 @@ pub fn simulate_battle(
             }
         }
     }
+
     states.iter().map(|state| (state.me, state.decide(flaw))).collect()
 }
 
@@ -92,12 +94,14 @@ pub fn try_every_lie(
             && to != liar
             && (is_loyal(&to) || settings.uses_signatures && liar == COMMANDER)
     };
+
     let pairs: Vec<(NodeId, NodeId)> = liars
         .iter()
         .flat_map(|liar| {
             settings.participants().filter(|to| hears(*liar, *to)).map(|to| (*liar, to))
         })
         .collect();
+
     let attack = Lie::Order(Order::Attack);
     let retreat = Lie::Order(Order::Retreat);
     // Without signatures, silence equals "retreat". With signatures, a changed order is rejected, which has the same
@@ -108,12 +112,14 @@ pub fn try_every_lie(
         (true, true) => vec![Some(attack), Some(retreat), Some(Lie::Silence)],
         (true, false) => vec![Some(attack), Some(retreat), Some(Lie::Silence), None],
     };
+
     // A lying commander's original order is irrelevant.
     let orders = if is_loyal(&COMMANDER) {
         vec![Order::Attack, Order::Retreat]
     } else {
         vec![Order::Attack]
     };
+
     let counts = pairs.iter().map(|(liar, _)| choices(*liar).len() as u64);
     let lies = counts.fold(1_u64, u64::saturating_mul);
     let battles = lies.saturating_mul(orders.len() as u64);
@@ -124,9 +130,11 @@ pub fn try_every_lie(
         battle_count: battles,
         first_successful_lie: None,
     };
+
     if battles > MAX_BATTLES_PER_SEARCH {
         return result;
     }
+
     for order in orders {
         for mut number in 0..lies {
             let mut all = LiesByGeneral::default();
@@ -136,6 +144,7 @@ pub fn try_every_lie(
                 all[usize::from(liar.number()) - 1].set(*to, choices[(number % count) as usize]);
                 number /= count;
             }
+
             let mut decided = simulate_battle(settings, order, &all, flaw);
             decided.retain(|(general, _)| is_loyal(general));
             let is_lost = !misled_generals(&decided).is_empty();

@@ -25,6 +25,7 @@ impl fmt::Display for Msg {
                 _ => write!(f, "to {speaker}: ")?,
             }
         }
+
         f.write_str(self.statement.order.as_str())?;
         match (self.settings.uses_signatures, self.statement.is_forged) {
             (false, _) => Ok(()),

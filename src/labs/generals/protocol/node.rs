@@ -71,6 +71,7 @@ impl General {
         self.order_timed_out = false;
         cx.set_timer(Timer::Decide, exactly(cx.config().report_timeout(settings.report_rounds)));
         self.reset_order_timer(cx);
+
         // Report the missing order as "retreat". With signatures this is impossible, because there is no signed order
         // to relay.
         if !is_ordered && !settings.uses_signatures {
@@ -91,6 +92,7 @@ impl General {
             if statement.is_none_or(|statement| statement.order != truth) {
                 cx.activate_fault(format!("tell {to}"));
             }
+
             match statement {
                 Some(statement) if statement.order == truth => {}
                 Some(statement) => {
@@ -98,6 +100,7 @@ impl General {
                 }
                 None => fire!(cx, KeepSilent, to),
             }
+
             if let Some(statement) = statement {
                 cx.send(to, Msg { settings, path, statement });
             }
@@ -108,6 +111,7 @@ impl General {
         let Some(state) = self.battle.as_ref().filter(|it| it.decision.is_none()) else {
             return;
         };
+
         let order = state.decide(cx.config().flaw);
         let votes = |order| state.received_orders.values().filter(|it| **it == order).count();
         let is_proof = state.settings.uses_signatures && state.distinct_orders().len() > 1;
@@ -121,11 +125,13 @@ impl General {
         } else {
             fire!(cx, Majority, attack = votes(Order::Attack), retreat = votes(Order::Retreat));
         }
+
         let silent: Vec<(NodeId, bool)> = state
             .settings
             .participants()
             .map(|other| (other, self.has_stayed_silent(state, other)))
             .collect();
+
         for (other, silent) in silent.into_iter().filter(|(other, _)| *other != self.me) {
             if silent || self.proven_traitor == Some(other) {
                 cx.suspect(other)
@@ -133,6 +139,7 @@ impl General {
                 cx.trust(other)
             }
         }
+
         self.decision = Some(order);
         self.battle.as_mut().expect("the battle was checked above").decision = Some(order);
         if self.me == COMMANDER {
@@ -183,6 +190,7 @@ impl Protocol for General {
             order_timed_out: false,
             max_generals: cx.all('n').len() as u8,
         };
+
         general.reset_order_timer(cx);
         if cx.me() == COMMANDER {
             cx.set_timer(Timer::Order, exactly(FIRST_ORDER_AT.since(Time::ZERO)));
@@ -199,6 +207,7 @@ impl Protocol for General {
             fire!(cx, TooLate::Decided);
             return;
         }
+
         let is_order = path == RelayPath::default();
         if settings.battle_id > newest {
             self.join_battle(settings, is_order, cx);
@@ -206,6 +215,7 @@ impl Protocol for General {
             fire!(cx, TooLate::CountedSilence);
             return;
         }
+
         let Some(state) = &mut self.battle else { return };
         let path = path.with_speaker(from);
         let order = statement.order.as_str();
@@ -276,6 +286,7 @@ impl Protocol for General {
             // Translators: the military rank.
             (false, false) => msg!("general"),
         };
+
         let decision = self.decision.map_or(msg!("nothing yet"), Order::as_str);
         NodeView {
             role,

@@ -19,6 +19,7 @@ pub fn check_agreement_guarantee(
     if !settings.uses_signatures && settings.general_count <= 3 * settings.report_rounds {
         return Ok(());
     }
+
     let states = world.living().filter_map(|(_, general)| general.battle.as_ref());
     let states: Vec<&BattleState> =
         states.filter(|it| it.settings == settings && it.decision.is_some()).collect();
@@ -29,10 +30,12 @@ pub fn check_agreement_guarantee(
             lied_in_oral_battle(&states, *general)
         }
     };
+
     let liars: Vec<NodeId> = settings.participants().filter(is_liar).collect();
     if liars.len() > usize::from(settings.report_rounds) {
         return Ok(());
     }
+
     let loyal = states.iter().filter(|state| !liars.contains(&state.me));
     let loyal: Vec<(NodeId, Order)> = loyal.filter_map(|it| Some((it.me, it.decision?))).collect();
     let describe = || {
@@ -43,6 +46,7 @@ pub fn check_agreement_guarantee(
         let decisions = comma_list(&decisions.collect::<Vec<_>>());
         tr!("{decisions}; liars: {count}", count = liars.len())
     };
+
     let ordered = loyal.iter().find(|(general, _)| *general == COMMANDER).map(|(_, order)| *order);
     let wrong = |than: Order| loyal.iter().any(|(_, decision)| *decision != than);
     match (ordered, loyal.first()) {
@@ -95,6 +99,7 @@ fn lied_in_signed_battle(states: &[&BattleState], general: NodeId) -> bool {
         let fabricated = other.received_orders.iter().any(|(path, order)| {
             let mut speakers = path.speakers();
             let is_first = speakers.next() == Some(general);
+
             // Blame the commander for a conflicting order only if the order came directly from the commander, or
             // through a general whose state is unavailable.
             let witness = speakers.next().unwrap_or(other.me);

@@ -107,9 +107,11 @@ impl Spec<General> for GeneralsSpec {
             .take()
             .filter(|search| matches_current_settings(search.settings, world));
         self.update_loyal_decisions(world);
+
         let Some(acting) = world.last().node.and_then(|node| world.node(node)) else {
             return Ok(());
         };
+
         let settings = acting.battle.as_ref().map(|council| council.settings);
         let mut checks = None;
         for rule in world.fired() {
@@ -137,12 +139,14 @@ impl Spec<General> for GeneralsSpec {
                 _ => {}
             }
         }
+
         checks.map_or(Ok(()), |settings| guarantee::check_agreement_guarantee(world, settings))
     }
 
     fn current_error(&self, world: &World<General>) -> Option<Phrase> {
         let heard_lie =
             |it: &&General| it.lies.is_empty() && self.last_lie_received[general_index(it.me)].1;
+
         // The crash of a deceived general is no recovery while a traitor remains.
         let mut crashed = world.nodes().filter_map(|(_, condition, it)| {
             (condition == Condition::Down && !view::liars(world).is_empty()).then_some(it)
@@ -156,6 +160,7 @@ impl Spec<General> for GeneralsSpec {
                 phrase!("{general} was lied to", general = it.me)
             }
         });
+
         deceived.or_else(|| {
             crashed.find(heard_lie).map(|it| phrase!("{general} is missing", general = it.me))
         })
@@ -196,6 +201,7 @@ impl Spec<General> for GeneralsSpec {
             let search = self.lie_search.as_ref().filter(|search| !search.battles_lost.is_empty());
             search.is_some_and(|search| search.first_successful_lie.is_some() == works)
         };
+
         Some(match Goal::named(goal)? {
             Goal::Together => !self.loyal_decisions.is_empty() && self.misled().is_empty(),
             Goal::Split => !self.misled().is_empty(),
@@ -226,6 +232,7 @@ impl Spec<General> for GeneralsSpec {
         let (Some(decision), Some(ordered)) = (general.and_then(|it| it.decision), ordered) else {
             return Vec::new();
         };
+
         vec![Belief {
             about: "the order",
             believes: decision.as_str().into(),
@@ -323,12 +330,14 @@ impl GeneralsSpec {
         if is_unheard || loyal().any(General::is_waiting_for_reports) {
             return;
         }
+
         let has_lied = |it: &&General| {
             let battle = it.battle.as_ref().map(|state| state.settings.battle_id);
             battle.is_some()
                 && battle == self.last_lie_told[general_index(it.me)]
                 && !it.order_timed_out
         };
+
         let liars: Vec<NodeId> = live_generals(world).filter(has_lied).map(|it| it.me).collect();
         let truthful = loyal().filter(|it| !liars.contains(&it.me));
         self.last_battle = truthful.filter_map(|it| Some((it.me, it.decision?))).collect();
@@ -338,6 +347,7 @@ impl GeneralsSpec {
             })
             .filter_map(|it| Some((it.me, it.decision?)))
             .collect();
+
         self.last_battle_id = loyal().filter_map(view::battle_id).max();
         self.last_settings = loyal().filter_map(|it| Some(it.battle.as_ref()?.settings)).max();
         self.absentees =
@@ -349,6 +359,7 @@ impl GeneralsSpec {
         self.decided_battle_start = self.latest_battle_start;
         self.update_loyal_decisions(world);
         self.untested_lie = self.untested_lie.filter(|battle| *battle == self.battle_count);
+
         let heard_both =
             |it: &BattleState| it.distinct_orders().len() == 2 && !it.settings.uses_signatures;
         let council = |node: &NodeId| world.node(*node).and_then(|it| it.battle.as_ref());
@@ -395,6 +406,7 @@ impl GeneralsSpec {
         let StepKind::Deliver { from, .. } = world.last().happening else { return };
         let councils = (hearer.battle.as_ref(), world.node(from).and_then(|it| it.battle.as_ref()));
         let (Some(heard), Some(knew)) = councils else { return };
+
         let is_lie = heard.received_orders.iter().any(|(path, order)| {
             path.split_last()
                 .is_some_and(|(last, before)| last == from && knew.received_order(before) != *order)

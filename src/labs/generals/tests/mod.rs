@@ -46,6 +46,7 @@ fn tolerating_f_traitors_requires_over_3f_generals_and_f_relay_rounds() {
         (7, 2, &[1], 64, false),
         (5, 1, &[5], 16, false),
     ];
+
     for (generals, reports, liars, battles, works) in rows {
         let tried = search_lies(battle_settings(generals, reports, false), liars);
         let found = (
@@ -67,6 +68,7 @@ fn signed_messages_tolerate_f_traitors_with_f_relay_rounds() {
         (4, 2, &[3, 4], false),
         (4, 1, &[1, 4], true),
     ];
+
     for (generals, reports, liars, works) in rows {
         let tried = search_lies(battle_settings(generals, reports, true), liars);
         assert_eq!(tried.battles_lost.len() as u64, tried.battle_count);
@@ -85,6 +87,7 @@ fn inducible_beliefs(direct_orders: &[bool], traitors: u32, reports: u32) -> BTr
     if reports == 0 {
         return BTreeSet::from([direct_orders.to_vec()]);
     }
+
     let mut add = |reported: BTreeSet<Vec<Option<bool>>>| {
         let sum = |votes: &Vec<i32>, said: &Vec<Option<bool>>| {
             let vote = |said: &Option<bool>| said.map_or(0, |it| i32::from(it) * 2 - 1);
@@ -93,6 +96,7 @@ fn inducible_beliefs(direct_orders: &[bool], traitors: u32, reports: u32) -> BTr
         votes =
             votes.iter().flat_map(|votes| reported.iter().map(move |it| sum(votes, it))).collect();
     };
+
     for (speaker, said) in direct_orders.iter().enumerate() {
         let others = vec![*said; count - 1];
         let with_gap = |mut believed: Vec<Option<bool>>| {
@@ -102,6 +106,7 @@ fn inducible_beliefs(direct_orders: &[bool], traitors: u32, reports: u32) -> BTr
         let believed = inducible_beliefs(&others, traitors, reports - 1).into_iter();
         add(believed.map(|it| with_gap(it.into_iter().map(Some).collect())).collect());
     }
+
     for _ in 0..traitors {
         let said = (0..1_u32 << count).map(|bits| (0..count).map(move |it| bits >> it & 1 == 1));
         let believed = said
@@ -116,6 +121,7 @@ fn seven_generals_tolerate_two_liars_with_arbitrary_messages() {
     for order in [false, true] {
         assert_eq!(inducible_beliefs(&[order; 4], 2, 2), BTreeSet::from([vec![order; 4]]));
     }
+
     // With six generals, only three lieutenants are loyal, and two traitors can mislead them.
     assert!(inducible_beliefs(&[true; 3], 2, 2).len() > 1);
     for bits in 0..1 << 5 {
@@ -156,15 +162,18 @@ fn networked_runs_match_the_offline_model_for_every_traitor_strategy() {
                     }
                 }
             }
+
             run_until(run.as_mut(), Time(3_000_000));
             let mut decided =
                 simulate_battle(battle_settings(generals, 1, false), Order::Attack, &lies, None);
             decided.retain(|(general, _)| !liars.contains(general));
+
             let together = misled_generals(&decided).is_empty();
             assert_eq!(run.holds("together"), Some(together), "{generals} {liars:?} {number}");
             lost += u32::from(!together);
         }
     }
+
     assert!(lost > 100, "{lost}");
 }
 
@@ -190,6 +199,7 @@ fn lies_to_invalid_receivers_are_rejected() {
     ] {
         assert_eq!(run.apply(&Input::Fault(n3, fault.into())).unwrap_err().0, why);
     }
+
     let more = run.apply(&Input::Set("generals".into(), 5)).unwrap_err().0;
     assert!(more.contains("start it with generals=5"), "{more}");
     assert!(LieTable::default().is_empty() && COMMANDER == NodeId::server(1));

@@ -16,6 +16,7 @@ pub fn suggested_actions(world: &World<General>, spec: &GeneralsSpec) -> Vec<Sug
     if let Some(down) = all.iter().find(is_down) {
         return vec![SuggestedAction::new(tr!("Restart {down}"), vec![Input::Restart(*down)])];
     }
+
     let liars = liars(world);
     let ask = |node: NodeId, what: &str| Input::Command(node, what.into());
     let last = all[all.len() - 1];
@@ -24,6 +25,7 @@ pub fn suggested_actions(world: &World<General>, spec: &GeneralsSpec) -> Vec<Sug
     let search =
         spec.lie_search.as_ref().filter(|search| liars.iter().all(|it| search.liars.contains(it)));
     let works = search.and_then(|search| Some((search, search.first_successful_lie.as_ref()?)));
+
     let mut acts = Vec::new();
     match works {
         _ if is_lost && all.len() == 3 && !config.signed => {
@@ -35,6 +37,7 @@ pub fn suggested_actions(world: &World<General>, spec: &GeneralsSpec) -> Vec<Sug
         }
         Some(_) | None => {}
     }
+
     let Some(liar) = liars.last().copied() else {
         let label = tr!("Let {last} lie to {victim}");
         acts.push(lie_action(&[last], victim, config.order, label));
@@ -46,9 +49,11 @@ pub fn suggested_actions(world: &World<General>, spec: &GeneralsSpec) -> Vec<Sug
         acts.push(lie_action(&[COMMANDER], victim, config.order, label));
         return acts;
     };
+
     if search.is_none() {
         acts.push(SuggestedAction::new(tr!("Try every lie"), vec![ask(liar, "try-every-lie")]));
     }
+
     let loyal = |node: &&NodeId| !liars.contains(node) && **node != victim && **node != COMMANDER;
     let second =
         all.iter().rev().find(loyal).filter(|it| world.condition(**it) == Some(Condition::Up));
@@ -59,11 +64,13 @@ pub fn suggested_actions(world: &World<General>, spec: &GeneralsSpec) -> Vec<Sug
         let label = tr!("Let {second} lie, too");
         acts.push(lie_action(&[*one, *second], victim, config.order, label));
     }
+
     let truth = SuggestedAction::new(
         tr!("Tell the truth"),
         liars.iter().map(|it| ask(*it, "mend")).collect(),
     );
     acts.insert(acts.len().min(2), truth);
+
     let sign = |on| vec![Input::Set("signatures".into(), on)];
     acts.push(if config.signed {
         SuggestedAction::new(tr!("Turn signatures off"), sign(0))
@@ -91,5 +98,6 @@ fn successful_lie_action(liars: &[NodeId], order: Order, lies: &LiesByGeneral) -
             }
         }
     }
+
     SuggestedAction::new(tr!("Tell the lie that works"), inputs)
 }

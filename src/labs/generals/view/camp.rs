@@ -42,6 +42,7 @@ pub fn draw(sheet: &mut Sheet, area: Rect, facts: &Facts) {
         if seats.len() > 4 && !report.is_prominent && !is_in_flight {
             continue;
         }
+
         let is_paired = facts.reports.iter().any(|it| it.ends == (to, from));
         let shift = if seats.len() > 4 { 4.0 } else { sheet.pick(21.0, 14.0, 16.0) };
         let path = path_between(
@@ -49,12 +50,14 @@ pub fn draw(sheet: &mut Sheet, area: Rect, facts: &Facts) {
             seats[general_index(to)],
             shift * f64::from(is_paired),
         );
+
         let brush = match report.order {
             _ if !report.is_prominent => stroke(Paint::Wire, 1.2),
             None if report.is_lie => stroke(Paint::Bad, 2.0).dashed(),
             None => Brush::RESERVED,
             Some(order) => stroke(palette(tone(report, order)).line, sheet.pick(3.5, 2.2, 2.2)),
         };
+
         sheet.one_way_link(report.ends, &path, brush);
         if let Some(order) = report.order
             && report.is_prominent
@@ -63,6 +66,7 @@ pub fn draw(sheet: &mut Sheet, area: Rect, facts: &Facts) {
             labelled.push((report, order, path));
         }
     }
+
     for (seat, (id, state)) in seats.iter().zip(&facts.generals) {
         sheet.node(*id, *seat, |sheet| {
             draw_general(sheet, *seat, *id, *state);
@@ -71,6 +75,7 @@ pub fn draw(sheet: &mut Sheet, area: Rect, facts: &Facts) {
             }
         });
     }
+
     // Lies get the first choice of places.
     labelled.sort_by_key(|(report, ..)| !report.is_lie);
     let mut taken = seats;
@@ -93,6 +98,7 @@ fn seats(sheet: &Sheet, area: Rect, facts: &Facts) -> Vec<Rect> {
     let centres =
         Rect::from_centre_size(area.centre(), area.width() - width, area.height() - height);
     let commander = if facts.participants().count() == 3 { 0.5 } else { 0.0 };
+
     let circle = arc_points(xy(0.5, 0.5), (-0.5, 0.5), -FRAC_PI_2, TAU - FRAC_PI_2);
     let seat = |index: usize| {
         let at = match count {
@@ -101,6 +107,7 @@ fn seats(sheet: &Sheet, area: Rect, facts: &Facts) -> Vec<Rect> {
         };
         Rect::from_centre_size(centres.at(at.x, at.y), width, height)
     };
+
     (0..count).map(seat).collect()
 }
 
@@ -123,6 +130,7 @@ fn draw_general(sheet: &mut Sheet, seat: Rect, id: NodeId, state: State) {
         _ if id == COMMANDER => (Emblem::Crown, Paint::Blue),
         _ => (Emblem::Person, Paint::Ink),
     };
+
     sheet.card(seat, if state == State::Reserve { Tone::Pending } else { tone });
     let text_height = sheet.pick(58.0, 38.0, 38.0);
     let room = seat.height() - text_height;
@@ -134,6 +142,7 @@ fn draw_general(sheet: &mut Sheet, seat: Rect, id: NodeId, state: State) {
             paint,
         );
     }
+
     let style = bold(
         sheet.pick(20.0, 13.0, 13.0),
         if state == State::Reserve { Paint::Soft } else { Paint::Ink },
@@ -163,6 +172,7 @@ fn draw_label(
     let colours = palette(tone(report, order));
     let style = bold(sheet.pick(18.0, 13.0, 13.0), colours.on_solid);
     let height = sheet.pick(36.0, 25.0, 25.0);
+
     let initial = capitalized(word).chars().take(1).collect();
     let place = [long, short, initial].into_iter().find_map(|text| {
         let width = (sheet.text_width(&text, style) + height * 0.6).max(height);
@@ -174,6 +184,7 @@ fn draw_label(
         };
         Some((places.into_iter().find(is_free)?, text))
     });
+
     let Some((area, text)) = place else { return };
     taken.push(area);
     let key = Key("order", u64::from(from.number()) << 8 | u64::from(to.number()));
@@ -181,6 +192,7 @@ fn draw_label(
         sheet.rect(area, height / 2.0, fill(colours.solid));
         sheet.text_in(area, &text, style);
     });
+
     let label = LAB.with_node_names(&tr!(
         "Let {from} tell {to} “{order}”",
         order = translate(order.opposite().as_str())

@@ -24,6 +24,7 @@ pub fn claims(world: &World<General>, spec: &GeneralsSpec) -> Vec<Claim> {
                 claim!(split_earlier)
             }];
         }
+
         // A traitor without an order has no truth to alter, but still reports what it had planned.
         let has_lied = |id: &NodeId| {
             spec.last_battle_liars.contains(id)
@@ -33,17 +34,20 @@ pub fn claims(world: &World<General>, spec: &GeneralsSpec) -> Vec<Claim> {
                         .node(*id)
                         .is_some_and(|it| it.missed_direct_order && !it.order_timed_out)
         };
+
         let liars: Vec<NodeId> =
             liars.into_iter().filter(|it| has_lied(it) && can_deceive(world, *it)).collect();
         if let Some(claim) = mixed_causes_claim(world, liars.clone()) {
             return vec![claim];
         }
+
         let attackers = generals_who_chose(spec, Order::Attack);
         let retreaters = generals_who_chose(spec, Order::Retreat);
         // One side may have left, if the number of generals was reduced.
         if attackers.is_empty() || retreaters.is_empty() {
             return Vec::new();
         }
+
         let conflicted =
             spec.conflicted_general.filter(|it| is_up(world, *it) && !liars.contains(it));
         return vec![match conflicted.filter(|_| !liars.is_empty()) {
@@ -58,6 +62,7 @@ pub fn claims(world: &World<General>, spec: &GeneralsSpec) -> Vec<Claim> {
             None => claim!(split, attackers, retreaters),
         }];
     }
+
     let proof = live_generals(world).find_map(|it| {
         let liar = it.proven_traitor.filter(|_| it.lies.is_empty() && is_up(world, it.me))?;
         Some(claim!(proof, general = it.me, liar))
@@ -80,6 +85,7 @@ pub fn is_in_reserve(world: &World<General>, fault: &Input) -> bool {
         Input::Crash(_) | Input::Pause(_) | Input::Slow(..) | Input::Cut(..) => true,
         _ => false,
     };
+
     may_be_unused && fault.nodes().iter().any(|it| unused.contains(it))
 }
 
@@ -129,6 +135,7 @@ fn mixed_causes_claim(world: &World<General>, liars: Vec<NodeId>) -> Option<Clai
     cuts.retain(|(from, to)| {
         *from == COMMANDER || world.config().reports > 1 || !liars.contains(to)
     });
+
     let has_traitor = live_generals(world).any(|it| !it.lies.is_empty());
     let hides_lost_orders = !stopped.is_empty()
         && (2..=world.config().generals).all(|it| world.is_cut(COMMANDER, NodeId::server(it)));
@@ -152,6 +159,7 @@ fn battle_claim(world: &World<General>, spec: &GeneralsSpec, liars: Vec<NodeId>)
         all().filter(|id| decisions.iter().all(|(it, _)| it != id)).collect();
     let Faults { stopped, cuts, .. } = Faults::of(world);
     let is_blocked = stopped.len() + cuts.len() > 0;
+
     let is_left_out = spec.left_out_count(world) > 0;
     match decisions[..] {
         // Without orders, a cut has nothing to lose.
@@ -186,6 +194,7 @@ fn search_claim(world: &World<General>, spec: &GeneralsSpec, liars: &[NodeId]) -
     if search.liars.is_empty() || liars.iter().any(|it| !search.liars.contains(it)) {
         return None;
     }
+
     let liars = search.liars.clone();
     let battles = search.battles_lost.len();
     if search.first_successful_lie.is_some() {
@@ -193,6 +202,7 @@ fn search_claim(world: &World<General>, spec: &GeneralsSpec, liars: &[NodeId]) -
         return (!Faults::of(world).block_messages())
             .then(|| claim!(a_lie_works, liars, battles, lost));
     }
+
     // The search assumes that every message of a loyal general arrives.
     let is_undisturbed = world.is_sound() && world.longest_down().is_none();
     is_undisturbed.then(|| claim!(no_lie_works, liars, battles))
@@ -240,6 +250,7 @@ pub fn fact(
 pub fn generals_in(user_state: UserState, spec: &GeneralsSpec, world: &World<General>) -> u32 {
     let lacks_order =
         |id| spec.absentees.contains(&id) || state(world, spec, id) == State::TimedOut;
+
     // These generals no longer wait, but their retreat is judged only when the battle ends.
     let timed_out_count = || {
         let unjudged = live_generals(world).filter(|it| !spec.misled().contains(&it.me));

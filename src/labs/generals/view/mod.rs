@@ -138,12 +138,14 @@ impl Subject for Facts {
         let areas = sheet.pick(&WIDE, &COMPACT, &UPRIGHT);
         camp::draw(sheet, areas.camp, self);
         sheet.part(&["heard"], areas.heard, |sheet| results::draw_heard(sheet, areas.heard, self));
+
         // A small layout has room for either the search or the city.
         let search = if sheet.is_wide() || self.outcome != Outcome::Lost {
             self.search.as_ref()
         } else {
             None
         };
+
         match search {
             Some(search) => sheet.part(&["tried", "lie"], areas.search, |sheet| {
                 results::draw_search(sheet, areas.search, search)
@@ -151,6 +153,7 @@ impl Subject for Facts {
             None if sheet.is_wide() => results::draw_traitor_count(sheet, areas.search, self),
             None => {}
         }
+
         if sheet.is_wide() || search.is_none() {
             sheet.part(&["city"], areas.city, |sheet| results::draw_city(sheet, areas.city, self));
         }
@@ -170,6 +173,7 @@ impl Subject for Facts {
                     translate(it.order?.as_str()).into(),
                 ))
             });
+
         let (title, note, _) = self.outcome.caption();
         let search = self
             .search
@@ -205,6 +209,7 @@ impl Facts {
             if !it.can_split() {
                 return (tr!("Too few loyal generals for a lie to split them").into(), Vec::new());
             }
+
             let is_small = it.battles_lost.len() <= MAX_BATTLE_CELLS;
             let mut summary = LAB.with_node_names(&results::describe_search(it));
             let has_other_fault = Faults::of(world).block_messages()
@@ -224,6 +229,7 @@ impl Facts {
             {
                 return (id, State::Traitor);
             }
+
             let is_shared =
                 spec.last_battle.iter().any(|it| it.1 == order && !spec.absentees.contains(&it.0));
             let is_harmless = misled.is_empty() || is_shared && !misled.contains(&id);
@@ -290,6 +296,7 @@ fn heard(
     let count = |order| orders.iter().filter(|(_, it)| *it == order).count();
     let is_revised = orders.iter().any(|(it, order)| *order != received_order(world, *it, general));
     let past = [Outcome::Outdated, Outcome::Superseded, Outcome::Unheard];
+
     let had_outage = |id| !world.reaches(id, general) || is_ahead(world, general, id);
     let rule = match world.node(general) {
         None => tr!("Unknown"),
@@ -320,6 +327,7 @@ fn heard(
         Some(_) if world.config().has(Flaw::BelievesCommander) => tr!("General 1 breaks a tie"),
         Some(_) => tr!("A tie means retreat"),
     };
+
     let has_no_order =
         world.node(general).is_some_and(|it| it.battle.is_none() && !it.order_timed_out);
     let is_deciding = has_no_order || is_deciding(world, general);
@@ -330,6 +338,7 @@ fn heard(
         .map(|_| (count(Some(Order::Attack)), count(Some(Order::Retreat)) + silent));
     let forger =
         battle.and_then(|_| world.node(general)?.proven_traitor.filter(|it| *it != COMMANDER));
+
     let has_arrived = |id, order| received_order(world, id, general) == Some(order);
     let counted = orders.iter().filter(|it| it.1.is_some_and(|order| has_arrived(it.0, order)));
     let earlier = counted.map(|it| it.0).filter(|id| had_outage(*id)).collect();
@@ -421,6 +430,7 @@ fn report(
         None if is_ahead(world, receiver, speaker) => None,
         None => received_order(world, speaker, receiver),
     };
+
     let is_lie = lie.is_some();
     Report {
         ends,
@@ -459,6 +469,7 @@ fn attributed_order(world: &World<General>, speaker: NodeId, receiver: NodeId) -
     {
         return received;
     }
+
     // Silence is shown as silence, unless the other generals' reports outvote it.
     let order = state.majority_order(relay_path(speaker), world.config().flaw);
     (received.is_some() || order == Order::Attack).then_some(order)
@@ -480,6 +491,7 @@ pub fn outcome(world: &World<General>, spec: &GeneralsSpec) -> Outcome {
     let shows_last_battle =
         is_outdated && !live_generals(world).any(|it| is_deciding(world, it.me));
     let was_left_out = spec.last_battle.iter().any(|it| spec.absentees.contains(&it.0));
+
     // A fault during the battle may be why a general took no part in it.
     let outdated = if was_left_out { Outcome::Incomplete } else { Outcome::Outdated };
     match spec.loyal_decisions.first() {

@@ -48,6 +48,7 @@ pub fn draw_traitor_count(sheet: &mut Sheet, area: Rect, facts: &Facts) {
     let all = facts.participants().count();
     let tone = if faulty > 0 { Tone::Bad } else { Tone::Plain };
     sheet.text(area.offset(0.0, 52.0), &tr!("{faulty} of {all}"), bold(50.0, palette(tone).text));
+
     let needed = 3 * faulty + 1;
     let note = match faulty {
         _ if facts.premise == Premise::CutLinks => cut_links_note(silent),
@@ -60,6 +61,7 @@ pub fn draw_traitor_count(sheet: &mut Sheet, area: Rect, facts: &Facts) {
         1 => tr!("Without signatures, it takes {needed} generals to outvote one"),
         _ => tr!("Without signatures, it takes {needed} generals to outvote {faulty}"),
     };
+
     let title = match (faulty, silent) {
         // Translators: these five continue a large "1 of 3" on the line above.
         (1, 0) => tr!("generals is a traitor"),
@@ -68,6 +70,7 @@ pub fn draw_traitor_count(sheet: &mut Sheet, area: Rect, facts: &Facts) {
         _ if faulty == silent => tr!("generals are silent"),
         _ => tr!("generals lie or are silent"),
     };
+
     sheet.caption(
         area.offset(0.0, 84.0),
         title,
@@ -82,10 +85,12 @@ pub fn draw_heard(sheet: &mut Sheet, area: Rect, facts: &Facts) {
     let (line, margin, footer) =
         sheet.pick((52.0, 20.0, 112.0), (25.0, 10.0, 23.0), (25.0, 10.0, 23.0));
     sheet.card(area, Tone::Plain);
+
     let name = LAB.node_in_sentence(heard.general);
     let heading =
         if heard.is_deciding { tr!("What {name} counts") } else { tr!("What {name} counted") };
     sheet.text_in(Rect { bottom: area.top + line + 2.0, ..area }, &heading, title);
+
     let list = Rect { top: area.top + line, bottom: area.bottom - footer, ..area.inset(margin) };
     for (index, (speaker, order)) in heard.orders.iter().enumerate() {
         let row = list.cell(index, (1, heard.orders.len()), 0.0);
@@ -94,6 +99,7 @@ pub fn draw_heard(sheet: &mut Sheet, area: Rect, facts: &Facts) {
             row.width() * 0.52,
             (row.height() * 0.92).min(line * 1.2),
         );
+
         let colours = palette(order.map_or(Tone::Quiet, order_tone));
         let word = match order {
             Some(order) => translate(order.as_str()),
@@ -102,15 +108,18 @@ pub fn draw_heard(sheet: &mut Sheet, area: Rect, facts: &Facts) {
             None if heard.needs_signatures => tr!("none valid"),
             None => tr!("nothing"),
         };
+
         sheet.text(
             row.at(0.0, 0.5).moved(0.0, 5.0),
             &LAB.node_name(*speaker),
             sheet.note_style(Tone::Plain),
         );
+
         if row.height() > 56.0 && heard.earlier.contains(speaker) {
             let style = sheet.note_style(Tone::Quiet).fit(row.width() * 0.46);
             sheet.text(row.at(0.0, 0.5).moved(0.0, 25.0), tr!("arrived earlier"), style);
         }
+
         sheet.rect(
             ballot,
             ballot.height() * 0.25,
@@ -118,6 +127,7 @@ pub fn draw_heard(sheet: &mut Sheet, area: Rect, facts: &Facts) {
         );
         sheet.text_in(ballot, word, bold(sheet.pick(20.0, 13.0, 13.0), colours.on_solid));
     }
+
     let is_misled = facts.misled.contains(&heard.general) && !heard.is_deciding;
     let paint = if is_misled { Paint::BadInk } else { Paint::Ink };
     if let Some((attack, retreat)) = heard.tally
@@ -129,6 +139,7 @@ pub fn draw_heard(sheet: &mut Sheet, area: Rect, facts: &Facts) {
             bold(50.0, paint).centred(),
         );
     }
+
     sheet.text_in(
         Rect { top: area.bottom - line, ..area },
         heard.rule,
@@ -146,9 +157,11 @@ pub fn draw_city(sheet: &mut Sheet, area: Rect, facts: &Facts) {
         style,
         (note, tone),
     );
+
     let city = area.at(0.5, sheet.pick(0.29, 0.41, 0.41));
     let side = sheet.pick(190.0, 50.0, 50.0);
     sheet.glyph(city, side, Glyph::Emblem(Emblem::City), Paint::Line);
+
     let field = Rect { top: city.y + side * 0.42, ..area.inset(sheet.pick(12.0, 5.0, 5.0)) };
     let count = facts.participants().count();
     for (index, (id, state)) in facts.participants().enumerate() {
@@ -176,6 +189,7 @@ fn draw_army(sheet: &mut Sheet, lane: Rect, state: State) {
         }
         _ => (0.5, Paint::Line),
     };
+
     let soldiers = [-17.0, 0.0, 17.0].map(|x| lane.at(0.5, place).moved(x * scale, 0.0));
     sheet.icons(STANDING_PERSON, &soldiers, scale, fill(paint));
 }
@@ -183,6 +197,7 @@ fn draw_army(sheet: &mut Sheet, lane: Rect, state: State) {
 pub fn describe_search(search: &LieSearchResult) -> String {
     let lost = search.battles_lost.iter().filter(|lost| **lost).count();
     let liars = format_list(&search.liars);
+
     if search.liars.is_empty() {
         trn!(
             search.battle_count,

@@ -87,10 +87,12 @@ impl CheckStatus {
             self.contrary_results = 0;
             return false;
         }
+
         self.contrary_results += 1;
         if self.contrary_results < needed {
             return false;
         }
+
         self.is_passing = good;
         self.contrary_results = 0;
         true
@@ -159,8 +161,10 @@ impl Balancer {
             round_started_at: now,
             unanswered_probes: [false; 2],
         };
+
         let servers: Vec<ServerStatus> = cx.all('s').iter().map(status).collect();
         cx.set_timer(Timer::Sweep, exactly(cx.config().check_timeout()));
+
         // Initialize the counters from the clock, so that they keep increasing across a crash of the balancer.
         let last_check_round = now.0;
         let restart_sequence = now.0;
@@ -208,10 +212,12 @@ impl Balancer {
         self.step_check_results.clear();
         let index = self.index_of(node);
         cx.set_timer(Timer::Check(node), exactly(cx.config().check));
+
         let status = &mut self.servers[index];
         if status.unanswered_probes != [false; 2] {
             return fire!(cx, StillWaiting, node);
         }
+
         self.last_check_round += 1;
         let round = self.last_check_round;
         let now = cx.now();
@@ -219,6 +225,7 @@ impl Balancer {
         status.round_started_at = now;
         status.unanswered_probes = [true; 2];
         fire!(cx, Check, round, node);
+
         for probe in [Probe::Liveness, Probe::Readiness] {
             cx.send(node, Msg::Check { round, probe });
         }
@@ -250,11 +257,13 @@ impl Balancer {
         if status.round != round || !status.unanswered_probes[probe as usize] {
             return fire!(cx, IgnoreLate::Check, round, from);
         }
+
         status.unanswered_probes[probe as usize] = false;
         if status.unanswered_probes == [false; 2] {
             cx.cancel_timer(Timer::Overdue(from));
         }
         self.record_response(index, cx);
+
         let (ok, reply) = reply;
         let right = reply == expected_check_answer(round) || cx.config().has(Flaw::TakesAnyAnswer);
         if !right {
@@ -283,6 +292,7 @@ impl Balancer {
         let timeout = cx.config().startup_timeout();
         let status = &mut self.servers[index];
         let starting = status.starting_since.map(|since| now.since(since));
+
         let was_starting = starting.is_none() && status.round_started_at < status.up_since;
         if was_starting || starting.is_some_and(|passed| passed < timeout) {
             status.unanswered_probes = [false; 2];
@@ -293,11 +303,13 @@ impl Balancer {
                 None => fire!(cx, StillStarting::UpByNow, node),
             };
         }
+
         if let Some(passed) = starting {
             self.servers[index].starting_since = None;
             // From now on, the check results decide whether the server gets requests.
             fire!(cx, StartupTooLong, node, passed);
         }
+
         for probe in [Probe::Liveness, Probe::Readiness] {
             if std::mem::take(&mut self.servers[index].unanswered_probes[probe as usize]) {
                 fire!(cx, NoAnswer, node, probe = probe.adjective());
@@ -322,11 +334,13 @@ impl Balancer {
             (true, true) => cx.config().up_after,
             (true, false) => cx.config().down_after,
         };
+
         let status = &mut self.servers[index];
         let verdict = match probe {
             Probe::Liveness => &mut status.liveness,
             Probe::Readiness => &mut status.readiness,
         };
+
         let flipped = verdict.record_result(good, now, needed);
         if !flipped {
             if good {
@@ -334,6 +348,7 @@ impl Balancer {
             } else {
                 fire!(cx, KeepVerdict::Bad, node, probe = probe.adjective())
             }
+
             if probe == Probe::Liveness {
                 self.restart_again_if_needed(index, good, cx);
             }
@@ -342,11 +357,13 @@ impl Balancer {
             }
             return;
         }
+
         if good {
             fire!(cx, TurnGood, needed, node, probe = probe.adjective())
         } else {
             fire!(cx, TurnBad, needed, node, probe = probe.adjective())
         }
+
         cx.send(OPERATOR, Msg::Alert { server: node, healthy: good });
         match (probe, good) {
             (Probe::Liveness, true) => cx.trust(node),
@@ -356,6 +373,7 @@ impl Balancer {
             }
             (Probe::Readiness, _) => {}
         }
+
         self.update_rotation(cx);
     }
 
@@ -372,9 +390,11 @@ impl Balancer {
         if status.liveness.is_passing {
             return;
         }
+
         if good || restarts.since_last_restart(now) <= up_after {
             return status.failed_checks_since_restart = 0;
         }
+
         status.failed_checks_since_restart += 1;
         if status.failed_checks_since_restart >= needed {
             self.order_restart(index, cx);
@@ -399,10 +419,12 @@ impl Balancer {
                 return fire!(cx, WaitToRestart, node, passed, wait);
             }
         }
+
         status.restart_backoff =
             Some(RestartBackoff::after_restart(status.restart_backoff, now, backoff));
         status.failed_checks_since_restart = 0;
         self.restart_sequence += 1;
+
         let number = self.restart_sequence;
         fire!(cx, OrderRestart, node);
         cx.send(node, Msg::Restart { number });
@@ -418,11 +440,13 @@ impl Balancer {
             status.out_of_rotation = false;
             fire!(cx, TakeIn::Healthy, node = status.node);
         }
+
         let all = self.servers.len() as u64;
         let floor = if cx.config().has(Flaw::NoFloor) { 0 } else { cx.config().floor };
         let in_rotation = |servers: &[ServerStatus]| {
             servers.iter().filter(|status| !status.out_of_rotation).count() as u64
         };
+
         // If the panic threshold was raised, too few servers may be in rotation. Put unhealthy servers back into
         // rotation until the threshold is met.
         while in_rotation(&self.servers) * 100 < floor * all
@@ -431,17 +455,20 @@ impl Balancer {
             status.out_of_rotation = false;
             fire!(cx, TakeIn::PanicThreshold, node = status.node, floor);
         }
+
         for index in 0..self.servers.len() {
             let status = &self.servers[index];
             if status.out_of_rotation || status.is_healthy() {
                 continue;
             }
+
             let node = status.node;
             let in_rotation = in_rotation(&self.servers);
             if (in_rotation - 1) * 100 < floor * all {
                 fire!(cx, KeepFloor, node, in_rotation, all, floor);
                 continue;
             }
+
             self.servers[index].out_of_rotation = true;
             fire!(cx, TakeOut, node);
         }
@@ -455,6 +482,7 @@ impl Balancer {
             fire!(cx, NotYet::Ejection, left);
             return cx.set_timer(Timer::Back(node), exactly(left));
         }
+
         self.servers[index].ejected_until = None;
         fire!(cx, EndEjection, node);
         if self.servers[index].liveness.is_passing {
@@ -474,6 +502,7 @@ impl Balancer {
             fire!(cx, NobodyThere);
             return cx.send(CLIENT, Msg::Reply { number, page: PageOutcome::Failed });
         };
+
         self.next_server_index = index + 1;
         let server = self.servers[index].node;
         fire!(cx, PassOn, server, number);
@@ -506,16 +535,19 @@ impl Balancer {
             fire!(cx, NewRhythm, every);
             self.schedule_staggered_checks(cx);
         }
+
         let floor = cx.config().floor;
         if std::mem::replace(&mut self.panic_threshold, floor) != floor {
             fire!(cx, NewFloor, floor);
             self.update_rotation(cx);
         }
+
         let late =
             self.pending_requests.iter().position(|asked| now.since(asked.sent_at) < timeout);
         let late: Vec<ForwardedRequest> =
             self.pending_requests.drain(..late.unwrap_or(self.pending_requests.len())).collect();
         fire!(cx, Sweep, expired = late.len());
+
         for ForwardedRequest { request_number: number, server, .. } in late {
             cx.send(CLIENT, Msg::Reply { number, page: PageOutcome::Failed });
             self.record_request_outcome(server, None, cx);
@@ -535,10 +567,12 @@ impl Balancer {
         let index = self.index_of(server);
         let status = &mut self.servers[index];
         status.consecutive_failures = if good { 0 } else { status.consecutive_failures + 1 };
+
         let failures = status.consecutive_failures;
         if failures < cx.config().eject_after || status.ejected_until.is_some() {
             return;
         }
+
         let lasts = cx.config().eject;
         status.consecutive_failures = 0;
         status.ejected_until = Some(cx.now() + lasts);
@@ -547,6 +581,7 @@ impl Balancer {
             // Only a timeout is grounds for suspicion: a server that returns an error is up.
             cx.suspect(server);
         }
+
         cx.set_timer(Timer::Back(server), exactly(lasts));
         self.update_rotation(cx);
     }

@@ -85,6 +85,7 @@ fn server_view(server: &Server) -> NodeView {
         ProcessState::Zombie => msg!("zombie"),
         ProcessState::Hung => msg!("hangs"),
     };
+
     NodeView {
         role,
         look: Look::Server,
@@ -117,6 +118,7 @@ fn status_panel(balancer: &Balancer) -> Panel {
             (!status.out_of_rotation).into(),
         ]
     };
+
     Panel::Table {
         title: "Server status",
         columns: vec!["server", "live", "ready", "ejected", "in rotation"],

@@ -116,6 +116,7 @@ impl PrintedChecker {
         let services = cx.all('s').iter().map(service).collect();
         fire!(cx, BeginChecking::Printed);
         cx.set_timer(Timer::Sleep, exactly(cx.config().start + cx.config().start));
+
         PrintedChecker {
             services,
             fatal_exception: None,
@@ -163,6 +164,7 @@ impl PrintedChecker {
             self.has_failed_check = true;
             return self.request_cpu_usage(cx);
         }
+
         self.phase = CheckPhase::Dependency(index);
         self.request_token += 1;
         fire!(cx, PrintedGet, dependency);
@@ -205,12 +207,14 @@ impl PrintedChecker {
             fire!(cx, PrintedNoBusinessLogic);
             return self.abort_loop("AttributeError");
         }
+
         self.has_failed_check |= cpu >= BUSY_CPU_PERCENT;
         let index = self.service_index;
         let healthy = !self.has_failed_check;
         let now = cx.now();
         let service = &mut self.services[index];
         let node = service.node;
+
         service.healthy = Some(healthy);
         service.checked_at = now;
         fire!(cx, PrintedVerdict, node, healthy);
@@ -221,9 +225,11 @@ impl PrintedChecker {
             fire!(cx, PrintedAlert, node);
             cx.send(OPERATOR, Msg::Alert { server: node, healthy: false });
         }
+
         if index + 1 < self.services.len() {
             return self.check_service(index + 1, cx);
         }
+
         self.phase = CheckPhase::Sleep;
         cx.set_timer(Timer::Sleep, exactly(cx.config().check));
     }
@@ -239,12 +245,14 @@ impl PrintedChecker {
         let count = self.services.len();
         let order =
             (self.next_server_index..self.next_server_index + count).map(|index| index % count);
+
         // Servers that have not been checked yet also get requests.
         let index = order.into_iter().find(|it| self.services[*it].healthy != Some(false));
         let Some(index) = index else {
             fire!(cx, NobodyThere);
             return cx.send(CLIENT, Msg::Reply { number, page: PageOutcome::Failed });
         };
+
         self.next_server_index = index + 1;
         let server = self.services[index].node;
         fire!(cx, PassOn, server, number);

@@ -74,6 +74,7 @@ mod tests {
             now += wait;
             restarts = RestartBackoff::after_restart(Some(restarts), secs(now), backoff);
         }
+
         assert_eq!(restarts.required_wait(secs(now + 600), backoff), Span::from_secs(300));
         assert_eq!(restarts.required_wait(secs(now + 601), backoff), Span::ZERO);
         let first_again = RestartBackoff::after_restart(Some(restarts), secs(now + 601), backoff);

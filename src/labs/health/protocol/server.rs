@@ -74,10 +74,12 @@ impl NodeRole<Node> for Server {
         if let Msg::Restart { number } = msg {
             return self.restart(number, cx);
         }
+
         self.sample_cpu(cx.now());
         if matches!(self.state, ProcessState::Starting | ProcessState::Hung) {
             return fire!(cx, SayNothing);
         }
+
         match msg {
             Msg::Request { number, fresh } => self.on_request(number, fresh, cx),
             Msg::Check { round, probe } => self.on_check(round, probe, cx),
@@ -204,6 +206,7 @@ impl Server {
         if number <= self.last_restart_order {
             return fire!(cx, RefuseOldRestart, newest = self.last_restart_order);
         }
+
         for work in std::mem::take(&mut self.pending_work) {
             cx.cancel_timer(Timer::Work(work.token));
         }
@@ -248,6 +251,7 @@ impl Server {
             fire!(cx, AnswerShallow, round);
             return self.answer_check(round, probe, true, cx);
         }
+
         fire!(cx, CheckDatabase, round);
         let token = self.add_pending_work(WorkKind::Check { round, probe }, true, cx);
         cx.send(DATABASE, Msg::Query { token });
@@ -263,10 +267,12 @@ impl Server {
         let Some(index) = self.pending_work.iter().position(|work| work.token == token) else {
             return fire!(cx, IgnoreLate::Dependency);
         };
+
         self.pending_work[index].database_ok = ok;
         if !ok {
             return self.answer_pending_work(index, cx);
         }
+
         cx.trust(DATABASE);
         match self.pending_work[index].kind {
             WorkKind::Page { number } => {
@@ -312,12 +318,14 @@ impl Server {
             fire!(cx, AnswerForItself::Server, from);
             return cx.send(from, Msg::Status { token, code: 200 });
         }
+
         fire!(cx, PassCheckOn, from, depth);
         let own = self.add_pending_work(WorkKind::Health { from, token, depth }, false, cx);
         let others = self.dependencies(cx);
         if let Some(work) = self.pending_work.iter_mut().find(|work| work.token == own) {
             work.missing_answers = others.len() as u64;
         }
+
         for other in others {
             cx.send(other, Msg::Health { token: own, depth: depth + 1 });
         }
@@ -327,6 +335,7 @@ impl Server {
         let Some(index) = self.pending_work.iter().position(|work| work.token == token) else {
             return fire!(cx, IgnoreLate::Dependency);
         };
+
         let work = &mut self.pending_work[index];
         // Every code from 200 to 299 is a success (RFC 9110, §15.3).
         work.dependency_failed |= !(200..300).contains(&code);
@@ -342,12 +351,14 @@ impl Server {
         let Some(index) = self.pending_work.iter().position(|work| work.token == token) else {
             return;
         };
+
         let passed = cx.now().since(self.pending_work[index].started_at);
         let timeout = cx.config().query_timeout();
         if passed < timeout {
             fire!(cx, NotYet::Timeout, passed, timeout);
             return cx.set_timer(Timer::Work(token), exactly(Span(timeout.0 - passed.0)));
         }
+
         self.pending_work[index].dependency_failed = true;
         self.answer_pending_work(index, cx);
     }
@@ -381,6 +392,7 @@ impl Server {
                         true
                     }
                 };
+
                 self.answer_check(round, Probe::Readiness, ok, cx);
             }
             WorkKind::Health { from, token, .. } => {
@@ -409,6 +421,7 @@ impl Server {
             dependency_failed: false,
             database_ok,
         });
+
         cx.set_timer(Timer::Work(token), exactly(cx.config().query_timeout()));
         token
     }

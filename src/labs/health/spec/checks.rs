@@ -18,11 +18,13 @@ impl HealthSpec {
         let down = world.config().down_after;
         let up = world.config().up_after;
         let mut changed = 0;
+
         let mut broken = Ok(());
         for history in &mut self.servers {
             if was_excused_as_starting(world, history.node) {
                 history.last_result_at = now;
             }
+
             for (probe, good) in last_check_results(world, history.node) {
                 history.last_result_at = now;
                 let recent = &mut history.recent_results[probe as usize];
@@ -31,11 +33,13 @@ impl HealthSpec {
                 let run = &mut history.result_streaks[probe as usize];
                 *run = if run.0 == good { (good, run.1 + 1) } else { (good, 1) };
             }
+
             let Some(verdicts) = checker_verdicts(world, history.node) else { continue };
             for (probe_index, verdict) in verdicts.into_iter().enumerate() {
                 if std::mem::replace(&mut history.verdicts[probe_index], verdict) == verdict {
                     continue;
                 }
+
                 changed += 1;
                 let needed = if verdict { up } else { down };
                 let run = history.result_streaks[probe_index];
@@ -82,10 +86,12 @@ impl HealthSpec {
             _ => None,
         });
         let Some((flight, depth)) = asked.max_by_key(|(_, depth)| *depth) else { return Ok(()) };
+
         self.max_cascade_depth = self.max_cascade_depth.max(depth);
         if depth <= 1 {
             return Ok(());
         }
+
         let why = trn!(
             depth,
             "{caller} asked {callee} for a check that has already passed through {depth} services",
@@ -103,10 +109,12 @@ impl HealthSpec {
     ) -> Result<(), Broken> {
         let sent = world.last_sent().filter(|(_, msg)| matches!(msg, Msg::Alert { .. })).count();
         self.alert_count += sent as u64;
+
         // The course's code sends no alert on recovery, so there may be fewer alerts than status changes.
         if sent <= changed {
             return Ok(());
         }
+
         let why = trn!(
             sent,
             "there were {sent} alerts for {changed} changes of status",
@@ -119,6 +127,7 @@ impl HealthSpec {
         let config = world.config();
         // A past problem may be noticed only after `down_after` checks have failed.
         let grace = Span(config.max_verdict_age().0 * (config.down_after + 2));
+
         // If latency approaches the timeouts, even healthy servers appear silent.
         let slowest = config.network.latency.1.0;
         let timely = slowest * 4 < config.check_timeout().0
@@ -133,11 +142,13 @@ impl HealthSpec {
             ) else {
                 continue;
             };
+
             let before = history.restart_backoff.replace(RestartBackoff::after_restart(
                 history.restart_backoff,
                 clock,
                 config.backoff,
             ));
+
             if let Some(before) = before
                 && before.since_last_restart(clock) < before.required_wait(clock, config.backoff)
             {
@@ -148,6 +159,7 @@ impl HealthSpec {
                 );
                 broken = Err(Broken { invariant: "restarts-wait", why });
             }
+
             if let Some(starting) = history.starting_since.map(|since| clock.since(since))
                 && starting < config.startup_timeout()
             {
@@ -157,6 +169,7 @@ impl HealthSpec {
                 );
                 broken = Err(Broken { invariant: "starts-undisturbed", why });
             }
+
             let since = world.now().since(history.last_unhealthy_at);
             if since > grace && timely {
                 let why = tr!(
@@ -173,12 +186,14 @@ impl HealthSpec {
         let now = world.now();
         let limit = world.config().max_verdict_age();
         let first = world.config().start + world.config().start;
+
         // The course's code checks the servers one after another, so allow extra time for a round.
         let limit = limit + first;
         let old = self
             .servers
             .iter()
             .find(|history| now.since(history.last_result_at.max(self.checking_since)) > limit);
+
         old.map_or(Ok(()), |history| {
             let age = now.since(history.last_result_at);
             let why = tr!("the last result of {server} is {age} old", server = history.node);
@@ -224,6 +239,7 @@ impl HealthSpec {
             let gone = history.unresponsive_since.map(|gone| gone.max(history.startup_grace_until));
             history.verdicts[Probe::Liveness as usize] && gone.is_some_and(over)
         };
+
         self.servers.iter().find(missed).map_or(Ok(()), |history| {
             let why = tr!(
                 "{server} has not been able to answer for {limit}, and still counts as live",
@@ -249,6 +265,7 @@ pub(super) fn check_no_probes_after_failure(world: &World<Node>) -> Result<(), B
         )
         | None => false,
     };
+
     if asked && failed {
         let why = tr!("a check had failed, and another one was made").into();
         return Err(Broken { invariant: "no-needless-checks", why });

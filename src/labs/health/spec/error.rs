@@ -19,6 +19,7 @@ impl HealthSpec {
             }
             Some(_) => phrase!("several servers are unavailable"),
         });
+
         unwell.or_else(|| {
             (!is_database_available(world)).then(|| match world.condition(DATABASE) {
                 Some(Condition::Up) => phrase!("the database refuses connections"),

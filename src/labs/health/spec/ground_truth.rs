@@ -116,6 +116,7 @@ pub(super) fn server_problem(world: &World<Node>, node: NodeId) -> Option<Server
         Some(Condition::Paused) => return Some(ServerProblem::Paused),
         Some(Condition::Up) => {}
     }
+
     if let Some(Node::Server(server)) = world.node(node) {
         match server.state {
             ProcessState::Starting => return Some(ServerProblem::Starting),
@@ -124,6 +125,7 @@ pub(super) fn server_problem(world: &World<Node>, node: NodeId) -> Option<Server
             ProcessState::Healthy => {}
         }
     }
+
     match (world.is_cut(node, BALANCER), world.is_cut(BALANCER, node)) {
         (true, true) => Some(ServerProblem::CutOff),
         (true, false) => Some(ServerProblem::Unheard),

@@ -180,6 +180,7 @@ impl Spec<Node> for HealthSpec {
             startup_grace_until: Time::ZERO,
             restart_backoff: None,
         };
+
         let servers: Vec<ServerHistory> = world.roster().all('s').iter().map(history).collect();
         HealthSpec {
             in_rotation_count: servers.len() as u64,
@@ -206,10 +207,12 @@ impl Spec<Node> for HealthSpec {
         self.observe_ground_truth(world);
         self.observe_client(world);
         self.delivered_alert_count += u64::from(world.fired().any(|it| it == Rule::GetAlert));
+
         let asked = self.check_no_cascade(world).and(check_no_probes_after_failure(world));
         if world.last().node != Some(BALANCER) {
             return asked;
         }
+
         self.observe_server_startups(world);
         // Every invariant check also updates counters, so all checks must run even if an earlier check fails.
         let (turned, thresholds) = self.observe_verdicts(world);
@@ -236,6 +239,7 @@ impl Spec<Node> for HealthSpec {
             return;
         }
         let Some(Node::Client(client)) = world.node(CLIENT) else { return log.withdraw_all(0) };
+
         // Allow twice the check timeout. The balancer gives up on a request after one check timeout, and its error
         // reply then needs time to reach the client.
         let timeout = world.config().check_timeout() + world.config().check_timeout();
@@ -266,6 +270,7 @@ impl Spec<Node> for HealthSpec {
     fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
         let (right, sent) = self.recent_page_counts();
         let all_in = || servers_out_of_rotation(world).is_some_and(|out| out.is_empty());
+
         Some(match Goal::named(goal)? {
             Goal::AllInRotation => all_in(),
             // Allow for one page that is still in flight.
@@ -295,6 +300,7 @@ impl Spec<Node> for HealthSpec {
                 .find(|history| !history.verdicts[probe as usize])
                 .map(|history| history.node)
         };
+
         match selector {
             "out" => servers_out_of_rotation(world)?.first().copied(),
             "not-live" => not(Probe::Liveness),
@@ -307,6 +313,7 @@ impl Spec<Node> for HealthSpec {
         if node != BALANCER || world.node(node).is_none() {
             return Vec::new();
         }
+
         let belief = |history: &ServerHistory| {
             let [live, ready] = history.verdicts;
             let wrong = server_problem(world, history.node);
@@ -325,6 +332,7 @@ impl Spec<Node> for HealthSpec {
                 ),
             }
         };
+
         self.servers.iter().map(belief).collect()
     }
 
@@ -372,6 +380,7 @@ impl Spec<Node> for HealthSpec {
             is_database_available(world),
             self.delivered_alert_count,
         );
+
         Some(faultline_picture::drawing(facts))
     }
 
@@ -442,6 +451,7 @@ impl HealthSpec {
                 Some(Condition::Paused | Condition::Down) | None => view::RecentChecks::default(),
             },
         };
+
         self.servers.iter().map(view).collect()
     }
 
@@ -453,30 +463,36 @@ impl HealthSpec {
         let disturbed = last.happening == StepKind::Disturbed;
         let of_all = disturbed && matches!(last.node, None | Some(BALANCER));
         let was_prompt = world.is_prompt(BALANCER);
+
         if world.condition(BALANCER) == Some(Condition::Down) {
             for server in &mut self.servers {
                 server.recent_results = Default::default();
             }
         }
+
         let before = std::mem::replace(&mut self.was_checker_responsive, was_prompt);
         if !was_prompt || !before || (last.node == Some(BALANCER) && disturbed) {
             self.checking_since = now;
         }
+
         let has_database = is_database_available(world);
         if has_database {
             self.restarts_before_outage = self.restart_count;
         }
+
         let lacks = world.config().deep_live && !has_database;
         let every = world.config().check;
         if std::mem::replace(&mut self.check_interval, every) != every {
             // The balancer picks up the new interval within one timeout.
             self.checking_since = now + world.config().check_timeout();
         }
+
         let bound_settings = detection_settings(world);
         let before = std::mem::replace(&mut self.detection_bound_settings, bound_settings);
         if before != bound_settings {
             self.old_timers_expire_at = self.old_timers_expire_at.max(now + before.0);
         }
+
         if last.node == Some(BALANCER) && last.happening == StepKind::Start {
             self.checking_since = now;
             for history in &mut self.servers {
@@ -487,12 +503,14 @@ impl HealthSpec {
             }
             self.in_rotation_count = self.servers.len() as u64;
         }
+
         for history in &mut self.servers {
             history.unresponsive_since = if can_answer_checks(world, history.node) {
                 None
             } else {
                 history.unresponsive_since.or(Some(now))
             };
+
             let touched = last.node == Some(history.node) && disturbed;
             let problem = server_problem(world, history.node);
             history.has_restarted |= problem == Some(ServerProblem::Starting);
@@ -509,18 +527,22 @@ impl HealthSpec {
         while self.recent_requests.front().is_some_and(old) {
             self.recent_requests.pop_front();
         }
+
         while self.recent_replies.front().is_some_and(|(at, _)| old(at)) {
             self.recent_replies.pop_front();
         }
+
         let Some(Node::Client(client)) =
             world.last().node.filter(|id| *id == CLIENT).and_then(|id| world.node(id))
         else {
             return;
         };
+
         if world.fired().any(|rule| rule == Rule::AskPage) {
             self.recent_requests.push_back(now);
             self.pages_requested += 1;
         }
+
         let got = world.fired().any(|rule| rule == Rule::GetPage);
         if let Some((_, page)) = client.last_reply
             && got
@@ -553,6 +575,7 @@ impl HealthSpec {
             let age = format_ms(world.now().since(history.last_result_at));
             vec![history.node.into(), belief.believes, belief.truth, age.into(), place.into()]
         });
+
         Panel::Table {
             title: "Status and reality",
             columns: vec!["server", "status", "reality", "age of result", "rotation"],

@@ -16,6 +16,7 @@ pub fn suggested_actions(
     let panic = |label: &str, percent| {
         SuggestedAction::new(label, vec![Input::Set("floor_percent".into(), percent)])
     };
+
     if database {
         let refuse = Input::Fault(DATABASE, "refuse".into());
         let (label, inputs) = match floor {
@@ -34,6 +35,7 @@ pub fn suggested_actions(
                 (tr!("Repair the database"), Input::Command(DATABASE, "mend".into()))
             }
         };
+
         acts.push(SuggestedAction::new(label, vec![mend]));
         let ready = world.config().deep;
         let live = world.config().deep_live;
@@ -42,10 +44,12 @@ pub fn suggested_actions(
             let inputs = shallow.map(|(_, name)| Input::Set(name.into(), 0)).collect();
             acts.push(SuggestedAction::new(tr!("Use shallow checks only"), inputs));
         }
+
         if floor == 0 {
             acts.push(panic(tr!("Set the panic threshold to 50 %"), 50));
         }
     }
+
     match servers.iter().find(|server| world.condition(server.node) == Some(Condition::Down)) {
         Some(server) => {
             acts.push(SuggestedAction::new(

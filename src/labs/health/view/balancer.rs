@@ -19,6 +19,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
             stroke(Paint::Wire, 1.6),
         );
     }
+
     draw_side_card(sheet, OPERATOR, areas.operator, &tr!("Alerts: {count}", count = facts.alerts));
     sheet.node(BALANCER, areas.balancer, |sheet| draw_card(sheet, facts, areas.balancer));
     sheet.part(&["lane"], areas.lanes.inset(-12.0), |sheet| draw_lanes(sheet, facts, areas));
@@ -34,11 +35,13 @@ fn draw_card(sheet: &mut Sheet, facts: &Facts, card: Rect) {
     let tone = if used < all { Tone::Bad } else { Tone::Good };
     let fault = stopped_note(sheet, BALANCER)
         .or(facts.is_balancer_behind.then(|| (tr!("Slow"), Tone::Bad)));
+
     let note = sheet.pick(
         String::new(),
         tr!("Uses {used} of {all}"),
         trn!(all, "Uses {used} of {all} servers", "Uses {used} of {all} servers"),
     );
+
     let top = card.at(0.5, 0.0);
     let style = sheet.title_style(Tone::Plain).centred();
     sheet.caption(
@@ -47,6 +50,7 @@ fn draw_card(sheet: &mut Sheet, facts: &Facts, card: Rect) {
         style,
         fault.unwrap_or((&note, tone)),
     );
+
     if sheet.is_wide() && fault.is_none() {
         let style = bold(46.0, palette(tone).text).centred();
         sheet.caption(
@@ -56,6 +60,7 @@ fn draw_card(sheet: &mut Sheet, facts: &Facts, card: Rect) {
             (tr!("Servers in use"), Tone::Quiet),
         );
     }
+
     if floor > 0 && !sheet.is_upright() && sheet.is_revealed() {
         sheet.text(
             top.moved(0.0, sheet.pick(248.0, 58.0, 0.0)),
@@ -70,21 +75,25 @@ fn draw_lanes(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     if stopped_note(sheet, BALANCER).is_some() {
         area.right = areas.balancer.left - sheet.pick(20.0, 12.0, 12.0);
     }
+
     let width = sheet.pick(34.0, 22.0, 19.0);
     let [offered, served, failed] = facts.flows();
     let there = [area.at(0.0, 0.0), area.at(1.0, 0.0)];
     let back = [area.at(1.0, 1.0), area.at(0.0, 1.0)];
+
     let brush = stroke(Paint::Sunken, width);
     if facts.failure_look() == Look::Rejected {
         let [from, to] = [there[1], back[0]].map(|it| it.moved(area.height() * 0.6, 0.0));
         sheet.path(&bezier_points([there[1], from, to, back[0]], 12), brush);
     }
+
     sheet.path(&back, brush);
     sheet.link_target((CLIENT, BALANCER), &back);
     draw_call_lane(sheet, (CLIENT, BALANCER), &there, brush);
     sheet.chevron(there[1].moved(5.0, 0.0), xy(1.0, 0.0), stroke(Paint::Line, 1.6));
     sheet.chevron(back[1].moved(-5.0, 0.0), xy(-1.0, 0.0), stroke(Paint::Line, 1.6));
     sheet.stream(&there, offered, width * 0.55, Look::Waits);
+
     let (apart, size) =
         if served > 0 && failed > 0 { (width * 0.27, width * 0.52) } else { (0.0, width * 0.66) };
     sheet.stream(&back.map(|it| it.moved(0.0, -apart)), served, size, Look::Served);
@@ -97,11 +106,13 @@ fn draw_users(sheet: &mut Sheet, facts: &Facts, area: Rect) {
     } else {
         (facts.flows()[1] > 0 && facts.traffic.waiting == 0).then_some(Sign::Right)
     };
+
     let side = area.width() * 0.5;
     for x in [0.24, 0.76] {
         sheet.person(area.at(x, 0.26), side * 0.8, Paint::Line, None);
     }
     sheet.person(area.at(0.5, 0.48), side * 1.1, Paint::Ink, sign);
+
     sheet.text(
         area.at(0.5, 0.97),
         &LAB.node_name(CLIENT),
@@ -127,11 +138,13 @@ fn draw_counts(sheet: &mut Sheet, facts: &Facts) {
         }
         None => (trn!(offered, "1 page/s", "{offered} pages/s"), Tone::Special),
     };
+
     sheet.text(
         sheet.pick(xy(130.0, 232.0), xy(8.0, 118.0), xy(70.0, 34.0)),
         &demand,
         sheet.title_style(tone),
     );
+
     // After a change, the last second also has servers' errors, and timeouts of older requests.
     let is_steady = served == 0 && u64::from(failing) <= offered + 1;
     let failures = match failing {
@@ -141,6 +154,7 @@ fn draw_counts(sheet: &mut Sheet, facts: &Facts) {
         }
         _ => trn!(failing, "{failing} failed", "{failing} failed"),
     };
+
     let tone = if service.failed {
         Tone::Bad
     } else if facts.flows()[1] > 0 {
@@ -148,11 +162,13 @@ fn draw_counts(sheet: &mut Sheet, facts: &Facts) {
     } else {
         Tone::Quiet
     };
+
     let count = match service.total + waiting {
         total if sheet.is_wide() => tr!("{served} of {total}"),
         _ if facts.flows()[1] > 0 && failing + waiting == 0 => tr!("All served").into(),
         _ => trn!(served, "{served} served", "{served} served"),
     };
+
     let style =
         bold(sheet.pick(46.0, 18.0, 15.0), palette(tone).text).fit(sheet.pick(264.0, 108.0, 160.0));
     sheet.text(sheet.pick(xy(8.0, 436.0), xy(6.0, 245.0), xy(70.0, 16.0)), &count, style);
@@ -161,6 +177,7 @@ fn draw_counts(sheet: &mut Sheet, facts: &Facts) {
         &failures,
         sheet.note_style(Tone::Bad),
     );
+
     if sheet.is_wide() {
         sheet.text(xy(8.0, 468.0), tr!("Served in the last second"), sheet.note_style(Tone::Quiet));
     }

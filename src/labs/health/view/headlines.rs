@@ -27,16 +27,19 @@ pub fn claims(
     let is_only_waiting = !requests.service().failed && requests.waiting(world.now()) > 0;
     let is_behind = |node| requests.service().failed && !world.is_prompt(node);
     let passes_pages = |node| is_up(node) && !is_behind(node);
+
     // If pages do not even pass the balancer, its verdicts do not explain what users see.
     if !passes_pages(BALANCER) || !passes_pages(CLIENT) || !is_connected || is_only_waiting {
         return Vec::new();
     }
+
     let out: Vec<&ServerView> = servers.iter().filter(|server| server.is_taken_out).collect();
     let failing = failing_in_rotation(servers);
     let is_recent = |end| world.now().since(end) < AFTERMATH;
     let faults = world.ledger().faults().filter(|it| it.present || it.ended.is_some_and(is_recent));
     let has_several_faults = faults.count() > 1;
     let keeps_faulty = has_several_faults && !failing.is_empty();
+
     let has_other_cause = has_several_faults || out.iter().any(|it| it.problem.is_none());
     let claim = match outage {
         // The faulty servers, which the headline goes on to name, would be mistaken for those that are out.
@@ -49,6 +52,7 @@ pub fn claims(
         None if !requests.service().failed && !failing.is_empty() => None,
         None => rotation_claim(&out, requests.serves_everybody(world.now()), servers.len()),
     };
+
     claim.into_iter().collect()
 }
 
@@ -96,9 +100,11 @@ fn outage_claim(
         let loads_some = service.failed && service.failing < service.total;
         return (!is_deep && loads_some).then(|| claim!(shallow_checks_pass));
     }
+
     if out.iter().all(|it| it.problem.is_some()) {
         return None;
     }
+
     // A server can also be out because of its own fault, or because its requests failed.
     let fails_only_checks = |it: &&ServerView| it.problem.is_none() && it.verdicts != [true; 2];
     let servers: Vec<NodeId> = out.iter().map(|it| it.node).collect();

@@ -85,6 +85,7 @@ impl Traffic {
         let silence = Span(4 * world.config().request.us()).max(Span::from_ms(250));
         let is_serving =
             requests.last_served_at().is_some_and(|it| world.now().since(it) < silence);
+
         Traffic {
             offered: if world.condition(CLIENT) == Some(Condition::Up) { offered } else { 0 },
             errors,
@@ -131,6 +132,7 @@ impl Facts {
             Some(Node::Balancer(_)) => (world.config().floor * servers.len() as u64).div_ceil(100),
             _ => 0,
         };
+
         Facts {
             servers,
             traffic,
@@ -183,6 +185,7 @@ impl Subject for Facts {
                 if it.is_taken_out { tr!("{state}. Taken out") } else { state },
             )
         };
+
         let database = (
             LAB.node_name(DATABASE),
             if !self.has_database {
@@ -194,6 +197,7 @@ impl Subject for Facts {
             }
             .into(),
         );
+
         let users = (
             LAB.node_name(CLIENT),
             tr!(
@@ -202,6 +206,7 @@ impl Subject for Facts {
                 total = self.traffic.service.total + self.traffic.waiting
             ),
         );
+
         [users, database].into_iter().chain(self.servers.iter().map(server)).collect()
     }
 }

@@ -24,12 +24,14 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
                 cell.width(),
                 cell.height().min(sheet.pick(124.0, 68.0, 68.0)),
             );
+
             draw_feed(sheet, facts, server, gate, areas.balancer);
             draw_query(sheet, facts, server, card, areas.database);
             sheet.part(&["gate"], gate, |sheet| draw_gate(sheet, server, gate));
             sheet.node(server.node, card, |sheet| draw_card(sheet, facts, server, card));
         }
     });
+
     draw_database(sheet, facts, areas.database);
     draw_side_card(
         sheet,
@@ -51,10 +53,12 @@ fn draw_feed(sheet: &mut Sheet, facts: &Facts, server: &ServerView, gate: Rect, 
     } else {
         s_curve(xy(balancer.right, sheet.area().centre().y - 2.0), pivot, false, 20)
     };
+
     let is_forwarding = stopped_note(sheet, BALANCER).is_none() && !facts.is_balancer_behind;
     // Where no pages flow, checks and held replies would look like them.
     let hides_messages = server.is_taken_out || !is_forwarding || facts.flows()[0] == 0;
     sheet.stream_lane((BALANCER, server.node), &path, brush, hides_messages.into());
+
     let is_reached = !sheet.scene().is_cut(BALANCER, server.node);
     if server.in_rotation && is_reached && is_forwarding {
         sheet.stream(
@@ -77,6 +81,7 @@ fn draw_query(sheet: &mut Sheet, facts: &Facts, server: &ServerView, card: Rect,
     } else {
         s_curve(start, database.at(0.0, 0.25 + 0.5 * start.y / sheet.area().height()), false, 20)
     };
+
     sheet.lane((server.node, DATABASE), &path, brush);
     if facts.has_deep_checks
         && !facts.has_database
@@ -99,12 +104,14 @@ fn draw_gate(sheet: &mut Sheet, server: &ServerView, area: Rect) {
     sheet.path(&[pivot, contact], Brush::RESERVED);
     sheet.path(&[contact, contact.moved(length * 0.5, 0.0)], stroke(Paint::Line, length * 0.05));
     sheet.circle(contact, length * 0.1, fill(Paint::Surface).edge(Paint::Line, length * 0.04));
+
     let raised = (area.height() * 0.34 / length).to_degrees().min(36.0);
     let (degrees, knob) =
         if server.in_rotation { (0.0, Paint::Good) } else { (-raised, Paint::Doubt) };
     if server.in_rotation || server.is_taken_out {
         sheet.lever(pivot, length, degrees, knob);
     }
+
     if server.is_taken_out && area.height() > sheet.pick(70.0, 50.0, 44.0) {
         let at = area.at(0.45, 0.5).moved(0.0, sheet.pick(32.0, 19.0, 19.0));
         sheet.text(
@@ -124,6 +131,7 @@ fn draw_card(sheet: &mut Sheet, facts: &Facts, server: &ServerView, card: Rect) 
     let is_well = tone == Tone::Good;
     let is_tall = card.height() > sheet.pick(60.0, 42.0, 42.0);
     sheet.card(card, if is_well { Tone::Plain } else { tone });
+
     // A balancer that has fallen behind makes the pages fail by itself.
     let is_only_ejected = is_well
         && !facts.is_balancer_behind
@@ -131,6 +139,7 @@ fn draw_card(sheet: &mut Sheet, facts: &Facts, server: &ServerView, card: Rect) 
         && server.is_taken_out
         && server.is_ejected
         && server.verdicts == [true; 2];
+
     let note = match (server.in_rotation, server.verdicts == [true; 2]) {
         _ if !is_tall => "",
         _ if server.problem == Some(ServerProblem::CutOff) => tr!("Cut off from the balancer"),
@@ -144,11 +153,13 @@ fn draw_card(sheet: &mut Sheet, facts: &Facts, server: &ServerView, card: Rect) 
         _ if !facts.has_database => tr!("Has only cached pages"),
         _ => &state,
     };
+
     let tone =
         if is_only_ejected || is_cut_from_database(sheet, server) { Tone::Bad } else { tone };
     let at =
         card.at(0.0, 0.5).moved(sheet.pick(24.0, 20.0, 20.0), if is_tall { -4.0 } else { 5.5 });
     sheet.caption(at, &LAB.node_name(server.node), sheet.title_style(Tone::Plain), (note, tone));
+
     let pitch = sheet.pick(23.0, 16.0, 16.0);
     let checks = xywh(card.right - 6.5 * pitch, at.y - pitch * 0.82, 6.0 * pitch, pitch);
     sheet.part(&["checks"], checks, |sheet| {
@@ -156,6 +167,7 @@ fn draw_card(sheet: &mut Sheet, facts: &Facts, server: &ServerView, card: Rect) 
             sheet.text(xy(checks.right, at.y), &state, sheet.note_style(tone).right());
             return;
         }
+
         if sheet.is_wide() {
             sheet.text(
                 xy(checks.left - 4.0, at.y - 1.0),
@@ -167,6 +179,7 @@ fn draw_card(sheet: &mut Sheet, facts: &Facts, server: &ServerView, card: Rect) 
                 sheet.note_style(Tone::Quiet).right(),
             );
         }
+
         for (index, result) in server.recent_checks.iter().enumerate() {
             let at = checks.cell(index, (server.recent_checks.len(), 1), 0.0).centre();
             match result {
@@ -199,6 +212,7 @@ fn draw_database(sheet: &mut Sheet, facts: &Facts, drum: Rect) {
     } else {
         (tr!("Shallow checks"), tr!("Skip the database"))
     };
+
     sheet.node(DATABASE, drum, |sheet| {
         sheet.drum(drum, if facts.has_database { Tone::Plain } else { Tone::Bad });
         let mut note = (sheet.pick(tr!("Available"), tr!("Available"), checks), Tone::Quiet);
@@ -211,6 +225,7 @@ fn draw_database(sheet: &mut Sheet, facts: &Facts, drum: Rect) {
         } else if facts.is_database_slow {
             note = (tr!("Slow"), Tone::Bad);
         }
+
         let at =
             drum.at(0.5, 1.0).moved(sheet.pick(0.0, 0.0, -79.0), sheet.pick(28.0, 19.0, -26.0));
         sheet.caption(
@@ -220,6 +235,7 @@ fn draw_database(sheet: &mut Sheet, facts: &Facts, drum: Rect) {
             stopped_note(sheet, DATABASE).unwrap_or(note),
         );
     });
+
     if !sheet.is_upright() {
         let style = sheet.title_style(Tone::Seen).centred().wrap(drum.width() + 10.0);
         sheet.caption(

@@ -126,6 +126,7 @@ impl Monitor {
         let interval = cx.config().interval;
         let mut monitor =
             Monitor { me, watched_nodes: Vec::new(), timeout, interval, issued_tokens: issued };
+
         fire!(cx, BeginListening);
         for node in nodes {
             monitor.start_watching(node, cx);
@@ -175,10 +176,12 @@ impl Monitor {
         let timeout = cx.config().suspicion_timeout();
         let interval = cx.config().interval;
         let before = std::mem::replace(&mut self.timeout, timeout);
+
         let beats = std::mem::replace(&mut self.interval, interval);
         if before == timeout && beats == interval {
             return false;
         }
+
         fire!(cx, NewPatience, timeout, before);
         // Each node scheduled its next heartbeat with the interval that applied when the node sent its previous
         // heartbeat.
@@ -194,6 +197,7 @@ impl Monitor {
         let Some(index) = self.index_of(from) else {
             return fire!(cx, RefuseUnknown, from);
         };
+
         let watched = &mut self.watched_nodes[index];
         let status = beat.classify(watched.newest_heartbeat);
         if status == BeatStatus::Old && !cx.config().has(Flaw::TakesOldBeats) {
@@ -201,6 +205,7 @@ impl Monitor {
                 watched.newest_heartbeat.expect("an outdated heartbeat implies an earlier one");
             return fire!(cx, RefuseOldBeat, beat, from, newest);
         }
+
         watched.newest_heartbeat = Some(beat);
         watched.last_heard_at = cx.now();
         fire!(cx, HearHeartbeat, from, beat);
@@ -211,6 +216,7 @@ impl Monitor {
             watched.diagnosis = Diagnosis::Restarted;
             fire!(cx, NoticeCrash, from);
         }
+
         if self.is_recovery_coordinator() {
             self.return_shard_to_owner(index, cx);
         }
@@ -222,6 +228,7 @@ impl Monitor {
         {
             return;
         }
+
         let index = self.index_of(node).expect("only watched nodes have timers");
         let watched = &mut self.watched_nodes[index];
         let silence = time_since(cx.now(), watched.last_heard_at);
@@ -230,6 +237,7 @@ impl Monitor {
             fire!(cx, NotYet, node, silence, timeout);
             return cx.set_timer(Timer::Suspect(node), exactly(Span(timeout.0 - silence.0)));
         }
+
         watched.is_suspected = true;
         watched.diagnosis = Diagnosis::Unexplained;
         cx.suspect(node);
@@ -237,6 +245,7 @@ impl Monitor {
         if cx.config().has(Flaw::DeclaresAgain) {
             cx.set_timer(Timer::Suspect(node), exactly(cx.config().interval));
         }
+
         if self.is_recovery_coordinator() {
             self.request_opinions(index, cx);
         }
@@ -265,6 +274,7 @@ impl Monitor {
         else {
             return;
         };
+
         *rounds += 1;
         for &other in cx.peers().to_vec().iter().filter(|other| !silent.contains(other)) {
             cx.send(other, Msg::DoYouHear { node, newest });
@@ -296,6 +306,7 @@ impl Monitor {
     fn on_opinion(&mut self, from: NodeId, node: NodeId, hears: bool, cx: &mut Cx<'_, Node>) {
         let others = cx.peers().len();
         let Some(index) = self.index_of(node) else { return };
+
         let watched = &mut self.watched_nodes[index];
         let RecoveryState::AwaitingOpinions { confirming_monitors: silent, .. } =
             &mut watched.recovery
@@ -308,9 +319,11 @@ impl Monitor {
             // Ask again later, because the other monitor may just be slower to notice a failure.
             return cx.set_timer(Timer::Answer(node), exactly(cx.config().suspicion_timeout()));
         }
+
         if !silent.contains(&from) {
             silent.push(from);
         }
+
         let all = silent.len() == others;
         fire!(cx, SilentElsewhere, from, node);
         if all {
@@ -359,6 +372,7 @@ impl Monitor {
             | RecoveryState::AwaitingOpinions { .. }
             | RecoveryState::Done { .. } => return,
         }
+
         cx.set_timer(Timer::Answer(shard), exactly(cx.config().answer));
     }
 
@@ -377,6 +391,7 @@ impl Monitor {
                     fire!(cx, SayAgain::Opinions, node);
                     return self.send_opinion_requests(index, cx);
                 }
+
                 fire!(cx, NobodyHears, silent, node);
                 self.reassign_shard(index, SPARE, cx);
             }
@@ -431,6 +446,7 @@ impl WatchedNode {
         let node = self.node;
         self.is_suspected = false;
         cx.trust(node);
+
         let elsewhere = matches!(self.diagnosis, Diagnosis::HeardElsewhere(_));
         self.diagnosis = match status {
             BeatStatus::NewLife => Diagnosis::Restarted,
@@ -445,6 +461,7 @@ impl WatchedNode {
             BeatStatus::Next => Diagnosis::NoHeartbeatsMissing,
             BeatStatus::First | BeatStatus::Old => Diagnosis::Unexplained,
         };
+
         match self.diagnosis {
             Diagnosis::Unexplained => fire!(cx, TrustAgain::FirstHeartbeat, node),
             Diagnosis::HeardElsewhere(by) => fire!(cx, TrustAgain::HeardElsewhere, node, by),

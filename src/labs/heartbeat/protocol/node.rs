@@ -150,6 +150,7 @@ impl Owner {
             // The course's code has no fencing tokens, so a running node always owns its shard.
             held = vec![ShardOwnership { shard: me, token: 0 }];
         }
+
         cx.save(Durable { incarnation, tokens: held.clone() });
         fire!(cx, BeginLife, incarnation);
         let every = cx.config().interval;
@@ -167,6 +168,7 @@ impl Owner {
                 cx.send(monitor, Msg::Heartbeat(beat));
             }
         }
+
         for &ShardOwnership { shard, token } in &self.tokens {
             fire!(cx, WriteShard, shard, token);
             cx.send(STORE, Msg::Write { shard, token });
@@ -189,6 +191,7 @@ impl Owner {
         } else {
             fire!(cx, RefuseOldToken::Takeover, token, mine = token_of(&self.tokens, shard));
         }
+
         if token_of(&self.tokens, shard) == token && !cx.config().is_printed() {
             cx.send(from, Msg::Took { shard, token });
         }
@@ -199,6 +202,7 @@ impl Owner {
         if mine >= newest {
             return fire!(cx, RefuseOldToken::Rejection, mine);
         }
+
         self.tokens.retain(|holding| holding.shard != shard);
         cx.save(Durable {
             incarnation: self.last_heartbeat.incarnation,

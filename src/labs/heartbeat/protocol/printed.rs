@@ -104,6 +104,7 @@ impl PrintedMonitor {
             last_beat: None,
             last_beat_at: now,
         };
+
         let entries = nodes.iter().map(entry).collect();
         fire!(cx, BeginListening);
         cx.set_timer(Timer::Tick, exactly(cx.config().interval));
@@ -142,6 +143,7 @@ impl PrintedMonitor {
                 last_beat_at: now,
             });
         }
+
         let index = self.entries.iter().position(|entry| entry.node == from);
         let entry = &mut self.entries[index.expect("the entry was just added")];
         let late = time - entry.last_heartbeat_wall_time > cx.config().interval.0 as i64;
@@ -153,15 +155,18 @@ impl PrintedMonitor {
             entry.last_beat_at = now;
             entry.last_heartbeat_wall_time = time;
             fire!(cx, PrintedLostReset, from);
+
             let declared = entry.increment_failure_count(cx);
             self.initiate_recovery(declared, from, cx);
             return;
         }
+
         entry.last_heartbeat_wall_time = time;
         entry.failure_count = 0;
         let old = beat.classify(entry.last_beat) == BeatStatus::Old;
         entry.last_beat = Some(beat);
         entry.last_beat_at = now;
+
         if old {
             fire!(cx, PrintedOldBeat, from)
         } else {
@@ -193,6 +198,7 @@ impl PrintedMonitor {
                 self.fatal_exception = Some("KeyError");
                 return fire!(cx, PrintedKeyError, node);
             };
+
             if current - entry.last_heartbeat_wall_time > interval {
                 let declared = entry.increment_failure_count(cx);
                 if self.initiate_recovery(declared, node, cx) {
@@ -204,6 +210,7 @@ impl PrintedMonitor {
                 entry.clear_suspicion(cx);
             }
         }
+
         fire!(cx, PrintedCheck);
         cx.set_timer(Timer::Tick, exactly(cx.config().interval));
     }
@@ -240,6 +247,7 @@ impl NodeEntry {
             fire!(cx, PrintedCount, node, count);
             return false;
         }
+
         let again = std::mem::replace(&mut self.suspected, true);
         cx.suspect(node);
         if again {

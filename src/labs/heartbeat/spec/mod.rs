@@ -110,6 +110,7 @@ impl Spec<Node> for HeartbeatSpec {
             spare_token: None,
             was_replaced_alive: false,
         };
+
         HeartbeatSpec {
             opinions: Pairs::new(world, 'm', 'n'),
             heartbeat_trace: Beats::default(),
@@ -126,23 +127,27 @@ impl Spec<Node> for HeartbeatSpec {
         self.shortest_timeout = self.shortest_timeout.min(world.config().suspicion_timeout());
         let judged =
             self.opinions.observe(world, Some(world.config().detection_bound()), opinion_of);
+
         // A node's confirmation of a takeover is not a heartbeat.
         let confirmations =
             [Rule::TakeOver, Rule::RefuseOldToken, Rule::Recovered, Rule::IgnoreAnswer];
         if !world.fired().any(|rule| confirmations.contains(&rule)) {
             self.heartbeat_trace.observe(world, view::MONITOR, 'n');
         }
+
         if world.last().node == Some(view::MONITOR)
             && let Some(node) = self.opinions.just_suspected()
             && let Some(silence) = self.heartbeat_trace.silence(node, world.now())
         {
             self.suspected_after.insert(node, silence);
         }
+
         self.observe_takeover_orders(world);
         let written = self.check_single_writer(world);
         for shard in &mut self.shards {
             shard.is_served = is_served(shard, world);
         }
+
         let fired = |rule| world.fired().filter(|fired| *fired == rule).count();
         judged?;
         let printed = fired(Rule::PrintedDeclare) + fired(Rule::PrintedDeclareAgain);
@@ -249,6 +254,7 @@ impl Spec<Node> for HeartbeatSpec {
                 write.map(|(by, _)| by),
             )
         };
+
         let facts =
             view::Facts::new(world, self.shards.iter().map(row).collect(), requests.service());
         Some(faultline_picture::drawing(facts))
@@ -315,6 +321,7 @@ impl HeartbeatSpec {
                 rows.push(vec![pair.into(), believes, truth, right.into(), note.into()]);
             }
         }
+
         Panel::Table {
             title: "Beliefs and reality",
             columns: vec!["opinion", "believed", "true", "right", "what can be known"],
@@ -326,6 +333,7 @@ impl HeartbeatSpec {
         let Some((id, of)) = world.last().node.zip(self.opinions.just_suspected()) else {
             return Ok(());
         };
+
         let heard = match world.node(id) {
             Some(Node::Monitor(monitor)) => {
                 monitor.watched_node(of).map(|watched| watched.last_heard_at)
@@ -335,6 +343,7 @@ impl HeartbeatSpec {
             }
             Some(Node::Owner(_) | Node::Store(_)) | None => None,
         };
+
         let silence = world.clock(id).zip(heard).map(|(now, heard)| now.since(heard));
         match silence {
             Some(silence) if silence < self.shortest_timeout => {
@@ -353,20 +362,24 @@ impl HeartbeatSpec {
             else {
                 continue;
             };
+
             self.takeover_orders += 1;
             match history.takeover_assignments.iter_mut().find(|(who, _)| *who == flight.to) {
                 Some((_, order)) => *order = self.takeover_orders,
                 None => history.takeover_assignments.push((flight.to, self.takeover_orders)),
             }
+
             // A resent order is not a new recovery. The course's code never resends, so each of its orders counts.
             if flight.to != SPARE || (*token > 0 && history.spare_token == Some(*token)) {
                 continue;
             }
+
             history.spare_token = Some(*token);
             if history.last_write.is_none_or(|(by, _)| by != SPARE) {
                 history.was_replaced_alive = world.condition(*shard) != Some(Condition::Down);
             }
             self.recoveries += 1;
+
             let up = |id: NodeId| world.condition(id) == Some(Condition::Up);
             let mut others = world.roster().all('m').iter().filter(|id| **id != flight.from);
             let heard = others.any(|&other| up(other) && !world.is_cut(*shard, other));
@@ -379,26 +392,31 @@ impl HeartbeatSpec {
         let Some(Node::Store(store)) = world.last().node.and_then(|id| world.node(id)) else {
             return Ok(());
         };
+
         let taken = world.fired().any(|rule| rule == Rule::AcceptWrite);
         let Some((name, by)) = store.last_write else { return Ok(()) };
         if !taken {
             return Ok(());
         }
+
         let now = world.now();
         let shard = self.shards.iter_mut().find(|shard| shard.shard_id == name);
         let Some(shard) = shard else { return Ok(()) };
+
         shard.last_write = Some((by, now));
         let assigned = shard
             .takeover_assignments
             .iter()
             .find(|(who, _)| *who == by)
             .map_or(0, |(_, order)| *order);
+
         if assigned < shard.newest_accepted_order {
             let why = tr!(
                 "the store accepts a write from {by}, but the shard of {name} already has a newer owner"
             );
             return Err(Broken { invariant: "one-writer", why });
         }
+
         shard.newest_accepted_order = assigned;
         Ok(())
     }
@@ -411,6 +429,7 @@ fn is_takeover_pending(world: &World<Node>) -> bool {
         .watched_nodes
         .iter()
         .filter(|it| it.is_suspected && !view::owns(world, SPARE, it.node));
+
     suspects.any(|it| match it.recovery {
         // No takeover follows while another monitor hears the node.
         RecoveryState::AwaitingOpinions { .. } => {
@@ -431,6 +450,7 @@ fn unresolved_suspicion(world: &World<Node>) -> Option<Phrase> {
             .copied()
             .filter(|it| world.condition(*it) == Some(Condition::Up))
     };
+
     running('m').filter(|it| *it != view::MONITOR).find_map(|watcher| {
         let of =
             running('n').find(|it| world.is_cut(*it, watcher) && !view::owns(world, SPARE, *it))?;

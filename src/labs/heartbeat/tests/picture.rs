@@ -35,6 +35,7 @@ fn a_stopped_monitor_has_no_verdicts_and_measures_no_silence() {
             .iter()
             .any(|it| it.is_suspected.is_some() || !it.heard.is_empty())
     };
+
     assert_eq!(
         ["2s stop", "1s crash m1; 2s stop", "1s pause m1; 2s stop"].map(is_monitoring),
         [true, false, false]

@@ -11,11 +11,13 @@ pub fn suggested_actions(world: &World<Node>) -> Vec<SuggestedAction> {
     let monitors = world.roster().all('m');
     let first = nodes[0];
     let second = nodes.get(1).copied().unwrap_or(nodes[0]);
+
     let mut acts = Vec::new();
     if monitors.iter().all(|monitor| !world.is_cut(first, *monitor)) && first != second {
         let cut = monitors.iter().map(|monitor| Input::Cut(first, *monitor)).collect();
         acts.push(SuggestedAction::new(tr!("Cut {first} off from the monitors"), cut));
     }
+
     if world.condition(second) == Some(Condition::Up) {
         acts.push(SuggestedAction::new(tr!("Kill {second}"), vec![Input::Crash(second)]));
     }

@@ -26,6 +26,7 @@ pub fn claims(
     {
         return vec![claim];
     }
+
     let Some(monitor) = world.node(MONITOR) else { return Vec::new() };
     if !is_up(MONITOR) {
         return Vec::new();
@@ -33,12 +34,14 @@ pub fn claims(
     if has_backlog(world, MONITOR, world.config().interval) {
         return vec![claim!(monitor_behind)];
     }
+
     let nodes = world.roster().all('n');
     let judged = |monitor: &Node, suspected: bool| -> Vec<NodeId> {
         let agrees =
             |node: &NodeId| opinion_of(monitor, *node).is_some_and(|it| it.suspected == suspected);
         nodes.iter().copied().filter(agrees).collect()
     };
+
     let suspected = judged(monitor, true);
     if suspected == nodes && is_isolated(world, MONITOR) {
         // A slow monitor may have fenced shards before it was cut off.
@@ -48,16 +51,19 @@ pub fn claims(
             .into_iter()
             .collect::<Vec<_>>();
     }
+
     // A suspicion does not explain the failure of another node's shard.
     if has_failed && !suspected.is_empty() && !suspected.iter().any(|it| unserved.contains(it)) {
         return Vec::new();
     }
+
     let is_served = requests.serves_everybody(world.now());
     let is_replaced = |node: &NodeId| {
         world.condition(*node) == Some(Condition::Down)
             && taken_over.contains(node)
             && owns(world, SPARE, *node)
     };
+
     // A monitor that has restarted has forgotten its suspicions, but has not overlooked those crashes.
     let is_missing = |node: &NodeId| {
         if suspected.is_empty() {
@@ -66,6 +72,7 @@ pub fn claims(
             suspected.contains(node)
         }
     };
+
     let missing: Vec<NodeId> = nodes.iter().copied().filter(is_missing).collect();
     if is_served && is_up(SPARE) && !missing.is_empty() && missing.iter().all(is_replaced) {
         return vec![match missing.iter().copied().find(|it| replaced_alive.contains(it)) {
@@ -73,14 +80,17 @@ pub fn claims(
             None => claim!(taken_over, nodes = missing),
         }];
     }
+
     let is_calm = is_served && world.living().all(|(_, node)| judged(node, true).is_empty());
     let calm = is_calm.then(|| claim!(nobody_suspected));
+
     // The cut would seem to explain what a pause, an earlier crash or a stopped spare has done.
     let has_second_cause = |node: &NodeId| match world.condition(*node) {
         Some(Condition::Up) if !is_up(SPARE) => !has_failed && !owns(world, *node, *node),
         Some(Condition::Up) => taken_over.contains(node) && !replaced_alive.contains(node),
         condition => condition != Some(Condition::Down),
     };
+
     let is_clear = !suspected.iter().any(|it| world.is_cut(*it, MONITOR) && has_second_cause(it));
     let claim =
         if is_clear { suspicion_claim(world, suspected, &judged(monitor, false)) } else { None };
@@ -102,6 +112,7 @@ fn blocked_takeover(world: &World<Node>) -> Option<Claim> {
     if !is_stopped(SPARE) && !world.is_cut(SPARE, STORE) {
         nodes.retain(|it| !owns(world, SPARE, *it));
     }
+
     let needs_order = !nodes.iter().any(|it| owns(world, SPARE, *it));
     let can_order =
         world.is_prompt(MONITOR) && world.reaches(MONITOR, STORE) && world.reaches(STORE, MONITOR);

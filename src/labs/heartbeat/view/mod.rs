@@ -90,29 +90,34 @@ impl Row {
         } else {
             None
         };
+
         let is_suspected = monitor.and_then(|it| opinion_of(it, node)).map(|it| it.suspected);
         let (heard, lost) =
             match beats.ticks(node, world.now(), world.config().interval, Span::ZERO) {
                 PartKind::Ticks(ticks) if monitor.is_some() => (ticks.heard, ticks.lost),
                 _ => Default::default(),
             };
+
         let token = world.durable(STORE).map_or(0, |it| token_of(&it.tokens, node));
         // An owner keeps a fenced token until a refusal reaches it.
         let is_fenced = |owner| match world.node(owner) {
             Some(Node::Owner(it)) => token_of(&it.tokens, node) < token,
             _ => false,
         };
+
         let is_owner = |id| owns(world, id, node) && (recent_writer == Some(id) || !is_fenced(id));
         let is_late = |id| {
             is_owner(id)
                 && world.reaches(id, STORE)
                 && (!world.is_prompt(STORE) || !world.is_prompt(id) && recent_writer.is_none())
         };
+
         let has_backlog = !world.is_prompt(STORE) && NodeState::of(world, STORE, STORE).is_running()
 && world.flights().any(|(flight, message)| {
 matches!(flight.fate, Travelling | Waiting)
 && matches!(*message, Msg::Write { shard, token: it } if shard == node && it >= token)
 });
+
         Row {
             node,
             state: NodeState::of(world, node, MONITOR),
@@ -157,12 +162,14 @@ impl Facts {
                     .and_then(|it| opinion_of(it, *node))
                     .is_some_and(|it| it.suspected)
             };
+
             (
                 monitor,
                 NodeState::of(world, monitor, MONITOR),
                 rows.iter().map(|it| it.node).filter(is_suspected).collect(),
             )
         };
+
         let peers: Vec<_> = world.roster().all('m').iter().skip(1).map(peer).collect();
         let links = peers.iter().flat_map(|peer| rows.iter().map(move |row| (row.node, peer.0)));
         let peer_cuts = links.filter(|(from, to)| world.is_cut(*from, *to)).collect();
@@ -193,12 +200,14 @@ impl Subject for Facts {
         let areas = sheet.pick(&areas::WIDE, &areas::COMPACT, &areas::UPRIGHT);
         monitor::draw(sheet, self, areas);
         recovery::draw(sheet, self, areas);
+
         let style = sheet.title_style(Tone::Plain).centred();
         sheet.text(
             xy(areas.nodes.centre().x, sheet.pick(38.0, 25.0, 25.0)),
             sheet.pick(tr!("What is true"), tr!("What is true"), tr!("Nodes")),
             style,
         );
+
         for (row, cell) in self.rows_in(areas.nodes) {
             draw_node(sheet, row, cell, areas);
         }
@@ -221,6 +230,7 @@ fn draw_node(sheet: &mut Sheet, row: &Row, cell: Rect, areas: &Areas) {
     let link = [centre.moved(radius + 3.0, 0.0), xy(areas.monitor.left, centre.y)];
     sheet.link((row.node, MONITOR), &link, stroke(Paint::Line, 1.4));
     draw_numbered_node(sheet, row.node, centre, radius, Tone::Plain);
+
     let (state, tone) = row.state.label();
     let left = cell.at(0.0, 0.5);
     match (sheet.is_upright(), cell.height() >= TALL_ROW) {

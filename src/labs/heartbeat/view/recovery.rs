@@ -18,6 +18,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
             &[xy(top.x, areas.monitor.bottom), top],
             stroke(Paint::Line, 1.4),
         );
+
         let note = match suspects[..] {
             [] => (tr!("Suspects none").into(), Tone::Quiet),
             [node] => (tr!("Suspects {name}", name = LAB.node_in_sentence(node)), Tone::Seen),
@@ -26,11 +27,14 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
                 Tone::Seen,
             ),
         };
+
         draw_small_card(sheet, *peer, card, *state, note);
     }
+
     if sheet.is_wide() && !facts.peers.is_empty() {
         draw_peer_caption(sheet, facts, areas);
     }
+
     if sheet.is_wide() && facts.peers.len() < 2 {
         let legend = tr!(
             "Each node writes one part of the store, its shard. A takeover gives the shard a higher token."
@@ -41,6 +45,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
             &[boxes::note(legend, Tone::Quiet)],
         );
     }
+
     draw_spare(sheet, facts, areas);
     sheet.node(STORE, areas.store, |sheet| {
         sheet.card(areas.store, Tone::Plain);
@@ -51,6 +56,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
             String::new(),
             tr!("{served} of {total}"),
         );
+
         let at = areas.store.offset(sheet.pick(24.0, 24.0, 19.0), sheet.pick(34.0, 21.0, 21.0));
         let tone = if facts.service.failed { Tone::Bad } else { Tone::Quiet };
         sheet.caption(at, &LAB.node_name(STORE), sheet.title_style(Tone::Plain), (&note, tone));
@@ -59,6 +65,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
             sheet.text(xy(areas.store.right - 20.0, at.y), state, sheet.note_style(tone).right());
         }
     });
+
     let column = Rect { left: areas.store.left, right: areas.store.right, ..areas.traces };
     for (row, cell) in facts.rows_in(column) {
         sheet.part(&["shard"], cell, |sheet| draw_shard(sheet, row, cell, facts.service.failed));
@@ -94,6 +101,7 @@ fn draw_spare(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
             Tone::Special,
         ),
     };
+
     let from = areas.monitor.at(0.88, 1.0);
     let top = areas.spare.at(0.65, 0.0);
     let to = if sheet.is_upright() { xy(from.x, top.y) } else { areas.spare.at(0.0, 0.5) };
@@ -127,25 +135,30 @@ fn draw_shard(sheet: &mut Sheet, row: &Row, cell: Rect, has_failed: bool) {
         None if has_failed && !row.is_served => (Tone::Bad, Sign::Wrong),
         None => (Tone::Doubt, Sign::Alert),
     };
+
     let style = bold(sheet.pick(18.0, 13.0, 13.0), palette(tone).text);
     let label = match row.writer {
         Some(writer) if sheet.is_upright() => LAB.node_name(writer),
         _ => row.writer_label(),
     };
+
     if cell.height() < TALL_ROW {
         return sheet.text_in(cell, &label, style);
     }
+
     let text_height = sheet.pick(46.0, 34.0, 34.0);
     let side = (cell.height() - text_height - 12.0).min(sheet.pick(66.0, 60.0, 36.0));
     let drum =
         Rect::from_centre_size(cell.centre().moved(0.0, -text_height / 2.0), side * 1.3, side);
     sheet.drum(drum, tone);
     sheet.sign(drum.at(1.0, 0.3), sheet.pick(26.0, 17.0, 17.0), sign);
+
     let note = match row.token {
         _ if row.is_cut_from_store && row.writer.is_none() => tr!("Link cut").into(),
         0 => String::new(),
         token => tr!("Token {token}"),
     };
+
     sheet.caption(
         drum.at(0.5, 1.0).moved(0.0, text_height * 0.44),
         &label,

@@ -32,6 +32,7 @@ impl Acceptor {
             Field::notable("accepted", self.accepted.map_or("nobody", |vote| vote.name.text())),
             Field::new("accepted in round", self.accepted.map_or(0, |vote| vote.round)),
         ];
+
         NodeView {
             role: msg!("acceptor"),
             look: Look::Store,
@@ -49,6 +50,7 @@ impl NodeRole<Node> for Acceptor {
             fire!(cx, Reject, round, promised);
             return cx.send(from, Msg::Reject { round, promised });
         }
+
         let reply = if let Msg::Accept { name, .. } = msg {
             fire!(cx, Accept, round, name);
             self.accepted = Some(Vote { round, name });
@@ -61,6 +63,7 @@ impl NodeRole<Node> for Acceptor {
             self.promised = round;
             Msg::Promise { round, accepted: self.accepted }
         };
+
         cx.save(Disk { round: self.promised, accepted: self.accepted });
         cx.send(from, reply);
     }

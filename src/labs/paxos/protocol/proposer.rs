@@ -76,6 +76,7 @@ impl Proposer {
             Field::notable("proposes", proposal),
             Field::notable("answered", matches!(self.phase, Phase::Answered { .. })),
         ];
+
         NodeView {
             role: msg!("proposer"),
             look: Look::Server,
@@ -93,6 +94,7 @@ impl Proposer {
             phase: Phase::Preparing { promises: AcceptorSet::default(), best: None },
         };
         cx.save(Disk { round, accepted: None });
+
         for timer in [Timer::Ask, Timer::Send, Timer::Retry] {
             cx.cancel_timer(timer);
         }
@@ -134,6 +136,7 @@ impl NodeRole<Node> for Proposer {
     fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
         let round = msg.round();
         let is_current = round == self.round && self.is_in_round();
+
         match (msg, self.phase) {
             (Msg::Promise { accepted, .. }, Phase::Preparing { mut promises, best })
                 if (is_current || cx.config().has(Flaw::StalePromise))
@@ -145,6 +148,7 @@ impl NodeRole<Node> for Proposer {
                 } else {
                     accepted.max(best)
                 };
+
                 let count = promises.count();
                 let quorum = cx.config().promise_quorum();
                 fire!(cx, CountPromise, count, quorum);
@@ -161,6 +165,7 @@ impl NodeRole<Node> for Proposer {
                 let quorum = cx.config().accept_quorum();
                 fire!(cx, CountAcceptance, count, quorum);
                 self.phase = Phase::Proposing { name, accepts };
+
                 if count >= quorum {
                     fire!(cx, Answer, name, round);
                     self.phase = Phase::Answered { name };

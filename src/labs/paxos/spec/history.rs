@@ -62,6 +62,7 @@ impl History {
             .chain(recent)
             .chain(self.choices.iter().map(|it| it.round))
             .collect();
+
         let round = self.round(number).copied().unwrap_or_default();
         self.rounds.retain(|it| it.number != number && needed.contains(&it.number));
         self.rounds.push(Round { number, report: None, has_timed_out: false, ..round });
@@ -85,6 +86,7 @@ impl History {
         let Some(round) = self.rounds.iter_mut().rfind(|it| it.number == reply.round()) else {
             return;
         };
+
         match (reply, vote) {
             (Msg::Accepted { .. }, Some(vote)) => {
                 let voters = &mut round.accepted[vote.name as usize];

@@ -116,6 +116,7 @@ impl PaxosSpec {
         let Some(agent) = agent_of(world, name) else { return };
         let client = &mut self.clients[name as usize];
         let step = world.last().happening;
+
         for rule in world.fired() {
             match rule {
                 Rule::StartRound => self.history.begin_round(agent.round, world),
@@ -147,11 +148,13 @@ impl PaxosSpec {
             self.history.record_erasure(id);
             self.erased.extend((!self.erased.contains(&id)).then_some(id));
         }
+
         let Some(Node::Acceptor(acceptor)) = world.node(id) else { return Ok(()) };
         for (_, reply) in world.last_sent() {
             *highest = reply.round().max(*highest);
             self.history.record_reply(id, *reply, saved.accepted, config.accept_quorum());
         }
+
         self.has_majority_held_anna |=
             holders(world, Name::Anna).count() >= config.majority().into();
         if let [Vote { name: first, round: first_round }, Vote { name, round }] =
@@ -161,6 +164,7 @@ impl PaxosSpec {
             let why = tr!("round {first_round} chose {first}, and round {round} chose {name}");
             return Err(Broken { invariant: "sold-once", why });
         }
+
         if acceptor.promised < *highest {
             let why =
                 tr!("{id} took part in round {highest}, but has not closed the rounds below it");
@@ -251,6 +255,7 @@ impl Spec<Node> for PaxosSpec {
                 phrase!("a round has timed out"),
             ),
         ];
+
         errors.into_iter().find(|(applies, _)| *applies).map(|(_, error)| error)
     }
 
@@ -269,6 +274,7 @@ impl Spec<Node> for PaxosSpec {
             {
                 self.ask(name, now, log);
             }
+
             if has_fired(Rule::Answer) {
                 let client = &mut self.clients[name as usize];
                 client.asks_at = Some(now + ASK_AGAIN);
@@ -283,6 +289,7 @@ impl Spec<Node> for PaxosSpec {
                 );
             }
         }
+
         log.set_damage(self.history.is_sold_twice().into(), || {
             tr!("the seat was sold twice").into()
         });

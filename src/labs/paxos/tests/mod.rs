@@ -99,6 +99,7 @@ fn only_a_promise_quorum_of_four_solves_the_challenge() {
         .filter(|it| it.starts_with(char::is_numeric) && !it.contains(" try "))
         .collect::<Vec<_>>()
         .join("\n");
+
     for quorum in 1..=5 {
         let outcome = play(&format!(
             "lab paxos seed=1 acceptors=5 accept_quorum=2; 10ms set promise_quorum {quorum}; {faults}; 10s stop"
@@ -118,6 +119,7 @@ fn a_quorum_must_fit_the_acceptors_and_is_fixed_by_round_1() {
             .apply(&Input::Set("accept_quorum".into(), size))
             .is_ok()
     };
+
     assert_eq!([can_set("999ms", 3), can_set("999ms", 4), can_set("1s", 3)], [true, false, false]);
     let mut setup = Setup::new(&LAB, 1);
     setup.set_param("promise_quorum", 4).unwrap();
@@ -132,6 +134,7 @@ fn each_delivery_in_a_solution_has_a_large_control_in_the_picture() {
             if line.starts_with("lab ") {
                 script = format!("{line}; ");
             }
+
             let action = line.trim_start_matches("solution ");
             if !action.starts_with("+10ms")
                 || action.contains(" try ")
@@ -139,11 +142,13 @@ fn each_delivery_in_a_solution_has_a_large_control_in_the_picture() {
             {
                 continue;
             }
+
             let before = script.clone();
             script += &format!("{action}; ");
             if !line.starts_with("solution +10ms deliver") {
                 continue;
             }
+
             let [scene, after] =
                 [&before, &script].map(|it| play(&format!("{it}+1ms stop")).scene());
             let id = scene.waiting_messages().find(|it| !after.is_waiting(it.id)).unwrap().id;

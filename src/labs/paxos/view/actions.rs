@@ -13,6 +13,7 @@ pub fn suggested_actions(spec: &PaxosSpec, world: &World<Node>) -> Vec<Suggested
     let a2 = NodeId::new('a', 2);
     let mut actions = Vec::new();
     let mut offer = |label: String, inputs| actions.push(SuggestedAction::new(label, inputs));
+
     let latest = spec.history.rounds.last().map_or(Name::Ben, |it| Name::of_round(it.number));
     for name in [latest.rival(), latest]
         .into_iter()
@@ -25,6 +26,7 @@ pub fn suggested_actions(spec: &PaxosSpec, world: &World<Node>) -> Vec<Suggested
             );
         }
     }
+
     if spec.history.owner().is_some() && is_up(a2) && disk(world, a2).accepted.is_some() {
         offer(
             tr!("Erase {a2}'s disk"),
@@ -33,6 +35,7 @@ pub fn suggested_actions(spec: &PaxosSpec, world: &World<Node>) -> Vec<Suggested
     } else if is_up(p1) {
         offer(tr!("Kill {p1}"), vec![Input::Crash(p1)]);
     }
+
     for (id, condition, _) in world.nodes() {
         match condition {
             Condition::Down => offer(tr!("Restart {id}"), vec![Input::Restart(id)]),
@@ -40,6 +43,7 @@ pub fn suggested_actions(spec: &PaxosSpec, world: &World<Node>) -> Vec<Suggested
             Condition::Up => {}
         }
     }
+
     let ids = world.roster().ids();
     if ids.iter().any(|from| ids.iter().any(|to| from != to && world.is_cut(*from, *to))) {
         offer(tr!("Heal the network").into(), vec![Input::HealAll]);

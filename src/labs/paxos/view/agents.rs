@@ -17,6 +17,7 @@ pub fn status(sale: &Sale, client: Name) -> String {
         }
         .into();
     };
+
     match agent.phase {
         Phase::Idle => tr!("No round yet").into(),
         Phase::Preparing { promises, .. } => {
@@ -46,23 +47,27 @@ pub fn draw(sheet: &mut Sheet, sale: &Sale, client: Name, area: Rect) {
     let id = client.agent();
     let agent = sale.agents[client as usize];
     let (radius, indent) = sheet.pick((42.0, 102.0), (19.0, 46.0), (18.0, 42.0));
+
     sheet.node(id, area, |sheet| {
         let tone = if agent.is_some_and(|it| it.is_in_round()) { Tone::Doubt } else { Tone::Plain };
         sheet.process(area.offset(radius, radius + 2.0), radius, tone, &id.to_string());
         let condition = sheet.condition(id);
         let title =
             sheet.title_style(if condition == Condition::Up { Tone::Plain } else { Tone::Bad });
+
         let status = if condition == Condition::Paused {
             tr!("Paused").into()
         } else {
             status(sale, client)
         };
+
         sheet.caption(
             area.offset(indent, sheet.pick(20.0, 14.0, 13.0)),
             &LAB.node_name(id),
             title,
             (&status, Tone::Quiet),
         );
+
         let Some(name) = agent.and_then(|it| it.proposal()) else { return };
         if name != client {
             let own = proposal_area(sheet, area, false);
@@ -74,6 +79,7 @@ pub fn draw(sheet: &mut Sheet, sale: &Sale, client: Name, area: Rect) {
                 sheet.arrow(&[wish.at(1.12, 0.5), wish.at(1.36, 0.5)], stroke(Paint::Soft, 2.0));
             }
         }
+
         let place = proposal_area(sheet, area, name != client);
         let tone = cell::name_tone(sheet, sale, name);
         cell::draw_name(sheet, place, name, tone);

@@ -65,6 +65,7 @@ impl<'a> Board<'a> {
             });
             self.draw_acceptor(sheet, *id, acceptor);
         }
+
         for (index, round) in self.rounds.iter().enumerate() {
             sheet.keyed(Key("round", round.number), |sheet| {
                 self.draw_quorum(sheet, index, round);
@@ -74,11 +75,13 @@ impl<'a> Board<'a> {
                 }
             });
         }
+
         let count = self.sale.rounds_started - self.rounds.len() as u64;
         if count > 0 && sheet.is_wide() {
             let at = xy(6.0, self.areas.board.top - 6.0);
             sheet.text(at, &tr!("Rounds not shown: {count}"), sheet.note_style(Tone::Quiet));
         }
+
         for index in self.rounds.len()..2 {
             let cells: Vec<Rect> = self
                 .sale
@@ -98,11 +101,13 @@ impl<'a> Board<'a> {
         if closed == 0 {
             return;
         }
+
         let width = sheet.pick(10.0, 6.0, 6.0);
         let wall = (self.frame(closed.min(self.rounds.len().max(2) - 1), id).left - width - 2.0)
             .max(self.column(closed - 1).right)
             .min(row.right - width);
         let hatched = Rect { right: wall, ..row }.inset(6.0);
+
         let step = sheet.pick(18.0, 14.0, 14.0);
         for line in 1..=((hatched.width() + hatched.height()) / step) as u32 {
             let reach = f64::from(line) * step;
@@ -113,6 +118,7 @@ impl<'a> Board<'a> {
                 stroke(Paint::Wire, 1.2),
             );
         }
+
         sheet.rect(xywh(wall, row.top, width, row.height()), width / 2.0, fill(Paint::Ink));
     }
 
@@ -123,6 +129,7 @@ impl<'a> Board<'a> {
             acceptor.accepted.filter(|vote| self.rounds.iter().all(|it| it.number != vote.round));
         let has_room_below = !sheet.is_wide() && area.height() > 60.0;
         let centre = area.at(0.0, 0.5).moved(radius + 1.0, if has_room_below { -8.0 } else { 0.0 });
+
         sheet.node(id, area, |sheet| {
             sheet.process(centre, radius, Tone::Plain, &id.to_string());
             if sheet.is_wide() {
@@ -181,12 +188,14 @@ impl<'a> Board<'a> {
             &title,
             sheet.note_style(Tone::Quiet).centred(),
         );
+
         let [anna, ben] = round.accepted;
         let voters = if anna.count() > ben.count() { anna } else { ben };
         let members = [voters, round.rejected]
             .into_iter()
             .find(|it| it.count() > 0)
             .unwrap_or(round.promised);
+
         let count = members.count();
         let (label, tone) = match round.chosen.filter(|_| sheet.is_revealed()) {
             None if round.has_timed_out && voters.count() == 0 => {
@@ -202,6 +211,7 @@ impl<'a> Board<'a> {
             }
             None => (tr!("Promised: {count} of {total}"), Tone::Special),
         };
+
         let colours = palette(tone);
         let groups =
             self.sale.acceptors.chunk_by(|a, b| members.contains(a.0) == members.contains(b.0));
@@ -214,6 +224,7 @@ impl<'a> Board<'a> {
                 fill(colours.tint).edge(colours.line, 1.5),
             );
         }
+
         let size = sheet.pick(18.0, 13.0, 13.0);
         sheet.text(
             column.at(0.5, 1.0).moved(0.0, size + 2.0),
@@ -234,6 +245,7 @@ impl<'a> Board<'a> {
         let side = if client == Name::Anna { 1.0 } else { -1.0 };
         let label = tip.x + side * sheet.pick(150.0, 66.0, 66.0);
         let x = tip.x;
+
         let paint = palette(tone).line;
         let width = sheet.pick(4.0, 2.4, 2.4);
         let bend = sheet.pick(12.0, 7.0, 7.0);
@@ -251,9 +263,11 @@ impl<'a> Board<'a> {
             sheet.path(&svg_path(&path), stroke(paint, width));
             sheet.circle(start, width * 1.6, fill(Paint::Surface).edge(paint, width * 0.7));
         }
+
         let path =
             format!("M{label} {lane}H{}Q{x} {lane} {x} {}V{}", x + side * bend, lane - bend, tip.y);
         sheet.arrow(&svg_path(&path), stroke(paint, width));
+
         let text = if sheet.is_wide() {
             tr!("{from}: “I accepted {name}”")
         } else {

@@ -28,6 +28,7 @@ pub fn draw_name(sheet: &mut Sheet, area: Rect, name: Name, tone: Tone) {
     let size = (area.height() * 0.54).min(sheet.pick(28.0, 18.0, 18.0));
     let style = bold(size, colours.on_solid);
     sheet.rect(area, size * 0.55, fill(colours.solid));
+
     let width = sheet.text_width(name.text(), style);
     if area.width() < width + size + 14.0 {
         return sheet.text_in(
@@ -36,6 +37,7 @@ pub fn draw_name(sheet: &mut Sheet, area: Rect, name: Name, tone: Tone) {
             style,
         );
     }
+
     sheet.person(area.centre().moved(-width / 2.0 - 2.0, 0.0), size, colours.on_solid, None);
     sheet.text_in(Rect { left: area.left + size, ..area }, name.text(), style);
 }
@@ -53,11 +55,13 @@ pub fn draw(
         own.map(|letter| (is_needed(sale, letter.msg, acceptor), letter)).collect();
     letters.sort_by_key(|(is_needed, letter)| Reverse((*is_needed, letter.id)));
     letters.truncate(if vote.is_some() { 1 } else { 2 });
+
     let places = if letters.len() + usize::from(vote.is_some()) > 1 {
         split(sheet, area)
     } else {
         [area; 2]
     };
+
     match vote {
         Some(name)
             if round.erased.contains(*id)
@@ -89,6 +93,7 @@ pub fn draw(
         }
         None => {}
     }
+
     for ((is_needed, letter), place) in letters.into_iter().zip(places) {
         sheet.keyed(Key("letter", letter.id.0), |sheet| {
             draw_letter(sheet, letter, is_needed, place)
@@ -128,6 +133,7 @@ fn draw_letter(sheet: &mut Sheet, letter: &Letter, is_needed: bool, place: Rect)
         (_, _, false) => (fill(Paint::Doubt), Paint::OnBright),
         (_, _, true) => (fill(Paint::Lit).edge(Paint::DoubtLine, 2.0), Paint::Ink),
     };
+
     let text = msg.caption();
     let style = bold(sheet.pick(17.0, 13.0, 13.0), ink);
     let icon = sheet.pick(30.0, 22.0, 22.0);
@@ -136,6 +142,7 @@ fn draw_letter(sheet: &mut Sheet, letter: &Letter, is_needed: bool, place: Rect)
         place.width().min(sheet.pick(200.0, 150.0, 150.0)),
         (place.height() - 2.0).min(44.0),
     );
+
     sheet.rect(pill, pill.height().min(pill.width()) / 2.0, brush);
     if pill.width() < (sheet.text_width(&text, style) + 10.0).min(96.0) {
         sheet.icon(ENVELOPE, pill.centre(), icon / 72.0, stroke(ink, 1.5));
@@ -150,6 +157,7 @@ fn draw_letter(sheet: &mut Sheet, letter: &Letter, is_needed: bool, place: Rect)
     } else {
         sheet.text_in(pill.inset(2.0), &text, style);
     }
+
     let round = msg.round();
     let agent = LAB.node_name(Name::of_round(msg.round()).agent());
     let label = if msg.is_reply() {

@@ -14,6 +14,7 @@ pub fn claims(spec: &PaxosSpec, world: &World<Node>) -> Vec<Claim> {
         .count();
     let quorum = config.promise_quorum().max(config.accept_quorum());
     let blank = spec.blank_acceptors(world);
+
     let agents = agents_without_quorum(world);
     vec![match spec.history.choices[..] {
         [_, _] if !spec.erased.is_empty() => {
@@ -51,6 +52,7 @@ fn after_choice(choice: Vote, spec: &PaxosSpec, world: &World<Node>) -> Claim {
             && config.quorums_overlap()
             && config.flaw.is_none()
             && spec.erased.is_empty();
+
     // Beside another fault, the stopped agent must be named, because its client is the one who is not served.
     let has_one_fault = world.ledger().faults().filter(|it| it.present).count() == 1;
     let is_news = loser.told.is_none() || has_one_fault && !is_running(world, choice.name);
@@ -77,12 +79,14 @@ fn before_choice(spec: &PaxosSpec, world: &World<Node>) -> Claim {
     if Name::BOTH.into_iter().all(is_outbid) {
         return claim!(duel, rounds = spec.history.rounds_started);
     }
+
     let held = Name::BOTH.map(|name| (holders(world, name).collect::<Vec<_>>(), name.text()));
     if let Some((nodes, name)) =
         held.into_iter().filter(|it| !it.0.is_empty()).max_by_key(|it| it.0.len())
     {
         return claim!(accepted_only, nodes, name, quorum = world.config().accept_quorum());
     }
+
     let agents = Name::BOTH
         .into_iter()
         .filter(|it| is_running(world, *it))
@@ -90,6 +94,7 @@ fn before_choice(spec: &PaxosSpec, world: &World<Node>) -> Claim {
     let Some(latest) = agents.filter(|it| it.is_in_round()).max_by_key(|it| it.round) else {
         return claim!(seat_free);
     };
+
     let agent = Name::of_round(latest.round).agent();
     let round = latest.round;
     match latest.phase {
@@ -105,6 +110,7 @@ pub fn fact(fact: &str, arguments: &[Fact], spec: &PaxosSpec, world: &World<Node
     let history = &spec.history;
     let name =
         Name::BOTH.into_iter().find(|it| arguments.first().and_then(Fact::text) == Some(it.text()));
+
     Some(match fact {
         "promise-quorum" => config.promise_quorum().into(),
         "accept-quorum" => config.accept_quorum().into(),

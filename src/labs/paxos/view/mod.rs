@@ -89,6 +89,7 @@ impl Sale {
         let choices = spec.history.choices.clone();
         let mut rounds: Vec<Round> = spec.history.rounds.iter().rev().copied().collect();
         rounds.sort_by_key(|round| choices.iter().all(|it| it.round != round.number));
+
         // An agent without a column would seem never to have run a round.
         let other = rounds
             .iter()
@@ -96,6 +97,7 @@ impl Sale {
         if let Some(index @ COLUMNS_MAX..) = other {
             rounds.swap(index, COLUMNS_MAX - 1);
         }
+
         rounds.truncate(COLUMNS_MAX);
         let letters = world.flights().map(|(flight, msg)| Letter {
             id: flight.id,
@@ -103,6 +105,7 @@ impl Sale {
             msg: *msg,
             is_lost: !matches!(flight.fate, DeliveryOutcome::Travelling | DeliveryOutcome::Waiting),
         });
+
         let acceptor = |id| match world.node(id) {
             Some(Node::Acceptor(acceptor)) => (id, *acceptor),
             _ => (id, Acceptor::start(disk(world, id), config)),
@@ -153,6 +156,7 @@ impl Subject for Sale {
                 };
             (LAB.node_name(name.agent()), state)
         });
+
         let acceptors = self.acceptors.iter().map(|(id, Acceptor { promised, accepted })| {
             let state = match accepted {
                 Some(Vote { name, round }) => {
@@ -163,6 +167,7 @@ impl Subject for Sale {
             };
             (tr!("Acceptor {id}"), state)
         });
+
         agents.into_iter().chain(acceptors).collect()
     }
 }

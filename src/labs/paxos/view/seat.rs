@@ -14,6 +14,7 @@ pub fn draw(sheet: &mut Sheet, sale: &Sale, area: Rect) {
         [Vote { name, .. }] => (tr!("The seat is {name}'s"), Tone::Good),
         _ => (tr!("The seat is sold twice").into(), Tone::Bad),
     };
+
     let unit = area.height() / 246.0;
     let colours = palette(tone);
     let part = |x: f64, y: f64, width: f64, height: f64| {
@@ -21,12 +22,14 @@ pub fn draw(sheet: &mut Sheet, sale: &Sale, area: Rect) {
     };
     let [cushion, frame] =
         [colours.tint, Paint::Surface].map(|it| fill(it).edge(colours.line, (2.6 * unit).max(1.0)));
+
     sheet.icon(
         "M-44 210V240M44 210V240M-66 241H66",
         area.at(0.5, 0.0),
         unit,
         stroke(Paint::Line, 7.0 * unit),
     );
+
     sheet.rect(part(-65.0, 0.0, 130.0, 195.0), 36.0 * unit, cushion);
     for (index, owner) in owners.iter().enumerate() {
         let (x, side) =
@@ -34,18 +37,21 @@ pub fn draw(sheet: &mut Sheet, sale: &Sale, area: Rect) {
         let paint = palette(cell::name_tone(sheet, sale, owner.name)).solid;
         sheet.person(part(x, 174.0 - side, 0.0, side).centre(), side * unit, paint, None);
     }
+
     sheet.rect(part(-76.0, 170.0, 152.0, 39.0), 16.0 * unit, cushion);
     sheet.rects(
         &[part(-95.0, 126.0, 28.0, 70.0), part(67.0, 126.0, 28.0, 70.0)],
         14.0 * unit,
         frame,
     );
+
     let plate = part(-40.0, 14.0, 80.0, 30.0);
     sheet.rect(plate, 15.0 * unit, frame);
     if sheet.is_wide() {
         sheet.text_in(plate, "12A", bold(18.0, colours.text));
         sheet.text(xy(6.0, 42.0), tr!("Who gets seat 12A?"), bold(20.0, Paint::Ink).wrap(120.0));
     }
+
     let (at, style) = if sheet.is_upright() {
         (area.offset(50.0, 25.0), sheet.title_style(tone))
     } else {
@@ -54,6 +60,7 @@ pub fn draw(sheet: &mut Sheet, sale: &Sale, area: Rect) {
             sheet.title_style(tone).centred().wrap(area.width()),
         )
     };
+
     let note = note(sheet, sale);
     sheet.caption(at, &title, style, note);
 }

@@ -111,6 +111,7 @@ mod tests {
             view_change(2, 6, &[(7, 2, request(3))]),
             view_change(3, 0, &[(5, 2, request(4))]),
         ];
+
         let expected = [(7, request(3)), (8, Digest::Null), (9, request(2))];
         assert_eq!(proposals_for_new_view(&proofs), expected);
     }

@@ -78,11 +78,13 @@ impl Client {
         {
             return fire!(cx, OneAtATime, request);
         }
+
         let request = Request { client: cx.me(), timestamp: cx.unique(), amount };
         self.request = Some(request);
         self.is_waiting = true;
         self.attempts = 1;
         self.replies.clear();
+
         let primary = cx.config().primary(self.view);
         fire!(cx, Ask, primary);
         cx.cancel_timer(Timer::Ask);
@@ -105,15 +107,18 @@ impl Client {
         if !self.is_waiting || self.request.is_none_or(|request| request.timestamp != stamp) {
             return fire!(cx, OldReply);
         }
+
         self.replies.retain(|(replica, ..)| *replica != from);
         self.replies.push((from, result, view));
         let matching_replies = self.replies.iter().filter(|(_, other, _)| *other == result);
         let matching = matching_replies.clone().count();
+
         let needed =
             if cx.config().has(Flaw::TrustsOneReply) { 1 } else { cx.config().max_faulty() + 1 };
         if matching < needed {
             return fire!(cx, CountReply, matching, needed, result);
         }
+
         // Adopt only a view that all of these replicas have reached. A single replica may have asked for a view change
         // that nobody else joins, and the client would then keep sending to the wrong primary.
         let view = matching_replies.map(|(.., view)| *view).fold(view, u64::min);

@@ -58,6 +58,7 @@ impl Votes {
         } else {
             None
         };
+
         match own {
             Some(index) if self.0[index].1 >= vote.view => return false,
             Some(index) => self.0[index] = (from, vote.view, vote.digest),

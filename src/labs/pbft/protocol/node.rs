@@ -81,6 +81,7 @@ impl Protocol for Node {
                     // Translators: a replica that is not the primary.
                     (false, false) => (msg!("backup"), Look::Follower),
                 };
+
                 NodeView {
                     role,
                     look,

@@ -39,6 +39,7 @@ impl NodeRole<Node> for Replica {
             Msg::NewView(new) => self.on_new_view(from, new, cx),
             Msg::Reply { .. } => panic!("replicas do not answer each other"),
         }
+
         self.save_if_changed(before, cx);
     }
 
@@ -71,6 +72,7 @@ impl Replica {
             is_current_primary: false,
             is_view_timer_set: false,
         };
+
         replica.is_current_primary = replica.is_primary(cx);
         if replica.state.is_changing_view || !replica.state.pending_requests.is_empty() {
             replica.set_view_timer(cx);
@@ -129,6 +131,7 @@ impl Replica {
             fire!(cx, ReplyAgain, client);
             return self.send_last_reply(client, cx);
         }
+
         self.state_mut().add_pending_request(request);
         if self.is_primary(cx) {
             return match self.state.sequence_of(request) {
@@ -136,6 +139,7 @@ impl Replica {
                 None => self.propose_pending_requests(cx),
             };
         }
+
         let primary = cx.config().primary(self.state.view);
         if self.state.is_changing_view {
             fire!(cx, KeepRequest, primary);
@@ -145,6 +149,7 @@ impl Replica {
                 self.send(primary, Msg::Request(request), cx);
             }
         }
+
         self.start_view_timer_if_waiting(cx);
     }
 
@@ -156,11 +161,13 @@ impl Replica {
             if self.state.sequence_of(request).is_some() {
                 continue;
             }
+
             let number = self.state.next_sequence();
             if number > high {
                 fire!(cx, WaitForCheckpoint, number, high);
                 continue;
             }
+
             let vote = Vote { view, sequence: number, digest: Digest::Request(request) };
             self.state_mut().slots.entry(number).or_default().proposal = Some((view, vote.digest));
             fire!(cx, Propose, request, number);
@@ -188,12 +195,14 @@ impl Replica {
             if let Some(new) = self.state.new_view.clone().filter(|new| new.view > view) {
                 self.send(from, Msg::NewView(new), cx);
             }
+
             return if changing {
                 fire!(cx, OtherView::Changing, own)
             } else {
                 fire!(cx, OtherView::Mismatch, view, own)
             };
         }
+
         if !self.is_within_water_marks(number, cx) {
             return;
         }
@@ -201,12 +210,14 @@ impl Replica {
             cx.doubt(from);
             return fire!(cx, RefuseForgery, digest);
         };
+
         let before = self.state.slots.get(&number).and_then(|slot| slot.proposal);
         if let Some((_, first)) = before.filter(|(before, _)| *before == view)
             && (first == digest || !cx.config().has(Flaw::TwoProposals))
         {
             return fire!(cx, RefuseSecond, number, first);
         }
+
         fire!(cx, Accept, number, digest);
         self.state_mut().add_pending_request(request);
         self.start_view_timer_if_waiting(cx);
@@ -233,16 +244,19 @@ impl Replica {
         if !self.is_within_water_marks(vote.sequence, cx) {
             return;
         }
+
         let twice = cx.config().has(Flaw::CountsTwice);
         let slot = self.state_mut().slots.entry(vote.sequence).or_default();
         let votes = if is_commit { &mut slot.commits } else { &mut slot.prepares };
         if !votes.add(from, vote, twice) {
             return fire!(cx, VotedBefore::OnRequest, from, sequence = vote.sequence);
         }
+
         let matching = votes.voters_for(vote.view, vote.digest).len();
         if vote.digest == Digest::Forged {
             cx.doubt(from);
         }
+
         let Vote { sequence: number, digest, .. } = vote;
         if is_commit {
             fire!(cx, CountCommit, matching, number, digest);
@@ -259,6 +273,7 @@ impl Replica {
         let quorum = cx.config().quorum();
         let ReplicaState { view, is_changing_view: changing, .. } = *self.state;
         let Some(slot) = self.state.slots.get(&number) else { return };
+
         let proposal = slot.proposal.filter(|(proposed, _)| *proposed == view && !changing);
         let has_committed = slot.commits.in_view(view).any(|(voter, _)| voter == me);
         if let Some((_, digest)) = proposal
@@ -279,6 +294,7 @@ impl Replica {
                 self.broadcast(&Msg::Commit(vote), cx);
             }
         }
+
         let slot = &self.state.slots[&number];
         if slot.committed_digest.is_none()
             && let Some(digest) = slot.commits.quorum_digest(quorum)
@@ -296,6 +312,7 @@ impl Replica {
             let number = self.state.last_executed + 1;
             let decided = self.state.slots.get(&number).and_then(|slot| slot.committed_digest);
             let Some(digest) = decided else { break };
+
             self.state_mut().last_executed = number;
             match digest {
                 Digest::Request(request) if self.is_unexecuted(request) => {
@@ -309,6 +326,7 @@ impl Replica {
                     fire!(cx, ExecuteNothing, number, digest);
                 }
             }
+
             if number.is_multiple_of(cx.config().checkpoint) {
                 let account = self.state.account;
                 fire!(cx, Checkpoint, number);
@@ -316,6 +334,7 @@ impl Replica {
                 self.count_checkpoint_vote(cx.me(), number, account, cx);
             }
         }
+
         if self.state.last_executed > before && !self.state.is_changing_view {
             self.failed_view_changes = 0;
             self.restart_view_timer(cx);
@@ -349,6 +368,7 @@ impl Replica {
         if number <= self.state.stable_checkpoint.sequence {
             return;
         }
+
         let signers = self.state_mut().record_checkpoint(from, number, account);
         if signers.len() >= cx.config().quorum() {
             self.adopt_checkpoint(Checkpoint { sequence: number, account, signers }, cx);
@@ -374,12 +394,14 @@ impl Replica {
         if number <= self.state.stable_checkpoint.sequence {
             return;
         }
+
         let executed = self.state.last_executed;
         let state = self.state_mut();
         state.stable_checkpoint = stable;
         state.slots = state.slots.split_off(&(number + 1));
         state.unstable_checkpoints.retain(|(_, other, _)| *other > number);
         fire!(cx, Stable, number);
+
         if executed < number {
             state.last_executed = number;
             state.account = account;

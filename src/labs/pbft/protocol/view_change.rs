@@ -25,6 +25,7 @@ impl Replica {
         } = *self.state;
         let primary = cx.config().primary(view);
         self.is_view_timer_set = false;
+
         let others = self.state.view_changes.values().filter(|change| change.view >= view).count();
         if changing && others < cx.config().quorum() {
             fire!(cx, WishAgain, votes = others);
@@ -35,10 +36,12 @@ impl Replica {
             );
             return self.set_view_timer(cx);
         }
+
         match (changing, waiting.first()) {
             (false, Some(request)) => fire!(cx, SuspectPrimary::RequestStalled, request, primary),
             _ => fire!(cx, SuspectPrimary::ViewNotStarted, primary, view),
         }
+
         // Report a doubt rather than a suspicion, because the primary may be honest and merely blocked by other
         // replicas.
         if primary != cx.me() {
@@ -56,6 +59,7 @@ impl Replica {
         let state = self.state_mut();
         state.view = view;
         state.is_changing_view = true;
+
         let certificates = state.slots.iter().filter_map(|(number, slot)| {
             slot.prepared_certificate.clone().map(|certificate| (*number, certificate))
         });
@@ -67,6 +71,7 @@ impl Replica {
             stable_checkpoint: state.stable_checkpoint.clone(),
             prepared_certificates,
         });
+
         state.view_changes.insert(me, change.clone());
         self.broadcast(&Msg::ViewChange(change), cx);
         self.set_view_timer(cx);
@@ -86,15 +91,18 @@ impl Replica {
             }
             return;
         }
+
         let before = self.state.view_changes.get(&from).map_or(0, |it| it.view);
         if wanted <= before {
             return fire!(cx, VotedBefore::OnView, from, before);
         }
+
         let quorum = cx.config().quorum();
         if !change.has_valid_proofs(quorum) && !cx.config().has(Flaw::BelievesClaims) {
             cx.doubt(from);
             return fire!(cx, RefuseClaim, from);
         }
+
         self.state_mut().view_changes.insert(from, change);
         let higher = || self.state.view_changes.values().map(|it| it.view).filter(|it| *it > view);
         let count = higher().count();
@@ -103,6 +111,7 @@ impl Replica {
             fire!(cx, JoinWish, votes = count);
             return self.request_view_change(lowest, cx);
         }
+
         let all = self.state.view_changes.values().filter(|it| it.view >= wanted).count();
         fire!(cx, CountWish, votes = all, wanted);
         if changing && all == quorum && wanted == view {
@@ -118,10 +127,12 @@ impl Replica {
         let view_changes = self.state.view_changes.values();
         let proofs: Vec<Rc<ViewChange>> =
             view_changes.filter(|it| it.view == view).cloned().collect();
+
         let is_next = changing && cx.config().primary(view) == cx.me();
         if !is_next || proofs.len() < cx.config().quorum() {
             return;
         }
+
         let new = Rc::new(NewView {
             view,
             proposals: proposals_for_new_view(&proofs),
@@ -137,6 +148,7 @@ impl Replica {
         if new.view < view || new.view == view && !changing {
             return fire!(cx, OtherView::AlreadyEntered, view);
         }
+
         let quorum = cx.config().quorum();
         let believes = cx.config().has(Flaw::BelievesClaims);
         let is_proof =
@@ -147,6 +159,7 @@ impl Replica {
         if !are_proofs || proposals_for_new_view(&new.view_changes) != new.proposals {
             return fire!(cx, RefuseView, from);
         }
+
         fire!(cx, EnterView, primary = cx.config().primary(new.view), view = new.view);
         self.enter_view(new, cx);
     }
@@ -160,17 +173,20 @@ impl Replica {
         state.view_changes.retain(|_, change| change.view > view);
         state.new_view = Some(new.clone());
         self.adopt_checkpoint(newest_checkpoint(&new.view_changes).clone(), cx);
+
         for (number, digest) in new.proposals.iter().copied() {
             if number > self.state.stable_checkpoint.sequence {
                 self.accept_proposal(Vote { view, sequence: number, digest }, cx);
             }
         }
+
         for (number, _) in &new.proposals {
             self.advance_phase(*number, cx);
         }
         self.execute_committed(cx);
         self.resend_checkpoint(cx);
         self.restart_view_timer(cx);
+
         if self.is_primary(cx) {
             self.propose_pending_requests(cx);
         }

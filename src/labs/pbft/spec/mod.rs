@@ -127,6 +127,7 @@ impl Spec<Node> for PbftSpec {
                 if world.fired().any(|rule| rule == Rule::Execute) {
                     self.last_execution_at = world.now();
                 }
+
                 if !replica.lies.is_liar() {
                     self.active_liars.retain(|it| *it != node);
                 } else if world.fired().any(|rule| rule == Rule::Lie)
@@ -134,14 +135,17 @@ impl Spec<Node> for PbftSpec {
                 {
                     self.active_liars.push(node);
                 }
+
                 if replica.lies.is_liar() && !self.liars.contains(&node) {
                     self.liars.push(node);
                 }
                 self.latest_view =
                     self.latest_view.max(replica.state.new_view.as_ref().map_or(0, |it| it.view));
+
                 if self.liars.contains(&node) {
                     return Ok(());
                 }
+
                 self.observe_votes(node, world)?;
                 self.observe_history(node, replica, world)?;
                 check_log_invariants(node, replica, world)
@@ -159,6 +163,7 @@ impl Spec<Node> for PbftSpec {
         if let Some((_, one, other)) = self.divergence {
             return Some(phrase!("{one} and {other} have different histories"));
         }
+
         let quorum = world.config().quorum();
         // Until its first lie, a liar is only a dormant fault.
         let is_sound = |node| {
@@ -173,6 +178,7 @@ impl Spec<Node> for PbftSpec {
             let (node, _) = behind.min_by_key(|(_, it)| it.is_current_primary)?;
             return Some(phrase!("{node} has fallen behind"));
         }
+
         let sound = live_replicas(world).filter(|(node, _)| is_sound(*node)).count();
         Some(if world.condition(world.config().primary(self.latest_view)) != Some(Condition::Up) {
             phrase!("the primary is not running")
@@ -195,11 +201,13 @@ impl Spec<Node> for PbftSpec {
             log.set_damage(1, || tr!("honest replicas have different histories").into());
             log.set_wronged(world.roster().all('c').len() as u32);
         }
+
         let Some(node) = world.last().node.filter(|node| node.letter() == 'c') else { return };
         let client = client_index(node);
         if world.node(node).is_none() {
             log.withdraw_all(client);
         }
+
         for rule in world.fired() {
             match rule {
                 Rule::Ask => log.send(Request::of(client, world.config().timeout)),
@@ -310,21 +318,26 @@ impl PbftSpec {
         if world.fired().any(|rule| rule == Rule::Ask) {
             self.was_asked_with_liar[client_index(node)] = first_liar(world).is_some();
         }
+
         if !world.fired().any(|rule| rule == Rule::Believe) {
             return Ok(());
         }
+
         self.requests_answered += 1;
         self.was_liar_outvoted =
             self.was_asked_with_liar[client_index(node)] && first_liar(world).is_some();
+
         let request = client.request.expect("an answered client has a request");
         let true_result = self.account_history.values().rev().find_map(|(account, _)| {
             let last = account.last_reply(node);
             (last.timestamp == request.timestamp).then_some(last.result)
         });
         self.has_false_result[client_index(node)] = true_result != Some(client.accepted_result);
+
         if !self.has_false_result[client_index(node)] {
             return Ok(());
         }
+
         let result = client.accepted_result;
         let why = match true_result {
             Some(truth) => tr!("{node} believes {result}, and the truth is {truth}"),
@@ -355,6 +368,7 @@ impl PbftSpec {
         let row = |name: String, steps: &'static str, cost: Option<u64>| {
             vec![name.into(), steps.into(), cost.map_or(Value::None, Value::Number)]
         };
+
         let name = number.map_or("PBFT".into(), |number| format!("PBFT, number {number} here"));
         Panel::Table {
             title: "Messages to agree on one request",
@@ -384,6 +398,7 @@ impl PbftSpec {
                 );
                 return Err(Broken { invariant: "one-vote", why });
             }
+
             // Drop old sequence numbers, which can no longer be voted on.
             let old = |(_, _, number): &(NodeId, u64, u64)| number + 50 < vote.sequence;
             if votes.len() > MAX_HISTORY_ENTRIES {
@@ -403,6 +418,7 @@ impl PbftSpec {
         if !world.fired().any(|rule| moves.contains(&rule)) {
             return Ok(());
         }
+
         let state = &replica.state;
         let requests = Rc::make_mut(&mut self.executed_requests);
         for (number, slot) in state.slots.range(..=state.last_executed) {
@@ -415,6 +431,7 @@ impl PbftSpec {
                 return Err(Broken { invariant: "one-history", why });
             }
         }
+
         let number = state.last_executed;
         let account = state.account;
         let accounts = Rc::make_mut(&mut self.account_history);
@@ -425,6 +442,7 @@ impl PbftSpec {
             let why = tr!("after no. {number} {other} has {first}, and {node} has {own}");
             return Err(Broken { invariant: "one-history", why });
         }
+
         if requests.len() > MAX_HISTORY_ENTRIES {
             requests.pop_first();
         }
@@ -482,6 +500,7 @@ fn check_log_invariants(
         let why = tr!("{node} keeps no. {last}, and the high water mark is {high}");
         return Err(Broken { invariant: "log-bounded", why });
     }
+
     let votes =
         |slot: &LogSlot| slot.prepares.has_distinct_voters() && slot.commits.has_distinct_voters();
     if let Some((number, _)) = state.slots.iter().find(|(_, slot)| !votes(slot)) {

@@ -40,11 +40,13 @@ fn first_request_messages(nodes: u64) -> BTreeMap<&'static str, u64> {
         let step = run.step().expect("an event is pending");
         step.sent.iter().for_each(|it| *sent.entry(it.message.kind).or_default() += 1);
     }
+
     assert_eq!(run.holds("answered"), Some(true));
     // The panel that compares protocols must show the same count.
     let Panel::Table { rows, .. } = &run.scene().panels[0] else {
         panic!("the first panel is a table")
     };
+
     assert_eq!(rows[0][2], Value::Number(2 * nodes * (nodes - 1)));
     sent
 }
@@ -82,6 +84,7 @@ fn any_single_byzantine_replica_is_tolerated() {
                 let fault = Input::Fault(NodeId::server(liar), format!("tell n{node} {lie}"));
                 run.apply(&fault).expect("a replica can lie");
             }
+
             // Run for a long time: the liar can delay each request for just less than the view-change timeout.
             advance_to(&mut *run, 40_000);
             assert_eq!(run.violations(), [], "n{liar} tells {others:?} {told:?}");
@@ -98,6 +101,7 @@ fn two_byzantine_replicas_out_of_four_prevent_progress() {
         run.apply(&Input::Fault(NodeId::server(liar), "wrong-digest".into()))
             .expect("a replica can lie");
     }
+
     let answered = |run: &dyn Run| run.scene().metrics[0].value;
     let before = answered(&*run);
     advance_to(&mut *run, 60_000);
@@ -109,6 +113,7 @@ fn timeout_doubles_after_each_failed_view_change() {
     let mut run = start_run(&[]);
     advance_to(&mut *run, 2_000);
     run.apply(&Input::Crash(NodeId::server(1))).expect("n1 is up");
+
     let mut begun = Vec::<Time>::new();
     while run.now() < Time::ZERO + Span::from_secs(120) {
         let step = run.step().expect("the run never ends");
@@ -120,6 +125,7 @@ fn timeout_doubles_after_each_failed_view_change() {
             begun.push(step.time);
         }
     }
+
     let waits: Vec<Span> = begun.windows(2).map(|pair| pair[1].since(pair[0])).collect();
     assert!(waits.len() >= 3, "{waits:?}");
     assert!(waits.windows(2).all(|pair| pair[1].0 > 3 * pair[0].0 / 2), "{waits:?}");

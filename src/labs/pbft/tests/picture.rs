@@ -39,6 +39,7 @@ fn no_quorum_of_commits_is_shown_while_an_earlier_request_is_stuck() {
         facts.phase != 2
             || primaries.all(|it| it.ballots[1].equal_votes < 3 || Some(it.balance) < newest)
     };
+
     assert!(is_true(&after(
         "; 2s cut n1 n2; 4700ms pause n4; 7600ms heal all; 9100ms resume n4; 9650ms stop"
     )));

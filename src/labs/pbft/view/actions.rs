@@ -17,11 +17,13 @@ impl StageBuilder<'_> {
         let config = self.world.config();
         let liars = self.liars();
         let primary = config.primary(self.spec.latest_view);
+
         let down =
             self.replica_ids.iter().find(|it| self.world.condition(**it) == Some(Condition::Down));
         if let Some(down) = down {
             acts.push(SuggestedAction::new(tr!("Restart {down}"), vec![Input::Restart(*down)]));
         }
+
         let is_next = |node: &&NodeId| is_up_and_honest(self.world, **node) && **node != primary;
         // If the first liar equivocates, the second liar must equivocate too, or the two liars would contradict each
         // other.
@@ -29,6 +31,7 @@ impl StageBuilder<'_> {
             self.replica_ids.iter().any(|node| liar.lies.for_receiver(*node) == Lie::EchoVotes)
         });
         let mut others = self.replica_ids.iter();
+
         // An equivocating primary sends the same proposal to the lowest-numbered backups, so the second liar must be
         // one of those backups.
         let next = if agrees { others.find(is_next) } else { others.rfind(is_next) };
@@ -41,6 +44,7 @@ impl StageBuilder<'_> {
             let lie = vec![Input::Fault(next, lie.into())];
             acts.push(SuggestedAction::new(label, lie));
         }
+
         if !liars.is_empty() {
             let inputs = liars.iter().map(|liar| Input::Command(*liar, "mend".into())).collect();
             acts.push(SuggestedAction::new(tr!("Make all replicas honest"), inputs));
@@ -48,6 +52,7 @@ impl StageBuilder<'_> {
             let lie = vec![Input::Fault(primary, "equivocate".into())];
             acts.push(SuggestedAction::new(tr!("Let the primary {primary} tell two stories"), lie));
         }
+
         if down.is_none() && self.world.condition(primary) == Some(Condition::Up) {
             let crash = vec![Input::Crash(primary)];
             acts.push(SuggestedAction::new(tr!("Kill the primary {primary}"), crash));

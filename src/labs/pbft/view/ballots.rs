@@ -42,6 +42,7 @@ fn columns(sheet: &Sheet, row: Rect) -> (Rect, [Rect; 4]) {
     } else {
         inside.columns([sheet.pick(6, 8, 0), 25], 0.0)
     };
+
     (
         name,
         phases.columns(
@@ -61,6 +62,7 @@ pub fn draw_phases(sheet: &mut Sheet, head: Rect, facts: &Facts) {
         } else {
             Tone::Quiet
         });
+
         sheet.rect(pill, 8.0, fill(colours.solid));
         sheet.write(
             pill,
@@ -68,12 +70,14 @@ pub fn draw_phases(sheet: &mut Sheet, head: Rect, facts: &Facts) {
             &[boxes::label(translate(name), Tone::Plain).paint(colours.on_solid)],
         );
     }
+
     let quorum = facts.quorum;
     let rule = if facts.is_outdated && facts.phase + 1 == PHASES.len() {
         tr!("For an earlier request").into()
     } else {
         trn!(quorum, "Each round needs {quorum} vote", "Each round needs {quorum} equal votes")
     };
+
     sheet.write(
         Rect { left: phases[0].left, ..notes },
         Place::Centre,
@@ -89,6 +93,7 @@ pub fn draw_row(sheet: &mut Sheet, card: Rect, replica: &ReplicaFacts, facts: &F
     } else {
         sheet.panel(card, Tone::Bad)
     }
+
     let texts = [boxes::title(LAB.node_name(replica.id), Tone::Plain), boxes::note(role, tone)];
     sheet.write(name, Place::Left, &texts[sheet.pick(0, 1, 1)..]);
     let height = (phases[0].height() - sheet.gap()).min(sheet.pick(54.0, 30.0, 30.0));
@@ -102,15 +107,18 @@ pub fn draw_row(sheet: &mut Sheet, card: Rect, replica: &ReplicaFacts, facts: &F
         );
         return;
     }
+
     draw_tile(sheet, proposal, replica.proposal, Tone::Quiet, facts);
     for (round, area) in [prepare, commit].into_iter().enumerate() {
         draw_ballot(sheet, area, replica, round, facts);
     }
+
     let tone = match () {
         () if replica.has_diverged => Tone::Bad,
         () if replica.has_executed => Tone::Good,
         () => Tone::Quiet,
     };
+
     let caption =
         if replica.has_executed { tr!("of an account" => "Balance") } else { tr!("Old balance") };
     sheet.write(
@@ -153,6 +161,7 @@ fn draw_ballot(sheet: &mut Sheet, area: Rect, replica: &ReplicaFacts, round: usi
         _ if has_quorum => Tone::Good,
         _ => Tone::Doubt,
     };
+
     sheet.write(count, Place::Centre, &[boxes::heading(equal_votes, tone)]);
     for (index, vote @ Vote { voter, .. }) in votes.iter().enumerate() {
         let tile = tiles.cell(index, (votes.len(), 1), sheet.pick(4.0, 2.0, 1.5));
@@ -160,12 +169,14 @@ fn draw_ballot(sheet: &mut Sheet, area: Rect, replica: &ReplicaFacts, round: usi
             "vote",
             u64::from(u32::from_le_bytes([voter.number(), receiver.number(), round as u8, 0])),
         );
+
         let tone = match () {
             () if vote.is_odd => Tone::Bad,
             () if has_quorum => Tone::Special,
             () => Tone::Quiet,
         };
         sheet.keyed(key, |sheet| draw_tile(sheet, tile, vote.digest, tone, facts));
+
         let is_control = round == 0 && *voter != receiver && tile.width() >= CONTROL_WIDTH_MIN;
         if let Some(next) = vote.lie.filter(|_| is_control).map(Lie::next_keyword) {
             let label =
@@ -183,6 +194,7 @@ fn draw_tile(sheet: &mut Sheet, tile: Rect, digest: Option<Digest>, tone: Tone, 
         Tone::Special => (fill(Paint::Blue), Paint::OnBlue),
         _ => (fill(Paint::PaleBlue), Paint::Blue),
     };
+
     let side = tile.width().min(tile.height());
     sheet.rect(tile, side * 0.2, brush);
     let text = match digest {
@@ -202,6 +214,7 @@ fn draw_tile(sheet: &mut Sheet, tile: Rect, digest: Option<Digest>, tone: Tone, 
         }
         None => return,
     };
+
     let text = boxes::label(text, tone).paint(paint);
     // The amount alone decides, so that the longer label of an older request wraps instead of vanishing.
     if sheet.width_of(&boxes::label("+0", tone)) + sheet.gap() / 2.0 < tile.width() {

@@ -73,6 +73,7 @@ pub fn claims(spec: &PbftSpec, world: &World<Node>, requests: &RequestLog) -> Ve
             && (echoes == 0 || live_replicas(world).all(|it| !world.is_cut(primary, it.0)))
             && can_agree
             && changing.len() < 2;
+
         claims.push(match () {
             () if lacks_honest_votes && is_stalled && have_lied && echoes < 2 => {
                 claim!(stalled, liars, quorum)

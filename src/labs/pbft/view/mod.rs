@@ -112,6 +112,7 @@ impl Subject for Facts {
             };
             (LAB.node_name(it.id), state)
         });
+
         let clients = self.clients.iter().map(|(id, it)| (LAB.node_name(*id), it.note().0));
         let phase = (tr!("Phase").into(), translate(PHASES[self.phase]).into());
         replicas.chain(clients).chain((!self.is_outdated).then_some(phase)).collect()
@@ -141,6 +142,7 @@ fn displayed_sequence(spec: &PbftSpec, world: &World<Node>) -> u64 {
     let Some((_, replica)) = honest().max_by_key(|(_, it)| it.state.last_executed) else {
         return 0;
     };
+
     let latest = replica.state.last_executed;
     if honest().any(|(_, it)| {
         let next = it.state.slots.get(&(latest + 1));
@@ -150,6 +152,7 @@ fn displayed_sequence(spec: &PbftSpec, world: &World<Node>) -> u64 {
     }) {
         return latest + 1;
     }
+
     let has_new_request = world.nodes().any(|(id, _, node)| match node {
         Node::Client(client) if is_followed(world, id) => {
             let executed = replica.state.account.last_reply(id).timestamp;
@@ -160,6 +163,7 @@ fn displayed_sequence(spec: &PbftSpec, world: &World<Node>) -> u64 {
         }
         Node::Client(_) | Node::Replica(_) => false,
     });
+
     latest + u64::from(has_new_request && !is_replying(world))
 }
 
@@ -243,6 +247,7 @@ impl<'a> StageBuilder<'a> {
                 self.replica_ids.iter().flat_map(|node| self.received_votes(*node, phase));
             votes.any(|(voter, digest)| digest != Digest::Forged && !self.is_liar(voter))
         };
+
         let phase = if has(VotePhase::Commit) { VotePhase::Commit } else { VotePhase::Prepare };
         let phase_index = self.phase_index(phase);
         let can_propose = can_propose(self.spec, self.world);
@@ -256,6 +261,7 @@ impl<'a> StageBuilder<'a> {
         let is_over = clients().all(|(id, since)| since.is_none() || !is_followed(self.world, *id))
             && (faults.any(|it| is_newer(it.introduced().time))
                 || clients().any(|(_, since)| since.is_some_and(is_newer)));
+
         Facts {
             replicas: self.replica_ids.iter().map(|id| self.replica_facts(*id)).collect(),
             clients: self
@@ -366,6 +372,7 @@ impl<'a> StageBuilder<'a> {
                 digest != Digest::Forged && self.world.config().primary(view) != node
             })
         });
+
         let is_done = live_replicas(self.world).any(|(node, it)| {
             !self.is_liar(node) && it.state.last_executed >= self.sequence && self.sequence > 0
         });

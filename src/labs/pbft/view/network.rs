@@ -43,18 +43,21 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts) {
         let cell = row(areas.discs, id);
         Rect::around(cell.centre(), (cell.width() / 2.0).min(cell.height() * 0.44))
     };
+
     let bulge = sheet.pick(110.0, 30.0, 18.0);
     let wire = stroke(Paint::Wire, 1.2);
     let arc = |start: Point, end: Point| {
         let reach = bulge * (0.25 + (start.y - end.y).abs() / areas.discs.height()).min(1.0);
         bezier_points([start, start.moved(-reach, 0.0), end.moved(-reach, 0.0), end], 24)
     };
+
     for (index, (client, state)) in facts.clients.iter().enumerate() {
         let card = areas.clients.cell(
             index,
             sheet.pick((1, 2), (2, 1), (2, 1)),
             sheet.pick(100.0, gap, gap),
         );
+
         for replica in &facts.replicas {
             let ends = [(*client, replica.id), (replica.id, *client)];
             let mut messages =
@@ -72,8 +75,10 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts) {
                 sheet.link(ends[0], &path, wire);
             }
         }
+
         draw_client(sheet, (*client, card), *state, facts);
     }
+
     for (index, one) in facts.replicas.iter().enumerate() {
         for other in &facts.replicas[index + 1..] {
             sheet.link(
@@ -83,6 +88,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts) {
             );
         }
     }
+
     let head = areas.table.above(sheet.pick(68.0, 38.0, 40.0));
     sheet.part(&["phases"], head, |sheet| ballots::draw_phases(sheet, head, facts));
     for replica in &facts.replicas {
@@ -135,6 +141,7 @@ fn draw_client(sheet: &mut Sheet, (id, card): (NodeId, Rect), state: ClientState
         }
         _ => state.note(),
     };
+
     sheet.node(id, card, |sheet| {
         sheet.panel(card, tone);
         let [face, words] = card.columns([1, 3], 3.0);

@@ -96,6 +96,7 @@ impl Config {
                  expected too early"
             ));
         }
+
         (longest < interval).then(|| {
             tr!("only intervals up to {longest} are recorded, but the heartbeat interval is {interval}")
         })

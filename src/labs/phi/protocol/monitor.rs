@@ -72,6 +72,7 @@ impl Monitor {
             fixed_timeout_suspects: false,
             exception: None,
         };
+
         let watched: Vec<MonitoredNode> = cx.all('n').iter().map(watched).collect();
         let due = cx.config().first_heartbeat_timeout();
         fire!(cx, BeginListening);
@@ -111,6 +112,7 @@ impl Monitor {
                 watched.newest_heartbeat.expect("an outdated heartbeat implies an earlier one");
             return fire!(cx, RefuseOldBeat, beat, newest);
         }
+
         watched.newest_heartbeat = Some(beat);
         // If no heartbeat is missing, the node was only slow and may remain slow, so the monitor should record the
         // interval.
@@ -118,6 +120,7 @@ impl Monitor {
         if watched.is_suspected {
             watched.clear_suspicion(status, cx);
         }
+
         watched.fixed_timeout_suspects = false;
         watched.record_interval(status, outage, cx);
         watched.set_timers(cx);
@@ -132,6 +135,7 @@ impl Monitor {
         if changed && !watched.is_suspected {
             return;
         }
+
         let threshold = cx.config().threshold;
         let settings = cx.config().effective_phi_settings();
         let phi = watched.phi_detector.phi(cx.now(), &settings);
@@ -139,6 +143,7 @@ impl Monitor {
             fire!(cx, NotYet::Phi, node, threshold, phi = fields::format_phi(phi));
             return watched.set_timers(cx);
         }
+
         watched.is_suspected = true;
         cx.suspect(node);
         fire!(cx, Suspect, node, threshold, silence = watched.silence_duration(cx));
@@ -151,6 +156,7 @@ impl Monitor {
         if self.refresh_settings(cx) {
             return;
         }
+
         let fixed = cx.config().fixed;
         let watched = self.monitored_node_mut(node);
         let silence = watched.silence_duration(cx);
@@ -158,6 +164,7 @@ impl Monitor {
             fire!(cx, NotYet::FixedTimeout, node, silence, fixed);
             return watched.set_timers(cx);
         }
+
         watched.fixed_timeout_suspects = true;
         if cx.config().has(Flaw::CountsSilence) {
             watched.phi_detector.record(silence.0, &cx.config().configured_phi_settings());
@@ -211,11 +218,13 @@ impl MonitoredNode {
             fire!(cx, FirstHeartbeat, node, estimate = settings.estimate);
             return self.phi_detector.beat(now, outage, &settings);
         };
+
         let interval = now.since(last);
         let counts = config.has(Flaw::CountsOutages);
         if counts {
             settings.longest = Span(u64::MAX);
         }
+
         let skip = !counts && (outage || interval > settings.longest);
         if skip {
             fire!(cx, SkipOutage, interval);
@@ -224,6 +233,7 @@ impl MonitoredNode {
         } else {
             fire!(cx, RecordInterval, node, interval);
         }
+
         self.phi_detector.beat(now, outage && !counts, &settings);
     }
 
@@ -237,6 +247,7 @@ impl MonitoredNode {
         if self.phi_detector.last().is_none() {
             return;
         }
+
         let node = self.node;
         let silence = self.silence_duration(cx);
         let config = cx.config().clone();
@@ -244,13 +255,16 @@ impl MonitoredNode {
         if !self.fixed_timeout_suspects {
             cx.set_timer(Timer::Fixed(node), left(config.fixed));
         }
+
         if self.is_suspected {
             return;
         }
+
         let settings = config.effective_phi_settings();
         if mutations::cannot_compute_phi(self, cx) {
             return cx.cancel_timer(Timer::Suspect(node));
         }
+
         let timeout = self.phi_detector.timeout(config.threshold, &settings);
         cx.set_timer(Timer::Suspect(node), left(timeout));
     }

@@ -23,6 +23,7 @@ pub fn cannot_compute_phi(watched: &mut MonitoredNode, cx: &mut Cx<'_, Node>) ->
         fire!(cx, NoOpinion, node = watched.node);
         return true;
     }
+
     if cx.config().has(Flaw::OneMinusCdf) && cx.config().threshold > MAX_PHI_FROM_CDF {
         watched.exception = Some("ValueError: math domain error");
         fire!(cx, LogOfZero, threshold = cx.config().threshold);

@@ -71,6 +71,7 @@ impl PrintedMonitor {
             suspected: false,
             last_phi: 0.0,
         };
+
         let entries = cx.all('n').iter().map(entry).collect();
         fire!(cx, BeginListening);
         cx.set_timer(Timer::Poll, exactly(cx.config().interval));
@@ -90,6 +91,7 @@ impl PrintedMonitor {
             entry.is_in_dictionary = true;
             return fire!(cx, PrintedFirst, from);
         }
+
         let (last_time, interval) = entry.record_arrival(now, window);
         fire!(
             cx,
@@ -115,10 +117,12 @@ impl PrintedMonitor {
                     };
                 }
             };
+
             if entry.is_in_dictionary && entry.intervals.len() < 2 {
                 fire!(cx, PrintedNoOpinion, node = entry.node);
             }
             entry.last_phi = phi;
+
             let suspected = phi >= cx.config().threshold;
             if suspected != entry.suspected {
                 entry.suspected = suspected;
@@ -132,6 +136,7 @@ impl PrintedMonitor {
                 }
             }
         }
+
         fire!(cx, PrintedPoll);
         cx.set_timer(Timer::Poll, exactly(cx.config().interval));
     }
@@ -161,12 +166,14 @@ impl NodeEntry {
         if self.intervals.len() < 2 {
             return Ok(0.0);
         }
+
         let count = self.intervals.len() as f64;
         let mean = self.intervals.iter().sum::<f64>() / count;
         let variance = self.intervals.iter().map(|x| (x - mean) * (x - mean)).sum::<f64>() / count;
         let std_dev = variance.sqrt();
         let last_heartbeat = self.intervals.back().copied().unwrap_or(now);
         let time_since_last = now - last_heartbeat;
+
         if !config.cdf {
             return Err("AttributeError: no attribute 'cdf'");
         }

@@ -112,6 +112,7 @@ impl Spec<Node> for PhiSpec {
                 self.stalled.retain(|node| Some(*node) != world.last().node);
             }
         }
+
         if world.last().node == Some(MONITOR)
             && let Some(monitor) = world.node(MONITOR)
         {
@@ -120,8 +121,10 @@ impl Spec<Node> for PhiSpec {
             self.last_suspects =
                 world.roster().all('n').iter().copied().filter(is_suspected).collect();
         }
+
         let bound = Some(world.config().bound);
         let judged = self.phi_opinions.observe(world, bound, phi_opinion);
+
         // The fixed timeout has no invariants; it is observed only for its metrics.
         let _ = self.fixed_timeout_opinions.observe(world, None, fixed_timeout_opinion);
         let suspects =
@@ -131,6 +134,7 @@ impl Spec<Node> for PhiSpec {
             .flatten()
             .any(|it| world.node(it).is_some() && world.is_silent(it, MONITOR));
         judged?;
+
         let fired = |rule| world.fired().filter(|fired| *fired == rule).count();
         self.phi_opinions.check_events(fired(Rule::Suspect), fired(Rule::TrustAgain))?;
         match world.last().node.and_then(|id| world.node(id)) {
@@ -140,6 +144,7 @@ impl Spec<Node> for PhiSpec {
                 let longest = |e: &crate::protocol::printed::NodeEntry| {
                     e.intervals.back().copied().unwrap_or(0.0)
                 };
+
                 let odd = printed.entries.iter().find(|e| longest(e) * 1e6 > clock.0 as f64 + 1.0);
                 if let Some(entry) = odd {
                     let why = tr!(
@@ -148,6 +153,7 @@ impl Spec<Node> for PhiSpec {
                     );
                     return Err(Broken { invariant: "intervals-are-intervals", why });
                 }
+
                 check_no_exception(printed.exception)
             }
             Some(Node::Sender(_)) | None => Ok(()),
@@ -161,6 +167,7 @@ impl Spec<Node> for PhiSpec {
         {
             return Some(phrase!("{monitor} cannot hear {node}"));
         }
+
         self.phi_opinions.current_error(world).or_else(|| {
             has_backlog(world, MONITOR, world.config().interval)
                 .then(|| phrase!("{node} has fallen behind", node = MONITOR))
@@ -177,6 +184,7 @@ impl Spec<Node> for PhiSpec {
                 && (NodeState::of(world, **node, MONITOR) != NodeState::Works
                     || self.stalled.contains(node))
         };
+
         let failing = service.failing + self.last_suspects.iter().filter(stays_out).count() as u32;
         Service { failing, failed: failing > 0, ..service }
     }
@@ -273,6 +281,7 @@ impl PhiSpec {
         for watched in &monitor.nodes {
             check_no_exception(watched.exception)?;
         }
+
         let clock = world.clock(MONITOR).unwrap_or_default();
         let threshold = world.config().threshold;
         let suspect =
@@ -280,6 +289,7 @@ impl PhiSpec {
         let phi = suspect.map(|suspect| {
             suspect.phi_detector.phi(clock, &world.config().effective_phi_settings())
         });
+
         if let Some(phi) = phi.filter(|phi| *phi < threshold) {
             let why = tr!(
                 "a node is suspected at a phi of only {phi}, and the threshold is {threshold}",
@@ -287,10 +297,12 @@ impl PhiSpec {
             );
             return Err(Broken { invariant: "suspected-at-threshold", why });
         }
+
         let settings = world.config().effective_phi_settings();
         let changed = std::mem::replace(&mut self.settings, settings) != settings;
         let touched = changed
             || !matches!(world.last().happening, StepKind::Deliver { .. } | StepKind::Timer);
+
         // Two heartbeats can arrive at the same instant when the monitor resumes, so the arrival time alone does not
         // reveal a new heartbeat. Check the sender of this step's message too.
         let sender = match world.last().happening {
@@ -302,6 +314,7 @@ impl PhiSpec {
             | StepKind::Undelivered
             | StepKind::Held => None,
         };
+
         for (watched, before) in monitor.nodes.iter().zip(&mut self.last_phis) {
             let now = (watched.phi_detector.last(), watched.phi_detector.phi(clock, &settings));
             let (arrival, was) = std::mem::replace(before, now);

@@ -18,10 +18,12 @@ pub fn suggested_actions(world: &World<Node>) -> Vec<SuggestedAction> {
         }
         Some(Condition::Up) | None => Vec::new(),
     };
+
     repairs.extend(stage::repair_actions(world, nodes, &[MONITOR]));
     if !repairs.is_empty() {
         return repairs;
     }
+
     let first = nodes[0];
     let second = nodes.get(1).copied().unwrap_or(nodes[0]);
     let up = |node| world.condition(node) == Some(Condition::Up);
@@ -30,6 +32,7 @@ pub fn suggested_actions(world: &World<Node>) -> Vec<SuggestedAction> {
         let both = vec![Input::Crash(first), Input::Crash(second)];
         acts.push(SuggestedAction::new(tr!("Kill {first} and {second} together"), both));
     }
+
     let interval = world.config().interval;
     let latency = Latency::Uniform { min: Span::ZERO, max: Span(interval.us() * 6 / 10) };
     let link = Input::Link(second, MONITOR, LinkSettings::reliable(latency));

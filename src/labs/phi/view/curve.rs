@@ -68,9 +68,11 @@ impl Chart<'_> {
         let corners = [now, xy(now.x, self.plot.bottom), self.plot.at(0.0, 1.0)];
         sheet.path(&[&curve[..], &corners].concat(), fill(Paint::PaleSeen));
         sheet.path(&[self.plot.at(0.0, 1.0), self.plot.at(1.0, 1.0)], stroke(Paint::Wire, 1.2));
+
         if sheet.is_revealed() {
             sheet.path(&self.curve(self.length), stroke(Paint::Seen, 1.6).dashed());
         }
+
         let brush = stroke(Paint::Seen, sheet.pick(4.0, 3.0, 3.0));
         if self.reading.phi > self.facts.threshold * HEADROOM {
             sheet.arrow(&curve, brush);
@@ -82,10 +84,12 @@ impl Chart<'_> {
         } else {
             sheet.path(&curve, brush);
         }
+
         // The line skips the caption of the gaps.
         for ends in [[now.y, self.plot.bottom], [self.gaps.centre().y, self.gaps.bottom]] {
             sheet.path(&ends.map(|y| xy(now.x, y)), stroke(Paint::Seen, 2.0).opacity(0.5));
         }
+
         // The marker travels, so it may pass over a label.
         sheet.keyed(Key("stream", 0), |sheet| {
             if is_suspected {
@@ -104,6 +108,7 @@ impl Chart<'_> {
         sheet.path(&[xy(left, y), xy(self.plot.right, y)], stroke(Paint::Ink, 2.0).dashed());
         sheet.text(xy(left - 7.0, y + 5.0), &tr!("phi {phi}", phi = threshold), style.right());
         sheet.text(xy(left + 4.0, y - 7.0), tr!("Alarm threshold"), style);
+
         let levels = [
             (
                 1.0,
@@ -111,6 +116,7 @@ impl Chart<'_> {
             ),
             (3.0, tr!("1 in 1,000")),
         ];
+
         for (level, odds) in levels.into_iter().filter(|it| it.0 < threshold) {
             let time = self.reading.detector.timeout(level, &self.facts.settings).us();
             let at = xy(self.x(time), self.y(level));
@@ -120,6 +126,7 @@ impl Chart<'_> {
                 &tr!("phi {phi}", phi = level),
                 style,
             );
+
             if has_label && sheet.is_revealed() && time < self.length {
                 sheet.path(&[xy(left, at.y), at], stroke(Paint::Wire, 1.2));
                 sheet.circle(
@@ -143,6 +150,7 @@ impl Chart<'_> {
         let point = |(index, share): (usize, &f64)| {
             self.gaps.at((index as f64 + 0.5) / SEGMENTS as f64, 1.0 - share / peak)
         };
+
         let outline = shares
             .iter()
             .enumerate()
@@ -161,18 +169,21 @@ impl Chart<'_> {
             piles[column as usize] += 1;
             (column, f64::from(piles[column as usize]))
         };
+
         let gaps = self.facts.measured_gaps(self.reading);
         let places: Vec<(f64, f64)> = gaps.iter().copied().map(place).collect();
         let rise = places
             .iter()
             .map(|(_, level)| (self.gaps.height() - pitch) / level)
             .fold(pitch, f64::min);
+
         let dot = |(column, level): &(f64, f64)| {
             Rect::around(
                 self.gaps.at(0.0, 1.0).moved(column * pitch, (1.0 - level) * rise - pitch / 2.0),
                 pitch * 0.44,
             )
         };
+
         // The fixed timeout has taken each longer gap for a crash.
         for (is_late, paint) in [(false, Paint::Blue), (true, Paint::Bad)] {
             let own = places
@@ -185,16 +196,19 @@ impl Chart<'_> {
                 fill(paint),
             );
         }
+
         let mean = Span(detector.mean_us() as u64);
         let style = bold(sheet.pick(18.0, 13.0, 13.0), Paint::Blue);
         let (side, style) =
             if mean.us() * 3 > self.length { (0.0, style) } else { (1.0, style.right()) };
         let at = self.gaps.at(side, 0.14).moved(if side == 0.0 { -40.0 } else { -10.0 }, 0.0);
+
         let note = if places.is_empty() {
             tr!("Assumed: {time}", time = time_text(mean))
         } else {
             tr!("Expected: {time}", time = time_text(mean))
         };
+
         sheet.caption(
             at,
             sheet.pick(tr!("Gaps that phi has learned"), tr!("Learned gaps"), tr!("Learned gaps")),
@@ -207,15 +221,18 @@ impl Chart<'_> {
         let origin = self.gaps.at(0.0, 1.0);
         let size = sheet.pick(48.0, 26.0, 26.0);
         sheet.path(&[origin, self.gaps.at(1.0, 1.0)], stroke(Paint::Line, 1.2));
+
         let pulse = xywh(origin.x - size / 2.0, origin.y - size * BASELINE, size * 0.8, size);
         if self.reading.has_heard {
             draw_heartbeats(sheet, pulse, &[origin.x], size / 4.0);
         }
+
         let y = origin.y + sheet.pick(34.0, 23.0, 23.0);
         let silence = self.reading.silence;
         let phi = sheet
             .is_revealed()
             .then(|| (self.facts.patience(self.reading), tr!("Phi"), Tone::Seen));
+
         for (limit, name, tone) in
             [(self.facts.fixed_timeout, tr!("Fixed timeout"), Tone::Doubt)].into_iter().chain(phi)
         {
@@ -226,6 +243,7 @@ impl Chart<'_> {
                     stroke(palette(tone).line, size / 11.0),
                 );
                 sheet.clock(top, size * 0.26, palette(tone).line);
+
                 sheet.text_if_free(
                     xy(top.x.min(self.gaps.right - 36.0), y),
                     name,
@@ -233,6 +251,7 @@ impl Chart<'_> {
                 );
             }
         }
+
         // A monitor that has lagged, or has heard nothing yet, knows only how long it has waited.
         let time = time_text(silence);
         let text =
@@ -240,6 +259,7 @@ impl Chart<'_> {
         let at =
             xy(self.plot.left + 4.0, self.y(self.facts.threshold) + sheet.pick(40.0, 22.0, 22.0));
         sheet.text_if_free(at, &text, sheet.title_style(Tone::Seen));
+
         let style = sheet.note_style(Tone::Quiet).centred();
         let start = if self.reading.has_heard {
             sheet.pick(tr!("Last heartbeat"), tr!("Last beat"), tr!("Last beat"))

@@ -36,6 +36,7 @@ pub fn draw_missing_curve(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
         }
         _ => (tr!("No heartbeat has arrived yet."), Tone::Quiet),
     };
+
     let area = Rect { top: areas.plot.top, ..areas.monitor.inset(20.0) };
     sheet.panel(area, Tone::Pending);
     sheet.text_in(area.inset(10.0), text, sheet.title_style(tone));
@@ -44,6 +45,7 @@ pub fn draw_missing_curve(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
 pub fn draw_nodes(sheet: &mut Sheet, facts: &Facts, shown: Option<NodeId>, areas: &Areas) {
     let count = facts.nodes.len();
     let is_upright = sheet.is_upright();
+
     for (index, sender) in facts.nodes.iter().enumerate() {
         let cell = areas.nodes.cell(index, if is_upright { (count, 1) } else { (1, count) }, 0.0);
         let radius = (cell.height() * 0.44).min(sheet.pick(44.0, 18.0, 16.0));
@@ -54,6 +56,7 @@ pub fn draw_nodes(sheet: &mut Sheet, facts: &Facts, shown: Option<NodeId>, areas
         } else {
             [centre.moved(radius, 0.0), xy(areas.monitor.left, centre.y)]
         };
+
         sheet.link((sender.node, MONITOR), &link, stroke(Paint::Line, 1.4));
         let tone = if sender.is_stalled {
             Tone::Bad
@@ -62,6 +65,7 @@ pub fn draw_nodes(sheet: &mut Sheet, facts: &Facts, shown: Option<NodeId>, areas
         } else {
             Tone::Plain
         };
+
         draw_numbered_node(sheet, sender.node, centre, radius, tone);
         if sender.is_suspected {
             sheet.sign(
@@ -70,6 +74,7 @@ pub fn draw_nodes(sheet: &mut Sheet, facts: &Facts, shown: Option<NodeId>, areas
                 Sign::Seen,
             );
         }
+
         draw_node_caption(sheet, facts, sender, cell);
     }
 }
@@ -84,11 +89,13 @@ fn draw_node_caption(sheet: &mut Sheet, facts: &Facts, sender: &Sender, cell: Re
     } else {
         None
     };
+
     let texts = [
         boxes::title(LAB.node_name(sender.node), Tone::Plain),
         boxes::note(state, tone),
         boxes::note(phi.unwrap_or_default(), Tone::Seen),
     ];
+
     match (sheet.is_upright(), has_room) {
         (true, false) => {}
         (true, true) => _ = sheet.write(cell, Place::Top, &texts[1..2]),
@@ -117,6 +124,7 @@ pub fn draw_verdicts(
         ),
         (tr!("Fixed timeout").into(), facts.fixed_timeout, reading.has_timed_out, Tone::Doubt),
     ];
+
     for (index, (title, limit, suspects, tone)) in detectors.into_iter().enumerate() {
         let cell = area.cell(index, sheet.pick((1, 2), (1, 2), (2, 1)), sheet.gap());
         sheet.panel(cell, if suspects { tone } else { Tone::Quiet });
@@ -127,10 +135,12 @@ pub fn draw_verdicts(
         } else {
             tr!("Trusts {name}")
         };
+
         let mut texts = vec![boxes::title(title, tone)];
         if sheet.is_revealed() || index == 1 {
             texts.push(boxes::note(tr!("Waits {time}", time = super::time_text(limit)), tone));
         }
+
         if let Some(count) = alarms.and_then(|it| it[index]) {
             let tone = if count > 0 { Tone::Bad } else { Tone::Good };
             // Translators: Stands under a large number.
@@ -142,6 +152,7 @@ pub fn draw_verdicts(
                 ),
             ]);
         }
+
         texts.push(boxes::note(verdict, Tone::Plain));
         sheet.write(cell.inset(sheet.gap() / 2.0), Place::Centre, &texts);
     }

@@ -19,36 +19,43 @@ pub fn claims(world: &World<Node>, requests: &RequestLog, alarms: FalseAlarms) -
         return vec![claim!(monitor_behind)];
     }
     let Some(state) = world.node(MONITOR) else { return Vec::new() };
+
     let is_suspected = |node: &NodeId| phi_opinion(state, *node).is_some_and(|it| it.suspected);
     let (suspected, trusted): (Vec<NodeId>, Vec<NodeId>) =
         world.roster().all('n').iter().copied().partition(is_suspected);
     let mut claims = Vec::new();
     let monitor = if let Node::Monitor(monitor) = state { Some(monitor) } else { None };
+
     let is_calm = suspected.is_empty() && requests.serves_everybody(world.now());
     if is_calm {
         claims.push(claim!(all_trusted));
         claims.extend(monitor.and_then(|monitor| fixed_timeout_claim(world, monitor)));
     }
+
     let ignores_late = monitor.is_some() && world.config().longest <= world.config().interval;
     let all_work = monitor.is_some() && world.roster().all('n').iter().all(|it| works(world, *it));
     if all_work && ignores_late && alarms.phi >= MANY_FALSE_ALARMS {
         return vec![claim!(repeated_false_alarms)];
     }
+
     let is_phi_better = alarms.fixed_timeout >= 3 * (alarms.phi + MANY_FALSE_ALARMS);
     if all_work && !ignores_late && is_phi_better && is_calm {
         return vec![claim!(all_trusted), claim!(fewer_false_alarms)];
     }
+
     let is_false_alarm =
         !suspected.is_empty() && suspected.iter().all(|it| !world.is_silent(*it, MONITOR));
     if ignores_late && is_false_alarm {
         return vec![claim!(late_heartbeats_ignored, nodes = suspected)];
     }
+
     let is_cut = suspected.iter().any(|it| world.is_cut(*it, MONITOR));
     claims.extend(suspicion_claim(world, suspected.clone(), &trusted).and_then(|it| match it.id {
         "pause_suspected" if is_cut => Some(claim!(suspected_without_crash, nodes = suspected)),
         "some_suspects_crashed" if trusted.iter().any(|it| world.node(*it).is_none()) => None,
         _ => Some(it),
     }));
+
     claims.extend(monitor.and_then(|monitor| longer_silence_claim(world, monitor)));
     claims
 }
@@ -61,10 +68,12 @@ pub fn fact(name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact>
         "longest-recorded" => return Some(world.config().longest.into()),
         _ => {}
     }
+
     let ("silence", [node], Some(Node::Monitor(monitor))) = (name, arguments, world.node(MONITOR))
     else {
         return None;
     };
+
     let last = monitor.monitored_node(node.node()?)?.phi_detector.last()?;
     Some(world.clock(MONITOR)?.since(last).into())
 }

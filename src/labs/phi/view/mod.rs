@@ -95,6 +95,7 @@ impl Facts {
             Some(Node::Monitor(monitor)) => phi_readings(world, monitor),
             _ => Vec::new(),
         };
+
         let has_lagged = monitor != NodeState::Works
             || world.ledger().faults_from(|it| *it == Input::Pause(MONITOR)).next().is_some();
         let sender = |&node: &NodeId| {
@@ -107,6 +108,7 @@ impl Facts {
                 is_exact: it.watched.newest_heartbeat.is_some() && !has_lagged,
                 has_timed_out: it.watched.fixed_timeout_suspects,
             });
+
             let is_suspected =
                 running.and_then(|it| phi_opinion(it, node)).is_some_and(|it| it.suspected);
             Sender {
@@ -124,6 +126,7 @@ impl Facts {
                 reading,
             }
         };
+
         Facts {
             nodes: nodes.iter().map(sender).collect(),
             monitor,
@@ -183,6 +186,7 @@ impl Subject for Facts {
             Some((sender, reading)) => curve::draw(sheet, self, sender, reading, areas),
             None => frame::draw_missing_curve(sheet, self, areas),
         });
+
         if let Some((sender, reading)) = shown {
             frame::draw_verdicts(sheet, self, sender, reading, areas.verdicts);
         }
@@ -198,6 +202,7 @@ impl Subject for Facts {
             };
             (LAB.node_name(it.node), text)
         };
+
         self.nodes.iter().map(row).collect()
     }
 }

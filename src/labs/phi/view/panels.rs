@@ -23,12 +23,14 @@ pub fn panels_for_run(world: &World<Node>) -> Vec<Panel> {
     let Some((monitor, silence)) = monitor_with_silence(world) else {
         return as_printed_panels(world);
     };
+
     let mut panels = Vec::new();
     if let Some(watched) =
         node_with_highest_phi(world).and_then(|node| monitor.monitored_node(node))
     {
         panels = node_panels(world, watched, silence(watched));
     }
+
     panels.push(nodes_table(world, monitor, &silence));
     panels
 }
@@ -78,10 +80,12 @@ fn node_panels(world: &World<Node>, watched: &MonitoredNode, silence: Span) -> V
     if watched.phi_detector.last().is_none() {
         return Vec::new();
     }
+
     let config = world.config();
     let settings = world.config().effective_phi_settings();
     let phi = watched.phi_detector.phi_after(silence, &settings);
     let timeout = watched.phi_detector.timeout(config.threshold, &settings);
+
     let most = (config.threshold * 200.0) as u64;
     let gauge = Panel::Gauge {
         title: "Phi",
@@ -90,17 +94,20 @@ fn node_panels(world: &World<Node>, watched: &MonitoredNode, silence: Span) -> V
         max: most,
         marks: vec![Mark { name: "threshold", at: to_hundredths(config.threshold) }],
     };
+
     let end = timeout.max(config.fixed).0 * 5 / 4;
     let marks = vec![
         Mark { name: NOW, at: silence.0.min(end) / 1_000 },
         Mark { name: "suspected", at: timeout.0 / 1_000 },
         Mark { name: "fixed timeout", at: config.fixed.0 / 1_000 },
     ];
+
     let at = |index: u64| Span(end * index / CURVE_POINTS);
     let line = |name, height: &dyn Fn(Span) -> f64| {
         let point = |index| (at(index).0 / 1_000, (height(at(index)) * 1_000.0) as u64);
         Curve { name, points: (0..=CURVE_POINTS).map(point).collect() }
     };
+
     let curve = Panel::Curve {
         title: "When the next heartbeat should arrive",
         across: ("silence", Scale::whole("ms")),
@@ -155,6 +162,7 @@ fn nodes_table(
             word(watched.fixed_timeout_suspects),
         ]
     };
+
     Panel::Table {
         title: "What the monitor has learned",
         columns: vec![
@@ -185,6 +193,7 @@ fn as_printed_panels(world: &World<Node>) -> Vec<Panel> {
                 Scale { unit: "s", decimals: 3 }.text(ms)
             })
             .collect();
+
         vec![
             entry.node.into(),
             last.join(", ").into(),
@@ -192,6 +201,7 @@ fn as_printed_panels(world: &World<Node>) -> Vec<Panel> {
             Value::Word(if entry.suspected { "failed" } else { "up" }),
         ]
     };
+
     vec![Panel::Table {
         title: "arrival_intervals",
         columns: vec!["node", "last four", "phi", "believed"],

@@ -26,6 +26,7 @@ impl RequestCounts {
         if self.total == 0 {
             return (0, 0, 10_000);
         }
+
         let n = self.total as f64;
         let p = self.failed as f64 / self.total as f64;
         let z = 1.96;
@@ -50,6 +51,7 @@ pub fn fails_significantly_more(old: RequestCounts, new: RequestCounts) -> bool 
     if old.total.min(new.total) < MIN_SAMPLE_SIZE {
         return false;
     }
+
     let n = old.total as f64;
     let m = new.total as f64;
     let p = old.failed as f64 / n;
@@ -109,6 +111,7 @@ mod tests {
             };
             count.add(RequestCounts { total: all, failed: (0..all).filter(fails).count() as u64 });
         };
+
         let mut stopped = 0;
         for _ in 0..500 {
             let mut old = RequestCounts::default();
@@ -120,6 +123,7 @@ mod tests {
             });
             stopped += usize::from(checks.any(|worse| worse));
         }
+
         assert!(stopped < 5, "{stopped} of 500");
     }
 }

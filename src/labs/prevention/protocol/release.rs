@@ -178,6 +178,7 @@ impl ReleaseService {
     fn set_new_version_percent(&mut self, percent: u64, cx: &mut Cx<'_, Node>) {
         self.rollout.traffic_split.sequence += 1;
         self.rollout.traffic_split.new_version_percent = percent;
+
         // A redeployment changes the traffic split repeatedly, and these changes must not reset the time at which the
         // redeployment started.
         if self.rollout.phase != RolloutPhase::Redeploying {
@@ -226,6 +227,7 @@ impl ReleaseService {
             | RolloutPhase::Released
             | RolloutPhase::Redeploying => false,
         };
+
         let build = self.rollout.builds[index];
         if self.installed_builds[index] != Some(build)
             && !(waits && index == self.rollout.new_server_index())
@@ -243,10 +245,12 @@ impl ReleaseService {
             self.rollout.traffic_split.old_server_index = self.rollout.new_server_index();
             self.rollout.baseline = self.new_counts;
         }
+
         let index = self.rollout.new_server_index();
         let next = self.rollout.next_fault.take();
         self.clear_fault(index, cx);
         self.rollout.fault_injection_steps[index] = next.map(|(_, injected_at)| injected_at);
+
         let change = next.map_or(Change::Good, |(change, _)| change);
         let has_flag = cx.config().flag && !change.is_configuration();
         let version = 1 + self.rollout.builds[0].version.max(self.rollout.builds[1].version);
@@ -278,6 +282,7 @@ impl ReleaseService {
             cx.cure_dormant_fault(injected_at);
         }
         self.enter_phase(RolloutPhase::Idle, cx);
+
         for server in SERVERS {
             let index = server_index(server);
             self.clear_fault(index, cx);
@@ -285,6 +290,7 @@ impl ReleaseService {
             self.install_planned_build(index, cx);
             cx.trust(server);
         }
+
         self.is_alarm_raised = false;
         self.set_new_version_percent(0, cx);
     }
@@ -304,6 +310,7 @@ impl ReleaseService {
         let waited = cx.now().since(self.rollout.phase_started_at);
         let validation = cx.config().validation;
         let review = cx.config().review;
+
         match self.rollout.phase {
             RolloutPhase::Validating if !validation => self.proceed_to(RolloutPhase::Reviewing, cx),
             RolloutPhase::Validating if waited >= VALIDATION_TIME => {
@@ -351,6 +358,7 @@ impl ReleaseService {
             cx.detect_fault(self.rollout.fault_injection_steps[index], finding);
             return self.reject_change(barrier, cx);
         }
+
         if barrier == ReleaseBarrier::Validation {
             fire!(cx, Validate);
             self.proceed_to(RolloutPhase::Reviewing, cx);
@@ -366,6 +374,7 @@ impl ReleaseService {
             ReleaseBarrier::Operator => fire!(cx, Reject::ByOperator),
             _ => fire!(cx, Reject::FaultFound, fault = change.description()),
         }
+
         self.clear_fault(self.rollout.new_server_index(), cx);
         // Until the router confirms the new traffic split, users may still be sent to the new version's server.
         self.enter_phase(
@@ -426,6 +435,7 @@ impl ReleaseService {
             }
             return;
         }
+
         self.is_split_confirmed = true;
         self.old_counts = old;
         self.new_counts = new;
@@ -456,12 +466,14 @@ impl ReleaseService {
         let is_enough = old.total.min(new.total) >= needed || config.has(Flaw::IgnoresGate);
         let fails =
             mutations::gate_fails(config, new).unwrap_or(fails_significantly_more(old, new));
+
         self.evaluated_counts = (old, new);
         if fails {
             fire!(cx, FailGate, new, old);
             cx.suspect(self.new_server());
             return self.start_rollback(ReleaseBarrier::Canary, cx);
         }
+
         let is_over = cx.now().since(self.rollout.phase_started_at) >= bake;
         match (is_forced, is_over, is_enough) {
             (false, false, _) => return,
@@ -475,6 +487,7 @@ impl ReleaseService {
             (true, _, false) => fire!(cx, SkipGate),
             (_, _, true) => fire!(cx, PassGate, new, old),
         }
+
         self.rollout.baseline.add(old);
         if next.is_none() {
             self.enter_phase(RolloutPhase::Released, cx);
@@ -494,6 +507,7 @@ impl ReleaseService {
         } else if self.is_alarm_raised && !is_worse {
             cx.trust(self.new_server());
         }
+
         self.is_alarm_raised = is_worse;
         // Reset the counts regularly, or a long good history would hide a recent regression.
         if !is_worse && cx.now().since(self.rollout.phase_started_at) >= cx.config().bake {

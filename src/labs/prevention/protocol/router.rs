@@ -83,17 +83,20 @@ impl Router {
         let new =
             (first..first + count).filter(|request| rollout_rank(request % 100) < percent).count();
         let mut pending = [new as u64; 2];
+
         pending[old] = count - new as u64;
         if cx.config().has(Flaw::RoundsDown) {
             pending = self.traffic_split.percent_per_server().map(|share| count * share / 100);
         }
         self.last_group_size = count;
         fire!(cx, Split, new, total = count);
+
         for (server, count) in SERVERS.into_iter().zip(pending) {
             if count > 0 {
                 cx.send(server, Msg::Requests { group, first, count });
             }
         }
+
         // Count a group only once, even if the network has duplicated it.
         if self.pending_groups.iter().all(|waiting| waiting.group_id != group) {
             self.pending_groups.push_back(PendingRequestGroup {
@@ -121,6 +124,7 @@ impl Router {
                 silent[index] += pending;
             }
         }
+
         for (server, silent) in SERVERS.into_iter().zip(silent) {
             if silent > 0 {
                 fire!(cx, WriteOff, server, unanswered = silent);
@@ -147,6 +151,7 @@ impl Router {
             }
             None => fire!(cx, PassOn, server),
         }
+
         cx.send(USERS, Msg::Answers { group, server, count });
     }
 
@@ -158,6 +163,7 @@ impl Router {
         } else {
             fire!(cx, TellCounts, sequence = self.traffic_split.sequence);
         }
+
         let TrafficSplit { sequence: order, old_server_index: old, .. } = self.traffic_split;
         let new = self.server_counts[1 - old];
         let old = self.server_counts[old];

@@ -46,11 +46,13 @@ impl Server {
         let noise = config.noise;
         let mut bad = 0;
         self.excess_failures = 0;
+
         for _ in 0..count {
             let drawn = cx.pick(100);
             bad += u64::from(drawn < share);
             self.excess_failures += u64::from((noise..share).contains(&drawn));
         }
+
         fire!(cx, Answer, failed = bad, total = count);
         let answers = Msg::Answers {
             group,

@@ -62,12 +62,14 @@ impl Users {
         self.fractional_request += cx.config().rate * GROUP_INTERVAL.us();
         let size = self.fractional_request / 1_000_000;
         self.fractional_request %= 1_000_000;
+
         let number = cx.unique();
         let first = self.requests_sent;
         self.requests_sent += size;
         if self.recent_groups.len() == MAX_RECENT_GROUPS {
             self.recent_groups.pop_front();
         }
+
         self.recent_groups.push_back(RequestGroup { number, size, served_per_server: [None; 2] });
         fire!(cx, SendRequests, size);
         cx.send(ROUTER, Msg::Requests { group: number, first, count: size });

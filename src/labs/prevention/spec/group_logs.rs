@@ -65,6 +65,7 @@ impl GroupLogs {
         let canary =
             if is_new_version { total.min(open[0]) } else { total.saturating_sub(open[1]) };
         self.remainder += (excess * canary) as f64 / total.max(1) as f64;
+
         let refused = (self.remainder as u64).min(excess).min(canary);
         self.remainder = self.remainder.fract();
         let background = counts.failed - excess;
@@ -73,6 +74,7 @@ impl GroupLogs {
             (canary, refused, withdrawn),
             (total - canary, excess - refused, background - withdrawn),
         ];
+
         for ((log, open), (all, refused, withdrawn)) in self.logs.iter_mut().zip(open).zip(shares) {
             *open = open.saturating_sub(all);
             log.answer_some(batch, all.saturating_sub(refused + withdrawn), Outcome::Correct);

@@ -127,9 +127,11 @@ impl Spec<Node> for PreventionSpec {
                 _ => {}
             }
         }
+
         let (Some(release), Some(router)) = (release_service(world), router(world)) else {
             return Ok(());
         };
+
         if release.rollout.phase == RolloutPhase::Canary {
             let failures = router.server_counts[release.rollout.new_server_index()].failed;
             if world.fired().any(|rule| rule == Rule::WriteOff) {
@@ -139,6 +141,7 @@ impl Spec<Node> for PreventionSpec {
             self.canary_timeouts = self.canary_timeouts.min(failures);
             self.canary_failures = failures;
         }
+
         let percent = router.traffic_split.percent_per_server()[release.rollout.new_server_index()];
         if matches!(release.rollout.phase, RolloutPhase::Stopped(_)) && percent > 0 {
             let why = tr!("{percent} % of the users still have the new version");
@@ -162,6 +165,7 @@ impl Spec<Node> for PreventionSpec {
             log.withdraw_all(0);
             self.group_logs.withdraw_all();
         }
+
         for (flight, msg) in world.last_sent() {
             match (*msg, server(world, flight.from)) {
                 (Msg::Requests { group, first, count }, _) if flight.from == USERS => {
@@ -175,6 +179,7 @@ impl Spec<Node> for PreventionSpec {
                 _ => {}
             }
         }
+
         let got_answers = world.fired().any(|rule| rule == Rule::GetAnswers);
         let answered =
             if got_answers { users(world).and_then(|users| users.last_answer) } else { None };
@@ -182,6 +187,7 @@ impl Spec<Node> for PreventionSpec {
         else {
             return;
         };
+
         let known = self.excess_failures.iter().find(|it| (it.0, it.1) == (group, from));
         let excess = known.map_or(0, |it| it.2).min(bad);
         log.answer_some(group, all - bad, Outcome::Correct);
@@ -226,6 +232,7 @@ impl Spec<Node> for PreventionSpec {
         if !matches!(release.rollout.phase, RolloutPhase::Canary | RolloutPhase::Released) {
             return Vec::new();
         }
+
         let build = release.rollout.new_build();
         let believes =
             if release.is_alarm_raised { "it is worse" } else { "no worse, as far as measured" };
@@ -328,6 +335,7 @@ fn check_all_requests_forwarded(world: &World<Node>) -> Result<(), Broken> {
         Msg::Requests { count, .. } => *count,
         _ => 0,
     };
+
     let sent: u64 = world.last_sent().map(|(_, msg)| count(msg)).sum();
     if sent == group {
         Ok(())
@@ -359,6 +367,7 @@ fn check_gate_decision(world: &World<Node>, passed: bool) -> Result<(), Broken> 
         (false, false) => ("no-bad-luck", describe_counts(old, new)),
         (true, false) | (false, true) => return Ok(()),
     };
+
     Err(Broken { invariant, why })
 }
 

@@ -64,6 +64,7 @@ fn canary_share_grows_to_the_maximum_before_full_rollout() {
     assert_eq!(shares(2, 50).len(), 25);
     assert_eq!(shares(20, 50), [20, 40, 50]);
     assert_eq!(shares(50, 10), [10]);
+
     let mut run = run_with_release(&[("step_percent", 20), ("bake_s", 60)], "");
     let took = run_until_goal(run.as_mut(), "everybody", true, 260);
     assert!((180..200).contains(&took), "{took} s");
@@ -143,6 +144,7 @@ fn the_next_release_completes_after_a_disk_is_lost() {
         for input in [Input::Crash(lost), Input::Wipe(lost), Input::Restart(lost)] {
             apply(run.as_mut(), input);
         }
+
         run_for(run.as_mut(), 2);
         send_command(run.as_mut(), "release");
         run_until_goal(run.as_mut(), "canary", true, 5);
@@ -162,6 +164,7 @@ fn rollback_completes_only_after_router_confirmation() {
     for command in ["mend", "release", "roll-back"] {
         send_command(run.as_mut(), command);
     }
+
     run_for(run.as_mut(), 5);
     assert_eq!(run.holds("stopped"), Some(false));
     apply(run.as_mut(), Input::HealAll);

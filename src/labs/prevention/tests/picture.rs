@@ -68,6 +68,7 @@ fn the_groups_add_up_to_the_count_of_the_page() {
             let page = &drawn.scene.service;
             let mut sum = canary.recent;
             sum.add(others.recent);
+
             assert_eq!(
                 [sum.failed, sum.total],
                 [page.failing, page.total].map(u64::from),

@@ -67,6 +67,7 @@ pub fn suggested_actions(world: &World<Node>) -> Vec<SuggestedAction> {
                 SuggestedAction::new(tr!("Turn the flag off"), vec![release_command("flag-off")]);
             let back = tr!("Reinstall the old version ({duration})", duration = config.redeploy);
             let back = SuggestedAction::new(back, vec![release_command("roll-back")]);
+
             let next = release_action(tr!("Release a version with a bug"), "bug");
             match plan {
                 Some((true, FeatureFlag::On)) => vec![flag, back],

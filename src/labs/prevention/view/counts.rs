@@ -33,19 +33,23 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, release: &Release) {
         },
         sheet.title_style(Tone::Plain),
     );
+
     let rows = Rect {
         top: card.top + title.y * 1.3,
         bottom: card.bottom - sheet.pick(66.0, 44.0, 42.0),
         ..card.inset(title.x)
     };
+
     let is_worse = fails_significantly_more(release.old_counts, release.new_counts);
     let new_tone = if is_worse { Tone::Bad } else { Tone::Doubt };
+
     // Switching the flag starts a new count.
     let name = match release.build.flag {
         _ if release.passed().is_none() => tr!("Next version").into(),
         FeatureFlag::Off => tr!("Flag off").into(),
         _ => tr!("Version {version}", version = release.build.version),
     };
+
     let end = release.axis_end();
     let row = |index| rows.cell(index, (1, 2), 0.0);
     draw_range(sheet, row(0), (&name, new_tone), (release.new_counts, false), end);
@@ -56,6 +60,7 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, release: &Release) {
         (release.old_counts, release.failed_requests == 0),
         end,
     );
+
     sheet.path(&[rows.at(0.0, 1.0), rows.at(1.0, 1.0)], stroke(Paint::Wire, 1.5));
     let style = regular(sheet.pick(14.0, 12.0, 12.0), Paint::Soft);
     for (fifths, style) in [(0, style), (2, style.centred()), (4, style.centred())] {
@@ -67,6 +72,7 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, release: &Release) {
             style,
         );
     }
+
     let (verdict, tone) = verdict(sheet, release, is_worse);
     let at = xy(rows.left, card.bottom - title.x * 0.7);
     sheet.text(at, &verdict, bold(sheet.pick(17.0, 13.0, 13.0), palette(tone).text));
@@ -84,9 +90,11 @@ fn draw_arrows(sheet: &mut Sheet, areas: &Areas, release: &Release, rows: Rect, 
         let is_used = release.gets_counts && release.new_users > 0 || new_tone == Tone::Bad;
         sheet.arrow(&path, brush(is_used, Tone::Seen, sheet.pick(4.0, 3.0, 3.0)));
     }
+
     if !sheet.is_wide() {
         return;
     }
+
     let sides = [
         ([card.left - 32.0, card.left - 6.0], release.new_users > 0, new_tone),
         ([card.right + 32.0, card.right + 6.0], release.new_users < 100, Tone::Special),
@@ -108,6 +116,7 @@ fn verdict(sheet: &Sheet, release: &Release, is_worse: bool) -> (String, Tone) {
     let [canary, others] = &release.groups;
     let is_wide = sheet.is_wide();
     let lags = canary.failing > 0 && !canary.has_timeouts && release.new_counts.failed == 0;
+
     match (release.awaited_sample(), release.failed_requests) {
         _ if is_worse && is_wide => {
             (tr!("Too large a difference to be bad luck").into(), Tone::Seen)
@@ -151,12 +160,14 @@ fn draw_range(
     let at = row.at(0.0, sheet.pick(0.32, 0.36, 0.36));
     let label = sheet.text(at, name, bold(sheet.pick(16.0, 13.0, 13.0), colours.text));
     let beside = xy(label.right + 7.0, at.y);
+
     let track = Rect { top: row.at(0.0, 0.5).y, bottom: row.at(0.0, 0.85).y, ..row }
         .moved(0.0, sheet.pick(-2.5, 0.0, 0.0));
     if counts.total == 0 {
         sheet.text(beside, tr!("No current counts"), sheet.note_style(Tone::Quiet));
         return sheet.rect(track, 4.0, Brush::RESERVED);
     }
+
     let (least, value, most) = counts.confidence_interval();
     let failed = counts.failed;
     let total = counts.total;
@@ -168,16 +179,19 @@ fn draw_range(
     } else {
         trn!(failed, "{failed} of {total} failed", "{failed} of {total} failed")
     };
+
     sheet.text(beside, &text, sheet.note_style(Tone::Plain));
     sheet.text_if_free(
         xy(row.right, at.y + sheet.pick(3.0, 0.0, 0.0)),
         &format!("{} %", (value + 50) / 100),
         bold(sheet.pick(28.0, 15.0, 16.0), colours.text).right(),
     );
+
     let place = |value: u64| track.at(value as f64 / axis_end as f64, 0.5);
     let range = Rect { left: place(least).x, right: place(most).x, ..track };
     sheet.path(&[track.at(0.0, 0.0), track.at(0.0, 1.0)], stroke(Paint::Wire, 1.5));
     sheet.rect(range, 2.0, fill(colours.tint));
+
     let whiskers = [(0.0, 0.0), (0.0, 1.0), (0.0, 0.5), (1.0, 0.5), (1.0, 0.0), (1.0, 1.0)];
     sheet.path(&whiskers.map(|(x, y)| range.at(x, y)), stroke(colours.line, 2.0));
     sheet.circle(place(value), track.height() * 0.28, fill(colours.line));

@@ -31,6 +31,7 @@ fn draw_router(sheet: &mut Sheet, areas: &Areas, release: &Release) {
     } else {
         Brush::RESERVED
     };
+
     let (text, tone) = router_status(sheet, release, tone);
     let style = bold(sheet.pick(16.0, 13.0, 13.0), palette(tone).text);
     let radius = sheet.pick(28.0, 12.0, 12.0);
@@ -44,6 +45,7 @@ fn draw_router(sheet: &mut Sheet, areas: &Areas, release: &Release) {
         "M{} {}q{radius} 0 {radius} {radius}V{turn}q0 {radius} -{radius} {radius}H{}",
         start.x, start.y, area.right
     );
+
     let bend = radius * 0.6;
     let outlet = format!("M{} {y}H{}q-{bend} 0 -{bend} {bend}V{}", area.left, tip.x + bend, tip.y);
     for (ends, data) in
@@ -59,6 +61,7 @@ fn draw_router(sheet: &mut Sheet, areas: &Areas, release: &Release) {
             sheet.cut_mark(ends, &path);
         }
     }
+
     sheet.chevron(tip, xy(0.0, 1.0), brush);
     sheet.node(ROUTER, area, |sheet| {
         let paint = if sheet.condition(ROUTER) == Condition::Down {
@@ -75,6 +78,7 @@ fn router_status(sheet: &Sheet, release: &Release, tone: Tone) -> (String, Tone)
     if let (Condition::Up, Some(trouble)) = (sheet.condition(ROUTER), release.router_trouble) {
         return (trouble.into(), Tone::Bad);
     }
+
     let users = release.new_users;
     match (sheet.condition(ROUTER), users) {
         (Condition::Down, _) => (tr!("Router crashed").into(), Tone::Bad),
@@ -99,6 +103,7 @@ fn draw_group(sheet: &mut Sheet, areas: &Areas, release: &Release, index: usize)
     let size = group.size;
     let is_canary = index == 0;
     let has_new = group.is_server_used == is_canary;
+
     sheet.panel(area, if has_new { Tone::Doubt } else { Tone::Plain });
     let title = match (is_canary, sheet.is_wide() && size > 1) {
         (true, _) if release.phase == RolloutPhase::Redeploying && release.new_users < 100 => {
@@ -109,17 +114,20 @@ fn draw_group(sheet: &mut Sheet, areas: &Areas, release: &Release, index: usize)
         (false, true) => trn!(size, "Everybody else: {size} users", "Everybody else: {size} users"),
         (false, false) => tr!("Everybody else: {size}"),
     };
+
     sheet.text(area.offset(margin, areas.title.y), &title, sheet.title_style(Tone::Plain));
     let label =
         xywh(area.left, area.top + areas.title.y + 4.0, area.width(), sheet.pick(30.0, 24.0, 24.0));
     let is_needed =
         release.stopped_at().map_or(matches!(release.passed(), Some(..3)), |it| it == 2);
     sheet.node(group.server, label, |sheet| draw_server(sheet, label, margin, group, is_needed));
+
     let mut crowd = Rect {
         top: label.bottom + sheet.pick(7.0, 2.0, 2.0),
         bottom: area.bottom - margin / 2.0,
         ..area.inset(margin * 0.85)
     };
+
     let is_live = release.phase == RolloutPhase::Canary || release.passed() == Some(3);
     if is_canary && is_live && release.build.flag != FeatureFlag::None {
         crowd.bottom -= sheet.pick(0.0, 22.0, 22.0);
@@ -132,6 +140,7 @@ fn draw_group(sheet: &mut Sheet, areas: &Areas, release: &Release, index: usize)
             draw_flag(sheet, place, release.build.flag == FeatureFlag::On)
         });
     }
+
     let paint = if has_new { Paint::Ink } else { Paint::Line };
     if is_canary {
         draw_people(sheet, crowd, group, paint);
@@ -167,9 +176,11 @@ fn draw_server(sheet: &mut Sheet, area: Rect, margin: f64, group: &Group, is_nee
         (_, false, true) => tr!("They have version {version}. {name} is idle."),
         (_, false, false) => tr!("On v{version} · {name} is idle"),
     };
+
     if condition == Condition::Down {
         sheet.rect(area.inset(2.0), 8.0, fill(Paint::PaleBad).edge(Paint::Bad, 1.2));
     }
+
     let tone = if condition == Condition::Up { Tone::Quiet } else { Tone::Bad };
     sheet.text(area.at(0.0, 0.68).moved(margin, 0.0), &text, sheet.note_style(tone));
 }
@@ -191,6 +202,7 @@ fn draw_people(sheet: &mut Sheet, area: Rect, group: &Group, paint: Paint) {
     let failing = group.failing as usize;
     let has_names = sheet.is_wide() && count <= NAMES.len();
     let grid = if count == NAMES.len() { (5, 2) } else { area.grid_for(count) };
+
     for index in 0..count {
         let cell = area.cell(index, grid, 0.0);
         let side = (cell.width().min(cell.height()) * sheet.pick(0.98, 0.86, 0.86)).min(56.0);
@@ -204,6 +216,7 @@ fn draw_people(sheet: &mut Sheet, area: Rect, group: &Group, paint: Paint) {
         } else {
             sheet.person(at, side, paint, sign);
         }
+
         if let Some(name) = NAMES.get(index)
             && has_names
         {

@@ -24,6 +24,7 @@ pub fn claim(
         let build = server(world, SERVERS[index]).map(|server| server.build);
         shares[index] == 0 || is_connected(SERVERS[index]) && build == Some(plan.builds[index])
     };
+
     let is_waiting = requests.waiting(world.now()) > 0 && !requests.service().failed;
     if is_waiting
         || ![USERS, RELEASE_SERVICE].into_iter().all(is_connected)
@@ -31,11 +32,13 @@ pub fn claim(
     {
         return None;
     }
+
     let build = plan.new_build();
     let share = shares[plan.new_server_index()];
     let version = build.version;
     let counts = release.new_counts;
     let is_bad = build.failure_percent(config, config.rate * share / 100) > 0;
+
     let is_recent =
         world.clock(RELEASE_SERVICE)?.since(plan.phase_started_at) < STOP_NOTICE_DURATION;
     Some(match (plan.phase, share) {
@@ -100,6 +103,7 @@ pub fn fact(name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact>
             move |node: &NodeId| server(world, *node).is_some_and(|it| it.build.version == version);
         Some(SERVERS.into_iter().filter(runs))
     };
+
     let build = || release_service(world).map(|release| release.rollout.new_build());
     Some(match name {
         "running" => Fact::Nodes(running()?.collect()),

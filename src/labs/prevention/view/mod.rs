@@ -136,10 +136,12 @@ impl Release {
             | RolloutPhase::Stopped(ReleaseBarrier::Canary) => release.evaluated_counts,
             _ => (release.old_counts, RequestCounts::default()),
         });
+
         let (old_counts, new_counts) = counts.unwrap_or_default();
         let mut groups = user_groups(world, recent, has_timeouts, &plan);
         let new_users = new_version_percent(world, &plan);
         let works = |it| is_connected_to_router(world, it) && world.is_prompt(it);
+
         // Timeouts that the canary's users had with the old server would be taken for the new version's.
         if (1..100).contains(&new_users)
             && failed_requests == 0
@@ -151,6 +153,7 @@ impl Release {
             groups[0].failing = 0;
             groups[0].has_timeouts = false;
         }
+
         let load = (config.rate * new_users).div_ceil(100);
         Release {
             phase: plan.phase,
@@ -270,9 +273,11 @@ fn user_groups(
     let sizes = [canary, 100 - canary];
     let own = [plan.new_server_index(), plan.traffic_split.old_server_index];
     let used = [own[usize::from(percent == 0)], own[usize::from(percent < 100)]];
+
     [0, 1].map(|group| {
         let RequestCounts { total, failed } = recent[group];
         let share = (sizes[group] * failed + total / 2) / total.max(1);
+
         // The share omits open requests, so the first timeouts would mark the whole canary.
         let users_max = (failed * 100).div_ceil(world.config().rate.clamp(1, 100));
         let is_connected =

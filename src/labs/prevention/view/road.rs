@@ -29,6 +29,7 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, release: &Release) {
     let at = service.offset(title.x, title.y);
     let name = sheet.text(at, &LAB.node_name(RELEASE_SERVICE), sheet.title_style(Tone::Plain));
     let tone = release.passed().map_or(Tone::Quiet, |_| release.tone());
+
     // The labels of the barriers that missed a bug already name it.
     let is_named = release.build.change == Change::Bug
         && release.stopped_at() == Some(2)
@@ -40,6 +41,7 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, release: &Release) {
             sheet.note_style(tone),
         );
     }
+
     let y = road.centre().y;
     let right = road.right;
     let radius = road.height();
@@ -47,6 +49,7 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, release: &Release) {
         svg_path(&format!("M{from} {y}H{}q{radius} 0 {radius} {radius}V{bottom}", right - radius))
     };
     let end = areas.groups[1].top;
+
     sheet.path(&course(road.left, end + 8.0), stroke(Paint::Sunken, road.height()));
     let tile = version_area(sheet, areas, release);
     let trail = stroke(palette(tone).line, sheet.pick(4.0, 3.0, 3.0));
@@ -60,6 +63,7 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, release: &Release) {
         sheet.path(&course(from.clamp(road.left, right - radius), end - 6.0), ahead);
         sheet.path(&[xy(road.left, y), xy(tile.centre().x, y)], trail);
     }
+
     if release.stopped_at().is_some() && !sheet.is_upright() {
         sheet.pill(
             xy((areas.barriers[2] + right) / 2.0 - 6.0, y),
@@ -67,6 +71,7 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, release: &Release) {
             Tone::Quiet,
         );
     }
+
     (0..CHECKS.len()).for_each(|index| draw_check(sheet, areas, release, index));
     let gate = barrier_area(sheet, areas, 2);
     sheet.part(&["gate"], gate, |sheet| draw_gate(sheet, areas, release));
@@ -105,11 +110,13 @@ fn version_area(sheet: &Sheet, areas: &Areas, release: &Release) -> Rect {
         Some(x) => x - sheet.pick(if passed < 2 { 17.0 } else { 23.0 }, 9.0, 9.0),
         None => areas.road.right + sheet.pick(-70.0, -40.0, 10.0),
     };
+
     let (width, height) = sheet.pick(
         if passed < 2 { (64.0, 72.0) } else { (112.0, 104.0) },
         (52.0, 36.0),
         (50.0, 36.0),
     );
+
     xywh(
         right - width,
         areas.road.bottom + sheet.pick(if passed < 2 { 8.0 } else { 14.0 }, 2.0, 2.0) - height,
@@ -129,17 +136,20 @@ fn draw_version(sheet: &mut Sheet, tile: Rect, release: &Release) {
             regular(sheet.pick(16.0, 13.0, 13.0), Paint::Soft),
         );
     }
+
     sheet.rect(tile, radius, fill(palette(release.tone()).solid));
     let (icon, label) = if sheet.is_wide() {
         (tile.at(0.5, 0.37), tile.at(0.5, 0.87))
     } else {
         (tile.at(0.27, 0.52), tile.at(0.73, 0.63))
     };
+
     let scale = tile.height() / 51.0;
     match release.build.change {
         Change::Good => sheet.glyph(icon, 24.0 * scale, Glyph::Check, Paint::OnBlue),
         _ => sheet.icon(BUG, icon, scale, fill(Paint::OnBlue).edge(Paint::OnBlue, 1.7 * scale)),
     }
+
     let text = if tile.width() > 100.0 { tr!("Version {version}") } else { format!("v{version}") };
     sheet.text(label, &text, bold(sheet.pick(18.0, 13.0, 13.0), Paint::OnBlue).centred());
 }
@@ -185,6 +195,7 @@ fn draw_check(sheet: &mut Sheet, areas: &Areas, release: &Release, index: usize)
         Some(passed) if passed == index => (tr!("Checking"), Tone::Doubt),
         _ => (tr!("Ready"), Tone::Quiet),
     };
+
     let area = barrier_area(sheet, areas, index);
     let x = areas.barriers[index];
     let paint = match tone {
@@ -192,6 +203,7 @@ fn draw_check(sheet: &mut Sheet, areas: &Areas, release: &Release, index: usize)
         _ if is_on => Paint::Ink,
         _ => Paint::Soft,
     };
+
     sheet.part(&[param], area, |sheet| {
         draw_barrier(
             sheet,
@@ -200,10 +212,12 @@ fn draw_check(sheet: &mut Sheet, areas: &Areas, release: &Release, index: usize)
             matches!(tone, Tone::Seen | Tone::Doubt),
             if is_on { fill(paint) } else { Brush::RESERVED },
         );
+
         if !sheet.is_wide() {
             sheet.caption(xy(x, 47.0), title, bold(14.0, paint).centred(), (status, tone));
             return;
         }
+
         let purpose = if sheet.is_revealed() { purpose } else { "" };
         sheet.caption(xy(x + 40.0, 80.0), title, bold(20.0, paint), (purpose, Tone::Quiet));
         sheet.outlined_pill(xy(x + 110.0, areas.road.centre().y), status, tone);
@@ -214,6 +228,7 @@ fn draw_check(sheet: &mut Sheet, areas: &Areas, release: &Release, index: usize)
             sheet.person(xy(x, 82.0), 58.0, paint, None);
         }
     });
+
     let label = if is_on { tr!("{title}: turn off") } else { tr!("{title}: turn on") };
     sheet.control(
         Key(param, 0),
@@ -240,19 +255,23 @@ fn draw_gate(sheet: &mut Sheet, areas: &Areas, release: &Release) {
         }
         _ => (tr!("Gate"), tr!("Ready"), Tone::Plain),
     };
+
     let paint = palette(tone).text;
     draw_barrier(sheet, areas, 2, !is_open, fill(paint));
     if !sheet.is_wide() {
         sheet.caption(xy(x, 47.0), tr!("Gate"), bold(14.0, paint).centred(), (status, tone));
         return;
     }
+
     let share = |counts: RequestCounts| counts.failed as f64 / counts.total as f64;
     let factor = (share(release.new_counts) / share(release.old_counts)).round();
+
     // The factor must agree with the rounded percentages below it.
     let old_percent = 100.0 * share(release.old_counts);
     let agrees = (old_percent.round() - old_percent).abs() < 0.2 * old_percent;
     let new = release.build.version;
     let old = release.old_version;
+
     let is_at_gate = matches!(release.phase, RolloutPhase::Installing | RolloutPhase::Canary);
     let note = match tone {
         Tone::Seen if release.has_mostly_timeouts => {
@@ -267,6 +286,7 @@ fn draw_gate(sheet: &mut Sheet, areas: &Areas, release: &Release) {
         _ if !sheet.is_revealed() || tone == Tone::Bad => String::new(),
         _ => tr!("Stops a version once bad luck is ruled out").into(),
     };
+
     sheet.circle(xy(x, 66.0), 28.0, fill(paint));
     sheet.glyph(xy(x, 66.0), 40.0, Glyph::Eye, Paint::OnBlue);
     sheet.caption(xy(x + 41.0, 62.0), title, bold(20.0, paint), (&note, Tone::Quiet));

@@ -69,11 +69,13 @@ impl People {
                 fire!(cx, GiveUp, timeout = PAGE_TIMEOUT);
             }
         }
+
         self.last_visit_number += 1;
         let drawn = cx.pick_for_users(&mut self.rng_position, 100);
         let visit =
             Visit { number: self.last_visit_number, is_unusual: drawn < cx.config().unusual };
         let person = &mut self.persons[visit.person_index()];
+
         // A person who is still waiting sends a new request, but keeps the original deadline.
         let since = person.pending_visit.map_or(now, |(_, since)| since);
         person.pending_visit = Some((visit.number, since));
@@ -88,6 +90,7 @@ impl People {
         if person.pending_visit.is_none_or(|(number, _)| number != visit.number) {
             return fire!(cx, LatePage, number = visit.number);
         }
+
         *person = Person { pending_visit: None, was_served: good };
         self.latest_visit = Some(visit);
         if good {

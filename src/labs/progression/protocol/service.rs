@@ -111,6 +111,7 @@ impl NodeRole<Node> for OrderService {
             cx.cure_dormant_fault(injected_at);
             return fire!(cx, FaultIsThere, fault = fault.kind().title);
         }
+
         // An earlier, fixed fault of the same kind may have left damage behind.
         let damage = index.map_or(0, |index| self.defects.remove(index).damage);
         let mut defect = Defect { fault, injected_at, is_active: false, is_fixed: false, damage };
@@ -118,6 +119,7 @@ impl NodeRole<Node> for OrderService {
         if cx.config().has(Flaw::ActsAtOnce) {
             defect.activate(cx);
         }
+
         self.defects.push(defect);
         self.persist_defects(cx);
     }
@@ -133,6 +135,7 @@ impl OrderService {
         let in_memory = |defect: &mut Defect| defect.kind().restart_clears == RestartClears::Fault;
         let cleared: Vec<Defect> = defects.extract_if(.., in_memory).collect();
         cleared.iter().for_each(|defect| cx.cure_dormant_fault(defect.injected_at));
+
         let mut service =
             OrderService { defects, last_order_at: cx.now(), ..OrderService::default() };
         fire!(cx, StartService, faults = service.defects.len());
@@ -144,6 +147,7 @@ impl OrderService {
                 defect.activate(cx);
             }
         }
+
         if !cleared.is_empty() {
             service.persist_defects(cx);
         }
@@ -181,6 +185,7 @@ impl OrderService {
                 RestartClears::Damage | RestartClears::Fault => defect.damage = 0,
             }
         }
+
         cx.cancel_timer(Timer::Work);
         *self = OrderService::start(defects, cx);
     }
@@ -196,6 +201,7 @@ impl OrderService {
             cx.cure_dormant_fault(defect.injected_at);
             count += 1;
         }
+
         match (count, only) {
             (0, None) => fire!(cx, NothingToFix::All),
             (0, Some(fault)) => fire!(cx, NothingToFix::One, fault = fault.kind().title),
@@ -209,6 +215,7 @@ impl OrderService {
         if let Some(fault) = self.hang_cause {
             return fire!(cx, NoAnswer, fault = fault.kind().title);
         }
+
         let since = cx.now().since(self.last_order_at);
         let busy = !self.orders_in_progress.is_empty();
         self.last_order_at = cx.now();
@@ -224,19 +231,23 @@ impl OrderService {
                     ActivationCondition::Restart => false,
                 },
             );
+
             if defect.damage >= kind.activation_threshold() && !defect.is_fixed {
                 defect.activate(cx);
             }
             if kind.effect == FailureEffect::SellsTwice && busy && !defect.is_fixed {
                 fire!(cx, SellTwice, number = visit.number);
             }
+
             if kind.effect == FailureEffect::Hangs && defect.damage >= kind.failure_threshold() {
                 self.hang_cause = Some(defect.fault);
             }
         }
+
         if cx.config().has(Flaw::KeepsMemory) {
             self.persist_defects(cx);
         }
+
         if let Some(fault) = self.hang_cause {
             let kind = fault.kind();
             self.orders_in_progress.clear();
@@ -247,6 +258,7 @@ impl OrderService {
             fire!(cx, RefuseOrder::Busy);
             return cx.send(from, Msg::Error(visit));
         }
+
         fire!(cx, TakeOrder, number = visit.number);
         self.orders_in_progress.push_back((from, visit, cx.now() + PROCESSING_TIME));
         if !busy {
@@ -268,6 +280,7 @@ impl OrderService {
                 cx.send(from, Msg::Done(visit));
             }
         }
+
         if let Some((_, _, due)) = self.orders_in_progress.front() {
             cx.set_timer(Timer::Work, exactly(due.since(cx.now())));
         }
@@ -287,6 +300,7 @@ impl OrderService {
             }
             (FailureEffect::Hangs | FailureEffect::SellsTwice, _) => false,
         };
+
         self.defects.iter().find(hits).map(Defect::kind)
     }
 }

@@ -64,11 +64,13 @@ impl Website {
             fire!(cx, ShowPage, number = visit.number);
             return cx.send(PEOPLE, Msg::Page(visit));
         }
+
         fire!(cx, PassOrder, number = visit.number);
         cx.send(ORDER_SERVICE, Msg::Order(visit));
         if self.blocked_threads.is_empty() {
             cx.set_timer(Timer::Wait, exactly(CHECK_INTERVAL));
         }
+
         self.blocked_threads.push(BlockedThread {
             visit,
             blocked_since: cx.now(),
@@ -87,9 +89,11 @@ impl Website {
             fire!(cx, ConfirmOrder, number = visit.number);
             return cx.send(PEOPLE, Msg::Page(visit));
         }
+
         if cx.config().spare && from == ORDER_SERVICE {
             return self.blocked_threads[index].fail_over_to_spare(cx);
         }
+
         self.blocked_threads.remove(index);
         fire!(cx, OrderFailed, number = visit.number);
         cx.send(PEOPLE, Msg::Sorry(visit));
@@ -105,16 +109,19 @@ impl Website {
         if longest >= SUSPECT_AFTER.min(timeout) || cx.config().spare && longest >= FAILOVER_AFTER {
             cx.time_out(ORDER_SERVICE, longest);
         }
+
         if !self.suspects_service && longest >= SUSPECT_AFTER {
             self.suspects_service = true;
             fire!(cx, SuspectService, silence = SUSPECT_AFTER);
             cx.suspect(ORDER_SERVICE);
         }
+
         for waiting in &mut self.blocked_threads {
             if cx.config().spare && now.since(waiting.blocked_since) >= FAILOVER_AFTER {
                 waiting.fail_over_to_spare(cx);
             }
         }
+
         if !cx.config().has(Flaw::WaitsForEver) {
             let is_expired = |it: &BlockedThread| now.since(it.blocked_since) >= timeout;
             for it in self.blocked_threads.iter().filter(|it| is_expired(it)) {
@@ -123,6 +130,7 @@ impl Website {
             }
             self.blocked_threads.retain(|it| !is_expired(it));
         }
+
         if !self.blocked_threads.is_empty() {
             cx.set_timer(Timer::Wait, exactly(CHECK_INTERVAL));
         }

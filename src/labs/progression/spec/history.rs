@@ -41,6 +41,7 @@ impl ServiceHistory {
         let now = world.now();
         let service = service(world, ORDER_SERVICE);
         self.observe_loss(world);
+
         let is_interrupted = !world.reaches(PEOPLE, WEBSITE)
             || !world.reaches(WEBSITE, ORDER_SERVICE)
             || service.is_some_and(|it| it.hang_cause.is_some());
@@ -55,16 +56,19 @@ impl ServiceHistory {
             self.conditions = conditions;
             self.last_order_at.take_if(|_| is_interrupted);
         }
+
         let blocked = blocked_thread_count(world);
         if is_interrupted || world.is_prompt(ORDER_SERVICE) {
             self.slow_injections = 0;
         }
+
         let Some(service) = service else {
             return;
         };
         if world.last().node != Some(ORDER_SERVICE) {
             return;
         }
+
         for rule in world.fired() {
             match rule {
                 Rule::StartService => self.has_failed_order = false,
@@ -81,6 +85,7 @@ impl ServiceHistory {
                 _ => {}
             }
         }
+
         let damage = service.defects.iter().map(|it| it.damage).sum();
         if damage > std::mem::replace(&mut self.total_damage, damage) {
             self.damaged_at = Some(now);

@@ -82,6 +82,7 @@ impl Spec<Node> for ProgressionSpec {
         if !crate::view::can_get_page(world, 1) {
             self.served_in_a_row = 0;
         }
+
         let Some(node) = world.last().node else { return Ok(()) };
         let mut injected = false;
         let mut activated = false;
@@ -107,11 +108,13 @@ impl Spec<Node> for ProgressionSpec {
                 _ => {}
             }
         }
+
         let Some(Node::Service(service)) = world.node(node) else { return Ok(()) };
         let broken = |invariant, why| Err(Broken { invariant, why });
         if injected && activated {
             return broken("condition-first", tr!("{node} got a fault that took effect at once"));
         }
+
         match service.most_damaging_defect() {
             None if refused => {
                 broken("failure-has-an-error", tr!("{node} refused an order for no reason"))
@@ -144,11 +147,13 @@ impl Spec<Node> for ProgressionSpec {
         if node == PEOPLE && people(world).is_none() {
             (0..PERSON_COUNT).for_each(|person| log.withdraw_all(person));
         }
+
         let visit = match service(world, node) {
             Some(service) => service.last_accepted_order,
             None => people(world).and_then(|people| people.latest_visit),
         };
         let Some(visit) = visit else { return };
+
         let person = visit.person_index();
         let id = visit.person_index() as u64;
         for rule in world.fired() {
@@ -166,6 +171,7 @@ impl Spec<Node> for ProgressionSpec {
                 _ => {}
             }
         }
+
         log.set_damage(self.oversold_count, || {
             trn!(self.oversold_count, "a double sale reached a user", "double sales reached users")
         });

@@ -66,9 +66,11 @@ fn each_fault_progresses_from_dormant_to_error_to_failure_when_activated() {
             "{}",
             kind.name
         );
+
         assert_eq!(run.holds("all-served"), Some(true), "{}", kind.name);
         set_condition(run.as_mut(), kind, true);
         run_for(run.as_mut(), 50);
+
         let reached = first_fault_stages(run.as_ref());
         let position = |stage| reached.iter().position(|it| *it == stage);
         let positions =
@@ -93,11 +95,13 @@ fn removing_the_trigger_or_fixing_the_fault_prevents_the_failure() {
             while run.holds("state-wrong") == Some(false) {
                 assert!(run.skip(), "{}: the run has no more events", kind.name);
             }
+
             if fixes {
                 apply(run.as_mut(), service_command(&format!("fix {}", kind.name)))
             } else {
                 set_condition(run.as_mut(), kind, false)
             }
+
             run_for(run.as_mut(), 60);
             let failed = first_fault_stages(run.as_ref()).contains(&FaultStage::Failure);
             assert!(!failed, "{}, fixed: {fixes}", kind.name);

@@ -25,6 +25,7 @@ pub fn suggested_actions(world: &World<Node>, view: &ServiceView) -> Vec<Suggest
         let label = tr!("Restart {node}", node = LAB.node_in_sentence(down));
         return vec![SuggestedAction::new(label, vec![Input::Restart(down)])];
     }
+
     let put = |kind: &FaultKind| Input::Fault(ORDER_SERVICE, kind.name.into());
     let clean =
         || SuggestedAction::new(tr!("Fix everything and restart"), vec![service_command("mend")]);
@@ -55,6 +56,7 @@ pub fn suggested_actions(world: &World<Node>, view: &ServiceView) -> Vec<Suggest
                     vec![service_command("restart")],
                 ),
             });
+
             actions.push(SuggestedAction::new(
                 tr!("Add all 12 faults"),
                 FAULT_KINDS.iter().map(put).collect(),

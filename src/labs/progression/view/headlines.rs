@@ -20,11 +20,13 @@ pub fn claim(
     if !is_connected(PEOPLE) || !is_connected(ORDER_SERVICE) {
         return None;
     }
+
     let has_spare = world.config().spare
         && is_connected(SPARE_SERVICE)
         && service(world, SPARE_SERVICE).is_some_and(|it| it.most_damaging_defect().is_none());
     let service = service(world, ORDER_SERVICE)?;
     let hangs = service.hang_cause.is_some();
+
     let is_wrong = service.most_damaging_defect().is_some();
     if requests.service().failed {
         let is_masked = has_spare && requests.damage().is_none();
@@ -33,6 +35,7 @@ pub fn claim(
         let latest =
             people.persons.iter().rev().cycle().skip(PERSON_COUNT - 1 - newest).take(PERSON_COUNT);
         let is_new = |(_, at)| world.now().since(at) < Span::from_ms(250);
+
         let due = latest.skip_while(|it| it.pending_visit.is_some_and(is_new));
         // Browsing and ordering alternate, so two visits cover both.
         let works_again = served_in_a_row >= 2
@@ -40,6 +43,7 @@ pub fn claim(
             && requests.damage().is_none()
             && world.is_prompt(ORDER_SERVICE)
             && due.take(2).all(|it| it.was_served && it.pending_visit.is_none());
+
         return if hangs && blocked_thread_count(world) == THREAD_COUNT {
             if is_out_of_memory(world) && requests.service().failing == requests.service().total {
                 Some(claim!(memory_full))
@@ -56,12 +60,14 @@ pub fn claim(
             (is_wrong && history.has_failed_order && !is_masked).then(|| claim!(failure))
         };
     }
+
     // A hang holds up orders even while the second server answers them in time.
     let is_in_time =
         hangs && requests.waiting(world.now()) == 0 && requests.last_served_at().is_some();
     if !requests.serves_everybody(world.now()) && !is_in_time {
         return None;
     }
+
     let defects = || service.defects.iter();
     let is_unharmed = requests.history().totals().harmed() == 0;
     Some(match () {

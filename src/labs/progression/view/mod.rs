@@ -112,6 +112,7 @@ impl Shop {
             && is_connected(PEOPLE)
             && !requests.service().failed;
         let visitors = visitor_states(world, requests);
+
         let is_total = requests.service().failed && !visitors.contains(&Visitor::Served);
         let outage = match first.progress {
             FaultProgress::Failure if first.hangs => None,
@@ -130,6 +131,7 @@ impl Shop {
             FaultProgress::Error => None,
             _ => first_outage(world),
         };
+
         let is_website_free = blocked_thread_count(world) < THREAD_COUNT;
         Shop {
             is_passable: [1, 0].map(|person| {
@@ -176,6 +178,7 @@ impl Subject for Shop {
     fn table(&self) -> Vec<(String, String)> {
         let busy = self.busy_threads;
         let served = self.count(Visitor::Served);
+
         vec![
             (
                 tr!("Defect").into(),
@@ -235,15 +238,18 @@ impl ServiceView {
                 }
             }
         };
+
         let progress = |defect: &Defect| match () {
             () if causes_failure(defect) => FaultProgress::Failure,
             () if defect.is_error() => FaultProgress::Error,
             () if defect.is_active => FaultProgress::Activated,
             () => FaultProgress::Fault,
         };
+
         let blocks_orders =
             |it: &Defect| causes_failure(it) && it.fault.kind().effect != FailureEffect::SellsTwice;
         let rank = |it: &Defect| (progress(it), blocks_orders(it), it.damage, !it.is_fixed);
+
         // The faults of a crashed service remain in its code and files.
         let all = service.map(|it| &it.defects).or(world.durable(ORDER_SERVICE));
         // Ignore faults that are fixed and have left no damage.
@@ -259,6 +265,7 @@ impl ServiceView {
             && world.reaches(PEOPLE, WEBSITE)
             && history.takes_orders(world)
             && !is_jammed(world);
+
         let is_triggered = |defect: &Defect| {
             let is_continuous = defect.fault.kind().condition == ActivationCondition::ManyOrders;
             defect.is_active && (is_continuous || history.is_damage_growing(world.now()))

@@ -24,27 +24,32 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, service: &ServiceView) {
     let Areas { pipe, scale, title, .. } = *areas;
     let at = areas.service.offset(title.x, title.y);
     sheet.text(at, &LAB.node_name(ORDER_SERVICE), sheet.title_style(Tone::Plain));
+
     let (status, tone) = status(sheet, service);
     let style = match tone {
         Tone::Bad => bold(sheet.pick(18.0, 13.0, 14.0), Paint::BadInk),
         _ => sheet.note_style(tone),
     };
+
     if service.hangs && sheet.is_wide() {
         sheet.text(xy(areas.valve, at.y), &status, style.centred())
     } else {
         sheet.text(xy(areas.service.right - title.x, at.y), &status, style.right())
     };
+
     sheet.rect(pipe, 0.0, fill(Paint::Sunken));
     let wall = stroke(Paint::Ink, 1.5 + scale);
     let hole = if service.has_unfixed_defect() { 56.0 * scale } else { 0.0 };
     sheet.path(&[pipe.at(0.0, 0.0), pipe.at(1.0, 0.0)], wall);
     sheet.path(&[pipe.at(0.0, 1.0), xy(areas.leak.x - hole, pipe.bottom)], wall);
     sheet.path(&[xy(areas.leak.x + hole, pipe.bottom), pipe.at(1.0, 1.0)], wall);
+
     if service.hangs {
         draw_jam(sheet, areas, service.stuck_threads);
     } else {
         draw_orders(sheet, areas, service, tone);
     }
+
     draw_outlet(sheet, areas, service);
     sheet.part(&["fault"], Rect::around(areas.leak, 32.0 * scale), |sheet| {
         draw_leak(sheet, areas, service)
@@ -93,6 +98,7 @@ fn status(sheet: &Sheet, service: &ServiceView) -> (String, Tone) {
             );
         }
     };
+
     (problem.into(), Tone::Bad)
 }
 
@@ -116,6 +122,7 @@ fn draw_orders(sheet: &mut Sheet, areas: &Areas, service: &ServiceView, status: 
         _ if service.measured_kind().effect == FailureEffect::SellsTwice => None,
         _ => service.is_heard.then_some((Tone::Doubt, Glyph::Alert)),
     };
+
     // The belt moves at a constant speed, and a higher rate fills more of its places.
     let stride = match service.order_rate.ceil() as u64 {
         0 => return,
@@ -125,6 +132,7 @@ fn draw_orders(sheet: &mut Sheet, areas: &Areas, service: &ServiceView, status: 
         8..14 => 2,
         _ => 1,
     };
+
     let travelled = sheet.seconds() * PLACES_PER_SECOND;
     let pitch = 60.0 * scale;
     for place in 0..=(pipe.width() / pitch) as u64 {
@@ -133,6 +141,7 @@ fn draw_orders(sheet: &mut Sheet, areas: &Areas, service: &ServiceView, status: 
         if !id.is_multiple_of(stride) || at.x > end - 0.4 * pitch {
             continue;
         }
+
         let answer = if at.x > areas.leak.x { answer } else { None };
         sheet.keyed(Key("stream", id), |sheet| {
             draw_parcel(sheet, at, 1.08 * scale, answer.map_or(Tone::Special, |it| it.0));
@@ -151,12 +160,14 @@ fn draw_jam(sheet: &mut Sheet, areas: &Areas, stuck: usize) {
         let at = xy(valve - pitch * (index as f64 + 0.8), pipe.at(0.0, 0.46).y);
         draw_parcel(sheet, at, 1.08 * scale, Tone::Special);
     }
+
     let bar = Rect::from_centre_size(
         xy(valve, pipe.centre().y),
         16.0 * scale,
         pipe.height() + 18.0 * scale,
     );
     sheet.rect(bar, 8.0 * scale, fill(Paint::Bad));
+
     let cause = [xy(valve, areas.tank.top - 10.0 * scale), xy(valve, bar.bottom + 10.0 * scale)];
     sheet.arrow(&cause, stroke(Paint::Bad, 1.0 + 2.5 * scale));
     if sheet.is_wide() && stuck > 0 {
@@ -179,6 +190,7 @@ fn draw_outlet(sheet: &mut Sheet, areas: &Areas, service: &ServiceView) {
         [end.moved(-28.0, 0.0), end.moved(-8.0, 0.0)],
         [areas.service.bottom + 8.0, areas.website.top - 6.0].map(|y| xy(areas.valve, y)),
     );
+
     if service.hangs
         || !service.is_heard && service.is_needed && stopped_note(sheet, WEBSITE).is_none()
     {
@@ -190,6 +202,7 @@ fn draw_outlet(sheet: &mut Sheet, areas: &Areas, service: &ServiceView) {
     } else if sheet.is_upright() {
         sheet.arrow(&path, stroke(Paint::Line, 2.2));
     }
+
     sheet.stream_lane(
         (ORDER_SERVICE, WEBSITE),
         &path,

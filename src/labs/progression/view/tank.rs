@@ -35,6 +35,7 @@ impl Gauge {
         let base = kind.base_reading;
         let value = base + damage;
         let most = base + kind.damage_limit;
+
         let state = |reading: &str, note: &str, summary: &str, error| Gauge {
             reading: reading.into(),
             note: note.into(),
@@ -43,6 +44,7 @@ impl Gauge {
             normal: String::new(),
             error,
         };
+
         let count = |note, summary: String, error| Gauge {
             limit: match kind.effect {
                 FailureEffect::Hangs => tr!("It hangs at {most}"),
@@ -51,6 +53,7 @@ impl Gauge {
             },
             ..state(&tr!("{value} of {most}"), note, &summary, error)
         };
+
         match (kind.name, kind.condition) {
             _ if service.is_down => state(tr!("Stopped"), "", tr!("Stopped"), ""),
             ("memory-leak", _) => Gauge {
@@ -131,28 +134,33 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, service: &ServiceView) {
     } else {
         service.damage() as f64 / kind.failure_threshold() as f64
     };
+
     let level = floor - share * (floor - tank.top);
     let wave = if share < 1.0 && service.order_rate > 0.0 { 3.0 * scale } else { 0.0 };
     let is_shallow = floor - level < 2.0 * wave;
     if share > 0.0 {
         draw_liquid(sheet, areas, (level, wave), Paint::Doubt);
     }
+
     if !gauge.normal.is_empty() {
         draw_liquid(sheet, areas, (floor, if is_shallow { wave } else { 0.0 }), Paint::PaleBlue);
         sheet.text_in(Rect { top: floor, ..tank }, &gauge.normal, sheet.note_style(Tone::Special));
     }
     sheet.path(&walls(areas, tank.top - 8.0 * scale), stroke(Paint::Ink, 1.0 + 4.0 * scale));
+
     if !service.hangs && !gauge.limit.is_empty() {
         sheet.path(&[tank.at(0.03, 0.0), tank.at(0.97, 0.0)], Brush::RESERVED);
         let at = tank.at(1.0, 0.0).moved(-10.0 * scale, -13.0 * scale);
         sheet.text(at, &gauge.limit, sheet.note_style(Tone::Quiet).right());
     }
+
     // The reading is either entirely above the liquid or entirely within it.
     let (room, paint) = if share < 0.5 {
         (Rect { bottom: level, ..tank }, Paint::Ink)
     } else {
         (Rect { top: level, bottom: floor, ..tank }, Paint::OnBright)
     };
+
     let (title, note) = if !sheet.is_upright() {
         (gauge.reading.as_str(), &gauge.note)
     } else if service.is_down {
@@ -162,6 +170,7 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, service: &ServiceView) {
     } else {
         (tr!("No error"), &gauge.summary)
     };
+
     let spare = (room.height() / (floor - tank.top) * 2.0 - 1.0).max(0.0);
     let at = room.centre().moved(0.0, sheet.pick(7.0 - 10.0 * spare, 1.0, -1.0 - 2.0 * spare));
     let mut title_at = at;
@@ -171,11 +180,13 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, service: &ServiceView) {
         sheet.circle(centre, 10.0, fill(Paint::OnBright));
         sheet.glyph(centre, 15.0, Glyph::Alert, Paint::Doubt);
     }
+
     sheet.text(
         title_at,
         title,
         bold(sheet.pick(52.0, 25.0, 18.0), paint).centred().fit(tank.width() * 0.9),
     );
+
     sheet.text(
         at.moved(0.0, sheet.pick(27.0 + 3.0 * spare, 17.0, 16.0 + 7.0 * spare)),
         note,
@@ -211,6 +222,7 @@ fn rate_labels(service: &ServiceView, is_wide: bool) -> [(String, String); 2] {
     let kind = service.measured_kind();
     let added = (service.inflow() / 100.0).round() / 10.0;
     let freed = kind.cleanup_per_second as f64 / 1e3;
+
     match kind.name {
         "memory-leak" => {
             let (leak, cleanup) = if !is_wide {
@@ -224,6 +236,7 @@ fn rate_labels(service: &ServiceView, is_wide: bool) -> [(String, String); 2] {
             } else {
                 (tr!("Each order leaks 1 MB"), tr!("A clean-up can free"))
             };
+
             [(leak.into(), tr!("{added} MB")), (cleanup.into(), tr!("{freed} MB"))]
         }
         "overheating" => [
@@ -258,6 +271,7 @@ pub fn draw_rates(sheet: &mut Sheet, areas: &Areas, service: &ServiceView) {
             sheet.pick(translate(kind.description), trigger, trigger),
             label_style,
         );
+
         if sheet.is_wide() {
             sheet.text(
                 rates.at(0.0, 0.8),
@@ -267,6 +281,7 @@ pub fn draw_rates(sheet: &mut Sheet, areas: &Areas, service: &ServiceView) {
         }
         return;
     }
+
     let rows = [
         (
             rates.top,
@@ -278,6 +293,7 @@ pub fn draw_rates(sheet: &mut Sheet, areas: &Areas, service: &ServiceView) {
         ),
         (rates.bottom - sheet.pick(38.0, 24.0, 0.0), Tone::Good),
     ];
+
     // The service cleans up only when it takes an order.
     let is_stagnant = service.is_down || service.order_rate == 0.0 && service.damage() > 0;
     let rows = rows.into_iter().take(if is_stagnant { 1 } else { 2 });
@@ -289,6 +305,7 @@ pub fn draw_rates(sheet: &mut Sheet, areas: &Areas, service: &ServiceView) {
             sheet.text(at, &tr!("{label}: {amount}/s"), regular(13.0, paint));
             continue;
         }
+
         sheet.text(at, &label, label_style);
         if sheet.is_wide() {
             let number = sheet.text(at.moved(0.0, 39.0), &amount, bold(36.0, paint));
@@ -301,9 +318,11 @@ pub fn draw_rates(sheet: &mut Sheet, areas: &Areas, service: &ServiceView) {
             sheet.text(at.moved(0.0, 24.0), &format!("{amount}/s"), bold(22.0, paint));
         }
     }
+
     if sheet.is_upright() {
         return;
     }
+
     let tap = areas.tank.at(0.0, 1.0).moved(0.0, -50.0 * scale);
     sheet.icon(TAP, tap, *scale, fill(Paint::Ink));
     sheet.icon(TAP_HANDLE, tap, *scale, stroke(Paint::Ink, 5.0 * scale));

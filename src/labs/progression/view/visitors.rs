@@ -51,6 +51,7 @@ fn draw_website(sheet: &mut Sheet, areas: &Areas, shop: &Shop) {
             Tone::Quiet,
         ),
     };
+
     sheet.card(website, Tone::Plain);
     let at = website.offset(title.x, title.y);
     let style = sheet.title_style(Tone::Plain);
@@ -68,6 +69,7 @@ fn draw_website(sheet: &mut Sheet, areas: &Areas, shop: &Shop) {
             sheet.badge(website, Sign::Fault);
         }
     }
+
     sheet.part(&["threads"], threads, |sheet| {
         for index in 0..THREAD_COUNT {
             let cell = threads.cell(index, sheet.pick((2, 5), (2, 5), (10, 1)), 7.0 * areas.scale);
@@ -93,12 +95,14 @@ fn draw_spare(sheet: &mut Sheet, area: Rect, shop: &Shop) {
         (_, Spare::TakesOver) => (tr!("Takes over"), Tone::Good),
         (_, Spare::On) => (tr!("follows “Second server”" => "is on"), Tone::Quiet),
     };
+
     sheet.card(area, tone);
     let name = LAB.node_name(SPARE_SERVICE);
     let style = bold(
         sheet.pick(16.0, 13.0, 13.0),
         if tone == Tone::Pending { Paint::Soft } else { Paint::Ink },
     );
+
     if sheet.is_upright() {
         let width = sheet.text_width(&name, style) + sheet.text_width(note, sheet.note_style(tone));
         let right = sheet
@@ -108,6 +112,7 @@ fn draw_spare(sheet: &mut Sheet, area: Rect, shop: &Shop) {
     } else {
         sheet.caption(area.at(0.5, 0.42), &name, style.centred(), (note, tone));
     }
+
     if let Some(defect) = shop.spare_defect {
         let height = sheet.pick(7.0, 5.0, 3.0);
         let bar = xywh(area.left + 16.0, area.bottom - 1.7 * height, area.width() - 32.0, height);
@@ -145,6 +150,7 @@ fn draw_group(sheet: &mut Sheet, areas: &Areas, shop: &Shop, group: usize) {
     let (title, names) = GROUPS[group];
     let area = areas.groups[group];
     let title = translate(title);
+
     // The people with odd numbers order.
     let states: [Visitor; GROUP_SIZE] =
         std::array::from_fn(|index| shop.visitors[2 * index + 1 - group]);
@@ -153,18 +159,22 @@ fn draw_group(sheet: &mut Sheet, areas: &Areas, shop: &Shop, group: usize) {
         // Translators: follows "People who only browse".
         note = tr!("get no page either").into();
     }
+
     // The latest orders were served, but no further one will be.
     if group == 0 && tone == Tone::Good && shop.service.hangs && shop.spare != Spare::TakesOver {
         note.clear();
     }
+
     // Short waits come and go, and must not make the whole panel flash.
     let is_mostly_served = tone == Tone::Doubt && states.contains(&Visitor::Served);
     let panel_tone = if is_mostly_served { Tone::Good } else { tone };
     sheet.panel(area, panel_tone);
+
     let at = area.offset(sheet.pick(24.0, 10.0, area.width() / 2.0), areas.title.y);
     let note = if sheet.is_upright() { "" } else { &note };
     let style = bold(sheet.pick(20.0, 13.0, 13.0), Paint::Ink);
     sheet.caption(at, title, sheet.pick(style, style, style.centred()), (note, tone));
+
     let side = sheet.pick(60.0, 29.0, 30.0);
     let row = area.inset(sheet.pick(14.0, 4.0, 4.0));
     for (index, (name, state)) in names.into_iter().zip(states).enumerate() {
@@ -173,12 +183,15 @@ fn draw_group(sheet: &mut Sheet, areas: &Areas, shop: &Shop, group: usize) {
             area.top + sheet.pick(125.0, 74.0, 44.0),
         );
         sheet.person(at, side, Paint::Ink, state.sign());
+
         if state == Visitor::Waiting {
             sheet.clock(at.moved(side * 0.28, side * 0.34), side * 0.23, Paint::DoubtLine);
         }
+
         let style = regular(sheet.pick(16.0, 12.0, 12.0), Paint::Ink);
         sheet.text(at.moved(0.0, side * 1.06), name, style.centred());
     }
+
     let margin = 7.0 * areas.scale;
     let website = areas.website;
     let y = area.centre().y.min(website.bottom - 60.0 * areas.scale);
@@ -187,6 +200,7 @@ fn draw_group(sheet: &mut Sheet, areas: &Areas, shop: &Shop, group: usize) {
         (true, _) => [website.bottom + 8.0, area.top - 6.0].map(|y| xy(areas.valve, y)),
         (false, _) => [xy(website.right + margin, y), xy(area.left - margin, y)],
     };
+
     // The mark of a one-way cut has its own arrows.
     if sheet.scene().is_cut(PEOPLE, WEBSITE) == sheet.scene().is_cut(WEBSITE, PEOPLE) {
         sheet.arrow(&path, stroke(palette(panel_tone).line, 1.0 + 2.0 * areas.scale));

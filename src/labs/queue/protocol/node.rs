@@ -101,6 +101,7 @@ impl Protocol for Node {
                 (msg!("warehouse"), Look::Store, msg!("field" => "parcels"), it.parcels)
             }
         };
+
         let mut fields = vec![Field::notable(badge, value)];
         if let Node::Queue(queue) = self {
             fields.push(Field::notable("dead letters", queue.store.dead.len() as u64));

@@ -76,12 +76,14 @@ impl Queue {
         if store.entries.len() + store.dead.len() >= CAPACITY {
             return fire!(cx, Ignore::Full, order);
         }
+
         if let Some(step) = store.next_poison.take_if(|_| order > store.newest_order) {
             store.poisons.push((order, step));
             cx.activate_dormant_fault(step);
         }
         store.newest_order = store.newest_order.max(order);
         store.last_number += 1;
+
         let number = store.last_number;
         let is_poison = store.poison_fault(order).is_some();
         fire!(cx, Store, order, number);
@@ -124,6 +126,7 @@ impl Queue {
             self.save(cx);
             cx.send(worker, Msg::Deliver(letter));
         }
+
         match self.store.next_expiry() {
             Some((_, lease)) => {
                 cx.set_timer(Timer::Visibility, exactly(lease.until.since(cx.now())))
@@ -135,6 +138,7 @@ impl Queue {
     fn expire(&mut self, index: usize, lease: Lease, cx: &mut Cx<'_, Node>) {
         let letter = self.store.entries[index].letter;
         self.resume_request(letter, cx);
+
         // The timeout of a silent worker says nothing about the order, and that of a poison order that was given up
         // says nothing about the worker.
         let asked_at = self.asked_at[usize::from(lease.worker.number()) - 1];
@@ -142,6 +146,7 @@ impl Queue {
         if !has_moved_on || self.store.poison_fault(letter.order).is_none() {
             cx.time_out(lease.worker, lease.duration);
         }
+
         if (1..=letter.deliveries).contains(&cx.config().deliveries) {
             fire!(cx, SetAside, order = letter.order, limit = cx.config().deliveries);
             self.store.entries.remove(index);
@@ -190,6 +195,7 @@ impl NodeRole<Node> for Queue {
             }
             _ => {}
         }
+
         // The timer may be due at this instant, and an older message must not lose its turn.
         while let Some((index, lease)) =
             self.store.next_expiry().filter(|(_, it)| it.until <= cx.now())
@@ -212,11 +218,13 @@ impl NodeRole<Node> for Queue {
         for step in store.poisons.drain(..).map(|(_, step)| step).chain(store.next_poison.take()) {
             cx.cure_dormant_fault(step);
         }
+
         let resent = store.dead.drain(..).map(|it| Letter { deliveries: 0, ..it });
         store.entries.extend(resent.map(|letter| Entry { letter, lease: None }));
         for entry in store.entries.iter_mut().filter(|it| it.letter.is_poison) {
             entry.letter = Letter { deliveries: 0, is_poison: false, ..entry.letter };
         }
+
         self.save(cx);
         self.dispatch(cx);
     }

@@ -70,11 +70,13 @@ impl Shop {
         if self.rows.len() >= ROWS_MAX {
             return fire!(cx, DeferOrder::Full, order);
         }
+
         cx.begin_request();
         self.rows.push(Row::new(order, mode, cx));
         if mode == WriteMode::PublishFirst {
             return fire!(cx, DeferOrder::Unsaved, order);
         }
+
         self.confirm(order, mode, cx);
         self.crash_if_planned(cx);
     }
@@ -93,12 +95,14 @@ impl Shop {
         else {
             return;
         };
+
         let Row { order, mode, is_sent, trace, .. } = *row;
         row.due = cx.now() + REPLY_TIMEOUT;
         row.is_sent = true;
         cx.resume(trace);
         fire!(cx, Publish, order);
         cx.send(QUEUE, Msg::Publish(order));
+
         if is_sent {
             cx.time_out(QUEUE, REPLY_TIMEOUT);
         }
@@ -106,6 +110,7 @@ impl Shop {
             self.rows.retain(|row| row.order != order);
             self.save(cx);
         }
+
         if mode == WriteMode::PublishFirst {
             self.crash_if_planned(cx);
         }
@@ -142,6 +147,7 @@ impl NodeRole<Node> for Shop {
         let Some(index) = self.rows.iter().position(|row| row.order == order) else {
             return fire!(cx, Ignore::Reply, order);
         };
+
         fire!(cx, StopPublishing, order);
         match self.rows.remove(index).mode {
             WriteMode::Outbox => self.save(cx),

@@ -27,6 +27,7 @@ impl NodeRole<Node> for Warehouse {
             fire!(cx, Deduplicate, order);
             return cx.send(from, Msg::Shipped(letter));
         }
+
         if is_check {
             cx.send(from, Msg::Unknown(letter));
             if cx.config().has(Flaw::ChecksThenShips) {
@@ -37,6 +38,7 @@ impl NodeRole<Node> for Warehouse {
             self.parcels += 1;
             cx.send(from, Msg::Shipped(letter));
         }
+
         if !is_known {
             self.done.insert(index, key);
         }

@@ -149,6 +149,7 @@ impl Spec<Node> for QueueSpec {
             matches!(it.status, Status::Late | Status::Lost | Status::DeadLetter)
                 || it.has_waited(DEADLINE, world.now())
         });
+
         self.orders.changes.iter().try_for_each(|(order, change)| match change {
             Change::Became(Status::Lost) if !self.has_allowed_loss => {
                 Err(Broken { invariant: "at-least-once", why: tr!("order {order} is lost") })
@@ -177,6 +178,7 @@ impl Spec<Node> for QueueSpec {
                 phrase!("shipping is delayed"),
             ),
         ];
+
         errors.into_iter().find(|(applies, _)| *applies).map(|(_, text)| text)
     }
 
@@ -196,6 +198,7 @@ impl Spec<Node> for QueueSpec {
                 }
                 continue;
             };
+
             match status {
                 Status::Open => {}
                 Status::Shipped if self.orders.get(order).is_some_and(|it| it.may_repeat) => {
@@ -208,6 +211,7 @@ impl Spec<Node> for QueueSpec {
                 Status::Duplicated => self.duplicated += 1,
                 Status::Unordered => self.unordered += 1,
             }
+
             if status.is_damage() {
                 let before = log.history().totals();
                 log.answer(order, Outcome::Wrong);
@@ -219,6 +223,7 @@ impl Spec<Node> for QueueSpec {
                 log.report_damage(&self.describe_damage(order));
             }
         }
+
         self.count_settled_orders(log);
     }
 

@@ -126,12 +126,14 @@ impl Orders {
             self.entry(number).confirmed_at = Some(world.now());
             self.changes.push((number, Change::Confirmed));
         }
+
         for (flight, msg) in world.last_sent() {
             self.observe_message(*msg, flight.to, world);
         }
         if matches!(world.last().happening, StepKind::Disturbed | StepKind::Timer) {
             self.observe_crash(world);
         }
+
         self.update_carriers(world);
         self.update_statuses(world);
     }
@@ -182,11 +184,13 @@ impl Orders {
                 let Some(order) = self.all.iter_mut().rfind(|it| it.number == letter.order) else {
                     return;
                 };
+
                 order.changed_at = world.now();
                 if world.fired().any(|rule| rule == Rule::Deduplicate) {
                     order.is_deduplicated = true;
                     return;
                 }
+
                 if let Some(packer) = order.packers.get_mut(order.parcels as usize) {
                     *packer = Some(to);
                 }
@@ -201,6 +205,7 @@ impl Orders {
             world.last().node == Some(*id) && *condition == Condition::Down
         });
         let Some((id, _, node)) = crashed else { return };
+
         for order in &mut self.all {
             let is_unsaved = node
                 .rows()
@@ -221,10 +226,12 @@ impl Orders {
         let unpublished = unpublished(world);
         let mut carried: Vec<u64> = self.carriers.keys().copied().collect();
         carried.extend(WORKERS.iter().filter_map(|it| Some(job(world, *it)?.letter.order)));
+
         let mut moving = [&unpublished[..], &carried].concat();
         moving.extend(queue.entries.iter().map(|it| it.letter.order));
         let first_shown = self.all.iter().rev().nth(ORDERS_SHOWN - 1).map_or(0, |it| it.number);
         let last_change = self.latest(&|_| true).map_or(now, |it| it.changed_at);
+
         let config = world.config();
         self.all.retain_mut(|order| {
             let is_moving = moving.contains(&order.number);
@@ -233,6 +240,7 @@ impl Orders {
             order.may_repeat = is_moving
                 && !config.dedupe
                 && (order.redelivery.is_some() || config.timeout_warning().is_some());
+
             let is_dead = queue.dead.iter().any(|it| it.order == order.number);
             let status = match (order.parcels, order.confirmed_at) {
                 (2.., _) => Status::Duplicated,
@@ -246,6 +254,7 @@ impl Orders {
                 (0, Some(_)) => Status::Lost,
                 (0, None) => return false,
             };
+
             if status != order.status {
                 order.status = status;
                 order.changed_at = now;

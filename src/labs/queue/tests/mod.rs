@@ -64,6 +64,7 @@ fn each_remedy_leaves_exactly_one_parcel() {
         ("ack=before", "; 3500ms crash holder", &[], 5_800),
         ("dedupe=off", "pause_ms=500; 2s pause holder; 4400ms resume w1", &[4_400, 4_500], 4_400),
     ];
+
     for (setting, faults, without_remedy, with_remedy) in cases {
         assert_eq!(parcels(3, &format!("{setting} {faults}")), without_remedy, "{faults}");
         assert_eq!(parcels(3, faults), [with_remedy], "{faults}");
@@ -155,11 +156,13 @@ fn the_search_finds_every_bug_and_breaks_the_promises_only_with_a_lost_disk() {
             .map(ToString::to_string)
             .unwrap_or_else(|| panic!("{}", search.nothing_found()))
     };
+
     for variant in &LAB.variants[1..] {
         let target = Target::read(variant.witnesses[0].breaks, &LAB).unwrap();
         let setup = script(&format!("variant={}", variant.name)).setup;
         finish(Search::new(Plan { target, runs: 2_000, ..Plan::new(setup) }).unwrap());
     }
+
     for promise in &LAB.promises[..effort(0, 2)] {
         let found = finish(Search::for_promise(Setup::new(&LAB, 1), promise, 2_000).unwrap());
         assert!(found.contains("wipe"), "{found}");

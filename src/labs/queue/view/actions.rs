@@ -20,12 +20,14 @@ pub fn suggested_actions(holder: Option<NodeId>, world: &World<Node>) -> Vec<Sug
         offer(condition == Condition::Down, &tr!("Restart {name}"), Input::Restart(node));
         offer(condition == Condition::Paused, &tr!("Resume {name}"), Input::Resume(node));
     }
+
     let worker = holder.unwrap_or(WORKERS[0]);
     let queue = &disk(world, QUEUE).queue;
     let is_queue_up = is_up(world, QUEUE);
     let name = LAB.node_in_sentence(worker);
     let mend = || Input::Command(QUEUE, "mend".into());
     let has_poison = queue.entries.iter().any(|it| it.letter.is_poison);
+
     let can_plan_crash =
         is_up(world, SHOP) && !world.node(SHOP).is_some_and(Node::has_active_fault);
     offer(
@@ -33,6 +35,7 @@ pub fn suggested_actions(holder: Option<NodeId>, world: &World<Node>) -> Vec<Sug
         tr!("Kill the shop after its next write"),
         Input::Fault(SHOP, "crash-after-write".into()),
     );
+
     offer(is_up(world, worker), &tr!("Kill {name}"), Input::Crash(worker));
     offer(!world.config().dedupe, tr!("Deduplicate"), Input::Set("dedupe".into(), 1));
     offer(is_queue_up && !queue.dead.is_empty(), tr!("Fix and resend dead letters"), mend());
@@ -42,6 +45,7 @@ pub fn suggested_actions(holder: Option<NodeId>, world: &World<Node>) -> Vec<Sug
         tr!("Send a poison order"),
         Input::Fault(QUEUE, "poison".into()),
     );
+
     offer(is_up(world, worker), &tr!("Freeze {name}"), Input::Pause(worker));
     actions
 }

@@ -14,6 +14,7 @@ pub fn claims(spec: &QueueSpec, world: &World<Node>, requests: &RequestLog) -> V
     let now = world.now();
     let queue = &disk(world, QUEUE).queue;
     let mut claims = Vec::new();
+
     let has_failed = requests.service().failed;
     if !has_failed
         && requests.damage().is_none()
@@ -24,6 +25,7 @@ pub fn claims(spec: &QueueSpec, world: &World<Node>, requests: &RequestLog) -> V
     {
         claims.push(if skips_numbers(orders) { claim!(numbers_skipped) } else { claim!(flowing) });
     }
+
     if let Some(order) = orders.latest(&|it| it.status == Status::DeadLetter) {
         claims.push(if !order.is_recent(now) {
             claim!(dead_letter_waits, order = order.number)
@@ -35,18 +37,22 @@ pub fn claims(spec: &QueueSpec, world: &World<Node>, requests: &RequestLog) -> V
             claim!(set_aside, order = order.number)
         });
     }
+
     if !is_up(world, SHOP) {
         claims.push(claim!(shop_stopped));
     }
+
     let overdue = || orders.all.iter().filter(|it| it.has_waited(DEADLINE, now));
     let is_overdue = has_failed && overdue().next().is_some();
     if is_overdue {
         claims.push(claim!(overdue, count = overdue().count()));
     }
+
     let stranded = if !is_overdue { stranded_order(orders, world) } else { None };
     if can_take_over(world) {
         claims.extend(stranded.map(|(order, worker)| claim!(stranded, order, worker)));
     }
+
     let has_backlog =
         orders.all.iter().any(|it| !it.is_poison && it.has_waited(world.config().visibility, now));
     let patience = if is_overdue { DEADLINE } else { Span::from_secs(1) };
@@ -66,10 +72,12 @@ pub fn claims(spec: &QueueSpec, world: &World<Node>, requests: &RequestLog) -> V
             }
         }
     }
+
     if has_failed && !is_overdue && can_take_over(world) {
         let late = orders.latest(&|it| it.status == Status::Late && it.is_recent(now));
         claims.extend(late.map(|it| claim!(late, order = it.number)));
     }
+
     // A rescue is news only until the next fault, and not beside a poison order.
     let last_fault = world.ledger().faults().map(|it| it.introduced().time).max();
     let is_news = |it: &Order| {
@@ -85,6 +93,7 @@ pub fn claims(spec: &QueueSpec, world: &World<Node>, requests: &RequestLog) -> V
                     .delivery
                     .is_some_and(|(it, _, at)| it.deliveries == 2 && Some(at) > last_fault))
     };
+
     claims.extend(orders.latest(&|it| is_news(it) && rescue(it).is_some()).and_then(rescue));
     claims.extend(orders.latest(&|it| it.is_recent(now) && it.status.is_damage()).map(damage));
     claims
@@ -122,6 +131,7 @@ fn damage(it: &Order) -> Claim {
             && again.from != again.to
             && [again.from, again.to].iter().all(|worker| it.packers.contains(&Some(*worker)))
     });
+
     match (it.parcels, it.forgotten_by, slow) {
         (0, Some(SHOP), _) => claim!(lost_by_shop, order),
         (0, Some(worker), _) => claim!(lost_by_worker, order, worker),
@@ -138,6 +148,7 @@ pub fn fact(name: &str, arguments: &[Fact], orders: &Orders, world: &World<Node>
     let order = orders.get(number).copied().unwrap_or_default();
     let queue = &disk(world, QUEUE).queue;
     let entries = queue.entries.iter().filter(|it| it.letter.order == number);
+
     Some(match name {
         "skips-numbers" => skips_numbers(orders).into(),
         "overdue-orders" => {

@@ -24,12 +24,14 @@ fn envelope(sheet: &mut Sheet, area: Rect, order: u64, tone: Tone, is_dashed: bo
     } else {
         (colours.tint, colours.text)
     };
+
     let brush = if is_dashed {
         stroke(colours.line, 1.8).dashed()
     } else {
         fill(paper).edge(colours.line, 1.8)
     };
     blank_envelope(sheet, area, brush, colours.line);
+
     sheet.text_in(
         Rect { top: area.at(0.0, 0.36).y, ..area },
         &order.to_string(),
@@ -44,6 +46,7 @@ impl Pipeline {
             it.status == Status::Unordered
                 || it.status == Status::Lost && it.forgotten_by == Some(SHOP)
         });
+
         sheet.node(SHOP, area, |sheet| {
             sheet.card(area, if forgotten.is_some() { Tone::Bad } else { Tone::Plain });
             let title = sheet.title_style(Tone::Plain);
@@ -55,6 +58,7 @@ impl Pipeline {
                 sheet.text(area.at(0.5, 0.9), place, note.centred());
                 Rect::from_centre_size(area.at(0.5, 0.52), 48.0, 36.0)
             };
+
             match (self.unpublished.first(), forgotten) {
                 (Some(order), _) => envelope(sheet, slot, *order, Tone::Special, false),
                 (None, Some(order)) if !self.uses_outbox => {
@@ -62,6 +66,7 @@ impl Pipeline {
                 }
                 (None, _) => sheet.rect(slot, 6.0, Brush::RESERVED),
             }
+
             if sheet.is_wide() && (forgotten.is_some() || sheet.condition(SHOP) == Condition::Down)
             {
                 sheet.badge(area, Sign::Fault);
@@ -80,18 +85,21 @@ impl Pipeline {
             WriteMode::SaveFirst => tr!("Saves first"),
             WriteMode::PublishFirst => tr!("Publishes first"),
         };
+
         sheet.caption(
             area.offset(20.0, 38.0),
             &LAB.node_name(SHOP),
             sheet.title_style(Tone::Plain),
             (note, Tone::Quiet),
         );
+
         let (drum_top, slot_top) = if self.uses_outbox { (82.0, 144.0) } else { (166.0, 94.0) };
         let drum = Rect { top: area.top + drum_top, ..area.inset(16.0) };
         // As a part of its own, the drum stays intact while the shop is down, as its data does.
         sheet.part(&["database"], drum, |sheet| sheet.drum(drum, Tone::Plain));
         sheet.text(area.offset(30.0, slot_top + 30.0), place, bold(15.0, Paint::Ink));
         sheet.text(area.offset(30.0, 246.0), tr!("purchases" => "Orders"), bold(15.0, Paint::Ink));
+
         let record = xywh(area.left + 110.0, area.top + 222.0, 66.0, 38.0);
         if self.saved_order == 0 {
             sheet.rect(record, 8.0, Brush::RESERVED);
@@ -109,10 +117,12 @@ impl Pipeline {
             Ordering::Any => tr!("Keeps each message until it is acknowledged"),
             Ordering::Strict => tr!("Delivers only its oldest message"),
         };
+
         let (margin, height, gap) =
             sheet.pick((20.0, 58.0, 16.0), (8.0, 34.0, 7.0), (10.0, 38.0, 9.0));
         let slots = Rect::from_centre_size(area.at(0.5, 0.52), area.width() - 2.0 * margin, height);
         let slot = |from_right| slots.cell(QUEUE_SLOTS - 1 - from_right, (QUEUE_SLOTS, 1), gap);
+
         let hidden_slots = self.hidden.len().clamp(1, QUEUE_SLOTS - self.waiting.len().clamp(1, 2));
         sheet.node(QUEUE, area, |sheet| {
             sheet.card(area, Tone::Plain);
@@ -123,6 +133,7 @@ impl Pipeline {
                 sheet.title_style(Tone::Plain),
                 (note, Tone::Quiet),
             );
+
             let style = sheet.note_style(Tone::Quiet);
             let drop = sheet.pick(58.0, 23.0, 20.0);
             sheet.text(
@@ -130,11 +141,13 @@ impl Pipeline {
                 &tr!("Waiting: {count}", count = self.waiting.len()),
                 style,
             );
+
             sheet.text(
                 slots.at(1.0, 1.0).moved(-2.0, drop),
                 &tr!("Hidden: {count}", count = self.hidden.len()),
                 style.right(),
             );
+
             let divider =
                 [-0.15, 1.15].map(|y| slot(hidden_slots).at(1.0, y).moved(gap / 2.0, 0.0));
             sheet.path(&divider, stroke(Paint::Wire, 1.4));
@@ -143,6 +156,7 @@ impl Pipeline {
                     Some(place) => (self.waiting.get(place..), Tone::Doubt),
                     None => (self.hidden.get(index..), Tone::Special),
                 };
+
                 let is_last = [hidden_slots, QUEUE_SLOTS].contains(&(index + 1));
                 match rest {
                     Some(rest @ [_, _, ..]) if is_last => {
@@ -175,6 +189,7 @@ impl Pipeline {
             );
             return;
         }
+
         let (drop, width, height) =
             if sheet.is_wide() { (102.0, 160.0, 56.0) } else { (38.0, 104.0, 40.0) };
         let x = if sheet.is_wide() { 0.5 } else { 0.3 };
@@ -184,14 +199,17 @@ impl Pipeline {
             &[tray.at(0.0, 0.0), tray.at(0.0, 1.0), tray.at(1.0, 1.0), tray.at(1.0, 0.0)],
             stroke(Paint::Line, 2.6),
         );
+
         let places = Rect { top: tray.top, ..tray.inset(7.0) };
         for (index, letter) in self.dead.iter().rev().take(2).enumerate() {
             envelope(sheet, places.cell(index, (2, 1), 6.0), letter.order, Tone::Bad, false);
         }
+
         let limit = match self.delivery_limit {
             0 => tr!("No delivery limit").into(),
             limit => tr!("Delivery limit: {limit}"),
         };
+
         let size = sheet.pick(17.0, 13.0, 13.0);
         sheet.caption(
             tray.at(0.5, 1.0).moved(0.0, size * 1.5),
@@ -230,6 +248,7 @@ impl Pipeline {
                 (activity.into(), Tone::Quiet)
             }
         };
+
         sheet.node(worker.id, area, |sheet| {
             sheet.card(area, tone);
             let at =
@@ -240,11 +259,13 @@ impl Pipeline {
                 sheet.title_style(Tone::Plain),
                 (&note, tone),
             );
+
             let slot = Rect::from_centre_size(
                 area.at(0.5, 0.71),
                 area.height() * 0.56,
                 area.height() * 0.41,
             );
+
             let is_down = condition == Condition::Down;
             let held = worker.job.map(|job| (job.letter.order, self.is_troubled(job.letter)));
             match held.or(duplicate.map(|order| (order, true))) {
@@ -254,6 +275,7 @@ impl Pipeline {
                 Some((order, _)) => envelope(sheet, slot, order, Tone::Bad, is_down),
                 None => sheet.rect(slot, 8.0, Brush::RESERVED),
             }
+
             if tone == Tone::Bad && condition != Condition::Paused {
                 sheet.badge(area, Sign::Fault);
             }

@@ -98,12 +98,14 @@ impl WorkerFacts {
         let job = job.filter(|it| {
             world.node(id).is_some() || spec.orders.get(it.letter.order).is_some_and(is_relevant)
         });
+
         let delivery = job.and_then(|it| spec.orders.get(it.letter.order)?.delivery);
         let froze_for = spec.pauses[index].and_then(|(start, end)| {
             let end = end.filter(|end| world.now().since(*end) < PAUSE_SHOWN)?;
             let has_moved_on = delivery.is_some_and(|(_, to, at)| to == id && at > end);
             (!has_moved_on || rows.iter().any(|it| it.parcels > 1)).then(|| end.since(start))
         });
+
         let redelivery = job
             .filter(|it| it.letter.deliveries > 1)
             .and_then(|it| spec.orders.get(it.letter.order)?.redelivery);
@@ -114,6 +116,7 @@ impl WorkerFacts {
                 (job.is_some_and(|it| it.letter.order == *order), lease.until)
             })
             .map(|(order, it)| (order, Lease { until: world.now() + it.until.since(clock), ..it }));
+
         WorkerFacts {
             id,
             job,
@@ -146,6 +149,7 @@ fn rows(all: &[Order], victim: Option<Order>) -> Vec<Order> {
     };
     let mut rows: Vec<Order> =
         all.iter().take(end).copied().filter(|it| Some(*it) != victim).collect();
+
     rows.drain(..rows.len().saturating_sub(count));
     if let Some(victim) = victim {
         rows.insert(rows.partition_point(|it| it.number < victim.number), victim);
@@ -162,11 +166,13 @@ impl Pipeline {
         let victim = victim(&spec.orders, now, log.service().failed).copied();
         let unpublished = unpublished(world);
         let mut rows = rows(&spec.orders.all, victim);
+
         // Without its row, an old order in a worker's hands would seem not to have been shipped.
         let held = WORKERS.iter().filter_map(|it| Some(job(world, *it)?.letter.order)).min();
         if let Some(first) = rows.first_mut().filter(|it| it.status == Status::Shipped) {
             *first = *held.and_then(|it| spec.orders.get(it.min(first.number))).unwrap_or(first);
         }
+
         Pipeline {
             now,
             publish: config.publish,
@@ -234,6 +240,7 @@ impl Subject for Pipeline {
             (tr!("Hidden messages"), self.hidden.len()),
             (tr!("Dead letters"), self.dead.len()),
         ];
+
         let mut table: Vec<_> = counts.map(|(name, count)| (name.into(), count.to_string())).into();
         for worker in &self.workers {
             let state = worker.job.map_or(tr!("No order").into(), |it| {
@@ -241,6 +248,7 @@ impl Subject for Pipeline {
             });
             table.push((LAB.node_name(worker.id), state));
         }
+
         table.extend(
             self.rows
                 .iter()

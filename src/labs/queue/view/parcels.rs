@@ -21,11 +21,13 @@ fn parcel(sheet: &mut Sheet, area: Rect, order: &Order, tone: Tone) {
         sheet.rect(area, 5.0, stroke(colours.line, 1.5).dashed());
         return sheet.text_in(area, &text, bold(size, colours.text));
     }
+
     let (paper, ink) = if tone == Tone::Bad {
         (colours.solid, colours.on_solid)
     } else {
         (colours.tint, colours.text)
     };
+
     let lid = |top: f64, bottom: f64| {
         [
             body.at(bottom, 0.0),
@@ -34,6 +36,7 @@ fn parcel(sheet: &mut Sheet, area: Rect, order: &Order, tone: Tone) {
             body.at(1.0 - bottom, 0.0),
         ]
     };
+
     sheet.path(&lid(0.14, 0.0), fill(colours.tint).edge(colours.line, 1.5));
     sheet.path(&lid(0.43, 0.41), fill(colours.line));
     sheet.rect(body, 2.0, fill(paper).edge(colours.line, 1.5));
@@ -67,6 +70,7 @@ impl Pipeline {
         let shelf = Rect { top: area.top + header, ..area.inset(margin) };
         let total =
             ORDERS_SHOWN as f64 + if self.victim.is_some() { VICTIM_ROWS - 2.0 } else { 0.0 };
+
         sheet.node(WAREHOUSE, area, |sheet| {
             sheet.card(area, Tone::Plain);
             sheet.text(
@@ -74,6 +78,7 @@ impl Pipeline {
                 &LAB.node_name(WAREHOUSE),
                 sheet.title_style(Tone::Plain),
             );
+
             let mut start = 0.0;
             for order in &self.rows {
                 let is_victim = self.victim == Some(*order);
@@ -84,6 +89,7 @@ impl Pipeline {
                 } else {
                     xywh(shelf.left, at.y, shelf.width(), shelf.height() * share)
                 };
+
                 if is_victim {
                     self.draw_victim(sheet, row.inset(2.0), order)
                 } else {
@@ -91,6 +97,7 @@ impl Pipeline {
                 }
                 start += share;
             }
+
             if self.victim.is_none() && sheet.scene().service.failed {
                 sheet.badge(area, Sign::Wrong);
             }
@@ -104,6 +111,7 @@ impl Pipeline {
             (row.at(0.18, 0.5), 34.0),
             (row.at(0.5, 0.36), 38.0),
         );
+
         parcel(sheet, Rect::from_centre_size(centre, width, width * 0.9), order, tone);
         let style = sheet.note_style(if tone == Tone::Good { Tone::Quiet } else { tone });
         if !sheet.is_wide() && !sheet.is_upright() {
@@ -117,9 +125,11 @@ impl Pipeline {
             sheet.text(centre.moved(25.0, 6.0), &short, style);
             return;
         }
+
         if sheet.is_wide() {
             sheet.text(centre.moved(38.0, 7.0), &text, style);
         }
+
         let at = if sheet.is_wide() { row.at(0.92, 0.52) } else { row.at(0.5, 0.78) };
         match tone {
             Tone::Good => sheet.icon("M-6 0l4 4 8-9", at, 1.0, stroke(Paint::GoodInk, 2.4)),
@@ -139,6 +149,7 @@ impl Pipeline {
                 sheet.sign(place.at(1.0, 0.1), sheet.pick(28.0, 16.0, 16.0), Sign::Wrong);
             }
         }
+
         let label = Rect { top: area.at(0.0, 0.68).y, ..area };
         sheet.text_in(label, &self.describe(order).0, sheet.title_style(Tone::Bad));
     }

@@ -34,6 +34,7 @@ fn worker_paths(areas: &Areas, index: usize, is_upright: bool) -> [Vec<Point>; 2
             xy(5.0, 0.0),
         )
     };
+
     ends.map(|(from, to)| {
         // A straight end keeps the curve out of the arrowhead.
         let [tip, neck] = [-1.0, -2.8].map(|gaps| to.moved(gaps * gap.x, gaps * gap.y));
@@ -58,6 +59,7 @@ impl Pipeline {
         let mut paths =
             vec![((SHOP, QUEUE), vec![xy(areas.shop.right + 4.0, entrance.y), entrance])];
         draw_link(sheet, (SHOP, QUEUE), &paths[0].1, Paint::Line);
+
         for (index, worker) in self.workers.iter().enumerate() {
             let [inbound, outbound] = worker_paths(areas, index, sheet.is_upright());
             let has_duplicated = self.duplicate_by(worker.id).is_some();
@@ -67,6 +69,7 @@ impl Pipeline {
                 Some(_) => Paint::Blue,
                 None => Paint::Wire,
             };
+
             draw_link(sheet, (QUEUE, worker.id), &inbound, paint);
             draw_link(
                 sheet,
@@ -74,6 +77,7 @@ impl Pipeline {
                 &outbound,
                 if has_duplicated { Paint::Bad } else { Paint::Wire },
             );
+
             Self::draw_timeout(sheet, worker, &inbound);
             let at = sheet.pick(
                 [xy(786.0, 54.0), xy(786.0, 466.0)],
@@ -83,6 +87,7 @@ impl Pipeline {
             self.label_delivery(sheet, worker, at[index]);
             paths.extend([((QUEUE, worker.id), inbound), ((worker.id, WAREHOUSE), outbound)]);
         }
+
         paths.iter().for_each(|(ends, path)| self.draw_envelopes(sheet, *ends, path));
     }
 
@@ -96,6 +101,7 @@ impl Pipeline {
             (None, Some(order)) => tr!("Both hold order {order}"),
             (None, None) => return,
         };
+
         let at = areas.workers[0].union(&areas.workers[1]).centre();
         let style = sheet.title_style(Tone::Plain).centred().fit(areas.workers[0].width());
         sheet.caption(
@@ -121,6 +127,7 @@ impl Pipeline {
             }
             (None, _) => return,
         };
+
         let note =
             if sheet.is_wide() { delay.map(|span| tr!("after {span} without ACK")) } else { None };
         let style = bold(sheet.pick(16.0, 13.0, 13.0), paint).right();
@@ -136,6 +143,7 @@ impl Pipeline {
         {
             return;
         }
+
         let centre = point_along(path, sheet.pick(0.3, 0.25, 0.2)).0;
         let radius = sheet.pick(26.0, 9.0, 9.0);
         sheet.keyed(Key("timeout", worker.id.number().into()), |sheet| {
@@ -146,6 +154,7 @@ impl Pipeline {
                 left / lease.duration.0 as f64,
                 stroke(Paint::Seen, 3.5),
             );
+
             if sheet.is_wide() {
                 let tenths = (left / 1e5).ceil() as u64;
                 sheet.text(
@@ -153,6 +162,7 @@ impl Pipeline {
                     &format!("{}.{} s", tenths / 10, tenths % 10),
                     bold(15.0, Paint::Seen).centred(),
                 );
+
                 let beside =
                     centre.moved(radius + 6.0, if worker.id == WORKERS[0] { 16.0 } else { 2.0 });
                 let meaning = if worker.has_sent_ack
@@ -163,6 +173,7 @@ impl Pipeline {
                     // Translators: follows a remaining time.
                     tr!("until order {order} times out")
                 };
+
                 sheet.text_if_free(beside, &meaning, bold(15.0, Paint::Seen));
             }
         });
@@ -176,11 +187,13 @@ impl Pipeline {
             .iter()
             .filter(|it| it.fate == DeliveryOutcome::Travelling)
             .map(|it| &it.message);
+
         for message in travelling.filter(|it| (it.from, it.to) == ends).take(ENVELOPES_PER_LINK_MAX)
         {
             let Some((_, order)) = self.in_transit.iter().find(|(id, _)| *id == message.id) else {
                 continue;
             };
+
             let progress = scene.time.since(message.sent_at).0 as f64
                 / message.arrives_at.since(message.sent_at).0.max(1) as f64;
             let key = Key("message", message.id.0);
@@ -190,6 +203,7 @@ impl Pipeline {
                 width,
                 width * 0.78,
             );
+
             sheet.keyed(key, |sheet| {
                 blank_envelope(
                     sheet,
@@ -197,12 +211,14 @@ impl Pipeline {
                     fill(Paint::PaleBlue).edge(Paint::Blue, 1.8),
                     Paint::Blue,
                 );
+
                 sheet.text_if_free(
                     area.at(0.5, 0.86),
                     &order.to_string(),
                     bold(width * 0.36, Paint::Blue).centred(),
                 );
             });
+
             let label = tr!(
                 "{kind} from {from} to {to}: order {order}",
                 kind = faultline_kit::words::kind_name(message.kind),

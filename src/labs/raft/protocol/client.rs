@@ -70,6 +70,7 @@ impl NodeRole<Node> for Client {
         if self.suspects.remove(from) {
             cx.trust(from);
         }
+
         match msg {
             Msg::ClientReply(reply) => self.on_reply(from, reply, cx),
             Msg::RequestVote(_)
@@ -115,6 +116,7 @@ impl NodeRole<Node> for Client {
                 return fire!(cx, RefuseOrder::Client);
             }
         };
+
         if self.pending.is_none() {
             self.start_request(command, cx);
         } else if self.queue.len() < MAX_QUEUED_COMMANDS {
@@ -157,6 +159,7 @@ impl Client {
         else {
             return fire!(cx, ClientIgnoreReply::OldRequest, number = reply.number);
         };
+
         match reply.outcome {
             Outcome::Done(answer) => self.complete_request(from, request, answer, cx),
             Outcome::NotLeader(_) if from != request.server => {
@@ -196,6 +199,7 @@ impl Client {
         self.leader = from;
         self.last_completed = Some(CompletedRequest { number, command, answer });
         self.completed_count += 1;
+
         match self.queue.pop_front() {
             Some(next) => self.start_request(next, cx),
             None => self.schedule_next_request(cx),
@@ -209,11 +213,13 @@ impl Client {
             last.session = cx.unique();
             fire!(cx, OpenSession);
         }
+
         last.count += 1;
         let number = *last;
         let server = self.leader;
         cx.save(self.disk.clone());
         fire!(cx, ClientAsk, number, command, server);
+
         let fresh =
             PendingRequest { number, command, server, attempts: 0, redirects: 0, got_reply: false };
         self.send_attempt(fresh, cx);
@@ -228,6 +234,7 @@ impl Client {
             self.suspects.insert(previous);
             cx.suspect(previous);
         }
+
         let servers = cx.all('n');
         let slot = usize::from(previous.number()) % servers.len();
         let server = servers[slot];
@@ -238,6 +245,7 @@ impl Client {
             (false, 1) => fire!(cx, ClientRetry::TimedOutFirst, previous, number, server),
             (false, tries) => fire!(cx, ClientRetry::TimedOut, previous, tries, number, server),
         }
+
         self.send_attempt(PendingRequest { server, redirects: 0, ..request }, cx);
     }
 

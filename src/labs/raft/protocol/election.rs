@@ -181,6 +181,7 @@ impl Server {
             return false;
         }
         let Some(evidence) = self.reason_to_block_election(cx) else { return false };
+
         let term = request.term;
         match evidence {
             LeaderEvidence::IsLeader => fire!(cx, RefuseVoteLed::IsLeader, from, term),

@@ -59,6 +59,7 @@ impl Server {
             }
             Role::Follower | Role::Leader { .. } => Value::None,
         };
+
         NodeView {
             role: self.role.name(),
             look: self.role.look(),
@@ -83,6 +84,7 @@ impl Server {
         if !self.is_leader() || next > self.log().last_index() {
             return Value::None;
         }
+
         let holders = self.count_replicas(next);
         let all = self.members.all_voters().len();
         let mut text = text!("entry ", next, ", on ", holders, " of ", all, " servers");
@@ -104,6 +106,7 @@ impl Server {
                 panels.push(reads_panel(&extensions.pending_reads));
             }
         }
+
         if let Some(incoming) = &self.incoming_snapshot {
             panels.push(incoming_snapshot_panel(incoming));
         }
@@ -134,6 +137,7 @@ impl Server {
                 session.answer.to_string().into(),
             ]
         });
+
         Panel::Table {
             title: "sessions",
             columns: vec!["client", "last request", "answer"],
@@ -152,9 +156,11 @@ fn followers_panel(followers: &[Progress]) -> Panel {
             (None, true) => "one message at a time".into(),
             (None, false) => "entries".into(),
         };
+
         let Progress { id, next_index, match_index, .. } = *follower;
         vec![id.into(), next_index.0.into(), match_index.0.into(), in_flight.into(), gets]
     };
+
     Panel::Table {
         title: "followers",
         columns: vec!["follower", "next index", "match index", "unacknowledged", "is sent"],
@@ -178,6 +184,7 @@ fn reads_panel(reads: &[PendingRead]) -> Panel {
         };
         vec![read.request.to_string().into(), read.key.to_string().into(), index, waits.into()]
     });
+
     Panel::Table {
         title: "waiting reads",
         columns: vec!["request", "key", "read index", "waits for"],
@@ -193,6 +200,7 @@ impl Client {
             }
             None => (Value::None, None, 0),
         };
+
         let last_answer = self
             .last_completed
             .map_or(Value::None, |finished| text!(finished.command, " → ", finished.answer).into());

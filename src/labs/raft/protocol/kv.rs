@@ -103,6 +103,7 @@ impl Store {
             }
             Command::Get { key } => Answer::Value(self.get(key)),
         };
+
         if let Some(request) = request {
             self.executed_count += 1;
             let session = Session { latest_request: request, answer };
@@ -324,10 +325,12 @@ mod tests {
         let mut store = Store::default();
         assert_eq!(store.request_status(request(1, 1)), RequestStatus::New);
         store.execute(put('x', 5), Some(request(1, 1)));
+
         let answer =
             store.execute(Command::Get { key: Key::from_letter('x') }, Some(request(1, 2)));
         assert_eq!(answer, Answer::Value(Some(5)));
         assert_eq!(store.request_status(request(1, 2)), RequestStatus::Done(answer));
+
         let newest = request(1, 2).number;
         assert_eq!(store.request_status(request(1, 1)), RequestStatus::Outdated { newest });
         let new_session = RequestNumber { session: 8, count: 1 };
@@ -356,6 +359,7 @@ mod tests {
         let grant =
             |holder, token| Record::Grant { holder, token, asked: faultline_sim::Time::ZERO };
         let mut store = Store::default();
+
         let late = [row(1), Record::Free { holder: w1, token: 2 }];
         for record in [row(1), grant(w1, 2), row(2), grant(w2, 5)].into_iter().chain(late) {
             store.insert_record(record);

@@ -41,6 +41,7 @@ impl Server {
             }
             return send_answer(from, Answer::NotLeader(leader), cx);
         }
+
         let me = cx.me();
         let now = cx.now();
         let next = self.disk.log.last_index().next();
@@ -185,6 +186,7 @@ mod tests {
         let members = Membership::from_voters(voters);
         let items = vec![SnapshotItem::Record(free)];
         let mut server = Server::new(Durable::default(), voters);
+
         server
             .job_state
             .record(Record::Grant { holder: w1, token: 5, asked: Time::ZERO }, Time::ZERO);

@@ -32,19 +32,23 @@ impl Server {
         if self.is_leader() {
             return Some(LeaderEvidence::IsLeader);
         }
+
         let min_timeout = cx.config().election_min;
         let within = |at: Option<Time>| {
             let since = cx.now().since(at?);
             (since < min_timeout).then_some(since)
         };
+
         if let Some(since) = within(self.last_leader_contact) {
             return Some(LeaderEvidence::RecentContact { since, min_timeout });
         }
+
         // A restarted server does not know which leader it acknowledged just before the crash. A server that starts in
         // term 0 has never acknowledged a leader.
         if !cx.config().check_quorum {
             return None;
         }
+
         let since = within(self.restarted_at)?;
         Some(LeaderEvidence::RecentRestart { since, min_timeout })
     }
@@ -63,11 +67,13 @@ impl Server {
         if !cx.config().check_quorum {
             return false;
         }
+
         let silent = self.majority_silence(cx);
         let timeout = cx.config().election_max;
         if silent <= timeout {
             return false;
         }
+
         fire!(cx, Resign, silent, timeout);
         self.leader = None;
         self.step_down(cx);
@@ -87,6 +93,7 @@ impl Server {
         let Some(follower) = followers.iter_mut().find(|follower| follower.id == from) else {
             return;
         };
+
         follower.last_reply_at = now;
         let is_newer = stamp > follower.acked_stamp;
         follower.acked_stamp = follower.acked_stamp.max(stamp);
@@ -152,6 +159,7 @@ impl Server {
                 .find(|follower| follower.id == id)
                 .map_or(T::default(), &follower_value)
         };
+
         self.members.quorum_value(value).unwrap_or_default()
     }
 
@@ -177,6 +185,7 @@ impl Server {
                 fire!(cx, HoldElection::RecentRestart, since, min_timeout)
             }
         }
+
         cx.set_timer(Timer::Election, cx.config().election_timeout_range());
         true
     }

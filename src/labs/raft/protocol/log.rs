@@ -182,6 +182,7 @@ impl Log {
         let mut arena = self.arena.borrow_mut();
         let at = (self.last.index.0 - arena.origin.index.0) as usize;
         self.last = Position { index: self.last.index.next(), term: entry.term };
+
         // Another copy of the log may already have appended an entry at this index. That entry may or may not equal
         // `entry`.
         match arena.entries.get(at) {
@@ -270,10 +271,12 @@ impl Log {
         if index > self.last.index || index < self.compacted_index {
             return None;
         }
+
         let arena = self.arena.borrow();
         if index == arena.origin.index {
             return Some((arena.origin.term, arena.fingerprint));
         }
+
         let slot = index.0.checked_sub(arena.origin.index.0 + 1)?;
         let StoredEntry { entry, fingerprint } = arena.entries[slot as usize];
         Some((entry.term, fingerprint))
@@ -329,6 +332,7 @@ impl Entry {
                 }
             }
         };
+
         [self.term.0, kind, key, value, request]
             .into_iter()
             .fold(before, |state, word| mix(state ^ word))
@@ -472,9 +476,11 @@ mod tests {
         let last = Position { index: Index(2), term: Term(1) };
         let mut after = Log::after_snapshot(last, whole.fingerprint(Index(2)).unwrap());
         assert_eq!((after.last_index(), after.term(Index(2))), (Index(2), Some(Term(1))));
+
         after.push(entry(2));
         after.push(entry(3));
         assert!(after.agrees_up_to(&whole, Index(4)) && after == whole);
+
         after.truncate(Index(3));
         after.push(entry(4));
         assert!(!after.agrees_up_to(&whole, Index(4)) && after.agrees_up_to(&whole, Index(3)));

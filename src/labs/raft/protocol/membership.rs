@@ -106,6 +106,7 @@ fn majority_value<T: Copy + Ord>(voters: ServerSet, value_of: &impl Fn(NodeId) -
         values[at] = value;
         count += 1;
     }
+
     // The values are sorted in ascending order. The voters from this index upward form the smallest possible majority,
     // and all of them have reached the value at this index.
     values[count.checked_sub(1)? / 2]
@@ -150,6 +151,7 @@ impl Server {
             }
             at = at.prev();
         }
+
         match &self.disk.snapshot {
             Some(snapshot) => (snapshot.last_included.index, snapshot.members),
             None => (Index(0), self.initial_members),
@@ -204,6 +206,7 @@ mod tests {
         assert!(cluster(&[1, 2, 3, 4]).quorums_overlap(cluster(&[1, 2, 3])));
         assert!(cluster(&[1, 2, 3]).quorums_overlap(cluster(&[1, 2, 3, 4])));
         assert!(!cluster(&[1, 2, 3]).quorums_overlap(cluster(&[1, 2, 3, 4, 5])));
+
         let joint = Membership { outgoing_voters: set(&[1, 2, 3]), ..cluster(&[4, 5, 6]) };
         assert!(
             joint.quorums_overlap(cluster(&[1, 2, 3]))

@@ -33,6 +33,7 @@ impl Server {
         if !self.may_start_change(command, cx) {
             return;
         }
+
         let Membership { voters, learners, .. } = self.members;
         let wanted = match command {
             AdminCommand::Add(server) => voters.union(ServerSet::singleton(server)),
@@ -40,6 +41,7 @@ impl Server {
             AdminCommand::Voters(servers) => servers.0,
             AdminCommand::Learn(_) | AdminCommand::Transfer(_) => voters,
         };
+
         let learner = match command {
             AdminCommand::Learn(server) => ServerSet::singleton(server),
             AdminCommand::Add(_)
@@ -47,6 +49,7 @@ impl Server {
             | AdminCommand::Voters(_)
             | AdminCommand::Transfer(_) => ServerSet::default(),
         };
+
         let new_learners = match command {
             AdminCommand::Remove(server) => learners.without(ServerSet::singleton(server)),
             AdminCommand::Add(_)
@@ -54,14 +57,17 @@ impl Server {
             | AdminCommand::Voters(_)
             | AdminCommand::Transfer(_) => learners.union(learner.without(voters)),
         };
+
         if !self.is_valid_change(wanted, new_learners, cx) {
             return;
         }
+
         self.cancel_pending_change(command, cx);
         let newcomers = wanted.without(voters);
         if newcomers.is_empty() {
             return self.propose_members(wanted, new_learners, cx);
         }
+
         // New servers catch up before they vote, so that they do not delay commits (§4.2.1).
         let goal = self.disk.log.last_index();
         let catch_up = PendingChange {
@@ -70,10 +76,12 @@ impl Server {
             round_started_at: cx.now(),
             round: 1,
         };
+
         fire!(cx, CatchUpFirst, newcomers, goal);
         if let Role::Leader { extensions, .. } = &mut self.role {
             extensions.pending_change = Some(catch_up);
         }
+
         let learners = new_learners.union(newcomers);
         if learners != self.members.learners {
             self.append_members(Membership { learners, ..self.members }, cx);
@@ -87,6 +95,7 @@ impl Server {
             fire!(cx, RefuseOrder::ChangesOff);
             return false;
         }
+
         // The pending change is relative to the current membership. If another change came first, the two memberships
         // might differ by two servers, and then their majorities need not overlap.
         let newcomers = self.pending_voters();
@@ -99,11 +108,13 @@ impl Server {
             fire!(cx, RefuseOrder::DuringTransfer, target);
             return false;
         }
+
         let index = self.members_index;
         if index > self.commit_index || self.members.is_joint() {
             fire!(cx, RefuseOrder::LastChangeUncommitted, index);
             return false;
         }
+
         // The dissertation's single-server change was first published without this check, and was unsafe (Ongaro on
         // raft-dev, July 2015).
         let has_committed_in_term = self.disk.log.term(self.commit_index) == Some(self.disk.term);
@@ -127,6 +138,7 @@ impl Server {
             fire!(cx, RefuseOrder::NoVoters);
             return false;
         }
+
         let known: ServerSet = cx.all('n').iter().copied().collect();
         let unknown = wanted.union(learners).without(known);
         if !unknown.is_empty() {
@@ -137,6 +149,7 @@ impl Server {
             fire!(cx, RefuseOrder::NoChange, members = self.members);
             return false;
         }
+
         let changed = wanted.without(voters).len() + voters.without(wanted).len();
         if cx.config().changes == Changes::Single && changed > 1 {
             fire!(cx, RefuseOrder::SeveralServers, changed);
@@ -171,6 +184,7 @@ impl Server {
         let last = self.disk.log.last_index();
         let members = self.members.all_members();
         let Role::Leader { followers, .. } = &mut self.role else { return };
+
         followers.retain(|follower| members.contains(follower.id));
         for id in members.iter().filter(|id| *id != me) {
             let slot = followers.partition_point(|follower| follower.id < id);
@@ -190,16 +204,19 @@ impl Server {
         else {
             return;
         };
+
         let newcomers = voters.without(self.members.voters);
         if newcomers.iter().any(|id| self.match_index(id) < goal)
             || self.members_index > self.commit_index
         {
             return;
         }
+
         let took = cx.now().since(since);
         let quick = cx.config().election_min;
         let last = self.disk.log.last_index();
         let round_started_at = cx.now();
+
         // A new server may be ahead of the round's target index. If that server has the whole log, no further round is
         // needed.
         let behind = newcomers.iter().any(|id| self.match_index(id) < last);
@@ -213,6 +230,7 @@ impl Server {
             });
             return fire!(cx, CatchUpRound, round, took, quick, last);
         }
+
         extensions.pending_change = None;
         fire!(cx, CaughtUp, newcomers, round, took);
         self.propose_members(voters, self.members.learners, cx);
@@ -257,12 +275,14 @@ impl Server {
         else {
             return;
         };
+
         let waited = now.since(since);
         if round <= CATCH_UP_ROUNDS_MAX
             && waited.us() <= timeout.us() * u64::from(CATCH_UP_ROUNDS_MAX)
         {
             return;
         }
+
         extensions.pending_change = None;
         let newcomers = voters.without(self.members.voters);
         fire!(cx, GiveUpChange::TooSlow, newcomers, waited, round);
@@ -274,12 +294,14 @@ impl Server {
         if !self.is_leader() || self.members_index > self.commit_index {
             return;
         }
+
         let members = self.members;
         if members.is_joint() {
             fire!(cx, LeaveJoint, members_index = self.members_index);
             let outgoing_voters = ServerSet::default();
             return self.append_members(Membership { outgoing_voters, ..members }, cx);
         }
+
         if !members.voters.contains(cx.me()) {
             fire!(cx, StepDownRemoved, members);
             self.leader = None;

@@ -22,6 +22,7 @@ pub fn facts(view: &Viewpoint<Node>) -> Option<Facts> {
     let with_role = |facts: Facts| {
         facts.memory(tr!("Role"), translate(server.role.name())).memory(tr!("Your term"), term)
     };
+
     let facts = match (message, &server.role) {
         (Msg::RequestVote(request), _) => with_role(view.facts("vote"))
             .event(tr!("Its term"), request.term)
@@ -46,6 +47,7 @@ pub fn facts(view: &Viewpoint<Node>) -> Option<Facts> {
                     it.id.to_string(),
                 ]
             });
+
             let facts = with_role(view.facts("commit"))
                 .event(
                     tr!("It has your log up to"),
@@ -56,6 +58,7 @@ pub fn facts(view: &Viewpoint<Node>) -> Option<Facts> {
         }
         _ => return None,
     };
+
     let entries = log.entries(Index(1), ENTRIES_MAX);
     let tiles = entries.iter().map(|(index, it)| {
         [tr!("term {term}", term = it.term), it.payload.to_string(), tr!("entry {index}")]

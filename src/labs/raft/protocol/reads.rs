@@ -53,6 +53,7 @@ impl Server {
                 None => fire!(cx, LeaseOver::NoLease),
             }
         }
+
         let Role::Leader { extensions, .. } = &self.role else { return };
         let index = self.commit_index;
         let stamp = extensions.round_stamp;
@@ -80,15 +81,18 @@ impl Server {
         if extensions.pending_reads.iter().all(|read| read.barrier.is_some()) {
             return;
         }
+
         let waiting: Vec<PendingRead> = extensions
             .pending_reads
             .iter()
             .filter(|read| read.barrier.is_none())
             .copied()
             .collect();
+
         if !self.knows_commit_index(cx) {
             return;
         }
+
         for read in waiting {
             let Role::Leader { extensions, .. } = &mut self.role else { return };
             extensions.pending_reads.retain(|other| *other != read);
@@ -103,17 +107,20 @@ impl Server {
         if extensions.pending_reads.is_empty() {
             return;
         }
+
         let confirmed = self.quorum_acked_stamp(cx);
         let applied = self.last_applied;
         let ready = |read: &PendingRead| {
             read.barrier.is_some_and(|(index, stamp)| confirmed > stamp && applied >= index)
         };
+
         let answered: Vec<PendingRead> =
             extensions.pending_reads.iter().filter(|it| ready(it)).copied().collect();
         if answered.is_empty() {
             return;
         }
         let Role::Leader { extensions, .. } = &mut self.role else { return };
+
         extensions.pending_reads.retain(|read| !ready(read));
         for read in answered {
             fire!(cx, AnswerRead, request = read.request);

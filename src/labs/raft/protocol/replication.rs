@@ -67,6 +67,7 @@ impl Server {
         self.begin_round(cx);
         let mut behind = ServerSet::default();
         let Role::Leader { followers, extensions } = &mut self.role else { return };
+
         for follower in followers {
             if needs_snapshot(follower, &self.disk) {
                 behind.insert(follower.id);
@@ -74,6 +75,7 @@ impl Server {
                 send_append(follower, extensions, &self.disk, self.commit_index, cx);
             }
         }
+
         for follower in behind.iter() {
             self.send_snapshot_chunk(follower, cx);
         }
@@ -110,6 +112,7 @@ impl Server {
                 if progress.next_index > self.disk.log.compacted_index() {
                     progress.outgoing_snapshot = None;
                 }
+
                 fire!(cx, AdvanceMatch, from, index);
                 self.send_unsent_entries(from, cx);
                 self.advance_commit(index, cx);
@@ -188,9 +191,11 @@ impl Server {
         if progress.last_sent.max(progress.match_index) >= last {
             return;
         }
+
         let next = progress.next_index;
         fire!(cx, SendEntries::Missing, to, entries = EntryRange(next, last));
         send_append(progress, extensions, &self.disk, self.commit_index, cx);
+
         // With pipelining, send as many messages as the window allows.
         while is_pipelining(progress, cx)
             && progress.next_index <= last

@@ -60,11 +60,13 @@ impl Server {
         if !config.snapshots || self.last_applied.0 < due {
             return;
         }
+
         let index = self.last_applied;
         let log = &self.disk.log;
         let (Some(term), Some(fingerprint)) = (log.term(index), log.fingerprint(index)) else {
             return;
         };
+
         let last_included = Position { index, term };
         let items = self.store.snapshot_items();
         seeded_bug!(
@@ -72,6 +74,7 @@ impl Server {
             Flaw::SnapshotWithoutSessions,
             items = items.into_iter().filter(|item| !item.is_session()).collect()
         );
+
         let from = log.compacted_index().next();
         let count = items.len();
         let members = self.members_at(index);
@@ -98,8 +101,10 @@ impl Server {
     pub(crate) fn send_snapshot_chunk(&mut self, to: NodeId, cx: &mut Cx<'_, Node>) {
         let term = self.disk.term;
         let Role::Leader { followers, extensions } = &mut self.role else { return };
+
         let follower = followers.iter_mut().find(|follower| follower.id == to);
         let (Some(follower), Some(newest)) = (follower, &self.disk.snapshot) else { return };
+
         // Finish sending the current snapshot even if a newer one exists. Otherwise the follower might never receive a
         // complete snapshot.
         let begun = || OutgoingSnapshot { snapshot: Rc::clone(newest), acked_items: 0 };
@@ -112,6 +117,7 @@ impl Server {
             items.take(cx.config().chunk_items as usize).copied().collect();
         let last = snapshot.last_included;
         let total = snapshot.items.len() as u32;
+
         fire!(cx, SendChunk, to, last, sent = offset + data.len() as u32, total);
         let Snapshot { fingerprint, members, .. } = **snapshot;
         let chunk = InstallSnapshot {
@@ -124,6 +130,7 @@ impl Server {
             data,
             stamp,
         };
+
         cx.send(to, Msg::InstallSnapshot(chunk));
     }
 
@@ -137,15 +144,18 @@ impl Server {
         if reply.term == term {
             self.record_reply(from, reply.stamp, cx);
         }
+
         let role = self.role.name();
         let Role::Leader { followers, .. } = &mut self.role else {
             return fire!(cx, IgnoreReply::NotLeader, role, term);
         };
+
         let follower = followers.iter_mut().find(|follower| follower.id == from);
         let follower = if reply.term == term { follower } else { None };
         let Some(follower) = follower else {
             return fire!(cx, IgnoreReply::OldTerm, term = reply.term);
         };
+
         let known = follower
             .outgoing_snapshot
             .as_ref()
@@ -160,6 +170,7 @@ impl Server {
                     follower.last_sent = follower.match_index;
                     follower.outgoing_snapshot = None;
                 }
+
                 follower.last_sent = follower.last_sent.max(follower.match_index);
                 fire!(cx, SnapshotArrived, from, matched = follower.match_index);
                 self.send_unsent_entries(from, cx);
@@ -229,6 +240,7 @@ impl Server {
             fire!(cx, SnapshotKnown, last = last_included, commit = self.commit_index);
             return SnapshotProgress::All;
         }
+
         // "Create new snapshot file if first chunk (offset is 0)", unless this snapshot or a newer one is already
         // being received. Compare terms before indexes, because a later leader's snapshot may end at a lower index
         // than an earlier leader's.
@@ -241,6 +253,7 @@ impl Server {
             self.incoming_snapshot =
                 Some(IncomingSnapshot { term, last_included, items: Vec::new(), total_items });
         }
+
         let Some(incoming) = self
             .incoming_snapshot
             .as_mut()
@@ -249,6 +262,7 @@ impl Server {
             fire!(cx, RefuseChunk::NoBeginning, last = last_included);
             return SnapshotProgress::Items(0);
         };
+
         let count = incoming.items.len() as u32;
         let is_next = offset == count;
         seeded_bug!(cx.config(), Flaw::ChunksInAnyOrder, is_next = true);
@@ -256,12 +270,14 @@ impl Server {
             fire!(cx, RefuseChunk::OutOfOrder, count, offset = offset + 1);
             return SnapshotProgress::Items(count);
         }
+
         incoming.items.extend_from_slice(&chunk.data);
         let count = incoming.items.len() as u32;
         fire!(cx, TakeChunk, count, total = total_items, last = last_included);
         if count < total_items {
             return SnapshotProgress::Items(count);
         }
+
         self.install_snapshot(chunk, cx);
         SnapshotProgress::All
     }
@@ -272,6 +288,7 @@ impl Server {
     fn install_snapshot(&mut self, chunk: &InstallSnapshot, cx: &mut Cx<'_, Node>) {
         let InstallSnapshot { last_included, fingerprint, members, .. } = *chunk;
         let Some(IncomingSnapshot { items, .. }) = self.incoming_snapshot.take() else { return };
+
         let keeps = self.disk.log.term(last_included.index) == Some(last_included.term);
         let end = self.disk.log.last_index();
         if keeps {
@@ -281,6 +298,7 @@ impl Server {
             fire!(cx, InstallSnapshot::WholeLog, last = last_included, end);
             self.disk.log = Log::after_snapshot(last_included, fingerprint);
         }
+
         self.disk.snapshot = Some(Rc::new(Snapshot { last_included, fingerprint, members, items }));
         self.restore_from_snapshot(cx.now());
         self.reload_members();

@@ -145,6 +145,7 @@ impl Text for AppendEntries {
         if entries.is_empty() {
             append!(out, "no new entries");
         }
+
         // Show the first three entries and count the rest, to fit on one line.
         for (slot, (index, entry)) in entries.iter().take(3).enumerate() {
             if slot > 0 {
@@ -152,6 +153,7 @@ impl Text for AppendEntries {
             }
             append!(out, index, ":", entry.payload, " (term ", entry.term, ")");
         }
+
         if entries.len() > 3 {
             append!(out, " and ", entries.len() - 3, " more");
         }

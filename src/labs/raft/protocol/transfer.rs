@@ -33,17 +33,21 @@ impl Server {
         if target == cx.me() {
             return fire!(cx, RefuseOrder::AlreadyLeader);
         }
+
         if !self.members.voters.contains(target) {
             return fire!(cx, RefuseOrder::TargetHasNoVote, target);
         }
+
         // Refuse during a membership change. The leader may still append a configuration entry that the target never
         // gets, and servers with that entry would not vote for the target.
         if self.is_changing_membership() {
             return fire!(cx, RefuseOrder::DuringChange);
         }
+
         let deadline = cx.now() + cx.config().election_max;
         fire!(cx, StartTransfer, target, deadline);
         let Role::Leader { extensions, .. } = &mut self.role else { return };
+
         extensions.transfer = Some(Transfer { target, deadline, timeout_now_sent: false });
         self.advance_transfer(cx);
     }
@@ -56,10 +60,12 @@ impl Server {
         let Some(Transfer { target, timeout_now_sent: false, .. }) = extensions.transfer else {
             return;
         };
+
         let follower = followers.iter().find(|follower| follower.id == target);
         if follower.is_none_or(|follower| follower.match_index < last) {
             return;
         }
+
         // From now on the target may be elected at any time. So this leader cannot use a lease for the rest of its
         // term, even if the transfer is aborted.
         extensions.gave_up_lease = true;
@@ -67,6 +73,7 @@ impl Server {
         if let Some(transfer) = &mut extensions.transfer {
             transfer.timeout_now_sent = true;
         }
+
         fire!(cx, SendTimeoutNow, target, last);
         cx.send(target, Msg::TimeoutNow(term));
     }
@@ -106,6 +113,7 @@ impl Server {
                 fire!(cx, IgnoreTimeoutNow::NoVote)
             };
         }
+
         fire!(cx, TakeOver, from, term);
         self.start_election(ElectionCause::Transfer(from), cx);
     }

@@ -54,6 +54,7 @@ impl Server {
             let term = self.disk.term;
             return fire!(cx, RefuseOrder::NotLeader, role, term);
         }
+
         match admin_command {
             AdminCommand::Transfer(target) => self.on_transfer_command(target, cx),
             AdminCommand::Add(_)
@@ -124,6 +125,7 @@ mod tests {
             };
             assert_eq!(admin_command.to_string(), text);
         }
+
         assert!("transfer c1".parse::<UserCommand>().unwrap_err().contains("not a server"));
         for text in ["add n32", "voters", "voters n1 c1", "voters n1 n32", "remove n1 n2"] {
             assert!(text.parse::<UserCommand>().is_err(), "{text}");

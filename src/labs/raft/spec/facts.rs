@@ -20,6 +20,7 @@ impl RaftSpec {
             let servers = running().filter(|it| named.contains(&it.id) && test(it));
             Fact::Nodes(servers.map(|it| it.id).collect())
         };
+
         Some(match (name, named) {
             ("latest-leader", []) => self.latest_leader().into(),
             ("highest-term", []) => self.servers.iter().map(|it| it.term.0).max()?.into(),
@@ -55,6 +56,7 @@ impl RaftSpec {
         else {
             return false;
         };
+
         for (flight, message) in world.flights() {
             let arrives = flight.to == candidate.id && flight.fate == DeliveryOutcome::Travelling;
             if let Msg::RequestVoteReply(reply) = message
@@ -65,6 +67,7 @@ impl RaftSpec {
                 votes.insert(flight.from);
             }
         }
+
         let is_undecided = |it: &&ObservedServer| {
             let has_no_vote = server(it.id).is_some_and(|it| it.disk.voted_for.is_none());
             is_up(world, it.id) && (it.term < candidate.term || has_no_vote)

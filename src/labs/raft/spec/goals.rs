@@ -72,6 +72,7 @@ pub(crate) fn resolve_selector(
     let first = |found: Option<(NodeId, &Server)>| found.map(|(id, _)| id);
     let follower = |(_, server): &(NodeId, &Server)| server.role == Role::Follower;
     let candidate = |(_, server): &(NodeId, &Server)| matches!(server.role, Role::Candidate { .. });
+
     match selector {
         "leader" => spec.leader(),
         "old-leader" => {

@@ -38,13 +38,16 @@ impl RaftSpec {
                 });
             }
         }
+
         let number = client.pending.map(|request| request.number.to_bits());
         if number == seen.pending_op.map(|(op, _, _)| op.number) {
             return verdict;
         }
+
         if let Some((op, key, _)) = seen.pending_op.take() {
             self.history.abandon(op, key);
         }
+
         if let Some(request) = client.pending {
             let op = OpId { client: id, number: request.number.to_bits() };
             let (key, act) = match request.command {
@@ -64,11 +67,13 @@ impl RaftSpec {
         if world.node(id).is_none() {
             log.withdraw_all(client);
         }
+
         let outcome = if self.last_reply_violated_linearizability {
             Outcome::Wrong
         } else {
             Outcome::Correct
         };
+
         for rule in world.fired() {
             match rule {
                 Rule::ClientAnswered => log.answer(client as u64, outcome),
@@ -123,6 +128,7 @@ fn violation_rows(all: &[&Operation<Register>]) -> Vec<Vec<Value>> {
         let before = it.answered.is_some_and(|(_, ended)| ended <= read.begun);
         (before, matches!(it.act, RegisterOp::Put(_)))
     });
+
     let missed = missed.unwrap_or(read);
     let shown = |it: &&&Operation<Register>| match it.act {
         RegisterOp::Put(_) => {
@@ -132,6 +138,7 @@ fn violation_rows(all: &[&Operation<Register>]) -> Vec<Vec<Value>> {
             [read.op, missed.op, first.unwrap_or(read).op].contains(&it.op)
         }
     };
+
     let row = |it: &&Operation<Register>| -> Vec<Value> {
         let (answer, ended) = it.answered.map_or((Value::None, Value::None), |(answer, ended)| {
             (answer.to_string().into(), ended.to_string().into())
@@ -179,6 +186,7 @@ mod tests {
                 Respond(answer) => broken = store.respond(op, 'x', *answer).is_err(),
             }
         }
+
         assert!(broken, "the last answer violates linearizability");
         let all: Vec<_> = store.operations(&'x').collect();
         let words = |row: &Vec<Value>| format!("{} {} {}", row[0], row[1], row[2]);
@@ -203,6 +211,7 @@ mod tests {
                 (client, Respond(history::Answer::Value(Some(value)))),
             ]
         };
+
         let events = one.into_iter().chain(two).chain(read(3, 2)).chain(read(4, 1));
         let rows = violation_lines(&events.collect::<Vec<_>>());
         assert_eq!(rows, ["c2 put 2 none", "c1 put 1 done", "c3 get 2", "c4 get 1"]);
@@ -222,6 +231,7 @@ mod tests {
             (4, Invoke(RegisterOp::Get)),
             (4, gets_one()),
         ]);
+
         assert_eq!(rows, ["c1 put 1 none", "c2 get 1", "c3 put 2 done", "c4 get 1"]);
     }
 

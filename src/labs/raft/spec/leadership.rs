@@ -28,6 +28,7 @@ impl RaftSpec {
         let follows = |seen: &&ObservedServer| {
             up(seen) && leader.is_some_and(|l| seen.leader == Some(l.id) && seen.term == l.term)
         };
+
         let followers: ServerSet =
             self.servers.iter().filter(follows).map(|seen| seen.id).collect();
         let leadership = Leadership {
@@ -36,6 +37,7 @@ impl RaftSpec {
             has_quorum: leader.is_some_and(|leader| leader.members.is_quorum(followers)),
             ..self.leadership
         };
+
         let now = world.now();
         self.leadership = match (leadership.has_quorum, leadership.leaderless_since) {
             (true, Some(since)) => Leadership {
@@ -66,6 +68,7 @@ impl RaftSpec {
             Some(Condition::Paused) => return format!("{id} is paused"),
             Some(Condition::Up) | None => {}
         }
+
         let seen = &self.servers[node_index(id)];
         match seen.role {
             RoleKind::Leader => format!("{id} leads term {}", seen.term),

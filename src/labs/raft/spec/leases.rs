@@ -16,6 +16,7 @@ impl RaftSpec {
         if world.config().reads != Reads::Lease {
             return Ok(());
         }
+
         let seen = &mut self.servers[node_index(id)];
         let has_read = server.lease_read_count > seen.lease_read_count;
         seen.lease_read_count = server.lease_read_count;
@@ -29,9 +30,11 @@ impl RaftSpec {
                 ),
             );
         }
+
         if !holds_lease(id, server, world) {
             return Ok(());
         }
+
         let others = world.living().filter(|(other, _)| *other != id);
         let holders = others.filter_map(|(other, part)| Some((other, part.server()?)));
         match holders.into_iter().find(|(other, server)| holds_lease(*other, server, world)) {

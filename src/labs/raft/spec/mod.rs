@@ -159,6 +159,7 @@ impl Spec<Node> for RaftSpec {
             campaigned_at: None,
             last_discard: None,
         };
+
         RaftSpec {
             servers: ids.all('n').iter().map(seen).collect(),
             clients: vec![ObservedClient::default(); ids.all('c').len()],
@@ -193,6 +194,7 @@ impl Spec<Node> for RaftSpec {
             2 => return Some(phrase!("split brain: two servers believe they are leader")),
             _ => return Some(phrase!("split brain: several servers believe they are leader")),
         }
+
         let unled = (!self.leadership.has_quorum).then(|| match self.leadership.leader {
             Some(_) => phrase!("too few follow the leader"),
             None => phrase!("no leader with a majority"),
@@ -253,12 +255,14 @@ impl Spec<Node> for RaftSpec {
             Some(Node::JobClient(job_client)) => Some(job_client.leader()),
             Some(Node::Storage(_)) | None => return Vec::new(),
         };
+
         let truth = self.leadership.leader;
         let note = match (believes, truth) {
             (None, None) => "nobody leads".into(),
             (None, Some(leader)) => format!("{leader} leads"),
             (Some(leader), _) => self.describe_server(leader, world),
         };
+
         vec![Belief {
             about: "leader",
             believes: believes.into(),
@@ -278,19 +282,23 @@ impl Spec<Node> for RaftSpec {
         let now = since.map_or(Span::ZERO, |since| world.now().since(since));
         let mut metrics = self.job_monitor.metrics(world);
         let has_job = !metrics.is_empty();
+
         // At most four metrics are shown. If the job contributes three of them, the election count is omitted;
         // elections still appear in the log.
         if metrics.len() < 3 {
             metrics.push(metric(msg!("elections"), msg!("elections"), self.election_count));
         }
+
         metrics.push(metric(
             msg!("time without leader"),
             "µs",
             (self.leadership.leaderless_total + now).us(),
         ));
+
         if has_job {
             return metrics;
         }
+
         metrics.extend([
             metric(msg!("requests answered"), msg!("requests"), self.requests_answered),
             metric(msg!("messages"), msg!("messages"), world.messages_sent()),
@@ -347,6 +355,7 @@ impl RaftSpec {
         self.history.now = world.now();
         let last = world.last();
         let Some(id) = last.node else { return Ok(()) };
+
         match last.happening {
             StepKind::Undelivered | StepKind::Held => Ok(()),
             StepKind::Disturbed => self.check_after_fault(id, world),
@@ -434,6 +443,7 @@ impl RaftSpec {
             self.update_leadership(world);
             return self.check_committed_on_majority(world);
         }
+
         if id.letter() == 'c'
             && world.node(id).is_none()
             && let Some((op, key, _)) = self.clients[node_index(id)].pending_op.take()

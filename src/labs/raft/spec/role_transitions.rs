@@ -54,9 +54,11 @@ pub(crate) fn check_transition(
         (Follower | PreCandidate | Candidate, Leader) => next_term && extras.is_sole_voter,
         (Leader, Candidate | PreCandidate) => false,
     };
+
     if legal {
         return Ok(());
     }
+
     let why =
         // Translators: each state is like "candidate in term 2".
         tr!("{id} went from {before} to {after}", before = from.describe(), after = to.describe());
@@ -96,6 +98,7 @@ mod tests {
             role: standing,
             leader: leader.map(NodeId::server),
         };
+
         check_transition(
             NodeId::server(1),
             state(from, None),

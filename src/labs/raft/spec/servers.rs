@@ -31,13 +31,16 @@ impl RaftSpec {
         let same_progress =
             seen.commit_index == server.commit_index && seen.last_applied == server.last_applied;
         let leases = self.check_leases(id, server, world);
+
         let started = world.last().happening == StepKind::Start;
         if same_role_state && same_log && same_progress && !started {
             return leases;
         }
+
         if world.last().happening == StepKind::Asked && !same_log {
             self.record_direct_write(id, server);
         }
+
         // Run every check, so that each check sees every change, but report only the first violation.
         let mut verdict = leases;
         if !same_role_state || started {
@@ -47,6 +50,7 @@ impl RaftSpec {
             verdict = verdict.and(self.check_log(id, server, role, world));
             verdict = verdict.and(self.check_quorum_overlap(id, server, role));
         }
+
         if !same_progress {
             verdict = verdict.and(check_commit_in_own_term(
                 id,
@@ -55,12 +59,14 @@ impl RaftSpec {
             ));
             verdict = verdict.and(self.check_commit_progress(id, server, world));
         }
+
         let elected = role == RoleKind::Leader
             && (self.servers[node_index(id)].role, self.servers[node_index(id)].term)
                 != (RoleKind::Leader, server.term());
         if elected {
             verdict = verdict.and(self.check_new_leader(id, server));
         }
+
         if !same_role_state && !started {
             let ObservedServer { term, role: was, leader, .. } = self.servers[node_index(id)];
             let from = RoleState { term, role: was, leader };
@@ -75,12 +81,14 @@ impl RaftSpec {
                 ExtraTransitions { is_sole_voter, may_step_down },
             ));
         }
+
         if server.log().compacted_index() > self.servers[node_index(id)].log.compacted_index() {
             verdict = verdict.and(self.check_snapshot(id, server));
         }
         if !same_log && !started {
             self.record_discard(id, server, world);
         }
+
         self.record_election(id, server, role, world);
         self.record_server_state(id, server, role, same_log);
         if !same_role_state || started {
@@ -115,6 +123,7 @@ impl RaftSpec {
         if role != RoleKind::Candidate || server.term() <= seen.term {
             return;
         }
+
         self.election_count += 1;
         let now = world.now();
         let shortest = world.config().election_timeout_range().start;
@@ -132,6 +141,7 @@ impl RaftSpec {
         seen.commit_index = server.commit_index;
         seen.last_applied = server.last_applied;
         seen.members = server.members;
+
         if !same_log {
             seen.log = server.log().clone();
         }
@@ -161,6 +171,7 @@ impl RaftSpec {
             }
             return Ok(());
         }
+
         self.leaders_by_term.insert(slot, (term, id));
         let up_to = self.commit_index_before_term(term);
         self.check_leader_completeness(id, server.log(), term, up_to)
@@ -176,6 +187,7 @@ impl RaftSpec {
         if log.agrees_up_to(&self.committed_log, up_to) {
             return Ok(());
         }
+
         let lacks = self.first_difference_from_committed(log, up_to);
         let entry = self.committed_log.get(lacks);
         let what = entry.map_or(String::new(), |entry| format!(" ({})", entry.payload));
@@ -209,6 +221,7 @@ impl RaftSpec {
         if log.starts_with(&seen.log) {
             return self.check_log_matching(id, log, seen.log.last_index().next());
         }
+
         let lost = first_difference(log, &seen.log, seen.log.last_index());
         let leads = |role| role == RoleKind::Leader;
         let append_only = if leads(seen.role) && leads(role) && seen.term == server.term() {
@@ -217,12 +230,14 @@ impl RaftSpec {
         } else {
             Ok(())
         };
+
         let applied = if lost <= seen.last_applied {
             let why = tr!("{id} changed entry {lost}, which it had applied");
             violation(APPLIED_IS_IMMUTABLE, why)
         } else {
             Ok(())
         };
+
         append_only
             .and(applied)
             .and(self.check_committed_on_majority(world))
@@ -235,10 +250,12 @@ impl RaftSpec {
         if role != RoleKind::Leader || now == self.servers[node_index(id)].members {
             return Ok(());
         }
+
         let before = server.members_at(server.members_index.prev());
         if now.quorums_overlap(before) {
             return Ok(());
         }
+
         let why = tr!(
             "{id} changes the cluster from {before} to {now}, and both could decide separately"
         );
@@ -253,9 +270,11 @@ impl RaftSpec {
             if at < first || log.fingerprint(at) == other.log.fingerprint(at) {
                 continue;
             }
+
             while at >= first && log.term(at) != other.log.term(at) {
                 at = at.prev();
             }
+
             if at >= first && log.fingerprint(at) != other.log.fingerprint(at) {
                 let differs = first_difference(log, &other.log, at);
                 let at_term = log.term(at).unwrap_or_default();
@@ -286,6 +305,7 @@ impl RaftSpec {
             );
             return violation(MONOTONIC_TERM_AND_COMMIT, why);
         }
+
         let known = server.last_applied.min(self.committed_log.last_index());
         // A single step may both commit and compact entries, so include the compacted entries in the comparison.
         let log = server.log().uncompacted();
@@ -300,9 +320,11 @@ impl RaftSpec {
                 tr!("{id} applied {mine} as entry {differs}, where {theirs} was applied before"),
             );
         }
+
         if server.last_applied > self.committed_log.last_index() {
             self.record_committed(server);
             self.check_later_leaders(server.term())?;
+
             // The majority that committed the entries may belong to the configuration before this step, or to a
             // configuration that the server has just appended.
             let before = std::mem::replace(
@@ -315,6 +337,7 @@ impl RaftSpec {
                     .inspect_err(|_| self.committing_members = before)?;
             }
         }
+
         self.check_exactly_once(id, server)
     }
 
@@ -331,6 +354,7 @@ impl RaftSpec {
             }
             apply_payload_once(entry.payload, &mut self.reference_store);
         }
+
         let up_to = self.committed_log.last_index();
         let mut term = server.term();
         if let Some(&(last, _)) = self.commit_index_by_term.last()
@@ -339,6 +363,7 @@ impl RaftSpec {
             term = last;
             self.commit_index_by_term.pop();
         }
+
         self.commit_index_by_term.push((term, up_to));
     }
 
@@ -361,10 +386,12 @@ impl RaftSpec {
                 disk.log.compacted_index() > up_to || disk.log.fingerprint(up_to) == committed
             })
         };
+
         let holders: ServerSet = self.servers.iter().filter(holds).map(|seen| seen.id).collect();
         if self.committing_members.is_quorum(holders) {
             return Ok(());
         }
+
         let cluster = self.committing_members;
         violation(
             COMMITTED_ON_MAJORITY,
@@ -381,6 +408,7 @@ impl RaftSpec {
         if server.last_applied != self.committed_log.last_index() || has == should {
             return Ok(());
         }
+
         violation(
             EXACTLY_ONCE,
             trn!(

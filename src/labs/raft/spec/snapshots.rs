@@ -16,6 +16,7 @@ impl RaftSpec {
             let why = tr!("{id}'s snapshot up to entry {index} differs from the committed entries");
             return violation(SNAPSHOT_IS_PREFIX, why);
         }
+
         self.replay_committed_up_to(index);
         let (_, store, members) = &self.replay_cache;
         if Store::from_snapshot_items(&snapshot.items) == *store
@@ -23,6 +24,7 @@ impl RaftSpec {
         {
             return Ok(());
         }
+
         let why = tr!("{id}'s snapshot up to entry {index} is not the state after that entry");
         violation(SNAPSHOT_IS_PREFIX, why)
     }
@@ -32,6 +34,7 @@ impl RaftSpec {
         if self.replay_cache.0 > index {
             self.replay_cache = Default::default();
         }
+
         let (mut at, mut store, mut members) = std::mem::take(&mut self.replay_cache);
         while at < index {
             at = at.next();
@@ -42,6 +45,7 @@ impl RaftSpec {
                 apply_payload_once(entry.payload, &mut store);
             }
         }
+
         self.replay_cache = (at, store, members);
     }
 }

@@ -70,6 +70,7 @@ fn raft_catches_up_after_each_of_several_outages() {
             };
             advance(&mut attacked, 400);
             change_membership(&mut attacked, &mut random_below);
+
             let time = Span::from_ms(100 + random_below(900));
             let plan = Attack { time, pace: Span::from_ms(40), wipe: false };
             attacked.again(&setup, 8 * seed + outage, plan);
@@ -92,6 +93,7 @@ fn change_membership(attacked: &mut AttackResult, random_below: &mut dyn FnMut(u
     let outside = nodes.iter().find(|node| node.standing == Some(Standing::Outside));
     let asleep = outside.map_or_else(|| server_at_index(random_below(servers)), |node| node.id);
     attacked.act(Input::Pause(asleep));
+
     let mut order = format!("add {asleep}");
     for _ in 0..random_below(6) {
         let Some(leader) = attacked.run.find("leader") else { break };
@@ -100,6 +102,7 @@ fn change_membership(attacked: &mut AttackResult, random_below: &mut dyn FnMut(u
         let what = ["add", "learn", "remove", "remove"][random_below(4) as usize];
         order = format!("{what} {}", server_at_index(random_below(servers)));
     }
+
     attacked.act(Input::Resume(asleep));
 }
 
@@ -111,12 +114,14 @@ fn drop_follower_replies(attacked: &mut AttackResult, random_below: &mut dyn FnM
     else {
         return;
     };
+
     attacked.act(Input::Cut(follower, leader));
     for value in 0..random_below(8) {
         let key = ["a", "b", "c", "d", "e", "f"][random_below(6) as usize];
         attacked.act(Input::Command(leader, format!("put {key} {value}")));
         advance(attacked, 10 + random_below(20));
     }
+
     if random_below(2) == 0 {
         attacked.act(Input::Crash(leader));
     }
@@ -133,10 +138,12 @@ fn assert_idle_cluster_catches_up(
     for down in random_minority(setup, random_below) {
         attacked.act(Input::Crash(down));
     }
+
     let nodes = attacked.run.scene().nodes;
     for user in nodes.iter().filter(|node| node.id.letter() != 'n') {
         attacked.act(Input::Crash(user.id));
     }
+
     for _ in 0..100 {
         advance(attacked, 200);
         let run = &attacked.run;
@@ -148,6 +155,7 @@ fn assert_idle_cluster_catches_up(
             return;
         }
     }
+
     panic!("not `all-committed`:\n{}", script(setup, &attacked.acts, attacked.run.now()));
 }
 
@@ -174,10 +182,12 @@ fn a_lost_disk_never_causes_a_panic() {
             attack(&setup, seed, plan).expect("the setup is valid");
         lost += acts.iter().filter(|act| matches!(act.input, Input::Wipe(_))).count() as u64;
         heal_everything(&mut *run, &setup);
+
         let end = run.now() + Span::from_secs(4);
         while run.next_at().is_some_and(|next| next <= end) {
             run.skip();
         }
     }
+
     assert!(lost > seed_count() / 4, "only {lost} disks were lost");
 }

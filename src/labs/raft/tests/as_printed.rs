@@ -56,6 +56,7 @@ fn every_flaw_triggers_the_expected_rule_and_property_violation() {
         assert_eq!(witness.flaw, flaw);
         let cite = &book.get(rule).unwrap().cite;
         assert!(cite.starts_with(&format!("course, {flaw};")), "{rule} is cited as {cite}");
+
         let (outcome, fired) = run_witness(witness, "as-printed");
         assert!(outcome.problems.is_empty(), "{flaw}: {:?}", outcome.problems);
         let breaks = if is_invariant(witness.breaks) {
@@ -98,6 +99,7 @@ fn as_printed_servers_keep_running_under_attack() {
         let mut setup = Setup::new(raft_lab(), seed);
         let acts = attack(&setup, seed, adversary).unwrap().acts;
         setup.set_variant("as-printed").unwrap();
+
         let mut run = setup.start().unwrap();
         for TimedInput { at, input } in acts {
             while run.next_at().is_some_and(|due| due <= at) {
@@ -107,6 +109,7 @@ fn as_printed_servers_keep_running_under_attack() {
             // An action may be invalid in this run, in which case it has no effect.
             let _ = run.apply(&input);
         }
+
         let before = run.next_step();
         heal_everything(&mut *run, &setup);
         let end = run.now() + Span::from_secs(2);

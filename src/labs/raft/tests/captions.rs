@@ -11,6 +11,7 @@ fn a_client_is_shown_in_trouble_exactly_while_it_counts_as_failing() {
     faultline_kit::run_until(&mut *run, Time::ZERO + Span::from_secs(1));
     let leader = run.find("leader").unwrap();
     run.apply(&Input::Crash(leader)).unwrap();
+
     let mut has_failed = false;
     while run.now() < Time::ZERO + Span::from_secs(3) && run.skip() {
         let scene = run.scene();

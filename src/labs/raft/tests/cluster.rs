@@ -29,6 +29,7 @@ fn taking_a_snapshot_compacts_the_covered_log_entries() {
     let (step, because) = played.first_firing("n1", "take_snapshot");
     assert_eq!(because, "3 items of state replace entries 1 to 3");
     assert!(step.saved);
+
     let node = played.scene.nodes.iter().find(|it| it.id.to_string() == "n1").unwrap();
     let first = node.panels.iter().find_map(|panel| match panel {
         Panel::Log { first, .. } => Some(*first),
@@ -70,9 +71,11 @@ fn follower_missing_compacted_entries_receives_a_chunked_snapshot() {
     );
     let (chunk, _) = played.first_firing("n1", "send_chunk");
     assert_eq!(recipients(chunk, "InstallSnapshot"), ["n3"]);
+
     let taken: Vec<&str> = played.firings("n3", "take_chunk").into_iter().map(|it| it.1).collect();
     assert_eq!(taken[0], "1 of 3 items have arrived for the snapshot up to 3 of term 1");
     assert_eq!(taken.len(), 3);
+
     let (_, because) = played.first_firing("n3", "install_snapshot");
     assert!(because.contains("the whole log, which ended with entry 1"), "{because}");
     let (arrived, because) = played.first_firing("n1", "snapshot_arrived");
@@ -116,6 +119,7 @@ fn a_chunk_from_a_stale_leader_is_rejected() {
              +2s expect leader n2"
         ),
     );
+
     let (step, because) = played.first_firing("n3", "refuse_append_stale_term");
     assert_eq!(because, "n1 is in term 1, but the current term is 2");
     assert_eq!(
@@ -135,6 +139,7 @@ fn installing_a_snapshot_retains_later_log_entries() {
         "cut n3 n1; +0ms command n1 put a 1; +0ms command n1 put b 2; +0ms command n1 put c 3; \
          +100ms heal all; +1s expect all-committed",
     );
+
     let (installed, because) = played.first_firing("n3", "install_snapshot");
     assert_eq!(because, "it replaces the entries up to 3 of term 1; later ones stay");
     assert!(installed.changes.iter().all(|change| change.field != "last index"));
@@ -154,6 +159,7 @@ fn already_installed_snapshot_is_ignored() {
                   every sent InstallSnapshot n1 n3: duplicate it; +2s expect all-committed"
         ),
     );
+
     let applied = played.firings("n3", "install_snapshot")[0].0.index;
     let known = played.firings("n3", "snapshot_known");
     assert!(known.iter().all(|(step, _)| step.index > applied && step.changes.is_empty()));
@@ -196,6 +202,7 @@ fn snapshot_from_a_new_leader_replaces_a_partially_received_snapshot() {
          +30ms command n1 put d 4; +0ms command n1 put e 5; +25ms cut n1 n2; +0ms restart n3; \
          when sent InstallSnapshotReply n3 n1: crash n1; +0ms fire n2 election; +2s expect all-committed",
     );
+
     let taken = played.firings("n3", "take_chunk");
     let of: Vec<&str> = taken.iter().map(|(_, why)| why.split(" up to ").nth(1).unwrap()).collect();
     assert_eq!((of[0], of[1]), ("6 of term 1", "3 of term 1"), "{taken:#?}");
@@ -247,6 +254,7 @@ fn truncating_a_configuration_entry_restores_the_previous_configuration() {
         "partition n1 | n2 n3; +0ms command n1 remove n3; when not leader n1: heal all; \
          +1s expect all-committed",
     );
+
     assert_eq!(
         played.first_firing("n1", "append_members").1,
         "the cluster is n1, n2 from now on (entry 2)"
@@ -257,6 +265,7 @@ fn truncating_a_configuration_entry_restores_the_previous_configuration() {
             .1
             .starts_with("the leader does not have entry 2")
     );
+
     assert_eq!(configuration_in_log(&played, 1), "n1, n2, n3");
 }
 
@@ -271,6 +280,7 @@ fn a_snapshot_includes_the_configuration() {
         "crash n3; +0ms command n1 learn n4; +50ms command n1 put a 1; +50ms restart n3; \
          +1s expect all-committed",
     );
+
     let (_, because) = played.first_firing("n3", "install_snapshot");
     assert!(because.contains("the whole log, which ended with entry 1"), "{because}");
     assert_eq!(configuration_in_log(&played, 3), "n1, n2, n3, learning: n4");
@@ -299,6 +309,7 @@ fn a_slow_new_server_gets_another_catch_up_round() {
         "link n1 n4 latency=170ms; +0ms command n1 add n4; +100ms command n1 put x 1; \
          +240ms command n1 put x 2; +60ms link n1 n4 latency=5ms; +1s expect leader n1",
     );
+
     let (slow, because) = played.first_firing("n1", "catch_up_round");
     assert!(because.starts_with("round 1 took "), "{because}");
     let (quick, because) = played.first_firing("n1", "caught_up");
@@ -427,9 +438,11 @@ fn joint_configuration_display_distinguishes_old_and_new_voters() {
         "command n1 learn n4; +100ms command n1 learn n5; +200ms partition n1 n4 n5 | n2 n3; \
          +0ms command n1 voters n1 n4 n5; +100ms stop",
     );
+
     let card = |node| NodeCard::new(&played.scene, node);
     let halves: Vec<_> = played.scene.nodes.iter().map(|node| card(node).half.unwrap()).collect();
     assert_eq!(halves, ["both", "old", "old", "new", "new"]);
+
     let panel = played.scene.panels.iter().find(|panel| panel.title() == "majority").unwrap();
     let rows: Vec<String> = panel.table().rows.iter().map(|row| format_row(row)).collect();
     assert_eq!(rows, ["old | n1, n2, n3 | 2 of 3 | n1", "new | n1, n4, n5 | 2 of 3 | n1, n4, n5"]);
@@ -452,6 +465,7 @@ fn node_labels_show_membership_status() {
     assert_eq!(labels(1), ("leader".into(), "Node 1, leader, term 1, votes, up".into()));
     assert_eq!(labels(4), ("learner".into(), "Node 4, follower, term 1, learns, up".into()));
     assert_eq!(labels(5), ("outside".into(), "Node 5, follower, term 0, outside, up".into()));
+
     let fixed = play_script("lab raft seed=1 nodes=3 clients=0\n", "50ms stop");
     assert!(
         fixed.scene.nodes.iter().all(|node| node.standing.is_none()),
@@ -469,6 +483,7 @@ fn removed_leader_steps_down_once_the_removal_is_committed() {
     );
     let (asked, _) = played.first_firing("n1", "append_members");
     let (gone, because) = played.first_firing("n1", "step_down_removed");
+
     assert!(
         asked.index < gone.index && because.contains("no longer in the cluster (n2, n3)"),
         "{because}"
@@ -536,6 +551,7 @@ fn cluster_of_25_voters_makes_progress_with_12_crashed() {
         "lab raft seed=1 nodes=25 clients=2 pipeline=on pre_vote=on\n1s expect agreed\n",
         &format!("{}; +3s expect agreed; +1s expect agreed", crashes.join("; ")),
     );
+
     let committed = played
         .scene
         .nodes
@@ -545,6 +561,7 @@ fn cluster_of_25_voters_makes_progress_with_12_crashed() {
             let field = leader.view.fields.iter().find(|it| it.name == "committed").unwrap();
             field.value.clone()
         });
+
     let committed: Vec<Value> = committed.collect();
     assert!(matches!(committed[..], [Value::Number(index)] if index > 5), "{committed:?}");
 }
@@ -558,6 +575,7 @@ fn cluster_of_25_voters_stays_safe_under_random_faults() {
         let attacked = attack(&setup, seed, plan).unwrap();
         let mut run = attacked.run;
         heal_everything(&mut *run, &setup);
+
         let end = run.now() + Span::from_secs(20);
         run_until(&mut *run, end);
         assert_eq!(run.violations(), [], "{setup}");

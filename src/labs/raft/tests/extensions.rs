@@ -35,6 +35,7 @@ fn a_pre_vote_is_refused_if_the_candidate_log_is_behind() {
         "partition n5 | n1 n2 n3 n4; +0ms command n1 put x 1; +100ms crash n1; +0ms heal n5 n2; \
          +160ms fire n5 election",
     );
+
     let (_, because) = played.first_firing("n2", "refuse_pre_vote_log_behind");
     assert_eq!(
         because,
@@ -77,6 +78,7 @@ fn an_election_starts_once_a_majority_grants_pre_votes() {
         .filter(|step| step.fired.iter().any(|firing| firing.rule == "start_election"))
         .filter(|step| step.index > played.steps_from("crash n1")[0].index)
         .collect();
+
     let rules: Vec<&str> = won[0].fired.iter().map(|firing| firing.rule).collect();
     assert_eq!(rules, ["count_pre_vote", "start_election"]);
     assert!(won[0].fired[0].because.split(", ").count() == 3, "{:?}", won[0].fired);
@@ -205,6 +207,7 @@ fn read_index_waits_for_a_new_heartbeat_round() {
     );
     let (asked, _) = played.first_firing("n1", "read_index");
     assert_eq!(recipients(asked, "Heartbeat"), ["n2", "n3", "n4", "n5"]);
+
     let (answered, _) = played.first_firing("n1", "answer_read");
     let acks = played.steps.iter().filter(|step| {
         step.index > asked.index && step.index <= answered.index && {
@@ -312,6 +315,7 @@ fn assert_shows_non_linearizable_operations(text: &str, read_at: &str) {
         let found = panels.into_iter().find(|it| it.title() == "non-linearizable operations");
         (found, outcome.violations)
     };
+
     assert_eq!(panel(&script), (None, Vec::new()), "nothing to explain");
     script.setup.set_variant("stale-reads").unwrap();
     let (shown, violations) = panel(&script);
@@ -319,11 +323,13 @@ fn assert_shows_non_linearizable_operations(text: &str, read_at: &str) {
     let words = |row: &Vec<Value>| row[..4].iter().map(Value::to_string).collect::<Vec<_>>();
     let shown: Vec<String> = rows.iter().map(|row| words(row).join(" ")).collect();
     let read = format!("c1 get 1 {read_at}");
+
     assert_eq!(shown, ["c1 put 1 done 0.101 s", "c2 put 2 done 0.701 s", read.as_str()]);
     // Each operation ended before the next one started.
     let order = [&rows[0][4], &rows[1][3], &rows[1][4], &rows[2][3]].map(Value::to_string);
     assert!(order.is_sorted(), "{order:?}");
     assert_eq!(violations[0].invariant, "linearizable");
+
     let why =
         "no order of the operations on x explains that c1's get answered 1: it could only answer 2";
     assert!(violations[0].why.starts_with(why), "{}", violations[0].why);
@@ -342,6 +348,7 @@ fn panel_lists_keys_no_longer_checked_for_linearizability() {
         let panel = played.scene.panels.iter().find(|it| it.title().ends_with("no longer checked"));
         panel.map(|panel| panel.table().rows[0][0].to_string())
     };
+
     assert_eq!((reported_key(128), reported_key(129)), (None, Some("x".into())));
 }
 
@@ -358,6 +365,7 @@ fn a_conflict_hint_lets_the_leader_skip_whole_terms() {
         played.first_firing("n3", "follow_hint").1,
         "n1's entry 7 is of term 1: next index 8 → 2"
     );
+
     let entry_by_entry = script
         .replace("conflict_hint=on", "conflict_hint=off")
         .replace("+1s expect all-committed", "+5s expect all-committed");
@@ -416,6 +424,7 @@ fn pipelined_entries_after_a_gap_are_rejected_and_resent() {
              +3s expect all-committed"
         ),
     );
+
     assert!(played.first_firing("n2", "refuse_gap").1.contains("ends with entry 1 of term 1"));
     assert_eq!(
         played.first_firing("n1", "back_up").1,
@@ -435,6 +444,7 @@ fn transfer_target_catches_up_before_receiving_the_timeout_now_message() {
          +0ms command n1 transfer n2; +10ms command n1 put x 2; +300ms expect leader n2",
     );
     assert!(played.first_firing("n1", "hold_during_transfer").0.sent.is_empty());
+
     let (told, because) = played.first_firing("n1", "send_timeout_now");
     assert_eq!(because, "n2's log matches up to entry 2");
     let (took, _) = played.first_firing("n2", "take_over");
@@ -515,6 +525,7 @@ fn invalid_admin_commands_are_refused() {
     );
     let why =
         |node| played.firings(node, "refuse_order").into_iter().map(|it| it.1).collect::<Vec<_>>();
+
     assert_eq!(why("n2"), ["it is follower in term 1, not the leader"]);
     assert_eq!(why("n1"), ["it already leads", "n9 has no vote"]);
     let off = play_script(&five_server_script(""), "command n1 transfer n2");
@@ -534,11 +545,13 @@ fn each_extension_is_exercised_by_a_mutation_witness() {
     let setups: Vec<Setup> =
         witnesses.map(|it| it.script.parse::<Script>().unwrap().setup).collect();
     assert!(setups.len() >= 14, "{}", setups.len());
+
     for extension in
         ["pre_vote", "check_quorum", "transfer", "conflict_hint", "pipeline", "snapshots"]
     {
         assert!(setups.iter().any(|it| it.param(extension) == 1), "{extension} is never broken");
     }
+
     for choice in ["membership", "reads"] {
         for value in 0..3 {
             assert!(setups.iter().any(|it| it.param(choice) == value), "{choice} {value}");

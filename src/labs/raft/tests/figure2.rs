@@ -22,6 +22,7 @@ fn term_vote_and_log_are_saved_before_messages_are_sent() {
         });
         assert!(!promises || step.saved, "{step:#?}");
     }
+
     let (_, because) = played.firings("n2", "begin_as_follower")[1];
     assert_eq!(because, "its disk holds term 1, a vote for n1 and 2 log entries");
 }
@@ -35,11 +36,13 @@ fn acknowledged_state_survives_an_immediate_crash() {
     );
     let (_, because) = vote.firings("n2", "begin_as_follower")[1];
     assert_eq!(because, "its disk holds term 1, a vote for n1 and 0 log entries");
+
     let term = play_script(
         THREE_SERVERS,
         "partition n1 n2 | n3; +0ms command n1 put x 1; +100ms heal all; +0ms fire n3 election; \
          when sent RequestVoteReply n2 n3: crash n2; +0ms restart n2; +0ms stop",
     );
+
     let (_, because) = term.firings("n2", "begin_as_follower")[1];
     assert_eq!(because, "its disk holds term 2, no vote and 2 log entries");
     let entry = play_script(
@@ -106,6 +109,7 @@ fn follower_truncates_the_log_from_the_first_conflicting_entry() {
         "partition n1 | n2 n3; +0ms command n1 put x 1; +0ms command n1 put x 2; \
          +0ms fire n2 election; when leader n2: expect leader n2; +100ms heal all",
     );
+
     let (_, because) = played.first_firing("n1", "truncate_conflict");
     assert_eq!(
         because,
@@ -135,9 +139,11 @@ fn follower_commit_index_never_exceeds_the_last_matching_entry() {
         "partition n1 n2 | n3; +0ms command n1 put x 1; +0ms command n1 put x 2; \
          +100ms command n1 put x 3; +100ms heal all",
     );
+
     let limits = played.firings("n3", "follow_commit").into_iter().map(|(_, because)| because);
     let limited: Vec<&str> = limits.filter(|it| it.contains("committed up to entry 4")).collect();
     assert!(limited[0].ends_with("the logs match up to entry 2"), "{limited:?}");
+
     let commits = played.steps.iter().filter(|step| step.node.is_some_and(|id| id.number() == 3));
     let commits = commits.flat_map(|step| &step.changes).filter(|it| it.field == "committed");
     let commits: Vec<String> = commits.map(|change| change.new.to_string()).collect();
@@ -244,12 +250,14 @@ fn a_higher_term_is_adopted_from_requests_and_from_responses() {
         "partition n3 | n1 n2; +0ms fire n3 election; +0ms fire n3 election; +100ms heal all; \
          +1s expect agreed",
     );
+
     let adopted = played.firings("n1", "adopt_term");
     let by_response = adopted.iter().find(|(step, _)| match &step.cause {
         Cause::Deliver(message) => message.kind == "AppendEntriesReply",
         _ => false,
     });
     let (step, because) = by_response.expect("n3 answers the leader with its higher term");
+
     assert_eq!(*because, "n3 is in term 3, so n1 is no longer leader of term 1");
     assert!(step.changes.iter().any(|it| it.field == "role" && it.new == "follower".into()));
     let by_request = adopted.iter().any(|(step, _)| match &step.cause {
@@ -270,6 +278,7 @@ fn election_timer_resets_on_heartbeats_and_granted_votes_not_denied_votes() {
         "partition n1 n2 | n3; +0ms command n1 put x 1; +100ms heal all; +0ms fire n3 election; \
          +0ms expect leader n1",
     );
+
     let (granted, _) = played.first_firing("n2", "grant_vote");
     let (heard, _) = played.first_firing("n2", "heartbeat_heard");
     let (refused, _) = played.first_firing("n2", "refuse_vote_log_behind");
@@ -300,6 +309,7 @@ fn no_leader_is_elected_while_only_a_minority_is_alive() {
         "crash n1; +0ms crash n3; +0ms crash n4; +3s expect no-leader; +0ms restart n3; \
          +1s expect agreed",
     );
+
     let restart = Input::Restart("n3".parse().unwrap());
     let back = played.steps_from(&restart.to_string())[0].time;
     let elected: Vec<&Step> = played
@@ -371,6 +381,7 @@ fn leader_replies_to_the_client_only_after_applying_the_command() {
         "partition n1 c1 | n2 n3; +0ms command c1 put x 1; +100ms expect not nobody-waits; \
          +0ms heal all; +500ms expect nobody-waits",
     );
+
     let (accepted, _) = played.first_firing("n1", "accept_command");
     assert!(recipients(accepted, "ClientReply").is_empty());
     let (answered, _) = played.first_firing("n1", "answer_client");
@@ -405,6 +416,7 @@ fn a_leader_decrements_next_index_until_the_logs_match() {
          +0ms command n1 put x 3; +0ms fire n2 election; when leader n2: command n2 put x 4; \
          +0ms command n2 put x 5; +100ms fire n3 election; +100ms heal all",
     );
+
     let backs = played.firings("n3", "back_up");
     let why: Vec<&str> = backs.iter().map(|it| it.1).collect();
     let step = |prev| {
@@ -435,6 +447,7 @@ fn an_old_term_entry_is_committed_only_with_a_current_term_entry() {
         "partition n1 n2 | n3; +0ms command n1 put x 1; +20ms crash n1; +0ms heal all; \
          +0ms fire n2 election; +1s expect agreed; +0ms expect leader n2",
     );
+
     let (held, because) = played.first_firing("n2", "hold_old_term");
     assert_eq!(because, "entry 2 is on a majority, but is from term 1, not the current term 2");
     let (committed, _) = played.first_firing("n2", "commit");

@@ -53,6 +53,7 @@ fn the_seven_logs_of_figure_7_are_reproduced() {
     assert_eq!(log_terms(&scene, "n5"), [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7], "(d)");
     assert_eq!(log_terms(&scene, "n6"), [1, 1, 1, 4, 4, 4, 4], "(e)");
     assert_eq!(log_terms(&scene, "n7"), [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3], "(f)");
+
     // The panel shows the logs side by side, as in the figure.
     let logs = scene.panels.iter().find(|panel| panel.title() == "logs").unwrap().table().rows;
     let shown: Vec<String> = logs.iter().map(|row| row[1].to_string()).collect();
@@ -105,6 +106,7 @@ fn every_log_of_figure_7_is_repaired() {
     for node in ["n1", "n2", "n3", "n4", "n5", "n6", "n7"] {
         assert_eq!(log_terms(&scene, node), whole, "{node}");
     }
+
     // The extra entries of (c), (d), (e) and (f) were deleted; (a) and (b) only lacked entries.
     let mut truncated: Vec<String> = steps
         .iter()
@@ -162,6 +164,7 @@ fn committing_old_term_entries_by_replica_count_violates_leader_completeness() {
         committed |= step.fired.iter().any(|it| it.rule == "commit" && it.because == because);
     })
     .unwrap();
+
     assert!(committed && outcome.has_broken("leader-completeness"));
     for node in ["n1", "n2", "n3", "n4", "n5"] {
         assert_eq!(log_terms(&outcome.scene(), node)[..2], [1, 2], "{node}");

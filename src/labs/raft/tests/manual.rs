@@ -55,6 +55,7 @@ fn any_description_is_rejected_or_survives_printing() {
             accepted += 1;
         }
     }
+
     assert!((50..950).contains(&accepted), "{accepted}");
 }
 
@@ -93,17 +94,21 @@ fn back_step_undo_and_edits_work_by_move() {
     make_move(&mut session, "deliver m3");
     let before = session.digest();
     make_move(&mut session, "deliver m5");
+
     let after = session.digest();
     session.step_move_back();
     assert_eq!(session.digest(), before);
+
     make_move(&mut session, "drop m5");
     session.undo().unwrap();
     assert_eq!(session.digest(), before);
     assert_eq!([session.step_move(), session.step_move()], [Halt::There, Halt::Quiet]);
+
     session.undo().unwrap();
     assert_eq!(session.digest(), before);
     session.redo().unwrap();
     assert_eq!(session.digest(), after);
+
     // Without the request, there is no vote to deliver.
     assert_eq!(session.edit_chip(2, &ChipEdit::Delete).unwrap().refused.len(), 1);
     assert_eq!(waiting(&session), [1, 2, 3, 4]);

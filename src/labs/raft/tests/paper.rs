@@ -35,6 +35,7 @@ fn every_paper_sentence_has_a_test_and_every_test_cites_a_sentence() {
         EXTENSION_TEST_SOURCES.iter().flat_map(|it| test_names(it)).collect();
     let mut named = BTreeSet::new();
     let mut sentence = "";
+
     let mut left = 0;
     for line in PAPER_SENTENCES_WITH_TESTS.lines().map(str::trim).filter(|line| !line.is_empty()) {
         if line.starts_with('"') {
@@ -52,6 +53,7 @@ fn every_paper_sentence_has_a_test_and_every_test_cites_a_sentence() {
             sentence = "";
         }
     }
+
     assert!(sentence.is_empty(), "no test covers {sentence}");
     assert_eq!(left, 0, "the sentence count is wrong in the last section");
     let about_the_list = |test: &&&str| test.starts_with("every_");
@@ -162,6 +164,7 @@ fn entry_index_and_term_are_preserved_across_leader_changes() {
         "partition n1 n2 | n3; +0ms command n1 put x 1; +100ms fire n2 election; \
          when leader n2: command n2 put x 2; +50ms heal all",
     );
+
     let wanted = [(1, "no-op"), (1, "put x 1"), (2, "no-op"), (2, "put x 2")];
     let wanted: Vec<(u64, String)> = wanted.iter().map(|it| (it.0, it.1.to_string())).collect();
     for node in ["n1", "n2", "n3"] {
@@ -177,6 +180,7 @@ fn the_commit_and_applied_indexes_only_increase() {
         "command n1 put x 1; when sent AppendEntries n1 n2: delay it 90ms; +1ms command n1 put x 2; \
          +200ms expect all-committed",
     );
+
     let late = played.firings("n2", "already_there");
     assert!(!late.is_empty(), "the delayed message arrives after its entries are stored");
     for field in ["committed", "applied"] {
@@ -206,10 +210,12 @@ fn replies_advance_next_index_and_match_index_monotonically() {
         "command n1 put x 1; when sent AppendEntriesReply n2 n1: delay it 90ms; \
          +1ms command n1 put x 2; +200ms stop",
     );
+
     let moved = played.firings("n1", "advance_match");
     let of_n2: Vec<&str> =
         moved.iter().map(|it| it.1).filter(|because| because.starts_with("n2")).collect();
     assert_eq!(of_n2[1], "n2's log matches up to entry 3", "{of_n2:?}");
+
     let late = played.firings("n1", "confirm_match");
     assert!(
         late.iter().any(|(_, why)| *why == "n2's log was already known to match up to entry 3")
@@ -283,6 +289,7 @@ fn follower_replies_to_every_request_and_sends_no_requests() {
         play_script(FIVE_SERVERS, "partition n4 n5 | n1 n2 n3; +2s heal all; +0ms expect agreed");
     let requests = ["RequestVote", "AppendEntries", "Heartbeat"];
     let mut answered = 0;
+
     let mut role = Value::from("follower");
     for step in played.steps.iter().filter(|step| step.node.is_some_and(|id| id.number() == 2)) {
         let asked = delivered_message(step).filter(|(kind, _)| requests.contains(kind));
@@ -290,12 +297,14 @@ fn follower_replies_to_every_request_and_sends_no_requests() {
         let replied_to: Vec<String> =
             replied_to.chain(recipients(step, "AppendEntriesReply")).collect();
         assert_eq!(replied_to, asked.map(|(_, from)| from).into_iter().collect::<Vec<_>>());
+
         answered += replied_to.len();
         let change = step.changes.iter().find(|change| change.field == "role");
         role = change.map_or(role, |change| change.new.clone());
         let asks = requests.iter().any(|kind| !recipients(step, kind).is_empty());
         assert!(!asks || role != "follower".into(), "{step:#?}");
     }
+
     assert!(answered > 40, "{answered}");
 }
 
@@ -317,6 +326,7 @@ fn every_term_begins_with_an_election_and_is_one_more_than_the_last() {
         }
         assert!(begun.contains(new), "term {new} has begun without an election: {step:#?}");
     }
+
     assert!(begun.len() > 3, "{begun:?}");
 }
 
@@ -388,6 +398,7 @@ fn split_vote_causes_a_new_election_in_the_next_term() {
         .iter()
         .filter(|step| step.fired.iter().any(|firing| firing.rule == "become_leader"))
         .collect();
+
     assert_eq!(elected.len(), 1);
     let begins = |step: &&Step, term: u64| {
         let raised = step.changes.iter().any(|it| it.field == "term" && it.new == term.into());
@@ -435,6 +446,7 @@ fn rejected_candidate_remains_a_candidate_until_the_election_timeout() {
         "partition n1 n2 | n3; +0ms command n1 put x 1; +100ms heal all; +0ms fire n3 election; \
          +40ms expect candidate n3; +0ms partition n1 n2 | n3; +400ms stop",
     );
+
     let refusals = played.firings("n3", "count_refusal");
     assert_eq!(refusals[1].1, "n1, n2 did not vote for it in term 2");
     assert!(refusals.iter().all(|(step, _)| step.changes.is_empty()));
@@ -454,6 +466,7 @@ fn every_election_timeout_is_drawn_from_the_interval() {
         .filter(|set| set.name == "election")
         .map(|set| set.drawn)
         .collect();
+
     assert!(drawn.iter().all(|wait| (Span::from_ms(150)..=Span::from_ms(300)).contains(wait)));
     let different: BTreeSet<&Span> = drawn.iter().collect();
     assert!(different.len() > drawn.len() * 9 / 10, "{} of {}", different.len(), drawn.len());
@@ -471,6 +484,7 @@ fn a_leader_retries_until_every_follower_has_all_entries() {
         "crash n3; +0ms command c1 put x 1; +5s expect nobody-waits; +0ms restart n3; \
          +100ms expect all-committed",
     );
+
     let (answered, _) = played.first_firing("n1", "answer_client");
     let sent = |step: &&Step| recipients(step, "AppendEntries").contains(&"n3".to_string());
     let after = played.steps.iter().filter(|step| step.index > answered.index).filter(sent);
@@ -502,6 +516,7 @@ fn committed_entries_survive_a_power_failure_and_are_applied_by_all() {
         "crash n3; +0ms command n1 put x 1; +100ms crash n1; +0ms crash n2; +100ms restart n1; \
          +0ms restart n2; +0ms restart n3; +3s expect all-committed",
     );
+
     let (committed, _) = played.firings("n1", "commit")[1];
     assert!(committed.index < played.steps_from("crash n1")[0].index);
     let back = played.steps_from("restart n3")[0].index;
@@ -524,11 +539,13 @@ fn logs_that_share_an_entry_are_identical_up_to_that_entry() {
             .parse()
             .unwrap();
     let mut same = 0;
+
     let mut parted = 0;
     watch_script(&script, Limits::default(), &mut |step, run| {
         if !step.saved {
             return;
         }
+
         let nodes = run.scene().nodes;
         let up = nodes.iter().filter(|node| node.condition == Condition::Up);
         let logs: Vec<_> = up.map(node_log_entries).collect();
@@ -542,6 +559,7 @@ fn logs_that_share_an_entry_are_identical_up_to_that_entry() {
         }
     })
     .unwrap();
+
     assert!(same > 20 && parted > 2, "{same} entries matched, {parted} diverged");
 }
 
@@ -556,11 +574,13 @@ fn leader_never_overwrites_or_deletes_local_log_entries() {
          when leader n2: command n2 put x 5; +100ms fire n3 election; +100ms expect leader n3; \
          +0ms heal all; +300ms expect all-committed",
     );
+
     assert_eq!(
         played.firings("n3", "back_up").len(),
         2,
         "it repaired a conflicting log that was longer than its own"
     );
+
     assert_eq!(played.firings("n1", "truncate_conflict").len(), 1);
     assert!(field_numbers(&played, "n3", "last index").is_sorted());
     assert_eq!(log_entries(&played, "n3"), log_entries(&played, "n1"));
@@ -575,6 +595,7 @@ fn one_slow_follower_does_not_delay_commits() {
         "link n1 n5 latency=120ms; +100ms command n1 put x 1; +50ms command n1 put x 2; +1s expect leader n1",
     );
     let accepted = played.firings("n1", "accept_command");
+
     let commits: BTreeMap<&str, &Step> =
         played.firings("n1", "commit").into_iter().map(|(step, why)| (why, step)).collect();
     for ((asked, _), index) in accepted.iter().zip(2..) {
@@ -630,6 +651,7 @@ fn repeating_an_unanswered_rpc_is_harmless() {
         "command n1 put x 1; when sent AppendEntriesReply n2 n1: drop it; +0ms crash n2; \
          +10ms restart n2; +200ms expect all-committed",
     );
+
     let (_, because) = played.firings("n2", "begin_as_follower")[1];
     assert!(because.ends_with("2 log entries"), "{because}");
     let (again, _) = played.first_firing("n2", "already_there");
@@ -649,6 +671,7 @@ fn timeouts_shorter_than_a_round_trip_prevent_progress_but_stay_safe() {
         "3s expect no-leader; +0ms set election_ms_max 400; +0ms set election_ms_min 250; \
          +3s expect agreed; +1s expect agreed",
     );
+
     let healed = played.steps_from("set election_ms_min 250")[0].time;
     let first = played
         .steps

@@ -32,6 +32,7 @@ fn server_caption(world: &World<Node>, server: &Server, node: &SceneNode) -> Nod
             let needs = server.members.majority_size();
             // Translators: both are numbers of votes.
             let short = tr!("has {has}, needs {needs}");
+
             // A candidate in a joint configuration needs two majorities, so it can reach `needs` votes without winning.
             // Show the progress only while the count is below `needs`.
             let progress = (has < needs).then_some((has, needs));
@@ -45,6 +46,7 @@ fn server_caption(world: &World<Node>, server: &Server, node: &SceneNode) -> Nod
         Role::Follower => {
             let is_misled = node.beliefs.first().is_some_and(|belief| !belief.right);
             let election = node.timers.iter().find(|timer| timer.name == "election");
+
             match (server.leader, server.disk.voted_for, election) {
                 (Some(leader), ..) if !is_misled => NodeCaption::new(tr!("follows {leader}")),
                 (None, Some(vote), _) if vote != node.id => {
@@ -79,6 +81,7 @@ fn client_caption(client: &Client, is_trouble: bool) -> NodeCaption {
             None => NodeCaption::new(tr!("idle")),
         };
     };
+
     let text = if is_trouble {
         tr!("short caption of a client" => "no answer").into()
     } else {

@@ -13,6 +13,7 @@ pub(crate) fn claims(spec: &RaftSpec, world: &World<Node>) -> Vec<Claim> {
     if world.now() == Time::ZERO && world.nodes().count() < world.roster().ids().len() {
         return vec![claim!(no_leader_yet)];
     }
+
     let leading: Vec<_> = live_servers(world).filter(|(_, server)| server.is_leader()).collect();
     match leading[..] {
         [] => vec![leaderless_claim(spec, world)],
@@ -103,10 +104,12 @@ fn leaderless_claim(spec: &RaftSpec, world: &World<Node>) -> Claim {
     if let Some(claim) = missing_majority(world).or_else(|| split_vote(spec, world)) {
         return claim;
     }
+
     let latest = spec.latest_leader();
     if let Some((former, server)) = stopped_leaders(world).find(|(id, _)| Some(*id) == latest) {
         return stopped_leader_claim(world, former, server);
     }
+
     let candidates: Vec<_> =
         live_servers(world).filter(|(_, server)| server.role != Role::Follower).collect();
     match (candidates.is_empty(), latest) {
@@ -145,6 +148,7 @@ fn missing_majority(world: &World<Node>) -> Option<Claim> {
     if live_servers(world).any(|(id, server)| reaches_majority(world, id, server)) {
         return None;
     }
+
     let voters = first.members.voters;
     let running = voters.iter().filter(|id| world.condition(*id) == Some(Condition::Up)).count();
     let is_common = !first.members.is_joint()
@@ -202,6 +206,7 @@ fn can_win(world: &World<Node>, candidate: NodeId, server: &Server, votes: Serve
             None => *condition == Condition::Up || voter.term() > term,
         }
     };
+
     let supporters = all_servers(world).filter(may_support).map(|(id, ..)| id).collect();
     let breaks_voting_rules =
         world.config().has(Flaw::TwoVotes) || world.config().has(Flaw::VotesFromThePast);

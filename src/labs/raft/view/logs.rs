@@ -31,6 +31,7 @@ pub(crate) fn log_table(spec: &RaftSpec, world: &World<Node>) -> LogTable {
             discarded: discard.map(|it| (&it.log as &dyn Entries, it.first.0)),
         }
     });
+
     LogTable::new(&logs.collect::<Vec<_>>())
 }
 

@@ -23,6 +23,7 @@ impl RaftSpec {
         if self.history.given_up().next().is_some() {
             panels.push(self.unchecked_keys_panel());
         }
+
         let config = world.config();
         if self.clients.is_empty() && config.jobs.job.is_none() {
             panels.push(self.logs_panel());
@@ -31,6 +32,7 @@ impl RaftSpec {
             panels.push(self.quorum_panel(world));
             panels.push(self.cluster_panel());
         }
+
         if config.check_quorum || config.pre_vote {
             panels.push(clocks_panel(world));
         }
@@ -73,8 +75,10 @@ impl RaftSpec {
                 let space = if index == last { "" } else { " " };
                 text.push_str(&format!("{term}{bar}{space}"));
             }
+
             vec![seen.id.into(), text.into(), self.potential_voters_if_majority(seen)]
         };
+
         Panel::Table {
             title: "logs",
             columns: vec![
@@ -126,6 +130,7 @@ impl RaftSpec {
             let knows = seen.members.to_string();
             vec![seen.id.into(), members.standing(seen.id).word().into(), knows.into()]
         });
+
         Panel::Table {
             title: "cluster",
             columns: vec!["server", "status", "cluster in its log"],
@@ -144,16 +149,19 @@ impl RaftSpec {
             let holds = |voter: &NodeId| *voter == id || server.match_index(*voter) >= last;
             Value::Nodes(voters.iter().filter(holds).collect())
         };
+
         let row = |which: &'static str, voters: ServerSet| {
             let needed = format!("{} of {}", voters.len() / 2 + 1, voters.len());
             let servers = Value::Nodes(voters.iter().collect());
             vec![which.into(), servers, needed.into(), holders(voters)]
         };
+
         let rows = if members.is_joint() {
             vec![row("old", members.outgoing_voters), row("new", members.voters)]
         } else {
             vec![row("all", members.voters)]
         };
+
         Panel::Table {
             title: "majority",
             columns: vec!["cluster", "voters", "needed", "have the last entry"],
@@ -186,6 +194,7 @@ fn clocks_panel(world: &World<Node>) -> Panel {
         let lease = remaining_lease(id, world).map_or(Value::None, |left| left.to_string().into());
         vec![id.into(), server.term().0.into(), silent, lease]
     };
+
     Panel::Table {
         title: "clocks",
         columns: vec!["server", "term", "leader last heard", "lease left"],

@@ -108,15 +108,18 @@ impl Code {
             chunks.map(|&chunk| self.rows[chunk][block]).collect::<Vec<u8>>()
         };
         let mut lines: Vec<Vec<u8>> = (0..self.data_block_count()).map(line).collect();
+
         let mut pivots = Vec::new();
         for column in 0..available.len() {
             let done = pivots.len();
             let Some(pivot) = (done..lines.len()).find(|&line| lines[line][column] != 0) else {
                 continue;
             };
+
             lines.swap(done, pivot);
             let factor = lines[done][column];
             lines[done].iter_mut().for_each(|cell| *cell = div(*cell, factor));
+
             let first = lines[done].clone();
             for (_, line) in lines.iter_mut().enumerate().filter(|(index, _)| *index != done) {
                 let factor = line[column];
@@ -124,10 +127,12 @@ impl Code {
             }
             pivots.push(column);
         }
+
         let rest = |line: &Vec<u8>| line[available.len()];
         if lines[pivots.len()..].iter().any(|line| rest(line) != 0) {
             return None;
         }
+
         let factors =
             pivots.iter().zip(&lines).map(|(&column, line)| (available[column], rest(line)));
         Some(factors.filter(|(_, factor)| *factor != 0).collect())

@@ -39,12 +39,14 @@ impl NodeRole<Node> for Disk {
         if self.queue.len() == MAX_QUEUED_REQUESTS {
             return;
         }
+
         let before = self.queue.len();
         let takes = cx.config().work;
         match before {
             0 => fire!(cx, DiskWorks, takes),
             _ => fire!(cx, DiskWorks::Queued, before),
         }
+
         self.queue.push_back(msg);
         if before == 0 {
             cx.set_timer(Timer::Work, exactly(takes));
@@ -58,6 +60,7 @@ impl NodeRole<Node> for Disk {
         if !self.queue.is_empty() {
             cx.set_timer(Timer::Work, exactly(cx.config().work));
         }
+
         let answer = match request {
             Msg::Get { stripe, task } => {
                 let misdirects_next_read = std::mem::take(&mut self.misdirects_next_read);
@@ -68,6 +71,7 @@ impl NodeRole<Node> for Disk {
                     cx.activate_fault(format!("lose-sector {}", index + 1));
                     cx.activate_fault(format!("flip {}", index + 1));
                 }
+
                 if misdirects_next_read {
                     cx.activate_fault("lie");
                 }
@@ -75,6 +79,7 @@ impl NodeRole<Node> for Disk {
                     Some(_) => fire!(cx, ReadSector, stripe = stripe + 1),
                     None => fire!(cx, ReadSector::Unreadable, stripe = stripe + 1),
                 }
+
                 let version = self.slots[usize::from(index)].version;
                 Msg::Chunk { stripe, task, sector, version }
             }
@@ -114,9 +119,11 @@ impl NodeRole<Node> for Disk {
             Fault::LoseSector(stripe) => (stripe, None),
             Fault::Flip(stripe, bit) => (stripe, Some(bit % 16)),
         };
+
         if !(1..=stripes).contains(&stripe) {
             return fire!(cx, NoSuchStripe, stripes);
         }
+
         let index = usize::from(stripe) - 1;
         let sector = &mut Rc::make_mut(&mut self.slots)[index].sector;
         match (bit, sector.as_mut()) {
@@ -124,6 +131,7 @@ impl NodeRole<Node> for Disk {
             (Some(_), None) => {}
             (None, _) => *sector = None,
         }
+
         // A second flip of the same bit restores the sector.
         self.damaged_stripes[index] = sector
             .is_none_or(|it| cx.config().checksummed_sector(stripe - 1, cx.me(), it.chunk) != it);
@@ -154,6 +162,7 @@ impl Disk {
                     .collect(),
             )
         });
+
         cx.save(Durable::Disk(slots.clone()));
         let disk = Disk {
             slots,
@@ -161,6 +170,7 @@ impl Disk {
             misdirects_next_read: false,
             damaged_stripes: vec![false; stripes],
         };
+
         if !new {
             if disk.has_all_sectors() {
                 fire!(cx, DiskIsBack)

@@ -52,6 +52,7 @@ fn client_view(client: &Client) -> NodeView {
             (Value::Number(record.into()), value.map_or(Value::Word("lost"), Value::Number))
         }
     };
+
     NodeView {
         role: msg!("client"),
         look: Look::Client,

@@ -106,6 +106,7 @@ impl ArrayHealth<'_> {
             (0..code.chunk_count())
                 .any(|it| code.depends_on(it, block) && code.depends_on(it, other))
         };
+
         self.durable.disks.iter().any(|it| !it.is_up)
             && !config.has(Flaw::GivesUpEarly)
             && !self.durable.lost_records[usize::from(record) - 1]
@@ -119,6 +120,7 @@ impl ArrayHealth<'_> {
         if !code.can_recover_all_blocks(&available) {
             return StripeSafety::Unreadable;
         }
+
         let without = |gone: &usize| -> Vec<usize> {
             available.iter().copied().filter(|chunk| chunk != gone).collect()
         };

@@ -106,18 +106,22 @@ impl Spec<Node> for RaidSpec {
         if let Some(record) = array.durable.lost_records.iter().position(|lost| *lost) {
             return Some(phrase!("record {record} is lost", record = record + 1));
         }
+
         let disks = world.roster().all('d');
         let known = |disk: &NodeId| &array.durable.disks[usize::from(disk.number()) - 1];
         let is_stale = |disk: &&NodeId| known(disk).stale_stripes.contains(&true);
         let is_stopped = |disk: &&NodeId| world.condition(**disk) != Some(Condition::Up);
+
         let stale = disks.iter().filter(is_stale).count();
         if stale == 0 && !disks.iter().any(|disk| is_stopped(&disk) || !known(disk).is_up) {
             return None;
         }
+
         let is_unavailable = |disk: &&NodeId| {
             let is_cut_off = world.is_cut(ARRAY, **disk) || world.is_cut(**disk, ARRAY);
             is_stopped(disk) || is_cut_off || !known(disk).is_up
         };
+
         let impaired = disks.iter().filter(|disk| is_unavailable(disk) || is_stale(disk)).count();
         Some(match (disks.iter().filter(is_unavailable).count(), stale) {
             (0, _) => {
@@ -171,6 +175,7 @@ impl Spec<Node> for RaidSpec {
                     let gone: Vec<NodeId> = disks.iter().copied().filter(gone).collect();
                     config.survives_loss_of(config.code(), &gone)
                 };
+
                 (1..=config.racks).all(survives)
             }
             Goal::Served => {
@@ -201,6 +206,7 @@ impl Spec<Node> for RaidSpec {
             return Vec::new();
         };
         let Some(truth) = self.expected_values.value(record) else { return Vec::new() };
+
         vec![Belief {
             about: "the record read last",
             believes: value.map_or(Value::Word("lost"), Value::Number),
@@ -255,6 +261,7 @@ impl Spec<Node> for RaidSpec {
             });
             [Value::from(u64::from(stripe) + 1)].into_iter().chain(chunks).collect()
         };
+
         let data = usize::from(config.data);
         let names = ["block 1", "block 2", "block 3", "block 4", "block 5", "block 6"];
         let coded = ["coded 1", "coded 2", "coded 3", "coded 4", "coded 5", "coded 6"];
@@ -274,6 +281,7 @@ impl RaidSpec {
             return Ok(());
         }
         let Some(array) = running_array(world) else { return Ok(()) };
+
         let mut result = Ok(());
         for &event in &array.events {
             let found = match event {
@@ -288,8 +296,10 @@ impl RaidSpec {
                 RecordEvent::ReadAnswered(record, value) => self.check_answer(record, value),
                 RecordEvent::Lost(record) => self.check_record_is_unrecoverable(world, record),
             };
+
             result = result.and(found);
         }
+
         if array.reconstruction_count != self.reconstruction_count_and_latest.0 {
             self.reconstruction_count_and_latest =
                 (array.reconstruction_count, world.now(), array.last_reconstruction.clone());
@@ -321,6 +331,7 @@ impl RaidSpec {
                 self.expected_values.value(record).map(|value| (value as u16).to_be_bytes())
             })
             .collect();
+
         // While a write is in progress, the correct contents of the stripe are undefined.
         let Some(data) = data else { return Ok(()) };
         let code = config.code();
@@ -328,6 +339,7 @@ impl RaidSpec {
             self.has_newest_chunk(world, stripe, chunk)
                 && self.intact_chunk(world, stripe, chunk) == Some(code.encode_chunk(chunk, &data))
         });
+
         let intact: Vec<usize> = intact.collect();
         match code.recovery_equation(block, &intact) {
             None => Ok(()),

@@ -72,6 +72,7 @@ fn survives_each_rack_failure(params: &[(&str, &str)]) -> Vec<bool> {
         run_for(&mut run, 3_000);
         run.holds("served") == Some(true)
     };
+
     (1..=racks).map(without).collect()
 }
 
@@ -95,6 +96,7 @@ fn reads_stay_correct_despite_corruption_lost_sectors_or_a_slow_disk() {
     let lie = || Input::Fault(disk, "lie".into());
     let lost = Input::Fault(disk, "lose-sector 1".into());
     let flip = Input::Fault(disk, "flip 1 3".into());
+
     let slow = Input::Slow(disk, faultline_sim::Span::from_ms(500));
     for fault in [lie(), lost, flip, slow] {
         let mut run = start_with(&[("read_ms", "20")]);

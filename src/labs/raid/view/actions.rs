@@ -16,6 +16,7 @@ pub fn suggested(health: &ArrayHealth) -> Vec<SuggestedAction> {
     };
     let up: Vec<_> = in_state(Condition::Up).collect();
     let down: Vec<_> = in_state(Condition::Down).collect();
+
     let mut actions = Vec::new();
     if health.disk_condition(ARRAY) == Condition::Down {
         actions.push(SuggestedAction::new(tr!("Restart the array"), vec![Input::Restart(ARRAY)]));
@@ -23,6 +24,7 @@ pub fn suggested(health: &ArrayHealth) -> Vec<SuggestedAction> {
     if let Some(paused) = in_state(Condition::Paused).next() {
         actions.push(SuggestedAction::new(tr!("Resume {paused}"), vec![Input::Resume(paused)]));
     }
+
     if !down.is_empty() {
         let is_used = |disk: &NodeId| matches!(world.durable(*disk), Some(Durable::Disk(_)));
         let new = down.iter().flat_map(|disk| {
@@ -35,6 +37,7 @@ pub fn suggested(health: &ArrayHealth) -> Vec<SuggestedAction> {
         };
         actions.push(SuggestedAction::new(label, new.collect()));
     }
+
     // During a rebuild, offer to kill a disk that the rebuild reads from.
     let whole = |disk: &&NodeId| {
         (0..world.config().stripes).all(|stripe| !health.has_stale_chunk(**disk, stripe))
@@ -43,6 +46,7 @@ pub fn suggested(health: &ArrayHealth) -> Vec<SuggestedAction> {
         let label = if down.is_empty() { tr!("Kill {disk}") } else { tr!("Kill {disk} too") };
         actions.push(SuggestedAction::new(label, vec![Input::Crash(disk)]));
     }
+
     if down.is_empty() {
         let rack = disks.iter().filter(|disk| world.config().rack_of(**disk) == 1);
         let burn = rack.filter(|disk| up.contains(disk)).map(|disk| Input::Crash(*disk));
@@ -51,6 +55,7 @@ pub fn suggested(health: &ArrayHealth) -> Vec<SuggestedAction> {
             actions.push(SuggestedAction::new(tr!("Burn down rack 1"), burn));
         }
     }
+
     if let Some(&disk) = up.last() {
         let flip = Input::Fault(disk, "flip 1 3".into());
         actions.push(SuggestedAction::new(tr!("Damage a block of {disk} silently"), vec![flip]));

@@ -10,6 +10,7 @@ use crate::spec::health::StripeSafety;
 
 fn status(sheet: &Sheet, facts: &Facts) -> (String, Tone) {
     let stripe = &facts.stripes[facts.focus];
+
     let (text, tone) = match (sheet.condition(ARRAY), facts.computed_for) {
         (Condition::Down, _) => (tr!("Is down"), Tone::Bad),
         (Condition::Paused, _) => (tr!("Is paused"), Tone::Bad),
@@ -43,11 +44,13 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, card: Rect) {
         &LAB.node_name(ARRAY),
         sheet.title_style(Tone::Plain),
     );
+
     let (total, needed, unit) = if facts.is_mirrored {
         (2, 1, tr!("usable copies"))
     } else {
         (facts.disks.len(), stripe.blocks.len(), tr!("usable chunks"))
     };
+
     let limit = match needed {
         _ if !sheet.is_revealed() => String::new(),
         _ => trn!(needed, "1 is needed", "{needed} are needed"),
@@ -56,6 +59,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, card: Rect) {
     let size = sheet.pick(52.0, 32.0, 24.0);
     let tone = stripe.status().1;
     let count = tr!("{usable} of {total}", usable = stripe.usable);
+
     sheet.text(at, &count, bold(size, palette(tone).text).centred());
     sheet.caption(
         at.moved(0.0, sheet.pick(31.0, 22.0, 19.0)),
@@ -63,9 +67,11 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, card: Rect) {
         sheet.title_style(tone).centred(),
         (&limit, Tone::Plain),
     );
+
     let (note, tone) = status(sheet, facts);
     let style = sheet.note_style(tone).centred().wrap(card.width() - 8.0);
     sheet.text(card.at(0.5, sheet.pick(0.9, 0.87, 0.93)), &note, style);
+
     let tray =
         Rect::from_centre_size(card.at(0.5, 0.66), card.width() * 0.84, card.height() * 0.28);
     sheet.part(&["result", "solved"], tray, |sheet| {
@@ -83,6 +89,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, card: Rect) {
                 }
                 Block::Stored => (fill(Paint::Surface).edge(Paint::Line, 1.4), Paint::Ink),
             };
+
             sheet.rect(tile, tile.width() / 5.0, brush);
             let name = if *block == Block::Missing {
                 "?".into()
@@ -101,6 +108,7 @@ pub fn draw_pairs(sheet: &mut Sheet, facts: &Facts, area: Rect) {
         tr!("Would an intact array survive losing two disks?"),
         bold(18.0, Paint::Ink),
     );
+
     let table = Rect { left: area.left + 120.0, top: area.top + 32.0, ..area };
     sheet.text(xy(area.left, table.at(0.0, 0.22).y), tr!("Disks"), sheet.note_style(Tone::Quiet));
     for (index, (pair, outcomes)) in facts.pairs.iter().enumerate() {
@@ -109,12 +117,14 @@ pub fn draw_pairs(sheet: &mut Sheet, facts: &Facts, area: Rect) {
         if has_happened {
             sheet.rect(column, 12.0, fill(Paint::Sunken).edge(Paint::Line, 1.2));
         }
+
         let [first, second] = pair.map(|it| it.number());
         sheet.text(
             column.at(0.5, 0.22),
             &format!("{first}, {second}"),
             sheet.note_style(Tone::Quiet).centred(),
         );
+
         for (survives, (name, y)) in
             outcomes.iter().flatten().zip([(tr!("This code"), 0.48), (tr!("Two copies"), 0.8)])
         {
@@ -124,6 +134,7 @@ pub fn draw_pairs(sheet: &mut Sheet, facts: &Facts, area: Rect) {
             } else {
                 (tr!("no"), bold(16.0, Paint::Ink))
             };
+
             sheet.text(at.moved(0.0, 6.0), answer, style.centred());
             if index == 0 {
                 sheet.text(xy(area.left, at.y + 6.0), name, sheet.note_style(Tone::Plain));

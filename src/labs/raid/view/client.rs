@@ -14,6 +14,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     let count = |sign| facts.records.iter().filter(|it| **it == Some(sign)).count();
     let unnoticed = count(Sign::Alert);
     let failing = *failing as usize + unnoticed;
+
     let total = *total as usize;
     let (note, tone) = match (sheet.condition(CLIENT), facts.latency) {
         (Condition::Down, _) => (tr!("Is down").into(), Tone::Bad),
@@ -34,6 +35,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
         (_, None) if facts.is_client_slow => (tr!("Is slow").into(), Tone::Doubt),
         (_, None) => (tr!("Waits").into(), Tone::Quiet),
     };
+
     let sign =
         if *failed { Some(Sign::Wrong) } else { (tone == Tone::Good).then_some(Sign::Right) };
     sheet.node(CLIENT, card, |sheet| {
@@ -50,6 +52,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
         let top = card.at(0.0, sheet.pick(0.55, 0.55, 0.69)).y;
         draw_records(sheet, facts, Rect { top, ..card.inset(sheet.pick(18.0, 9.0, 7.0)) });
     });
+
     let y = card.at(0.0, 0.66).y;
     let path = [xy(areas.array.right + 4.0, y), xy(card.left - 4.0, y)];
     let brush = if facts.is_serving {
@@ -57,6 +60,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     } else {
         Brush::RESERVED
     };
+
     sheet.link((ARRAY, CLIENT), &path, brush);
     if facts.is_serving {
         sheet.chevron(path[1], xy(1.0, 0.0), brush);
@@ -66,6 +70,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
 fn draw_records(sheet: &mut Sheet, facts: &Facts, area: Rect) {
     let grid = area.grid_for(facts.records.len());
     let per_stripe = facts.code.data_block_count();
+
     for (index, sign) in facts.records.iter().enumerate() {
         let tile = area.cell(index, grid, sheet.pick(5.0, 3.0, 2.0));
         let (brush, ink) = match sign {
@@ -80,6 +85,7 @@ fn draw_records(sheet: &mut Sheet, facts: &Facts, area: Rect) {
             Some(_) => (fill(Paint::Bad), Paint::OnBlue),
             None => (Brush::RESERVED, Paint::Soft),
         };
+
         let side = tile.width().min(tile.height());
         sheet.rect(tile, side / 5.0, brush);
         if side > sheet.pick(26.0, 18.0, 18.0) {

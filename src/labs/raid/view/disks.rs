@@ -17,11 +17,13 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     let drum = |index| all.cell(index, (count, 1), gap);
     let lid = (drum(0).width() * 0.13).min(sheet.pick(24.0, 18.0, 18.0));
     let rows = Rect { top: all.top + 2.0 * lid + 6.0, bottom: all.bottom - lid, ..all };
+
     let labelled = Rect {
         right: all.right + sheet.pick(130.0, 28.0, 28.0),
         bottom: all.bottom + sheet.pick(56.0, 38.0, 38.0),
         ..all
     };
+
     let (bus, plug) = sheet.pick((14.0, all.top), (12.0, all.top), (274.0, labelled.bottom + 2.0));
     let cable = stroke(Paint::Wire, 2.4);
     let end =
@@ -31,11 +33,13 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
         sheet.path(&[xy(x, bus), xy(end.x, bus), end], cable);
         sheet.link((ARRAY, disk.node), &[xy(x, bus), xy(x, plug)], cable);
     }
+
     sheet.part(&["disks", "chunk"], labelled, |sheet| {
         for (index, disk) in facts.disks.iter().enumerate() {
             let area = Rect { bottom: labelled.bottom, ..drum(index) };
             sheet.node(disk.node, area, |sheet| draw_disk(sheet, disk, drum(index)));
         }
+
         for stripe in 0..facts.stripes.len() {
             let row = rows.cell(stripe, (1, facts.stripes.len()), 0.0);
             let height = row.height().min(sheet.pick(112.0, 62.0, 56.0));
@@ -60,6 +64,7 @@ fn draw_disk(sheet: &mut Sheet, disk: &Disk, drum: Rect) {
     } else {
         disk.node.number().to_string()
     };
+
     let has_note = sheet.text_width(&note, sheet.note_style(tone)) < drum.width() * 1.08;
     let at = drum.at(0.5, 1.0).moved(0.0, sheet.pick(26.0, 17.0, 17.0));
     sheet.caption(at, &name, style, (if has_note { &note } else { "" }, tone));
@@ -85,6 +90,7 @@ fn draw_chunk(sheet: &mut Sheet, facts: &Facts, (stripe, disk): (usize, usize), 
     let is_source = facts.is_serving
         && stripe == facts.focus
         && facts.stripes[stripe].blocks.contains(&Block::Computable);
+
     let kind = if is_parity { tr!("parity") } else { tr!("data") };
     let (brush, ink, note) = match chunk.state {
         ChunkState::Usable if is_source => (fill(Paint::Blue), Paint::OnBlue, kind),
@@ -102,10 +108,12 @@ fn draw_chunk(sheet: &mut Sheet, facts: &Facts, (stripe, disk): (usize, usize), 
             (fill(Paint::PaleBad).edge(Paint::Bad, 1.4).dashed(), Paint::BadInk, tr!("missing"))
         }
     };
+
     let mut text = formula(facts, stripe, chunk.index);
     if is_parity && sheet.text_width(&text, bold(12.0, ink)) + 6.0 > width {
         text = format!("P{}", chunk.index + 1 - facts.code.data_block_count());
     }
+
     let key = Key("sector", (disk << 8 | stripe) as u64);
     sheet.keyed(key, |sheet| {
         sheet.rect(area, height.min(width) * if is_parity { 0.5 } else { 0.2 }, brush);
@@ -117,10 +125,12 @@ fn draw_chunk(sheet: &mut Sheet, facts: &Facts, (stripe, disk): (usize, usize), 
             &text,
             bold((height * 0.4).min(28.0), ink),
         );
+
         if has_note {
             sheet.text(area.at(0.5, 0.83), note, regular(15.0, ink).centred());
         }
     });
+
     // Where the chunks are too small for a finger, a press selects the disk, whose actions include the flip.
     if chunk.can_flip && (cell.width() * 1.1).min(cell.height()) >= sheet.pick(37.0, 28.0, 28.0) {
         let number = stripe + 1;
@@ -139,6 +149,7 @@ fn draw_safety(sheet: &mut Sheet, facts: &Facts, stripe: usize, row: Rect, array
         let margin = sheet.pick(8.0, 4.0, 3.0);
         let frame = Rect { left: row.left - margin, right: row.right + margin, ..row };
         sheet.rect(frame, row.height() / 4.0, brush);
+
         let y = row.top + row.height() * 0.2;
         if facts.is_serving
             && !sheet.is_upright()
@@ -148,6 +159,7 @@ fn draw_safety(sheet: &mut Sheet, facts: &Facts, stripe: usize, row: Rect, array
             sheet.arrow(&[xy(frame.right, y), xy(array.left - 5.0, y)], brush);
         }
     }
+
     sheet.sign(at, sheet.pick(26.0, 18.0, 18.0), sign);
     if sheet.is_wide() {
         sheet.text(at.moved(18.0, 6.0), word, bold(16.0, palette(tone).text));

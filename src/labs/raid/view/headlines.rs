@@ -21,12 +21,14 @@ pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
         known.is_up && known.stale_stripes.contains(&true)
     };
     let rebuilding = all().find(is_behind).filter(|disk| is_connected(*disk));
+
     let safety = health.worst_stripe_safety();
     let survives = |lost: &[NodeId]| config.survives_loss_of(config.code(), lost);
     let lost = durable.lost_records.iter().filter(|lost| **lost).count();
     if lost == 0 && is_backlogged(world, requests.last_served_at()) {
         return None;
     }
+
     // If no record can be read, "some records" would be an understatement.
     if requests.service().failed && !disks.is_empty() && health.readable_records() > 0 {
         let is_needed = |it: &Stripe| health.stripe_safety(*it) == StripeSafety::Unreadable;
@@ -39,6 +41,7 @@ pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
         if !survives(&disks) {
             return Some(claim!(too_many_failed, disks));
         }
+
         if let Some(disk) = rebuilding.filter(|it| world.is_prompt(*it))
             && all().filter(is_behind).count() == 1
             && requests.service().failing < requests.service().total
@@ -48,6 +51,7 @@ pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
             return Some(claim!(failed_during_rebuild, disks, disk));
         }
     }
+
     if lost > 0 {
         return Some(claim!(records_lost, lost));
     }
@@ -60,6 +64,7 @@ pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
         });
         return are_prompt.then(|| claim!(enough_disks));
     }
+
     let outdated: Vec<NodeId> =
         all().filter(|it| is_behind(it) && is_connected(*it) && world.is_prompt(*it)).collect();
     if safety == StripeSafety::Unreadable
@@ -69,21 +74,25 @@ pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
     {
         return Some(claim!(not_rebuilt, disks = outdated));
     }
+
     let is_stuck = |it| health.is_read_only(it) && !requests.serves_client(usize::from(it) - 1);
     let has_stuck_write = (1..=config.record_count()).any(is_stuck);
     if requests.service().failed && world.is_prompt(ARRAY) && has_stuck_write {
         return Some(claim!(read_only));
     }
+
     let late: Vec<NodeId> =
         all().filter(|it| !is_connected(*it) || !world.is_prompt(*it)).collect();
     let is_readable = safety != StripeSafety::Unreadable && survives(&late);
     if !is_readable || !requests.serves_everybody(world.now()) {
         return None;
     }
+
     let is_complete =
         |disk: &NodeId| (0..config.stripes).all(|stripe| health.has_usable_chunk(*disk, stripe));
     let is_in_use = |disk| is_connected(disk) && health.disk_state(disk).is_up;
     let unreachable: Vec<NodeId> = all().filter(|disk| !is_in_use(*disk)).collect();
+
     let impaired: Vec<NodeId> = all().filter(|it| !is_in_use(*it) || is_behind(it)).collect();
     match rebuilding {
         // The array may drop a slow disk again before it has rebuilt anything.
@@ -130,6 +139,7 @@ pub fn fact(name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact>
         return Some(has_read_only_record(&health()?).into());
     }
     let [Fact::Nodes(disks)] = arguments else { return None };
+
     let config = world.config();
     let suffice = |disks: &[NodeId]| {
         (0..config.stripes).all(|stripe| {
@@ -139,6 +149,7 @@ pub fn fact(name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact>
             config.code().can_recover_all_blocks(&chunks)
         })
     };
+
     let without = |gone: &NodeId| disks.iter().copied().filter(|it| it != gone).collect::<Vec<_>>();
     let is_complete = |disk: &NodeId| (0..config.stripes).all(|it| holds_chunk(world, *disk, it));
     Some(match name {
@@ -168,6 +179,7 @@ fn holds_chunk(world: &World<Node>, disk: NodeId, stripe: Stripe) -> bool {
     let (Some(Node::Disk(state)), Some(array)) = (world.node(disk), running_array(world)) else {
         return false;
     };
+
     let index = usize::from(stripe);
     let known = &array.durable.disks[usize::from(disk.number()) - 1];
     let slot = state.slots[index];

@@ -78,6 +78,7 @@ impl Disk {
             }
             Condition::Up => Some((tr!("not rebuilt"), Tone::Doubt)),
         };
+
         Disk { node, rack: health.world.config().rack_of(node), trouble }
     }
 
@@ -108,12 +109,14 @@ fn failure_pairs(config: &Config, disks: &[NodeId]) -> Vec<([NodeId; 2], [Option
     if !(3..=4).contains(&disks.len()) {
         return Vec::new();
     }
+
     let copies = Code::mirrored(config.code().data_block_count(), 2);
     let is_comparable =
         config.scheme != RedundancyScheme::Raid10 && copies.chunk_count() == disks.len();
     let codes = [Some(config.code()), is_comparable.then_some(&copies)];
     let pairs =
         (0..disks.len()).flat_map(|a| (a + 1..disks.len()).map(move |b| [disks[a], disks[b]]));
+
     pairs
         .map(|pair| (pair, codes.map(|code| Some(config.survives_loss_of(code?, &pair)))))
         .collect()
@@ -131,6 +134,7 @@ impl Facts {
             if world.now().since(*at) < HIGHLIGHT_DURATION { solved.as_ref() } else { None };
         let is_client_connected = is_connected(world, CLIENT);
         let has_failed = requests.service().failed;
+
         let is_answered = is_client_connected && requests.waiting(world.now()) == 0;
         let is_backlogged = is_backlogged(world, requests.last_served_at());
         let is_prompt = is_client_connected && world.is_prompt(ARRAY) && world.is_prompt(CLIENT);
@@ -140,6 +144,7 @@ impl Facts {
             UserState::Served => Some(Sign::Right),
             _ => None,
         };
+
         let blocks = stripes.iter().flat_map(|it| &it.blocks);
         let records: Vec<_> =
             world.user_states(requests).into_iter().zip(blocks).map(sign).collect();
@@ -153,6 +158,7 @@ impl Facts {
             .iter()
             .flat_map(|it| &it.chunks)
             .all(|it| matches!(it.state, ChunkState::Usable | ChunkState::OnFailedDisk));
+
         let focus = (0..stripes.len()).min_by_key(|it| stripes[*it].rank()).unwrap_or(0);
         Facts {
             code: config.code().clone(),

@@ -56,6 +56,7 @@ impl Chunk {
             Some(_) => ChunkState::Unavailable,
             None => ChunkState::Damaged,
         };
+
         let can_flip = condition == Condition::Up && sector.is_some();
         Chunk { index: config.chunk_index(stripe, disk), state, can_flip }
     }
@@ -72,6 +73,7 @@ impl StripeFacts {
         let copies = |block| {
             usable.iter().filter(|it| !code.is_parity(**it) && code.depends_on(**it, block)).count()
         };
+
         let block = |block| match copies(block) {
             _ if health.durable.lost_records[usize::from(config.record_at(stripe, block)) - 1] => {
                 Block::Missing
@@ -81,6 +83,7 @@ impl StripeFacts {
             }
             _ => Block::Stored,
         };
+
         let blocks = 0..code.data_block_count();
         StripeFacts {
             chunks,

@@ -72,6 +72,7 @@ impl Balancer {
                 fire!(cx, TakeOut, node, checks = MISSED_CHECKS_MAX);
                 cx.suspect(node);
             }
+
             health.missed_checks = (health.missed_checks + 1).min(MISSED_CHECKS_MAX);
             cx.send(node, Msg::Check);
         }
@@ -92,9 +93,11 @@ impl Balancer {
         if used.is_empty() {
             return fire!(cx, NobodyThere);
         }
+
         if cx.config().has(Flaw::FillsTheFirst) {
             used.truncate(1);
         }
+
         let servers = used.len() as u64;
         fire!(cx, ShareOut, servers, requests = group.count);
         for (turn, node) in (0..).zip(used) {
@@ -106,6 +109,7 @@ impl Balancer {
                 cx.send(node, Msg::Requests(RequestGroup { count, ..group }));
             }
         }
+
         self.forwarded_requests += group.count;
     }
 

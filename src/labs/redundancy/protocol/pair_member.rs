@@ -89,6 +89,7 @@ impl PairMember {
         if self.pending_claim_id != Some(claim) {
             return fire!(cx, OldGrant, epoch);
         }
+
         *self = PairMember {
             is_primary: true,
             epoch,
@@ -96,6 +97,7 @@ impl PairMember {
             pending_claim_id: None,
             was_replaced: false,
         };
+
         fire!(cx, Lead, epoch, last);
         cx.cancel_timer(Timer::Silence);
         cx.send(BALANCER, Msg::Ready(true));
@@ -123,6 +125,7 @@ impl PairMember {
             }
             return self.step_down(epoch, false, cx);
         }
+
         self.epoch = self.epoch.max(epoch);
         self.was_replaced = false;
         cx.set_timer(Timer::Silence, exactly(cx.config().failover_timeout()));
@@ -140,6 +143,7 @@ impl PairMember {
         if !self.is_primary {
             return fire!(cx, NotThePrimary);
         }
+
         self.last_record_position += 1;
         let write = RecordWrite { epoch: self.epoch, position: self.last_record_position, group };
         fire!(cx, WriteRecord, position = write.position, epoch = write.epoch);

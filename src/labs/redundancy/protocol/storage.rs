@@ -67,6 +67,7 @@ impl Storage {
         let silence = cx.config().failover_timeout();
         let other =
             self.last_writer.filter(|(writer, at)| *writer != from && now.since(*at) < silence);
+
         // A former primary may take over again only if its successor has stopped writing. Otherwise the two servers
         // would replace each other forever.
         if let Some((writer, _)) = other
@@ -75,9 +76,11 @@ impl Storage {
             fire!(cx, KeepPrimary, writer);
             return cx.send(from, Msg::Busy);
         }
+
         if !cx.config().has(Flaw::GivesEpochTwice) {
             self.disk.epoch += 1;
         }
+
         let StorageDurable { epoch, last_record_position: last } = self.disk;
         self.last_refusal = None;
         self.save(cx);
@@ -92,6 +95,7 @@ impl Storage {
             fire!(cx, RefuseWrite, seen, epoch = write.epoch);
             return cx.send(from, Msg::Refused { seen });
         }
+
         self.last_writer = Some((from, cx.now()));
         self.disk.last_record_position = self.disk.last_record_position.max(write.position);
         self.save(cx);

@@ -79,15 +79,18 @@ impl Users {
             number: cx.unique(),
             count: self.request_remainder_millionths / 1_000_000,
         };
+
         self.request_remainder_millionths %= 1_000_000;
         if self.groups.len() == 2 * REQUEST_GROUPS_PER_SECOND {
             self.groups.pop_front();
         }
+
         self.groups.push_back(SentRequestGroup {
             group,
             sent_at: cx.now(),
             answered_by_server: [0; SERVERS_MAX],
         });
+
         if let Some(expired) = self.groups.iter().rev().nth(REQUEST_GROUPS_PER_SECOND) {
             self.failed_requests += expired.unanswered_count();
         }

@@ -79,6 +79,7 @@ impl Worker {
         if self.is_restarting {
             return fire!(cx, NoProcess);
         }
+
         // The queue holds one second of work for a healthy server.
         let queue_max = cx.config().capacity;
         if self.queued_requests + group.count > queue_max {
@@ -92,6 +93,7 @@ impl Worker {
             cx.set_timer(Timer::Start, RESTART_TIME);
             return fire!(cx, RunOut, waiting, queue_max);
         }
+
         fire!(cx, TakeRequests, queued = self.queued_requests);
         self.queued_groups.push_back(group);
         self.queued_requests += group.count;

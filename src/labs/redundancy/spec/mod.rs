@@ -118,6 +118,7 @@ impl Spec<Node> for RedundancySpec {
         } else if world.now() > Time::ZERO {
             self.entrance_losses_until = world.now() + headlines::LOSS_NOTICE_DURATION;
         }
+
         let mut shares = Vec::new();
         for (flight, msg) in world.last_sent() {
             match *msg {
@@ -138,6 +139,7 @@ impl Spec<Node> for RedundancySpec {
                 _ => {}
             }
         }
+
         if shares.is_empty() { Ok(()) } else { check_equal_shares(&shares, world) }
     }
 
@@ -149,10 +151,12 @@ impl Spec<Node> for RedundancySpec {
                 _ => Some(phrase!("both servers are primary")),
             };
         }
+
         let servers = |is_affected: fn(&Worker) -> bool| -> Vec<NodeId> {
             workers(world).filter(|(_, it)| is_affected(it)).map(|(node, _)| node).collect()
         };
         let failed = servers(|it| it.is_restarting);
+
         let behind = servers(|it| it.is_falling_behind);
         Some(match (&failed[..], &behind[..]) {
             ([], []) => return None,
@@ -188,16 +192,19 @@ impl Spec<Node> for RedundancySpec {
                 count = self.overwritten_requests
             )
         });
+
         log.set_backlog(workers(world).map(|(_, worker)| worker.queued_requests).sum());
         if world.last().node != Some(USERS) {
             return;
         }
         let Some(users) = users(world) else { return log.withdraw_all(0) };
+
         for (_, msg) in world.last_sent() {
             if let Msg::Requests(RequestGroup { number, count }) = *msg {
                 log.send(Request::new(number, REQUEST_TIMEOUT).count(count).gives_up());
             }
         }
+
         if let Some(group) = users.newly_answered
             && world.fired().any(|rule| rule == Rule::GetAnswers)
         {
@@ -253,6 +260,7 @@ impl Spec<Node> for RedundancySpec {
         let Some((_, member)) = pair_members(world).find(|(id, _)| *id == node) else {
             return Vec::new();
         };
+
         let role = |is_primary| if is_primary { "primary" } else { "standby" };
         let is_primary = self.find("primary", world) == Some(node);
         vec![Belief {
@@ -268,6 +276,7 @@ impl Spec<Node> for RedundancySpec {
         if requests.service().failed && world.now() < self.entrance_losses_until {
             return Vec::new();
         }
+
         let misrouted = self.last_misrouted.and_then(|it| headlines::misrouting_claim(world, it));
         // An overload must not be blamed for requests that went to a missing server.
         let counts_misrouted = requests.service().failed
@@ -275,6 +284,7 @@ impl Spec<Node> for RedundancySpec {
             && self
                 .last_misrouted
                 .is_some_and(|it| world.now() < it.1 + headlines::LOSS_NOTICE_DURATION);
+
         let claim = misrouted
             .or_else(|| headlines::restart_claim(world, &self.traffic))
             .or_else(|| headlines::claim(world, requests).filter(|_| !counts_misrouted));
@@ -352,6 +362,7 @@ impl RedundancySpec {
                 *record = (from, write);
             }
         }
+
         let RecordWrite { epoch, position, .. } = write;
         if checks && epoch < self.newest_epoch {
             let why = tr!(
@@ -375,6 +386,7 @@ impl RedundancySpec {
         if is_old || self.accepted_writes.contains(&(server, group.number)) {
             return Ok(());
         }
+
         let why = trn!(
             group.count,
             "{server} confirms {count} requests that the storage does not have",
@@ -474,6 +486,7 @@ fn tolerates_one_failure(world: &World<Node>) -> bool {
     if !world.config().is_active_passive() {
         return world.config().rate <= capacity_after_one_failure(world);
     }
+
     let mut primaries = primaries(world);
     let all = pair_members(world).count();
     let Some((leader, _)) = primaries.next() else {
@@ -482,5 +495,6 @@ fn tolerates_one_failure(world: &World<Node>) -> bool {
     if primaries.next().is_some() {
         return false;
     }
+
     all == 2 && pair_members(world).all(|(node, _)| node == leader || world.reaches(leader, node))
 }

@@ -81,6 +81,7 @@ impl Traffic {
                 _ => {}
             }
         }
+
         self.observe_rotation(world);
         self.observe_overflows(world);
         if shares != [0; SERVERS_MAX] {
@@ -91,6 +92,7 @@ impl Traffic {
             // The time without any server must not lower the rate of the first one that returns.
             self.forwarded = Default::default();
         }
+
         self.observe_standby(world);
         for (number, since) in (1..=world.config().server_count()).zip(&mut self.down_since) {
             *since = world.node(server_id(number)).is_none().then(|| since.unwrap_or(now));
@@ -126,6 +128,7 @@ impl Traffic {
         for (number, is_used) in (1..=world.config().server_count()).zip(&mut self.in_use) {
             *is_used = balancer.is_in_rotation(server_id(number));
         }
+
         if self.in_use != before {
             let loads = self.forwarded.each_ref().map(|it| it.per_second(now));
             let dropped = (0..SERVERS_MAX).find(|it| before[*it] && !self.in_use[*it]);
@@ -156,6 +159,7 @@ impl Traffic {
             // No group has been divided among these servers yet.
             (1, self.in_use.iter().filter(|it| **it).count().max(1) as u64)
         };
+
         (self.sending_rate(world) * share + sum / 2) / sum
     }
 
@@ -173,6 +177,7 @@ impl Traffic {
         else {
             return;
         };
+
         let is_claiming = &mut self.is_claiming[server_index(id)];
         *is_claiming = match world.last().happening {
             _ if member.is_primary => false,
@@ -217,6 +222,7 @@ impl RateMeter {
         {
             self.restart();
         }
+
         match self.0.back_mut() {
             Some((at, sum)) if *at == now => *sum += count,
             _ => self.0.push_back((now, count)),
@@ -231,10 +237,12 @@ impl RateMeter {
         let Some((last, _)) = self.0.back().filter(|(at, _)| now.since(*at) <= WINDOW) else {
             return 0;
         };
+
         // The group before the counted ones marks the start of the period.
         let expired = self.0.partition_point(|(at, _)| now.since(*at) > WINDOW);
         let first = expired.max(1).min(self.0.len() - 1);
         let measured = last.since(self.0[first.saturating_sub(1)].0);
+
         // There is no pace to report if the next group is overdue, or the second had only one, or a gap.
         let is_sparse = now.since(self.0[first].0) > measured + REQUEST_GROUP_INTERVAL
             || expired > 0 && expired + 1 == self.0.len()
@@ -245,6 +253,7 @@ impl RateMeter {
         } else {
             (first, measured.max(REQUEST_GROUP_INTERVAL).us())
         };
+
         let count: u64 = self.0.iter().skip(first).map(|(_, count)| count).sum();
         (count * 1_000_000 + period / 2) / period
     }

@@ -87,11 +87,13 @@ fn link_failure_triggers_failover_and_storage_fences_the_old_primary() {
     let mut run = start_with(&[ACTIVE_PASSIVE], 1);
     cut_link_between_servers(run.as_mut());
     run_for(run.as_mut(), 3);
+
     let storage = NodeId::new('d', 1);
     assert_eq!(field_value(run.as_ref(), storage, "newest epoch"), Value::Number(34));
     assert_eq!(field_value(run.as_ref(), storage, "refused"), Value::Node(server(1)));
     assert_eq!(run.find("primary"), Some(server(2)));
     assert_eq!(run.find("standby"), Some(server(1)));
+
     // The old primary now knows of its successor, so it must not take the primary role back.
     run_for(run.as_mut(), 30);
     assert_eq!(run.find("primary"), Some(server(2)));

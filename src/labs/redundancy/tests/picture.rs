@@ -85,6 +85,7 @@ fn a_fault_before_the_servers_is_named_beside_a_crashed_server() {
             .entrance_trouble
             .is_some()
     };
+
     assert_eq!(
         ["cut b1 c1", "pause b1", "slow c1 200ms", "cut s2 c1"].map(is_named),
         [true, true, true, false]
@@ -120,6 +121,7 @@ fn the_rates_agree_with_each_other() {
         let is_slow = |id| drawn.scene.nodes.iter().any(|it| it.id == id && it.slow.us() > 0);
         let is_possible =
             |it: &Server| it.health == Health::Slow || it.answered <= it.load + it.queued;
+
         // A repaired balancer stays busy with its last slow step.
         let lags = is_slow(BALANCER) || cluster.entrance_trouble == Some("The balancer is slow");
         // Each server's share is rounded.
@@ -140,6 +142,7 @@ fn a_swinging_line_never_leads_to_the_dropped_server() {
         });
         ends.reduce(f64::max).unwrap()
     };
+
     // The last slot is less than 25 pixels from the edge of its card.
     assert!(lowest_end("1502ms") < lowest_end("2s") + 25.0);
 }

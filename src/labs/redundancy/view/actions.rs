@@ -45,10 +45,12 @@ fn active_active_actions(world: &World<Node>) -> Vec<SuggestedAction> {
             vec![set_param_input("rate", rate)],
         )
     };
+
     // The highest load that the remaining servers can handle after one server fails.
     let safe = config.capacity * (u64::from(config.server_count()) - 1);
     let mut nodes = vec![BALANCER, USERS];
     nodes.extend((1..=config.server_count()).map(server_id));
+
     let mut actions = Vec::new();
     if let Some(revive) = restart_or_resume_action(world, &nodes) {
         // Suggest lowering the load first, because a server that restarts while the others are down receives the
@@ -59,6 +61,7 @@ fn active_active_actions(world: &World<Node>) -> Vec<SuggestedAction> {
         actions.push(revive);
         return actions;
     }
+
     if let Some((slow, _)) = workers(world).find(|(_, worker)| worker.is_half_speed) {
         actions.push(SuggestedAction::new(tr!("Kill the slow server"), vec![Input::Crash(slow)]));
         actions.push(SuggestedAction::new(
@@ -67,6 +70,7 @@ fn active_active_actions(world: &World<Node>) -> Vec<SuggestedAction> {
         ));
         return actions;
     }
+
     let last = server_id(config.server_count());
     actions.push(SuggestedAction::new(
         tr!("Kill {node}", node = LAB.node_in_sentence(last)),
@@ -91,6 +95,7 @@ fn active_passive_actions(world: &World<Node>) -> Vec<SuggestedAction> {
     ) {
         return vec![revive];
     }
+
     let unchecked = !world.config().is_printed() && !world.config().fencing;
     let mut actions = Vec::new();
     if unchecked {
@@ -99,6 +104,7 @@ fn active_passive_actions(world: &World<Node>) -> Vec<SuggestedAction> {
             vec![set_param_input("fencing", 1)],
         ));
     }
+
     if is_pair_link_cut(world) {
         actions.push(SuggestedAction::new(tr!("Heal the link"), vec![Input::HealAll]));
     } else {
@@ -109,11 +115,13 @@ fn active_passive_actions(world: &World<Node>) -> Vec<SuggestedAction> {
                 vec![cut_pair_link_input()],
             ),
         );
+
         if world.config().is_fencing_enabled() {
             let inputs = vec![set_param_input("fencing", 0), cut_pair_link_input()];
             actions.push(SuggestedAction::new(tr!("Cut it without the epoch check"), inputs));
         }
     }
+
     if let Some((leader, _)) = primaries(world).next() {
         actions.push(SuggestedAction::new(tr!("Kill the primary"), vec![Input::Crash(leader)]));
     }

@@ -54,11 +54,13 @@ pub fn draw(sheet: &mut Sheet, cluster: &Cluster) {
         tr!("requests per second"),
         regular(sheet.pick(18.0, 13.0, 13.0), Paint::Ink),
     );
+
     let ends = if sheet.is_upright() {
         [users.left, balancer.right]
     } else {
         [users.right, balancer.left]
     };
+
     // A bundle of lines would hide the mark of a cut.
     let most = if cluster.is_entrance_cut { 0 } else { LINES_MAX };
     let lines = (cluster.sent * SLOTS as u64).div_ceil(cluster.capacity).min(most) as usize;
@@ -66,6 +68,7 @@ pub fn draw(sheet: &mut Sheet, cluster: &Cluster) {
         let y = users.at(0.0, port(line, lines)).y;
         sheet.path(&ends.map(|x| xy(x, y)), stroke(Paint::Blue, sheet.pick(3.0, 1.8, 1.6)));
     }
+
     let brush = if lines == 0 { Brush::RESERVED } else { fill(Paint::None) };
     let path = ends.map(|x| xy(x, users.centre().y));
     if lines > 0 && cluster.storage.is_none() && sheet.selected_node().is_none() {
@@ -73,6 +76,7 @@ pub fn draw(sheet: &mut Sheet, cluster: &Cluster) {
     } else {
         sheet.lane((USERS, BALANCER), &path, brush)
     }
+
     let title = sheet.title_style(Tone::Plain).centred();
     let Service { failing, total, failed, .. } = cluster.service;
     sheet.node(USERS, users, |sheet| {
@@ -85,6 +89,7 @@ pub fn draw(sheet: &mut Sheet, cluster: &Cluster) {
         sheet.person(at, side, Paint::Ink, failed.then_some(Sign::Wrong));
         sheet.text(users.at(0.5, sheet.pick(0.87, 0.89, 0.89)), &LAB.node_name(USERS), title);
     });
+
     if failing > 0 && cluster.waiting == 0 {
         sheet.text(
             harm,
@@ -98,6 +103,7 @@ pub fn draw(sheet: &mut Sheet, cluster: &Cluster) {
             sheet.title_style(Tone::Doubt),
         );
     }
+
     let explains_count = failing == 0 || failing == total && !cluster.counts_past_outage;
     if let Some(trouble) = cluster.entrance_trouble
         && sheet.is_wide()
@@ -117,6 +123,7 @@ fn draw_balancer(sheet: &mut Sheet, cluster: &Cluster, balancer: Rect) {
         Condition::Paused => (tr!("Paused").into(), Tone::Bad),
         Condition::Down => (tr!("Crashed").into(), Tone::Bad),
     };
+
     sheet.node(BALANCER, balancer, |sheet| {
         sheet.card(balancer, Tone::Plain);
         sheet.caption(balancer.at(0.5, 0.46), &LAB.node_name(BALANCER), title, (&note, tone));
@@ -135,6 +142,7 @@ pub fn draw_totals(sheet: &mut Sheet, cluster: &Cluster) {
         && (count == 0 || has_excess)
         && cluster.entrance_trouble.is_none()
         && !cluster.counts_past_outage;
+
     let text = match (count, is_short) {
         (0, _) if cluster.servers.iter().all(|it| it.health != Health::Slow) => {
             tr!("No server is available").into()
@@ -161,15 +169,18 @@ pub fn draw_totals(sheet: &mut Sheet, cluster: &Cluster) {
             trn!(count, "{count} servers can answer {limit}", "{count} servers can answer {limit}")
         }
     };
+
     let paint = if is_short { Paint::BadInk } else { Paint::Soft };
     sheet.text(
         sheet.pick(xy(1.0, 504.0), xy(4.0, 306.0), xy(74.0, 106.0)),
         &text,
         bold(sheet.pick(18.0, 13.0, 13.0), paint),
     );
+
     if !sheet.is_wide() {
         return;
     }
+
     let all = cluster.servers.len() as u64;
     let each = cluster.capacity / SLOTS as u64;
     if count < all && cluster.servers.iter().all(|it| !it.is_slow) {
@@ -187,12 +198,14 @@ pub fn draw_totals(sheet: &mut Sheet, cluster: &Cluster) {
             bold(18.0, Paint::Soft),
         );
     }
+
     let is_to_scale = |it: &Server| {
         it.limit == each * SLOTS as u64
             && it.load.is_multiple_of(each)
             && it.load <= it.limit + each
             && (it.arriving == 0 || it.arriving.abs_diff(it.received) < each)
     };
+
     if !cluster.is_entrance_cut
         && cluster.sent.is_multiple_of(each * all)
         && (1..=each * LINES_MAX).contains(&cluster.sent)

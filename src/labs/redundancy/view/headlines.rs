@@ -27,6 +27,7 @@ pub fn misrouting_claim(world: &World<Node>, (server, at): (NodeId, Time)) -> Op
         && workers(world).any(|(id, _)| is_connected(id) && balancer.is_in_rotation(id))
         && workers(world)
             .all(|(id, it)| !it.is_restarting && (id == server || balancer.is_in_rotation(id)));
+
     let is_used = balancer.is_in_rotation(server);
     is_main_problem.then(|| {
         if !is_used {
@@ -44,6 +45,7 @@ pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
     if world.now() == Time::ZERO || is_waiting || !are_connected(world, USERS, BALANCER) {
         return None;
     }
+
     let is_served = requests.serves_everybody(world.now());
     if world.config().is_active_passive() {
         active_passive_claim(world, is_served)
@@ -153,6 +155,7 @@ fn active_passive_claim(world: &World<Node>, is_served: bool) -> Option<Claim> {
         return are_connected(world, other(server), STORAGE)
             .then(|| claim!(awaiting_failover, server));
     };
+
     let server = other(primary);
     let is_cut = is_pair_link_cut(world);
     if !is(primary, Condition::Up) {
@@ -167,6 +170,7 @@ fn active_passive_claim(world: &World<Node>, is_served: bool) -> Option<Claim> {
             world.config().is_printed().then(|| claim!(still_two_primaries))
         };
     }
+
     let storage = storage(world).filter(|storage| storage.disk.epoch == member.epoch)?;
     if !are_connected(world, primary, STORAGE) || !are_connected(world, primary, BALANCER) {
         return None;
@@ -175,6 +179,7 @@ fn active_passive_claim(world: &World<Node>, is_served: bool) -> Option<Claim> {
         return (is_served && is(server, Condition::Down))
             .then(|| claim!(no_standby, server, primary));
     }
+
     let now = world.clock(STORAGE)?;
     match storage.last_refusal.filter(|refusal| refusal.from == server) {
         Some(refusal) if is_cut || now.since(refusal.at) < REFUSAL_NOTICE_DURATION => {

@@ -110,6 +110,7 @@ impl Cluster {
         let mut service = requests.service();
         let waiting = Users::of(world, requests, true).waiting as u32;
         service.total += waiting;
+
         Cluster {
             sent: if world.condition(USERS) == Some(Condition::Up) {
                 traffic.sending_rate(world)
@@ -181,10 +182,12 @@ impl Server {
             _ if worker.is_some_and(|it| it.is_half_speed) => Health::HalfSpeed,
             _ => Health::Working,
         };
+
         let is_used = is_in_rotation(world, id);
         let capacity = world.config().capacity;
         let is_fed = is_used && world.reaches(USERS, BALANCER);
         let received = traffic.received[index].count(now);
+
         // A slow balancer forwards its backlog, whatever the users do now.
         let lags = world.reaches(BALANCER, id) && !world.is_prompt(BALANCER);
         let load = if is_used && lags {
@@ -194,10 +197,12 @@ impl Server {
         } else {
             0
         };
+
         let queued = worker.map_or(0, |it| it.queued_requests);
         let epoch = primaries(world).find(|it| it.0 == id).map(|it| it.1.epoch);
         let is_reachable = !world.is_cut(BALANCER, id);
         let limit = worker.map_or(capacity, |it| it.requests_per_second(capacity));
+
         let is_entrance_slow = !world.is_prompt(USERS) || !world.is_prompt(BALANCER);
         let arriving = match health {
             _ if !is_reachable || load == 0 => 0,
@@ -205,6 +210,7 @@ impl Server {
             _ if is_entrance_slow => received,
             _ => load,
         };
+
         // Answers leave in groups, so the count of a saturated server would flicker around its limit.
         let answered = traffic.answered[index].count(now);
         let is_saturated =
@@ -217,6 +223,7 @@ impl Server {
             _ if is_entrance_slow || load + queued == 0 => limit.min(load + queued),
             _ => limit,
         };
+
         // On a crashed server, an overflow from which it had recovered would read as the cause.
         let notice = if worker.is_some() { OVERFLOW_NOTICE_DURATION } else { Span::ZERO };
         let shown = answered_max.min(if is_saturated { limit } else { answered });
@@ -288,6 +295,7 @@ impl Subject for Cluster {
             };
             (LAB.node_name(server.id), state)
         };
+
         self.servers.iter().map(row).collect()
     }
 }

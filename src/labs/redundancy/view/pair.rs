@@ -43,6 +43,7 @@ pub fn draw(sheet: &mut Sheet, balancer: Rect, servers: &[Server], storage: &Sha
     let side = |area: Rect, along, across| {
         if is_upright { area.at(across, along) } else { area.at(along, across) }
     };
+
     let (width, dot) = sheet.pick((26.0, 17.0), (14.0, 10.0), (14.0, 10.0));
     for ((server, area), across) in servers.iter().zip(areas.servers).zip([0.35, 0.65]) {
         let is_stale = server.epoch.zip(storage.epoch).is_some_and(|(own, newest)| own < newest);
@@ -64,22 +65,27 @@ pub fn draw(sheet: &mut Sheet, balancer: Rect, servers: &[Server], storage: &Sha
                 &path,
                 if rate > 0 { stroke(colours.tint, width) } else { Brush::RESERVED },
             );
+
             sheet.stream_of(&path, rate, dot, &|sheet, at| {
                 sheet.circle(at, dot * 0.4, fill(colours.solid))
             });
         }
+
         sheet.node(server.id, area, |sheet| draw_server(sheet, area, server, storage, tone));
     }
+
     draw_heartbeats(
         sheet,
         [side(areas.servers[0], 0.5, 1.0), side(areas.servers[1], 0.5, 0.0)],
         servers,
     );
+
     sheet.node(STORAGE, areas.storage, |sheet| draw_storage(sheet, areas.storage, storage));
     let settings = [
         ("fencing", tr!("Storage checks the epoch"), tr!("Epoch check")),
         ("vote", tr!("Storage has a vote"), tr!("Storage vote")),
     ];
+
     for (index, is_on) in storage.switches.into_iter().flatten().enumerate() {
         let (param, label, short) = settings[index];
         let area = areas.switches[index];
@@ -92,6 +98,7 @@ pub fn draw(sheet: &mut Sheet, balancer: Rect, servers: &[Server], storage: &Sha
                 sheet.note_style(Tone::Plain),
             );
         });
+
         let label = if is_on { tr!("{label}: turn off") } else { tr!("{label}: turn on") };
         sheet.control(
             Key("toggle", index as u64),
@@ -115,6 +122,7 @@ fn draw_server(
         (_, None) => (tr!("Standby"), Tone::Quiet),
     };
     sheet.card(area, tone);
+
     let inner = area.inset(sheet.pick(24.0, 14.0, 14.0));
     let paint = palette(tone).text;
     sheet.text(inner.at(0.0, 0.11), &LAB.node_name(server.id), sheet.title_style(Tone::Plain));
@@ -127,6 +135,7 @@ fn draw_server(
             paint,
         );
     }
+
     let scene = sheet.scene();
     let timeout = storage.failover_timeout;
     let mut timers = scene.nodes.iter().filter(|it| it.id == server.id).flat_map(|it| &it.timers);
@@ -147,6 +156,7 @@ fn draw_server(
                     Some(1.0),
                 );
             }
+
             if sheet.is_wide() {
                 tr!("Asks to take over after {timeout} of silence")
             } else {
@@ -154,6 +164,7 @@ fn draw_server(
             }
         }
     };
+
     sheet.text(inner.at(0.0, 0.81), &note, sheet.note_style(tone));
 }
 
@@ -173,12 +184,14 @@ fn draw_heartbeats(sheet: &mut Sheet, path: [Point; 2], servers: &[Server]) {
             sheet.icon(HEART, at, sheet.pick(1.6, 1.0, 0.9), fill(Paint::Blue));
         }
     }
+
     if !sheet.is_upright() {
         let (text, tone) = if is_heard {
             (tr!("Heartbeats"), Tone::Quiet)
         } else {
             (tr!("No heartbeats"), Tone::Bad)
         };
+
         sheet.text(
             path[0].towards(path[1], 0.5).moved(sheet.pick(30.0, 21.0, 0.0), 5.0),
             text,
@@ -194,12 +207,14 @@ fn draw_storage(sheet: &mut Sheet, area: Rect, storage: &SharedStorage) {
         &LAB.node_name(STORAGE),
         sheet.title_style(Tone::Plain).centred(),
     );
+
     let epoch = storage.epoch.map_or(tr!("Crashed").into(), |epoch| tr!("Epoch {epoch}"));
     sheet.text(
         area.at(0.5, 0.76),
         &epoch,
         bold(sheet.pick(46.0, 23.0, 23.0), Paint::Ink).centred().fit(area.width() - 20.0),
     );
+
     let (note, tone, sign) = match (storage.overwritten, storage.refused) {
         (0, None) => return,
         (0, Some((from, epoch))) => (
@@ -209,6 +224,7 @@ fn draw_storage(sheet: &mut Sheet, area: Rect, storage: &SharedStorage) {
         ),
         (count, _) => (tr!("Confirmed requests overwritten: {count}"), Tone::Bad, Sign::Wrong),
     };
+
     sheet.badge(area, sign);
     let style = sheet.title_style(tone).centred().wrap(sheet.pick(230.0, 148.0, 340.0));
     sheet.text(area.at(0.5, 1.0).moved(0.0, sheet.pick(32.0, 22.0, 22.0)), &note, style);

@@ -131,6 +131,7 @@ impl Client {
         if me == 1 {
             cx.set_timer(Timer::Write, exactly(write));
         }
+
         // Stagger the reads, so that they coincide neither with each other nor with the writes.
         cx.set_timer(Timer::Read, exactly(Span(read.0 * me / (cx.all('c').len() as u64 + 1))));
         Client {
@@ -172,6 +173,7 @@ impl Client {
         if self.latest_write.as_ref().is_some_and(|write| !write.is_confirmed) {
             return fire!(cx, OneAtATime::Write, queued);
         }
+
         self.queued_writes = 0;
         let request = cx.unique();
         let version = Version::default();
@@ -184,6 +186,7 @@ impl Client {
             is_confirmed: false,
             retries: 0,
         };
+
         self.latest_write = Some(write);
         if cx.config().primary {
             fire!(cx, AskPrimary, queued);
@@ -201,11 +204,13 @@ impl Client {
         write.version = version;
         self.highest_write_number = version.number;
         write.acked_by.clear();
+
         let some =
             random_replicas(cx.config().effective_write_quorum(), &mut self.rng_position, cx);
         write.asked.clone_from(&some);
         fire!(cx, PutToSome, version, quorum = some.len());
         some.into_iter().for_each(|replica| cx.send(replica, Msg::Put(version)));
+
         if !self.is_propagation_pending {
             self.is_propagation_pending = true;
             cx.set_timer(Timer::Spread, exactly(cx.config().lag));
@@ -228,6 +233,7 @@ impl Client {
         let Some(write) = self.latest_write.as_mut().filter(|write| !write.is_confirmed) else {
             return;
         };
+
         write.retries += 1;
         let request = write.request;
         let count = write.write_count;
@@ -235,6 +241,7 @@ impl Client {
         let message =
             if cx.config().primary { Msg::Write { request, count } } else { Msg::Put(version) };
         let waited = cx.config().write_retry_timeout();
+
         fire!(cx, AskAll::Write, waited);
         let silent = write.asked.iter().filter(|id| !write.acked_by.contains(id));
         silent.for_each(|id| cx.time_out(*id, waited));
@@ -248,11 +255,13 @@ impl Client {
         self.highest_write_number = self.highest_write_number.max(version.number);
         self.record_repair_ack(from, version, cx);
         let Some(write) = &mut self.latest_write else { return };
+
         let needs = cx.config().effective_write_quorum();
         if version == write.version {
             if !write.acked_by.contains(&from) || cx.config().has(Flaw::CountsTwice) {
                 write.acked_by.push(from);
             }
+
             let has = write.acked_by.len();
             if write.is_confirmed {
             } else if has < needs {
@@ -283,6 +292,7 @@ impl Client {
                 fire!(cx, IgnoreOldAnswer::WriteConfirmed)
             };
         }
+
         self.presumed_primary = from;
         self.on_write_confirmed(version, cx);
     }
@@ -293,12 +303,14 @@ impl Client {
             write.version = version;
         }
         self.durable.last_written = version;
+
         if !cx.config().has(Flaw::ForgetsOwnWrites) {
             self.durable.newest_seen = self.durable.newest_seen.max(version);
         }
         cx.save(Durable::Client(self.durable));
         cx.cancel_timer(Timer::WriteAgain);
         fire!(cx, HearWritten, version);
+
         if self.queued_writes > 0 {
             self.send_queued_writes(cx);
         }
@@ -311,11 +323,13 @@ impl Client {
         if self.latest_read.as_ref().is_some_and(|read| read.result.is_none()) {
             return fire!(cx, OneAtATime::Read);
         }
+
         let asked = match named[..] {
             [] => random_replicas(cx.config().effective_read_quorum(), &mut self.rng_position, cx),
             _ => named,
         };
         let request = cx.unique();
+
         let needs = asked.len();
         self.latest_read = Some(ReadAttempt {
             request,
@@ -326,6 +340,7 @@ impl Client {
             read_repair: None,
             retries: 0,
         });
+
         fire!(cx, ReadSome, needs);
         asked.into_iter().for_each(|replica| cx.send(replica, Msg::Read(request)));
         cx.set_timer(Timer::ReadAgain, exactly(cx.config().retry));
@@ -335,6 +350,7 @@ impl Client {
         let Some(read) = self.latest_read.as_mut().filter(|read| read.result.is_none()) else {
             return;
         };
+
         read.retries += 1;
         let (message, has) = match &read.read_repair {
             Some((version, has)) => (Msg::Put(*version), has.len()),
@@ -342,12 +358,14 @@ impl Client {
         };
         let needs = read.required_answers;
         let waited = cx.config().retry;
+
         fire!(cx, AskAll::Read, has, needs, waited);
         // With a primary, detection is the failover manager's task.
         if !cx.config().primary {
             let silent = read.asked.iter().filter(|id| read.answers.iter().all(|it| it.0 != **id));
             silent.for_each(|id| cx.time_out(*id, waited));
         }
+
         send_to_all(&message, cx);
         cx.set_timer(Timer::ReadAgain, exactly(waited));
     }
@@ -366,6 +384,7 @@ impl Client {
         let Some(read) = self.latest_read.as_mut().filter(waits) else {
             return fire!(cx, IgnoreOldAnswer::ReadComplete);
         };
+
         read.answers.retain(|(replica, _)| *replica != from);
         read.answers.push((from, version));
         let has = read.answers.len();
@@ -373,6 +392,7 @@ impl Client {
         if has < needs {
             return fire!(cx, WaitForMore::Read, has, needs);
         }
+
         let newest = read.answers.iter().map(|(_, version)| *version).max().unwrap_or_default();
         let known = self.durable.newest_seen;
         if cx.config().session && newest.order_key() < known.order_key() {
@@ -387,11 +407,13 @@ impl Client {
             }
             return;
         }
+
         let (outdated, current): (Vec<_>, Vec<_>) =
             read.answers.iter().partition(|(_, it)| it.number < newest.number);
         if !cx.config().repair || cx.config().primary || outdated.is_empty() {
             return self.finish_read(newest, cx);
         }
+
         fire!(cx, ReadRepair, outdated = outdated.len());
         outdated
             .into_iter()
@@ -405,14 +427,17 @@ impl Client {
     fn record_repair_ack(&mut self, from: NodeId, version: Version, cx: &mut Cx<'_, Node>) {
         let Some(read) = &mut self.latest_read else { return };
         let Some((newest, has)) = &mut read.read_repair else { return };
+
         if version.number >= newest.number && !has.contains(&from) {
             has.push(from);
         }
         if has.len() < read.required_answers {
             return;
         }
+
         let newest = *newest;
         read.read_repair = None;
+
         // If a newer write by this client was confirmed in the meantime, the read's result is too old for the client's
         // session. The read then stays open, and is repeated when the retry timer fires.
         if !cx.config().session || newest.order_key() >= self.durable.newest_seen.order_key() {

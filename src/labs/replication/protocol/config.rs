@@ -66,6 +66,7 @@ impl Config {
                 interval = ms(self.retry)
             ));
         }
+
         (self.primary && self.heartbeat_interval() <= round_trip).then(|| {
             tr!(
                 "the failover timeout is {timeout} ms, but four answers from a healthy primary may take {longest}",

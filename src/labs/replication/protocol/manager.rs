@@ -115,6 +115,7 @@ impl Manager {
                 None => fire!(cx, IgnoreLateState::Stale),
             };
         }
+
         self.replica_versions.push((from, newest));
         let has = self.replica_versions.len();
         let all = cx.all('n').len();

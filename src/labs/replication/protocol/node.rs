@@ -81,9 +81,11 @@ fn replica_view(replica: &Replica) -> NodeView {
     if replica.durable.epoch > 0 {
         fields.push(Field::notable("epoch", replica.durable.epoch));
     }
+
     if let Some(leading) = &replica.primary_state {
         fields.push(Field::new("confirmed", leading.confirmed_writes));
     }
+
     NodeView {
         role: if leads { msg!("primary") } else { msg!("replica") },
         look: if leads { Look::Leader } else { Look::Store },

@@ -115,6 +115,7 @@ impl Replica {
         } else {
             fire!(cx, KeepOwn, own, version);
         }
+
         cx.send(client, Msg::Has(self.durable.log.newest_version()));
     }
 
@@ -125,18 +126,21 @@ impl Replica {
         if epoch < self.durable.epoch {
             return self.refuse_old_epoch(epoch, cx);
         }
+
         // A replica always saves an epoch before it can be chosen as that epoch's primary. If this replica does not
         // know the epoch, it must therefore have lost its disk.
         if self.has_restarted && epoch > self.durable.epoch && !cx.config().has(Flaw::SameEpoch) {
             fire!(cx, Resign, epoch);
             return cx.send(MANAGER, Msg::Resign { epoch });
         }
+
         if self.primary_state.is_none() || epoch > self.durable.epoch {
             self.durable.epoch = epoch;
             if self.durable.log.newest_version().epoch < epoch {
                 self.durable.log.begin_epoch(epoch);
             }
             self.save(cx);
+
             let has = self.durable.log.write_count();
             let replicas = usize::from(cx.config().replicas);
             self.primary_state = Some(PrimaryState {
@@ -147,10 +151,12 @@ impl Replica {
                 confirmed_writes: 0,
                 latest_client_writes: Vec::new(),
             });
+
             fire!(cx, TakeOver, epoch, length = has);
             self.ship_log(cx);
             cx.set_timer(Timer::ShipAgain, exactly(cx.config().heartbeat_interval()));
         }
+
         cx.send(MANAGER, Msg::Alive { epoch });
     }
 
@@ -167,6 +173,7 @@ impl Replica {
             }
             return;
         }
+
         self.durable.log.append(count);
         let version = self.durable.log.newest_version();
         primary.latest_client_writes.retain(|pending| pending.client != client);
@@ -176,6 +183,7 @@ impl Replica {
             version,
             is_answered: false,
         });
+
         let lag = cx.config().lag;
         if primary.delayed_writes.is_empty() {
             cx.set_timer(Timer::Ship, exactly(lag));
@@ -195,6 +203,7 @@ impl Replica {
             primary.delayed_writes.pop_front();
             primary.last_shipped = number;
         }
+
         if let Some((due, _)) = primary.delayed_writes.front() {
             cx.set_timer(Timer::Ship, exactly(due.since(cx.now())));
         }
@@ -217,6 +226,7 @@ impl Replica {
         let due = primary.expected_acked;
         let log = self.durable.log.truncated_to(primary.last_shipped);
         primary.expected_acked = primary.last_shipped;
+
         let mut behind = Vec::new();
         for &peer in cx.peers() {
             let (has, unanswered) = &mut primary.replica_progress[usize::from(peer.number()) - 1];
@@ -225,6 +235,7 @@ impl Replica {
                 behind.push((peer, *unanswered));
             }
         }
+
         for &(peer, unanswered) in &behind {
             fire!(cx, ShipAgain, peer, due);
             if unanswered == MAX_UNANSWERED_RESENDS {
@@ -233,6 +244,7 @@ impl Replica {
             }
             cx.send(peer, Msg::Log { epoch, log: log.clone() });
         }
+
         cx.set_timer(Timer::ShipAgain, exactly(cx.config().heartbeat_interval()));
     }
 
@@ -247,6 +259,7 @@ impl Replica {
         if epoch != self.durable.epoch {
             return;
         }
+
         cx.trust(from);
         let (has, unanswered) = &mut primary.replica_progress[usize::from(from.number()) - 1];
         *has = (*has).max(Some(number));
@@ -262,16 +275,19 @@ impl Replica {
         } else {
             cx.config().effective_write_quorum()
         };
+
         let mut has: Vec<u64> =
             primary.replica_progress.iter().map(|(has, _)| has.unwrap_or_default()).collect();
         // The primary's own entry in `replica_progress` is never set, so add the length of its own log to the list.
         has.push(self.durable.log.write_count());
         has.sort_unstable_by(|a, b| b.cmp(a));
+
         let confirmed = has[needs - 1];
         let Some(primary) = &mut self.primary_state else { return };
         if confirmed <= primary.confirmed_writes {
             return;
         }
+
         primary.confirmed_writes = confirmed;
         let waiting = primary.latest_client_writes.iter_mut();
         for pending in waiting.filter(|it| !it.is_answered && it.version.number <= confirmed) {
@@ -308,6 +324,7 @@ impl Replica {
             if epoch > self.durable.epoch {
                 self.adopt_epoch(epoch, cx);
             }
+
             let own = self.durable.log.newest_version();
             let new = log.newest_version();
             let keeps_more = cx.config().has(Flaw::KeepsItsOwn) && own.number > new.number;
@@ -323,6 +340,7 @@ impl Replica {
             }
             self.save(cx);
         }
+
         cx.send(
             from,
             Msg::Ack { epoch: self.durable.epoch, number: self.durable.log.write_count() },
@@ -334,10 +352,12 @@ impl Replica {
         if epoch < self.durable.epoch {
             return self.refuse_old_epoch(epoch, cx);
         }
+
         if epoch > self.durable.epoch {
             self.adopt_epoch(epoch, cx);
             self.save(cx);
         }
+
         let newest = self.durable.log.newest_version();
         fire!(cx, TellState, newest, epoch);
         cx.send(MANAGER, Msg::State { epoch, newest });

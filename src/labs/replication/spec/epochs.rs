@@ -107,6 +107,7 @@ impl EpochHistory {
         if number <= self.newest_epoch {
             return Ok(0);
         }
+
         let log = &replica.durable.log;
         let lost = self.writes_lost_if_promoted(log);
         let common = self.primary_log.common_prefix_len(log);
@@ -115,9 +116,11 @@ impl EpochHistory {
         self.last_confirmed_by_replica_count.iter_mut().for_each(|held| *held = common.min(*held));
         self.newest_epoch = number;
         self.primary_log = log.clone();
+
         if must_survive <= common {
             return Ok(lost);
         }
+
         let why = trn!(
             replicas - reports + 1,
             "{holders} replicas had write {must_survive}, {reports} of {replicas} were asked, but {id} \
@@ -126,6 +129,7 @@ impl EpochHistory {
              has only {common}",
             holders = replicas - reports + 1
         );
+
         Err(Broken { invariant: "confirmed-survives", why })
     }
 
@@ -149,6 +153,7 @@ impl EpochHistory {
         if replica.durable.epoch != self.newest_epoch || log.is_prefix_of(&self.primary_log) {
             return Ok(0);
         }
+
         let has = log.write_count();
         let common = log.common_prefix_len(&self.primary_log);
         let why = trn!(
@@ -175,8 +180,10 @@ impl EpochHistory {
             held.for_each(|held| *held = version.number.max(*held));
             return Ok(0);
         }
+
         let newest = self.newest_epoch;
         let all = self.last_confirmed_by_replica_count.len();
+
         // A write that is missing at the start of one epoch is also missing from all later ones.
         let later =
             self.epochs.iter().filter(|it| it.number > version.epoch && it.primary.is_some());
@@ -184,6 +191,7 @@ impl EpochHistory {
         if replicas + reports <= all {
             return Ok(new);
         }
+
         let why = trn!(
             replicas,
             "{replicas} replicas have confirmed write {version}, and epoch {newest} has begun without it",

@@ -86,6 +86,7 @@ impl AccessHistory {
             let of_kind = self.operations.iter().filter(|it| Access::only_reads(&it.act) == reads);
             of_kind.filter_map(|it| Some(it.answered?.0)).collect()
         };
+
         // An unconfirmed write matters only if somebody has read it.
         let mut unconfirmed = &answers(true) - &answers(false);
         let matters = |it: &&Operation<Access>| {
@@ -114,10 +115,12 @@ impl AccessHistory {
             (Access::Read, None) => tr!("a client's request" => "read").into(),
             (Access::Write(version), _) => tr!("write {value}", value = describe(version)),
         };
+
         let history = ClientHistory::check(all.clone(), &label);
         let Finding::Contradiction { answer, .. } = history.finding else {
             return (history.total > 0).then_some(history);
         };
+
         let end = history.bar(answer)?.ended?;
         all.retain(|it| it.begun <= end);
         Some(ClientHistory::check(all, &label))
@@ -126,6 +129,7 @@ impl AccessHistory {
     fn observe_client(&mut self, id: NodeId, client: &Client, world: &World<Node>) {
         let index = usize::from(id.number() == 2);
         let now = world.now();
+
         for rule in world.fired() {
             match (rule, &client.latest_write, client.latest_read.as_ref().and_then(|it| it.result))
             {
@@ -222,6 +226,7 @@ mod tests {
             ("read_quorum", 1),
             ("write_ms", 8_000),
         ];
+
         assert!(matches!(
             finding(&[&settings[..], &[("lag_ms", 0)]].concat(), 8_200),
             Finding::Order(_)

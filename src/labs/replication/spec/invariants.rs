@@ -53,6 +53,7 @@ impl ReplicationSpec {
         if !world.config().primary {
             return Ok(());
         }
+
         let mut result = Ok(());
         for rule in world.fired() {
             let found = match rule {
@@ -65,14 +66,17 @@ impl ReplicationSpec {
                 }
                 _ => Ok(0),
             };
+
             result = result.and(found.map(|lost| self.record_lost_writes(lost, world.now())));
         }
+
         self.epochs.sync_primary_log(id, replica);
         // Skip a confirmation that is only being resent for a retried request. It was already recorded when it was
         // first sent.
         if !world.fired().any(|rule| rule == Rule::ConfirmWrites) {
             return result;
         }
+
         let writes_to = world.config().effective_write_quorum();
         for (_, message) in world.last_sent() {
             if let Msg::Written { version, .. } = message {
@@ -113,6 +117,7 @@ impl ReplicationSpec {
         {
             self.read_histories[index].newest_seen = Version::default();
         }
+
         let mut result = Ok(());
         for rule in world.fired() {
             let found = match rule {
@@ -135,6 +140,7 @@ impl ReplicationSpec {
                 Rule::TakeNewest => self.check_read(id, client, world),
                 _ => Ok(()),
             };
+
             result = result.and(found);
         }
         result
@@ -148,29 +154,35 @@ impl ReplicationSpec {
             other.number == version.number && other.client != version.client
         };
         let other = self.recent_writes.iter().find(same).copied();
+
         if self.recent_writes.len() == RECENT_WRITES_MAX {
             self.recent_writes.remove(0);
         }
         self.recent_writes.push((version, writes_to));
         self.record_confirmation(version, writes_to);
+
         if let Some(write) = &client.latest_write {
             self.last_quorum_write = (version, write.acked_by.clone());
         }
+
         let Some((other, waited_for)) = other else {
             if self.conflict.is_some_and(|(one, _)| one.number < version.number) {
                 self.conflict = None;
             }
             return Ok(());
         };
+
         self.conflict = Some((other, version));
         self.record_lost_writes(
             client.latest_write.as_ref().map_or(0, |write| write.write_count),
             world.now(),
         );
+
         let replicas = self.newest_confirmed_by_replica_count.len();
         if writes_to + waited_for <= replicas {
             return Ok(());
         }
+
         let why = tr!(
             "writes {other} and {version} were both confirmed, and {waited_for} + {writes_to} is more than {replicas}",
             other = other.label(),
@@ -188,19 +200,23 @@ impl ReplicationSpec {
     ) -> Result<(), Broken> {
         let Some(read) = &client.latest_read else { return Ok(()) };
         let Some(result) = read.result else { return Ok(()) };
+
         let index = usize::from(id.number()) - 1;
         let reader = &mut self.read_histories[index];
         let newest = reader.confirmed_at_start[0];
         let is_older = |than: Version| result.order_key() < than.order_key();
         let own_is_lost = world.config().primary
             && self.epochs.is_missing_from_primary(reader.own_write_at_start);
+
         reader.was_last_read_stale = is_older(newest);
         reader.missed_own_write = is_older(reader.own_write_at_start) || own_is_lost;
         reader.violated_monotonic_reads = is_older(reader.last_result);
         reader.last_result = result;
         reader.last_read_end = (world.now(), newest);
+
         let known = reader.newest_seen;
         reader.newest_seen = known.max(result);
+
         // If more than N − R replicas had a write when it was confirmed, at least one of those replicas is in this
         // read's quorum.
         let asked = read.answers.len();
@@ -208,12 +224,14 @@ impl ReplicationSpec {
         let met = reader.confirmed_at_start[replicas - asked];
         self.read_count += 1;
         self.stale_read_count += u64::from(reader.was_last_read_stale);
+
         let last = CompletedRead {
             client: id,
             answers: read.answers.clone(),
             result,
             newest_confirmed_at_start: newest,
         };
+
         if reader.was_last_read_stale {
             self.last_stale_read = Some(StaleRead { at: world.now(), read: last.clone() });
         }
@@ -227,6 +245,7 @@ impl ReplicationSpec {
             );
             return Err(Broken { invariant: "reads-meet-writes", why });
         }
+
         if world.config().session && is_older(known) {
             let why = tr!(
                 "{id} has read {result} after it had seen {known}",

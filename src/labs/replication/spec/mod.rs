@@ -158,6 +158,7 @@ impl Spec<Node> for ReplicationSpec {
                     && world.last().node == Some(*id)
                     && world.roster().all('n').iter().any(|other| newest(other) > newest(id))
         });
+
         let Some(id) = world.last().node else { return Ok(()) };
         match world.node(id) {
             Some(Node::Replica(replica)) => self.observe_replica(id, replica, world),
@@ -183,9 +184,11 @@ impl Spec<Node> for ReplicationSpec {
                 (Some(_), None) => {}
             }
         }
+
         if let Some((one, _)) = self.conflict {
             return Some(phrase!("two writes have number {number}", number = one.number));
         }
+
         // A count would imply that every client reaches all other replicas.
         self.is_degraded.then(|| match unavailable_replicas(world)[..] {
             [replica] => phrase!("{replica} is unavailable"),
@@ -205,9 +208,11 @@ impl Spec<Node> for ReplicationSpec {
         {
             log.remove_design_flaw();
         }
+
         let Some(id) = world.last().node.filter(|id| id.letter() == 'c') else { return };
         let index = usize::from(id.number()) - 1;
         let Some(client) = client(world, id) else { return log.withdraw_all(index) };
+
         let read = 2 * index as u64;
         let write = 2 * index as u64 + 1;
         let request = |id, retry: Span| Request::new(id, Span(retry.0 * RETRIES_MAX)).client(index);
@@ -289,6 +294,7 @@ impl Spec<Node> for ReplicationSpec {
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
         let read = client(world, node).and_then(|client| client.latest_read.as_ref()?.result);
         let Some(read) = read else { return Vec::new() };
+
         let newest = self.newest_confirmed();
         vec![Belief {
             about: "the newest write",

@@ -43,6 +43,7 @@ fn writes_lost_at_failover(write_quorum: u64, crash_ms: u64) -> u64 {
         ("write_ms", 100),
         ("batch", 50),
     ];
+
     let mut run = start_with(1, &params);
     run_for(&mut run, crash_ms);
     run.apply(&Input::Crash(NodeId::server(1))).unwrap();
@@ -97,17 +98,20 @@ fn two_writes_conflict_exactly_when_2w_is_at_most_n() {
                 &[("nodes", nodes), ("write_quorum", write_quorum), ("write_ms", 60_000)],
             );
             run_for(&mut run, 100);
+
             let side = |from: u64, to: u64, client| {
                 (from..=to)
                     .map(|it| NodeId::server(it as u8))
                     .chain([NodeId::client(client)])
                     .collect()
             };
+
             let half = nodes / 2;
             run.apply(&Input::Partition(vec![side(1, half, 1), side(half + 1, nodes, 2)])).unwrap();
             for client in [1, 2] {
                 run.apply(&Input::Command(NodeId::client(client), "write".into())).unwrap();
             }
+
             run_for(&mut run, 2_000);
             let conflict = run.holds("no-conflict") == Some(false);
             assert_eq!(conflict, 2 * write_quorum <= nodes, "N = {nodes}, W = {write_quorum}");
@@ -124,6 +128,7 @@ fn read_repair_reduces_stale_reads() {
         run_for(&mut run, 120_000);
         metric(&run, "outdated reads")
     };
+
     let with = outdated(1);
     let without = outdated(0);
     assert!(2 * with < without, "{with} with read repair, {without} without");
@@ -140,6 +145,7 @@ fn only_sessions_guarantee_read_your_writes_and_monotonic_reads() {
             ("read_ms", 300),
             ("session", session),
         ];
+
         let mut run = start_with(1, &params);
         let mut guarantees_held = [true; 2];
         for _ in 0..600 {
@@ -152,6 +158,7 @@ fn only_sessions_guarantee_read_your_writes_and_monotonic_reads() {
         }
         guarantees_held
     };
+
     assert_eq!(guarantees_held(0), [false, false]);
     assert_eq!(guarantees_held(1), [true, true]);
 }

@@ -16,6 +16,7 @@ impl StageBuilder<'_> {
         if let Some(paused) = paused {
             actions.push(SuggestedAction::new(tr!("Resume {paused}"), vec![Input::Resume(paused)]));
         }
+
         if self.config.primary {
             if let Some(primary) =
                 self.spec.primary(self.world).filter(|id| self.condition(*id) == Condition::Up)
@@ -25,6 +26,7 @@ impl StageBuilder<'_> {
                     vec![Input::Crash(primary)],
                 ));
             }
+
             actions.extend(
                 down.map(|id| SuggestedAction::new(tr!("Restart {id}"), vec![Input::Restart(id)])),
             );
@@ -36,30 +38,36 @@ impl StageBuilder<'_> {
                 ),
                 _ => self.set_param_action(tr!("Confirm writes at once"), "write_quorum", 1),
             });
+
             actions.extend(self.partition_action());
             return actions;
         }
+
         actions.extend(
             down.map(|id| SuggestedAction::new(tr!("Restart {id}"), vec![Input::Restart(id)])),
         );
+
         let r = self.config.effective_read_quorum();
         let outdated = spec::replicas_oldest_first(self.world)
             .iter()
             .take(r)
             .map(|id| format!(" {id}"))
             .collect::<String>();
+
         let read = Input::Command(NodeId::client(2), format!("read{outdated}"));
         if !self.spec.quorums_overlap(self.world) {
             actions.push(self.set_param_action(tr!("Let reads ask one more"), "read_quorum", r + 1))
         } else if r > 1 {
             actions.push(self.set_param_action(tr!("Let reads ask one less"), "read_quorum", r - 1))
         }
+
         let are_up = |clients: &[u8]| {
             clients.iter().all(|it| self.condition(NodeId::client(*it)) == Condition::Up)
         };
         if are_up(&[2]) {
             actions.push(SuggestedAction::new(tr!("Read where the data are oldest"), vec![read]));
         }
+
         if 2 * self.config.effective_write_quorum() <= self.replicas.len() && are_up(&[1, 2]) {
             let write = |client| Input::Command(NodeId::client(client), "write".into());
             actions.push(SuggestedAction::new(
@@ -67,6 +75,7 @@ impl StageBuilder<'_> {
                 vec![write(1), write(2)],
             ));
         }
+
         if down.is_none() {
             actions.push(SuggestedAction::new(
                 tr!("Kill replica 1"),
@@ -83,6 +92,7 @@ impl StageBuilder<'_> {
         if self.replicas.iter().any(apart) {
             return Some(SuggestedAction::new(tr!("Heal the network"), vec![Input::HealAll]));
         }
+
         let alone = vec![self.spec.primary(self.world)?, NodeId::client(1)];
         let all = self.world.roster().ids().iter().copied();
         let others = all.filter(|id| !alone.contains(id)).collect();

@@ -10,6 +10,7 @@ impl ClientState {
     pub(crate) fn note(self) -> (String, Tone, Option<Sign>) {
         let wrong = Some(Sign::Wrong);
         let right = Some(Sign::Right);
+
         match self {
             ClientState::Down => (tr!("is down").into(), Tone::Bad, None),
             ClientState::Paused => (tr!("is paused").into(), Tone::Bad, None),
@@ -52,6 +53,7 @@ pub fn draw(sheet: &mut Sheet, area: Rect, (id, state): (NodeId, ClientState)) {
         let at = person.moved(0.0, side / 2.0 + sheet.pick(32.0, 20.0, 20.0));
         (person, side, at, title.centred().fit(area.width() - 8.0))
     };
+
     sheet.node(id, area, |sheet| {
         sheet.panel(area, tone);
         sheet.person(person, side, Paint::Ink, sign);

@@ -13,6 +13,7 @@ pub fn claim(spec: &ReplicationSpec, world: &World<Node>, requests: &RequestLog)
     if world.now() == Time::ZERO {
         return None;
     }
+
     let config = world.config();
     let down = crashed_replicas(world);
     let quorum = config.effective_write_quorum();
@@ -20,6 +21,7 @@ pub fn claim(spec: &ReplicationSpec, world: &World<Node>, requests: &RequestLog)
     if all - down.len() < quorum {
         return Some(claim!(too_few_replicas, down));
     }
+
     let missing = unavailable_replicas(world);
     if !config.primary && (2..all).contains(&missing.len()) {
         if all - missing.len() < quorum {
@@ -34,6 +36,7 @@ pub fn claim(spec: &ReplicationSpec, world: &World<Node>, requests: &RequestLog)
             return Some(claim!(several_unavailable, missing));
         }
     }
+
     if requests.waiting(world.now()) > 0 && !requests.service().failed {
         return None;
     }
@@ -45,6 +48,7 @@ pub fn claim(spec: &ReplicationSpec, world: &World<Node>, requests: &RequestLog)
             .or_else(|| stale_read_claim(spec, world, requests))
             .or_else(|| crash_risk_claim(spec, world));
     }
+
     let w = spec.write_quorum_size(world);
     let r = config.effective_read_quorum();
     let n = all;
@@ -99,11 +103,13 @@ fn stale_read_claim(
     let (client, reader) = stale.max_by_key(|(id, it)| (is_failing(*id), it.last_read_end.0))?;
     let (at, newest) = reader.last_read_end;
     let service = requests.service();
+
     let read = reader.last_result.number;
     let newest = newest.number;
     let is_recent = world.now().since(at) < STALE_READ_NOTICE_DURATION
         && (world.config().primary || newest == spec.newest_confirmed().number);
     let is_current = is_failing(client) || !service.failed && is_recent;
+
     // A failover can reuse the numbers of lost writes.
     let is_in_order = read < newest && newest <= spec.newest_confirmed().number;
     (is_current
@@ -132,12 +138,14 @@ fn crash_risk_claim(spec: &ReplicationSpec, world: &World<Node>) -> Option<Claim
     if world.config().flaw.is_some() {
         return None;
     }
+
     let replicas = world.roster().all('n');
     if !replicas.iter().all(is_connected)
         || spec.epochs.is_missing_from_primary(spec.newest_confirmed())
     {
         return None;
     }
+
     let others = replicas.iter().filter(|id| **id != primary).filter_map(|id| replica(world, *id));
     Some(match others.map(|it| spec.epochs.writes_lost_if_promoted(&it.durable.log)).min()? {
         0 => claim!(crash_loses_nothing, primary),

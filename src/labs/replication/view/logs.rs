@@ -46,12 +46,14 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, batch: u64, assigned: Option<NodeI
         .map(|index| areas.replicas.cell(index, (1, count), gap))
         .zip(&facts.replicas)
         .collect();
+
     for (index, id) in [NodeId::client(1), NodeId::client(2), MANAGER].into_iter().enumerate() {
         let card = areas.callers.cell(
             index,
             sheet.pick((1, 3), (1, 3), (3, 1)),
             sheet.pick(24.0, 17.0, 8.0),
         );
+
         for (row, replica) in &rows {
             let is_usual =
                 if id == MANAGER { assigned == Some(replica.id) } else { accepts_writes(replica) };
@@ -64,11 +66,13 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, batch: u64, assigned: Option<NodeI
                 );
             }
         }
+
         match facts.clients.get(index) {
             Some(client) => clients::draw(sheet, card, *client),
             None => draw_manager(sheet, card, assigned),
         }
     }
+
     draw_copies(sheet, &rows);
     for (row, replica) in rows {
         sheet.node(replica.id, row, |sheet| {
@@ -76,6 +80,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, batch: u64, assigned: Option<NodeI
             draw_tiles(sheet, tiles, facts, replica, batch);
         });
     }
+
     let style = match facts.write_quorum {
         1 => tr!("Asynchronous: the primary confirms at once").into(),
         needed if needed == count => trn!(
@@ -90,6 +95,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, batch: u64, assigned: Option<NodeI
             "A write waits for {needed} of {count} replicas"
         ),
     };
+
     sheet.part(&["style"], areas.style, |sheet| {
         sheet.text_in(areas.style, &style, sheet.title_style(Tone::Plain))
     });
@@ -122,12 +128,14 @@ fn draw_copies(sheet: &mut Sheet, rows: &[(Rect, &ReplicaFacts)]) {
             if !accepts_writes(source) && !has_message {
                 continue;
             }
+
             let start = from.at(1.0, 0.5);
             let end = to.at(1.0, 0.5).moved(3.0, 0.0);
             let bulge = sheet.pick(90.0, 36.0, 24.0)
                 * (0.5 + (start.y - end.y).abs() / sheet.area().height());
             let path =
                 bezier_points([start, start.moved(bulge, 0.0), end.moved(bulge, 0.0), end], 20);
+
             sheet.link((source.id, target.id), &path, Brush::RESERVED);
             if target.sources.contains(&source.id) {
                 sheet.arrow(&path, stroke(Paint::Blue, sheet.pick(3.0, 2.0, 2.0)));
@@ -143,6 +151,7 @@ fn draw_manager(sheet: &mut Sheet, area: Rect, assigned: Option<NodeId>) {
         (_, Some(id)) => (tr!("chose {replica}", replica = LAB.node_in_sentence(id)), Tone::Seen),
         (_, None) => (tr!("seeks a primary").into(), Tone::Seen),
     };
+
     sheet.node(MANAGER, area, |sheet| {
         sheet.card(area, Tone::Plain);
         sheet.glyph(
@@ -151,6 +160,7 @@ fn draw_manager(sheet: &mut Sheet, area: Rect, assigned: Option<NodeId>) {
             Glyph::Eye,
             Paint::Seen,
         );
+
         let style = sheet.title_style(Tone::Plain).centred().wrap(area.width() - 6.0);
         sheet.caption(
             area.at(0.5, sheet.pick(0.64, 0.47, 0.47)),
@@ -175,6 +185,7 @@ fn draw_card(sheet: &mut Sheet, area: Rect, replica: &ReplicaFacts, missing: u64
         }
         Role::Replica => (tr!("up to date").into(), Tone::Good),
     };
+
     sheet.card(area, if accepts_writes(replica) { tone } else { Tone::Plain });
     let (line, margin) = sheet.pick((44.0, 24.0), (27.0, 18.0), (27.0, 18.0));
     let is_low = area.height() < 2.0 * line;
@@ -184,9 +195,11 @@ fn draw_card(sheet: &mut Sheet, area: Rect, replica: &ReplicaFacts, missing: u64
         let crown = name.at(1.0, 0.5).moved(line * 0.45, 0.0);
         sheet.glyph(crown, line * 0.6, Glyph::Emblem(Emblem::Crown), palette(tone).line);
     }
+
     if is_low {
         return Rect { left: area.left + line * 4.0, ..area.inset(area.height() * 0.14) };
     }
+
     let style = bold(sheet.pick(20.0, 13.0, 13.0), palette(tone).text).right();
     sheet.text(xy(area.right - margin, at.y), &note, style);
     Rect { top: area.top + line + 2.0, ..area.inset(area.height() * 0.12) }
@@ -200,6 +213,7 @@ fn draw_tiles(sheet: &mut Sheet, area: Rect, facts: &Facts, replica: &ReplicaFac
     let expected = replica.shared + facts.missing_writes(replica);
     let own = replica.newest.number.div_ceil(batch);
     let gap = (first > 1 && own < first).then_some(own.min(columns.div_ceil(2)));
+
     for column in 0..columns {
         let tile = area.cell(column as usize, (columns as usize, 1), sheet.pick(8.0, 4.0, 3.0));
         let index = match gap {
@@ -210,6 +224,7 @@ fn draw_tiles(sheet: &mut Sheet, area: Rect, facts: &Facts, replica: &ReplicaFac
             Some(gap) if column < gap => own + column + 1 - gap,
             _ => first + column,
         };
+
         let number =
             (index * batch).min(if index <= own { replica.newest.number } else { longest });
         let (brush, paint) = if index <= own {
@@ -225,6 +240,7 @@ fn draw_tiles(sheet: &mut Sheet, area: Rect, facts: &Facts, replica: &ReplicaFac
         } else {
             (fill(Paint::Lit).edge(Paint::DoubtLine, 1.4).dashed(), Paint::DoubtInk)
         };
+
         sheet.rect(tile, tile.height() * 0.16, brush);
         if paint != Paint::None {
             let label = if number < 10_000 {
@@ -244,6 +260,7 @@ fn draw_outcome(sheet: &mut Sheet, area: Rect, facts: &Facts, batch: u64) {
     let is_connected =
         |it: &&ReplicaFacts| it.sources.iter().any(|source| !sheet.scene().is_cut(it.id, *source));
     let available = facts.replicas.iter().filter(is_connected).count() + 1;
+
     let needed = facts.write_quorum;
     let (figure, label, tone) = match facts.lost_writes {
         _ if !facts.replicas.iter().any(accepts_writes) => {
@@ -274,6 +291,7 @@ fn draw_outcome(sheet: &mut Sheet, area: Rect, facts: &Facts, batch: u64) {
             if exposed == 0 { Tone::Good } else { Tone::Doubt },
         ),
     };
+
     let style = bold(sheet.pick(56.0, 24.0, 26.0), palette(tone).text).fit(area.width());
     let figure = sheet.text(area.offset(0.0, sheet.pick(50.0, 22.0, 26.0)), &figure, style);
     let at = if sheet.is_wide() {
@@ -281,11 +299,13 @@ fn draw_outcome(sheet: &mut Sheet, area: Rect, facts: &Facts, batch: u64) {
     } else {
         xy(figure.right + 10.0, area.top + 20.0)
     };
+
     let note = if sheet.is_wide() && batch > 1 {
         trn!(batch, "One tile is {batch} writes", "One tile is {batch} writes")
     } else {
         String::new()
     };
+
     sheet.caption(
         at,
         &label,

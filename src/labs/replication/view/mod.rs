@@ -134,6 +134,7 @@ impl Subject for Facts {
             };
             (LAB.node_name(it.id), state)
         });
+
         let clients = self.clients.map(|(id, state)| (LAB.node_name(id), state.note().0));
         let totals = [
             (tr!("Newest confirmed write"), self.confirmed),
@@ -208,8 +209,10 @@ impl<'a> StageBuilder<'a> {
                 ),
                 conflict: self.spec.conflict.map(|(one, _)| one.number),
             };
+
             (Mode::Quorums(quorums), self.spec.newest_confirmed().number)
         };
+
         Facts {
             replicas,
             clients: [1, 2].map(NodeId::client).map(|id| (id, self.client_state(id, requests))),
@@ -257,6 +260,7 @@ impl<'a> StageBuilder<'a> {
         });
         let read = stale.map(|it| &it.read).or(self.spec.last_read.as_ref())?;
         let newest = read.newest_confirmed_at_start;
+
         let has_failed = read.result.order_key() < newest.order_key();
         Some(Exchange {
             client: read.client,
@@ -289,6 +293,7 @@ impl<'a> StageBuilder<'a> {
                 && self.condition(client) == Condition::Up
                 && self.replicas.iter().filter(can_store).count()
                     < self.config.effective_write_quorum();
+
             is_blocked.then(|| Exchange {
                 has_failed: true,
                 ..self.write(write.version, &write.acked_by)
@@ -315,6 +320,7 @@ impl<'a> StageBuilder<'a> {
             (None, Some(Durable::Replica(disk))) => disk.log.clone(),
             _ => Log::default(),
         };
+
         let role = match self.condition(id) {
             Condition::Down => Role::Down,
             Condition::Paused => Role::Paused,
@@ -322,6 +328,7 @@ impl<'a> StageBuilder<'a> {
             Condition::Up if self.spec.epochs.is_current_primary(id) => Role::Primary,
             Condition::Up => Role::OldPrimary,
         };
+
         let (shared, lost) = self.spec.epochs.shared_and_lost_writes(&log);
         let is_source = |from: &NodeId| role == Role::Replica && self.world.reaches(*from, id);
         let sources = spec::writable_replicas(self.world).filter(is_source).collect();
@@ -340,6 +347,7 @@ impl<'a> StageBuilder<'a> {
             });
         let state = self.world.user_states(requests)[usize::from(id.number()) - 1];
         let is_served = state != UserState::Failed;
+
         let open_write =
             client.and_then(|it| it.latest_write.as_ref()).filter(|it| !it.is_confirmed);
         let is_waiting = open_write.is_some() || self.is_reading(id);

@@ -68,6 +68,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, quorums: &Quorums) {
     for (area, client) in areas.clients.into_iter().zip(facts.clients) {
         clients::draw(sheet, area, client);
     }
+
     let captions = [write_caption(facts, quorums), read_caption(quorums)];
     sheet.part(&["quorums"], areas.replicas, |sheet| {
         for (operation, exchange) in
@@ -77,6 +78,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, quorums: &Quorums) {
                 draw_exchange(sheet, areas, facts, operation, exchange);
             }
         }
+
         for replica in &facts.replicas {
             draw_replica(sheet, areas.seat(facts, replica.id), replica, facts, quorums.conflict);
         }
@@ -85,6 +87,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, quorums: &Quorums) {
             sheet.caption(at, &title, style, (sheet.pick(note.as_str(), "", ""), Tone::Quiet));
         }
     });
+
     sheet.part(&["rule"], areas.rule, |sheet| draw_rule(sheet, areas.rule, facts, quorums));
 }
 
@@ -97,6 +100,7 @@ fn draw_links(sheet: &mut Sheet, areas: &Areas, facts: &Facts) {
             let path = areas.path(usual, client, seat);
             sheet.path(&path, wire);
             sheet.link_target((client, id), &path);
+
             let Some(kind) = message_between(sheet, client, id) else { continue };
             let operation =
                 if matches!(kind, "READ" | "VALUE") { Operation::Read } else { Operation::Write };
@@ -125,6 +129,7 @@ fn draw_exchange(
         Operation::Write => Tone::Special,
         Operation::Read => Tone::Doubt,
     };
+
     let colours = palette(tone);
     for (id, version) in &exchange.answers {
         let seat = areas.seat(facts, *id);
@@ -134,6 +139,7 @@ fn draw_exchange(
             let number = version.number;
             let has_changed =
                 facts.replicas.iter().any(|it| it.id == *id && it.newest.number != number);
+
             let has_room = seat.width() > 140.0;
             sheet.text_if_free(
                 at,
@@ -142,10 +148,12 @@ fn draw_exchange(
             );
             path.reverse();
         }
+
         if !exchange.is_current {
             sheet.path(&path, stroke(colours.line, 1.4));
             continue;
         }
+
         // The bands are staggered, so that both remain visible around a replica that is in both quorums.
         let (margin, stagger) = sheet.pick((4.0, 20.0), (2.0, 9.0), (1.0, 9.0));
         let top = seat.top + if is_read { stagger } else { 0.0 };
@@ -176,12 +184,14 @@ fn draw_replica(
         _ if has_newer(&facts.replicas, number) => (Tone::Special, String::new()),
         _ => (Tone::Special, tr!("up to date").into()),
     };
+
     let width = (seat.width() * 0.8).min(seat.height() * 0.6);
     let height = seat.height() * 0.54;
     let drum = Rect::from_centre_size(seat.at(0.5, 0.39), width, height);
     let fits = |sheet: &Sheet, text: &str, room: f64| {
         sheet.text_width(text, bold(12.0, Paint::Ink)) <= room
     };
+
     sheet.node(replica.id, drum, |sheet| {
         sheet.drum(drum, Tone::Plain);
         let name = LAB.node_name(replica.id);
@@ -192,6 +202,7 @@ fn draw_replica(
             .title_style(Tone::Plain)
             .centred()
             .fit((room - 8.0).max(sheet.text_width(&name, bold(12.0, Paint::Ink)) + 0.1));
+
         sheet.caption(seat.at(0.5, 0.77), &name, style, (if has_note { &note } else { "" }, tone));
         if replica.role != Role::Down {
             let tile =
@@ -217,6 +228,7 @@ fn write_caption(facts: &Facts, quorums: &Quorums) -> (String, String, Tone) {
         };
         return (title, String::new(), Tone::Quiet);
     };
+
     let number = write.number;
     let count = write.answers.len();
     let needed = facts.write_quorum;
@@ -228,6 +240,7 @@ fn write_caption(facts: &Facts, quorums: &Quorums) -> (String, String, Tone) {
         );
         return (title, String::new(), Tone::Bad);
     }
+
     if let Some(number) = quorums.conflict {
         return (
             tr!("Two writes were confirmed as #{number}"),
@@ -235,6 +248,7 @@ fn write_caption(facts: &Facts, quorums: &Quorums) -> (String, String, Tone) {
             Tone::Bad,
         );
     }
+
     let lacks_more =
         facts.replicas.iter().any(|it| it.role != Role::Down && it.newest.number + 1 < number);
     let note = match facts.replicas.iter().filter(|it| it.newest.number < number).count() {
@@ -246,6 +260,7 @@ fn write_caption(facts: &Facts, quorums: &Quorums) -> (String, String, Tone) {
         }
         _ => String::new(),
     };
+
     let tone = if write.is_current { Tone::Special } else { Tone::Quiet };
     (tr!("A quorum of {count} confirmed write #{number}"), note, tone)
 }
@@ -254,6 +269,7 @@ fn read_caption(quorums: &Quorums) -> (String, String, Tone) {
     let Some(read) = &quorums.read else {
         return (tr!("No read has finished yet").into(), String::new(), Tone::Quiet);
     };
+
     let number = read.number;
     let client = read.client.number();
     let later = quorums.write.as_ref().filter(|it| !it.has_failed).map_or(0, |it| it.number);
@@ -280,6 +296,7 @@ fn read_caption(quorums: &Quorums) -> (String, String, Tone) {
             Tone::Doubt,
         ),
     };
+
     let note = if read.answers.len() < quorums.sizes.1 {
         tr!("It used fewer answers than the present read quorum").into()
     } else if read.has_failed {
@@ -296,6 +313,7 @@ fn draw_rule(sheet: &mut Sheet, area: Rect, facts: &Facts, quorums: &Quorums) {
     let all = facts.replicas.len();
     let running = facts.running_replicas();
     let needed = facts.write_quorum;
+
     let relation = if write + read == all { '=' } else { '<' };
     let (sum, verdict, tone) = if running < needed {
         (format!("{running} < {needed}"), tr!("Too few replicas run to confirm a write"), Tone::Bad)
@@ -314,6 +332,7 @@ fn draw_rule(sheet: &mut Sheet, area: Rect, facts: &Facts, quorums: &Quorums) {
             Tone::Doubt,
         )
     };
+
     let large = bold(sheet.pick(48.0, 22.0, 24.0), palette(tone).text);
     let title = sheet.title_style(tone);
     if !sheet.is_wide() {
@@ -321,12 +340,15 @@ fn draw_rule(sheet: &mut Sheet, area: Rect, facts: &Facts, quorums: &Quorums) {
         sheet.text(area.offset(148.0, 19.0), verdict, title.wrap(area.width() - 148.0));
         return;
     }
+
     sheet.text(area.offset(0.0, 44.0), &sum, large.fit(area.width()));
     sheet.text(area.offset(0.0, 80.0), verdict, title.wrap(area.width()));
+
     // The rows show whether the quorums must overlap, which a lesson asks.
     if !sheet.is_revealed() {
         return;
     }
+
     let rows = [
         (tr!("A write waits for {write}"), 0..write, Tone::Special, 174.0, 162.0),
         (tr!("A read asks {read}"), all - read..all, Tone::Doubt, 214.0, 274.0),

@@ -198,8 +198,10 @@ impl Client {
         if self.is_waiting() {
             return fire!(cx, OneAtATime, number);
         }
+
         self.latest_payment += 1;
         self.attempts = 0;
+
         // Save before sending, so that the client does not reuse this number after a crash.
         self.save(cx);
         cx.cancel_timer(Timer::Pay);
@@ -222,11 +224,13 @@ impl Client {
             1 => fire!(cx, AskAgain, number),
             _ => fire!(cx, AskAgain::Repeatedly, number, sent),
         }
+
         cx.time_out(SERVER, Span(cx.config().timeout.0 * sent));
         if sent == SUSPECT_AFTER_ATTEMPTS {
             fire!(cx, SuspectServer, sent);
             cx.suspect(SERVER);
         }
+
         if cx.config().has(Flaw::NewNumber) {
             self.latest_payment += 1;
             self.save(cx);
@@ -240,6 +244,7 @@ impl Client {
         if !self.is_waiting() || !expected {
             return fire!(cx, IgnoreOldReply, number);
         }
+
         self.last_confirmed_payment = self.latest_payment;
         self.save(cx);
         fire!(cx, TakeReply, number);
@@ -267,6 +272,7 @@ impl NodeRole<Node> for Server {
             fire!(cx, ReplyAgain, number);
             return cx.send(CLIENT, Msg::Reply(number));
         }
+
         self.last_request = number;
         self.charge_count += 1;
         let remembered = if cx.config().has(Flaw::MemoryNotSaved) { 0 } else { number };

@@ -71,6 +71,7 @@ impl PaymentHistory {
         self.has_service_restarted |= self.charges > 0
             && world.last().node == Some(SERVER)
             && world.last().happening == StepKind::Start;
+
         for (flight, msg) in world.last_sent() {
             let id = flight.id;
             let to = flight.to;
@@ -82,6 +83,7 @@ impl PaymentHistory {
                 arrives_at: world.arrival(flight),
                 fate: Fate::Travelling,
             };
+
             self.in_flight.push((id, flight.key()));
             match *msg {
                 Msg::Request(number) => self.add_attempt(number, transit),
@@ -89,6 +91,7 @@ impl PaymentHistory {
                 Msg::Reply(_) => self.add_reply(world, transit, fired(Rule::Charge)),
             }
         }
+
         self.in_flight.retain(|(id, key)| {
             let mut transits = self
                 .attempts
@@ -116,6 +119,7 @@ impl PaymentHistory {
             }
             _ => {}
         }
+
         self.attempts.push(Attempt { ordinal, number, request, reply: None, charge: None });
     }
 

@@ -77,6 +77,7 @@ impl Spec<Node> for RequestSpec {
                 | Rule::IgnoreOldRequest => {}
             }
         }
+
         let RequestSpec { payments, charges, confirmed_payments: confirmed, .. } = *self;
         if charges > payments {
             let why = tr!("charges: {charges}, payments: {payments}");
@@ -107,6 +108,7 @@ impl Spec<Node> for RequestSpec {
                 _ => {}
             }
         }
+
         let extra = self.charges.saturating_sub(self.payments);
         let missing = self.confirmed_payments.saturating_sub(self.charges);
         log.set_damage(extra + missing, || match extra {
@@ -118,6 +120,7 @@ impl Spec<Node> for RequestSpec {
                 "the card was charged {extra} extra times"
             ),
         });
+
         log.set_wronged((extra + missing > 0).into());
     }
 
@@ -144,6 +147,7 @@ impl Spec<Node> for RequestSpec {
         if node != CLIENT || client(world).is_none() {
             return Vec::new();
         }
+
         let knows = self.confirmed_payments;
         let charges = self.charges;
         vec![Belief {

@@ -59,6 +59,7 @@ fn a_lost_or_charged_attempt_is_never_called_a_repeat() {
     ] {
         assert!(after(lines).texts().all(|it| !it.contains("Same payment")), "{lines}");
     }
+
     moments::assert_always(&crate::LAB, |drawn, _| {
         let attempt = drawn.subject::<Payment>().attempts[1];
         attempt.is_none_or(|it| it.charge.is_none() && it.request.fate != Fate::Lost)

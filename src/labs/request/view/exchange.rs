@@ -19,6 +19,7 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, payment: &Payment) {
         let start = xy(areas.exchange.left - 4.0, areas.shop.bottom);
         sheet.path(&[start, xy(start.x, areas.exchange.bottom - 14.0)], stroke(Paint::Wire, 4.0));
     }
+
     for (index, attempt) in payment.attempts.iter().enumerate() {
         let row = areas.exchange.cell(index, (1, 2), 0.0);
         let there = [row.at(0.0, 0.34), row.at(1.0, 0.34)];
@@ -27,6 +28,7 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, payment: &Payment) {
             sheet.arrow(&path, Brush::RESERVED);
             sheet.link_target((CLIENT, SERVER), &path);
         }
+
         let timeout = payment.timeout;
         let (title, tone) = match attempt.map(|it| it.ordinal) {
             None if payment.shop == ShopState::Stopped => continue,
@@ -51,15 +53,18 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, payment: &Payment) {
             }
             Some(ordinal) => (tr!("Attempt {ordinal}, because no reply came"), Tone::Doubt),
         };
+
         let [head, _] = row.rows([2, 7], 0.0);
         sheet.write(head.inset(3.0), Place::Left, &[boxes::title(title, tone)]);
         let Some(attempt) = attempt else { continue };
+
         draw_message(
             sheet,
             there,
             &attempt.request,
             &tr!("Charge payment {number}", number = attempt.number),
         );
+
         if let Some(reply) = &attempt.reply {
             draw_decision(sheet, areas, [there[1], back[0]], attempt);
             draw_message(sheet, back, reply, tr!("reply to a request" => "Done"));
@@ -73,6 +78,7 @@ fn draw_message(sheet: &mut Sheet, [from, to]: [Point; 2], transit: &Transit, la
     let elapsed = sheet.scene().time.since(transit.sent_at).us() as f64;
     let progress =
         (elapsed / transit.arrives_at.since(transit.sent_at).us().max(1) as f64).min(1.0);
+
     let is_queued = transit.arrives_at < sheet.scene().time && !sheet.scene().is_network_manual();
     let (share, note) = match transit.fate {
         Fate::Travelling if is_queued || sheet.condition(transit.to) == Condition::Paused => {
@@ -87,12 +93,14 @@ fn draw_message(sheet: &mut Sheet, [from, to]: [Point; 2], transit: &Transit, la
             (0.95, if is_reply { tr!("Shop was down") } else { tr!("Service was down") })
         }
     };
+
     let tip = from.towards(to, share.max(0.01));
     let size = sheet.pick(44.0, 22.0, 22.0);
     sheet.arrow(&[from, tip], brush);
     if !matches!(transit.fate, Fate::Travelling | Fate::Delivered) {
         sheet.sign(tip, size, Sign::Wrong);
     }
+
     let loss = Rect::from_centre_size(from.towards(to, LOSS_SHARE), 0.6 * from.distance(to), size);
     sheet.write(loss.below(size), Place::Centre, &[boxes::label(note, Tone::Bad)]);
     let at = from.towards(to, (share - 0.5).max(0.3));
@@ -101,6 +109,7 @@ fn draw_message(sheet: &mut Sheet, [from, to]: [Point; 2], transit: &Transit, la
     } else {
         sheet.pill(at, label, Tone::Special)
     };
+
     if transit.fate == Fate::Travelling {
         sheet.control(Key("message", transit.id.0), pill, ClickAction::Message(transit.id), label);
     }
@@ -113,11 +122,13 @@ fn draw_decision(sheet: &mut Sheet, areas: &Areas, [from, to]: [Point; 2], attem
         Some(_) => (Sign::Wrong, Paint::Bad, areas.results[1]),
         None => (Sign::Seen, Paint::Seen, areas.results[1]),
     };
+
     let (reach, width) = sheet.pick((100.0, 4.0), (40.0, 2.4), (28.0, 2.4));
     sheet.path(
         &bezier_points([from, from.moved(reach, 0.0), to.moved(reach, 0.0), to], 16),
         stroke(Paint::Blue, width),
     );
+
     let turn = from.towards(to, 0.5).moved(reach * 0.75, 0.0);
     let path = match (sheet.is_upright(), attempt.charge) {
         (true, Some(1)) => vec![turn, turn.moved(17.0, 17.0), xy(turn.x + 17.0, result.top - 3.0)],

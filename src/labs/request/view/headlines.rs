@@ -18,6 +18,7 @@ pub fn claims(
         is_up(SERVER) && !world.is_cut(CLIENT, SERVER) && !world.is_cut(SERVER, CLIENT);
     let is_served = requests.serves_everybody(world.now()) && requests.damage().is_none();
     let mut replies = payment.attempts.iter().filter_map(|it| it.reply);
+
     let has_unread_reply =
         !world.is_prompt(CLIENT) && replies.any(|it| it.fate == Fate::Travelling);
     let claim = match payment.charges {
@@ -35,6 +36,7 @@ pub fn claims(
         _ if is_doubtful => (!has_unread_reply).then(|| claim!(in_doubt)),
         _ => (is_connected && is_served).then(|| claim!(paying)),
     };
+
     claim.into_iter().collect()
 }
 

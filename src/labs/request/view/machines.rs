@@ -37,6 +37,7 @@ pub fn draw_shop(sheet: &mut Sheet, areas: &Areas, payment: &Payment) {
     let radius = areas.timer.width() / 2.0;
     let (title, note, tone) = shop_caption(payment);
     sheet.circle(centre, radius, fill(palette(tone).tint));
+
     let glyph = match payment.shop {
         ShopState::Waiting { since } => {
             let elapsed = sheet.scene().time.since(since).us() as f64 / payment.timeout.us() as f64;
@@ -46,6 +47,7 @@ pub fn draw_shop(sheet: &mut Sheet, areas: &Areas, payment: &Payment) {
         ShopState::Confirmed => Glyph::Check,
         ShopState::Idle | ShopState::Stopped => Glyph::Emblem(Emblem::Card),
     };
+
     sheet.glyph(centre, radius * 1.1, glyph, palette(tone).text);
     sheet.write(
         areas.state,
@@ -64,6 +66,7 @@ fn draw_customer(sheet: &mut Sheet, area: Rect, payment: &Payment) {
         ShopState::Stopped => (tr!("Cannot pay"), Tone::Quiet, None),
         _ => (tr!("Waits"), Tone::Quiet, None),
     };
+
     sheet.panel(area, tone);
     let [face, words] = area.columns([3, 5], 0.0);
     sheet.person(face.centre(), area.height() * 0.54, Paint::Ink, sign);
@@ -87,6 +90,7 @@ pub fn draw_service(sheet: &mut Sheet, areas: &Areas, payment: &Payment) {
     let [card, repeat] = areas.results;
     draw_machine(sheet, areas.service, SERVER);
     sheet.part(&["card"], card, |sheet| draw_bank_card(sheet, card, payment.charges));
+
     let (title, note, tone) = match (payment.charges, payment.duplicate_detected) {
         (2.., _) => (tr!("Charged again"), tr!("It took a repeat for a new payment"), Tone::Bad),
         (1, true) if !payment.is_repeat_read => {
@@ -98,6 +102,7 @@ pub fn draw_service(sheet: &mut Sheet, areas: &Areas, payment: &Payment) {
         (0, _) if payment.attempt_count > 1 => (tr!("No repeat seen"), "", Tone::Pending),
         _ => (tr!("No repeat seen"), tr!("A repeat must not be charged"), Tone::Pending),
     };
+
     sheet.panel(repeat, tone);
     sheet.write(
         repeat.inset(sheet.gap()),
@@ -114,10 +119,12 @@ fn draw_bank_card(sheet: &mut Sheet, card: Rect, charges: u64) {
         0.4 * unit,
         fill(Paint::Doubt),
     );
+
     let digit = |index: u32| {
         Rect::around(card.at(0.1 + 0.048 * f64::from(index + index / 4), 0.52), 0.22 * unit)
     };
     sheet.rects(&(0..12).map(digit).collect::<Vec<_>>(), 0.22 * unit, fill(Paint::Wire));
+
     let [_, words] = card.inset(unit).rows([5, 2], 0.0);
     sheet.write(
         words,

@@ -97,6 +97,7 @@ impl Payment {
             _ if history.is_confirmed => ShopState::Confirmed,
             _ => ShopState::Idle,
         };
+
         // Prefer the attempt that charged again or confirmed the payment, and before it the first that charged.
         let repeated = all.iter().position(|it| it.charge > Some(1));
         let confirmed =

@@ -163,6 +163,7 @@ impl Config {
             's' => me.number() + 1,
             _ => return None,
         };
+
         let other = self.replica && attempt_index % 2 == 1;
         Some(if next <= self.layers {
             NodeId::new('s', next)

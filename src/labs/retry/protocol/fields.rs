@@ -18,6 +18,7 @@ pub fn panels(retrier: &Retrier) -> Vec<Panel> {
     if is_database(retrier.me) || retrier.budget.capacity() == 0 {
         return Vec::new();
     }
+
     vec![Panel::Gauge {
         title: "Retry budget",
         scale: Scale { unit: "tokens", decimals: 3 },

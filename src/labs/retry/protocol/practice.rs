@@ -14,6 +14,7 @@ const KEYS_MAX: usize = 8;
 pub fn facts(view: &Viewpoint<PathNode<Retrier>>) -> Option<Facts> {
     let Viewpoint { node, config, .. } = view;
     let keys = &node.mech.store.keys_in_insertion_order;
+
     match (view.message, view.timer) {
         (Some((_, Msg::Reply(reply))), _) if !reply.outcome.is_good() => {
             let job = node.jobs.get(node.calls.get(reply.call)?.job_id)?;
@@ -21,6 +22,7 @@ pub fn facts(view: &Viewpoint<PathNode<Retrier>>) -> Option<Facts> {
                 BudgetKind::None => tr!("no limit").into(),
                 _ => (node.mech.budget.tokens() / TOKEN).to_string(),
             };
+
             Some(
                 view.facts("failure")
                     .event(tr!("Result"), translate(reply.outcome.word()))

@@ -50,6 +50,7 @@ impl Retrier {
             fire!(cx, PrintedTypeError::WorkerThread);
             return Step::Answer(Outcome::Failed);
         }
+
         let attempt = attempts_made(job);
         if attempt == 0 && limited {
             if alarm_raises_type_error(deadline, cx) {
@@ -57,6 +58,7 @@ impl Retrier {
             }
             self.set_alarm(deadline, AlarmScope::Retries, cx);
         }
+
         if cx.config().attempts == 0 {
             fire!(cx, PrintedNeverCalls);
             return Step::Answer(Outcome::Cancelled);
@@ -69,14 +71,17 @@ impl Retrier {
                 AfterCall::Stay => Step::Stay,
             };
         }
+
         if attempt > 0 && self.me.letter() != 'c' {
             fire!(cx, PrintedEachLayer, key);
         } else {
             fire!(cx, PrintedCall, attempt, key);
         }
+
         if limited && timeout > Span::ZERO {
             self.set_alarm(timeout, AlarmScope::Call, cx);
         }
+
         let own_limit = (timeout > Span::ZERO).then_some(timeout);
         let left = job.left(cx.now());
         let time_limit = if limited { own_limit.or(left) } else { None };
@@ -101,6 +106,7 @@ impl Retrier {
             }
             return AfterCall::Answer(outcome);
         }
+
         if outcome == Outcome::Expired {
             fire!(cx, PrintedForeignTimeout, key);
         }
@@ -125,12 +131,14 @@ impl Retrier {
             fire!(cx, PrintedRaise, key, ended);
             return AfterCall::Answer(path::forwarded_outcome(self.me, outcome));
         }
+
         if outcome == Outcome::TimedOut {
             fire!(cx, PrintedSwallow);
         }
         if is_permanent_failure(outcome) {
             fire!(cx, PrintedAnyError, key, ended);
         }
+
         let waits = cx.config().backoff_policy();
         let retry = attempts_made - 1;
         let before = job.note.previous_delay;
@@ -138,6 +146,7 @@ impl Retrier {
         if let Some(retry_after) = pushback {
             fire!(cx, PrintedNoPushback, retry_after);
         }
+
         if waits.nominal_delay(retry) > waits.cap {
             fire!(cx, PrintedNoCap, key, wait);
         } else if waits.nominal_delay(retry) >= Span::from_secs(2) {
@@ -145,6 +154,7 @@ impl Retrier {
         } else {
             fire!(cx, PrintedSleep, key, wait);
         }
+
         job.note.previous_delay = wait;
         let total_delay = job.note.total_delay + wait;
         let request_time_limit = job.limit();
@@ -170,6 +180,7 @@ impl Retrier {
             self.alarm.fires_at = None;
             return cx.cancel_timer(Timer::Own);
         }
+
         let fires_at = cx.now() + span;
         match (self.alarm.fires_at.replace(fires_at), scope) {
             (Some(replaced), AlarmScope::Retries) => fire!(cx, PrintedOneAlarm::Retries, replaced),

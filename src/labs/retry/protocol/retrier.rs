@@ -204,6 +204,7 @@ impl Mechanism for Retrier {
         let Some(id) = (if newest { queue.pop_back() } else { queue.pop_front() }) else {
             return Dequeue::Nobody;
         };
+
         let expired = jobs.get(id).filter(|job| {
             time_to_answer(job, cx).is_some_and(|left| self.time_needed.exceeds(left))
         });
@@ -330,6 +331,7 @@ impl Retrier {
             fire!(cx, NoTimeLeft, key = job.key);
             return Step::Answer(Outcome::Expired);
         }
+
         let timeout = cx.config().call_timeout_of(self.me);
         let own_limit =
             (timeout > Span::ZERO && job.class.0 != NO_TIME_LIMIT_CLASS).then_some(timeout);
@@ -339,6 +341,7 @@ impl Retrier {
         };
         let cost_paid = std::mem::take(&mut job.note.cost_paid);
         let sent_limit = limit.into_iter().chain(left_for_callee).min();
+
         let left = if cx.config().propagate { sent_limit } else { None };
         Step::Call {
             to,

@@ -41,6 +41,7 @@ impl Store {
         if is_invalid_request(job) {
             return Step::Answer(Outcome::Invalid);
         }
+
         if self.executions.contains_key(&key) {
             let deduplicates = cx.config().keys;
             seeded_bug!(cx.config(), Flaw::ForgetsKeys, deduplicates = false);
@@ -58,6 +59,7 @@ impl Store {
         } else {
             fire!(cx, DoIt, key);
         }
+
         self.last_write_at = Some(cx.now());
         self.record_execution(key);
         Step::Answer(Outcome::Ok)
@@ -69,6 +71,7 @@ impl Store {
         if *times > 1 {
             return;
         }
+
         self.keys_in_insertion_order.push_back(key);
         if self.keys_in_insertion_order.len() > MAX_IDEMPOTENCY_KEYS
             && let Some(oldest) = self.keys_in_insertion_order.pop_front()

@@ -38,6 +38,7 @@ impl CallTree {
         if self.is_unavailable {
             return;
         }
+
         let nodes = nodes_in_call_order(world);
         if std::mem::replace(&mut self.request_count, offered) < offered {
             let request = (CallId(0), Call { parent: 0, is_retry: false, look: Look::Waits });
@@ -45,11 +46,13 @@ impl CallTree {
                 [vec![request]].into_iter().chain(vec![Vec::new(); nodes.len() - 1]).collect(),
             );
         }
+
         let Some(layer) =
             nodes.iter().position(|node| Some(*node) == world.last().node).filter(|_| offered > 0)
         else {
             return;
         };
+
         let layers = Rc::make_mut(&mut self.layers);
         for (_, msg) in world.last_sent() {
             match msg {
@@ -71,6 +74,7 @@ impl CallTree {
                 }
             }
         }
+
         if waiting == 0 {
             let is_served = layers[1].iter().any(|(_, call)| call.look == Look::Served);
             layers[0][0].1.look = if is_served { Look::Served } else { Look::Failed };

@@ -137,20 +137,24 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
         self.traffic.observe(world);
         self.count_calls(world);
         self.call_tree.observe(world, self.flow.total.offered, self.flow.waiting());
+
         let Some((id, node)) = flow::active_node(world) else { return Ok(()) };
         if world.last().happening == StepKind::Start {
             let slot = world.roster().slot(id).expect("it is on the roster");
             self.replayed_budgets[slot] = Budget::new(BudgetKind::None, 0);
         }
+
         let capacity_check = self.flow.check_within_capacity(world);
         if node.is_client() && world.fired().any(|it| it == PathRule::Own(Rule::GiveUpBudget)) {
             self.budget_empty_at = Some(world.now());
         }
+
         if world.fired().any(|it| it == PathRule::Path(path::PathRule::TimeOut))
             && was_disrupted(world, id)
         {
             self.timed_out_at = Some(world.now());
         }
+
         if is_database(id) {
             if node.health.is_failing()
                 && world
@@ -161,6 +165,7 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
             }
             return capacity_check.and(check_executed_once(node, world.config()));
         }
+
         // Update the budget copy even if another invariant is broken.
         let budget = self.check_budget(world, id);
         capacity_check
@@ -178,10 +183,12 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
                 && world.ledger().faults().all(|it| !it.present)
                 && world.living().all(|(_, it)| it.jobs.values().all(|job| job.came >= at))
         };
+
         let timeouts = (is_recent(self.timed_out_at, world)
             && !self.timed_out_at.is_some_and(is_over))
         .then(|| phrase!("calls timed out"));
         let Some(database) = world.node(DATABASE) else { return timeouts };
+
         let pool = &database.pools[0];
         if pool.busy >= pool.room.threads && !pool.queue.is_empty() {
             return Some(phrase!("all database threads are busy"));
@@ -189,6 +196,7 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
         if is_recent(self.call_failed_at, world) {
             return Some(phrase!("database calls failed"));
         }
+
         (!self.has_few_retries(world.now()))
             .then(|| phrase!("first attempts have failed"))
             .or(timeouts)
@@ -248,6 +256,7 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
             // The spec counts wasted work itself, because the database may not know the callers' deadlines.
             Metric { name: msg!("wasted work"), unit: msg!("requests"), value: self.flow.late },
         ];
+
         metrics.push(Metric { name: msg!("calls"), unit: "", value: self.flow.called });
         metrics.extend(self.flow.latencies.metrics());
         metrics
@@ -321,8 +330,10 @@ impl RetrySpec {
             }
             bucket.1 += reached;
         }
+
         let Some((id, node)) = flow::active_node(world) else { return };
         let Some(slot) = world.roster().slot(id) else { return };
+
         let calls = (node.tally.called, node.tally.again);
         let before = std::mem::replace(&mut self.calls_by_node[slot], calls);
         if calls.0 > before.0 {
@@ -351,6 +362,7 @@ impl RetrySpec {
             let (is, count) = self.arrival_buckets[(number % ARRIVAL_BUCKET_COUNT as u64) as usize];
             if is == number { count } else { 0 }
         };
+
         (0..ARRIVAL_BUCKET_COUNT as u64)
             .rev()
             .filter_map(|back| last.checked_sub(back))
@@ -388,11 +400,13 @@ impl RetrySpec {
         let (Some(slot), Some(node)) = (world.roster().slot(id), world.node(id)) else {
             return Ok(());
         };
+
         let (kind, percent) = world.config().budget_settings();
         let budget_copy = &mut self.replayed_budgets[slot];
         if !budget_copy.has_settings((kind, percent)) {
             *budget_copy = Budget::new(kind, percent);
         }
+
         for entry in &node.mech.budget_events {
             if budget_copy.apply(*entry).is_none() {
                 let why = tr!(
@@ -452,11 +466,13 @@ fn was_disrupted(world: &RetryWorld, id: NodeId) -> bool {
 /// Checks the calls sent in the last step.
 fn check_calls(world: &RetryWorld, id: NodeId) -> Result<(), Broken> {
     let config = world.config();
+
     for (flight, msg) in world.last_sent() {
         let path::Msg::Request(request) = msg else { continue };
         if flight.from != id {
             continue;
         }
+
         let hedge = world.fired().any(|rule| rule == PathRule::Own(Rule::Hedge));
         if hedge && u32::from(request.attempt) > config.attempts {
             let why = tr!(
@@ -466,6 +482,7 @@ fn check_calls(world: &RetryWorld, id: NodeId) -> Result<(), Broken> {
             );
             return violation("attempts-bounded", why);
         }
+
         if request.attempt > 1 && id.letter() != 'c' && !config.each_layer {
             return violation(
                 "one-layer-retries",
@@ -482,6 +499,7 @@ fn check_retry(world: &RetryWorld, id: NodeId, node: &PathNode<Retrier>) -> Resu
         return Ok(());
     }
     let Some(last_decision) = node.mech.last_decision else { return Ok(()) };
+
     let RetryDecision {
         outcome,
         retry_index: retry,
@@ -491,6 +509,7 @@ fn check_retry(world: &RetryWorld, id: NodeId, node: &PathNode<Retrier>) -> Resu
         request_time_limit: limit,
         ..
     } = last_decision;
+
     if retry + 2 > world.config().attempts.max(1) {
         let why = tr!("{id} plans attempt {attempt}", attempt = retry + 2);
         return violation("attempts-bounded", why);
@@ -501,6 +520,7 @@ fn check_retry(world: &RetryWorld, id: NodeId, node: &PathNode<Retrier>) -> Resu
             tr!("{retry}, and may have been executed", retry = describe_retry(id, outcome));
         return violation("unknown-not-retried", why);
     }
+
     if limit.is_some_and(|limit| slept >= limit) {
         let why = tr!("{id} waits for {slept} in total");
         return violation("sleeps-within-deadline", why);
@@ -517,6 +537,7 @@ fn check_retry(world: &RetryWorld, id: NodeId, node: &PathNode<Retrier>) -> Resu
             tr!("{id} waits for {wait}, and the server asked for {retry_after}"),
         );
     }
+
     check_retry_delay(&last_decision, world.config(), id)
 }
 
@@ -556,6 +577,7 @@ fn check_retry_delay(
             most.min(config.backoff_policy().cap + Span::from_secs(1)),
         ),
     };
+
     let most = most.max(pushback.unwrap_or(Span::ZERO));
     if wait < least || wait > most {
         let why = tr!("{id} waits for {wait}, and the range is {least} to {most}");
@@ -579,6 +601,7 @@ fn check_time_limits(
     {
         return violation("served-in-time", tr!("{id} got its answer after {took}, too late"));
     }
+
     let timed_out = |rule| rule == PathRule::Path(path::PathRule::TimeOut);
     if let Some(Completion { outcome: Outcome::TimedOut, duration: took, time_limit: limit }) =
         node.mech.last_call_completion

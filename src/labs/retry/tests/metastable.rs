@@ -37,13 +37,16 @@ fn the_default_panels_show_the_queue_of_abandoned_requests() {
             _ => None,
         })
     };
+
     let mut before = new_run(&setup(1, METASTABLE_PARAMS));
     run_for(&mut before, Span::from_secs(3));
     assert!(oldest(&before).unwrap() < Span::from_ms(500), "{:?}", oldest(&before));
+
     // Callers time out after one second, so these requests are long abandoned.
     let stuck = run_after_outage(1, Span::from_secs(30));
     assert!(oldest(&stuck).unwrap() > Span::from_secs(5), "{:?}", oldest(&stuck));
     let wasted_work = |run: &RetryRun| run.scene().metrics[3].value;
+
     // About 30 s of wasted work at 300 requests per second.
     assert!(wasted_work(&before) == 0 && wasted_work(&stuck) > 8_000, "{}", wasted_work(&stuck));
 }
@@ -92,12 +95,14 @@ fn assert_recovers_with(param: &str, text: &str, wait: u64) {
         let mut run = run_after_outage(seed, Span::from_secs(5));
         let (stuck, _) = measure_five_seconds(&mut run);
         assert!(stuck < 10, "seed {seed}: {stuck} % are served");
+
         run.apply(&Input::Set(param.into(), value)).unwrap();
         run_for(&mut run, Span::from_secs(wait));
         if param == "rate" {
             run.apply(&Input::Set("rate".into(), 280)).unwrap();
             run_for(&mut run, Span::from_secs(10));
         }
+
         let (served, _) = measure_five_seconds(&mut run);
         assert!(served >= 90, "{param}={text}, seed {seed}: {served} % are served");
     }
@@ -124,6 +129,7 @@ fn retry_budget_ends_metastable_failure_at_5_percent_but_not_10() {
         };
         (0..seeds).map(after).collect()
     };
+
     let tenth = served("10", 2, 300);
     let twentieth = served("5", SEEDS, 150);
     assert!(tenth.iter().all(|percent| *percent < 10), "{tenth:?} % are served");

@@ -98,9 +98,11 @@ fn grpc_throttling_stops_retries_when_half_of_the_tokens_are_used() {
         budget.apply(BudgetEvent::Failure);
         assert!(budget.apply(RETRY_EVENT).is_some());
     }
+
     budget.apply(BudgetEvent::Failure);
     assert_eq!(budget.tokens(), 5 * TOKEN);
     assert!(budget.apply(RETRY_EVENT).is_none());
+
     // One success adds a tenth of a token, which lifts the balance above half of the maximum.
     budget.apply(SUCCESS_EVENT);
     assert!(budget.apply(RETRY_EVENT).is_some());
@@ -123,6 +125,7 @@ fn grpc_throttling_counts_only_retryable_failures() {
         run_for(&mut run, Span::from_secs(5));
         run.world().node(CLIENT).unwrap().mech.budget.tokens() / TOKEN
     };
+
     assert_eq!(tokens("on", "pattern S", "request invalid"), 10);
     assert_eq!(tokens("on", "pattern F", "request"), 9);
     assert_eq!(tokens("off", "pattern F", "request"), 10, "the request may have been executed");
@@ -151,6 +154,7 @@ fn ignoring_the_retry_budget_violates_the_invariant_for_every_budget_type() {
             run_for(&mut run, Span::from_secs(20));
             run.violations().iter().any(|broken| broken.invariant == "within-budget")
         };
+
         assert!(breaks("ignores-budget") && !breaks("corrected"), "{budget}");
     }
 }
@@ -165,10 +169,12 @@ fn course_code_delays_have_little_jitter_and_grow_to_six_days() {
         base: Span::from_secs(1),
         cap: Span::from_secs(20),
     };
+
     assert_eq!(
         printed.delay_range(10, Span::ZERO),
         (Span::from_secs(1_024), Span::from_secs(1_025))
     );
+
     // Mean delay in milliseconds.
     let mean =
         |waits: BackoffPolicy, retry| waits.sample_delay(retry, Span::ZERO, 0.5).us() / 1_000;
@@ -209,6 +215,7 @@ fn arrival_times_do_not_depend_on_retry_jitter() {
         let mut run = new_run(&setup(3, &[("arrivals", "poisson"), ("jitter", jitter)]));
         run_for(&mut run, Span::from_ms(1));
         inject_fault(&mut run, "pattern F");
+
         let mut moments = Vec::new();
         while run.now() < Time(10_000_000) && run.next_at().is_some() {
             let before = run.spec().flow().total.offered;
@@ -217,9 +224,11 @@ fn arrival_times_do_not_depend_on_retry_jitter() {
                 moments.push(run.now());
             }
         }
+
         assert!(run.spec().flow().again > 0, "no request was retried");
         moments
     };
+
     assert_eq!(arrival_times("none"), arrival_times("full"));
 }
 
@@ -242,6 +251,7 @@ fn rules_fired_by_printed_request(params: &[(&str, &str)]) -> Vec<(Time, &'stati
     let mut run = new_run(&setup);
     run_for(&mut run, Span::from_ms(1));
     inject_fault(&mut run, "pattern F");
+
     let mut steps = vec![run.apply(&Input::Command(CLIENT, "request".into())).unwrap()];
     steps.extend(std::iter::from_fn(|| run.step()));
     let fired =
@@ -290,6 +300,7 @@ fn propagated_deadline_never_exceeds_the_caller_deadline() {
     let mut run = new_run(&setup(1, &[("arrivals", "by-hand"), ("layers", "2")]));
     run_for(&mut run, Span::from_ms(1));
     run.apply(&Input::Command(CLIENT, "request".into())).unwrap();
+
     let mut sent_limits = Vec::new();
     let mut has_events = true;
     while has_events {
@@ -302,10 +313,12 @@ fn propagated_deadline_never_exceeds_the_caller_deadline() {
         sent_limits.extend(requests);
         has_events = run.skip();
     }
+
     let s1 = NodeId::new('s', 1);
     let s2 = NodeId::new('s', 2);
     assert_eq!(sent_limits.iter().map(|(to, _)| *to).collect::<Vec<_>>(), [s1, s2, DATABASE]);
     assert!(sent_limits[0].1 <= Span::from_secs(1), "its own timeout is shorter than the deadline");
+
     // The nodes do not know the network latency and do not subtract it from the time left, so two consecutive time
     // limits can be equal.
     assert!(sent_limits.is_sorted_by(|one, next| one.1 >= next.1), "{sent_limits:?}");
@@ -325,6 +338,7 @@ fn shorter_inner_timeouts_prevent_work_for_callers_that_gave_up() {
         let jobs = |service| run.world().node(NodeId::new('s', service)).unwrap().jobs.len();
         jobs(1) + jobs(2)
     };
+
     assert_eq!((at_work("50"), at_work("200")), (0, 2));
 }
 
@@ -344,6 +358,7 @@ fn retries_at_every_layer_multiply_the_database_calls() {
                 ("budget", "none"),
             ],
         ));
+
         run_for(&mut run, Span::from_ms(10));
         inject_fault(&mut run, "pattern F");
         run.apply(&Input::Command(CLIENT, "request".into())).unwrap();
@@ -357,6 +372,7 @@ fn retries_at_every_layer_multiply_the_database_calls() {
 fn run_contention_experiment(backoff: &str, jitter: &str) -> (u64, Time) {
     let mut calls = 0;
     let mut end = 0;
+
     for seed in 0..5 {
         let mut run = new_run(&setup(
             seed,
@@ -380,6 +396,7 @@ fn run_contention_experiment(backoff: &str, jitter: &str) -> (u64, Time) {
                 ("latency_percent", "20"),
             ],
         ));
+
         while run.next_at().is_some() && run.spec().flow().total.good < 50 {
             run.skip();
         }
@@ -400,6 +417,7 @@ fn jitter_reduces_calls_and_completion_time_in_the_aws_contention_experiment() {
     assert!(none > exponential, "{none} {exponential}");
     assert!(exponential > equal, "{exponential} {equal}");
     assert!(exponential > full && exponential > decorrelated, "{full} {decorrelated}");
+
     // As in the article, jitter saves much of the work and most of the time.
     assert!(2 * none > 3 * full && equal > full, "{none} {equal} {full}");
     assert!(long.0 > 5 * short.0, "{long} {short}");
@@ -417,12 +435,14 @@ fn database_queue_length_is_bounded_by_available_memory() {
             ("queue", "1000"),
             ("memory_mb", memory),
         ];
+
         let mut run = new_run(&setup(1, &params));
         run_for(&mut run, Span::from_ms(1));
         run.apply(&Input::Command(CLIENT, "batch 400".into())).unwrap();
         run_for(&mut run, Span::from_ms(3));
         run.world().node(DATABASE).unwrap().jobs.len()
     };
+
     // A request takes 64 kB.
     assert_eq!((accepted("16"), accepted("640")), (250, 400));
 }
@@ -444,6 +464,7 @@ fn serve_two_requests(work_ms: &str, attempts: &str) -> u64 {
             ("timeout_ms", "500"),
         ],
     ));
+
     run_for(&mut run, Span::from_ms(1));
     run.apply(&Input::Command(CLIENT, "batch 2".into())).unwrap();
     run_for(&mut run, Span::from_secs(5));
@@ -481,12 +502,14 @@ fn hedging_to_a_replica_reduces_latency_when_the_database_is_slow() {
                 ("replica", replica),
             ],
         ));
+
         run_for(&mut run, Span::from_ms(1));
         inject_fault(&mut run, "slow 500ms");
         run_for(&mut run, Span::from_secs(20));
         let waits = run.world().node(CLIENT).unwrap().waits.served;
         (waits[..5].iter().sum::<u32>(), waits[5..].iter().sum::<u32>())
     };
+
     let (quick, slow) = slow_users("off");
     assert!(quick == 0 && slow > 200, "{quick} {slow}");
     let (quick, slow) = slow_users("on");
@@ -509,10 +532,12 @@ fn hedging_reduces_tail_latency() {
                 ("hedge_ms", hedge),
             ],
         ));
+
         run_for(&mut run, Span::from_secs(100));
         let waits = run.world().node(CLIENT).unwrap().waits.served;
         waits[2..].iter().sum::<u32>()
     };
+
     let without = slow("0");
     let with = slow("60");
     assert!(with * 2 < without, "slower than 200 ms: {with} with, {without} without");

@@ -36,11 +36,13 @@ fn storm_outlasts_the_pause_and_has_a_retry_for_each_first_try() {
              timeout_ms=300 deadline_ms=800 pushback_ms=0 budget=none propagate=off queue=200; 1s pause d1; {lines}"
         ))
     };
+
     let picture = after("2s resume d1; 7s stop");
     let facts: &Facts = picture.subject();
     let calls = facts.database().calls;
     assert_eq!((calls.first_tries, calls.retries, calls.answers), (28, 28, 30));
     assert_eq!((facts.is_storm(), facts.past_pause), (true, Some(Span::from_secs(1))));
+
     for lines in [
         "2s stop",
         "2s resume d1; 4s crash c1; 4100ms stop",
@@ -97,6 +99,7 @@ fn loop_does_not_start_at_an_uninvolved_database() {
             _ => false,
         })
     };
+
     assert!(starts_there("pause d1"));
     for fault in ["crash s1", "pause s1", "cut c1 s1", "cut d1 c1"] {
         assert!(!starts_there(fault), "{fault}");

@@ -17,9 +17,11 @@ pub fn suggested_actions(world: &RetryWorld, last: Counts) -> Vec<SuggestedActio
     if is_healthy && fails && !sends_deadlines {
         acts.push(stage::set(tr!("Send deadlines with calls"), "propagate", 1));
     }
+
     if is_healthy && fails {
         acts.push(stage::set(tr!("Serve the newest call first"), "order", 1));
     }
+
     if is_healthy && !fails {
         acts.push(SuggestedAction::new(tr!("Pause the database"), vec![Input::Pause(DATABASE)]));
         acts.push(SuggestedAction::new(

@@ -25,29 +25,35 @@ impl Facts {
             let inside = card.inset(sheet.gap() * 0.7);
             let [_, beside] = inside.columns([5, 6], 0.0);
             let room = sheet.pick(body, body, beside);
+
             sheet.part(&["backoff"], room, |sheet| {
                 let Some(count) = self.backing_off else {
                     return self.users.draw_people(sheet, room, sheet.pick(6, 6, 4));
                 };
+
                 let [people, bench, foot] =
                     room.rows(sheet.pick([3, 6, 1], [3, 6, 1], [6, 5, 0]), 3.0);
                 self.users.draw_people(sheet, people, sheet.pick(3, 3, 4));
+
                 let (brush, tone) = if count > 0 {
                     (fill(Paint::Lit), Tone::Doubt)
                 } else {
                     (Brush::RESERVED, Tone::Quiet)
                 };
                 sheet.rect(bench, 10.0, brush);
+
                 let places = squares(bench.inset(2.0), BACKING_OFF_MAX as usize, 30.0, 1.3);
                 for place in places.iter().take(count as usize) {
                     sheet.person(place.centre(), place.height(), Paint::DoubtLine, None);
                 }
+
                 let text = trn!(
                     count,
                     "1 waits to retry",
                     "{count} wait to retry",
                     count = grouped(count)
                 );
+
                 let (area, place) = if sheet.is_upright() {
                     (sheet.padded(card), Place::BottomLeft)
                 } else {
@@ -62,6 +68,7 @@ impl Facts {
         let Hop { calls, server, .. } = &self.hops[0];
         let full = sheet.pick(66.0, 32.0, 54.0);
         let most = calls.first_tries.max(calls.retries).max(1);
+
         for (is_retry, count, side) in
             [(true, calls.retries, -1.0), (false, calls.first_tries, 1.0)]
         {
@@ -119,11 +126,13 @@ impl Facts {
         } else {
             (trn!(count, "1 retry", "{count} retries", count = grouped(count)), Tone::Doubt)
         };
+
         let note = if self.are_tries_lost() && count > 0 {
             (tr!("lost in 1 s"), Tone::Bad)
         } else {
             (if self.is_steady { tr!("per second") } else { tr!("in 1 s") }, Tone::Quiet)
         };
+
         let bands = area.inset(sheet.gap() / 2.0).moved(sheet.pick(8.0, 0.0, 0.0), 0.0);
         let side = |x| Rect::from_centre_size(area.at(x, 0.5), 72.0, area.height());
         let (room, place) = match (sheet.is_upright(), is_retry) {
@@ -132,6 +141,7 @@ impl Facts {
             (false, true) => (bands.above(4.6 * sheet.gap()), Place::TopLeft),
             (false, false) => (bands.below(4.6 * sheet.gap()), Place::BottomLeft),
         };
+
         let tone = if count == 0 { Tone::Quiet } else { tone };
         sheet.write(room, place, &[boxes::heading(title, tone), boxes::note(note.0, note.1)]);
     }
@@ -148,6 +158,7 @@ impl Facts {
             };
             draw_lane(sheet, hop, &path);
         }
+
         let Some(replica) = &self.replica else { return };
         let end = areas.replica.at(0.0, 0.7);
         let (start, x) = match areas.services.last() {
@@ -183,6 +194,7 @@ fn band_line(
         let x = area.centre().x - side * (area.width() - full) / 2.0 + offset;
         return vec![xy(x, area.top), xy(x, area.bottom)];
     }
+
     let end = area.at(1.0, 0.5).moved(0.0, side * width / 2.0 + offset);
     let apart = side * (area.height() - full) / 2.0 + offset;
     let bend = s_curve(
@@ -191,5 +203,6 @@ fn band_line(
         false,
         14,
     );
+
     [vec![area.at(0.0, 0.5).moved(0.0, apart)], bend, vec![end]].concat()
 }

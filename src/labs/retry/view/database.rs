@@ -49,12 +49,14 @@ impl Facts {
             [10.0, 50.0, 114.0, 28.0],
             [10.0, 52.0, 10.0, 72.0],
         );
+
         let tray = xywh(
             card.left + left,
             card.top + top,
             card.width() - left - right,
             card.height() - top - bottom,
         );
+
         server.draw_card(sheet, card, &|sheet| {
             if sheet.is_upright() {
                 self.draw_upright_heading(sheet, card)
@@ -96,6 +98,7 @@ impl Facts {
             (None, 0) => (tr!("Needs {time} per call", time = brief(self.work)), Tone::Quiet),
             (None, capacity) => (tr!("Can serve {capacity} per second"), Tone::Quiet),
         };
+
         server.draw_heading(sheet, card, (&note, tone));
         let mut head = sheet.padded(card);
         let (title, note) = if sheet.is_wide() {
@@ -118,6 +121,7 @@ impl Facts {
             };
             (self.pool.queue_label().0, limit.unwrap_or_default())
         };
+
         let title = sheet.write(head, Place::TopRight, &[boxes::title(title, Tone::Plain)]);
         sheet.write_if_free(
             head.under(title, 0.42 * sheet.gap()),
@@ -134,6 +138,7 @@ impl Facts {
             Place::TopLeft,
             &[boxes::note(tr!("Replies sent in the last second"), Tone::Quiet)],
         );
+
         let count = calls.answers + calls.errors;
         let places =
             squares(area.under(caption, sheet.gap() / 2.0), REPLIES_MAX as usize, 48.0, 1.0);
@@ -152,6 +157,7 @@ impl Facts {
         let sent = calls.first_tries + calls.retries;
         let ended = calls.answers + calls.errors;
         let rejected = calls.rejections;
+
         let is_empty = self.pool.queued.is_empty();
         match () {
             () if is_empty && calls.loses_calls && calls.is_calling => tr!("Calls are lost").into(),
@@ -185,12 +191,14 @@ impl Facts {
         {
             return self.draw_replies(sheet, tray);
         }
+
         sheet.rect(tray, sheet.pick(16.0, 10.0, 10.0), fill(Paint::Sunken));
         let count = self
             .pool
             .bound
             .filter(|bound| (self.pool.waiting()..DOTS_MAX).contains(bound))
             .unwrap_or(DOTS_MAX) as usize;
+
         let room = tray.inset(sheet.pick(6.0, 3.0, 3.0));
         let is_upright = sheet.is_upright();
         let (columns, rows) = match room.grid_for(count) {
@@ -200,6 +208,7 @@ impl Facts {
             }
             grid => grid,
         };
+
         let radius_max = sheet.pick(32.0, 20.0, 20.0);
         // The oldest call is next to the threads.
         let place = |index: usize| {
@@ -211,12 +220,14 @@ impl Facts {
             let cell = room.cell(cell, (columns, rows), 0.0);
             Rect::around(cell.centre(), (cell.width().min(cell.height()) * 0.41).min(radius_max))
         };
+
         let calls: Vec<_> = (0..count).map(place).zip(self.pool.queue_marks()).collect();
         let (radius, brush) = if count > 30 {
             (sheet.pick(2.0, 1.2, 1.2), fill(Paint::Wire))
         } else {
             (place(0).width() / 2.0, Brush::RESERVED)
         };
+
         let free: Vec<_> =
             (calls.len()..count).map(|index| Rect::around(place(index).centre(), radius)).collect();
         sheet.rects(&free, radius, brush);
@@ -237,9 +248,11 @@ impl Facts {
                 sheet.gap(),
             );
         }
+
         if sheet.is_upright() {
             return;
         }
+
         let is_running = sheet.condition(self.database().caller) == Condition::Up;
         let wanted = self.awaited_label(self.pool.waiting() - abandoned);
         let is_prompt = is_running && wanted.is_some() && !self.users.is_client_slow;
@@ -253,6 +266,7 @@ impl Facts {
         } else {
             trn!(abandoned, "{abandoned} abandoned", "{abandoned} abandoned")
         };
+
         let mut limit = tray.right;
         for (is_abandoned, label, paint) in
             [(true, Some(given_up), Paint::Ink), (false, wanted, Paint::Blue)]
@@ -262,6 +276,7 @@ impl Facts {
             let Some((span, label)) = places.reduce(|a, b| a.union(&b)).zip(label) else {
                 continue;
             };
+
             let left = span.left;
             let right = span.right.min(limit);
             let top = tray.bottom + 8.0;
@@ -271,6 +286,7 @@ impl Facts {
                     stroke(if is_abandoned { Paint::Line } else { paint }, 1.5),
                 );
             }
+
             let label = boxes::note(label, Tone::Plain).paint(paint);
             let width = sheet.width_of(&label) + 1.0;
             let x = if sheet.is_wide() { (left + right) / 2.0 } else { free.right };
@@ -293,6 +309,7 @@ impl Facts {
             sheet.arrow(&down, stroke(Paint::Line, 1.6));
             self.pool
                 .draw_threads(sheet, row, 1.2, &|sheet, at, it| draw_call(sheet, at, it, self));
+
             sheet.write(
                 Rect { right: tray.right, ..row }.after(row, sheet.gap()),
                 Place::Left,
@@ -300,6 +317,7 @@ impl Facts {
             );
             return;
         }
+
         let [gap, top, bottom] = sheet.pick([38.0, 24.0, 76.0], [18.0, 48.0, 56.0], [0.0; 3]);
         let drum = Rect {
             left: tray.right + gap,
@@ -307,12 +325,14 @@ impl Facts {
             right: card.right - gap / 2.0,
             bottom: card.bottom - bottom,
         };
+
         let from = tray.at(1.0, 0.47);
         sheet.arrow(
             &[from.moved(gap * 0.15, 0.0), from.moved(gap * 0.8, 0.0)],
             stroke(Paint::Line, sheet.pick(2.5, 2.0, 2.0)),
         );
         sheet.drum(drum, Tone::Plain);
+
         let slots = Rect { top: drum.top + sheet.pick(84.0, 26.0, 0.0), ..drum.inset(gap * 0.55) };
         if sheet.is_wide() && self.pool.threads > 0 {
             sheet.write(
@@ -321,6 +341,7 @@ impl Facts {
                 &[boxes::label(tr!("Threads"), Tone::Plain)],
             );
         }
+
         self.pool.draw_threads(sheet, slots, 1.45, &|sheet, at, it| draw_call(sheet, at, it, self));
         sheet.write(drum.inset(-7.0).below(bottom - 14.0), Place::Centre, &label);
     }
@@ -336,6 +357,7 @@ impl Facts {
                 "{count} extra calls served in 1 s",
                 count = grouped(calls.answers)
             );
+
             let (note, tone) = server.note_or(&answered, Tone::Quiet);
             sheet.write(row.after(name, sheet.gap()), Place::Left, &[boxes::note(note, tone)]);
         });

@@ -21,14 +21,17 @@ impl Facts {
         } else {
             stroke(Paint::DoubtLine, width * 0.6)
         };
+
         let path = sheet.pick(
             "M860 127V110q0-44-44-44H140q-44 0-44 44V187",
             "M420 62V56q0-18-18-18H86q-20 0-20 20V90",
             "M42 300H36q-16 0-16-16V57q0-16 14-16H40",
         );
+
         let from_stopwatch =
             sheet.pick("M420 66H140q-44 0-44 44V187", "M130 38H86q-20 0-20 20V90", path);
         sheet.arrow(&svg_path(if self.is_database_in_loop { path } else { from_stopwatch }), brush);
+
         let timeout = format!("{seconds} s", seconds = self.timeout.us() as f64 / 1e6);
         let radius = sheet.pick(40.0, 21.0, 20.0);
         let half =
@@ -43,12 +46,14 @@ impl Facts {
             radius,
             &timeout,
         );
+
         if sheet.is_upright() {
             return;
         }
         if self.is_storm() && sheet.is_revealed() {
             return self.draw_storm_steps(sheet);
         }
+
         let (title, tone) = match self.attempts {
             _ if self.is_budget_empty => {
                 (tr!("Users give up when the retry budget is empty").into(), Tone::Doubt)
@@ -69,6 +74,7 @@ impl Facts {
                 Tone::Quiet,
             ),
         };
+
         let area = if sheet.is_wide() {
             xywh(480.0, 16.0, 880.0, 42.0)
         } else {
@@ -84,6 +90,7 @@ impl Facts {
             us => Span(us),
         };
         let wait = tr!("A new call waits about {time}", time = brief(rounded));
+
         let doubles = 10 * calls.retries.abs_diff(calls.first_tries) <= calls.first_tries;
         let steps = [
             (tr!("The queue makes every answer late"), wait.as_str()),
@@ -98,11 +105,13 @@ impl Facts {
                 },
             ),
         ];
+
         let (radius, places) = if sheet.is_wide() {
             (14.0, [(902.0, 62.0, 440.0), (490.0, 30.0, 360.0), (222.0, 160.0, 240.0)])
         } else {
             (10.0, [(446.0, 28.0, 170.0), (174.0, 18.0, 230.0), (142.0, 84.0, 74.0)])
         };
+
         for (((title, note), (x, y, width)), number) in
             steps.into_iter().zip(places).zip(["1", "2", "3"])
         {
@@ -113,6 +122,7 @@ impl Facts {
                 Place::Centre,
                 &[boxes::label(number, Tone::Plain).paint(Paint::Surface)],
             );
+
             let area = xywh(disc.right + 0.7 * radius, y - 0.7 * radius, width, 4.0 * radius);
             sheet.write(
                 area,

@@ -41,6 +41,7 @@ pub fn claims(world: &RetryWorld, requests: &RequestLog, history: &History) -> V
             claims.push(claim!(quiet))
         }
     }
+
     let is_healthy =
         world.is_sound() && flow::unhealthy_node(world).is_none() && world.longest_down().is_none();
     if is_healthy && service.failing > 0 {
@@ -59,6 +60,7 @@ pub fn claims(world: &RetryWorld, requests: &RequestLog, history: &History) -> V
             claims.push(claim!(failed_despite_retries));
         }
     }
+
     if service.failed
         && world.config().attempts == 1
         && carries_calls(world, &nodes_in_call_order(world))
@@ -68,15 +70,18 @@ pub fn claims(world: &RetryWorld, requests: &RequestLog, history: &History) -> V
     {
         claims.push(claim!(no_retries));
     }
+
     if service.failed
         && !world.config().replica
         && world.condition(DATABASE) == Some(Condition::Down)
     {
         claims.push(claim!(database_down));
     }
+
     if has_overdue_request(world) {
         claims.push(claim!(overdue, deadline = world.config().deadline));
     }
+
     if let Some(calls) = history.tree.multiplied_calls()
         && (history.has_open_request || service.total > 0)
     {

@@ -85,6 +85,7 @@ impl Facts {
             server: Server::of(world, &LAB, path[path.len() - 1]),
             calls: traffic.passage(world, path),
         };
+
         let detour = config.replica.then(|| [&path[..path.len() - 1], &[REPLICA]].concat());
         let get_answers = detour.iter().chain([&path]).any(|path| carries_answers(world, path));
         let jobs = world.node(CLIENT).into_iter().flat_map(|client| client.jobs.values());
@@ -92,6 +93,7 @@ impl Facts {
         let may_back_off = config.attempts > 1
             && (config.backoff_policy().backoff != Backoff::None || config.pushback > Span::ZERO);
         let users = Users::of(world, requests, get_answers);
+
         let last_fault = world.ledger().faults().last().map(|it| it.introduced().time);
         Facts {
             users,
@@ -180,12 +182,14 @@ impl Subject for Facts {
             let area = sheet.area().inset(6.0);
             return sheet.part(&["fan"], area, |sheet| self.draw_tree(sheet, area, layers));
         }
+
         let areas = areas::Areas::new(sheet, self.hops.len() - 1, self.replica.is_some());
         self.draw_onward_lanes(sheet, &areas);
         sheet.part(&["way", "history", "fan"], areas.bands, |sheet| {
             self.draw_bands(sheet, areas.bands)
         });
         self.draw_users(sheet, areas.users);
+
         for (hop, area) in self.hops.iter().zip(&areas.services) {
             hop.server.draw_chip(sheet, *area);
         }
@@ -203,6 +207,7 @@ impl Subject for Facts {
             (tr!("Queue").into(), self.pool.queue_label().0),
             (tr!("Threads").into(), self.pool.threads_label().0),
         ];
+
         rows.into_iter()
             .chain(self.hops.iter().chain(&self.replica).map(|hop| hop.server.row()))
             .collect()

@@ -34,12 +34,14 @@ impl Layer {
         let from = index as f64 * (CALLER + GAP) / total;
         let to = from + if is_last { DATABASE } else { CALLER } / total;
         let from = area.at(from, from);
+
         let to = area.at(to, to);
         let card = if is_upright {
             Rect { top: from.y, bottom: to.y, ..area }
         } else {
             Rect { left: from.x, right: to.x, ..area }
         };
+
         let mut room = card.inset(sheet.pick(18.0, 8.0, 6.0));
         room.top += sheet.pick(116.0, 80.0, 0.0);
         room.left += sheet.pick(0.0, 0.0, 126.0);
@@ -63,12 +65,14 @@ impl Layer {
             let width = inside.width() - sheet.pick(40.0, 0.0, 0.0);
             inside.column_at(inside.centre().x, width).over(self.room, sheet.gap())
         };
+
         let count_tone = if tone == Tone::Bad { tone } else { Tone::Plain };
         let (count, note) = if self.is_last {
             (boxes::figure(count, count_tone), note)
         } else {
             (boxes::heading(count, count_tone), "")
         };
+
         sheet.write(
             area,
             Place::Top,
@@ -91,6 +95,7 @@ impl Facts {
             );
             layers[0].draw_caption(sheet, tr!("Users"), &count, ("", self.users.label().1));
         });
+
         for ((hop, pair), calls) in self.hops.iter().zip(layers.windows(2)).zip(calls.windows(2)) {
             let (note, tone) = hop.server.note_or("", Tone::Quiet);
             let count = trn!(
@@ -99,10 +104,12 @@ impl Facts {
                 "{count} calls",
                 count = grouped(calls[1].len() as u64)
             );
+
             hop.server.draw_card(sheet, pair[1].card, &|sheet| {
                 pair[1].draw_caption(sheet, &hop.server.name, &count, (&note, tone))
             });
             draw_branches(sheet, pair, calls);
+
             let brush =
                 if calls[1].is_empty() { Brush::RESERVED } else { stroke(Paint::None, 1.0) };
             sheet.lane(
@@ -111,14 +118,17 @@ impl Facts {
                 brush,
             );
         }
+
         for (layer, calls) in layers.iter().zip(calls).skip(1) {
             draw_layer_calls(sheet, layer, calls);
         }
+
         let sign = calls[0].first().and_then(|request| match request.look {
             Look::Served => Some(Sign::Right),
             Look::Failed | Look::Rejected => Some(Sign::Wrong),
             Look::Waits | Look::Abandoned => None,
         });
+
         let at = layers[0].entry(0, 1);
         let side = sheet.pick(76.0, 44.0, 36.0);
         sheet.circle(at, side * 0.66, fill(Paint::Surface));
@@ -140,6 +150,7 @@ fn draw_branches(sheet: &mut Sheet, pair: &[Layer], calls: &[Vec<Call>]) {
         );
         sheet.path(&line, stroke(if call.is_retry { Paint::Doubt } else { Paint::Blue }, width));
     }
+
     if count > parents && count.is_multiple_of(parents) {
         let from = pair[0].card;
         let to = pair[1].card;
@@ -148,6 +159,7 @@ fn draw_branches(sheet: &mut Sheet, pair: &[Layer], calls: &[Vec<Call>]) {
         } else {
             Rect { left: from.right, right: to.left, bottom: pair[0].room.top, ..from }
         };
+
         sheet.write(
             gap,
             Place::Centre,
@@ -163,6 +175,7 @@ fn draw_layer_calls(sheet: &mut Sheet, layer: &Layer, calls: &[Call]) {
         }
         return;
     }
+
     let size = (layer.room.width().max(layer.room.height()) / calls.len() as f64 * 0.85)
         .min(sheet.pick(56.0, 32.0, 28.0));
     for (index, call) in calls.iter().enumerate() {

@@ -56,12 +56,14 @@ impl Config {
         let timeout = self.timeout;
         let is_too_short = |timeouts: u64| Span(timeout.0 * timeouts) <= answer;
         let tries = if self.is_printed() { 1 } else { self.tries };
+
         // A choreography never abandons a step, and a node suspects its successor after the first timeout.
         let (gives_up, suspects) = if self.is_choreography() {
             (false, is_too_short(1))
         } else {
             (is_too_short(tries), is_too_short(tries.min(2)))
         };
+
         let result = if gives_up {
             tr!("every step will count as failed")
         } else {

@@ -156,6 +156,7 @@ impl Coordinator {
         if (from, Some(operation), number) != (self.current_node(), phase.operation(), transfer) {
             return fire!(cx, LateAnswer, transfer = number);
         }
+
         let (first, last) = Coordinator::step_range(cx);
         match (operation, succeeded) {
             (Operation::Do, true) if cx.config().is_choreography() => {
@@ -221,11 +222,13 @@ impl Coordinator {
         let target = self.current_node();
         self.consecutive_timeouts += 1;
         cx.time_out(target, Span(cx.config().timeout.0 * self.consecutive_timeouts));
+
         let tries = if cx.config().is_printed() { 1 } else { cx.config().tries };
         if self.consecutive_timeouts == tries.min(2) {
             fire!(cx, Suspect, target);
             cx.suspect(target);
         }
+
         match phase {
             // In a choreography the coordinator never starts an undo. It keeps retrying, because only the first step
             // can report the outcome.
@@ -264,6 +267,7 @@ impl Coordinator {
         if number != transfer || phase.is_finished() {
             return fire!(cx, OldTransfer::Finished, transfer = number);
         }
+
         match operation {
             Operation::Confirm => {
                 fire!(cx, AllDone, transfer);

@@ -53,6 +53,7 @@ impl StepRecord {
             BENS_BANK => 50,
             _ => 0,
         };
+
         StepRecord {
             balance,
             total_spent: 0,
@@ -144,6 +145,7 @@ impl Step {
             fire!(cx, OldTransfer::Superseded, transfer, latest = self.record.transfer_number);
             return cx.send(from, Msg::Answer(operation, transfer, operation != Operation::Do));
         }
+
         if transfer > self.record.transfer_number {
             self.record = StepRecord {
                 transfer_number: transfer,
@@ -152,11 +154,13 @@ impl Step {
                 ..self.record
             };
         }
+
         let succeeded = match operation {
             Operation::Do => self.execute(cx),
             Operation::Undo => self.undo(cx),
             Operation::Confirm => self.confirm(cx),
         };
+
         self.save(cx);
         cx.send(from, Msg::Answer(operation, transfer, succeeded));
         self.send_pending_request(cx);
@@ -169,6 +173,7 @@ impl Step {
             StepState::Undone | StepState::Refused => !cx.config().exhibits_flaw(Flaw::LateStep),
             StepState::Done | StepState::Confirmed => !cx.config().exhibits_flaw(Flaw::NoKeys),
         };
+
         if is_repeated {
             let done = matches!(state, StepState::Done | StepState::Confirmed);
             if done {
@@ -178,6 +183,7 @@ impl Step {
             }
             return done;
         }
+
         let takes = is_debit(cx.me(), transfer);
         if self.refuses_step || takes == Some(true) && balance < TRANSFER_AMOUNT {
             self.record.state = StepState::Refused;
@@ -189,11 +195,13 @@ impl Step {
             }
             return false;
         }
+
         match takes {
             Some(true) => self.record.balance -= TRANSFER_AMOUNT,
             Some(false) => self.record.balance += TRANSFER_AMOUNT,
             None => {}
         }
+
         self.record.state = StepState::Done;
         match takes {
             Some(_) => {
@@ -201,6 +209,7 @@ impl Step {
             }
             None => fire!(cx, CarryOut::WithoutAccount, transfer),
         }
+
         if cx.config().is_choreography() {
             let step = step_for_node(cx.me(), transfer);
             self.record.pending_request = Some(match step + 1 {
@@ -236,6 +245,7 @@ impl Step {
                 Some(false) => self.record.balance -= TRANSFER_AMOUNT,
                 None => {}
             }
+
             self.record.state = StepState::Undone;
             match takes {
                 Some(_) => fire!(
@@ -248,6 +258,7 @@ impl Step {
                 None => fire!(cx, UndoStep::WithoutAccount, transfer),
             }
         }
+
         if cx.config().is_choreography() {
             let step = step_for_node(cx.me(), transfer);
             self.record.pending_request = Some((predecessor(step, transfer), Operation::Undo));
@@ -295,6 +306,7 @@ impl Step {
         {
             return fire!(cx, LateAnswer, transfer);
         }
+
         match (operation, succeeded) {
             (_, true) => {
                 fire!(cx, Passed, from, transfer);
@@ -328,6 +340,7 @@ impl Step {
                 _ => fire!(cx, CannotSpend::Locked, locked, balance),
             };
         }
+
         self.record.balance -= TRANSFER_AMOUNT;
         self.record.total_spent += TRANSFER_AMOUNT;
         fire!(cx, Spend, balance = self.record.balance);

@@ -129,12 +129,14 @@ impl Spec<Node> for SagaSpec {
                 _ => {}
             }
         }
+
         self.is_money_stranded = missing_money(world) != self.lost_money
             && live_journal(world)
                 .is_none_or(|it| self.is_money_stranded && !it.phase.is_finished());
         if let Some(why) = twice {
             return Err(Broken { invariant: "done-once", why });
         }
+
         // Check the outcome only while the transfer service is up and considers the transfer finished.
         match live_journal(world) {
             Some(journal) if journal.phase.is_finished() => {
@@ -150,6 +152,7 @@ impl Spec<Node> for SagaSpec {
         let is_stopped = world.nodes().any(|(id, it, _)| id == COORDINATOR && it != Condition::Up);
         let is_blocked = matches!(phase, TransferPhase::Executing | TransferPhase::Confirming)
             && headlines::is_blocked(world);
+
         match phase {
             TransferPhase::Undoing => Some(phrase!("a transfer must be undone")),
             _ if self.is_money_stranded || is_blocked && missing_money(world) > self.lost_money => {
@@ -179,6 +182,7 @@ impl Spec<Node> for SagaSpec {
         if world.last().index == 0 {
             log.send(request.unattended());
         }
+
         for rule in world.fired() {
             let outcome = match rule {
                 Rule::Begin => None,
@@ -194,6 +198,7 @@ impl Spec<Node> for SagaSpec {
                 }
                 _ => continue,
             };
+
             match outcome {
                 Some(outcome) => log.answer(0, outcome),
                 None => log.withdraw(0),
@@ -201,6 +206,7 @@ impl Spec<Node> for SagaSpec {
             self.refused_for_insufficient_funds = false;
             log.send(if outcome.is_some() { request.unattended() } else { request });
         }
+
         log.set_damage(self.lost_money.unsigned_abs().div_ceil(TRANSFER_AMOUNT), || {
             match self.lost_money {
                 1.. => tr!("${amount} is lost", amount = self.lost_money),
@@ -248,6 +254,7 @@ impl Spec<Node> for SagaSpec {
         let Some(journal) = live_journal(world).filter(|_| node == COORDINATOR) else {
             return Vec::new();
         };
+
         let over = journal.phase.is_finished();
         let missing = missing_money(world);
         let truth = match missing {
@@ -255,6 +262,7 @@ impl Spec<Node> for SagaSpec {
             1.. => format!("${missing} is in neither account"),
             _ => format!("${} too much", -missing),
         };
+
         vec![Belief {
             about: "the money",
             believes: if over { "nothing is missing" } else { "$30 may be in transit" }.into(),
@@ -312,11 +320,13 @@ fn check_finished_transfer(world: &World<Node>, journal: Journal) -> Result<(), 
         );
         return Err(Broken { invariant: "money-conserved", why });
     }
+
     let is_done = |step: &usize| {
         let record = record(world, node_for_step(*step, journal.transfer_number));
         record.transfer_number == journal.transfer_number
             && matches!(record.state, StepState::Done | StepState::Confirmed)
     };
+
     // The course's code has only the steps of the two banks.
     let steps = if world.config().is_printed() { 1..3 } else { 0..STEP_COUNT };
     let done = steps.clone().filter(is_done).count();
@@ -324,6 +334,7 @@ fn check_finished_transfer(world: &World<Node>, journal: Journal) -> Result<(), 
     if done == 0 || done == all {
         return Ok(());
     }
+
     let why = trn!(
         done,
         "only {done} of {all} steps of transfer {transfer} are done",

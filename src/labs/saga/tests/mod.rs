@@ -58,6 +58,7 @@ fn step_with_an_unknown_outcome_is_also_compensated() {
     let mut run = start_with(&[("tries", 1)]);
     run_until(run.as_mut(), Time::ZERO + Span::from_ms(1));
     run.apply(&Input::Crash(BENS_BANK)).unwrap();
+
     let until_then = Time::ZERO + Span::from_ms(5_500);
     let mut sent_requests = Vec::new();
     while run.now() < until_then {
@@ -65,6 +66,7 @@ fn step_with_an_unknown_outcome_is_also_compensated() {
         sent_requests
             .extend(step.sent.iter().map(|it| format!("{} {}", it.message.kind, it.message.to)));
     }
+
     assert!(sent_requests.ends_with(&["UNDO s3".into()]), "{sent_requests:?}");
     run.apply(&Input::Restart(BENS_BANK)).unwrap();
     let rest = coordinator_requests(run.as_mut());
@@ -94,6 +96,7 @@ fn run_with_faults(
     if refuses {
         run.apply(&Input::Fault(BENS_BANK, "refuse".into())).unwrap();
     }
+
     let mut sent = 0;
     let end = Time::ZERO + Span::from_secs(40);
     let mut crashed = None;
@@ -102,6 +105,7 @@ fn run_with_faults(
             crashed = None;
             run.apply(&Input::Restart(node)).expect("the node is down");
         }
+
         let step = run.step().expect("an event is due");
         for message in step.sent.iter().map(|sent| &sent.message) {
             if sent == index {
@@ -111,6 +115,7 @@ fn run_with_faults(
                     DeliveryFault::Duplicated => Some(Input::Duplicate(message.id)),
                     DeliveryFault::Late => Some(Input::Delay(message.id, Span::from_secs(6))),
                 };
+
                 if let Some(input) = input {
                     run.apply(&input).expect("the message is in flight");
                 }
@@ -119,10 +124,12 @@ fn run_with_faults(
             }
             sent += 1;
         }
+
         let broken = run.violations().first();
         let context = format!("{params:?}, message {index} {delivery:?}, {node} crashes");
         assert!(broken.is_none(), "{context}: {broken:?}");
     }
+
     assert!(sent > index, "only {sent} messages were sent");
     assert_eq!(run.holds("served"), Some(true), "{params:?}, message {index} {delivery:?}, {node}");
 }
@@ -157,9 +164,11 @@ fn locked_money_cannot_be_spent_until_the_transfer_is_final() {
         while run.find("asked") != Some(NodeId::new('s', 4)) {
             assert!(run.skip(), "the transfer reaches its last step");
         }
+
         for _ in 0..3 {
             run.apply(&Input::Command(BENS_BANK, "spend".into())).unwrap();
         }
+
         let end = run.now() + Span::from_secs(5);
         run_until(run.as_mut(), end);
         assert_eq!(run.holds("undoing"), Some(stuck), "locks: {locks}");

@@ -16,6 +16,7 @@ pub fn suggested(world: &World<Node>, journal: Journal) -> Vec<SuggestedAction> 
         let label = tr!("Restart {node}", node = LAB.node_in_sentence(down));
         return vec![SuggestedAction::new(label, vec![Input::Restart(down)])];
     }
+
     let mut actions = Vec::new();
     let faulty = nodes().find(|node| {
         has_refusal_fault(world, *node, false) || has_refusal_fault(world, *node, true)
@@ -27,6 +28,7 @@ pub fn suggested(world: &World<Node>, journal: Journal) -> Vec<SuggestedAction> 
             mend,
         ));
     }
+
     if faulty.is_none() {
         // The undo fails in the current transfer if the payee's bank has not been asked yet, and otherwise
         // in the next transfer.
@@ -44,6 +46,7 @@ pub fn suggested(world: &World<Node>, journal: Journal) -> Vec<SuggestedAction> 
             vec![fault(payee, "refuse"), fault(payer, "refuse-undo")],
         ));
     }
+
     let step = world.flights().find(|(flight, msg)| {
         matches!(msg, Msg::Ask(Operation::Do, _))
             && (flight.to == ANNAS_BANK || flight.to == BENS_BANK)

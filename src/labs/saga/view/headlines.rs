@@ -25,6 +25,7 @@ pub fn claim(spec: &SagaSpec, world: &World<Node>, requests: &RequestLog) -> Opt
         Condition::Paused => return None,
         Condition::Up => {}
     }
+
     let [payer, payee] = [1, 2].map(|step| node_for_step(step, journal.transfer_number));
     let is_calm = requests.damage().is_none() && world.ledger().faults().all(|it| !it.present);
     let has_executed = |bank: NodeId| {
@@ -32,6 +33,7 @@ pub fn claim(spec: &SagaSpec, world: &World<Node>, requests: &RequestLog) -> Opt
     };
     let is_refused = |step| step_state(world, journal, step) == StepState::Refused;
     let is_started = |step| step_state(world, journal, step) != StepState::NotRequested;
+
     let asked = node_for_step(journal.step_index, journal.transfer_number);
     match journal.phase {
         TransferPhase::Undone
@@ -113,11 +115,13 @@ fn undo_claim(
     let is_connected_to_all = |one: NodeId| {
         world.roster().ids().iter().all(|other| one == *other || is_connected(one, *other))
     };
+
     let can_continue = if world.config().is_choreography() {
         is_connected_to_all(service)
     } else {
         is_connected(COORDINATOR, service)
     };
+
     let is_done = step.is_some_and(|step| step_state(world, journal, step) == StepState::Done);
     let is_spent = step == Some(2) && record(world, service).balance < TRANSFER_AMOUNT;
     let has_failed = spec.last_failed_undo == Some((service, journal.transfer_number));
@@ -153,6 +157,7 @@ pub fn fact(spec: &SagaSpec, name: &str, arguments: &[Fact], world: &World<Node>
     let steps = |test: &dyn Fn(NodeId) -> bool| {
         Fact::Nodes(world.roster().all('s').iter().copied().filter(|node| test(*node)).collect())
     };
+
     let transfer = || journal(world).transfer_number;
     let in_state = |state| {
         steps(&|node| {
@@ -160,6 +165,7 @@ pub fn fact(spec: &SagaSpec, name: &str, arguments: &[Fact], world: &World<Node>
             (record.transfer_number, record.state) == (transfer(), state)
         })
     };
+
     Some(match name {
         "balance" => record(world, node()?).balance.into(),
         "spent" => [ANNAS_BANK, BENS_BANK]

@@ -115,6 +115,7 @@ impl Transfer<'_> {
         let Journal { transfer_number, phase, step_index } = self.journal;
         // A service also acknowledges the undo of a step whose request it never received.
         let executed = self.spec.last_executed_transfer[usize::from(self.node(step).number()) - 1];
+
         match (self.state(step), phase) {
             _ if self.world.config().is_printed() && step != DEBIT && step != CREDIT => {
                 Progress::Unused
@@ -145,6 +146,7 @@ impl Transfer<'_> {
         let refuses_undo = has_refusal_fault(self.world, node, true);
         let cannot_undo = refuses_undo || index == CREDIT && account.balance < TRANSFER_AMOUNT;
         let has_failed = self.spec.last_failed_undo == Some((node, transfer_number));
+
         let progress = self.progress(index);
         let undo = match (progress, self.undoing()) {
             (Progress::Undone, _) => Some(Undo::Done),
@@ -157,6 +159,7 @@ impl Transfer<'_> {
             (Progress::Done, Some(_)) => Some(Undo::Running),
             _ => None,
         };
+
         let refuses_step = has_refusal_fault(self.world, node, false);
         Step {
             node,
@@ -202,12 +205,14 @@ impl Facts {
         let can_move = is_in_transit
             && world.flights().any(|(it, _)| it.fate == DeliveryOutcome::Travelling)
             && (is_choreography || transfer.can_run(transfer.journal.step_index));
+
         let is_accepted = !payee.refuses_step && payee.progress != Progress::Refused;
         let destination = match payer.undo {
             Some(Undo::Running) if !payer.refuses_undo => Some(payer.node),
             None if is_accepted && transfer.can_run(CREDIT) => Some(payee.node),
             _ => None,
         };
+
         let missing = missing_money(world);
         Facts {
             steps,

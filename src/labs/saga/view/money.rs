@@ -25,6 +25,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     } else {
         Rect { top: 4.0, bottom: areas.banks[0].bottom, ..pipe }
     };
+
     sheet.part(&["transit"], whole, |sheet| {
         if sheet.is_upright() {
             let top = areas.banks[0].bottom - 10.0;
@@ -34,15 +35,18 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
                 stroke(Paint::Sunken, pipe.height()),
             );
         }
+
         sheet.rect(pipe, 0.0, fill(Paint::Sunken));
         draw_sum(sheet, facts, pipe);
         facts.banks().into_iter().for_each(|bank| draw_gate(sheet, facts, bank, pipe));
+
         let tray = Rect::from_centre_size(pipe.centre(), pipe.height() * 2.4, pipe.height() * 0.9);
         let lost = facts.lost.max(0) as u64 / COIN_VALUE;
         let coins =
             (0..between).map(|it| (anna + it, if it < lost { Tone::Bad } else { Tone::Doubt }));
         draw_coins(sheet, tray, &coins.collect::<Vec<_>>(), COINS_PER_TRANSFER, COINS_PER_TRANSFER);
     });
+
     for ((bank, card), count) in facts.banks().into_iter().zip(areas.banks).zip([anna, ben]) {
         sheet.node(bank.node, card, |sheet| {
             draw_bank(sheet, facts, bank, card);
@@ -55,6 +59,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
                 top: card.at(0.0, sheet.pick(0.43, 0.5, 0.55)).y,
                 ..card.inset(sheet.pick(20.0, 10.0, 7.0))
             };
+
             draw_coins(
                 sheet,
                 tray,
@@ -89,6 +94,7 @@ fn draw_coin(sheet: &mut Sheet, centre: Point, radius: f64, tone: Tone) {
     } else {
         (colours.solid, colours.on_solid)
     };
+
     sheet.circle(centre, radius, fill(paint).edge(colours.line, 1.8));
     if radius > sheet.pick(16.0, 12.0, 12.0) {
         sheet.text_in(
@@ -102,6 +108,7 @@ fn draw_coin(sheet: &mut Sheet, centre: Point, radius: f64, tone: Tone) {
 fn bank_status(sheet: &Sheet, facts: &Facts, bank: &Step) -> (String, Tone) {
     let owner = account_owner(bank.node);
     let is_payer = bank.node == facts.steps[DEBIT].node;
+
     match (sheet.condition(bank.node), bank.progress) {
         (Condition::Down, _) => (tr!("Is down").into(), Tone::Bad),
         (Condition::Paused, _) => (tr!("Is paused").into(), Tone::Bad),
@@ -164,6 +171,7 @@ fn draw_gate(sheet: &mut Sheet, facts: &Facts, bank: &Step, pipe: Rect) {
         (_, Progress::Failed) => (tr!("Timed out"), Tone::Bad),
         _ => return,
     };
+
     let size = pipe.height();
     let colours = palette(tone);
     if is_moving {
@@ -177,6 +185,7 @@ fn draw_gate(sheet: &mut Sheet, facts: &Facts, bank: &Step, pipe: Rect) {
         );
         sheet.sign(at(0.11), size * 0.4, Sign::Wrong);
     }
+
     let style = bold(sheet.pick(18.0, 13.0, 13.0), colours.text).centred();
     sheet.text(at(0.2).moved(0.0, size * 0.92), label, style);
 }
@@ -189,12 +198,14 @@ fn draw_sum(sheet: &mut Sheet, facts: &Facts, pipe: Rect) {
         1.. => (tr!("${amount} is in neither account"), Tone::Doubt),
         _ => (tr!("${amount} came from nowhere"), Tone::Bad),
     };
+
     let [anna, ben] = facts.banks();
     let sum = anna.balance + ben.balance;
     let total = TOTAL_MONEY.saturating_sub(anna.spent + ben.spent);
     let (size, y) = sheet.pick((38.0, 66.0), (18.0, 38.0), (18.0, 239.0));
     let at = xy(pipe.centre().x, y);
     sheet.text(at, &title, bold(size, palette(tone).text).centred().fit(pipe.width() - 16.0));
+
     if sheet.is_revealed() {
         let style = bold(sheet.pick(22.0, 13.0, 13.0), Paint::Ink).centred();
         sheet.text(at.moved(0.0, size), &tr!("The accounts show ${sum} of ${total}"), style);

@@ -56,6 +56,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
         sheet.text(at, &LAB.node_name(COORDINATOR), sheet.title_style(Tone::Plain).right());
         sheet.text(at.moved(14.0, 0.0), note, sheet.note_style(*tone));
     });
+
     sheet.part(&["steps"], Rect { bottom: service.top, ..areas.steps }, |sheet| {
         for (index, step) in facts.steps.iter().enumerate() {
             let area = card(index);
@@ -70,10 +71,12 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
             } else {
                 sheet.node(step.node, area, |sheet| draw_step(sheet, facts, index, area));
             }
+
             if step.progress != Progress::Unused && (index == 0 || !facts.is_choreography) {
                 let path = [xy(area.centre().x, service.top), area.at(0.5, 1.0)];
                 sheet.link((COORDINATOR, step.node), &path, stroke(Paint::Wire, 2.4));
             }
+
             let Some(next) = facts.steps.get(index + 1) else { continue };
             let path = [0.15, 0.85].map(|share| area.at(1.0, 0.5).moved(gap * share, 0.0));
             let is_taken = step.progress != Progress::Unused && facts.has_passed(index);
@@ -82,10 +85,12 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
             } else {
                 Brush::RESERVED
             };
+
             sheet.arrow(&path, brush);
             if facts.is_choreography {
                 sheet.link((step.node, next.node), &path, brush);
             }
+
             if let Some(undo) = step.undo
                 && is_taken
             {
@@ -99,6 +104,7 @@ fn draw_step(sheet: &mut Sheet, facts: &Facts, index: usize, card: Rect) {
     let step = &facts.steps[index];
     let (note, tone, sign) = status(step);
     sheet.card(card, tone);
+
     // The banks show their faults on their own cards.
     let is_service = index != DEBIT && index != CREDIT;
     let note = match step.undo {
@@ -112,6 +118,7 @@ fn draw_step(sheet: &mut Sheet, facts: &Facts, index: usize, card: Rect) {
         Some(undo) if sheet.is_upright() => undo_label(undo),
         _ => (note, tone),
     };
+
     let style = bold(
         sheet.pick(20.0, 13.0, 13.0),
         if tone == Tone::Pending { Paint::Soft } else { Paint::Ink },
@@ -121,6 +128,7 @@ fn draw_step(sheet: &mut Sheet, facts: &Facts, index: usize, card: Rect) {
         (card.offset(19.0, 26.0), card.offset(34.0, 22.0), style),
         (card.at(0.5, 0.2), card.at(0.5, 0.5), style.centred().wrap(card.width() - 2.0)),
     );
+
     sheet.caption(at, &title(index, step), style, note);
     let size = sheet.pick(32.0, 19.0, 22.0);
     let is_aborted = facts.steps.iter().any(|it| it.undo.is_some() || status(it).1 == Tone::Bad);
@@ -128,6 +136,7 @@ fn draw_step(sheet: &mut Sheet, facts: &Facts, index: usize, card: Rect) {
         Some(sign) => sheet.sign(icon, size, sign),
         None => sheet.circle(icon, size * 0.45, Brush::RESERVED),
     }
+
     if is_service && (step.refuses_step || step.refuses_undo) {
         sheet.badge(card, Sign::Fault);
     }
@@ -141,6 +150,7 @@ fn draw_undo(sheet: &mut Sheet, undo: Undo, following: Rect, card: Rect) {
     let [first, second] = [0.15, 0.85].map(|share| from.towards(to, share).moved(0.0, depth));
     let brush = stroke(palette(tone).line, sheet.pick(3.0, 2.0, 2.0));
     let is_idle = matches!(undo, Undo::Pending | Undo::Abandoned);
+
     sheet.arrow(
         &bezier_points([from, first, second, to], 20),
         if is_idle { brush.dashed() } else { brush },

@@ -65,6 +65,7 @@ impl Scheme {
                 subsets(ALL_SERVERS, size, flaw == Some(Flaw::SameServerTwice))
             }
         };
+
         std::array::from_fn(|customer| shards[customer * shards.len() / CUSTOMERS] & live)
     }
 }
@@ -108,6 +109,7 @@ fn ring_table(points: u64, live: Servers, flaw: Option<Flaw>) -> Table {
             nearest[customer] = position;
         }
     }
+
     let first = table.iter().copied().find(|owner| *owner != 0);
     let mut next = first.filter(|_| flaw != Some(Flaw::NoWraparound)).unwrap_or(0);
     for owner in table.iter_mut().rev() {
@@ -146,6 +148,7 @@ impl Routes {
                 round[server].insert(customer);
             }
         }
+
         let moved = Customers::matching(|customer| current[customer] & !original[customer] != 0);
         Routes { scheme, live, first, original, current, moved, rounds }
     }

@@ -48,6 +48,7 @@ impl Router {
             waiting: Vec::new(),
             faults,
         };
+
         router.mark_harmful_customers();
         router.send_round(cx);
         router
@@ -90,6 +91,7 @@ impl Router {
                 cx.suspect(server_id(server));
             }
         }
+
         let scheme = cx.config().scheme();
         let cluster = cx.config().cluster();
         let live = self.trusted & cluster;
@@ -146,6 +148,7 @@ impl Router {
             Field::new("hot", u64::from(self.hot.len())),
             Field::new("poisonous", u64::from(self.poisonous.len())),
         ];
+
         NodeView {
             role: msg!("router"),
             look: Look::Relay,
@@ -165,6 +168,7 @@ impl NodeRole<Node> for Router {
             self.trusted |= 1 << server;
             cx.trust(from);
         }
+
         self.answered = Customers::NONE;
         for (_, group) in self.waiting.iter_mut().filter(|(since, _)| *since <= round) {
             self.answered = self.answered | (*group & answered);

@@ -74,18 +74,21 @@ impl Server {
         if self.scheme != cx.config().scheme() {
             self.preload(cx);
         }
+
         let customers = self.workload.customers;
         self.recent.push_front(customers);
         self.recent.truncate(REMEMBERED_ROUNDS);
         if self.loaded == customers {
             return;
         }
+
         self.loaded = self.loaded & self.recent.iter().fold(Customers::NONE, |all, it| all | *it);
         let missing = (customers - self.loaded).len();
         let mut budget = cx.config().loads_per_round;
         if missing > budget {
             self.workload.state = State::Loading;
         }
+
         if missing > 0 {
             fire!(cx, LoadCustomers, missing);
             for group in &batch.groups {
@@ -113,6 +116,7 @@ impl Server {
             State::Exhausted => msg!("exhausted"),
             State::Poisoned => msg!("poisoned"),
         };
+
         let fields = vec![
             Field::new("requests", u64::from(self.workload.requests)),
             Field::new("loaded customers", u64::from(self.loaded.len())),
@@ -135,6 +139,7 @@ impl NodeRole<Node> for Server {
             received_at: cx.now(),
             overloads: if requests > capacity { self.workload.overloads + 1 } else { 0 },
         };
+
         if let Some(customer) = batch.poison {
             fire!(cx, CrashOnPoison, customer);
             self.workload.state = State::Poisoned;
@@ -145,6 +150,7 @@ impl NodeRole<Node> for Server {
             self.workload.state = State::Exhausted;
             return cx.crash();
         }
+
         self.load(&batch, cx);
         if requests > capacity {
             self.workload.state = State::Overloaded;

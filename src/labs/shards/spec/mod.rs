@@ -118,6 +118,7 @@ fn check_routes(
             _ => Ok(()),
         }
     };
+
     check("everyone-placed", msg!("customers without a server"), &|it| {
         *live != 0 && current[it] == 0
     })?;
@@ -143,6 +144,7 @@ impl ShardsSpec {
                 stranded = stranded | server.unloaded() & without(!(1 << index));
             }
         }
+
         self.requests.waiting(world.now()) | (stranded - self.requests.harmed)
     }
 
@@ -212,6 +214,7 @@ impl Spec<Node> for ShardsSpec {
             return Ok(());
         }
         let Some(router) = router(world) else { return Ok(()) };
+
         if world.last().happening == StepKind::Asked {
             self.culprits = self.culprits | router.hot | router.poisonous;
             self.ever_hot = self.ever_hot | router.hot;
@@ -219,6 +222,7 @@ impl Spec<Node> for ShardsSpec {
         if Rc::ptr_eq(&self.routes, &router.routes) {
             return Ok(());
         }
+
         let Routes { scheme, first, .. } = *router.routes;
         if (self.routes.scheme, self.routes.first) != (scheme, first) {
             self.healthy_routes = Rc::new(Routes::new(scheme, first, first, world.config().flaw));
@@ -303,6 +307,7 @@ impl Spec<Node> for ShardsSpec {
         if node != ROUTER {
             return Vec::new();
         }
+
         let ids = |servers| members(servers).map(server_id).collect::<Vec<_>>().into();
         vec![Belief {
             about: "crashed servers",

@@ -45,6 +45,7 @@ impl Requests {
             self.answered_late = (self.answered_late - router.answered) | late;
             self.answer(router.answered, log);
         }
+
         self.expire(now, log);
         let has_router_stopped =
             world.last().node == Some(ROUTER) && world.condition(ROUTER) != Some(Condition::Up);

@@ -33,6 +33,7 @@ fn after(settings: &str, faults: &[Input]) -> Aftermath {
     for fault in faults {
         run.apply(fault).unwrap();
     }
+
     let mut crashes = Vec::new();
     while run.now() < Time(11_000_000) {
         let before = run.spec().down;
@@ -76,6 +77,7 @@ fn exactly_the_keys_of_the_lost_server_move_on_any_ring() {
                 ring_points(points, live, None).min_by(|a, b| distance(a).total_cmp(&distance(b)));
             assert_eq!(before[key], 1 << next.unwrap().1);
         }
+
         for lost in members(live) {
             let now = Scheme::Ring { points }.table(live & !(1 << lost), None);
             assert!((0..CUSTOMERS).all(|it| (before[it] != now[it]) == (before[it] == 1 << lost)));
@@ -182,6 +184,7 @@ fn the_search_finds_every_bug_and_breaks_the_promise() {
         let target = Target::read(witness.breaks, lab).unwrap();
         Search::new(Plan { target, runs: 300, ..Plan::new(script.setup) })
     });
+
     let for_promise = Search::for_promise(faultline_kit::Setup::new(lab, 1), &lab.promises[0], 300);
     for (index, mut search) in for_bugs.chain([for_promise]).map(Result::unwrap).enumerate() {
         while search.advance(100_000) {}
@@ -213,6 +216,7 @@ fn blocking_a_customer_ends_only_its_fault_and_a_restart_ends_none() {
         run.apply(&input).unwrap();
         assert_eq!([0, 1].map(|index| run.faults()[index].present), [true, false], "{input}");
     }
+
     let router = crate::spec::router(run.world()).unwrap();
     assert_eq!((router.hot.len(), router.poisonous.len()), (1, 0));
 }

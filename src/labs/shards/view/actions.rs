@@ -15,6 +15,7 @@ pub fn suggested_actions(world: &World<Node>, down: Servers) -> Vec<SuggestedAct
     if world.condition(ROUTER) == Some(Condition::Paused) {
         return vec![single(tr!("Resume the router"), Input::Resume(ROUTER))];
     }
+
     let mut actions = if (router.hot | router.poisonous).is_empty() {
         vec![
             single(tr!("Poison a customer"), Input::Fault(ROUTER, "poison 400".into())),
@@ -23,6 +24,7 @@ pub fn suggested_actions(world: &World<Node>, down: Servers) -> Vec<SuggestedAct
     } else {
         vec![single(tr!("Block the harmful requests"), Input::Command(ROUTER, "mend".into()))]
     };
+
     let restarts: Vec<Input> = members(down).map(server_id).map(Input::Restart).collect();
     match restarts[..] {
         [] => actions.insert(0, single(tr!("Kill n4"), Input::Crash(server_id(3)))),
@@ -31,6 +33,7 @@ pub fn suggested_actions(world: &World<Node>, down: Servers) -> Vec<SuggestedAct
         }
         _ => actions.push(SuggestedAction::new(tr!("Restart the crashed servers"), restarts)),
     }
+
     if world.config().cluster() != ALL_SERVERS {
         let more = Input::Set("servers".into(), u64::from(world.config().servers) + 1);
         actions.insert(0, single(tr!("Add a server"), more));

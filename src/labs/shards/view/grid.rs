@@ -17,6 +17,7 @@ impl Cluster {
         } else {
             self.draw_row_frame(sheet, area, shards.len())
         };
+
         let mut places = Vec::new();
         let mut pips = [const { Vec::new() }; 3];
         for (shard, cell) in shards.iter().zip(cells) {
@@ -26,6 +27,7 @@ impl Cluster {
                 _ => fill(Paint::Lit),
             };
             sheet.rect(cell, sheet.pick(10.0, 5.0, 5.0), brush);
+
             let mut inner = cell.inset(sheet.pick(6.0, 3.0, 2.0));
             // Where a cell's position does not name its servers, a row of eight pips does.
             if !is_triangle && shards.len() > SERVERS {
@@ -37,9 +39,11 @@ impl Cluster {
                     pips[kind].push(row.cell(server, (SERVERS, 1), 1.0));
                 }
             }
+
             let grid = inner.grid_for(shard.len());
             places.extend((0..shard.len()).map(|index| inner.cell(index, grid, 0.0).centre()));
         }
+
         for (pips, paint) in pips.iter().zip([Paint::Sunken, Paint::Blue, Paint::Bad]) {
             sheet.rects(pips, 1.0, fill(paint));
         }
@@ -58,9 +62,11 @@ impl Cluster {
         let cell =
             |column: usize, row: usize| area.cell(row * SERVERS + column, (SERVERS, SERVERS), gap);
         self.draw_count(sheet, area.at(0.76, 0.11));
+
         if sheet.is_wide() {
             self.draw_survivors(sheet, area.at(0.76, 0.25));
         }
+
         for server in 0..SERVERS {
             let centre = cell(server, server).centre();
             let paint = if includes(self.down, server) { Paint::Bad } else { Paint::Line };
@@ -68,6 +74,7 @@ impl Cluster {
                 &[cell(0, server).centre(), centre, cell(server, SERVERS - 1).centre()],
                 stroke(paint, 1.2),
             );
+
             let label = if server + 1 < SERVERS {
                 centre.moved(aside, -8.0)
             } else {
@@ -75,6 +82,7 @@ impl Cluster {
             };
             self.draw_server(sheet, server, centre, label);
         }
+
         let of_pair = |pair: Servers| {
             cell(members(pair).min().unwrap_or(0), members(pair).max().unwrap_or(0))
         };
@@ -87,11 +95,13 @@ impl Cluster {
             sheet.text(at, tr!("Each cell is a shard: 30 customers on two servers"), style);
             return;
         }
+
         let unusable = self.down | self.suspected;
         let having_lost = |count| {
             Customers::matching(|it| (self.routes.original[it] & unusable).count_ones() == count)
                 .len()
         };
+
         // Translators: This and the next message count customers.
         let one = trn!(
             having_lost(1),
@@ -99,12 +109,14 @@ impl Cluster {
             "{count} have one server left",
             count = having_lost(1)
         );
+
         let both = trn!(
             having_lost(0),
             "{count} still have both",
             "{count} still have both",
             count = having_lost(0)
         );
+
         sheet.text(at, &one, sheet.title_style(Tone::Doubt).centred());
         sheet.text(at.moved(0.0, 30.0), &both, sheet.title_style(Tone::Good).centred());
     }
@@ -114,6 +126,7 @@ impl Cluster {
         let unit = sheet.pick(46.0, 26.0, 25.0);
         let gap = sheet.pick(8.0, 3.0, 3.0);
         self.draw_count(sheet, area.at(0.5, 0.0).moved(0.0, unit));
+
         let body = Rect { top: area.top + 4.1 * unit, ..area };
         for server in 0..SERVERS {
             let foot = body.cell(server, (SERVERS, 1), gap).at(0.5, 0.0);
@@ -123,6 +136,7 @@ impl Cluster {
             }
             self.draw_server(sheet, server, centre, centre.moved(4.0, -unit));
         }
+
         let grid = if count <= SERVERS { (count, 1) } else { body.grid_for(count) };
         (0..count).map(|index| body.cell(index, grid, gap)).collect()
     }

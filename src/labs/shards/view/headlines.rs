@@ -20,6 +20,7 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
     let [loading, overloaded, exhausted, poisoned] =
         [State::Loading, State::Overloaded, State::Exhausted, State::Poisoned]
             .map(|state| servers_where(|server| workloads[server].state == state));
+
     if spec.down == ALL_SERVERS {
         return collapse_claim(poisoned.count_ones(), exhausted.count_ones()).into_iter().collect();
     }
@@ -29,9 +30,11 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
     let Some(router) = router(world) else {
         return Vec::new();
     };
+
     if is_router_at_fault(spec, world, requests) {
         return Vec::new();
     }
+
     let connected = connected_servers(world);
     let loading = loading & connected;
     let overloaded = overloaded & connected;
@@ -43,11 +46,13 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
         && spec.requests.waiting(world.now()).is_empty()
         && routes.live & !connected == 0
         && !routes.current.contains(&0);
+
     let is_contained = has_poison
         && poisoned == spec.down
         && poisoned == routes.original_servers(router.poisonous);
     let lagging = lagging_servers(world) & routes.live;
     let unloaded = unloaded_customers(world);
+
     // A server that has come back fails its own customers even at full speed.
     let slow = lagging & !(loading & routes.original_servers(unloaded - routes.moved));
     let is_hot_to_blame =
@@ -55,6 +60,7 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
     let was_hot = router.hot.is_empty() && exhausted & !hot_servers(spec.ever_hot, world) == 0;
     let is_too_slow = spec.requests.harmed.iter().any(|it| routes.current[it] & slow != 0);
     let stranded = spec.requests.harmed - routes.moved;
+
     let awaited = stranded.iter().map(|it| routes.current[it] & loading).filter(|it| *it != 0);
     let claim = match routes.scheme {
         _ if poisoned | exhausted | loading | overloaded != 0

@@ -50,6 +50,7 @@ impl Cluster {
             gap,
             scale: (highest + headroom).max(self.capacity * sheet.pick(11, 12, 13) / 10),
         };
+
         self.draw_load_notes(sheet, area);
         for (server, more) in inherited.into_iter().enumerate() {
             self.draw_tank(sheet, &tanks, server);
@@ -68,6 +69,7 @@ impl Cluster {
                 );
             }
         }
+
         self.draw_capacity(sheet, &tanks, inherited);
         self.draw_router(
             sheet,
@@ -81,12 +83,14 @@ impl Cluster {
         let Some(selected) = selected_server(sheet).filter(|_| sheet.is_revealed()) else {
             return [0; SERVERS];
         };
+
         let without = Routes::new(
             self.routes.scheme,
             self.routes.first,
             self.routes.live & !(1 << selected),
             self.flaw,
         );
+
         std::array::from_fn(|it| {
             without.customers_of(it, 0).len().saturating_sub(self.routes.customers_of(it, 0).len())
         })
@@ -110,16 +114,19 @@ impl Cluster {
             (_, Some(customer)) => Some(tr!("Customer {customer} sends 100 times as much")),
             _ => None,
         };
+
         let worst = members(self.prompt)
             .max_by_key(|it| (self.loads[*it].overloads, self.loads[*it].total));
         let heirs = members(!self.down)
             .map(|it| self.loads[it])
             .filter(|it| it.total > it.own + it.hot + 1)
             .count();
+
         let overloaded = members(!self.down).filter(|it| self.loads[*it].total > self.capacity);
         let strain = worst.filter(|_| overloaded.count() <= 1).and_then(|index| {
             let server = server_id(index);
             let load = self.loads[index];
+
             match (FATAL_OVERLOADS - load.overloads, load.total - load.own - load.hot) {
                 // A server that does not keep up has a share, too.
                 (FATAL_OVERLOADS, _) if self.routes.live & !self.prompt != 0 => None,
@@ -146,6 +153,7 @@ impl Cluster {
                 )),
             }
         });
+
         let mut notes =
             [(culprit, Tone::Bad), (strain, Tone::Doubt), (self.loading_note(), Tone::Doubt)];
         // Only two notes fit, and it is not the overload that keeps a returned server's customers waiting.
@@ -154,6 +162,7 @@ impl Cluster {
         {
             notes.swap(1, 2);
         }
+
         let mut lines: Vec<_> =
             notes.into_iter().filter_map(|(text, tone)| Some((text?, tone))).collect();
         lines.insert(
@@ -169,6 +178,7 @@ impl Cluster {
                 Tone::Plain,
             ),
         );
+
         for (row, (text, tone)) in lines.iter().take(sheet.pick(3, 3, 1)).enumerate() {
             let at = area.offset(
                 0.0,
@@ -188,6 +198,7 @@ impl Cluster {
             sheet.cracked_disc(whole.at(0.5, 1.0).moved(0.0, -1.3 * size), size);
             return self.draw_handover(sheet, tanks, server);
         }
+
         sheet.rect(tanks.slice(server, 0, self.capacity), radius, fill(Paint::Sunken));
         let ordinary = load.total - load.hot;
         for (from, to, paint) in [
@@ -199,6 +210,7 @@ impl Cluster {
             if to > from {
                 sheet.rect(slice, radius.min(slice.height() / 2.0), fill(paint));
             }
+
             // The label stays below the capacity line.
             let label = tanks.slice(server, from, to.min(self.capacity));
             if sheet.is_wide() && paint != Paint::Blue && label.height() > 24.0 && to - from < 1_000
@@ -214,6 +226,7 @@ impl Cluster {
         let Some(heir) = self.loads.get(server + 1).filter(|it| it.total > it.own + it.hot) else {
             return;
         };
+
         let from = tanks.slice(server, 0, self.loads[server].total).at(0.5, 0.0).moved(0.0, -4.0);
         let to = tanks.slice(server + 1, 0, heir.total).offset(-4.0, 8.0);
         if self.routes.scheme == (Scheme::Ring { points: 1 }) && to.y + 10.0 < from.y {
@@ -262,6 +275,7 @@ impl Cluster {
             }
             State::Serving => (percent.as_str(), Tone::Plain),
         };
+
         let at = tanks.slice(server, 0, 0).centre().moved(0.0, sheet.pick(23.0, 16.0, 15.0));
         sheet.caption(
             at,
@@ -277,11 +291,13 @@ impl Cluster {
             &[xy(tanks.area.left, level), xy(tanks.area.right, level)],
             stroke(Paint::Ink, 2.0),
         );
+
         let has_arrows = self.routes.scheme == Scheme::Ring { points: 1 };
         let is_clear = |it: usize| {
             self.loads[it].total + inherited[it] <= self.capacity
                 && !(has_arrows && includes(self.down, it))
         };
+
         if let Some(server) = (0..SERVERS - 1).find(|it| is_clear(*it) && is_clear(it + 1)) {
             let at = xy(tanks.slice(server, 0, 0).left, level - 7.0);
             sheet.text_if_free(at, tr!("Capacity"), bold(sheet.pick(16.0, 12.0, 12.0), Paint::Ink));
@@ -295,6 +311,7 @@ impl Cluster {
             let id = server_id(server);
             let path = [from, from.moved(0.0, -sheet.pick(30.0, 22.0, 18.0))];
             sheet.lane((ROUTER, id), &path, stroke(paint, 4.0));
+
             let is_open = [ROUTER, id].map(|it| sheet.condition(it)) == [Condition::Up; 2]
                 && !sheet.scene().is_cut(ROUTER, id);
             if is_open && self.loads[server].total > 0 {
@@ -304,6 +321,7 @@ impl Cluster {
                 });
             }
         }
+
         let suspects: Vec<_> = members(self.suspected).map(server_id).collect();
         let (text, paint) = match suspects.len() {
             _ if sheet.condition(ROUTER) == Condition::Paused => {
@@ -326,6 +344,7 @@ impl Cluster {
                 Paint::Seen,
             ),
         };
+
         sheet.node(ROUTER, card, |sheet| {
             sheet.card(card, Tone::Plain);
             sheet.text_in(card, &text, bold(sheet.pick(17.0, 13.0, 13.0), paint));

@@ -75,6 +75,7 @@ impl Cluster {
                 Some(_) => usual.len().min(work.customers.len()),
                 None => (usual & work.customers).len(),
             };
+
             let hot = work.requests - work.customers.len();
             let unloaded = match world.node(id) {
                 Some(Node::Server(it)) if work.requests > 0 && world.is_prompt(id) => {
@@ -82,6 +83,7 @@ impl Cluster {
                 }
                 _ => 0,
             };
+
             Load {
                 state: work.state,
                 total: work.requests,
@@ -91,6 +93,7 @@ impl Cluster {
                 unloaded,
             }
         };
+
         let (hot, poisonous, suspected) =
             router(world).map(|it| (it.hot, it.poisonous, !it.trusted)).unwrap_or_default();
         let harmed = spec.requests.harmed;
@@ -130,6 +133,7 @@ impl Cluster {
                 .collect();
             sheet.rects(&dots, radius * scale, brush);
         }
+
         let size = sheet.pick(22.0, 14.0, 14.0);
         for culprit in (self.hot | self.poisonous).iter().take(16) {
             sheet.circle(places[culprit], size * 0.6, fill(Paint::Surface));
@@ -146,6 +150,7 @@ impl Cluster {
             _ if includes(self.spare, server) => Tone::Pending,
             _ => Tone::Plain,
         };
+
         sheet.node(id, Rect::around(centre, radius), |sheet| {
             sheet.process(centre, radius, tone, &id.to_string())
         });
@@ -189,6 +194,7 @@ impl Cluster {
                 tr!("under a number of customers" => "served"),
             ),
         };
+
         let style = bold(sheet.pick(52.0, 28.0, 26.0), paint).centred();
         sheet.caption(
             at,
@@ -219,6 +225,7 @@ impl Subject for Cluster {
             (tr!("Customers waiting"), self.waiting),
             (tr!("Customers moved"), self.routes.moved),
         ];
+
         let counts = counts.map(|(name, customers)| (name.into(), customers.len().to_string()));
         let load = |server: usize| {
             if includes(self.down, server) {
@@ -231,6 +238,7 @@ impl Subject for Cluster {
                 )
             }
         };
+
         counts
             .into_iter()
             .chain((0..SERVERS).map(|it| (server_id(it).to_string(), load(it))))

@@ -56,6 +56,7 @@ impl Cluster {
             } else {
                 (&self.routes.current, Paint::Special)
             };
+
             let hub = place(area, (owner as f64 + 0.5) * (CUSTOMERS / SERVERS) as f64, 0.61);
             let rays = (0..CUSTOMERS)
                 .filter(|it| includes(table[*it], owner))
@@ -96,6 +97,7 @@ impl Cluster {
                     .map(|(hash, _)| Rect::around(place(area, *hash, 0.97), size))
                     .collect::<Vec<_>>()
             };
+
             // This many ticks would merge into a line.
             if live.len() > TICKS_MAX {
                 sheet.circle(
@@ -106,6 +108,7 @@ impl Cluster {
             } else {
                 sheet.rects(&ticks(size, &|_| true), size, fill(Paint::Line))
             }
+
             sheet.rects(&ticks(2.0 * size, &|it| includes(self.down, it)), size, fill(Paint::Bad));
             return sheet.rects(
                 &ticks(2.0 * size, &|it| Some(it) == selected),
@@ -113,12 +116,14 @@ impl Cluster {
                 fill(Paint::Blue),
             );
         }
+
         live.sort_by(|a, b| a.0.total_cmp(&b.0));
         let mut from = live.last().map_or(0.0, |(hash, _)| hash - CUSTOMERS as f64);
         // Without wraparound, the customers after the last point have no server.
         if self.routes.current[CUSTOMERS - 1] == 0 {
             from = 0.0;
         }
+
         let radius = 0.485 * area.height();
         for (to, server) in live {
             let mut customers =
@@ -130,6 +135,7 @@ impl Cluster {
             } else {
                 stroke(Paint::Line, 1.2)
             };
+
             sheet.path(&[place(area, to, 0.74), place(area, to, 0.99)], stroke(Paint::Line, 1.2));
             if to - from > 8.0 {
                 sheet.arrow(
@@ -154,8 +160,10 @@ impl Cluster {
             _ if self.routes.live == 0 => String::new(),
             _ => tr!("hash modulo {count}", count = self.routes.live.count_ones()),
         };
+
         sheet.text(area.offset(0.0, 18.0), tr!("Customers"), sheet.note_style(Tone::Quiet));
         sheet.text(area.offset(0.0, 45.0), &rule, sheet.title_style(Tone::Plain).wrap(150.0));
+
         // The bars lack the customers whose batches reach no running server.
         let loads = members(!self.down).map(|it| self.loads[it]);
         let inherited: u32 = loads.map(|it| it.total - it.own - it.hot).sum();
@@ -166,6 +174,7 @@ impl Cluster {
                 "{count} moved",
                 count = self.routes.moved.len()
             );
+
             sheet.text(
                 area.centre().moved(0.0, 68.0),
                 &moved,

@@ -35,6 +35,7 @@ impl Codel {
             self.min_delay = Some(delay);
             return false;
         }
+
         self.min_delay = Some(least.min(delay));
         self.is_overloaded && delay > target + target
     }

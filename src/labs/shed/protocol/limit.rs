@@ -109,6 +109,7 @@ impl AdaptiveLimit {
             self.no_load_latency = Some(latency);
             return self.limit;
         };
+
         let log = f64::from(libm::log10(self.limit) as u32).max(1.0);
         if dropped {
             return self.limit - log;
@@ -116,6 +117,7 @@ impl AdaptiveLimit {
         if in_service * 2.0 < self.limit {
             return self.limit;
         }
+
         let share = no_load.us() as f64 / latency.us().max(1) as f64;
         let waiting = (self.limit * (1.0 - share)).ceil();
         if waiting <= log {
@@ -136,6 +138,7 @@ impl AdaptiveLimit {
         } else {
             SAMPLE_WEIGHT
         };
+
         self.long_average_us += (short - self.long_average_us) * weight;
         // Decay the average quickly once a long overload has ended.
         if self.long_average_us / short > 2.0 {
@@ -144,6 +147,7 @@ impl AdaptiveLimit {
         if in_service < self.limit / 2.0 {
             return self.limit;
         }
+
         let gradient = (LATENCY_TOLERANCE * self.long_average_us / short).clamp(0.5, 1.0);
         let aim = self.limit * gradient + QUEUE_ALLOWANCE;
         self.limit * (1.0 - LIMIT_SMOOTHING_FACTOR) + aim * LIMIT_SMOOTHING_FACTOR

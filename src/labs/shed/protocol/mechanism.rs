@@ -111,6 +111,7 @@ impl AdmissionControl {
         if late && config.checks_deadlines() {
             return self.line.mark(DequeueDecision::DropExpired);
         }
+
         let codel = config.policy == SheddingPolicy::Codel;
         if codel
             && self.codel.should_drop(now, now.since(arrived_at), config.target, config.interval)
@@ -200,6 +201,7 @@ mod tests {
                 true,
                 &config,
             );
+
             assert_eq!(
                 decision == DequeueDecision::Serve,
                 policy == "none",
@@ -215,6 +217,7 @@ mod tests {
             let mut admission = AdmissionControl::new(time_at_ms(0), &config);
             let free = Arrival { class: 9, in_service: 0, has_free_thread: true };
             assert_eq!(admission.check_admission(time_at_ms(200), &free, &config), None);
+
             let decisions = (1..100).map(|n| {
                 let now = time_at_ms(200 + n * 10);
                 if n.is_multiple_of(free_every) {
@@ -224,6 +227,7 @@ mod tests {
             });
             decisions.filter(|decision| *decision == DequeueDecision::DropByCodel).count()
         };
+
         // CoDel's interval is 100 ms, and every queued request has waited for 100 ms. If a request skips the queue
         // every 50 ms, each interval has a sample with zero delay, so nothing is dropped.
         assert_eq!(dropped(5), 0);

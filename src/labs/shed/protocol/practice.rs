@@ -10,6 +10,7 @@ use super::shedder::Shedder;
 pub fn facts(view: &Viewpoint<PathNode<Shedder>>) -> Option<Facts> {
     let Viewpoint { node, config, now, .. } = *view;
     let queue = &node.pools.first()?.queue;
+
     match (view.message, view.timer, config.policy) {
         (Some((_, Msg::Request(request))), _, SheddingPolicy::Priority) => {
             let tiles = (1..=HIGHEST_CLASS).map(|class| {
@@ -19,6 +20,7 @@ pub fn facts(view: &Viewpoint<PathNode<Shedder>>) -> Option<Facts> {
                     tr!("class {class}"),
                 ]
             });
+
             Some(
                 view.facts("admit")
                     .event(tr!("Priority class"), request.class.0)
@@ -33,6 +35,7 @@ pub fn facts(view: &Viewpoint<PathNode<Shedder>>) -> Option<Facts> {
             let job = node.jobs.get(*queue.front()?)?;
             let left = ms(job.left(now)?);
             let needed = ms(config.work_time + config.latency + config.latency);
+
             // Equal figures would hide which one is larger.
             (left != needed).then(|| {
                 view.facts("dequeue")

@@ -50,6 +50,7 @@ impl PrintedShedder {
         if priority != MISSING_PRIORITY && priority < 5 && chance(100_000) {
             return PrintedDecision::ShedForPriority;
         }
+
         if cpu_usage > 80 && chance((cpu_usage - 80) * 1_000_000 / 20) {
             return PrintedDecision::ShedForCpu;
         }

@@ -33,10 +33,12 @@ impl Shedder {
         use printed::PrintedDecision::{
             Admit, ShedForCpu, ShedForPriority, ShedForQueueSize, TypeError,
         };
+
         let verdict = self.printed_should_shed(class, cx);
         let size = self.printed_shedder.current_queue_size;
         let cpu = self.cpu_meter.utilization_percent;
         let bound = cx.config().bound;
+
         let important = class >= LOWEST_IMPORTANT_CLASS;
         match verdict {
             Admit if late => fire!(cx, PrintedNoAge, class, size, cpu),
@@ -50,6 +52,7 @@ impl Shedder {
             ShedForCpu => fire!(cx, PrintedShed, class, size, cpu),
             TypeError => fire!(cx, PrintedTypeError, class, size, cpu),
         }
+
         let was_shed = verdict != Admit;
         self.last_decision = Some(AdmissionDecision {
             class,
@@ -57,6 +60,7 @@ impl Shedder {
             was_shed,
             shed_by_load_threshold: verdict == ShedForCpu,
         });
+
         match verdict {
             Admit => {
                 self.printed_shedder.current_queue_size += 1;
@@ -99,6 +103,7 @@ impl Shedder {
             self.last_decision = None;
             return Ok(());
         }
+
         let outcome = self.printed_process_request(request.class.0, false, in_service, cx);
         self.total_requests = self.printed_shedder.total_requests;
         match outcome {
@@ -147,11 +152,13 @@ impl CpuMeter {
             } else {
                 self.busy_us + busy * end.since(self.updated_at).us()
             };
+
             self.utilization_percent = (whole * 100 / most.max(1)).min(100);
             self.current_second = second;
             self.busy_us = 0;
             self.updated_at = Time(second * 1_000_000);
         }
+
         self.busy_us += busy * now.since(self.updated_at).us();
         self.updated_at = now;
     }

@@ -91,6 +91,7 @@ impl Mechanism for Shedder {
     fn before(&mut self, job: &mut Job<()>, cx: PathCx<Self>) -> Step<()> {
         let now = cx.now();
         let user_timeout = cx.config().user_timeout;
+
         // A service never waits longer than its own caller does.
         let known = if cx.config().checks_deadlines() { time_to_answer(job, cx) } else { None };
         let left = known.map_or(user_timeout, |left| left.min(user_timeout));
@@ -106,6 +107,7 @@ impl Mechanism for Shedder {
                 None => Step::Answer(job.nature.outcome()),
             };
         }
+
         if let Some(k) = cx.config().throttle_multiplier() {
             let share = self.throttle.drop_probability(k);
             self.throttle.record_request(now);
@@ -126,6 +128,7 @@ impl Mechanism for Shedder {
             | Outcome::Conflict => self.throttle.record_accept(cx.now()),
             Outcome::Refused | Outcome::Expired | Outcome::TimedOut | Outcome::Cancelled => {}
         }
+
         if result.outcome == Outcome::TimedOut && job.caller.is_some() {
             // The next service timed out. The timeout is returned to the caller as an ordinary failure, and the
             // adaptive limit ignores ordinary failures. So report the timeout to the limit here, as a sign of overload.
@@ -221,10 +224,12 @@ impl Mechanism for Shedder {
         if job.caller.is_none() {
             return self.outcomes_by_class.count(job.class.0, outcome.is_good());
         }
+
         if let Some(began) = job.began {
             self.time_needed.record(now.since(began));
             seeded_bug!(cx.config(), as_printed, self.printed_on_finish(cx));
         }
+
         let dropped = match outcome {
             Outcome::Ok | Outcome::Degraded => false,
             Outcome::Refused | Outcome::Expired | Outcome::TimedOut => true,

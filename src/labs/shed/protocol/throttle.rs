@@ -45,6 +45,7 @@ impl Throttle {
             self.accepts_in_window -= accepts;
             self.buckets.pop_front();
         }
+
         if self.buckets.back().is_none_or(|(of, _, _)| *of != second) {
             self.buckets.push_back((second, 0, 0));
         }

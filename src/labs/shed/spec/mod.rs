@@ -128,10 +128,12 @@ impl Spec<PathNode<Shedder>> for ShedSpec {
         self.flow.observe(world);
         self.traffic.observe(world);
         self.update_goodput_curve(world);
+
         let Some((id, node)) = flow::active_node(world) else { return Ok(()) };
         if node.is_client() {
             self.outcomes_by_class.observe(world.now(), &node.mech.outcomes_by_class);
         }
+
         let capacity_check = self.flow.check_within_capacity(world);
         if id.letter() != SERVICE.letter() {
             return capacity_check;
@@ -269,6 +271,7 @@ impl AdmissionLog {
         let in_service = service.jobs.len() as u32;
         let before = std::mem::replace(&mut self.in_service, in_service);
         self.thread_time.advance(service);
+
         let decision = self.check_decision(world, service);
         if config.policy.is_bounded() && in_service > config.bound.max(before) {
             let why = trn!(
@@ -279,6 +282,7 @@ impl AdmissionLog {
             );
             return violation("in-hand-within-bound", why);
         }
+
         if service.mech.total_requests > service.tally.arrived {
             let why = trn!(
                 service.mech.total_requests,
@@ -289,6 +293,7 @@ impl AdmissionLog {
             );
             return violation("counted-once", why);
         }
+
         if service.tally.spent_well > self.thread_time.available {
             let spent = service.tally.spent_well;
             let time = self.thread_time.available;
@@ -297,6 +302,7 @@ impl AdmissionLog {
                 tr!("requests that were served in time used {spent} of {time}"),
             );
         }
+
         decision?;
         let strict = config.is_printed() || config.policy != SheddingPolicy::None;
         let begins = world.fired().any(|rule| rule == PathRule::Path(path::PathRule::StartWork));
@@ -326,12 +332,14 @@ impl AdmissionLog {
                 Rule::CodelDrop | Rule::NewestFirst | Rule::DropExpired | Rule::HoldBack | Rule::Peek
                 | Rule::ServeExpired | Rule::PrintedNotSeen | Rule::PrintedTwice))
         };
+
         let Some(last_decision) = service.mech.last_decision else {
             return Ok(());
         };
         if !world.fired().any(decides) {
             return Ok(());
         }
+
         let config = world.config();
         let AdmissionDecision {
             class,
@@ -339,11 +347,13 @@ impl AdmissionLog {
             was_shed: shed,
             shed_by_load_threshold: by_load,
         } = last_decision;
+
         let set = (config.policy, config.threads, config.bound);
         if std::mem::replace(&mut self.settings, set) != set {
             self.min_shed_load = [u32::MAX; CLASSES];
             self.max_admitted_load = [0; CLASSES];
         }
+
         if shed
             && in_service < config.threads.min(config.bound)
             && class != crate::protocol::printed::PYTHON_NONE_PRIORITY
@@ -355,9 +365,11 @@ impl AdmissionLog {
             );
             return violation("idle-sheds-nothing", why);
         }
+
         if config.policy != SheddingPolicy::Priority {
             return Ok(());
         }
+
         let own = usize::from(effective_priority(class));
         if shed && by_load {
             self.min_shed_load[own] = self.min_shed_load[own].min(in_service);
@@ -365,6 +377,7 @@ impl AdmissionLog {
         if !shed {
             self.max_admitted_load[own] = self.max_admitted_load[own].max(in_service);
         }
+
         let mut most = 0;
         for (class, (shed, admitted)) in
             self.min_shed_load.iter().zip(&self.max_admitted_load).enumerate()
@@ -391,11 +404,13 @@ impl ShedSpec {
         if second == self.current_second {
             return;
         }
+
         self.current_second = second;
         let done = world.node(SERVICE).map_or(0, |service| service.tally.ok);
         let totals = (self.flow.total.offered, done, self.flow.total.good);
         let before = std::mem::replace(&mut self.totals_at_second_start, totals);
         let set = world.config().setup_without_load();
+
         let capacity = capacity(world);
         if set != self.goodput_curve_setup || capacity != self.goodput_curve_capacity {
             // The service changed during this second, so discard the counts of this second and start a new curve.
@@ -404,6 +419,7 @@ impl ShedSpec {
             self.goodput_curve_capacity = capacity;
             return;
         }
+
         let offered = totals.0 - before.0;
         let step = (offered * 10 / capacity.max(1)) as usize;
         if let Some((seconds, done, served)) = self.goodput_buckets.get_mut(step) {
@@ -425,6 +441,7 @@ impl ShedSpec {
             let points = seen.map(|(step, n)| (n * capacity / 10, of(step) / step.0));
             Curve { name, points: points.collect() }
         };
+
         let scale = Scale::whole("requests/s");
         Panel::Curve {
             title: "Throughput and goodput by load",

@@ -93,6 +93,7 @@ fn codel_rarely_drops_requests_at_60_percent_load() {
         came += tally.arrived;
         dropped += tally.refused;
     }
+
     assert!(dropped * 500 < came, "{dropped} of {came} are dropped");
 }
 
@@ -143,6 +144,7 @@ fn expired_requests_make_clients_throttle() {
         [("policy", "bounded"), ("bound", "2000"), ("throttle", "on"), ("k_percent", "110")];
     let mut run = start_run(1, &[&params[..], &[("rate", "200")]].concat());
     run_to_second(&mut run, 60);
+
     let client = run.world().node(NodeId::client(1)).unwrap();
     let service = run.world().node(SERVICE).unwrap();
     let asked = client.tally.issued;
@@ -255,6 +257,7 @@ fn course_code_sheds_high_priority_requests_at_high_cpu_usage() {
             "{cpu} %: {}",
             printed_shed_percent(9, cpu)
         );
+
         assert!(
             (printed_shed_percent(1, cpu) - low).abs() < 1.5,
             "{cpu} %: {}",
@@ -272,6 +275,7 @@ fn course_code_overfills_the_queue_and_raises_when_priority_is_none() {
         printed.should_shed_request(9, 3, 0, &mut |_| false),
         PrintedDecision::ShedForQueueSize
     );
+
     printed.current_queue_size = 0;
     assert_eq!(
         printed.should_shed_request(PYTHON_NONE_PRIORITY, 3, 0, &mut |_| false),
@@ -359,16 +363,19 @@ fn the_queue_panel_updates_request_ages_between_events() {
         ("patience_ms", "600000"),
         ("latency_ms", "0"),
     ];
+
     let mut run = start_run(1, &params);
     run_to_second(&mut run, 0);
     run.apply(&Input::Command(NodeId::client(1), "batch 3".into())).unwrap();
     run_to_second(&mut run, 1);
+
     let ages = |run: &ShedRun| -> Vec<Span> {
         match &run.scene().panels[0] {
             Panel::Queue { total: 2, items, .. } => items.iter().map(|item| item.age).collect(),
             other => panic!("{other:?}"),
         }
     };
+
     run.wait_until(time_at_ms(2_000));
     let before = ages(&run);
     run.wait_until(time_at_ms(9_000));
@@ -384,12 +391,14 @@ fn one_panel_plots_load_throughput_and_goodput() {
         Panel::Series { lines, .. } => Some(lines),
         _ => None,
     });
+
     let lines = lines.expect("the lab has this panel");
     let late = |name: &str| {
         let line = lines.iter().find(|line| line.name == name).unwrap();
         let points = &line.points[line.points.len() / 2..];
         points.iter().map(|(_, value)| value).sum::<u64>() / points.len() as u64
     };
+
     let [offered, done, served] = ["offered", "done (throughput)", "served (goodput)"].map(late);
     assert!(offered > 170 && done > 85 && served < 10, "{offered}, {done}, {served}");
 }
@@ -402,6 +411,7 @@ fn an_unfinished_interval_is_not_plotted() {
             run.skip();
         }
         run.wait_until(time_at_ms(ms));
+
         let panels = run.spec().panels(run.world());
         let offered = panels.iter().find_map(|panel| match panel {
             Panel::Series { lines, .. } => lines.iter().find(|line| line.name == "offered"),
@@ -434,6 +444,7 @@ fn the_goodput_curve_collapses_only_without_shedding() {
         assert!(points.len() > 15, "{points:?}");
         points.last().unwrap().1
     };
+
     let none = at_most_load("none");
     let bounded = at_most_load("bounded");
     assert!(none < 5 && bounded > 85, "{none} and {bounded} a second");
@@ -444,10 +455,12 @@ fn changing_the_policy_resets_the_goodput_curve() {
     let mut run = start_run(1, &[("policy", "none"), ("arrivals", "ramp"), ("rate", "200")]);
     run_to_second(&mut run, 50);
     assert!(goodput_over_load(&run).len() > 10);
+
     // Changing the load keeps the curve.
     run.apply(&Input::Set("rate".into(), 210)).unwrap();
     run_to_second(&mut run, 52);
     assert!(goodput_over_load(&run).len() > 10);
+
     run.apply(&Input::Set("policy".into(), 1)).unwrap();
     run_to_second(&mut run, 54);
     assert!(goodput_over_load(&run).len() <= 2, "{:?}", goodput_over_load(&run));
@@ -476,6 +489,7 @@ fn requests_are_rejected_once_memory_is_full() {
         let refused = scene.metrics.iter().find(|metric| metric.name == "not served").unwrap();
         (value, max, refused.value)
     };
+
     let (early, max, refused) = held(1);
     assert!(early < max && refused == 0, "{early} of {max} kB, {refused} refused");
     let (late, max, refused) = held(20);
@@ -519,12 +533,15 @@ fn adaptive_limit_decreases_when_the_downstream_service_hangs() {
         let params = [("limit", limit), ("policy", "none"), ("rate", "40"), ("layers", "2")];
         let mut run = start_run(1, &params);
         run_to_second(&mut run, 1);
+
         let most = |run: &ShedRun| {
             run.world().node(SERVICE).unwrap().mech.admission.limit.current().unwrap()
         };
         assert!(most(&run) > 4, "{limit}: {}", most(&run));
+
         run.apply(&Input::Pause(NodeId::new('s', 2))).unwrap();
         run_to_second(&mut run, 20);
+
         // The limit never falls below the number of threads.
         assert_eq!(most(&run), 4, "{limit}");
     }
@@ -545,6 +562,7 @@ fn manual_requests_do_not_change_the_number_of_closed_loop_users() {
             ("policy", "none"),
         ],
     );
+
     let mut second = 0;
     let mut a_second = |run: &mut ShedRun| {
         let before = run.scene().metrics[0].value;
@@ -552,15 +570,18 @@ fn manual_requests_do_not_change_the_number_of_closed_loop_users() {
         run_to_second(run, second);
         run.scene().metrics[0].value - before
     };
+
     let ask = |run: &mut ShedRun, what: &str| {
         run.apply(&Input::Command(NodeId::client(1), what.into())).unwrap();
     };
     a_second(&mut run);
     assert!(a_second(&mut run).abs_diff(400) <= 18);
+
     ask(&mut run, "batch 150");
     (0..20).for_each(|_| ask(&mut run, "request"));
     a_second(&mut run);
     assert!(a_second(&mut run).abs_diff(400) <= 18);
+
     for (users, served) in [(36, 800), (9, 200)] {
         run.apply(&Input::Set("rate".into(), users)).unwrap();
         a_second(&mut run);
@@ -573,6 +594,7 @@ fn goodput_above_thread_capacity_violates_the_invariant() {
     let mut run = start_run(1, &[]);
     run_to_second(&mut run, 10);
     assert!(run.violations().is_empty());
+
     let mut spec = run.spec().clone();
     // Pretend that no thread time has been available so far.
     spec.admission_logs[0].thread_time.available = Span::ZERO;
@@ -587,6 +609,7 @@ fn invariant_detects_priority_inversion_between_low_priority_classes() {
     let mut run = start_run(1, &[("rate", "150")]);
     run_to_second(&mut run, 10);
     assert!(run.violations().is_empty());
+
     let mut spec = run.spec().clone();
     // Pretend that class 1 was admitted at a load where class 3 was rejected.
     spec.admission_logs[0].max_admitted_load[1] = spec.admission_logs[0].min_shed_load[3];

@@ -27,6 +27,7 @@ pub fn claims(
     {
         return Vec::new();
     }
+
     let load = load(world, last);
     let capacity = capacity(world);
     let Service { failing, total, failed, .. } = requests.service();
@@ -39,6 +40,7 @@ pub fn claims(
     let now = world.clock(CLIENT).unwrap_or_default();
     let is_prompt = requests.waiting(world.now()) == 0
         && open_requests.all(|it| now.since(it.came) < LONG_WAIT);
+
     let config = world.config();
     let is_bound_too_high = config.policy == SheddingPolicy::Bounded
         && u64::from(config.bound) * 1_000_000 > capacity.saturating_mul(config.user_timeout.us());
@@ -74,6 +76,7 @@ pub fn claims(
         }
         () => Some(claim!(rejecting, load, capacity)),
     };
+
     claim.into_iter().collect()
 }
 

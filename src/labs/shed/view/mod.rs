@@ -63,25 +63,30 @@ impl Facts {
         let policy = (!config.is_printed()).then_some(config.policy);
         let services: Vec<Server> = ids.iter().map(|id| Server::of(world, &LAB, *id)).collect();
         let mut pool = Pool::of(world, SERVICE, 0, PEOPLE_MAX);
+
         pool.bound = policy.and(pool.bound);
         let limit =
             policy.and(world.node(SERVICE)).and_then(|it| it.mech.admission.limit.current());
         let mut waiting = pool.waiting();
+
         let mut threads = pool.threads;
         for usage in ids[1..].iter().map(|id| stage::pool_usage(world, *id, 0)) {
             waiting += usage.waiting;
             threads = threads.min(usage.threads);
         }
+
         let nodes = ids.iter().filter_map(|id| world.node(*id));
         let per_call = nodes.fold(config.work_time, |sum, node| sum + node.health.slow);
         let is_working = services.iter().all(Server::is_running) && carries_calls(world, ids);
         let is_idle = ids.len() == 1 && waiting == 0 && pool.busy() == 0;
         let users = Users::of(world, requests, carries_answers(world, &path));
+
         let mut door = traffic.passage(world, &path[..2]);
         // A slow service rejects calls after their wait, and not at the entrance.
         if accepts_every_call(world) || !world.is_prompt(SERVICE) {
             door.rejections = 0;
         }
+
         // Count the rejections that users have received, as the goodput does.
         let are_all_rejected = door.rejections > 0
             && last.bad == last.refused
@@ -89,6 +94,7 @@ impl Facts {
         if world.is_sound() && users.failed > 0 && are_all_rejected {
             door.rejections = users.failed;
         }
+
         Facts {
             load: traffic.requests(world.now()),
             door,
@@ -166,6 +172,7 @@ impl Subject for Facts {
             areas.threads = areas.threads.moved(0.0, -lift);
             areas.wait = areas.wait.moved(0.0, -lift);
         }
+
         if self.has_brief_heading(sheet) {
             areas.queue.top -= 14.0;
         }

@@ -39,6 +39,7 @@ impl Lane {
         let pitch = area.height() / rows as f64;
         let turn = pitch * 0.92;
         let gaps = (columns - 1) as f64;
+
         let step = ((area.width() - 2.0 * turn) / gaps).min(sheet.pick(36.0, 20.0, 22.0));
         let bounds = xywh(
             area.right - turn - step * gaps,
@@ -46,6 +47,7 @@ impl Lane {
             step * gaps,
             area.height() - pitch,
         );
+
         Lane {
             bounds,
             columns,
@@ -120,10 +122,12 @@ impl Facts {
                     gone - 1
                 };
                 sheet.path(&lane.path_to(exit, next), lane.brush(Paint::PaleBad));
+
                 if next == gone {
                     sheet.circle(lane.place(next), lane.pitch * 0.42, fill(Paint::Sunken));
                 }
             }
+
             for row in (1..lane.rows).filter(|_| lane.pitch > 30.0) {
                 let end = lane.place(row * lane.columns - 1);
                 let is_late = row * lane.columns < gone;
@@ -134,6 +138,7 @@ impl Facts {
                     stroke(if is_late { Paint::Bad } else { Paint::Line }, 2.5),
                 );
             }
+
             let place = |index| {
                 Rect::from_centre_size(
                     lane.place(index),
@@ -141,6 +146,7 @@ impl Facts {
                     lane.person_height,
                 )
             };
+
             let people: Vec<_> = (0..).map(place).zip(self.pool.queue_marks()).collect();
             draw_calls(
                 sheet,
@@ -149,6 +155,7 @@ impl Facts {
                 &self.pool.queue_label().0,
                 &|sheet, place, call| self.draw_person(sheet, place, call),
             );
+
             self.draw_given_up(sheet, &lane, gone);
         });
         if sheet.is_upright() {
@@ -166,6 +173,7 @@ impl Facts {
         } else {
             fill(Paint::Blue)
         };
+
         sheet.icon(PERSON, place.centre(), scale, brush);
         if self.policy == Some(SheddingPolicy::Priority) && call.class >= LOWEST_IMPORTANT_CLASS {
             sheet.glyph(
@@ -202,6 +210,7 @@ impl Facts {
         let end =
             if is_direct { xy(areas.threads.left.max(lane.bounds.right), start.y) } else { gate };
         self.draw_rejected(sheet, lane, areas, start);
+
         let ends = [start, gate];
         let half = lane.pitch * 0.415;
         let right = if is_direct { end.x + sheet.pick(24.0, 12.0, 0.0) } else { lane.bounds.left };
@@ -211,6 +220,7 @@ impl Facts {
             0.0,
             fill(Paint::Sunken),
         );
+
         let radius = lane.person_height * 0.17;
         // People who walk over free places would seem to wait in them.
         let is_crossed = is_direct && self.door.flow() > 0;
@@ -219,17 +229,20 @@ impl Facts {
             .filter(|place| !is_crossed || place.top > start.y);
         sheet.rects(&free.collect::<Vec<_>>(), radius, stroke(Paint::Line, 1.0));
         sheet.link_target((CLIENT, SERVICE), &[start, end]);
+
         // The walkers stand for the calls, so single messages appear only on request.
         if self.door.flow() > 0 && sheet.selected_node().is_none() {
             sheet.cut_mark((CLIENT, SERVICE), &ends.map(|at| at.moved(0.0, half)))
         } else {
             draw_call_lane(sheet, (CLIENT, SERVICE), &ends, stroke(Paint::None, 30.0))
         }
+
         let has_arrow =
             sheet.is_wide() && !is_direct && self.door.rejections == 0 && self.door.flow() > 0;
         if has_arrow {
             sheet.chevron(gate.moved(-18.0, 0.0), xy(1.0, 0.0), stroke(Paint::Line, 2.5));
         }
+
         lane.draw_walkers(
             sheet,
             &[
@@ -239,6 +252,7 @@ impl Facts {
             self.door.flow(),
             Paint::Blue,
         );
+
         if self.is_rejecting() {
             sheet.rect(
                 Rect::from_centre_size(gate, lane.pitch * 0.09, lane.pitch * 0.9),
@@ -259,6 +273,7 @@ impl Facts {
                 .returning
                 .filter(|(look, _)| *look != Look::Served)
                 .map_or(0, |_| self.door.rejections);
+
             // Rejections of users who left long ago would not add up with the goodput.
             let label = if (1..self.door.rejections).contains(&self.users.failed) {
                 tr!("Rejections").into()
@@ -270,6 +285,7 @@ impl Facts {
                     count = grouped(self.door.rejections)
                 )
             };
+
             if bend.x > start.x || !sheet.is_upright() {
                 sheet.path(&back, lane.brush(Paint::PaleBad));
                 lane.draw_walkers(sheet, &back[back.len() / 2..], rate, Paint::Bad);
@@ -292,6 +308,7 @@ impl Facts {
         if count == 0 {
             return;
         }
+
         let has_crashed = self.users.condition == Condition::Down;
         let patience = brief(self.patience);
         if sheet.is_upright() {
@@ -304,6 +321,7 @@ impl Facts {
                     "{count} users have given up after {patience}"
                 )
             };
+
             let centre = xy(179.0, lane.bounds.bottom - lane.pitch * 1.5);
             let label = boxes::label(label, Tone::Bad);
             let width = (sheet.width_of(&label) + 32.0).min(300.0);
@@ -312,6 +330,7 @@ impl Facts {
             sheet.write(callout, Place::Centre, &[label]);
             return;
         }
+
         let rows_above = if lane.rows == 3 { 2.2 } else { lane.rows as f64 - 1.8 };
         let area = xywh(
             3.0,
@@ -319,6 +338,7 @@ impl Facts {
             sheet.pick(140.0, 108.0, 0.0),
             130.0,
         );
+
         let title = trn!(count, "1 user", "{count} users", count = grouped(count));
         let note = if has_crashed {
             // Translators: Continues "80 users".
@@ -335,6 +355,7 @@ impl Facts {
                 "have given up, but their calls stay in the queue"
             )
         };
+
         let texts = [boxes::title(title, Tone::Bad), boxes::note(note, Tone::Quiet)];
         sheet.write(area, Place::TopLeft, &texts);
         if sheet.is_wide() && lane.rows > 3 && gone > lane.columns {
@@ -344,6 +365,7 @@ impl Facts {
                 stroke(Paint::Bad, 2.0),
             );
         }
+
         let is_punctual = self.users.condition == Condition::Up && !self.users.is_client_slow;
         if sheet.is_wide() && is_punctual && gone > 0 && count < self.pool.waiting() {
             let y = (lane.place(gone - 1).y + lane.place(gone).y) / 2.0;

@@ -19,12 +19,14 @@ impl Facts {
                 sheet.write(words, Place::Left, &[boxes::title(self.users.label().0, Tone::Bad)]);
                 return;
             }
+
             let unit = if self.is_steady {
                 // Translators: Stands under a large number.
                 trn!(self.load, "call per second", "calls per second")
             } else {
                 trn!(self.load, "call in 1 s", "calls in 1 s")
             };
+
             // A client that is slow or cut off has badges in its corner.
             let indent = if self.is_steady { 0.0 } else { sheet.pick(28.0, 20.0, 20.0) };
             let area = Rect { left: area.left + indent, ..area.inset(2.0) };
@@ -58,6 +60,7 @@ impl Facts {
             }
             tone => tone,
         };
+
         let (verdict, verdict_tone) = match (self.users.failed, self.users.waiting) {
             _ if served > answers && self.users.is_client_slow => {
                 (tr!("after a delay").into(), Tone::Doubt)
@@ -76,16 +79,19 @@ impl Facts {
             _ if served > 0 && self.reads_old_answers => (String::new(), Tone::Quiet),
             _ => (tr!("in time").into(), Tone::Quiet),
         };
+
         let [first, between, second] = if sheet.is_upright() {
             area.columns([9, 2, 9], sheet.gap() / 2.0)
         } else {
             area.rows(sheet.pick([13, 16, 17], [1; 3], [1; 3]), 0.0)
         };
+
         let unit = [
             boxes::note(trn!(answers, "answer", "answers"), Tone::Plain),
             boxes::note(period, Tone::Quiet),
         ];
         write_rate(sheet, first, tr!("Throughput"), (answers, Tone::Plain), &unit);
+
         // A slow or resumed client reads answers that were sent before the last second.
         let name = if served > answers { tr!("Answers read") } else { tr!("Goodput") };
         let unit = [
@@ -93,6 +99,7 @@ impl Facts {
             boxes::note(verdict, verdict_tone),
         ];
         write_rate(sheet, second, name, (served, tone), &unit);
+
         if sheet.is_upright() {
             sheet.arrow(&[between.at(0.0, 0.5), between.at(0.9, 0.5)], stroke(Paint::Line, 2.0));
         } else if self.services.len() == 1 {
@@ -104,6 +111,7 @@ impl Facts {
     pub fn answers_label(&self) -> (&'static str, Tone, u8) {
         let late = self.door.late_answers;
         let lost = self.door.lost_replies;
+
         match self.pool.wasted() {
             _ if self.door.answers == 0 && self.users.served == 0 => {
                 (tr!("No answers"), Tone::Pending, 0)
@@ -159,6 +167,7 @@ impl Facts {
         if sheet.is_wide() {
             sheet.arrow(&[at.moved(-34.0, 0.0), at.moved(-12.0, 0.0)], stroke(Paint::Line, 2.5));
         }
+
         for index in 0..3 {
             let centre = at.moved((22.0 + 52.0 * f64::from(index)) * scale, 0.0);
             let (colours, sign) = if index < late {
@@ -166,6 +175,7 @@ impl Facts {
             } else {
                 (palette(Tone::Good), Sign::Right)
             };
+
             if tone == Tone::Pending {
                 sheet.icon(ENVELOPE, centre, scale, Brush::RESERVED);
             } else {
@@ -173,6 +183,7 @@ impl Facts {
                 sheet.sign(centre.moved(16.0 * scale, 15.0 * scale), 19.0 * scale, sign);
             }
         }
+
         if sheet.is_revealed() {
             sheet.write(words, Place::TopLeft, &[boxes::note(label, tone)]);
         }

@@ -15,6 +15,7 @@ impl Facts {
     pub(super) fn draw_service(&self, sheet: &mut Sheet, areas: &Areas) {
         let service = &self.services[0];
         let card = areas.card;
+
         service.draw_card(sheet, card, &|sheet| {
             let note = if self.has_brief_heading(sheet) {
                 String::new()
@@ -71,6 +72,7 @@ impl Facts {
             () if self.is_work_constant => tr!("Can answer {capacity} per second"),
             () => tr!("Can answer about {capacity}/s"),
         };
+
         let admission = match self.admits {
             _ if !is_wide => return speed,
             Some(limit) if self.policy == Some(SheddingPolicy::Priority) => {
@@ -85,6 +87,7 @@ impl Facts {
             }
             None => return speed,
         };
+
         join_sentences(&[admission, speed].map(|clause| tr!("{clause}.")))
     }
 
@@ -92,6 +95,7 @@ impl Facts {
         if !sheet.is_upright() {
             sheet.rect(area, sheet.pick(18.0, 14.0, 0.0), fill(Paint::Sunken));
         }
+
         if sheet.is_wide() {
             let label = trn!(
                 self.pool.threads,
@@ -99,6 +103,7 @@ impl Facts {
                 "{count} threads",
                 count = grouped(self.pool.threads)
             );
+
             area = area.under(
                 sheet.write(
                     area.inset(sheet.gap()),
@@ -108,6 +113,7 @@ impl Facts {
                 0.0,
             );
         }
+
         self.pool.draw_threads(
             sheet,
             area.inset(sheet.pick(8.0, 3.0, 0.0)),
@@ -121,6 +127,7 @@ impl Facts {
     fn draw_wait(&self, sheet: &mut Sheet, area: Rect) {
         let wait = self.backlog.unwrap_or_default();
         let tone = if wait > self.patience { Tone::Bad } else { Tone::Plain };
+
         // Other policies drop or overtake queued calls.
         let is_forecast =
             self.policy == Some(SheddingPolicy::None) && self.is_steady && sheet.is_revealed();
@@ -137,23 +144,27 @@ impl Facts {
             Some(_) if is_forecast => tr!("A new call waits {time}", time = brief(wait)),
             Some(_) => tr!("{time} of work is queued", time = brief(wait)),
         };
+
         let [head, bar, foot] = area.rows([1, 1, 1], 0.8 * sheet.gap());
         sheet.write(head, Place::Left, &[boxes::title(title, tone)]);
         let limit = 0.46;
         let share = (limit * wait.us() as f64 / self.patience.us() as f64).min(1.0);
         let section =
             |from, to| Rect { left: bar.at(from, 0.0).x, right: bar.at(to, 0.0).x, ..bar };
+
         let paint = if share > limit { Paint::Bad } else { Paint::GoodInk };
         match self.backlog {
             Some(_) => sheet.meter(bar, share, paint, None),
             // An empty gauge would say that nobody has to wait.
             None => sheet.rect(bar, bar.height() / 2.0, Brush::RESERVED),
         }
+
         // The sections apply only to a new call, because queued ones have used up some of their time.
         if is_forecast && share > limit {
             sheet.rect(section(0.2, limit), 0.0, fill(Paint::GoodInk));
             sheet.rect(section(0.0, limit), bar.height() / 2.0, fill(Paint::GoodInk));
         }
+
         for (part, label) in [
             (section(0.0, share.min(limit)), tr!("In time")),
             (section(limit, share), tr!("Too late")),
@@ -162,14 +173,17 @@ impl Facts {
                 sheet.write(part, Place::Centre, &[boxes::label(label, tone).paint(Paint::OnBlue)]);
             }
         }
+
         // A paused or slow client does not keep to its timeout.
         if self.users.condition == Condition::Paused || self.users.is_client_slow {
             return;
         }
+
         sheet.path(
             &[bar.at(limit, -0.25), bar.at(limit, 1.25)],
             stroke(Paint::Ink, sheet.pick(4.0, 3.0, 3.0)),
         );
+
         let label = tr!("Users give up after {patience}", patience = self.patience);
         let foot = foot.column_at(bar.at(limit, 0.0).x, sheet.pick(400.0, 260.0, 172.0));
         sheet.write(foot, Place::Centre, &[boxes::note(label, Tone::Plain)]);

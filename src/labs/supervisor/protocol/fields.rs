@@ -72,6 +72,7 @@ fn host_view(host: &Host) -> NodeView {
         Some(ProcessState::Ready) => msg!("ready"),
         Some(ProcessState::Hung) => msg!("hangs"),
     };
+
     let process_value = |get: fn(&super::host::Process) -> u64| {
         host.process.as_ref().map_or(Value::None, |process| Value::Number(get(process)))
     };

@@ -149,6 +149,7 @@ impl Host {
             fire!(cx, MachineIsBack);
             cx.send(SUPERVISOR, Msg::Exited { incarnation: newest });
         }
+
         Host {
             me,
             newest_incarnation: newest,
@@ -184,11 +185,13 @@ impl Host {
         if incarnation <= self.newest_incarnation {
             return fire!(cx, RefuseOldOrder, incarnation, newest = self.newest_incarnation);
         }
+
         self.newest_incarnation = incarnation;
         self.should_run = true;
         self.save(cx);
         cx.cancel_timer(Timer::Beat);
         self.has_failed = false;
+
         if self.has_bad_config {
             cx.activate_fault("bad-config");
             cx.detect_fault(None, tr!("{node} reports that it cannot start", node = cx.me()));
@@ -197,6 +200,7 @@ impl Host {
             fire!(cx, CannotStart, incarnation);
             return cx.send(SUPERVISOR, Msg::Exited { incarnation });
         }
+
         let started_at = cx.now();
         self.process = Some(Process {
             incarnation,
@@ -205,6 +209,7 @@ impl Host {
             memory_percent: 5,
             started_at,
         });
+
         fire!(cx, RunProcess, incarnation);
         cx.send(SUPERVISOR, Msg::Spawned { incarnation });
         cx.set_timer(Timer::Up, exactly(cx.config().start));
@@ -216,6 +221,7 @@ impl Host {
             self.should_run = false;
             self.save(cx);
         }
+
         match self.process {
             Some(process) if process.incarnation < before => {
                 self.end_process(cx);
@@ -237,11 +243,13 @@ impl Host {
         let process = self.process.as_mut().expect("the timer is set only while a process exists");
         let incarnation = process.incarnation;
         let waited = now.since(process.started_at);
+
         let needed = cx.config().start;
         if waited < needed {
             fire!(cx, NotYet, waited, needed);
             return cx.set_timer(Timer::Up, exactly(faultline_sim::Span(needed.0 - waited.0)));
         }
+
         process.state = ProcessState::Ready;
         fire!(cx, BecomeReady, incarnation);
         cx.send(SUPERVISOR, Msg::Ready { incarnation });
@@ -262,6 +270,7 @@ impl Host {
                 return self.fail_process(incarnation, cx);
             }
         }
+
         fire!(cx, SayAlive, incarnation);
         cx.send(SUPERVISOR, Msg::Alive { incarnation });
         cx.set_timer(Timer::Beat, exactly(cx.config().beat));

@@ -160,6 +160,7 @@ impl NodeRole<Node> for Client {
             Some(last) => *last = answer,
             None => self.last_replies.push(answer),
         }
+
         if served {
             fire!(cx, TakeAnswer::Served, number)
         } else {

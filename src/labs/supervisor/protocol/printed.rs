@@ -125,6 +125,7 @@ impl PrintedSupervisor {
             attempt_started_at: None,
             is_racing: false,
         };
+
         let managers = cx.all('w').iter().map(manager).collect();
         // The course's code saves nothing to disk. Incarnations must still increase after a crash, so their numbering
         // starts at the current clock time.
@@ -135,6 +136,7 @@ impl PrintedSupervisor {
             clock_offset: Span::ZERO,
             race_pending: false,
         };
+
         fire!(cx, StartChildren::Printed);
         for index in 0..printed.managers.len() {
             printed.send_start(index, cx);
@@ -169,6 +171,7 @@ impl PrintedSupervisor {
             .ties
             .session_partner_of(index, count)
             .map_or(0, |tied| self.managers[tied].incarnation);
+
         let manager = &mut self.managers[index];
         manager.incarnation = self.incarnation;
         manager.has_exited = false;
@@ -183,10 +186,12 @@ impl PrintedSupervisor {
         if manager.incarnation != incarnation {
             return;
         }
+
         let node = manager.node;
         manager.is_up = true;
         manager.last_heartbeat = now;
         cx.cancel_timer(Timer::Ready(node));
+
         // The process sends no heartbeats until it is ready, so extend the first timeout by the time that the process
         // needs to start.
         let timeout = cx.config().heartbeat_timeout() + cx.config().start;
@@ -203,11 +208,13 @@ impl PrintedSupervisor {
         if manager.incarnation != incarnation {
             return;
         }
+
         manager.has_exited = true;
         if manager.is_up {
             fire!(cx, ChildExited, incarnation, node = manager.node);
             return self.on_failure(index, cx);
         }
+
         fire!(cx, PrintedRaise::CannotStart);
         self.on_start_exception(index, cx);
     }
@@ -240,6 +247,7 @@ impl PrintedSupervisor {
         if manager.restart_times.iter().any(|t| current_time - t == window) {
             fire!(cx, PrintedForget, node);
         }
+
         manager.restart_times.retain(|t| current_time - t < window);
         if manager.restart_times.len() >= max {
             fire!(cx, PrintedTooMany, max, node);
@@ -249,6 +257,7 @@ impl PrintedSupervisor {
             fire!(cx, PrintedStopRaises, node);
             return cx.set_timer(Timer::Again(node), beat);
         }
+
         manager.attempt_started_at = Some(current_time);
         manager.is_racing = std::mem::take(&mut self.race_pending);
         fire!(cx, PrintedStop, node);

@@ -119,6 +119,7 @@ impl Supervisor {
                 (0, RestartLog::default(), 0, None)
             }
         };
+
         let activity = SupervisorActivity::Monitoring;
         let is_restart_attempt = false;
         let mut supervisor = Supervisor {
@@ -129,6 +130,7 @@ impl Supervisor {
             escalation_count: escalations,
             is_restart_attempt,
         };
+
         match given_up {
             Some(noted) => {
                 supervisor.activity = SupervisorActivity::GivenUp { acknowledged: noted };
@@ -168,6 +170,7 @@ impl Supervisor {
             | SupervisorActivity::BackingOff { .. }
             | SupervisorActivity::Starting { .. } => None,
         };
+
         cx.save(Durable::Supervisor {
             incarnation,
             restart_log,
@@ -195,10 +198,12 @@ impl Supervisor {
                 child => child.incarnation,
             }
         });
+
         let since = cx.now();
         let child = &mut self.children[index];
         child.incarnation = incarnation;
         child.is_up = false;
+
         let node = child.node;
         cx.cancel_timer(Timer::Silent(node));
         fire!(cx, StartChild, node, incarnation);
@@ -215,6 +220,7 @@ impl Supervisor {
         if child != index || incarnation != self.children[index].incarnation {
             return fire!(cx, IgnoreOldLife, incarnation, from);
         }
+
         let child = &mut self.children[index];
         child.is_up = true;
         child.last_heartbeat = cx.now();
@@ -222,9 +228,11 @@ impl Supervisor {
         cx.set_timer(Timer::Silent(from), exactly(cx.config().heartbeat_timeout()));
         cx.trust(from);
         fire!(cx, ChildIsReady, from, incarnation);
+
         if index + 1 < end {
             return self.start_child(index + 1, end, cx);
         }
+
         self.activity = SupervisorActivity::Monitoring;
         if cx.config().has(Flaw::CountsSuccesses) && self.is_restart_attempt {
             self.restart_log.record_attempt(cx.now(), cx.config().window);
@@ -271,6 +279,7 @@ impl Supervisor {
         if !child.is_up || child.incarnation != incarnation {
             return fire!(cx, IgnoreOldLife, incarnation, from);
         }
+
         child.last_heartbeat = now;
         cx.set_timer(Timer::Silent(from), exactly(cx.config().heartbeat_timeout()));
         fire!(cx, HearChild, from, incarnation);
@@ -306,6 +315,7 @@ impl Supervisor {
         let node = child.node;
         cx.cancel_timer(Timer::Silent(node));
         cx.suspect(node);
+
         match self.activity {
             SupervisorActivity::Monitoring => self.schedule_restart(index, cx),
             SupervisorActivity::Starting { child, .. } if child == index => {
@@ -331,9 +341,11 @@ impl Supervisor {
         } else {
             self.restart_log.count_in_window(now, window)
         };
+
         if recent >= max {
             return self.give_up(recent, cx);
         }
+
         let base = cx.config().backoff;
         let longest = cx.config().backoff_max;
         let wait = if cx.config().has(Flaw::NoBackoff) {
@@ -341,6 +353,7 @@ impl Supervisor {
         } else {
             backoff_delay(base, longest, recent)
         };
+
         fire!(cx, WaitBeforeRestart, recent, max, window, node = self.children[failed].node, wait);
         self.activity = SupervisorActivity::BackingOff { failed_child: failed, until: now + wait };
         cx.set_timer(Timer::Backoff, exactly(wait));
@@ -366,6 +379,7 @@ impl Supervisor {
         } else {
             cx.config().strategy.restart_group(failed, count)
         };
+
         self.newest_incarnation += 1;
         self.is_restart_attempt = true;
         let incarnation = self.newest_incarnation;
@@ -373,6 +387,7 @@ impl Supervisor {
         if !cx.config().has(Flaw::CountsSuccesses) {
             self.restart_log.record_attempt(cx.now(), cx.config().window);
         }
+
         fire!(cx, CountAttempt, node);
         for index in group.clone().rev().filter(|index| *index != group.start) {
             self.stop_child(index, incarnation, cx);
@@ -399,6 +414,7 @@ impl Supervisor {
         for index in (0..self.children.len()).rev() {
             self.stop_child(index, self.newest_incarnation + 1, cx);
         }
+
         self.activity = SupervisorActivity::GivenUp { acknowledged: false };
         self.save(cx);
         self.page_operator(cx);

@@ -19,11 +19,14 @@ impl SupervisorSpec {
         if world.last().node != Some(SUPERVISOR) {
             return Ok(());
         }
+
         if world.fired().any(|rule| rule == Rule::Reset) {
             self.attempts_since_reset.clear();
         }
+
         let made = |rule: &Rule| matches!(rule, Rule::CountAttempt | Rule::PrintedStart);
         let Some(now) = world.clock(SUPERVISOR) else { return Ok(()) };
+
         let mut broken = Ok(());
         for _ in world.fired().filter(made) {
             self.total_attempts += 1;
@@ -32,6 +35,7 @@ impl SupervisorSpec {
             let window = |since: &&Time| now.since(**since) <= config.window;
             let recent = self.attempts_since_reset.iter().filter(window).count() as u64;
             let last = self.attempts_since_reset.last().copied();
+
             self.attempts_since_reset.push(now);
             if recent >= config.restarts_max {
                 let why = trn!(
@@ -44,6 +48,7 @@ impl SupervisorSpec {
                 broken = Err(Broken { invariant: "at-most-i-in-p", why });
                 continue;
             }
+
             let needed = backoff_delay(config.backoff, config.backoff_max, recent);
             if let Some(waited) = last.map(|last| now.since(last)).filter(|it| *it < needed) {
                 let why = tr!(
@@ -80,6 +85,7 @@ impl SupervisorSpec {
                 _ => {}
             }
         }
+
         let starts = world.last_sent().any(|(_, msg)| matches!(msg, Msg::Start { .. }));
         if starts && self.has_given_up {
             let why = tr!("the supervisor started a process after giving up").into();
@@ -103,6 +109,7 @@ impl SupervisorSpec {
         if world.last().node != Some(SUPERVISOR) {
             return Ok(());
         }
+
         let wrong = |node: NodeId, up: bool, incarnation: Incarnation| {
             let ready = self
                 .workers
@@ -112,6 +119,7 @@ impl SupervisorSpec {
                 tr!("{node} is marked as up in incarnation {incarnation}, but was never ready")
             })
         };
+
         let why = match world.node(SUPERVISOR) {
             Some(Node::Supervisor(it)) => it
                 .children
@@ -123,6 +131,7 @@ impl SupervisorSpec {
                 .find_map(|manager| wrong(manager.node, manager.is_up, manager.incarnation)),
             Some(Node::Host(_) | Node::Operator(_) | Node::Client(_)) | None => None,
         };
+
         why.map_or(Ok(()), |why| Err(Broken { invariant: "ready-before-up", why }))
     }
 
@@ -134,6 +143,7 @@ impl SupervisorSpec {
         if world.last().node != Some(SUPERVISOR) {
             return Ok(());
         }
+
         let children = &supervisor.children;
         let started = |index: usize| children[index].incarnation == supervisor.newest_incarnation;
         let wrong = match supervisor.activity {
@@ -158,6 +168,7 @@ impl SupervisorSpec {
                 (0..children.len()).find(|index| started(*index) != group.contains(index))
             }),
         };
+
         let Some(index) = wrong else { return Ok(()) };
         let node = children[index].node;
         let why = if started(index) {

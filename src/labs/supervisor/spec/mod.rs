@@ -155,6 +155,7 @@ impl Spec<Node> for SupervisorSpec {
             pending_request: 0,
             readiness_changes: Rc::default(),
         };
+
         SupervisorSpec {
             workers: world.roster().all('w').iter().map(worker).collect(),
             attempts_since_reset: Vec::new(),
@@ -182,12 +183,14 @@ impl Spec<Node> for SupervisorSpec {
         if world.fired().any(|rule| rule == Rule::WaitBeforeRestart) {
             self.is_restart_after_timeout = world.last().happening == StepKind::Timer;
         }
+
         // The checks also update counters, so all of them must run even if an earlier check fails.
         let result = self
             .check_restart_limit_and_backoff(world)
             .and(self.check_giving_up(world))
             .and(self.check_ready_before_up(world))
             .and(self.check_restart_strategy(world));
+
         self.track_outages(world);
         self.obstacles.observe(world);
         result
@@ -198,6 +201,7 @@ impl Spec<Node> for SupervisorSpec {
             .workers
             .iter()
             .filter(|worker| active_host(world, worker.node).is_none_or(is_not_ready));
+
         // A process that has never been ready is still starting, which is not an error.
         let Some(first) = down.next().filter(|worker| worker.last_ready_incarnation > 0) else {
             if self.has_given_up {
@@ -206,6 +210,7 @@ impl Spec<Node> for SupervisorSpec {
             let is_mistaken = self.workers.iter().any(|it| is_wrongly_suspected(world, it.node));
             return is_mistaken.then(|| phrase!("a running process is considered down"));
         };
+
         Some(match down.next() {
             None => phrase!("{node} is not ready", node = first.node),
             Some(_) => phrase!("several processes are not ready"),
@@ -235,6 +240,7 @@ impl Spec<Node> for SupervisorSpec {
         let Some(Node::Client(client)) = world.node(CLIENT) else {
             return (0..self.workers.len()).for_each(|index| log.withdraw_all(index));
         };
+
         let asks = world.fired().any(|rule| rule == Rule::AskService);
         let count = self.workers.len() as u64;
         for (index, worker) in self.workers.iter().enumerate() {
@@ -248,6 +254,7 @@ impl Spec<Node> for SupervisorSpec {
                         .gives_up(),
                 );
             }
+
             if matches!(world.last().happening, StepKind::Deliver { from, .. } if from == worker.node)
                 && let Some(answer) = client.last_replies.iter().find(|it| it.from == worker.node)
             {
@@ -303,6 +310,7 @@ impl Spec<Node> for SupervisorSpec {
                     ProcessState::Ready => "ready",
                     ProcessState::Hung => "hangs",
                 });
+
             let right =
                 up == host.is_some_and(|host| host.ready_incarnation() == Some(incarnation));
             let condition = world.condition(node);
@@ -314,6 +322,7 @@ impl Spec<Node> for SupervisorSpec {
                 note: format!("ordered incarnation {incarnation}"),
             }
         };
+
         match state {
             Node::Supervisor(supervisor) => {
                 supervisor.children.iter().map(|it| of(it.node, it.is_up, it.incarnation)).collect()
@@ -375,6 +384,7 @@ impl Spec<Node> for SupervisorSpec {
             max: max + 1,
             marks: vec![Mark { name: "limit", at: max }],
         };
+
         let mut panels =
             vec![window, self.uptime_chart(world.now()), self.incarnation_table(world)];
         panels.extend(self.attempts_chart(world.now()));
@@ -409,6 +419,7 @@ impl SupervisorSpec {
             // Without a client there are no requests that could fail.
             return true;
         }
+
         // Allow time for the initial start, in which the processes come up one after another.
         let config = world.config();
         let start = (config.start + config.network.latency.1 + config.network.latency.1).0;
@@ -431,11 +442,13 @@ impl SupervisorSpec {
                     readiness.drain(..2);
                 }
             }
+
             let process = host_unless_crashed(world, worker.node).and_then(|host| host.process);
             if let Some(process) = process.filter(|process| process.state == ProcessState::Ready) {
                 worker.last_ready_incarnation =
                     worker.last_ready_incarnation.max(process.incarnation);
             }
+
             let running = process.map(|process| process.incarnation);
             match worker.running_incarnation {
                 Some((incarnation, _, ref mut ready)) if running == Some(incarnation) => {
@@ -451,10 +464,12 @@ impl SupervisorSpec {
                             ended_at: now,
                             was_ready: ready,
                         });
+
                         let surplus =
                             ended_incarnations.len().saturating_sub(MAX_DISPLAYED_INCARNATIONS);
                         ended_incarnations.drain(..surplus);
                     }
+
                     worker.running_incarnation = running.map(|incarnation| {
                         (incarnation, now, worker.last_ready_incarnation == incarnation)
                     });
@@ -470,6 +485,7 @@ impl SupervisorSpec {
         let Some(Node::Client(client)) = world.last().node.and_then(|id| world.node(id)) else {
             return;
         };
+
         if world.fired().any(|rule| rule == Rule::AskService) {
             for worker in &mut self.workers {
                 let unanswered =
@@ -477,11 +493,13 @@ impl SupervisorSpec {
                 self.failed_requests += u64::from(unanswered);
             }
         }
+
         let StepKind::Deliver { from, .. } = world.last().happening else { return };
         let answer = client.last_replies.iter().find(|answer| answer.from == from);
         let Some(&ProcessReply { request_number: number, was_served: served, .. }) = answer else {
             return;
         };
+
         let worker = self.workers.iter_mut().find(|worker| worker.node == from);
         if let Some(worker) = worker.filter(|worker| worker.pending_request == number) {
             worker.pending_request = 0;
@@ -515,6 +533,7 @@ pub fn host_unless_crashed(world: &World<Node>, node: NodeId) -> Option<&Host> {
 pub fn is_wrongly_suspected(world: &World<Node>, node: NodeId) -> bool {
     let ready = active_host(world, node).and_then(Host::ready_incarnation);
     let Some((supervisor, ready)) = supervisor(world).zip(ready) else { return false };
+
     let is_awaited = match supervisor.activity {
         SupervisorActivity::Starting { child, .. } => {
             let child = &supervisor.children[child];

@@ -84,6 +84,7 @@ impl Obstacles {
                         }
                         _ => obstacle(world, (node, false), false) == Some((node, kind)),
                     };
+
                     self.decisive = self.prevailing().filter(remains);
                     let is_back = |it: &NodeId| Status::of(world, *it) == Status::Running;
                     let have_helped =

@@ -42,6 +42,7 @@ impl Status {
             (_, Some(Node::Host(host))) => host,
             _ => return Status::Waiting,
         };
+
         match host.process.map(|it| it.state) {
             Some(ProcessState::Starting) => Status::Starting,
             Some(ProcessState::Ready) => Status::Running,
@@ -108,6 +109,7 @@ pub fn track(
     });
     let is_printed_attempt = order.is_some_and(|(to, _)| to == node) && fired(Rule::PrintedStart);
     let is_failing = status.is_fault() || is_backing_off || is_printed_attempt;
+
     slot.take_if(|it| {
         fired(Rule::Reset) || it.ended_at.is_some() && (is_failing || status != Status::Running)
     });
@@ -123,6 +125,7 @@ pub fn track(
             ended_at: None,
         });
     }
+
     let Some(outage) = slot.as_mut().filter(|it| it.ended_at.is_none()) else { return };
     // The first restart repairs a real failure, even if a false alarm has scheduled it.
     let has_crashed = matches!(status, Status::Crashed | Status::MachineDown);
@@ -131,12 +134,14 @@ pub fn track(
         outage.waiting_since = world.now();
         outage.was_scheduled = is_backing_off;
     }
+
     // Giving up marks every process as down, even one that was confirmed in the same step.
     let is_confirmed = fired(Rule::ChildIsReady)
         && matches!(world.last().happening, StepKind::Deliver { from, .. } if from == node);
     let is_recovered =
         status == Status::Running && !is_failing && (is_confirmed || !is_suspected(world, node));
     outage.update_result(world, node, is_recovered);
+
     if let Some((_, incarnation)) = order
         && (is_printed_attempt || outage.is_backing_off && fired(Rule::CountAttempt))
     {
@@ -150,6 +155,7 @@ pub fn track(
     } else if is_backing_off && fired(Rule::WaitBeforeRestart) {
         outage.waiting_since = world.now();
     }
+
     outage.is_backing_off = is_backing_off;
     if is_recovered {
         outage.ended_at = Some(world.now());
@@ -173,19 +179,23 @@ impl Outage {
             matches!(it.result, Status::Ordered | Status::Starting | Status::Running)
         };
         let Some(attempt) = self.attempts.last_mut().filter(is_open) else { return };
+
         let has_arrived =
             active_host(world, node).is_some_and(|it| it.newest_incarnation == attempt.incarnation);
         attempt.is_lost &= !has_arrived;
+
         let ending = world.fired().find_map(|rule| match rule {
             Rule::NotReadyInTime => Some(Status::TimedOut),
             Rule::WaitBeforeRestart | Rule::GiveUp | Rule::StartChildren => Some(Status::Cancelled),
             _ => None,
         });
+
         let result = match ending {
             Some(result) if !is_recovered => result,
             _ if has_arrived || attempt.result != Status::Ordered => Status::of(world, node),
             _ => return,
         };
+
         if std::mem::replace(&mut attempt.result, result) != result {
             self.waiting_since = world.now();
         }

@@ -18,6 +18,7 @@ pub fn suggested(world: &World<Node>) -> Vec<SuggestedAction> {
     let fault = |node, what: &str| Input::Fault(node, what.into());
     let node = processes.get(1).copied().unwrap_or(processes[0]);
     let down = processes.iter().copied().find(|it| world.condition(*it) == Some(Condition::Down));
+
     if let Some(node) = processes.iter().copied().find(is_misconfigured) {
         let mend = Input::Command(node, "mend".into());
         actions.push(SuggestedAction::new(tr!("Repair the configuration"), vec![mend]));
@@ -26,18 +27,21 @@ pub fn suggested(world: &World<Node>) -> Vec<SuggestedAction> {
         let reset = Input::Command(SUPERVISOR, "reset".into());
         actions.push(SuggestedAction::new(tr!("Reset the supervisor"), vec![reset]));
     }
+
     if actions.is_empty() && down.is_none() {
         let inputs = vec![fault(node, "bad-config"), fault(node, "exit")];
         actions
             .push(SuggestedAction::new(tr!("Break {node}'s configuration and crash it"), inputs));
         actions.push(SuggestedAction::new(tr!("Crash {node}"), vec![fault(node, "exit")]));
     }
+
     if let Some(down) = down {
         actions.push(SuggestedAction::new(
             tr!("Restart the machine of {down}"),
             vec![Input::Restart(down)],
         ));
     }
+
     for action in &mut actions {
         action.label = LAB.with_node_names(&action.label);
     }

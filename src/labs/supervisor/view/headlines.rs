@@ -27,6 +27,7 @@ impl Restart {
         if world.last().node != Some(SUPERVISOR) {
             return before;
         }
+
         let supervisor = supervisor(world)?;
         if world.last().happening == StepKind::Start {
             return None;
@@ -34,6 +35,7 @@ impl Restart {
         if world.fired().any(|rule| rule == Rule::Reset) {
             return None;
         }
+
         let is_down = |node| supervisor.children.iter().any(|it| it.node == node && !it.is_up);
         let before = before.filter(|it| is_down(it.node));
         match supervisor.activity {
@@ -49,6 +51,7 @@ impl Restart {
                     || world.condition(node) == Some(Condition::Down)
                     || active_host(world, node).is_some_and(has_failed);
                 let is_retry = before.is_some_and(|it| it.node == node);
+
                 // The supervisor also restarts processes that it has stopped itself.
                 (has_exited || has_timed_out).then_some(Restart { node, has_failed, is_retry })
             }
@@ -73,10 +76,12 @@ pub fn claims(
     if !requests.service().failed && requests.waiting(world.now()) > 0 {
         return Vec::new();
     }
+
     let is_up = |node| world.condition(node) == Some(Condition::Up);
     let is_ready = |node| active_host(world, node).and_then(Host::ready_incarnation).is_some();
     let is_misconfigured = |node| active_host(world, node).is_some_and(|it| it.has_bad_config);
     let workers = world.roster().all('w');
+
     let mut claims = Vec::new();
     if is_up(CLIENT)
         && !requests.are_outcomes_outdated()
@@ -89,6 +94,7 @@ pub fn claims(
         let node = workers.iter().copied().find(|it| is_misconfigured(*it));
         claims.extend(node.map(|node| claim!(bad_configuration_dormant, node)));
     }
+
     claims.extend(ended_session(world));
     if !is_up(SUPERVISOR) {
         let has_exited = |it: &Host| it.has_failed && it.process.is_none() && !it.has_bad_config;
@@ -101,10 +107,12 @@ pub fn claims(
                 .then(|| reason_for_giving_up(spec, world).unwrap_or(claim!(gave_up_earlier))),
         );
     }
+
     let Some(supervisor) = supervisor(world) else { return claims };
     if !is_up(SUPERVISOR) {
         return claims;
     }
+
     claims.extend(match (supervisor.activity, restart) {
         (SupervisorActivity::GivenUp { acknowledged }, _) => reason_for_giving_up(spec, world)
             .or(Some(if acknowledged { claim!(operator_paged) } else { claim!(given_up) })),
@@ -152,6 +160,7 @@ fn reason_for_giving_up(spec: &SupervisorSpec, world: &World<Node>) -> Option<Cl
     if spec.obstacles.was_isolated && spec.obstacles.decisive.is_none_or(is_cut) {
         return Some(claim!(isolated_given_up));
     }
+
     // The remaining headlines give the whole cause, but processes that were not stopped can fail by themselves.
     if spec.obstacles.was_isolated && ready_count(world) > 0 {
         return None;
@@ -160,6 +169,7 @@ fn reason_for_giving_up(spec: &SupervisorSpec, world: &World<Node>) -> Option<Cl
         let node = spec.obstacles.refused?;
         return Some(claim!(restarts_used_on_others, node, others = spec.obstacles.restarted()));
     };
+
     Some(match obstacle {
         Obstacle::BadConfig if spec.is_page_open => claim!(bad_configuration_escalated, node),
         Obstacle::BadConfig => claim!(bad_configuration_given_up, node),

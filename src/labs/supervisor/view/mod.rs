@@ -64,11 +64,13 @@ impl Process {
         let partner =
             world.config().ties.session_partner_of(index, workers.len()).map(|it| workers[it]);
         let current = partner.and_then(|it| active_host(world, it)?.ready_incarnation());
+
         let service = match world.user_states(requests)[index] {
             UserState::Served => Some(Sign::Right),
             UserState::Failed => Some(Sign::Wrong),
             _ => None,
         };
+
         Process {
             node,
             status,
@@ -93,6 +95,7 @@ impl Facts {
         let outages =
             spec.outages.iter().enumerate().filter_map(|(index, it)| Some((index, it.as_ref()?)));
         let decisive = spec.obstacles.decisive;
+
         let workers = world.roster().all('w');
         // Show the outage that made the supervisor give up, or else prefer the ongoing one that it has worked on last.
         let focus = outages
@@ -102,6 +105,7 @@ impl Facts {
             .max_by_key(|(_, it)| {
                 (it.ended_at.is_none(), it.is_backing_off, it.attempt_count > 0, it.waiting_since)
             });
+
         let backoff_end = match spec::supervisor(world).map(|it| it.activity) {
             Some(SupervisorActivity::BackingOff { until, .. }) if condition == Condition::Up => {
                 // A slow supervisor waits for longer than it planned.
@@ -109,12 +113,14 @@ impl Facts {
             }
             _ => None,
         };
+
         let attempts_in_window = spec.attempts_in_window(world);
         let mut focus = focus.map(|(index, outage)| (index, outage.clone()));
         if let Some((_, outage)) = &mut focus {
             let limit = config.restarts_max;
             outage.renumber(if spec.has_given_up { limit } else { attempts_in_window });
         }
+
         let process = |index| {
             let mut process = Process::new(world, requests, index);
             // Resuming its machine would not bring back a process that the supervisor has stopped.
@@ -127,6 +133,7 @@ impl Facts {
             }
             process
         };
+
         Facts {
             processes: (0..spec.outages.len()).map(process).collect(),
             focus,
@@ -150,6 +157,7 @@ impl Facts {
             ..=3 => sheet.pick((186.0, 20.0), (76.0, 8.0), (30.0, 4.0)),
             _ => sheet.pick((96.0, 8.0), (34.0, 5.0), (25.0, 3.0)),
         };
+
         let card = |index: usize| {
             let Some((focus, _)) = self.focus else { return row.cell(index, (count, 1), gap) };
             let left = row.left + index as f64 * (narrow + gap);
@@ -160,6 +168,7 @@ impl Facts {
                 ..row
             }
         };
+
         (0..count).map(card).collect()
     }
 }
@@ -171,16 +180,19 @@ impl Subject for Facts {
             (xywh(4.0, 4.0, 536.0, 68.0), xywh(4.0, 96.0, 536.0, 190.0)),
             (xywh(4.0, 74.0, 350.0, 68.0), xywh(4.0, 166.0, 350.0, 204.0)),
         );
+
         let cards = self.cards(sheet, row);
         let focus = self.focus.as_ref().map(|(index, outage)| {
             restarts::Sequence::new(sheet, self, outage, (&self.processes[*index], cards[*index]))
         });
+
         let outage_area = focus.as_ref().map_or(head, |it| head.union(&it.card));
         sheet.part(&["outage"], outage_area, |sheet| {
             sheet.node(SUPERVISOR, head, |sheet| {
                 supervisor::draw(sheet, self, head, focus.as_ref())
             });
         });
+
         sheet.part(&["processes"], row, |sheet| {
             for (process, card) in self.processes.iter().zip(&cards) {
                 let sequence = focus.as_ref().filter(|it| it.card == *card);
@@ -188,6 +200,7 @@ impl Subject for Facts {
                     Some(sequence) => sequence.draw(sheet),
                     None => process::draw(sheet, process, *card),
                 });
+
                 // The arrow of the latest restart already shows the link, but a cut may be newer than that restart.
                 if let Some(slot) =
                     sequence.and_then(|it| it.slots.iter().rfind(|it| it.result.is_some()))
@@ -197,6 +210,7 @@ impl Subject for Facts {
                     sheet.link((SUPERVISOR, process.node), &path, fill(Paint::None));
                     continue;
                 }
+
                 let x = sequence.map_or(card.centre().x, |it| it.first_disc.x);
                 let is_stopped =
                     sequence.is_none() && self.has_given_up && process.status == Status::Stopped;
@@ -208,6 +222,7 @@ impl Subject for Facts {
                 );
             }
         });
+
         people::draw_operator(sheet, self);
         people::draw_client(sheet, self, &cards);
     }

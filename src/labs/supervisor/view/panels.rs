@@ -19,6 +19,7 @@ impl SupervisorSpec {
             number += 1;
             points.push((at, number));
         }
+
         points.push((now, number));
         Some(Panel::Series {
             title: "Restart attempts",
@@ -41,6 +42,7 @@ impl SupervisorSpec {
             points.push((now, before));
             Line { name: process_name(worker.node), points, every: None }
         };
+
         Panel::Series {
             title: "Uptime of each incarnation",
             scale: Scale::whole(""),
@@ -64,6 +66,7 @@ impl SupervisorSpec {
                 ));
             }
         }
+
         for EndedIncarnation {
             node: of,
             incarnation,
@@ -75,6 +78,7 @@ impl SupervisorSpec {
             let end = if *ready { "ended" } else { "never ready" };
             rows.push(incarnation_row(*of, *incarnation, *from, until.since(*from), end));
         }
+
         let columns = vec!["process", "incarnation", "from", "lasts", "state"];
         Panel::Table { title: "Incarnations", columns, rows }
     }

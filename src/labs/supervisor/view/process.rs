@@ -60,6 +60,7 @@ pub fn draw(sheet: &mut Sheet, process: &Process, card: Rect) {
         .at(0.5, if is_roomy { if process.partner.is_some() { 0.38 } else { 0.358 } } else { 0.2 });
     let has_file_label = card.width() > sheet.pick(180.0, 130.0, 130.0);
     let file = card.at(0.5, if has_file_label { sheet.pick(0.755, 0.765, 0.765) } else { 0.83 });
+
     let is_label_inside = is_roomy && process.status == Status::Stopped;
     if is_label_inside {
         sheet.circle(disc, radius, Brush::RESERVED);
@@ -70,6 +71,7 @@ pub fn draw(sheet: &mut Sheet, process: &Process, card: Rect) {
     } else {
         draw_disc(sheet, disc, radius, process.status, process.leak);
     }
+
     if is_roomy {
         let needs = |partner| tr!("Needs {partner}", partner = LAB.node_in_sentence(partner));
         let note = process.partner.map(needs).unwrap_or_default();
@@ -79,6 +81,7 @@ pub fn draw(sheet: &mut Sheet, process: &Process, card: Rect) {
             sheet.title_style(Tone::Plain),
             (&note, Tone::Quiet),
         );
+
         let style = bold(17.0, palette(tone).text).centred();
         let (y, reason) = if !is_label_inside {
             (radius + 24.0, "")
@@ -88,6 +91,7 @@ pub fn draw(sheet: &mut Sheet, process: &Process, card: Rect) {
         } else {
             (6.0, "")
         };
+
         sheet.caption(disc.moved(0.0, y), state, style, (reason, Tone::Quiet));
     } else if card.width() > 70.0 {
         let style = sheet.title_style(Tone::Plain).centred().fit(card.width() - 8.0);
@@ -99,15 +103,18 @@ pub fn draw(sheet: &mut Sheet, process: &Process, card: Rect) {
             sheet.title_style(Tone::Plain).centred(),
         );
     }
+
     if process.status == Status::MachineDown {
         return;
     }
+
     draw_file(
         sheet,
         file,
         sheet.pick(1.0_f64, 0.55, 0.6).min(card.width() / 90.0),
         process.has_bad_config,
     );
+
     if has_file_label {
         let (text, tone) = process.config_label();
         let style = regular(sheet.pick(15.0, 13.0, 13.0), palette(tone).text);
@@ -130,6 +137,7 @@ pub fn draw_disc(sheet: &mut Sheet, centre: Point, radius: f64, status: Status, 
         }
         _ => sheet.circle(centre, radius, Brush::RESERVED),
     }
+
     match (status, leak) {
         (Status::Running, Some(percent)) => {
             let surface = centre.y + radius * (1.0 - percent as f64 / 50.0);
@@ -165,6 +173,7 @@ pub fn draw_file(sheet: &mut Sheet, centre: Point, scale: f64, is_bad: bool) {
     let (paper, edge) =
         if is_bad { (Paint::PaleBad, Paint::Bad) } else { (Paint::Surface, Paint::Line) };
     sheet.icon(PAPER, centre, scale, fill(paper).edge(edge, (1.5 * scale).max(1.5)));
+
     let lines = stroke(if is_bad { Paint::Line } else { Paint::Wire }, (3.0 * scale).min(3.0));
     sheet.icon("M-18-14H8M-18-3H17M-18 19H10", centre, scale, lines);
     let size = (23.0 * scale).max(12.0);

@@ -55,6 +55,7 @@ impl<'a> Sequence<'a> {
             wait,
             bar_length: 0.0,
         };
+
         let made =
             outage.attempts.iter().map(|it| slot(it.number, Some(it.result), Some((it.wait, 1.0))));
         let mut slots: Vec<Slot> = made.collect();
@@ -68,6 +69,7 @@ impl<'a> Sequence<'a> {
         } else {
             None
         };
+
         slots.extend(backoff.map(|_| slot(next, None, backoff)));
         slots.drain(..slots.len().saturating_sub(capacity));
         if !facts.has_given_up {
@@ -75,12 +77,14 @@ impl<'a> Sequence<'a> {
             slots
                 .extend(unused.take(capacity - slots.len()).map(|number| slot(number, None, None)));
         }
+
         let radius = sheet.pick(40.0, 22.0, 18.0);
         let pitches = (2.0 * radius + sheet.pick(12.0, 6.0, 6.0), sheet.pick(124.0, 92.0, 90.0));
         let least_pitch =
             spread(&mut slots, card.width() - 2.0 * margin, pitches).min(2.0 * margin);
         let is_shortened =
             (slots.iter().filter(|it| it.result.is_some()).count() as u64) < outage.attempt_count;
+
         let obstacle = facts.obstacle;
         Sequence {
             card,
@@ -99,6 +103,7 @@ impl<'a> Sequence<'a> {
         let card = self.card;
         let is_fine = self.outage.ended_at.is_some() || self.process.service == Some(Sign::Right);
         sheet.card(card, if is_fine { Tone::Plain } else { Tone::Bad });
+
         let at = card.offset(sheet.pick(24.0, 20.0, 20.0), sheet.pick(37.0, 22.0, 22.0));
         sheet.text(at, &LAB.node_name(self.process.node), sheet.title_style(Tone::Plain));
         self.draw_incarnation(sheet, self.first_disc, self.outage.cause);
@@ -108,6 +113,7 @@ impl<'a> Sequence<'a> {
                 sheet.circle(slot.centre, self.radius, Brush::RESERVED);
                 continue;
             };
+
             let path =
                 [xy(slot.centre.x, card.top - 1.0), slot.centre.moved(0.0, -self.radius - 7.0)];
             if self.outage.attempts.iter().any(|it| it.number == slot.number && it.is_lost) {
@@ -117,6 +123,7 @@ impl<'a> Sequence<'a> {
             }
             self.draw_incarnation(sheet, slot.centre, result);
         }
+
         if self.process.status == Status::MachineDown {
             // Nothing can be said about the files of a machine that is down.
             let (note, tone) = self.explanation(false, true);
@@ -138,6 +145,7 @@ impl<'a> Sequence<'a> {
             Status::Paused => (tr!("Was paused"), Tone::Bad),
             _ => label(status),
         };
+
         let size = sheet.pick(16.0, 12.5, 12.5);
         // Once there are restarts, their results matter more than the first failure.
         let is_past = centre.x == self.first_disc.x && !self.outage.attempts.is_empty();
@@ -152,6 +160,7 @@ impl<'a> Sequence<'a> {
         let before = self.slots[..index].last();
         let clearance = self.radius + sheet.pick(6.0, 3.0, 3.0);
         let height = sheet.pick(9.0, 6.0, 6.0);
+
         let left = before.map_or(self.first_disc, |it| it.centre).x + clearance;
         let bar = xywh(
             left,
@@ -159,6 +168,7 @@ impl<'a> Sequence<'a> {
             slot.centre.x - clearance - left,
             height,
         );
+
         let is_timed = index > 0 || !self.is_shortened && !self.outage.was_scheduled;
         let Some((wait, share)) = slot.wait.filter(|_| is_timed) else {
             if slot.result.is_some() && !self.is_shortened && sheet.is_wide() {
@@ -167,6 +177,7 @@ impl<'a> Sequence<'a> {
             }
             return sheet.path(&[bar.at(0.0, 0.5), bar.at(1.0, 0.5)], Brush::RESERVED);
         };
+
         let length = slot.bar_length.max(height);
         sheet.meter(
             Rect::from_centre_size(bar.centre(), length, height),
@@ -174,12 +185,14 @@ impl<'a> Sequence<'a> {
             Paint::Doubt,
             None,
         );
+
         let text = match wait.us() {
             us @ 95_000..995_000 => {
                 format!("{seconds} s", seconds = ((us + 5_000) / 10_000) as f64 / 100.0)
             }
             _ => brief(wait),
         };
+
         let style = bold(sheet.pick(16.0, 12.0, 12.0), Paint::DoubtInk).centred();
         let fits_between =
             sheet.text_width(&text, style) < bar.width() + 6.0 && !sheet.is_upright();
@@ -188,6 +201,7 @@ impl<'a> Sequence<'a> {
         } else {
             slot.centre.y - self.radius - sheet.pick(0.0, 0.0, 2.0)
         };
+
         sheet.text(xy(bar.centre().x, y), &text, style);
         let has_doubled =
             before.and_then(|it| it.wait).is_some_and(|(earlier, _)| earlier + earlier == wait);
@@ -211,6 +225,7 @@ impl<'a> Sequence<'a> {
         let file =
             Rect::from_centre_size(xy(x, card.bottom - 43.0 * scale), 68.0 * scale, 76.0 * scale);
         let tip = card.top + sheet.pick(176.0, 107.0, 126.0);
+
         let y = file.top + sheet.pick(42.0, 10.0, 6.0);
         let readers =
             self.slots.iter().filter(|it| is_bad && it.result == Some(Status::CannotStart));
@@ -225,6 +240,7 @@ impl<'a> Sequence<'a> {
                 [start, start.towards(corner, 0.67), end.towards(corner, 0.67), end],
                 14,
             );
+
             let path = if to.x == x {
                 vec![file.at(0.5, 0.0), to]
             } else {
@@ -232,12 +248,14 @@ impl<'a> Sequence<'a> {
             };
             sheet.arrow(&path, stroke(Paint::Bad, sheet.pick(3.0, 2.0, 2.0)));
         }
+
         draw_file(sheet, file.centre(), scale, is_bad);
         let baseline = card.bottom - sheet.pick(27.0, 26.0, 24.0);
         let gap = sheet.pick(11.0, 7.0, 4.0);
         let (title, tone) = self.process.config_label();
         let style = if is_bad { sheet.title_style(tone) } else { sheet.note_style(tone) };
         let room = file.left - card.left - 2.0 * gap;
+
         let was_bad = self.slots.iter().any(|it| it.result == Some(Status::CannotStart));
         let title = if was_bad && !is_bad {
             tr!("Repaired file")
@@ -248,6 +266,7 @@ impl<'a> Sequence<'a> {
         } else {
             tr!("Good file")
         };
+
         sheet.text(xy(file.left - gap, baseline), title, style.right().fit(room));
         let room = card.right - file.right - 2.0 * gap;
         let is_read = readers.count() > 0;
@@ -266,6 +285,7 @@ impl<'a> Sequence<'a> {
     fn explanation(&self, blames_file: bool, is_roomy: bool) -> (String, Tone) {
         let pick = |long, short| if is_roomy { long } else { short };
         let last = self.outage.attempts.last().map_or(self.outage.cause, |it| it.result);
+
         let (text, tone) = match (self.process.status, self.process.leak) {
             (Status::Running, _)
                 if self.process.is_cut_off && self.obstacle != Some(Obstacle::Slowness) =>
@@ -310,6 +330,7 @@ fn spread(slots: &mut [Slot], length: f64, (disc_width, label_width): (f64, f64)
         let doubled = waits.last().map_or(1.0, |it| it * 2.0);
         waits.push(slot.wait.map_or(doubled, |it| it.0.us().max(1) as f64));
     }
+
     let count = slots.len().max(1) as f64;
     let sum = waits.iter().sum::<f64>();
     let pitch = |base: f64, wait: f64| base + (length - base * count) * wait / sum;
@@ -317,6 +338,7 @@ fn spread(slots: &mut [Slot], length: f64, (disc_width, label_width): (f64, f64)
     let base = if has_room { disc_width } else { label_width.min(length / count) };
     let longest = waits.iter().copied().fold(1.0, f64::max);
     let mut offset = 0.0;
+
     let mut least = f64::INFINITY;
     for (slot, wait) in slots.iter_mut().zip(waits) {
         offset += pitch(base, wait);

@@ -11,6 +11,7 @@ use crate::protocol::node::SUPERVISOR;
 pub fn status(facts: &Facts) -> (String, Tone) {
     let Facts { attempts_in_window: used, restarts_max: max, .. } = *facts;
     let latest = facts.focus.as_ref().and_then(|(_, outage)| outage.attempts.last());
+
     let failure = match facts.condition {
         Condition::Down => tr!("Has crashed").into(),
         Condition::Paused => tr!("Is paused").into(),
@@ -62,6 +63,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, card: Rect, focus: Option<&Sequenc
             (1..=max).map(|it| (card.left + margin + (it as f64 - 0.5) * pitch, it, is_used(it))),
         );
     }
+
     sheet.card(card, Tone::Plain);
     let name = LAB.node_name(SUPERVISOR);
     let (note, tone) = status(facts);
@@ -74,6 +76,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, card: Rect, focus: Option<&Sequenc
     let is_beside = |x: f64| {
         x - width.min(pitch) / 2.0 >= note_end && (focus.is_none() || (340.0..876.0).contains(&x))
     };
+
     let has_side_room = sheet.is_wide() && tokens.iter().all(|it| is_beside(it.0));
     if has_side_room {
         sheet.caption(at, &name, title_style, (&note, tone));
@@ -85,11 +88,13 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, card: Rect, focus: Option<&Sequenc
         sheet.text(xy(title.right + 12.0, at.y), &note, sheet.note_style(tone));
         sheet.text_if_free(xy(card.right - 16.0, at.y), &limit, limit_style);
     }
+
     let (y, height) = if has_side_room {
         (56.0, 60.0)
     } else {
         sheet.pick((76.0, 48.0), (46.0, 30.0), (46.0, 30.0))
     };
+
     for (x, number, is_used) in tokens {
         let area = Rect::from_centre_size(xy(x, card.top + y), width.min(pitch - 5.0), height);
         if is_used && let Some(sequence) = focus {
@@ -109,8 +114,10 @@ fn draw_token(sheet: &mut Sheet, mut area: Rect, number: u64, is_used: bool) {
         (Brush::RESERVED, Paint::Soft)
     };
     sheet.rect(area, area.height() * 0.27, brush);
+
     let style = bold(sheet.pick(18.0, 13.0, 13.0), ink);
     let icon = sheet.pick(32.0, 18.0, 18.0);
+
     // Translators: a noun: the first, second or third restart.
     let long = tr!("Restart {number}");
     // The digit 1 is narrow, but all tokens should get the same kind of label.
@@ -119,6 +126,7 @@ fn draw_token(sheet: &mut Sheet, mut area: Rect, number: u64, is_used: bool) {
     } else {
         number.to_string()
     };
+
     if is_used && sheet.text_width(&label, style) + icon * 1.3 + 8.0 < area.width() {
         sheet.sign(area.at(0.0, 0.5).moved(icon * 0.86, 0.0), icon, Sign::Retry);
         area.left += icon * 1.2;

@@ -32,6 +32,7 @@ impl Node {
             return self.apply_update_about_self(update, cx);
         }
         let Some(index) = self.index_of(update.node) else { return };
+
         let Member { node, status, incarnation: known, .. } = self.members[index];
         let claimed = (update.status, update.incarnation);
         match update_effect(claimed, (status, known)) {
@@ -65,11 +66,13 @@ impl Node {
         if cx.config().has(Flaw::DoesNotRefute) {
             return fire!(cx, DoNotRefute, by, update);
         }
+
         let incarnation = refuting_incarnation(self.incarnation, update.incarnation);
         if incarnation > self.incarnation {
             self.incarnation = incarnation;
             cx.save(Durable { incarnation });
         }
+
         fire!(cx, Refute, by, update, incarnation);
         self.enqueue_gossip(
             Update { node: me, status: MemberStatus::Alive, incarnation, origin: me },
@@ -84,12 +87,14 @@ impl Node {
         let before = std::mem::replace(&mut member.status, MemberStatus::Alive);
         member.incarnation = incarnation;
         member.suspicion = None;
+
         if cx.config().all_to_all {
             cx.set_timer(Timer::Suspect(node), exactly(cx.config().heartbeat_timeout()));
             self.members[index].last_heartbeat = cx.now();
         } else {
             cx.cancel_timer(Timer::Suspect(node));
         }
+
         if before == MemberStatus::Failed {
             cx.trust(node);
             fire!(cx, TrustAgain, node, incarnation);
@@ -106,6 +111,7 @@ impl Node {
         member.status = MemberStatus::Suspect;
         member.incarnation = update.incarnation;
         member.suspicion = Some(suspicion);
+
         let node = update.node;
         let by = update.origin;
         cx.doubt(node);
@@ -121,9 +127,11 @@ impl Node {
             .suspicion
             .as_mut()
             .expect("only a suspected member can be confirmed");
+
         if !suspicion.confirm(update.origin, needed) {
             return;
         }
+
         let timeout = suspicion.timeout(needed, least, most);
         let elapsed = cx.now().since(suspicion.since);
         let node = update.node;
@@ -142,6 +150,7 @@ impl Node {
         if member.status == MemberStatus::Failed && cx.config().has(Flaw::DeclaresAgain) {
             return fire!(cx, Declare::Again, node);
         }
+
         let (elapsed, timeout) = match (&member.suspicion, cx.config().all_to_all) {
             (Some(suspicion), false) => {
                 (cx.now().since(suspicion.since), suspicion.timeout(needed, least, most))
@@ -151,6 +160,7 @@ impl Node {
             }
             (None, false) | (_, true) => return,
         };
+
         if elapsed < timeout {
             fire!(cx, NotYet, elapsed, timeout, node);
             return cx.set_timer(Timer::Suspect(node), exactly(Span(timeout.0 - elapsed.0)));
@@ -158,11 +168,13 @@ impl Node {
         if cx.config().has(Flaw::NeverDeclares) {
             return fire!(cx, NotYet::NeverDeclares, node);
         }
+
         if cx.config().all_to_all {
             fire!(cx, Declare::NoHeartbeats, node, missed = cx.config().missed)
         } else {
             fire!(cx, Declare::Unrefuted, node)
         }
+
         let origin = self.me;
         let incarnation = member.incarnation;
         self.declare_failed(Update { node, status: MemberStatus::Failed, incarnation, origin }, cx);
@@ -174,11 +186,13 @@ impl Node {
         member.status = MemberStatus::Failed;
         member.suspicion = None;
         member.incarnation = update.incarnation;
+
         let node = update.node;
         cx.cancel_timer(Timer::Suspect(node));
         if cx.config().has(Flaw::DeclaresAgain) {
             cx.set_timer(Timer::Suspect(node), exactly(cx.config().period));
         }
+
         cx.suspect(node);
         self.enqueue_gossip(update, cx);
     }

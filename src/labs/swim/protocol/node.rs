@@ -84,6 +84,7 @@ impl Protocol for Node {
         let last_heartbeat = cx.now();
         let incarnation = durable.incarnation + 1;
         cx.save(Durable { incarnation });
+
         let member = |&node: &NodeId| Member {
             node,
             status: MemberStatus::Alive,
@@ -91,6 +92,7 @@ impl Protocol for Node {
             suspicion: None,
             last_heartbeat,
         };
+
         let mut node = Node {
             me,
             incarnation,
@@ -103,16 +105,19 @@ impl Protocol for Node {
             gossip_queue: Vec::new(),
             timer_settings: cx.config().timer_settings(),
         };
+
         fire!(cx, Join, incarnation);
         node.enqueue_gossip(
             Update { node: me, status: MemberStatus::Alive, incarnation, origin: me },
             cx,
         );
+
         if cx.config().all_to_all {
             for other in cx.peers().to_vec() {
                 cx.set_timer(Timer::Suspect(other), exactly(cx.config().heartbeat_timeout()));
             }
         }
+
         cx.set_timer(Timer::Period, exactly(cx.config().period));
         node
     }
@@ -130,9 +135,11 @@ impl Protocol for Node {
             false,
             cx,
         );
+
         for update in msg.updates {
             self.apply_update(update, true, cx);
         }
+
         match msg.kind {
             MessageKind::Ping(number) => self.on_ping(from, number, cx),
             MessageKind::Ack(number) => self.on_ack(from, number, cx),
@@ -166,6 +173,7 @@ impl Protocol for Node {
             let members = self.members.iter().filter(|member| member.status == status);
             members.map(|member| member.node).collect()
         };
+
         let failed = members_with_status(MemberStatus::Failed);
         NodeView {
             role: msg!("member"),
@@ -213,9 +221,11 @@ impl Node {
         if before == waits {
             return;
         }
+
         let [period, least, most, heartbeat_timeout] = waits;
         fire!(cx, NewSettings, period, least, most);
         cx.set_timer(Timer::Period, exactly(period));
+
         // If the period was just shortened, each member's next heartbeat may still come after the old, longer period.
         let due = next_beat_within(before[0], period);
         let now = cx.now();
@@ -232,6 +242,7 @@ impl Node {
                 }
                 (None, _) => continue,
             };
+
             cx.set_timer(Timer::Suspect(member.node), exactly(left));
         }
     }
@@ -250,9 +261,11 @@ impl Node {
                 updates: Vec::new(),
             });
         }
+
         if let Some(Probe { target, .. }) = self.probe.take() {
             self.suspect(target, cx);
         }
+
         if let Some(target) = self.next_target(cx) {
             self.last_sequence_number += 1;
             let number = self.last_sequence_number;
@@ -261,6 +274,7 @@ impl Node {
             self.send_with_gossip(target, MessageKind::Ping(number), cx);
             cx.set_timer(Timer::Answer, exactly(cx.config().timeout));
         }
+
         self.ping_failed_member(cx);
     }
 
@@ -274,11 +288,13 @@ impl Node {
                 let index = cx.pick(self.probe_order.len().max(1) as u64) as usize;
                 return self.probe_order.get(index).copied();
             }
+
             for last in (1..self.probe_order.len()).rev() {
                 let other = cx.pick(last as u64 + 1) as usize;
                 self.probe_order.swap(last, other);
             }
         }
+
         while let Some(node) = self.probe_order.pop() {
             if self.member(node).is_some_and(|member| is_probeable(member.status)) {
                 return Some(node);
@@ -293,12 +309,14 @@ impl Node {
         if self.periods_since_ping_to_failed < PERIODS_BETWEEN_PINGS_TO_FAILED {
             return;
         }
+
         self.periods_since_ping_to_failed = 0;
         let failed = self.members.iter().filter(|member| member.status == MemberStatus::Failed);
         let failed: Vec<NodeId> = failed.map(|member| member.node).collect();
         if failed.is_empty() {
             return;
         }
+
         let index = cx.pick(failed.len() as u64) as usize;
         let target = failed[index];
         self.last_sequence_number += 1;
@@ -317,10 +335,12 @@ impl Node {
             cx.cancel_timer(Timer::Answer);
             return fire!(cx, HearAnswer, from, number);
         }
+
         let relayed = self.relayed_probes.iter().position(|(own, ..)| *own == number);
         let Some(index) = relayed else {
             return fire!(cx, IgnoreAnswer, number);
         };
+
         let (_, requester, requester_number) = self.relayed_probes.remove(index);
         fire!(cx, PassOn, from, requester);
         self.send_with_gossip(requester, MessageKind::Ack(requester_number), cx);
@@ -331,15 +351,18 @@ impl Node {
         if cx.config().has(Flaw::AsksNobody) {
             return;
         }
+
         let alive =
             |member: &&Member| member.node != target && member.status == MemberStatus::Alive;
         let mut others: Vec<NodeId> =
             self.members.iter().filter(alive).map(|member| member.node).collect();
+
         let mut helpers = Vec::new();
         while helpers.len() < cx.config().helpers as usize && !others.is_empty() {
             let index = cx.pick(others.len() as u64) as usize;
             helpers.push(others.swap_remove(index));
         }
+
         fire!(cx, AskHelpers, target, helpers = helpers.len());
         for helper in helpers {
             self.send_with_gossip(helper, MessageKind::PingReq(number, target), cx);
@@ -377,11 +400,13 @@ impl Node {
                 incarnation: member.incarnation,
                 origin: self.me,
             };
+
             fire!(cx, IgnoreOldNews::Heartbeat, from);
             let incarnation = self.incarnation;
             let updates = vec![update];
             return cx.send(from, Msg { kind: MessageKind::Ping(0), incarnation, updates });
         }
+
         member.last_heartbeat = cx.now();
         fire!(cx, HearHeartbeat, from);
         cx.set_timer(Timer::Suspect(from), exactly(cx.config().heartbeat_timeout()));
@@ -410,11 +435,13 @@ impl Node {
             let Member { node, status, incarnation, .. } = *member;
             updates.push(Update { node, status, incarnation, origin: self.me });
         }
+
         self.gossip_queue.sort_by_key(|(_, times_sent)| *times_sent);
         for (update, times_sent) in self.gossip_queue.iter_mut().take(UPDATES_PER_MESSAGE_MAX) {
             *times_sent += 1;
             updates.push(*update);
         }
+
         self.gossip_queue.retain(|(_, times_sent)| *times_sent < retransmission_limit);
         cx.send(to, Msg { kind, incarnation: self.incarnation, updates });
     }

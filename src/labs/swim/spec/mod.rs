@@ -136,24 +136,29 @@ impl Spec<Node> for SwimSpec {
         self.track_outage(world);
         self.gossip_trace.observe(world);
         self.headline_facts.observe(world);
+
         if let Some((slot, node)) =
             world.last().node.and_then(|id| Some((world.roster().slot(id)?, world.node(id)?)))
         {
             self.max_incarnations[slot] = self.max_incarnations[slot].max(node.incarnation);
         }
+
         pairs_result?;
         let fired = |rule| world.fired().filter(|fired| *fired == rule).count();
         let declared = fired(Rule::Declare) + fired(Rule::HearDeclared);
         let back = fired(Rule::TrustAgain);
         self.pairs.check_events(declared, back)?;
+
         let acting = world.last().node.and_then(|id| Some((id, world.node(id)?)));
         let Some((id, node)) = acting else { return Ok(()) };
+
         if last_step_is_start(world) {
             self.suspicions.retain(|(by, _), _| *by != id);
         }
         if fired(Rule::Suspect) + fired(Rule::Confirm) > 0 {
             self.observe_suspicions(world, id, node);
         }
+
         if fired(Rule::Declare) > 0 {
             self.check_time_to_refute(world, id, node)?;
         }
@@ -170,6 +175,7 @@ impl Spec<Node> for SwimSpec {
             };
             return Some(phrase!("{member} considers {other} failed, but it is only slow"));
         };
+
         let has_declared = |(_, node): (NodeId, &Node)| {
             node.member(opinion.1).is_some_and(|it| it.status == MemberStatus::Failed)
         };
@@ -229,6 +235,7 @@ impl Spec<Node> for SwimSpec {
             let gone = self.last_outage.zip(at);
             gone.map_or(0, |(gone, at)| at.since(gone.started_at).us())
         };
+
         vec![
             Metric { name: msg!("messages per node and 100 periods"), unit: "", value: hundredths },
             Metric {
@@ -275,6 +282,7 @@ impl SwimSpec {
     fn track_outage(&mut self, world: &World<Node>) {
         let last = world.last();
         let now = world.now();
+
         // The all-to-all detector has no suspicion phase, so its first declaration of failure counts as the first
         // suspicion.
         let first = if world.config().all_to_all { Rule::Declare } else { Rule::Suspect };
@@ -291,6 +299,7 @@ impl SwimSpec {
                 known_to_all_at: None,
             });
         }
+
         let Some(outage) = &mut self.last_outage else { return };
         if has_suspected && outage.first_suspected_at.is_none() {
             let of = last.node.and_then(|id| world.node(id)).and_then(|by| by.member(outage.node));
@@ -298,6 +307,7 @@ impl SwimSpec {
                 outage.first_suspected_at = Some(now);
             }
         }
+
         let has_declared =
             world.fired().any(|rule| matches!(rule, Rule::Declare | Rule::HearDeclared));
         if has_declared && outage.known_to_all_at.is_none() {
@@ -356,6 +366,7 @@ impl SwimSpec {
         let config = world.config();
         let failed = self.pairs.just_suspected().and_then(|of| node.member(of));
         let Some((member, now)) = failed.zip(world.clock(id)) else { return Ok(()) };
+
         let (since, least) = match self.suspicions.get(&(id, member.node)) {
             _ if config.all_to_all => (member.last_heartbeat, config.heartbeat_timeout()),
             Some((about, since)) if *about == member.incarnation => {
@@ -363,10 +374,12 @@ impl SwimSpec {
             }
             Some(_) | None => (now, config.suspicion_range().0),
         };
+
         let wait = now.since(since);
         if wait >= least {
             return Ok(());
         }
+
         let why = tr!("{id} gave the suspect only {wait} to refute, not at least {least}");
         Err(Broken { invariant: "time-to-refute", why })
     }
@@ -415,6 +428,7 @@ fn membership_table(world: &World<Node>) -> Panel {
             };
             Value::Number(world.living().filter(holds).count() as u64)
         };
+
         let truth = world.condition(of).map_or("down", Condition::word);
         let incarnation = world.node(of).map_or(Value::None, |node| node.incarnation.into());
         vec![
@@ -426,6 +440,7 @@ fn membership_table(world: &World<Node>) -> Panel {
             count(MemberStatus::Failed),
         ]
     };
+
     Panel::Table {
         title: "Membership views",
         columns: vec![

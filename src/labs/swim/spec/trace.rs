@@ -107,8 +107,10 @@ impl GossipTrace {
         if last.happening == StepKind::Disturbed {
             self.indirect_probe = None;
         }
+
         let Some(id) = last.node else { return };
         let Some(slot) = world.roster().slot(id) else { return };
+
         let from = match last.happening {
             StepKind::Deliver { from, .. } => Some(from),
             _ => None,
@@ -116,10 +118,12 @@ impl GossipTrace {
         self.observe_probes(world, id);
         self.observe_ping(world, slot, from);
         self.observe_doubts(world, slot, from);
+
         let condition = world.condition(id);
         let gone = condition != Some(Condition::Up);
         let back = last.happening == StepKind::Start
             && self.subject.is_some_and(|it| it.node == id || it.has_restarted);
+
         // Slowing a stopped member does not change how the others learned of its silence.
         let is_traced = self.subject.is_some_and(|it| it.node == id && it.condition == condition)
             && !self.informed.is_empty();
@@ -137,6 +141,7 @@ impl GossipTrace {
             self.indirect_probe = None;
             return;
         }
+
         let Some(about) = self.subject.filter(|about| about.node != id) else { return };
         let knows = about.is_known_to(world, id);
         let is_listed = self.informed.iter().any(|informed| informed.node == id);
@@ -171,6 +176,7 @@ impl GossipTrace {
         if doubted.clone().eq(self.doubts[slot].iter().map(|it| it.0)) {
             return;
         }
+
         let trace = |target| {
             let hop =
                 source.map_or(0, |it| self.doubt(world, it, target).map_or(1, |it| it.hop + 1));
@@ -184,6 +190,7 @@ impl GossipTrace {
                 }),
             )
         };
+
         let doubts = doubted.map(trace).collect();
         Rc::make_mut(&mut self.doubts)[slot] = doubts;
     }
@@ -249,6 +256,7 @@ impl GossipTrace {
                             helpers: Vec::new(),
                         }));
                     }
+
                     let own = self
                         .indirect_probe
                         .as_mut()

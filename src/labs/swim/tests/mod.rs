@@ -31,12 +31,14 @@ fn the_suspicion_timeout_matches_memberlist() {
         config.suspicion_mult = 5;
         config.most_mult = 2;
         config.period = Span::from_ms(100);
+
         let (least, most) = config.suspicion_range();
         let needed = config.required_confirmations();
         let mut suspicion = Suspicion::new(NodeId::server(1), Time::ZERO);
         for from in 0..confirmations {
             suspicion.confirm(NodeId::server(2 + from), needed);
         }
+
         let lasts = suspicion.timeout(needed, least, most).0 / 1_000;
         assert!(lasts.abs_diff(expected_ms) <= 25, "{peers} peers, {confirmations}: {lasts} ms");
     }

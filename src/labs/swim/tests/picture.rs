@@ -41,6 +41,7 @@ fn every_member_shows_a_probe_when_the_lab_opens() {
         let script: Script = format!("lab swim seed={seed}").parse().unwrap();
         let mut session = Session::play_script(&script).unwrap();
         session.run_until_healthy();
+
         let scene = session.scene();
         let subject: &dyn Any = subject_of(&scene).unwrap();
         let facts: &Facts = subject.downcast_ref().unwrap();
@@ -81,11 +82,13 @@ fn a_verdict_from_before_a_restart_is_not_listed_as_wrong() {
         let script = lines.replace("; ", "\n").parse().unwrap();
         let mut session = Session::play_script(&script).unwrap();
         session.follow_script(faultline_play_core::STEPS_PER_MOVE_MAX);
+
         let headline = faultline_play_core::explain::headline::CheckedHeadline::of(
             &crate::LAB,
             session.run(),
             &session.scene(),
         );
+
         let text = headline.sentence.text;
         assert!(!text.contains("have been declared"), "{text}");
     }

@@ -21,6 +21,7 @@ pub fn suggested_actions(
             SuggestedAction::new(tr!("Restart {node}"), vec![Input::Restart(node)])
         }
     }];
+
     let others: Vec<NodeId> = ids.iter().copied().filter(|id| *id != node).collect();
     if let [liar, victim, ..] = others[..]
         && world.condition(liar) == Some(Condition::Up)

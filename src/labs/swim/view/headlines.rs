@@ -13,6 +13,7 @@ pub fn claims(world: &World<Node>, requests: &RequestLog, trace: &GossipTrace) -
     let ids = world.roster().ids();
     let (running, stopped): (Vec<NodeId>, Vec<NodeId>) =
         ids.iter().partition(|id| world.condition(**id) == Some(Condition::Up));
+
     // The suspicions and verdicts of the running members. Usually there are none.
     let members = running.iter().filter_map(|id| world.node(*id)).flat_map(|node| &node.members);
     let opinions: Vec<(NodeId, MemberStatus)> = members
@@ -27,6 +28,7 @@ pub fn claims(world: &World<Node>, requests: &RequestLog, trace: &GossipTrace) -
         running.iter().copied().filter(|node| votes(*node, status) > 0).collect()
     };
     let suspected = running_with(MemberStatus::Suspect);
+
     let declared = running_with(MemberStatus::Failed);
     let restarted = if running.len() > 1 { trace.restarted_member(world) } else { None };
     let mut claims = Vec::new();
@@ -34,18 +36,22 @@ pub fn claims(world: &World<Node>, requests: &RequestLog, trace: &GossipTrace) -
     if is_undisputed && requests.serves_everybody(world.now()) {
         claims.push(claim!(all_alive));
     }
+
     if let Some((prober, target, helper)) = trace.relayed_probe(world) {
         claims.push(claim!(probe_relayed, prober, target, helper));
     }
     claims.extend(restarted.filter(|node| doubts(*node) == 0).map(|node| claim!(back, node)));
+
     let others: Vec<NodeId> =
         suspected.iter().copied().filter(|it| !declared.contains(it)).collect();
+
     // A slow member keeps verdicts long after they were refuted.
     let prompt = running.iter().filter(|it| world.is_prompt(**it)).filter_map(|it| world.node(*it));
     let has_verdict = !declared.is_empty()
         && prompt
             .flat_map(|it| &it.members)
             .any(|it| it.status == MemberStatus::Failed && declared.contains(&it.node));
+
     if has_verdict
         && let &[node] = &declared[..]
         && let 1..=3 = others.len()
@@ -60,6 +66,7 @@ pub fn claims(world: &World<Node>, requests: &RequestLog, trace: &GossipTrace) -
         let most = wronged.clone().map(|it| support(&it)).max().unwrap_or_default();
         let threshold = if most * 2 > running.len() { running.len() + 1 } else { most };
         let nodes: Vec<NodeId> = wronged.filter(|it| support(it) * 2 >= threshold).collect();
+
         // Another fault that is appended would read as the cause of every verdict.
         let has_other_fault = world.ledger().faults().any(|it| it.present);
         let victim = nodes
@@ -73,6 +80,7 @@ pub fn claims(world: &World<Node>, requests: &RequestLog, trace: &GossipTrace) -
     } else if !suspected.is_empty() {
         claims.push(claim!(running_but_suspected, nodes = suspected));
     }
+
     let absent = trace.stopped_member(world).or(stopped.first().copied());
     // Doubts from before a crash or pause are not its detection.
     let is_news = trace.informed.is_empty() || trace.informed.iter().any(|it| !it.is_early);
@@ -90,11 +98,13 @@ pub fn claims(world: &World<Node>, requests: &RequestLog, trace: &GossipTrace) -
             (count, true) => claim!(crash_noticed, node, count),
             (count, false) => claim!(pause_noticed, node, count),
         });
+
         let mut excluded =
             declared.iter().filter(|it| votes(**it, MemberStatus::Failed) * 2 > running.len());
         if is_declared && let (Some(&other), None) = (excluded.next(), excluded.next()) {
             claims.push(claim!(another_declared, node, other));
         }
+
         // A member that has restarted or is cut off can stay unaware long after the others have agreed.
         if running.len() > 2 && votes(node, MemberStatus::Failed) + 1 == running.len() {
             let status = |id: NodeId| Some(world.node(id)?.member(node)?.status);
@@ -103,6 +113,7 @@ pub fn claims(world: &World<Node>, requests: &RequestLog, trace: &GossipTrace) -
             claims.extend(other.map(|other| claim!(declared_by_all_but_one, node, other)));
         }
     }
+
     // A member that is stopped, or doubted more widely, explains more than the restart does.
     let matters_most = |node| {
         stopped.is_empty()

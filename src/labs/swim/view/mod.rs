@@ -66,6 +66,7 @@ impl Facts {
                     .and_then(|it| it.member(*to))
                     .is_some_and(|it| it.status != MemberStatus::Failed),
             };
+
             let informed = trace.informed.iter().find(|it| it.node == node).copied();
             let known = world.node(node).filter(|_| is_running).zip(trace.subject);
             let entry = known
@@ -81,6 +82,7 @@ impl Facts {
                 accuser: None,
             }
         };
+
         let mut members: Vec<Member> = ids.iter().zip(&trace.pings).map(member).collect();
         // Hops cannot be counted once the news has returned to a member that spread it, such as a slanderer.
         let source_hop = |it: &InformedMember| Some(members[index_of(it.source?)].informed?.hop);
@@ -90,6 +92,7 @@ impl Facts {
                 .flat_map(|it| &mut it.informed)
                 .for_each(|it| it.hop = it.hop.min(1));
         }
+
         let running = world.nodes().filter(|(_, condition, _)| *condition == Condition::Up);
         for (id, opinion) in
             running.flat_map(|(id, _, node)| node.members.iter().map(move |it| (id, it)))
@@ -107,6 +110,7 @@ impl Facts {
                 }
             }
         }
+
         let is_split = ids.iter().any(|id| world.is_cut(ids[0], *id) || world.is_cut(*id, ids[0]));
         // While a member is stopped or declared failed, that matters more than the restart of another.
         let is_other = |it: &Member| trace.subject.is_some_and(|subject| subject.node != it.node);
@@ -115,6 +119,7 @@ impl Facts {
                 || is_split && trace.informed.len() + 1 == ids.len();
         let subject =
             trace.subject.filter(|it| it.is_current(world) && !(is_old_news && it.has_restarted));
+
         let detour = trace.shown_probe(world).cloned().map(|mut probe| {
             probe.helpers.retain_mut(|(helper, has_answered)| {
                 *has_answered &= world.reaches(*helper, probe.target);
@@ -122,6 +127,7 @@ impl Facts {
             });
             probe
         });
+
         Facts {
             members,
             subject: subject.map(|it| it.node),

@@ -42,16 +42,19 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, area: Rect) {
         };
         sheet.arrow(&ring.path(from, to), brush);
     }
+
     draw_messages(sheet, &|from, to| ring.path(from, to));
     if let Some(detour) = &facts.detour {
         ring.draw_detour(sheet, detour);
     }
+
     // An isolated member declares all others failed. Small layouts label only the verdicts with the most support.
     let most = facts.members.iter().map(|it| it.declared_by).max().unwrap_or_default();
     for member in &facts.members {
         let has_label = member.declared_by * 2 >= most || sheet.is_wide();
         ring.draw_member(sheet, member, has_label || !member.is_running);
     }
+
     if facts.detour.is_none() && facts.members.len() <= SMALL_CLUSTER {
         for (from, (to, result)) in pings() {
             ring.mark_ping(sheet, &ring.path(from, to), result);
@@ -73,11 +76,13 @@ impl Ring {
                 angle + FRAC_PI_2,
             )
         };
+
         let mut outline =
             [(-1.0, -1.0, PI), (1.0, -1.0, -FRAC_PI_2), (1.0, 1.0, 0.0), (-1.0, 1.0, FRAC_PI_2)]
                 .map(corner)
                 .concat();
         outline.push(outline[0]);
+
         let seats: Vec<Point> =
             (0..count).map(|index| point_along(&outline, index as f64 / count as f64).0).collect();
         Ring {
@@ -106,12 +111,14 @@ impl Ring {
         let is_connected = |id| cuts().filter(|it| it.from == id || it.to == id).count() < CUTS_MAX;
         let is_small = facts.members.len() <= SMALL_CLUSTER;
         let mut mesh = Vec::new();
+
         let paint = if facts.is_all_to_all { Paint::Blue } else { Paint::Wire };
         for (index, one) in facts.members.iter().enumerate() {
             for other in &facts.members[..index] {
                 let from = one.node;
                 let to = other.node;
                 let is_cut = || scene.is_cut(from, to) || scene.is_cut(to, from);
+
                 if (has_few_cuts || is_small && is_connected(from) && is_connected(to)) && is_cut()
                 {
                     let path = self.path(from, to);
@@ -132,6 +139,7 @@ impl Ring {
                     mesh.extend([&seat].into_iter().chain(&path).chain(path.iter().rev()).copied());
                 }
             }
+
             sheet.path(
                 &std::mem::take(&mut mesh),
                 stroke(paint, 1.0).opacity(if is_small { 0.6 } else { 0.2 }),
@@ -143,6 +151,7 @@ impl Ring {
         let width = sheet.pick(3.5, 2.4, 2.4);
         let direct = self.path(detour.prober, detour.target);
         sheet.arrow(&direct, stroke(Paint::Bad, width).dashed());
+
         let mut requests = Vec::new();
         let mut answers = Vec::new();
         for &(helper, has_answered) in &detour.helpers {
@@ -156,6 +165,7 @@ impl Ring {
             requests.push(request);
             answers.extend(has_answered.then_some(ping));
         }
+
         self.label(sheet, &[direct], tr!("No answer"), Tone::Bad);
         self.label(sheet, &requests, tr!("Ping it for me"), Tone::Doubt);
         self.label(sheet, &answers, tr!("It answers"), Tone::Good);
@@ -176,6 +186,7 @@ impl Ring {
                     (trn!(count, "One says “failed”", "{count} say “failed”"), Tone::Seen)
                 }
             };
+
         draw_numbered_node(sheet, member.node, seat, self.radius, tone);
         if !text.is_empty() && has_label && self.seats.len() <= SMALL_CLUSTER {
             let size = pill_area(sheet, seat, &text);
@@ -185,6 +196,7 @@ impl Ring {
                 seat.moved(0.0, below.copysign(self.centre.y - seat.y)),
                 seat.moved(beside.copysign(self.centre.x - seat.x), 0.0),
             ];
+
             if let Some(at) = places.into_iter().find(|at| self.take(pill_area(sheet, *at, &text)))
             {
                 sheet.pill(at, &text, tone);

@@ -32,6 +32,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, subject: &Member, area: Rect) {
         0 => Tone::Doubt,
         _ => Tone::Seen,
     };
+
     let mut seats = vec![origin; facts.members.len()];
     let mut radius = sheet.pick(32.0_f64, 19.0, 18.0);
     let bands = bands(sheet, facts, area);
@@ -42,6 +43,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, subject: &Member, area: Rect) {
                 fill(palette(tone).solid).opacity(0.06),
             );
         }
+
         let room = Rect { top: band.area.top + sheet.pick(62.0, 58.0, 22.0), ..band.area };
         let across = band.members.len().div_ceil(band.lines);
         let grid = if sheet.is_upright() { (across, band.lines) } else { (band.lines, across) };
@@ -51,11 +53,13 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, subject: &Member, area: Rect) {
             radius = radius.min(cell.width().min(cell.height()) * 0.45);
         }
     }
+
     let aside = if sheet.is_upright() { xy(0.0, -2.0 * radius) } else { xy(-2.6 * radius, 0.0) };
     let radius_of = |node| if node == subject.node { size } else { radius };
     let path = |from: NodeId, to: NodeId| {
         route([from, to].map(|it| (seats[index_of(it)], radius_of(it))), aside)
     };
+
     for informed in facts.members.iter().filter_map(|it| it.informed) {
         if let Some(source) = informed.source {
             let brush =
@@ -70,6 +74,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, subject: &Member, area: Rect) {
             }
         }
     }
+
     draw_messages(sheet, &path);
     for (member, seat) in facts.members.iter().zip(&seats) {
         let tone = match member.belief {
@@ -80,6 +85,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, subject: &Member, area: Rect) {
         };
         draw_numbered_node(sheet, member.node, *seat, radius_of(member.node), tone);
     }
+
     bands.iter().for_each(|band| draw_heading(sheet, facts, band, tone));
     draw_subject_name(sheet, subject.node, origin, size);
 }
@@ -102,6 +108,7 @@ fn bands<'a>(sheet: &Sheet, facts: &'a Facts, area: Rect) -> Vec<Band<'a>> {
                 && it.informed.map_or(UNAWARE, |it| it.hop.min(UNAWARE - 1)) == rank
         };
         let mut members: Vec<&Member> = facts.members.iter().filter(has_rank).collect();
+
         // Follow the order of the sources, so that few arrows cross.
         members.sort_by_key(|member| {
             let source = member.informed?.source?;
@@ -110,6 +117,7 @@ fn bands<'a>(sheet: &Sheet, facts: &'a Facts, area: Rect) -> Vec<Band<'a>> {
         let lines = members.len().div_ceil(sheet.pick(10, 9, 12));
         bands.extend((lines > 0).then_some(Band { rank, members, lines, area }));
     }
+
     let weight = |band: &Band| {
         if sheet.is_upright() { band.lines as f64 + 0.8 } else { band.lines.max(3) as f64 }
     };
@@ -136,6 +144,7 @@ fn wave(area: Rect, band: Rect, is_upright: bool) -> Vec<Point> {
     } else {
         (band.at(1.0, 0.0), area.at(0.0, 1.0), xy(area.width() * 0.022, 0.0))
     };
+
     let at = |(share, out): (f64, f64)| {
         start.towards(band.at(1.0, 1.0), share).moved(bulge.x * out, bulge.y * out)
     };
@@ -165,6 +174,7 @@ fn draw_heading(sheet: &mut Sheet, facts: &Facts, band: &Band, tone: Tone) {
         _ if facts.has_unconvinced_source() => (unaware, tr!("Not convinced"), Tone::Quiet),
         _ => (unaware, tr!("Running, unaware"), Tone::Quiet),
     };
+
     let title = trn!(count, "{count} member", "{count} members");
     let style = bold(sheet.pick(20.0, 13.0, 13.0), palette(tone).text);
     if sheet.is_upright() {
@@ -190,11 +200,13 @@ fn draw_subject_name(sheet: &mut Sheet, node: NodeId, centre: Point, radius: f64
         Condition::Paused => (tr!("Paused"), Tone::Bad),
         Condition::Down => (tr!("Crashed"), Tone::Bad),
     };
+
     let at = if sheet.is_upright() {
         centre.moved(-76.0, -4.0)
     } else {
         centre.moved(0.0, radius * 1.5 + 12.0)
     };
+
     sheet.caption(
         at,
         &LAB.node_name(node),

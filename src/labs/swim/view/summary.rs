@@ -19,6 +19,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
             sheet.pick((1, 3), (1, 3), (3, 1)),
             sheet.pick(12.0, 6.0, 5.0),
         );
+
         let tone = if count > 0 { tone } else { Tone::Pending };
         let paint = palette(tone).text;
         sheet.panel(cell, tone);
@@ -27,12 +28,14 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
             &count.to_string(),
             bold(sheet.pick(44.0, 18.0, 18.0), paint).centred(),
         );
+
         sheet.text(
             cell.at(0.5, 0.85),
             label,
             regular(sheet.pick(16.0, 13.0, 13.0), paint).centred(),
         );
     }
+
     draw_users(sheet, areas.users, facts.service.clone());
 }
 
@@ -48,15 +51,18 @@ fn counts(sheet: &Sheet, facts: &Facts) -> Vec<(usize, &'static str, Tone)> {
             (subject.declared_by, tr!("“Failed”"), Tone::Seen),
         ];
     }
+
     let count = |test: fn(&&Member) -> bool| facts.members.iter().filter(test).count();
     let declared = (
         count(|it| it.declared_by > 0),
         sheet.pick(tr!("Declared failed by someone"), tr!("Declared failed"), tr!("“Failed”")),
         Tone::Seen,
     );
+
     if facts.is_all_to_all {
         return vec![declared];
     }
+
     // The indirect probe stays in the picture after its member has begun the next one.
     let has_earlier = facts.detour.as_ref().is_some_and(|it| {
         facts.members[super::index_of(it.prober)].ping != Some((it.target, PingResult::Unanswered))
@@ -83,6 +89,7 @@ fn caption(facts: &Facts) -> (String, String, Tone) {
         let title = tr!("News of {name}", name = LAB.node_in_sentence(subject.node));
         return (title, tr!("What do the running members believe?").into(), Tone::Plain);
     }
+
     let period = facts.period;
     if facts.is_all_to_all {
         return (
@@ -98,6 +105,7 @@ fn caption(facts: &Facts) -> (String, String, Tone) {
             Tone::Special,
         );
     };
+
     let prober = LAB.node_name(detour.prober);
     let target = LAB.node_in_sentence(detour.target);
     let note = if detour.helpers.iter().any(|(_, has_answered)| *has_answered) {

@@ -50,6 +50,7 @@ impl Balancer {
             Some(Value::Keyword("deep")) => Some(Purpose::Deep),
             _ => None,
         };
+
         self.check_interval = values.span("every");
         self.unhealthy_threshold = values.count("down");
         self.healthy_threshold = values.count("up");
@@ -58,6 +59,7 @@ impl Balancer {
         rotation.ramp = values.span("ramp");
         self.scaler = Scaler::start(values, rotation, self.checks.is_empty(), cx);
         self.checks = vec![HealthCheckState::default(); rotation.targets.len()];
+
         if self.check_purpose.is_some() {
             cx.set_timer(Timer::Check, exactly(self.check_interval));
         } else {
@@ -76,6 +78,7 @@ impl Balancer {
             if self.checks[index].pending.replace(call).is_some() {
                 self.record_check(index, false, rotation, cx);
             }
+
             let item = cx.pick(u32::MAX.into()) as u32;
             cx.send(
                 rotation.targets[index].node,
@@ -88,6 +91,7 @@ impl Balancer {
                 },
             );
         }
+
         fire!(cx, CheckHealth, check_interval = self.check_interval);
         cx.set_timer(Timer::Check, exactly(self.check_interval));
     }
@@ -105,6 +109,7 @@ impl Balancer {
         let Some(index) = rotation.targets.iter().position(|target| target.node == from) else {
             return false;
         };
+
         rotation.targets[index].threads = threads.into();
         let is_check = self.checks[index].pending.take_if(|pending| *pending == call).is_some();
         if is_check {
@@ -127,6 +132,7 @@ impl Balancer {
         if *streak < if passed { self.healthy_threshold } else { self.unhealthy_threshold } {
             return;
         }
+
         let node = target.node;
         let checks = std::mem::take(streak);
         target.is_healthy = passed;

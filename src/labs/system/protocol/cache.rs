@@ -46,6 +46,7 @@ impl Cache {
         let ttl = values.span("ttl");
         let stored_at =
             (0..keys).map(|key| is_full.then(|| -((ttl.us() * key / keys) as i64))).collect();
+
         let merges_misses = values.has_keyword("misses", "merged");
         Cache {
             ttl,
@@ -77,6 +78,7 @@ impl Cache {
         } else {
             None
         };
+
         if let Some(age) = self.age(key, cx.now()).filter(|age| *age < self.ttl || keeps_all) {
             self.last_hit_age = age;
             base.meter.record(cx.now(), |counts| counts.hits += 1);
@@ -121,8 +123,10 @@ impl Cache {
                 cx.detect_fault(Some(flush), tr!("{by} times out waiting for {suspect_id}"));
             }
         }
+
         base.relay(call.request, call.outcome, cx);
         let Some((key, waiting)) = self.merged.by_call.remove(&call.call_id) else { return };
+
         if self.merged.call_by_key.get(&key) == Some(&call.call_id) {
             self.merged.call_by_key.remove(&key);
         }

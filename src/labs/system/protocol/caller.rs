@@ -185,6 +185,7 @@ impl Caller {
             PolicyLayer::Retry { budget, .. } => budget.tokens() <= budget.capacity(),
             PolicyLayer::Deadline | PolicyLayer::Timeout(_) | PolicyLayer::Breaker(..) => true,
         });
+
         let allowed = |call: &OpenCall| {
             let limit = |layer: &PolicyLayer| {
                 if let PolicyLayer::Retry { attempts, .. } = layer { Some(*attempts) } else { None }
@@ -206,6 +207,7 @@ impl Caller {
     ) -> u64 {
         let id = self.next_id();
         let Route { clauses, first_stack, .. } = &self.routes[route];
+
         let call = OpenCall {
             request,
             route_index: route,
@@ -233,11 +235,13 @@ impl Caller {
             call.attempt == attempt.copy(false).number
                 && matches!(call.waiting_for, WaitingFor::Answer { copies, .. } if copies[copy].is_some())
         };
+
         if !self.calls.get(&attempt.call).is_some_and(is_awaited) {
             return fire!(cx, IgnoreLateAnswer, call = attempt.call);
         }
         let Some(mut call) = self.calls.remove(&attempt.call) else { return };
         let WaitingFor::Answer { copies, .. } = &mut call.waiting_for else { return };
+
         let answered = copies[copy].take();
         let has_other = copies[1 - copy].is_some();
         if let Some(sent) = answered {
@@ -245,6 +249,7 @@ impl Caller {
             let meter = &mut self.routes[call.route_index].meter;
             meter.count_completion(cx.now(), sent.sent_at, outcome.is_served());
         }
+
         if has_other && !outcome.is_served() {
             self.calls.insert(attempt.call, call);
         } else {
@@ -257,6 +262,7 @@ impl Caller {
     pub fn on_hedge(&mut self, cx: &mut Context<'_>) {
         let Some(id) = self.hedge_deadlines.take(cx.now(), true) else { return };
         let Some(mut call) = self.calls.remove(&id) else { return };
+
         let route = &mut self.routes[call.route_index];
         if let WaitingFor::Answer { copies: [Some(first), None], .. } = call.waiting_for
             && let Some(target) = call
@@ -270,6 +276,7 @@ impl Caller {
             call.waiting_for =
                 WaitingFor::Answer { copies: [Some(first), Some(hedge)], hedge_at: None };
         }
+
         self.calls.insert(id, call);
     }
 
@@ -279,6 +286,7 @@ impl Caller {
         let id = entry / LAYERS_MAX as u64;
         let layer = (entry % LAYERS_MAX as u64) as usize;
         let Some(mut call) = self.calls.remove(&id) else { return };
+
         cx.resume(call.trace);
         fire!(cx, TimeOut, id, callee = self.routes[call.route_index].callee);
         if cx.config().flaw == Some(Flaw::AnswersOnTimeout) && call.request.from != cx.me() {
@@ -287,11 +295,13 @@ impl Caller {
                 Msg::Reply { attempt: call.request.attempt, outcome: Outcome::Failed, threads: 0 },
             );
         }
+
         let route = call.route_index;
         let waiting_for = call.waiting_for;
         self.routes[route].fire(Mechanism::Timeout, cx.now());
         self.abandon_layers(id, &mut call, layer + 1, SpanOutcome::TimedOut, cx);
         self.unwind_layers(id, call, Outcome::TimedOut, cx);
+
         // A user who gives up has only experienced a failure, whereas one who retries has detected the fault.
         let design = &cx.config().design;
         let is_user = design
@@ -359,6 +369,7 @@ impl Caller {
                 }
                 PolicyLayer::Bulkhead { taken, .. } => *taken += 1,
             }
+
             call.layers_entered += 1;
         }
         let avoided = if call.avoids_tried_replicas { call.tried_replicas } else { 0 };
@@ -388,6 +399,7 @@ impl Caller {
         route.rotation.targets[target].add_attempts(1, now);
         route.meter.record(now, |counts| counts.calls += 1);
         call.tried_replicas |= 1 << target;
+
         let node = route.rotation.targets[target].node;
         let origin = call.origin();
         let item = call.request.item;
@@ -433,6 +445,7 @@ impl Caller {
         } else {
             breaker::CallOutcome::Failure
         };
+
         while call.layers_entered > 0 {
             if let PolicyLayer::Retry { attempts, waits, budget, avoids_failed_replica } =
                 &mut self.layer_stacks[call.stack_index][call.layers_entered - 1]
@@ -452,11 +465,13 @@ impl Caller {
                     fire!(cx, Retry, attempts, wait, attempt = attempt + 1);
                     self.retry_deadlines.add(cx.now() + wait, id);
                     self.routes[call.route_index].fire(Mechanism::Retry, cx.now());
+
                     self.tracer.begin(
                         call.backoff_span(id, cx),
                         call.origin(),
                         Some(call.request.span),
                     );
+
                     self.calls.insert(
                         id,
                         OpenCall {
@@ -469,11 +484,14 @@ impl Caller {
                     return;
                 }
             }
+
             self.leave_layer(id, &mut call, result, cx);
         }
+
         if call.is_optional && !outcome.is_served() {
             self.routes[call.route_index].fire(Mechanism::Fallback, cx.now());
         }
+
         self.finished.push_back(FinishedCall {
             call_id: id,
             request: call.request,
@@ -535,6 +553,7 @@ impl Caller {
     ) {
         call.layers_entered -= 1;
         let callee = self.routes[call.route_index].callee;
+
         match &mut self.layer_stacks[call.stack_index][call.layers_entered] {
             PolicyLayer::Deadline | PolicyLayer::Timeout(_) => {
                 let deadline =
@@ -562,6 +581,7 @@ impl Caller {
                     Decision::ProbesSucceeded => fire!(cx, CloseBreaker, callee),
                     _ => return,
                 }
+
                 cx.decided_at(breaker.deciding_line());
             }
         }

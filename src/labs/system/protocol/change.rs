@@ -72,6 +72,7 @@ impl Deployment {
         value: &str,
     ) -> Result<bool, String> {
         let policies = self.calls.iter_mut().map(|(_, clauses)| &mut clauses.policies);
+
         match (name, value) {
             ("errors", _) if self.part.kind.is_server() => {
                 self.defects.error_share = value.parse()?
@@ -136,6 +137,7 @@ impl Deployment {
                     known,
                 ));
             }
+
             let written = syntax::parse_clauses(clauses)?;
             let new = read_clauses(part.kind, &written)?;
             let has_share = written.iter().any(|clause| clause.keyword.text == "share");
@@ -150,6 +152,7 @@ impl Deployment {
             }
             return Ok(());
         }
+
         let replicas = part.replicas();
         apply_settings(&mut part.values, part.kind.keyword(), &syntax::parse_settings(&words)?)?;
         if part.replicas() != replicas {
@@ -159,12 +162,14 @@ impl Deployment {
                     .into(),
             ));
         }
+
         let others: u64 = design
             .parts
             .iter()
             .filter(|other| other.id != part.id)
             .map(|other| other.values.count("rate"))
             .sum();
+
         if others + part.values.count("rate") > RATE_MAX {
             return Err((
                 1,

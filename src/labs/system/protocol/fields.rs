@@ -36,6 +36,7 @@ pub fn view(node: &Node) -> NodeView {
             ]
         }
     };
+
     if !matches!(node.kind(), DesignPartKind::Database | DesignPartKind::Queue) {
         fields.push(count("calls", caller.open_call_count()));
         fields.push(Field::notable(
@@ -43,6 +44,7 @@ pub fn view(node: &Node) -> NodeView {
             caller.routes.iter().filter(|route| caller.is_breaker_open(route)).count() as u64,
         ));
     }
+
     let look = match node.kind() {
         DesignPartKind::Users => Look::Client,
         DesignPartKind::Balancer => Look::Relay,

@@ -48,6 +48,7 @@ impl Meter {
             self.current_second = now.0 / 1_000_000;
             self.current = RequestCounts::default();
         }
+
         change(&mut self.current);
         let errors = self.total.errors;
         change(&mut self.total);

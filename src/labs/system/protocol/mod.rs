@@ -225,6 +225,7 @@ impl Node {
                 Some(request.attempt.span(request.from)),
             );
         }
+
         match &mut self.role {
             Role::Server(server) => server.on_request(request, base, cx),
             Role::Queue(queue) => queue.on_request(request, base, cx),
@@ -257,6 +258,7 @@ impl Node {
         while let Some(finished) = self.base.caller.finished.pop_front() {
             self.on_call_finished(finished, cx);
         }
+
         let (work, shed, redeliver, delay) = match &mut self.role {
             Role::Server(server) => {
                 (server.work_deadlines.earliest(), server.next_shed_time(), None, None)
@@ -273,6 +275,7 @@ impl Node {
             }
             Role::Users(_) | Role::Balancer(_) | Role::Cache(_) => (None, None, None, None),
         };
+
         let timeout = self.base.caller.timeout_deadlines.earliest();
         let retry = self.base.caller.retry_deadlines.earliest();
         let wanted = [
@@ -284,6 +287,7 @@ impl Node {
             (Timer::Hedge, self.base.caller.hedge_deadlines.earliest()),
             (Timer::Delay, delay),
         ];
+
         for (timer, due) in wanted {
             if std::mem::replace(&mut self.armed_timers[timer as usize], due) != due {
                 match due {
@@ -301,6 +305,7 @@ impl Node {
         {
             target.is_drained = self.deployment.drained.contains(&target.node);
         }
+
         match &mut self.role {
             Role::Server(server) => server.defects = self.deployment.defects,
             Role::Balancer(balancer) => balancer.check_timeout = self.deployment.check_timeout,
@@ -314,11 +319,13 @@ impl Node {
                 self.base.caller.replace_clauses(index, new.1.clone());
             }
         }
+
         self.deployment = Rc::new(deployment);
         self.apply_runtime_settings();
         let values = &self.deployment.part.values;
         let mut jobs = JobStore::default();
         self.base.threads = values.count("threads") as u16;
+
         match &mut self.role {
             Role::Users(users) => users.configure(values),
             Role::Balancer(balancer) => {
@@ -334,6 +341,7 @@ impl Node {
                 jobs = queue.store.clone();
             }
         }
+
         cx.save(Disk { deployment: Some(self.deployment.clone()), jobs });
     }
 }

@@ -40,6 +40,7 @@ impl Protocol for Node {
             .calls
             .iter()
             .map(|(to, clauses)| Route::new(&design.parts[*to], clauses.clone()));
+
         // A restarted node starts its call ids at 100,000 times the number of the current simulation step. Each step
         // uses far fewer than 100,000 ids, so the node never reuses an id from before the restart.
         let is_first_start = cx.now() == Time::ZERO && cx.unique() < design.node_count() as u64;
@@ -66,6 +67,7 @@ impl Protocol for Node {
                 ))
             }
         };
+
         let base = BaseState {
             caller,
             meter: Meter::default(),
@@ -73,6 +75,7 @@ impl Protocol for Node {
             received_count: 0,
             threads: values.count("threads") as u16,
         };
+
         let mut node =
             Node { base, role, design, deployment, armed_timers: [None; TIMER_NAMES.len()] };
         node.run_handler(cx, |node, _| node.apply_runtime_settings());
@@ -120,6 +123,7 @@ impl Protocol for Node {
                     ),
                     _ => false,
                 };
+
                 if !is_check {
                     base.caller.on_reply(attempt, outcome, cx);
                 }

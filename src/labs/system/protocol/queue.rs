@@ -184,6 +184,7 @@ impl Queue {
             cx.report_overload();
             return base.answer(request, Outcome::Refused, cx);
         }
+
         let id = base.caller.next_id();
         self.store.push(Job { id, item: request.item, stored_at: cx.now(), failed_deliveries: 0 });
         self.is_dirty = true;
@@ -249,6 +250,7 @@ impl Queue {
             let route = &mut base.caller.routes[0];
             route.rotation.targets[target].in_flight += 1;
             route.meter.record(now, |counts| counts.calls += 1);
+
             self.deliveries.insert(
                 call,
                 Delivery {
@@ -260,11 +262,13 @@ impl Queue {
                     trace: cx.trace(),
                 },
             );
+
             self.deadlines.add(now + self.redelivery_timeout, call);
             let node = route.rotation.targets[target].node;
             let origin = Origin::root(cx.me(), id);
             base.caller.tracer.begin_attempt(attempt.span(cx.me()), origin, job_span(id, cx), node);
             fire!(cx, DeliverJob, callee = node);
+
             cx.send(
                 node,
                 Msg::Request {
@@ -296,6 +300,7 @@ impl Queue {
         else {
             return;
         };
+
         let now = cx.now();
         let route = &mut base.caller.routes[0];
         self.deadlines.remove(due, call);
@@ -303,6 +308,7 @@ impl Queue {
         route.meter.count_completion(now, sent, outcome.is_served());
         base.caller.tracer.end(attempt.span(cx.me()), outcome);
         self.is_dirty = true;
+
         if outcome.is_served() {
             self.store.completed_count += 1;
             fire!(cx, FinishJob, id);
@@ -327,6 +333,7 @@ impl Queue {
             self.store.dead_letter_count += 1;
             fire!(cx, DropJob, id, deliveries_max = self.deliveries_max);
         }
+
         base.caller.tracer.end(job_span(id, cx), outcome);
         base.events.push(RequestEvent::Ended(
             id,

@@ -87,6 +87,7 @@ impl Rotation {
             joined_at: None,
             credit: Span::ZERO,
         };
+
         Rotation {
             targets: part.nodes().map(target).collect(),
             picks_least_busy: false,
@@ -137,6 +138,7 @@ impl Rotation {
         for _ in 1..attempts {
             turn = self.next_member(turn, 0)? + 1;
         }
+
         let picked = loop {
             let Some(index) = self.next_member(turn, avoided) else {
                 break self.next_member(turn, 0)?;
@@ -147,6 +149,7 @@ impl Rotation {
             turn = index + 1;
             avoided |= 1 << index;
         };
+
         if attempts == 0 {
             self.next_turn = picked + 1;
         }

@@ -59,6 +59,7 @@ impl PolicyLayer {
                 } else {
                     budget::BudgetKind::Ratio
                 };
+
                 PolicyLayer::Retry {
                     attempts: values.count("attempts") as u8,
                     waits: BackoffPolicy {
@@ -87,6 +88,7 @@ impl PolicyLayer {
                     grows: false,
                     permits,
                 };
+
                 PolicyLayer::Breaker(Box::new(Breaker::new(&settings)), settings)
             }
         }

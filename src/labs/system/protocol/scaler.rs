@@ -40,10 +40,12 @@ impl Scaler {
             resize(rotation, rotation.targets.len(), cx);
             return None;
         }
+
         let replicas_min = (values.count("min") as usize).min(rotation.targets.len());
         if is_starting {
             resize(rotation, replicas_min, cx);
         }
+
         let lag = values.span("lag").us().div_ceil(INTERVAL.us()) as usize;
         let needed = vec![size(rotation); lag + STABLE_MEASUREMENTS].into();
         rotation.take_busy_time(cx.now());
@@ -59,6 +61,7 @@ impl Scaler {
         let needed = (for_load as usize).max(1) + before - rotation.healthy_count();
         self.needed.pop_front();
         self.needed.push_back(needed.clamp(self.replicas_min, rotation.targets.len()));
+
         let due = self.needed.iter().rev().skip(self.lag).max();
         if let Some(&after) = due.filter(|count| **count != before) {
             fire!(cx, Scale, before, after);

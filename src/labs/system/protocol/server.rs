@@ -176,6 +176,7 @@ impl Server {
         if request.purpose != Purpose::Ping && lost_threads.contains(&self.busy_threads()) {
             cx.activate_fault("capacity");
         }
+
         if request.purpose == Purpose::Ping {
             base.answer(request, Outcome::Good, cx);
         } else if self.is_refusing {
@@ -215,9 +216,11 @@ impl Server {
             let outcome = if has_failed { Outcome::Failed } else { Outcome::Good };
             base.caller.tracer.end(job.request.phase(SpanKind::Work), outcome);
         }
+
         if is_faulty {
             cx.activate_fault("failing");
         }
+
         if has_failed {
             self.finish_job(id, Outcome::Failed, base, cx);
         } else {
@@ -234,6 +237,7 @@ impl Server {
     ) {
         let id = finished.request.id;
         let Some(job) = self.jobs.get_mut(&id) else { return };
+
         job.open_calls.retain(|call| *call != finished.call_id);
         match finished.outcome {
             Outcome::Good => {}
@@ -245,6 +249,7 @@ impl Server {
             }
             _ => return self.finish_job(id, Outcome::Failed, base, cx),
         }
+
         if job.open_calls.is_empty() {
             self.advance_job(id, base, cx);
         }
@@ -284,11 +289,13 @@ impl Server {
             .min(SLOWDOWN_MAX);
         let work = Span(drawn.us().saturating_mul(factor) / 1_000_000);
         let work = work + self.warmup_delay(work, now) + self.health.slow + self.defects.stall;
+
         base.caller.tracer.begin_phase(SpanKind::Work, &request);
         if self.health.slow > Span::ZERO {
             cx.activate_fault("slow");
         }
         self.work_deadlines.add(now + work, id);
+
         let request = Request { id, ..request };
         self.jobs.insert(
             id,
@@ -300,6 +307,7 @@ impl Server {
                 outcome: Outcome::Good,
             },
         );
+
         base.meter.record(now, |counts| counts.queued_us += now.since(request.arrived_at).us());
         fire!(cx, StartWork, work, busy = self.busy_threads(), threads = self.usable_threads());
     }
@@ -329,6 +337,7 @@ impl Server {
             );
             job.next_route += 1;
         }
+
         if job.open_calls.is_empty() {
             let outcome = job.outcome;
             self.finish_job(id, outcome, base, cx);

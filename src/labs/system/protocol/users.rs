@@ -48,6 +48,7 @@ impl Users {
             random_stream_position,
             last_id,
         };
+
         users.configure(values);
         users.schedule_next_arrival(cx);
         users
@@ -70,6 +71,7 @@ impl Users {
         let id = self.last_id;
         let now = cx.now();
         let item = cx.pick_for_users(&mut self.random_stream_position, ITEM_COUNT) as u32;
+
         let attempt = Attempt { call: id, number: 1 };
         let request = Request {
             id,
@@ -83,6 +85,7 @@ impl Users {
             origin: Origin::root(cx.me(), id),
             span: SpanId::new(SpanKind::Request, cx.me(), id, 0),
         };
+
         base.caller.tracer.begin(request.span, request.origin, None);
         base.events.push(RequestEvent::Began(id));
         base.meter.record(now, |counts| counts.calls += 1);
@@ -93,6 +96,7 @@ impl Users {
             fire!(cx, TurnAway, admitted_share = self.admitted_share);
             Users::on_finished(request, Outcome::Refused, base, cx);
         }
+
         self.schedule_next_arrival(cx);
     }
 

@@ -23,6 +23,7 @@ pub fn start_audit(
     let parse = |setup| parse_design(setup).map_err(DesignError::InvalidDesign);
     let verdicts =
         [Verdict::StaysDown, Verdict::SlowToRecover, Verdict::Spreads, Verdict::MissesGoal];
+
     match requirement.split_once(' ') {
         Some(("budget", threads)) if let Ok(threads) = threads.parse() => {
             Ok(Box::new(StaticAudit(
@@ -79,6 +80,7 @@ fn check_budget(given: &Design, actual: &Design, extra: u64) -> Result<(), Strin
     if let Some(new) = actual.parts.iter().find(|part| given.index_of(part.id).is_none()) {
         return Err(tr!("The budget does not cover the new part {part}.", part = new.name));
     }
+
     let mut added = 0;
     for old in &given.parts {
         let Some(new) = actual.parts.iter().find(|part| (part.id, part.kind) == (old.id, old.kind))
@@ -89,6 +91,7 @@ fn check_budget(given: &Design, actual: &Design, extra: u64) -> Result<(), Strin
                 part = old.name
             ));
         };
+
         for (setting, value) in
             old.values.iter().filter(|(setting, _)| WORKLOAD_SETTINGS.contains(&setting.name))
         {
@@ -101,9 +104,11 @@ fn check_budget(given: &Design, actual: &Design, extra: u64) -> Result<(), Strin
                 ));
             }
         }
+
         // Removing threads from one part does not offset threads added to another.
         added += new.threads().saturating_sub(old.threads());
     }
+
     let calls = |design: &Design| {
         let call = |call: &crate::protocol::language::Call| {
             let clauses = &call.clauses;
@@ -113,6 +118,7 @@ fn check_budget(given: &Design, actual: &Design, extra: u64) -> Result<(), Strin
         };
         design.calls.iter().map(call).collect::<Vec<_>>()
     };
+
     let old = calls(given);
     let new = calls(actual);
     let changed = old.iter().chain(&new).filter(|it| !old.contains(it) || !new.contains(it));
@@ -121,6 +127,7 @@ fn check_budget(given: &Design, actual: &Design, extra: u64) -> Result<(), Strin
             "Whether {from} needs {to} is part of the problem: change only the policies of the given calls."
         ));
     }
+
     let goals = |design: &Design| {
         design
             .goals
@@ -128,6 +135,7 @@ fn check_budget(given: &Design, actual: &Design, extra: u64) -> Result<(), Strin
             .map(|goal| (design.parts[goal.part].id, goal.share, goal.time_limit))
             .collect::<Vec<_>>()
     };
+
     if goals(given) != goals(actual) {
         return Err(tr!("The goals are part of the problem and must stay.").into());
     }

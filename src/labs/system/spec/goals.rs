@@ -112,8 +112,10 @@ impl GoalTracker {
             seconds.resize(seconds.len().max(second + 1), Tally::default());
             seconds[second].add(entry.is_in_time);
         }
+
         let was_met = self.is_met();
         self.drop_requests_before(now - within - GOAL_WINDOW);
+
         // A stop of the users shrinks the window, which must not turn tolerated losses into a missed goal.
         if was_met && !self.is_met() {
             self.drop_requests_before(self.sending_since.unwrap_or(now).min(now - within));

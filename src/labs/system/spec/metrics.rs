@@ -46,6 +46,7 @@ pub fn panels(world: &World<Node>, spec: &SystemSpec) -> Vec<Panel> {
         total_requests: tally.total,
         served_in_time: tally.served_in_time,
     };
+
     let goals = spec.trackers.iter().map(|it| status(it, it.window_tally));
     let totals = spec.trackers.iter().map(|it| status(it, it.total_tally()));
     let parts = Panel::Table {
@@ -64,6 +65,7 @@ pub fn panels(world: &World<Node>, spec: &SystemSpec) -> Vec<Panel> {
         ],
         rows: world.living().map(|(id, node)| node_row(world, id, node)).collect(),
     };
+
     let [latency, _] = spec.latencies.panels(world.now());
     vec![
         GoalStatus::to_table_panel(goals),
@@ -93,6 +95,7 @@ fn node_row(world: &World<Node>, id: NodeId, node: &Node) -> Vec<Value> {
         }
         Role::Users(_) => [None; 5],
     };
+
     let numbers = [Some(counts.calls), Some(counts.served), Some(counts.errors), latency]
         .into_iter()
         .chain(own);
@@ -113,12 +116,14 @@ fn request_rate_chart(world: &World<Node>, spec: &SystemSpec) -> Panel {
                 if is_demand { tally.total } else { tally.served_in_time },
             )
         };
+
         Line {
             name,
             points: (end.saturating_sub(CHART_SECONDS)..end).map(point).collect(),
             every: Some(Span::from_secs(1)),
         }
     };
+
     let lines = vec![line("sent", true), line("served in time", false)];
     Panel::Series {
         title: "Requests per second",

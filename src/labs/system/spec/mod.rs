@@ -209,6 +209,7 @@ impl SystemSpec {
                 || world.condition(part.id) == Some(Condition::Up);
             tracker.sending_since = sends.then(|| tracker.sending_since.unwrap_or(world.now()));
         }
+
         for (observed, &id) in self.nodes.iter_mut().zip(world.roster().ids()) {
             let node = world.node(id).zip(world.clock(id));
             *observed = NodeObservation { stored_jobs: observed.stored_jobs, ..Default::default() };
@@ -232,6 +233,7 @@ impl SystemSpec {
         let has_fired = |rule| world.fired().any(|fired| fired == rule);
         let received = node.base.received_count;
         let unanswered = node.unanswered_requests() as u64;
+
         match &node.role {
             _ if answers + unanswered > received => broken(
                 "answered-once",
@@ -350,11 +352,13 @@ impl Spec<Node> for SystemSpec {
         let now = world.now();
         let design = &world.config().design;
         self.trackers.iter_mut().for_each(|tracker| tracker.advance(now));
+
         let is_event = matches!(world.last().happening, StepKind::Deliver { .. } | StepKind::Timer);
         if matches!(world.last().happening, StepKind::Start | StepKind::Asked | StepKind::Disturbed)
         {
             self.refresh_all_nodes(world);
         }
+
         let Some((id, node)) = active_node(world) else { return Ok(()) };
         for &event in &node.base.events {
             for (index, tracker) in self
@@ -371,15 +375,18 @@ impl Spec<Node> for SystemSpec {
                 }
             }
         }
+
         let Some((slot, clock)) = world.roster().slot(id).zip(world.clock(id)) else {
             return Ok(());
         };
+
         if is_event {
             self.nodes[slot].answers_sent +=
                 world.last_sent().filter(|(_, msg)| matches!(msg, Msg::Reply { .. })).count()
                     as u64;
             self.nodes[slot].update(node, clock);
         }
+
         if let Role::Queue(queue) = &node.role {
             let stored = std::mem::replace(&mut self.nodes[slot].stored_jobs, queue.backlog());
             let erased = if queue.store.is_blank() { stored } else { 0 };
@@ -389,6 +396,7 @@ impl Spec<Node> for SystemSpec {
                 self.dropped_at = Some(now);
             }
         }
+
         self.check_invariants(world, id, node, self.nodes[slot].answers_sent)
     }
 
@@ -409,14 +417,17 @@ impl Spec<Node> for SystemSpec {
         if self.dropped_at == Some(world.now()) {
             log.report_damage(&describe_dropped_jobs(self.dropped_jobs));
         }
+
         let Some((id, node)) = active_node(world).filter(|(_, node)| !node.base.events.is_empty())
         else {
             return;
         };
+
         let design = &world.config().design;
         let Some(goal) = design.goals.iter().find(|goal| design.parts[goal.part].id == id) else {
             return;
         };
+
         let key = |number: u64| (goal.part as u64) << 56 | number;
         let is_queue = |part: usize| design.parts[part].kind == DesignPartKind::Queue;
         let is_background = is_queue(goal.part) && design.goals.iter().any(|it| !is_queue(it.part));
@@ -507,6 +518,7 @@ impl Spec<Node> for SystemSpec {
             let down = world.roster().ids().iter().filter(|id| world.node(**id).is_none());
             down.for_each(|id| report(SpanEvent::Reset(*id)));
         }
+
         if let Some((id, node)) = active_node(world) {
             if matches!(last.happening, StepKind::Start) {
                 report(SpanEvent::Reset(id));

@@ -10,11 +10,13 @@ pub fn system_map(world: &World<Node>) -> SystemMap {
     let design = &world.config().design;
     let mut parts: Vec<_> = (0..design.parts.len()).map(|index| map_part(world, index)).collect();
     parts.sort_by_key(|part| part.depth);
+
     let sources = || {
         parts
             .iter()
             .filter(|part| design.goals.iter().any(|it| design.parts[it.part].id == part.id))
     };
+
     let turned_away = sources().filter_map(|part| match &world.node(part.id)?.role {
         Role::Users(users) => Some(users.turned_away),
         _ => None,
@@ -35,6 +37,7 @@ fn map_part(world: &World<Node>, index: usize) -> MapPart {
         Role::Server(server) => Some(server.waiting.len()),
         _ => None,
     });
+
     MapPart {
         id: part.id,
         kind: part.kind,

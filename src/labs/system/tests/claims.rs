@@ -33,6 +33,7 @@ fn assert_finds(setup: Setup, verdict: &str, input: &str, advised: Option<&str>)
     let (report, advice) = search(&setup);
     assert_eq!(report.verdict, verdict, "{report:#?}");
     assert!(report.script.as_ref().is_some_and(|it| it.contains(input)), "{report:#?}");
+
     let before = setup.program().unwrap();
     let changed = advice
         .as_ref()
@@ -131,12 +132,14 @@ fn the_advice_changes_what_causes_the_failure() {
         "db",
         Some("web -> db: breaker open=2s, timeout 200ms"),
     );
+
     assert_finds(
         case!("long-timeout-is-not-load"),
         "slow-to-recover",
         "crash hot",
         Some("web -> hot: share 10%, timeout 500ms"),
     );
+
     assert_finds(
         case!("timeout-shorter-than-work"),
         "misses-without-fault",
@@ -164,6 +167,7 @@ fn arb_two_tiers() -> impl Strategy<Value = String> {
             "balancer lb\npeople -> lb: timeout 2s\nlb -> web: timeout 1s",
         ][..],
     );
+
     let back = select(
         &[
             "web -> db:",
@@ -172,6 +176,7 @@ fn arb_two_tiers() -> impl Strategy<Value = String> {
             "cache items keys=40 ttl=10s\nweb -> items: timeout 2s\nitems -> db:",
         ][..],
     );
+
     let policies = select(
         &[
             "",
@@ -181,6 +186,7 @@ fn arb_two_tiers() -> impl Strategy<Value = String> {
             "breaker window=5 open=20s,",
         ][..],
     );
+
     (front, back, policies, 1..=2, 1..=2, select(&[3, 200][..])).prop_map(
         |(front, back, policies, webs, dbs, queue)| {
             format!(

@@ -42,12 +42,14 @@ fn no_call_holds_a_thread_or_a_permit_after_its_deadline() {
                 clauses.insert(rng.below(clauses.len() as u64 + 1) as usize, clause);
             }
         }
+
         let design = format!(
             "users people; service web; database db replicas=2 work={}ms; people -> web: timeout {}ms; web -> db: {}",
             1 + rng.below(400),
             50 + rng.below(300),
             clauses.join(", ")
         );
+
         let mut run =
             play_script(&build_script(&design, "0s fault db1 refusing", seed), 1, |_, _| {});
         for _ in 0..1_000 {
@@ -122,6 +124,7 @@ fn autoscaling_reaches_the_count_of_littles_law_after_its_lag() {
             counts.push(node_named(run, "lb").base.caller.routes[0].rotation.in_use().count());
         },
     );
+
     // 100 requests a second take 104 ms each, and a replica should have 2 in flight: 10.4 / 2 is rounded up.
     assert_eq!([15, 17, 34, 37].map(|second| counts[second]), [2, 6, 6, 2]);
 }

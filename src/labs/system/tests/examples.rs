@@ -35,6 +35,7 @@ fn assert_matches_model(example: Example, end: u64, expected: [ExpectedRanges; 2
             let windows = [2..8, 10..if end == 10 { 15 } else { end }, end..end + 10, 48..58];
             let [before, during, after, last] =
                 windows.map(|seconds| tracker.tally(seconds).share_in_time() * 100.0);
+
             // The model calls the first of three seconds in which 90 % are served the recovery.
             let is_good = |second| tracker.tally(second..second + 1).share_in_time() >= 0.9;
             let recovered = (end..tracker.evaluated_seconds(run.now()) - 2)
@@ -47,6 +48,7 @@ fn assert_matches_model(example: Example, end: u64, expected: [ExpectedRanges; 2
                 recovered.map_or(NO_RECOVERY_SECONDS, |second| second - end) as f64,
             ]
         };
+
         let runs: Vec<[f64; 5]> = (1..=20).map(measure).collect();
         let medians: [f64; 5] =
             std::array::from_fn(|column| median(runs.iter().map(|run| run[column]).collect()));
@@ -60,11 +62,13 @@ fn assert_matches_model(example: Example, end: u64, expected: [ExpectedRanges; 2
             );
         }
     }
+
     for seed in 1..=effort(1, 5) {
         let outcome =
             watch_script(&example.script(false, seed), Limits::default(), &mut |_, _| {}).unwrap();
         assert_eq!(outcome.problems, [], "{}, seed {seed}", example.name);
     }
+
     let cured = example.script(true, 1);
     play_script(&cured, 60, |_, run| {
         let is_now = |line: &&faultline_play_core::script::Line| {
@@ -215,8 +219,10 @@ fn the_load_on_the_bottleneck_matches_the_model() {
                     .calls;
                 }
             });
+
             calls as f64 / seconds.clone().count() as f64
         };
+
         let rate = median((1..=20).map(rate).collect());
         assert!(
             expected.contains(&rate),

@@ -47,6 +47,7 @@ fn form_buttons_crash_and_restart_every_node_type() {
         ("web", "add queue", ""),
         ("web", "set replicas", "3"),
     ]);
+
     let mut run = start_run(&setup_with_design(&text, 1)).expect("the design is valid");
     for (selected, node) in [
         ("lb", "lb"),

@@ -51,6 +51,7 @@ fn queueing_probability_and_delay_match_erlang_c() {
         0.509,
         0.025,
     );
+
     assert_near(
         mean_over_seeds(design, "", 60, |run| {
             ratio(total_counts(run, "db").queued_us, total_counts(run, "db").calls)
@@ -83,6 +84,7 @@ fn mean_busy_thread_count_equals_arrival_rate_times_latency() {
             }
         });
     }
+
     assert_near(ratio(busy, 60 * SEED_COUNT), 4.56, 0.2);
 }
 
@@ -105,6 +107,7 @@ fn three_attempts_fail_with_probability_p_cubed() {
         ratio(total_counts(run, "people").served, total_counts(run, "people").calls)
     };
     assert_near(mean_over_seeds(design, fault, 60, served), 0.875, 0.006);
+
     assert_near(
         mean_over_seeds(design, fault, 60, |run| {
             ratio(total_counts(run, "db").calls, total_counts(run, "people").calls)
@@ -148,6 +151,7 @@ fn request_arrivals_do_not_depend_on_the_design() {
         });
         sent
     };
+
     let plain = sent("users people; database db; people -> db");
     assert_eq!(
         plain,
@@ -162,6 +166,7 @@ fn a_crashed_replica_has_no_row_in_the_metrics_table() {
         3,
         |_, _| {},
     );
+
     let nodes =
         crate::spec::metrics::panels(run.world(), run.spec()).into_iter().find_map(|panel| {
             match panel {
@@ -173,5 +178,6 @@ fn a_crashed_replica_has_no_row_in_the_metrics_table() {
                 _ => None,
             }
         });
+
     assert_eq!(nodes.unwrap(), ["people", "web2"].map(|name| Value::Node(super::node_id(name))));
 }

@@ -50,6 +50,7 @@ fn arb_settings(kind: DesignPartKind) -> impl Strategy<Value = String> {
             &["order=newest"],
         ],
     };
+
     let each: Vec<_> = choices.iter().map(|choices| prop::option::of(select(*choices))).collect();
     each.prop_map(|chosen| chosen.into_iter().flatten().collect::<Vec<_>>().join(" "))
 }
@@ -68,6 +69,7 @@ fn arb_clauses() -> impl Strategy<Value = Vec<&'static str>> {
         "each",
         "share 50%",
     ];
+
     prop::sample::subsequence(all, 0..6).prop_shuffle()
 }
 
@@ -87,6 +89,7 @@ fn arb_design() -> impl Strategy<Value = String> {
         "auth",
         "web",
     ];
+
     let kind = prop_oneof![Just(DesignPartKind::Service), select(&DesignPartKind::ALL[..])];
     let part = kind.prop_flat_map(|kind| {
         (
@@ -96,12 +99,14 @@ fn arb_design() -> impl Strategy<Value = String> {
             prop::collection::vec((any::<Index>(), arb_clauses()), 1..4),
         )
     });
+
     prop::collection::vec(part, 0..=NAMES.len() - 1).prop_map(|parts| {
         let mut lines = String::from("database store\n");
         let mut names = vec!["store"];
         let whole = |lines: &str, last: &str| {
             format!("users people rate=40 # the crowd\n{lines}people -> {last}\n")
         };
+
         for ((kind, settings, is_together, calls), name) in parts.into_iter().zip(&NAMES[1..]) {
             let last = if kind == DesignPartKind::Users { names[names.len() - 1] } else { name };
             let together =
@@ -116,17 +121,20 @@ fn arb_design() -> impl Strategy<Value = String> {
                         clauses[..count].join(", ")
                     )
                 };
+
                 longer = (0..=clauses.len())
                     .rev()
                     .map(call)
                     .find(|text| Design::parse(&whole(text, last)).is_ok())
                     .unwrap_or(longer);
             }
+
             if Design::parse(&whole(&longer, last)).is_ok() {
                 lines = longer;
                 names.extend((kind != DesignPartKind::Users).then_some(*name));
             }
         }
+
         whole(&lines, names[names.len() - 1])
     })
 }
@@ -137,6 +145,7 @@ fn form_subjects(text: &str) -> Vec<FormSubject> {
         .calls
         .iter()
         .map(|call| FormSubject::Call(design.parts[call.from].id, design.parts[call.to].id));
+
     design
         .parts
         .iter()

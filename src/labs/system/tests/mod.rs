@@ -92,6 +92,7 @@ fn play_script(
         }
         each_second(second, &run);
     }
+
     assert_eq!(run.violations(), []);
     run
 }

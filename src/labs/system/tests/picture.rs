@@ -89,6 +89,7 @@ fn released_graph_part_has_the_same_layout() {
     let own = drawn("1s stop").scene;
     let mut listed = own.clone();
     listed.requests = Default::default();
+
     let [own, listed] = [own, listed].map(|it| fit_to_area(&it, None, (1_376.0, 520.0)).areas);
     assert_eq!((own.len(), listed.len()), (4, 4));
     assert!(
@@ -161,6 +162,7 @@ fn groups_are_titled_by_name_and_each_kind_has_its_own_icon() {
             .iter()
             .any(|mark| matches!(&mark.ink, MarkShape::Text { text, .. } if text == "api"))
     );
+
     let icons = ["lb", "worker", "cache", "jobs", "db"].map(|name| {
         let own = picture.marks.iter().filter(|mark| mark.key.0 == Key::node(node_id(name)));
         let strokes = own.filter_map(|mark| match &mark.ink {
@@ -169,6 +171,7 @@ fn groups_are_titled_by_name_and_each_kind_has_its_own_icon() {
         });
         strokes.collect::<Vec<_>>()
     });
+
     assert!(
         (0..5).all(|index| !icons[index].is_empty() && !icons[..index].contains(&icons[index]))
     );

@@ -36,6 +36,7 @@ fn crashing_a_replicated_part_crashes_all_replicas_as_a_single_fault() {
         let crashes = scene.faults.iter().filter(|fault| fault.present && fault.what == "crash a");
         states.push((down.collect::<Vec<_>>().join(" "), crashes.count()));
     });
+
     assert_eq!(
         states,
         [("", 0), ("a1 a2", 1), ("a2", 1), ("", 0)]
@@ -141,12 +142,14 @@ fn design_needs_neither_the_lab_line_nor_bars() {
         "q -> w",
         "goal 90% within 1s",
     ];
+
     let text = |header: &str, bar: &str, first: usize| {
         let mut lines = lines.map(|line| format!("{bar}{line}\n")).to_vec();
         lines.rotate_left(first);
         lines.insert(3, "1s crash c\n".into());
         format!("# A comment\n{header}{}crash q at 2s\n", lines.concat())
     };
+
     for first in 0..lines.len() {
         let expected = parse_script(&text("lab system\n", "| ", first));
         assert_eq!(expected.lines.len(), 2);
@@ -195,6 +198,7 @@ fn suggested_command_or_fault_names_a_part_that_accepts_it() {
         assert!(error.message.ends_with(&format!("did you mean `{suggestion}`?")), "{error}");
         assert_eq!(review(&format!("{header}1s {suggestion}"), &[&LAB]).unwrap().findings, []);
     }
+
     assert!(
         read_action("set rate 100", &LAB).unwrap_err().contains("command PART change rate=100")
     );

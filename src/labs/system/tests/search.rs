@@ -23,6 +23,7 @@ fn assert_verdicts(example: Example, expected: [Verdict; 2]) {
             report.description.starts_with("It recovered from everything tried"),
             verdict == Verdict::MissesGoal
         );
+
         let outcome =
             watch_script(&parse_script(&report.script.unwrap()), Limits::default(), &mut |_, _| {})
                 .unwrap();
@@ -66,6 +67,7 @@ fn search_report_is_independent_of_the_event_budget_per_call() {
         while search.advance(events) {}
         search.report()
     };
+
     let whole = report(u64::MAX);
     assert_eq!(whole.single_points_of_failure, ["db"]);
     assert_eq!(report(997), whole);
@@ -83,6 +85,7 @@ fn a_thread_budget_allows_policy_changes_but_not_workload_changes() {
             .unwrap()
             .map_err(|error| error.to_string())
     };
+
     assert_eq!(judge("threads=16", "threads=18 queue=3"), Ok(()));
     assert_eq!(judge("optional, timeout 1s", "optional, breaker, bulkhead 3"), Ok(()));
     for (old, new) in [
@@ -118,6 +121,7 @@ fn the_result_reports_dropped_jobs_without_changing_the_verdict() {
     let design = "users people rate=10\nqueue jobs\nservice worker threads=8 work=20ms\npeople -> jobs\njobs -> worker";
     let mut search = Search::new(&setup_with_design(design, 1)).unwrap();
     while search.advance(u64::MAX) {}
+
     let report = search.report();
     assert_eq!((report.verdict, report.is_broken), ("withstands", false));
     let script = parse_script(&report.script.unwrap());

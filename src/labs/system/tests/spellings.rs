@@ -71,6 +71,7 @@ fn a_signed_surge_is_a_change_of_the_load() {
             &format!("1s fault people surge {surge}"),
             1,
         );
+
         let run = play_script(&script, 1, |_, _| {});
         assert!(
             matches!(&node_named(&run, "people").role, Role::Users(it) if it.rate() == rate),

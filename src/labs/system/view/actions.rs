@@ -13,6 +13,7 @@ pub fn suggested_actions(world: &World<Node>) -> Vec<SuggestedAction> {
         Condition::Paused => Some(Input::Resume(id)),
         Condition::Up => node.has_active_fault().then(|| Input::Command(id, "mend".into())),
     };
+
     let repairs: Vec<Input> = world.nodes().filter_map(repair).collect();
     if !repairs.is_empty() {
         let label = match repairs[..] {
@@ -21,6 +22,7 @@ pub fn suggested_actions(world: &World<Node>) -> Vec<SuggestedAction> {
         };
         return vec![SuggestedAction::new(label, repairs)];
     }
+
     let parts = &world.config().design.parts;
     let flush = parts.iter().find(|part| part.kind == DesignPartKind::Cache);
     let flush = flush.map(|part| {
@@ -31,6 +33,7 @@ pub fn suggested_actions(world: &World<Node>) -> Vec<SuggestedAction> {
         (tr!("Slow down {node}", node = part.name), Input::Fault(part.id, "slow 200ms".into()))
     });
     let kill = parts.iter().find(|part| part.kind.is_server()).and_then(|part| part.nodes().last());
+
     let kill = kill.map(|node| (tr!("Kill {node}"), Input::Crash(node)));
     [flush, slow, kill]
         .into_iter()

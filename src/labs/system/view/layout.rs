@@ -16,6 +16,7 @@ pub enum Slot {
 pub fn layout_columns(design: &Design) -> Vec<Vec<Slot>> {
     let depths: Vec<usize> = (0..design.parts.len()).map(|part| design.depth(part)).collect();
     let mut columns: Vec<Vec<Slot>> = Vec::new();
+
     for column in 0..=depths.iter().copied().max().unwrap_or(0) {
         let previous = columns.last().map_or(&[][..], Vec::as_slice);
         let origin = |call: usize| {
@@ -24,6 +25,7 @@ pub fn layout_columns(design: &Design) -> Vec<Vec<Slot>> {
             };
             previous.iter().position(is_origin).unwrap_or(0) as f64
         };
+
         let calls = || design.calls.iter().enumerate();
         let part = |part: usize| {
             let origins: Vec<f64> = calls()
@@ -37,6 +39,7 @@ pub fn layout_columns(design: &Design) -> Vec<Vec<Slot>> {
             };
             (mean, Slot::Part(part))
         };
+
         let parts = (0..depths.len()).filter(|part| depths[*part] == column).map(part);
         let lanes =
             calls().filter(|(_, call)| depths[call.from] < column && column < depths[call.to]);

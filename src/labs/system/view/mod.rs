@@ -30,6 +30,7 @@ pub fn drawing(world: &World<Node>, spec: &SystemSpec) -> Drawing {
             if spec.trackers.iter().any(|it| it.goal.part == index && !it.is_met()) {
                 group.cards[0].sign.get_or_insert(Sign::Wrong);
             }
+
             if !group.is_crowd && design.calls_to(index).next().is_none() {
                 for card in group.cards.iter_mut().filter(|card| card.tone != Tone::Bad) {
                     card.notes = vec![tr!("nothing calls it").into(), tr!("unused").into()];
@@ -40,6 +41,7 @@ pub fn drawing(world: &World<Node>, spec: &SystemSpec) -> Drawing {
         }
         Slot::Lane(call) => GraphSlot::Lane(call),
     };
+
     let graph = Graph {
         columns: layout::layout_columns(design)
             .into_iter()
@@ -72,9 +74,11 @@ fn mark_troubled_replicas(world: &World<Node>, part: &Part, cards: &mut [NodeCar
             design.parts[it.1].nodes().all(|to| world.is_cut(id, to) || world.is_cut(to, id))
         })
     };
+
     if !part.nodes().all(is_cut) {
         cards.iter_mut().filter(|it| is_cut(it.node)).for_each(|it| it.tone = Tone::Bad);
     }
+
     let has_mark = cards.iter().any(|it| it.sign.is_some() || it.tone == Tone::Bad);
     for card in cards.iter_mut().filter(|it| has_mark && it.tone == Tone::Special) {
         let now = world.clock(card.node).unwrap_or_default();
@@ -97,6 +101,7 @@ fn node_card(world: &World<Node>, traffic: &Traffic, part: &Part, id: NodeId) ->
         sign: None,
         requests_per_second: traffic.rate_sent_to(world, id),
     };
+
     let Some(node) = world.node(id) else {
         let has_started = world.nodes().any(|(started, ..)| started == id);
         return if has_started {
@@ -109,10 +114,12 @@ fn node_card(world: &World<Node>, traffic: &Traffic, part: &Part, id: NodeId) ->
         show_status(&mut card, world, node, part);
         return NodeCard { notes: vec![tr!("paused").into()], tone: Tone::Bad, ..card };
     }
+
     let now = world.clock(id).unwrap_or_default();
     let [counts, current] = node.base.meter.recent(now);
     let is_receiving = traffic.receivers.contains(&id);
     let calls = if is_receiving { counts.calls.max(current.calls) } else { 0 };
+
     // Omit the rate of the last complete second if the traffic has stopped or may have changed since.
     let mut changes = world.ledger().faults().map(|it| it.ended.unwrap_or(it.introduced().time));
     let expected = counts.calls * (now.0 % 1_000_000) / 1_000_000;
@@ -123,6 +130,7 @@ fn node_card(world: &World<Node>, traffic: &Traffic, part: &Part, id: NodeId) ->
     } else {
         Vec::new()
     };
+
     card.requests_per_second = calls;
     card.tone = Tone::Special;
     match &node.role {
@@ -173,12 +181,14 @@ fn node_card(world: &World<Node>, traffic: &Traffic, part: &Part, id: NodeId) ->
             } else {
                 rate
             };
+
             card.gauge = Some((queue.backlog() as u64, queue.max_jobs as u64));
             if queue.backlog() as u64 > counts.calls.max(10) {
                 card.tone = Tone::Doubt;
             }
         }
     }
+
     // A slowed node measures only what it gets round to, and slowed users do not reach their configured rate.
     if world.processing_delay(id).us() > 0 {
         card.notes = vec![tr!("slowed").into()];
@@ -187,6 +197,7 @@ fn node_card(world: &World<Node>, traffic: &Traffic, part: &Part, id: NodeId) ->
         card.requests_per_second = traffic.rate_sent_to(world, id);
         card.tone = Tone::Bad;
     }
+
     show_status(&mut card, world, node, part);
     card
 }
@@ -201,18 +212,21 @@ fn call_edge(world: &World<Node>, traffic: &Traffic, call: &Call) -> Edge {
     let mut is_open = false;
     let mut attempts = 0;
     let mut served = 0;
+
     let mut fired = Vec::new();
     for (id, node) in from.nodes().filter_map(|id| Some((id, world.node(id)?))) {
         let caller = &node.base.caller;
         let Some(route) = caller.routes.iter().find(|route| route.callee == to.id) else {
             continue;
         };
+
         clauses = &route.clauses;
         let now = world.clock(id).unwrap_or_default();
         let mechanisms = labelled_clauses(clauses).filter_map(|(mechanism, _)| mechanism);
         let is_running = world.condition(id) == Some(Condition::Up);
         fired.extend(mechanisms.filter(|mechanism| is_running && route.has_fired(*mechanism, now)));
         is_open |= caller.is_breaker_open(route);
+
         if traffic.senders.contains(&id) {
             let [last, current] = route.meter.recent(now);
             // Use the current second if the traffic has only just started, or if a breaker has just stopped it.
@@ -224,6 +238,7 @@ fn call_edge(world: &World<Node>, traffic: &Traffic, call: &Call) -> Edge {
             attempts += last.calls + current.calls;
         }
     }
+
     // Only clauses that are acting now, or that an operator has changed, get a label.
     let designed = clause_labels(&call.clauses);
     let mut labels: Vec<String> = labelled_clauses(clauses)
@@ -232,12 +247,14 @@ fn call_edge(world: &World<Node>, traffic: &Traffic, call: &Call) -> Edge {
         })
         .map(|(_, label)| label)
         .collect();
+
     if *clauses != call.clauses && labels.iter().all(|label| designed.contains(label)) {
         labels.push(tr!("changed").into());
     }
     if is_open {
         labels.insert(0, tr!("breaker open").into());
     }
+
     // The error rate lags by one timeout, so the colour also depends on how many calls succeed.
     let tone = match errors * 100 / attempts.max(1) {
         25.. if 2 * served <= attempts => Tone::Bad,
@@ -273,6 +290,7 @@ fn labelled_clauses(clauses: &Clauses) -> impl Iterator<Item = (Option<Mechanism
         Policy::Breaker(_) => (None, tr!("breaker").into()),
         Policy::Bulkhead(permits) => (Some(Mechanism::Bulkhead), tr!("bulkhead {permits}")),
     });
+
     let flags = [
         clauses.hedge.map(|delay| (Some(Mechanism::Hedge), tr!("hedge {delay}"))),
         clauses.is_optional.then(|| (Some(Mechanism::Fallback), tr!("optional").into())),
@@ -281,6 +299,7 @@ fn labelled_clauses(clauses: &Clauses) -> impl Iterator<Item = (Option<Mechanism
         // Translators: The fraction of requests that make this call.
         (clauses.share != Ppm::ALWAYS).then(|| (None, tr!("share {share}", share = clauses.share))),
     ];
+
     policies.chain(flags.into_iter().flatten())
 }
 
@@ -306,6 +325,7 @@ fn show_cache(card: &mut NodeCard, (fresh, keys): (usize, usize), hits: Option<(
         // Translators: A cache has just been emptied.
         None => vec![tr!("flushed").into()],
     };
+
     card.details =
         vec![trn!(keys, "{fresh} of {keys} keys", "{fresh} of {keys} keys"), ratio(fresh, keys)];
     card.gauge = Some((fresh as u64, keys as u64));
@@ -323,6 +343,7 @@ fn show_flush(card: &mut NodeCard, world: &World<Node>, id: NodeId) {
         world.ledger().faults_from(test).map(|it| it.introduced().time).max()
     };
     let Some(flush) = latest(&|it| it.injects(id, "flush")) else { return };
+
     let seconds = (world.now().since(flush).us() + 500_000) / 1_000_000;
     let is_cold = card.gauge.is_some_and(|(fresh, keys)| 2 * fresh < keys);
     if is_cold
@@ -342,6 +363,7 @@ fn show_threads(card: &mut NodeCard, server: &Server, now: Time) {
         ratio(busy, threads),
     ];
     card.gauge = Some((busy as u64, threads as u64));
+
     if waiting > 0 {
         card.notes = vec![
             tr!("{busy} busy, {waiting} waiting"),
@@ -349,6 +371,7 @@ fn show_threads(card: &mut NodeCard, server: &Server, now: Time) {
             trn!(waiting, "{waiting} wait", "{waiting} wait"),
         ];
     }
+
     if server.has_abandoned_request(now) {
         card.tone = Tone::Bad;
         card.sign = Some(Sign::Alert);
@@ -373,6 +396,7 @@ fn show_overload(card: &mut NodeCard, server: &Server, calls: u64, part: &Part) 
             let both = card.details.drain(..).map(|limit| tr!("gets {gets}, {limit}"));
             card.notes = both.chain(card.notes.drain(..)).collect();
         }
+
         if card.tone != Tone::Bad {
             card.tone = Tone::Doubt;
         }
@@ -389,11 +413,13 @@ fn show_status(card: &mut NodeCard, world: &World<Node>, node: &Node, part: &Par
             route.rotation.targets.iter().any(|target| target.is_spare && target.node == card.node)
         })
         .peekable();
+
     if node.unanswered_requests() == 0 && is_held_back.peek().is_some() && is_held_back.all(|it| it)
     {
         card.notes = vec![tr!("standby").into()];
         card.tone = Tone::Pending;
     }
+
     if faultline_sim::Protocol::has_active_fault(node) {
         card.sign = Some(Sign::Fault);
     } else if targets.any(|target| target.node == card.node && !target.is_healthy) {

@@ -22,10 +22,12 @@ impl Traffic {
             Role::Queue(queue) => queue.backlog() > 0,
             Role::Balancer(_) | Role::Cache(_) => false,
         };
+
         let sources = world.nodes().filter(|(id, condition, node)| {
             *condition == Condition::Up && (has_own_work(node) || !world.is_prompt(*id))
         });
         let mut pending: Vec<NodeId> = sources.map(|(id, ..)| id).collect();
+
         let mut traffic = Traffic::default();
         while let Some(id) = pending.pop() {
             if traffic.senders.contains(&id) {

@@ -43,6 +43,7 @@ impl Bank {
         if job.nature == Validity::Invalid {
             return Step::Answer(Outcome::Invalid);
         }
+
         let now = cx.now();
         let (charged_at, keys) = self
             .charged_purchases
@@ -50,10 +51,12 @@ impl Bank {
             .or_insert_with(|| (now, Vec::new()));
         let charged_at = *charged_at;
         let first = keys.is_empty();
+
         if keys.contains(&key) && !cx.config().is_printed() {
             fire!(cx, KnowCharge, key, charged_at);
             return Step::Answer(Outcome::Ok);
         }
+
         if first {
             fire!(cx, Charge, key);
         } else if cx.config().is_printed() {
@@ -61,11 +64,13 @@ impl Bank {
         } else {
             fire!(cx, Charge::Again, key, charged_at);
         }
+
         self.charge_count += 1;
         self.duplicate_charges += u64::from(!first);
         if !keys.contains(&key) {
             keys.push(key);
         }
+
         if first {
             self.retain_purchase(Bank::purchase_of(key));
         }

@@ -22,6 +22,7 @@ impl Shop {
         let page = config.page_time(PAGE_FEATURES.into_iter().filter(shown));
         let back = level.checked_sub(1).map(|last| config.added_thread_time(order[last]));
         let dim = gateway.dimmer.end_period(page, back);
+
         gateway.apply_brownout(config);
         match dim {
             DimmerDecision::NoChange => {}

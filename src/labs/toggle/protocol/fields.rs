@@ -50,6 +50,7 @@ impl Gateway {
             }
             .into();
         }
+
         let toggle = &self.toggles[index];
         match (
             toggle.enabled_by_operator,
@@ -80,6 +81,7 @@ pub fn fields(shop: &Shop) -> Vec<Field> {
     if shop.me != GATEWAY {
         return Vec::new();
     }
+
     let word = |feature| if shop.gateway.is_on(feature) { "full" } else { "simple" };
     ALL_FEATURES.into_iter().map(|feature| Field::notable(feature.name(), word(feature))).collect()
 }
@@ -100,6 +102,7 @@ pub fn page_block(gateway: &Gateway, feature: Feature, service_answers: bool) ->
         Form::Simple => (less, simple),
         Form::Gone => (msg!("an error"), 0),
     };
+
     let name = feature.name();
     let why = gateway.status_text(feature);
     Block { name, form, shows, why, worth: (worth, full) }

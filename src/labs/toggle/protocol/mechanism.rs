@@ -131,6 +131,7 @@ impl Toggle {
         if self.dimmed {
             return self.line.mark(FeatureSource::Fallback(FallbackReason::Dimmed));
         }
+
         if let Health::Unhealthy { since } = self.health {
             let until = since + settings.off_duration;
             if now <= until || settings.flaw == Some(Flaw::NoWayBack) {
@@ -139,6 +140,7 @@ impl Toggle {
             }
             self.set_health(Health::Probing { in_flight: 0, succeeded: 0 });
         }
+
         let mut ticket = Ticket { generation: self.generation, is_probe: false };
         if let Health::Probing { in_flight, .. } = &mut self.health {
             if *in_flight > 0 && settings.flaw != Some(Flaw::TrialsUnbounded) {
@@ -147,6 +149,7 @@ impl Toggle {
             *in_flight += 1;
             ticket.is_probe = true;
         }
+
         self.line.mark(FeatureSource::Primary(ticket))
     }
 
@@ -161,9 +164,11 @@ impl Toggle {
         if ticket.generation != self.generation {
             return self.line.mark(HealthDecision::Stale);
         }
+
         if let Health::Probing { in_flight, .. } = &mut self.health {
             *in_flight -= 1;
         }
+
         let Some(failed) = failed else { return self.line.mark(HealthDecision::Ignored) };
         match self.health {
             Health::Healthy => self.evaluate_window(now, failed, settings),
@@ -194,6 +199,7 @@ impl Toggle {
         while self.recent_failures.len() > settings.window_size as usize {
             self.recent_failures.pop_front();
         }
+
         let calls = self.recent_failures.len() as u32;
         let failed = self.recent_failures.iter().filter(|failed| **failed).count() as u32;
         let one_is_enough = settings.flaw == Some(Flaw::OneFailure) && failed > 0;
@@ -202,6 +208,7 @@ impl Toggle {
         if !enough && !one_is_enough {
             return self.line.mark(HealthDecision::Counted);
         }
+
         self.set_health(Health::Unhealthy { since: now });
         self.line.mark(HealthDecision::Disabled { failed, calls })
     }
@@ -310,12 +317,14 @@ impl Dimmer {
             has_refused_request: refused,
             ..
         } = *self;
+
         let threads = u64::from(threads);
         *self = Dimmer {
             disabled_feature_count: self.disabled_feature_count,
             spare_periods: self.spare_periods,
             ..Dimmer::default()
         };
+
         let overloaded = refused || waiting * 2 > arrivals * threads;
         if overloaded {
             self.spare_periods = 0;
@@ -327,6 +336,7 @@ impl Dimmer {
                 DimmerDecision::NoChange
             };
         }
+
         let Some(restored_time) = restored_time else { return DimmerDecision::NoChange };
         // By Little's law, the number of busy threads grows in proportion to the time per page.
         let projected_busy = busy * (page_time + restored_time).us() / page_time.us().max(1);
@@ -335,6 +345,7 @@ impl Dimmer {
         if self.spare_periods < PERIODS_TO_RESTORE {
             return DimmerDecision::NoChange;
         }
+
         self.spare_periods = 0;
         self.disabled_feature_count -= 1;
         self.line.mark(DimmerDecision::RestoreOne)
@@ -384,12 +395,14 @@ mod tests {
             toggle.admit(Time(2), &SETTINGS),
             FeatureSource::Fallback(FallbackReason::Operator)
         );
+
         toggle.set_enabled_by_operator(true, Time(3), &SETTINGS);
         toggle.dimmed = true;
         assert_eq!(
             toggle.admit(Time(4), &SETTINGS),
             FeatureSource::Fallback(FallbackReason::Dimmed)
         );
+
         toggle.dimmed = false;
         assert!(toggle.is_on());
         assert!(!unhealthy_toggle(Time(5)).is_on());
@@ -420,18 +433,21 @@ mod tests {
             toggle.admit(end, &SETTINGS),
             FeatureSource::Fallback(FallbackReason::Unhealthy(Span::ZERO))
         );
+
         let first = expect_primary_ticket(toggle.admit(end + Span(1), &SETTINGS));
         assert!(first.is_probe);
         assert_eq!(
             toggle.admit(end + Span(2), &SETTINGS),
             FeatureSource::Fallback(FallbackReason::ProbeInFlight)
         );
+
         // An invalid request frees the probe slot and is not counted.
         let decision = toggle.record_result(end + Span(3), first, None, &SETTINGS);
         assert_eq!(decision, HealthDecision::Ignored);
         let second = expect_primary_ticket(toggle.admit(end + Span(4), &SETTINGS));
         let decision = toggle.record_result(end + Span(5), second, Some(false), &SETTINGS);
         assert_eq!(decision, HealthDecision::ProbeSucceeded(1));
+
         let third = expect_primary_ticket(toggle.admit(end + Span(6), &SETTINGS));
         assert_eq!(
             toggle.record_result(end + Span(7), third, Some(true), &SETTINGS),
@@ -459,6 +475,7 @@ mod tests {
         let mut dimmer = Dimmer::default();
         dimmer.record_arrival(10, 10, 9, false);
         assert_eq!(dimmer.end_period(page, None), DimmerDecision::TurnOffOne);
+
         // Only half of the threads are busy, so there are enough threads to restore a feature that makes each page take
         // 50 % longer.
         for period in 0..3 {
@@ -469,12 +486,14 @@ mod tests {
                 if period == 2 { DimmerDecision::RestoreOne } else { DimmerDecision::NoChange }
             );
         }
+
         dimmer.record_arrival(0, 10, 0, true);
         assert_eq!(
             dimmer.end_period(page, None),
             DimmerDecision::TurnOffOne,
             "a request was rejected"
         );
+
         for _ in 0..5 {
             // Restoring this feature would double the time per page and keep every thread busy, so the feature stays
             // off.

@@ -36,6 +36,7 @@ impl Shop {
         let key = job.key;
         let name = feature.name();
         let ended = result.outcome.ended();
+
         if took > limit {
             fire!(cx, PrintedWaits, name, took, key);
         }
@@ -43,6 +44,7 @@ impl Shop {
             return;
         }
         let Some(printed) = &mut self.gateway.printed_manager else { return };
+
         if printed.is_enabled(name) {
             self.gateway.last_disabled = Some(feature);
             cx.suspect(feature.service());
@@ -83,6 +85,7 @@ impl Shop {
             // A deploy cannot register a feature that does not exist.
             (Command::Register(_), None) => return,
         };
+
         if let Some(feature) = feature {
             self.gateway.enabled_by_operator[feature.index()] = wanted;
         }

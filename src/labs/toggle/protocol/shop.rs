@@ -125,6 +125,7 @@ impl Mechanism for Shop {
             last_disabled: None,
             page_errors: 0,
         };
+
         Shop { me, gateway, bank: Bank::default(), counts: ClassCounts::default() }
     }
 
@@ -176,6 +177,7 @@ impl Mechanism for Shop {
                         _ => AfterCall::Again(Span::ZERO),
                     };
                 }
+
                 match self.serve_fallback(feature, job, Some(result.outcome), cx) {
                     Ok(()) => AfterCall::Again(Span::ZERO),
                     Err(outcome) => AfterCall::Answer(outcome),
@@ -216,9 +218,11 @@ impl Mechanism for Shop {
             let quick = cx.now().since(job.came) <= MAX_QUICK_RESPONSE_LATENCY;
             self.counts.count(QUICKLY_SERVED_USERS_INDEX as u8, outcome.is_good() && quick);
         }
+
         if self.me != GATEWAY || !job.note.has_started {
             return;
         }
+
         if outcome.is_good() && !job.is_expired(cx.now()) {
             let bare = if job.class == PURCHASE_CLASS { 0 } else { BARE_PAGE_VALUE };
             self.counts.good[SERVED_VALUE_INDEX] += bare + job.note.value_served;
@@ -303,11 +307,13 @@ impl Shop {
                 Err(outcome) => return Step::Answer(outcome),
             }
         }
+
         if cx.config().has(Flaw::NewKey) {
             let old = job.key;
             job.key = Bank::alternate_key(old);
             fire!(cx, NewKey, old, key = job.key);
         }
+
         let timeout = (!cx.config().is_printed()).then_some(cx.config().user_timeout);
         call_step(BANK, timeout, CallPurpose::Card)
     }
@@ -326,9 +332,11 @@ impl Shop {
             }
             None => self.admit_by_toggle(feature, cx),
         };
+
         let Some(ticket) = ticket else {
             return self.serve_fallback(feature, job, None, cx).map(|()| None);
         };
+
         let timeout = (!cx.config().is_printed()).then_some(cx.config().timeout);
         Ok(Some(call_step(feature.service(), timeout, CallPurpose::Feature(feature, ticket))))
     }
@@ -355,6 +363,7 @@ impl Shop {
                 FallbackReason::Unhealthy(left) => fire!(cx, OffForHealth, name, left),
             },
         }
+
         cx.decided_at(toggle.line.get());
         if let FeatureSource::Primary(ticket) = source { Some(ticket) } else { None }
     }
@@ -393,6 +402,7 @@ impl Shop {
         } else if let Some(outcome) = failed {
             fire!(cx, FallBack, name, key, fallback, ended = outcome.ended());
         }
+
         self.counts.bad[feature.index()] += 1;
         job.note.value_served += feature.value_points().1;
         job.note.is_degraded = true;
@@ -420,19 +430,23 @@ impl Shop {
             | Outcome::Conflict
             | Outcome::TimedOut => Some(true),
         };
+
         self.gateway.failure_counts[feature.index()] += u32::from(failed == Some(true));
         if self.gateway.printed_manager.is_some() {
             return self.record_in_printed_manager(feature, result, job, cx);
         }
+
         if failed == Some(true) {
             self.gateway.last_failure_causes[feature.index()] = Some(result.outcome);
         }
+
         let now = cx.now();
         let settings = cx.config().toggle_settings();
         let toggle = &mut self.gateway.toggles[feature.index()];
         let decision = toggle.record_result(now, ticket, failed, &settings);
         let key = job.key;
         let name = feature.name();
+
         let ended = result.outcome.ended();
         match decision {
             HealthDecision::Counted if failed == Some(true) => {
@@ -447,6 +461,7 @@ impl Shop {
                 } else {
                     fire!(cx, SwitchOff, failed, calls, name);
                 }
+
                 self.gateway.last_disabled = Some(feature);
                 // Do not suspect the service here if the call timed out. In that case, the shared code of the request
                 // path decides whether to suspect the service, based on how long the service has been silent.
@@ -463,6 +478,7 @@ impl Shop {
                 cx.trust(feature.service());
             }
         }
+
         cx.decided_at(toggle.line.get());
     }
 
@@ -482,6 +498,7 @@ impl Shop {
                 return;
             }
         };
+
         toggle.set_enabled_by_operator(wanted, now, &settings);
         self.gateway.enabled_by_operator[feature.index()] = wanted;
         match (settings.flaw == Some(Flaw::OneSwitch), wanted) {

@@ -127,9 +127,11 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
         self.flow.observe(world);
         self.traffic.observe(world);
         let Some((id, node)) = flow::active_node(world) else { return Ok(()) };
+
         if node.is_client() {
             self.user_counts.observe(world.now(), &node.mech.counts);
         }
+
         let capacity_check = self.flow.check_within_capacity(world);
         if id == GATEWAY {
             self.page_counts.observe(world.now(), &node.mech.counts);
@@ -139,17 +141,20 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
                     self.turned_off_at[feature.index()] = world.now();
                     self.off_since_outage[feature.index()] = headlines::is_bank_out(world);
                 }
+
                 self.off_since_outage[feature.index()] &=
                     node.mech.gateway.is_off_for_threads(feature);
                 *cause = (!node.mech.gateway.is_on(feature)).then(|| {
                     cause.unwrap_or_else(|| headlines::faults_of(world, feature.service()))
                 });
             }
+
             let threads = world.config().gateway_threads;
             self.is_brownout_older |= node.health.threads(threads) == threads;
             check_calls(world, node)?;
             check_toggles(world, node)?;
         }
+
         if id == BANK {
             let again = node.mech.bank.duplicate_charges;
             self.duplicate_charges.observe(again);
@@ -171,10 +176,12 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
         if world.condition(GATEWAY) != Some(Condition::Up) {
             return Some(phrase!("no pages are built"));
         }
+
         let gateway = world.node(GATEWAY)?;
         let shop = &gateway.mech.gateway;
         let off =
             |feature: &Feature| shop.enabled_by_operator[feature.index()] && !shop.is_on(*feature);
+
         let client = NodeId::client(1);
         // Otherwise the cut would be shown as the cause of the missing features.
         if ALL_FEATURES.iter().any(|it| off(it) || shop.failure_counts[it.index()] > 0)
@@ -182,6 +189,7 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
         {
             return Some(phrase!("pages cannot load"));
         }
+
         // Load alone turns features off, so they are not counted with those that have failed.
         let has_failed = |it: &Feature| off(it) && !shop.is_off_for_threads(*it);
         let only_failed = gateway.health.is_healthy() && ALL_FEATURES.iter().any(has_failed);
@@ -196,12 +204,14 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
                 .filter(is_missing)
                 .map(|it| Phrase::key(it.english_name()))
                 .collect();
+
             return Some(if world.reaches(GATEWAY, client) {
                 phrase!("the page omits {feature}")
             } else {
                 phrase!("the gateway omits {feature}")
             });
         }
+
         // Short queues also form without a fault.
         let is_sound = |id| headlines::faults_of(world, id) == [false; 4];
         let is_hindered = !headlines::is_healthy(world, GATEWAY)
@@ -339,21 +349,25 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
             max: 100,
             marks: Vec::new(),
         };
+
         let row = |feature: Feature| {
             let index = feature.index();
             let (full, simple) = self.page_counts.last_second(world.now(), index..index + 1);
             vec![Value::Word(feature.name()), full.into(), simple.into()]
         };
+
         let features = Panel::Table {
             title: "Features, last second",
             columns: vec!["feature", "full", "simple"],
             rows: ALL_FEATURES.into_iter().map(row).collect(),
         };
+
         let mut panels: Vec<Panel> = world
             .node(GATEWAY)
             .map(|node| fields::page_panel(&node.mech.gateway))
             .into_iter()
             .collect();
+
         let threads = path::pools(world, GATEWAY, "Threads of the gateway");
         panels.extend([utility, threads, self.flow.panel(world.now()), features]);
         panels
@@ -391,11 +405,13 @@ fn check_calls(world: &ToggleWorld, node: &PathNode<Shop>) -> Result<(), Broken>
             return violation("operators-off-wins", why);
         }
     }
+
     for feature in ALL_FEATURES {
         let toggle = &shop.toggles[feature.index()];
         if !matches!(toggle.health, Health::Probing { .. }) {
             continue;
         }
+
         let trial = |pass: &CallPurpose| matches!(pass, CallPurpose::Feature(of, it) if *of == feature && it.is_probe);
         let trials = node.calls.values().filter(|call| trial(&call.ticket)).count();
         if trials > 1 {
@@ -421,6 +437,7 @@ fn check_toggles(world: &ToggleWorld, node: &PathNode<Shop>) -> Result<(), Broke
         use Rule::{OneFailure, PrintedException, SwitchOff};
         matches!(rule, PathRule::Own(OneFailure | PrintedException | SwitchOff))
     };
+
     if let Some(feature) = shop.last_disabled
         && world.fired().any(off)
     {
@@ -436,6 +453,7 @@ fn check_toggles(world: &ToggleWorld, node: &PathNode<Shop>) -> Result<(), Broke
             return violation("off-only-for-cause", why);
         }
     }
+
     if shop.page_errors > 0 {
         return violation(
             "fallback-used",
@@ -447,6 +465,7 @@ fn check_toggles(world: &ToggleWorld, node: &PathNode<Shop>) -> Result<(), Broke
             ),
         );
     }
+
     for feature in ALL_FEATURES {
         let index = feature.index();
         if shop.failure_counts[index] > 0 && shop.last_failure_causes[index].is_none() {
@@ -459,6 +478,7 @@ fn check_toggles(world: &ToggleWorld, node: &PathNode<Shop>) -> Result<(), Broke
             );
         }
     }
+
     if shop.toggle_count() != ALL_FEATURES.len() {
         return violation(
             "known-features",
@@ -470,6 +490,7 @@ fn check_toggles(world: &ToggleWorld, node: &PathNode<Shop>) -> Result<(), Broke
             ),
         );
     }
+
     let dimmed = config.order.sorted_features().map(|feature| shop.toggles[feature.index()].dimmed);
     if !dimmed.is_sorted_by(|before, after| before >= after) {
         let given: Vec<&str> = ALL_FEATURES

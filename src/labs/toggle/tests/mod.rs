@@ -43,6 +43,7 @@ fn value_served_with_capacity(order: &str, left: Ppm, seed: u64) -> u64 {
     run_for(&mut run, Span::from_secs(1));
     run.apply(&Input::Fault(GATEWAY, format!("capacity {left}"))).unwrap();
     run_for(&mut run, Span::from_secs(5));
+
     let sum = |run: &dyn Fn(NodeId) -> u64| (run(GATEWAY), run(NodeId::client(1)));
     let count = |world: &faultline_sim::World<_>| {
         sum(&|id| {
@@ -52,6 +53,7 @@ fn value_served_with_capacity(order: &str, left: Ppm, seed: u64) -> u64 {
             part.mech.counts.good[index]
         })
     };
+
     let before = count(run.world());
     run_for(&mut run, Span::from_secs(15));
     let after = count(run.world());
@@ -83,6 +85,7 @@ fn value_served_never_exceeds_value_requested() {
         assert!(while_down <= 100 && while_down * 10 > before * 8, "{before} → {while_down}");
         run.apply(&Input::Restart(id)).unwrap();
     }
+
     run_for(&mut run, Span::from_secs(5));
     assert!((80..=100).contains(&run.scene().metrics[1].value), "{}", run.scene().metrics[1].value);
 }
@@ -97,6 +100,7 @@ fn a_feature_outage_causes_no_errors_and_the_feature_recovers() {
         run.apply(&Input::Restart(RECOMMENDATION_SERVICE)).unwrap();
         run_for(&mut run, Span::from_secs(5));
         assert_eq!(run.holds("recommends"), Some(true), "seed {seed}");
+
         let client = run.world().node(NodeId::client(1)).unwrap();
         let quick = client.mech.counts.good[QUICKLY_SERVED_USERS_INDEX];
         let slow = client.mech.counts.bad[QUICKLY_SERVED_USERS_INDEX];
@@ -117,6 +121,7 @@ fn only_the_corrected_variant_avoids_double_charges() {
         let bank = &run.world().node(BANK).unwrap().mech.bank;
         (bank.charge_count, bank.duplicate_charges)
     };
+
     let (charges, twice) = again("corrected");
     assert!(charges > 20 && twice == 0, "{twice} of {charges}");
     assert!(again("as-printed").1 >= 1);
@@ -131,6 +136,7 @@ fn page_latency_is_the_sum_of_gateway_and_feature_latencies() {
         config.page_time(crate::protocol::feature::PAGE_FEATURES.into_iter()),
         Span::from_ms(117)
     );
+
     for feature in ALL_FEATURES {
         assert_eq!(config.work(feature.service()), (Work::Constant, feature.work_time()));
     }
@@ -167,6 +173,7 @@ fn ft_1_course_code_disables_a_feature_after_one_invalid_request() {
     let shown =
         request_from_printed_manager(&mut manager_with_one_feature(), [false, true, false, false]);
     assert_eq!(shown, ["ml", "fallback", "fallback", "fallback"]);
+
     // In the corrected variant, only the invalid request gets the fallback.
     let mut toggle = Toggle::new();
     let settings = config::Config::new(&setup(1, &[])).toggle_settings();
@@ -177,6 +184,7 @@ fn ft_1_course_code_disables_a_feature_after_one_invalid_request() {
         toggle.record_result(Time(1), ticket, (!bad).then_some(false), &settings);
         if bad { "fallback" } else { "ml" }
     });
+
     assert_eq!(shown, ["ml", "fallback", "ml", "ml"]);
 }
 

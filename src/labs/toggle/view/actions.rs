@@ -13,6 +13,7 @@ pub fn suggested_actions(world: &ToggleWorld) -> Vec<SuggestedAction> {
     let first = Feature::Recommendations.service();
     let mut acts = stage::repair_actions(world, &LAB);
     let Some(gateway) = world.node(GATEWAY) else { return acts };
+
     // A running gateway is repaired without a restart, which would reset its switches.
     acts.retain(|action| !action.inputs.contains(&Input::Crash(GATEWAY)));
     let is_rest_healthy = acts.is_empty();
@@ -33,6 +34,7 @@ pub fn suggested_actions(world: &ToggleWorld) -> Vec<SuggestedAction> {
         );
         acts.push(SuggestedAction::new(label, vec![Input::Fault(GATEWAY, "capacity 60%".into())]));
     }
+
     if is_rest_healthy {
         acts.push(SuggestedAction::new(tr!("Kill the recommender"), vec![Input::Crash(first)]));
     }

@@ -34,13 +34,16 @@ impl Facts {
                 Tone::Quiet,
             ),
         };
+
         let at = xy(areas.demand.left, sheet.pick(39.0, 25.0, 25.0));
         sheet.caption(at, &self.gateway.name, sheet.title_style(Tone::Plain), (&note, tone));
         self.pool.draw_threads(sheet, areas.threads, 1.0, &draw_dot);
+
         let is_up = self.gateway.trouble != Some(Trouble::Crashed);
         if is_up {
             self.draw_demand(sheet, areas.demand);
         }
+
         for (index, row) in self.rows.iter().enumerate() {
             let area = areas.switches.cell(index, (1, FEATURE_COUNT), sheet.pick(8.0, 4.0, 4.0));
             sheet.part(&["feature"], area, |sheet| row.draw_switch(sheet, area, is_up));
@@ -50,6 +53,7 @@ impl Facts {
             };
             sheet.part(&["cost"], cost, |sheet| row.draw_cost(sheet, cost, is_up));
         }
+
         let (label, tone) = self.pool.queue_label();
         sheet.text(xy(at.x, areas.queue.centre().y + 5.0), &label, sheet.note_style(tone));
         self.pool.draw_queue(sheet, areas.queue, &draw_dot);
@@ -74,6 +78,7 @@ impl Facts {
         } else {
             Tone::Special
         };
+
         let (number, title) = match self.demand {
             Some(_) => (format!("{needed:.1}"), tr!("Needs about {needed:.1} threads")),
             None => (busy.to_string(), self.busy_label()),
@@ -82,14 +87,17 @@ impl Facts {
             sheet.text(area.offset(0.0, 56.0), &number, bold(50.0, palette(tone).text).fit(90.0));
             area.left += 102.0;
         }
+
         sheet.text(
             area.at(0.0, 0.26),
             &title,
             bold(sheet.pick(17.0, 13.0, 13.0), palette(tone).text),
         );
+
         let bar = Rect { top: area.at(0.0, 0.42).y, bottom: area.at(0.0, 0.62).y, ..area };
         let scale = ((self.pool.threads + self.pool.lost) as f64 * 1.1).max(with_all);
         sheet.meter(bar, needed / scale, palette(tone).solid, Some(threads / scale));
+
         let limit = if with_all > needed {
             sheet.rect(
                 Rect { right: bar.at(with_all / scale, 0.0).x, ..bar },
@@ -108,6 +116,7 @@ impl Facts {
                 count = grouped(self.pool.threads)
             )
         };
+
         let style = sheet.note_style(Tone::Quiet);
         let x = (bar.at(threads / scale, 0.0).x - 20.0)
             .max(bar.left)
@@ -121,12 +130,14 @@ impl Row {
         if is_up && !self.is_on {
             sheet.rect(area, area.height() * 0.22, fill(Paint::Lit));
         }
+
         let (width, margin) = sheet.pick((72.0, 14.0), (36.0, 6.0), (30.0, 4.0));
         let switch = Rect::from_centre_size(
             area.at(0.0, 0.5).moved(margin + width / 2.0, 0.0),
             width,
             width * 0.56,
         );
+
         sheet.switch(switch, self.is_on);
         let name = self.feature.name();
         let style = bold(sheet.pick(20.0, 13.0, 13.0), Paint::Ink);
@@ -137,6 +148,7 @@ impl Row {
             style,
             (note, Tone::Doubt),
         );
+
         if is_up {
             let (command, label) = if self.is_allowed {
                 (format!("off {name}"), tr!("Turn off {feature}", feature = translate(name)))
@@ -164,12 +176,14 @@ impl Row {
         } else {
             tr!("{time} of thread time")
         };
+
         let (tone, brush) = if self.is_on {
             (Tone::Quiet, fill(Paint::Blue))
         } else {
             (Tone::Doubt, stroke(Paint::DoubtLine, 1.3).dashed())
         };
         sheet.text(area.at(1.0, 0.38), &label, sheet.note_style(tone).right());
+
         let corner = area
             .at(1.0 - time.us() as f64 / Feature::Recommendations.work_time().us() as f64, 0.62);
         sheet.rect(Rect { left: corner.x, top: corner.y, ..area }, 4.0, brush);

@@ -47,12 +47,14 @@ pub fn claims(
     if !is_connected {
         return Vec::new();
     }
+
     let shop = &gateway.mech.gateway;
     let off: Vec<Feature> = ALL_FEATURES.into_iter().filter(|it| !shop.is_on(*it)).collect();
     let features = list(off.iter().copied());
     let lost = blamed_threads(world, requests);
     let is_allowed = |feature: &Feature| shop.enabled_by_operator[feature.index()];
     let is_dimmed = |feature: &Feature| shop.is_off_for_threads(*feature);
+
     // Saving threads is the whole reason only for a feature that could otherwise be served.
     let is_brownout =
         off.iter().all(|it| is_allowed(it) && is_dimmed(it) && is_available(world, *it));
@@ -64,9 +66,11 @@ pub fn claims(
     let is_beyond_help = PAGE_FEATURES.iter().all(|it| off.contains(it))
         && matches!(config.arrivals, Arrivals::Constant | Arrivals::Poisson)
         && config.rate >= bare_page_capacity(world);
+
     let payer = if shop.is_on(Feature::Wallet) { Feature::Wallet.service() } else { GATEWAY };
     let is_shrunk = stage::pool_usage(world, GATEWAY, 0).lost > 0;
     let predates_loss = is_brownout_older && is_shrunk;
+
     // Features return only one by one, so some are still off after a shortage of threads.
     let may_be_short = is_shrunk
         || world.ledger().faults().all(|it| it.ended.is_none())
@@ -130,16 +134,19 @@ fn blamed_threads(world: &ToggleWorld, requests: &RequestLog) -> u64 {
     // Payments that wait for the bank hold threads, too.
     let is_bank_working =
         carries_calls(world, &[GATEWAY, BANK, GATEWAY]) && is_healthy(world, BANK);
+
     // Requests that another fault has lost fail for a while after its end.
     let is_recent = |end| world.now().since(end) < Span::from_secs(2);
     let is_aftermath = requests.service().failed
         && world.ledger().faults().any(|it| it.harms() && it.ended.is_some_and(is_recent));
+
     // Features that another fault has turned off return only one by one.
     let has_other_cause =
         world.ledger().faults_from(|it| !it.injects(GATEWAY, "capacity")).any(|it| {
             it.reached(FaultStage::Error).is_some()
                 && it.ended.is_some_and(|end| world.now().since(end) < Span::from_secs(10))
         });
+
     if is_bank_working && !is_aftermath && !has_other_cause {
         stage::pool_usage(world, GATEWAY, 0).lost
     } else {
@@ -181,6 +188,7 @@ pub fn fact(name: &str, arguments: &[Fact], world: &ToggleWorld, off_at: &[Time]
     let services = |test: &dyn Fn(Feature) -> bool| {
         Fact::Nodes(ALL_FEATURES.into_iter().filter(|it| test(*it)).map(Feature::service).collect())
     };
+
     Some(match name {
         // The ledger's crashes, pauses and isolations of the bank, independently of `is_bank_out`.
         "off-since-outage" => Fact::Flag(

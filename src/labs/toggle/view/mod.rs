@@ -74,6 +74,7 @@ impl Facts {
         let shop = node.map(|gateway| &gateway.mech.gateway);
         let mut users = Users::of(world, requests, answers(world, CLIENT, GATEWAY));
         users.get_answers &= users.served > 0 || users.failed + users.waiting == 0;
+
         let takes_cards =
             answers(world, GATEWAY, BANK) && (world.is_prompt(BANK) || users.failed == 0);
         let rows = ALL_FEATURES.map(|feature| Row {
@@ -104,6 +105,7 @@ impl Facts {
                 None
             },
         });
+
         let gateway = Server::of(world, &LAB, GATEWAY);
         let bank = Server::of(world, &LAB, BANK);
         let door = traffic.passage(world, &[CLIENT, GATEWAY]);
@@ -115,12 +117,14 @@ impl Facts {
             && matches!(gateway.trouble, None | Some(Trouble::Shrunk))
             && bank.trouble.is_none()
             && rows.iter().all(|row| !row.is_on || row.service.trouble.is_none());
+
         let need = |is_on: &dyn Fn(&Feature) -> bool| {
             (door.flow() * config.mean_request_time(is_on).us()) as f64 / 1e6
         };
         let mut blocks = rows[..PAGE_FEATURES.len()].iter().flat_map(|row| &row.block);
         let is_reduced = blocks.any(|block| block.form != Form::Full);
         let pool = Pool::of(world, GATEWAY, 0, DOTS_MAX);
+
         // The estimate knows nothing of bursts, or of threads that an earlier fault has blocked.
         let is_short =
             door.rejections > 0 || shop.is_some_and(|shop| shop.toggles.iter().any(|it| it.dimmed));
@@ -156,8 +160,10 @@ impl Facts {
                     brush(is_full),
                 );
             }
+
             row.service.draw_chip(sheet, chip);
         }
+
         let wire = stroke(Paint::Wire, width);
         sheet.lane((GATEWAY, BANK), &from_gateway(areas.bank), wire);
         sheet.lane(
@@ -175,12 +181,14 @@ impl Facts {
         } else {
             [xy(areas.page.left, y), xy(areas.gateway.right, y)]
         };
+
         sheet.stream_lane(
             (CLIENT, GATEWAY),
             &path,
             stroke(Paint::Sunken, size * 1.5),
             self.door.flow(),
         );
+
         sheet.stream(&path, self.door.flow(), size, Look::Waits);
         // The served count includes old requests that time out now and omits open ones, so it may seem to contradict the rate.
         let judged = self.users.served + self.users.failed;
@@ -188,6 +196,7 @@ impl Facts {
         if gap > self.door.first_tries / 4 + 8 || self.door.loses_calls {
             return;
         }
+
         let x = areas.services.centre().x;
         let width = areas.services.width();
         let label = trn!(
@@ -196,6 +205,7 @@ impl Facts {
             "{count} requests in 1 s",
             count = grouped(self.door.first_tries)
         );
+
         if self.users.failed == 0 || gap <= self.door.first_tries / 6 {
             sheet.text(
                 xy(x, sheet.pick(54.0, 36.0, 30.0)),
@@ -203,6 +213,7 @@ impl Facts {
                 sheet.note_style(Tone::Special).centred().wrap(width * sheet.pick(1.2, 1.2, 1.0)),
             );
         }
+
         if let count @ 1.. = self.door.rejections
             && count <= self.door.first_tries
             && self.door.returning.is_some_and(|it| it.0 == Look::Rejected)
@@ -300,12 +311,14 @@ impl Subject for Facts {
             self.gateway.row(),
             (tr!("Threads").into(), self.pool.threads_label().0),
         ];
+
         for row in &self.rows {
             rows.extend([
                 (capitalized(translate(row.feature.name())), row.status.clone()),
                 row.service.row(),
             ]);
         }
+
         rows.push(self.bank.row());
         rows
     }

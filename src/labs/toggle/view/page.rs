@@ -24,14 +24,17 @@ impl Facts {
         let bar = Rect { bottom: areas.page.top + sheet.pick(48.0, 29.0, 27.0), ..areas.page };
         sheet.text_in(bar, tr!("What users see"), sheet.title_style(Tone::Plain));
         sheet.path(&[bar.at(0.0, 1.0), bar.at(1.0, 1.0)], stroke(Paint::Wire, 1.0));
+
         let radius = bar.height() * 0.1;
         let buttons =
             [6.0, 9.5, 13.0].map(|x| Rect::around(bar.at(0.0, 0.5).moved(x * radius, 0.0), radius));
         sheet.rects(&buttons, radius, fill(Paint::Wire));
         self.draw_users(sheet, areas.users);
+
         if let Some(area) = areas.product {
             self.draw_product(sheet, area);
         }
+
         let grid = if sheet.is_upright() { (2, 2) } else { (1, FEATURE_COUNT) };
         for (index, row) in self.rows.iter().enumerate() {
             let area = areas.blocks.cell(index, grid, sheet.pick(8.0, 4.0, 4.0));
@@ -44,6 +47,7 @@ impl Facts {
             sheet.panel(area, Tone::Pending);
             return sheet.text_in(area, tr!("No page loads"), sheet.title_style(Tone::Bad));
         }
+
         let photo = Rect { right: area.at(0.34, 0.0).x, ..area };
         let scale = area.height() / 104.0;
         sheet.panel(photo, Tone::Quiet);
@@ -53,12 +57,14 @@ impl Facts {
             scale,
             stroke(Paint::Line, 7.0 * scale),
         );
+
         sheet.icon("M-30 10V28M30 10V28", photo.centre(), scale, stroke(Paint::Ink, 20.0 * scale));
         sheet.text(
             area.at(0.39, 0.38),
             tr!("Headphones"),
             bold(sheet.pick(26.0, 15.0, 15.0), Paint::Ink),
         );
+
         for (end, y) in [(0.92, 0.6), (0.7, 0.8)] {
             sheet.path(&[area.at(0.4, y), area.at(end, y)], stroke(Paint::Wire, 10.0 * scale));
         }
@@ -78,6 +84,7 @@ impl Facts {
             ),
             (0, false) => (String::new(), Tone::Quiet),
         };
+
         let at = area.at(0.0, if note.is_empty() { 0.62 } else { 0.39 });
         sheet.caption(
             at,
@@ -96,17 +103,20 @@ impl Row {
         let Some(block) = &self.block else {
             return sheet.rect(area, height * 0.22, Brush::RESERVED);
         };
+
         let tone = match block.form {
             Form::Full => Tone::Special,
             Form::Simple => Tone::Doubt,
             Form::Gone => Tone::Bad,
         };
+
         let emblem = match self.feature {
             Feature::Recommendations => Emblem::Headphones,
             Feature::Reviews => Emblem::Star,
             Feature::Delivery => Emblem::Truck,
             Feature::Wallet => Emblem::Card,
         };
+
         let colours = palette(tone);
         sheet.rect(area, height * 0.22, fill(colours.tint));
         sheet.glyph(
@@ -115,6 +125,7 @@ impl Row {
             Glyph::Emblem(emblem),
             colours.line,
         );
+
         let (note, baseline) = if block.form != Form::Full && sheet.is_wide() {
             (
                 tr!("Instead of “{full}”", full = capitalized(translate(self.feature.labels().0))),
@@ -123,6 +134,7 @@ impl Row {
         } else {
             (String::new(), sheet.pick(0.6, 0.62, 0.66))
         };
+
         let style = bold(sheet.pick(19.0, 14.0, 13.0), colours.text);
         sheet.caption(
             area.offset(height, height * baseline),
@@ -130,6 +142,7 @@ impl Row {
             style,
             (&note, tone),
         );
+
         if sheet.is_wide() && block.form != Form::Gone {
             self.draw_contents(
                 sheet,
@@ -155,6 +168,7 @@ impl Row {
                 {
                     sheet.glyph(area.at(x, 0.34), 26.0, Glyph::Emblem(Emblem::Star), paint);
                 }
+
                 if form == Form::Full {
                     sheet.path(
                         &[area.at(0.05, 0.85), area.at(0.95, 0.85)],

@@ -133,6 +133,7 @@ impl Config {
             // The first version's wrong answer passes the test.
             (ToleranceMethod::RecoveryBlock, AcceptanceTest::Off | AcceptanceTest::InOrder) => errs,
         };
+
         (1_000.0 * (common * errs + (1.0 - common) * independent)).round() as u64
     }
 }
@@ -144,6 +145,7 @@ impl AcceptanceTest {
             answer.as_slice().windows(2).any(|pair| predicate(&pair[0], &pair[1]))
         };
         let as_many = input.as_slice().len() == answer.as_slice().len();
+
         let same = input.sorted() == answer.sorted();
         match self {
             AcceptanceTest::Off => None,

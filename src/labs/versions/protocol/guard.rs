@@ -88,6 +88,7 @@ impl Guard {
         if request <= self.request_id {
             return fire!(cx, OldRequest);
         }
+
         let method = cx.config().method();
         *self = Guard {
             request_id: request,
@@ -95,6 +96,7 @@ impl Guard {
             working_copy: numbers,
             ..Guard::new(method)
         };
+
         match method {
             ToleranceMethod::Vote => {
                 fire!(cx, AskAll, numbers = self.checkpoint);
@@ -129,6 +131,7 @@ impl Guard {
         if request != self.request_id || self.attempts[version] != VersionAttempt::Working {
             return fire!(cx, LateResult, from);
         }
+
         self.attempts[version] = result;
         match self.method {
             ToleranceMethod::Vote if self.attempts.contains(&VersionAttempt::Working) => {
@@ -173,6 +176,7 @@ impl Guard {
         let votes = best.as_ref().map_or(0, |answer| self.votes_for(answer, config));
         let voters =
             if config.has(Flaw::CountsPresent) { answers().count() } else { VERSIONS.len() };
+
         let enough = votes > voters / 2 || config.has(Flaw::TakesFirst);
         match best.filter(|_| enough) {
             Some(answer) => {
@@ -184,6 +188,7 @@ impl Guard {
                 self.reply_with_error(cx);
             }
         }
+
         // An outvoted version probably has a bug, so report it.
         let rejected = |node: &NodeId| self.is_rejected(version_index(*node), cx.config());
         let rejected: Vec<NodeId> = VERSIONS.into_iter().filter(rejected).collect();
@@ -210,6 +215,7 @@ impl Guard {
                 panic!("the version has no result to test")
             }
         };
+
         self.working_copy = answer.clone();
         let is_last = version + 1 == VERSIONS.len();
         if cx.config().is_printed() || is_last && cx.config().has(Flaw::TrustsLast) {
@@ -220,6 +226,7 @@ impl Guard {
             fire!(cx, Accept, answer, criterion = test.description());
             return self.reply(answer, cx);
         };
+
         fire!(cx, Refuse, answer, defect);
         self.attempts[version] = VersionAttempt::Refused(answer);
         self.try_next_version(version, cx);
@@ -236,9 +243,11 @@ impl Guard {
             fire!(cx, Restore, checkpoint = self.checkpoint);
             self.working_copy = self.checkpoint.clone();
         }
+
         if has_next {
             return self.start_version(next, cx);
         }
+
         fire!(cx, AllFailed);
         self.reply_with_error(cx);
     }

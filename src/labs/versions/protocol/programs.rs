@@ -82,6 +82,7 @@ impl FromStr for Numbers {
                 },
             )
         };
+
         let numbers = words.map(number).collect::<Result<Vec<i16>, String>>()?;
         if LENGTH_RANGE.contains(&numbers.len()) {
             Ok(numbers.into())
@@ -200,11 +201,13 @@ pub fn generate_request(
     let mut numbers: Vec<i16> =
         (0..4).map(|_| digits.remove(pick(digits.len() as u64) as usize)).collect();
     let least = (0..4).min_by_key(|index| numbers[*index]).expect("the list is not empty");
+
     // Move the smallest number away from the end of the list, where it would trigger the third program's bug.
     let first = pick(3) as usize;
     numbers.swap(least, first);
     let [one, other, third] = [1, 2, 3].map(|after| (first + after) % 4);
     let is_common = pick(100) < common_percent;
+
     // Make the same number of draws for every request, so that the settings do not shift the random stream.
     let hits = [0; 4].map(|_| pick(100) < error_percent);
     if is_common {
@@ -213,12 +216,14 @@ pub fn generate_request(
         }
         return numbers.into();
     }
+
     if hits[0] {
         numbers[one] = numbers[other];
     }
     if hits[1] {
         numbers[third] += 10;
     }
+
     if hits[2] {
         numbers.swap(first, 3);
     }
@@ -258,6 +263,7 @@ mod tests {
                     .wrapping_add(1_442_695_040_888_963_407);
                 (state >> 33) % below
             };
+
             let mut each = [0; 3];
             let mut all_or_two = 0;
             for _ in 0..10_000 {
@@ -268,6 +274,7 @@ mod tests {
                 }
                 all_or_two += u64::from(wrong == [true; 3]);
             }
+
             assert!(each.iter().all(|count| (900..1_100).contains(count)), "{common} %: {each:?}");
             let near = together * 9 / 10 - 8..together * 11 / 10 + 12;
             assert!(near.contains(&all_or_two), "{common} %: {all_or_two}");

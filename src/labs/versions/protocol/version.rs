@@ -72,21 +72,25 @@ impl Version {
         let Some(Task { request, numbers, wants_median: middle }) = self.task.take() else {
             return;
         };
+
         let right = numbers.sorted();
         let sorted = match self.bugs_injected_at {
             Some(_) => self.program.sort(&numbers),
             None => right.clone(),
         };
         self.last_answer_was_wrong = sorted != right;
+
         if let Some(injected_at) = self.bugs_injected_at
             && self.last_answer_was_wrong
         {
             cx.activate_dormant_fault(injected_at);
         }
+
         if self.last_answer_was_wrong && cx.config().mistakes == FailureMode::Exceptions {
             fire!(cx, Throw, numbers, sorted);
             return cx.send(GUARD, Msg::Exception(request, sorted));
         }
+
         let answer = if middle { self.program.median(&sorted) } else { sorted };
         fire!(cx, Answer, numbers, answer);
         cx.send(GUARD, Msg::Result(request, answer));
@@ -99,6 +103,7 @@ impl Version {
         }
         self.program = program;
         self.bugs_injected_at = Some(cx.unique());
+
         match program {
             Program::Set => fire!(cx, NewProgram::Set),
             Program::Text => fire!(cx, NewProgram::Text),

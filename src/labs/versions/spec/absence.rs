@@ -36,17 +36,20 @@ impl Absences {
                 self.request_loss = None;
             }
         }
+
         let is_down = world.condition(GUARD) == Some(Condition::Down);
         let crash = (is_down && !is_in_flight(world, GUARD, USERS)).then_some(Absence::Down);
         let pending = users_state(world).and_then(|users| users.pending.as_ref());
         self.request_id = pending.map_or(self.request_id, |it| it.0);
         self.request_loss = self.request_loss.or(crash).filter(|_| pending.is_some());
+
         let is_new_request = world.last_sent().any(|(flight, _)| flight.from == USERS);
         let receiver = if matches!(world.last().happening, StepKind::Deliver { .. }) {
             world.last().node
         } else {
             None
         };
+
         for (id, absence) in VERSIONS.into_iter().zip(&mut self.versions) {
             let was_called = &mut self.was_called[version_index(id)];
             *was_called = *was_called && !is_new_request || receiver == Some(id);

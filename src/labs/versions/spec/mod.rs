@@ -189,6 +189,7 @@ impl Spec<Node> for VersionsSpec {
                 _ => {}
             }
         }
+
         match guard_state(world) {
             Some(guard) if world.last().node == Some(GUARD) => check_guard_messages(guard, world),
             Some(_) | None => Ok(()),
@@ -255,6 +256,7 @@ impl Spec<Node> for VersionsSpec {
     fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
         let last = users_state(world).and_then(|users| users.last_finished.as_ref());
         let failed = last.is_some_and(|last| is_failure(last, world.config()));
+
         Some(match Goal::named(goal)? {
             Goal::Served => users_state(world).is_some() && !failed,
             Goal::WrongAnswer => failed && last.is_some_and(|last| last.answer.is_some()),
@@ -334,6 +336,7 @@ impl VersionsSpec {
         let Some(last) = users_state(world).and_then(|users| users.last_finished.as_ref()) else {
             return;
         };
+
         self.reset_tally_if_settings_changed(world);
         let result = match &last.answer {
             None => RequestResult::NoAnswer,
@@ -342,6 +345,7 @@ impl VersionsSpec {
             }
             Some(_) => RequestResult::Wrong,
         };
+
         self.requests += 1;
         self.failed_requests += u64::from(result != RequestResult::Correct);
         self.tally.add(result);
@@ -375,6 +379,7 @@ impl VersionsSpec {
 fn check_guard_messages(guard: &Guard, world: &World<Node>) -> Result<(), Broken> {
     let config = world.config();
     let broken = |invariant, why| Err(Broken { invariant, why });
+
     for (_, msg) in world.last_sent() {
         match (guard.method, msg) {
             (ToleranceMethod::Vote, Msg::Answer(_, answer))

@@ -37,6 +37,7 @@ fn measured_and_predicted_failures(params: &[(&str, u64)], requests: u64) -> (u6
     for (name, value) in [("pause_ms", 1), ("work_ms", 1)] {
         setup.set_param(name, value).expect("the value is in range");
     }
+
     let mut run = start_with_faulty_versions(&setup);
     let metric = |run: &dyn Run, name| {
         run.scene().metrics.iter().find(|it| it.name == name).expect("the metric exists").value
@@ -45,6 +46,7 @@ fn measured_and_predicted_failures(params: &[(&str, u64)], requests: u64) -> (u6
         let later = run.now() + Span::from_secs(2);
         run_until(run.as_mut(), later);
     }
+
     assert!(run.violations().is_empty(), "{setup}: {:?}", run.violations());
     (metric(run.as_ref(), "without a right answer"), Config::new(&setup).expected_failures())
 }
@@ -75,6 +77,7 @@ fn recovery_block_failure_rate_matches_the_formula_for_each_acceptance_test() {
                 ("mistakes", mistakes),
                 ("errs_percent", 20),
             ];
+
             let (measured, formula) = measured_and_predicted_failures(&params, 4_000);
             assert!(
                 measured.abs_diff(formula) <= 20,
@@ -94,6 +97,7 @@ fn inexact_voting_picks_the_result_with_the_most_matches_within_tolerance() {
         run.apply(&Input::Command(USERS, "sort 1 9 4 8".into()))
             .expect("the users accept this command");
         run_until(run.as_mut(), Time(1_000_000));
+
         let scene = run.scene();
         let guard = scene.nodes.iter().find(|node| node.id == GUARD).expect("the guard exists");
         let answer = guard.beliefs.first().map(|belief| belief.believes.to_string());

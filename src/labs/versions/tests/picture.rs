@@ -76,6 +76,7 @@ fn without_a_comparison_the_bar_shows_the_share_of_failed_requests() {
         });
         boxes.rfind(|it| *it > 50.0).expect("the bar is drawn")
     };
+
     let drawn_rate = 1000.0 * width(Paint::Bad) / width(Paint::Sunken);
     assert_eq!(drawn_rate.round() as u64, tally.failures_per_thousand());
 }

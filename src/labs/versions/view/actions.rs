@@ -81,6 +81,7 @@ impl Actions<'_> {
                 it.bugs_injected_at.is_none() || it.program != initial_program(*source)
             })
         };
+
         pairs
             .iter()
             .filter(lacks)
@@ -101,6 +102,7 @@ impl Actions<'_> {
                 self.switch_method_action(),
             ];
         }
+
         let is_printed = self.config.is_printed();
         if self.config.pause < MAX_PAUSE_FOR_STATISTICS_VIEW {
             let (label, common) = match self.config.common {
@@ -115,11 +117,13 @@ impl Actions<'_> {
             actions.extend((!is_printed).then(|| self.switch_method_action()));
             return actions;
         }
+
         let fast_label = if each.is_empty() {
             tr!("Send 40 requests a second")
         } else {
             tr!("Speed up with 3 mistakes")
         };
+
         let fast = each
             .into_iter()
             .chain([set_param_input("pause_ms", 20), set_param_input("work_ms", 2)])
@@ -178,6 +182,7 @@ impl Actions<'_> {
                     (tr!("Remove the test"), set_param_input("test", AcceptanceTest::Off as u64))
                 }
             };
+
         action_with_request(label, vec![input])
     }
 

@@ -25,15 +25,18 @@ pub fn claim(world: &World<Node>, requests: &RequestLog, spec: &VersionsSpec) ->
             claim!(request_lost)
         });
     }
+
     if !is_connected(USERS) || requests.waiting(world.now()) > 0 {
         return None;
     }
+
     let guard = guard_state(world)?;
     let config = world.config();
     let is_complete = VERSIONS.into_iter().all(is_connected);
     let is_sporadic = requests.service().failed
         && can_answer(world)
         && requests.last_served_at().is_some_and(|at| world.now().since(at) < Span::from_ms(500));
+
     let can_compare = is_complete && spec.tally.compare_with_single_version(config).is_some();
     let specific = if config.pause < MAX_PAUSE_FOR_STATISTICS_VIEW {
         if spec.tally.requests == 0
@@ -60,6 +63,7 @@ pub fn claim(world: &World<Node>, requests: &RequestLog, spec: &VersionsSpec) ->
     } else {
         request_claim(world, guard, spec.absences, false).or_else(|| wait_claim(world, guard))
     };
+
     let is_calm = is_complete
         && requests.serves_everybody(world.now())
         && world.ledger().faults().all(|fault| !fault.present);
@@ -90,6 +94,7 @@ fn statistics_claim(world: &World<Node>, tally: &Tally) -> Option<Claim> {
         ToleranceMethod::Vote => msg!("vote"),
         ToleranceMethod::RecoveryBlock => msg!("recovery block"),
     };
+
     (count_buggy(world) == VERSIONS.len()).then(|| {
         match tally.compare_with_single_version(config) {
             None => claim!(all_have_bugs),
@@ -134,6 +139,7 @@ fn request_claim(
         Decision::Answer(answer) => Some(answer),
         Decision::NoAnswer => None,
     };
+
     let is_right = answer.is_some_and(|answer| is_correct(&guard.checkpoint, answer, config));
     // A result says nothing about the present once a version that took part in it is gone.
     let is_gone = |node| !world.reaches(GUARD, node) || !world.reaches(node, GUARD);
@@ -149,6 +155,7 @@ fn request_claim(
     {
         return None;
     }
+
     match guard.method {
         ToleranceMethod::Vote => vote_claim(guard, absences, config, answer, is_right),
         // The general headline would report the wrong answer of a version that this request did not use.
@@ -185,6 +192,7 @@ fn vote_claim(
             }
         };
     };
+
     let own_answer = |node: &NodeId| guard.attempts[version_index(*node)].answer();
     let disagrees =
         |node: &NodeId| own_answer(node).is_none_or(|own| !config.answers_agree(own, answer));
@@ -249,11 +257,13 @@ pub fn fact(name: &str, world: &World<Node>, spec: &VersionsSpec) -> Option<Fact
         Some(Fact::Nodes(attempts.filter(|(_, it)| test(it)).map(|(node, _)| node).collect()))
     };
     let is_right = |it: &Numbers| last().is_some_and(|last| is_correct(&last.input, it, config));
+
     let absent = |reason| {
         Some(Fact::Nodes(
             VERSIONS.into_iter().filter(|it| spec.absences.of(*it) == Some(reason)).collect(),
         ))
     };
+
     match name {
         "buggy-versions" => Some(count_buggy(world).into()),
         "awaited" => versions(&|it| *it == VersionAttempt::Working),

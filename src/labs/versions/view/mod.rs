@@ -83,17 +83,20 @@ impl Ballot {
             Some((_, input)) => Some(input),
             None => users.last_finished.as_ref().map(|last| &last.input),
         });
+
         // If the checker has crashed or has not received the user's latest request, show that request without results.
         let mut idle = Guard::new(world.config().method());
         if let Some(input) = latest_input {
             idle.checkpoint.clone_from(input);
         }
+
         let guard = guard_state(world)
             .filter(|guard| guard.request_id == spec.absences.request_id)
             .unwrap_or(&idle);
         let config = world.config();
         let is_vote = guard.method == ToleranceMethod::Vote;
         let versions = VERSIONS.map(|id| VersionView::new(world, guard, id, spec.absences));
+
         let has_bugs = versions.iter().any(|it| it.has_bug);
         Ballot {
             input: guard.checkpoint.clone(),
@@ -150,6 +153,7 @@ impl Subject for Ballot {
                 tally.failures_per_thousand().to_string(),
             )];
         }
+
         let row = |id, answer: Option<&Numbers>| {
             (LAB.node_name(id), answer.map_or(tr!("no answer").into(), Numbers::to_string))
         };
@@ -173,6 +177,7 @@ impl VersionView {
         let state = version_state(world, id);
         let attempt = &guard.attempts[index];
         let input = &guard.inputs[index];
+
         let is_asked = *attempt != VersionAttempt::NotStarted;
         VersionView {
             id,
@@ -245,6 +250,7 @@ fn is_outdated(world: &World<Node>, requests: &RequestLog, guard: &Guard) -> boo
     let mut answered = attempts.filter(|(_, attempt)| {
         !matches!(attempt, VersionAttempt::NotStarted | VersionAttempt::TimedOut)
     });
+
     let has_result =
         guard.decision != Decision::Pending || received(world, requests, guard).answer().is_some();
     has_result
@@ -260,6 +266,7 @@ fn is_outdated(world: &World<Node>, requests: &RequestLog, guard: &Guard) -> boo
 
 fn verdict(guard: &Guard, config: &Config, index: usize) -> (String, Tone) {
     let is_vote = guard.method == ToleranceMethod::Vote;
+
     let (text, tone) = match &guard.attempts[index] {
         // A checker that has crashed no longer knows whom it called.
         _ if guard.attempts[0] == VersionAttempt::NotStarted => ("", Tone::Quiet),

@@ -65,17 +65,20 @@ pub fn draw(sheet: &mut Sheet, ballot: &Ballot) {
             sheet.node(version.id, card, |sheet| draw_version(sheet, card, ballot, version));
         });
     }
+
     sheet.node(GUARD, areas.checker, |sheet| draw_checker(sheet, areas.checker, ballot));
     let (ends, direction) = if sheet.is_upright() {
         ([areas.checker.left, areas.user.right + 3.0], -1.0)
     } else {
         ([areas.checker.right, areas.user.left - 3.0], 1.0)
     };
+
     let path = ends.map(|x| xy(x, areas.checker.centre().y));
     let is_delivered = ballot.is_user_connected && ballot.received.answer().is_some();
     let brush =
         if is_delivered { stroke(Paint::Blue, sheet.pick(4.0, 2.2, 2.2)) } else { Brush::RESERVED };
     sheet.lane((GUARD, USERS), &path, brush);
+
     // Until the checker has the request, a message on this lane travels towards it.
     if is_delivered || ballot.versions[0].is_asked {
         sheet.chevron(path[1], xy(direction, 0.0), brush);
@@ -96,6 +99,7 @@ fn draw_input(sheet: &mut Sheet, areas: &Areas, ballot: &Ballot) {
     } else {
         (tr!("To be sorted"), numbers)
     };
+
     sheet.text(
         areas.input_title,
         title,
@@ -122,11 +126,13 @@ fn draw_wires(sheet: &mut Sheet, areas: &Areas, (card, side): (Rect, f64), versi
             s_curve(outlet, checker.at(0.12, 0.5 + 0.25 * side), false, 20),
         )
     };
+
     let width = sheet.pick(4.0, 2.2, 2.2);
     let [outward, back] = version.open_ways.map(|is_open| {
         if version.is_asked && is_open { stroke(Paint::Blue, width) } else { Brush::RESERVED }
     });
     sheet.one_way_link((GUARD, version.id), &request, outward);
+
     let brush = match version.verdict.1 {
         Tone::Good => back,
         Tone::Bad => stroke(Paint::Bad, width * 0.7).dashed(),
@@ -140,6 +146,7 @@ fn draw_version(sheet: &mut Sheet, card: Rect, ballot: &Ballot, version: &Versio
     let (verdict, verdict_tone) = &version.verdict;
     let is_wrong = answer.iter().any(|(_, is_mistake)| *is_mistake);
     sheet.card(card, if is_wrong { Tone::Bad } else { Tone::Plain });
+
     let (note, tone) = version.note(sheet, ballot.input.as_slice().iter().any(|it| *it < 0));
     // A bug that this input does not trigger is not part of the story.
     let is_harmless = !is_wrong && stopped_note(sheet, version.id).is_none();
@@ -152,6 +159,7 @@ fn draw_version(sheet: &mut Sheet, card: Rect, ballot: &Ballot, version: &Versio
             bold(24.0, Paint::Ink).wrap(200.0),
             (&note, tone),
         );
+
         let at = xy(caption.left, caption.bottom + 20.0);
         let is_triggered =
             version.has_bug && version.program.sort(&ballot.input) != ballot.input.sorted();
@@ -169,19 +177,23 @@ fn draw_version(sheet: &mut Sheet, card: Rect, ballot: &Ballot, version: &Versio
         {
             sheet.text(at, tr!("Not triggered here"), sheet.note_style(Tone::Good));
         }
+
         xywh(card.left + 246.0, card.top + 30.0, 300.0, 70.0)
     } else {
         sheet.text(card.offset(14.0, 21.0), &name, bold(14.0, Paint::Ink));
         sheet.text(card.offset(card.width() - 10.0, 21.0), &note, sheet.note_style(tone).right());
         Rect { top: card.top + 29.0, bottom: card.bottom - 25.0, ..card.inset(14.0) }
     };
+
     if is_wrong && version.has_bug && version.damaged_input.is_none() && sheet.is_wide() {
         sheet.badge(card, Sign::Fault);
     }
+
     // Empty tiles would deny the answers that a crashed checker has forgotten.
     if ballot.is_forgotten {
         return;
     }
+
     let counts = *verdict_tone == Tone::Good;
     tiles::draw(sheet, row, &answer, if counts { Tone::Special } else { Tone::Plain });
     let (text, tone) = match &version.damaged_input {
@@ -195,6 +207,7 @@ fn draw_version(sheet: &mut Sheet, card: Rect, ballot: &Ballot, version: &Versio
         }
         None => (verdict.clone(), if counts { Tone::Special } else { *verdict_tone }),
     };
+
     sheet.text(
         row.at(0.5, 1.0).moved(0.0, sheet.pick(34.0, 17.0, 17.0)),
         &text,
@@ -208,6 +221,7 @@ fn draw_checker(sheet: &mut Sheet, disc: Rect, ballot: &Ballot) {
         it.verdict.1 == Tone::Good
             || is_voting && it.verdict.1 == Tone::Quiet && it.answer.is_some()
     });
+
     let (text, tone) = match ballot.decision {
         _ if stopped_note(sheet, GUARD).is_some() => ("?".into(), Tone::Plain),
         Decision::Pending => ("?".into(), Tone::Plain),
@@ -217,9 +231,11 @@ fn draw_checker(sheet: &mut Sheet, disc: Rect, ballot: &Ballot) {
             (tr!("{count} of 3", count = counted.iter().filter(|it| **it).count()), Tone::Special)
         }
     };
+
     let radius = disc.width() / 2.0;
     let paint = palette(tone).on_solid;
     sheet.process(disc.centre(), radius, tone, "");
+
     let style = sheet.title_style(Tone::Plain).centred().wrap(sheet.pick(130.0, 84.0, 100.0));
     sheet.caption(
         disc.at(0.56, 1.0).moved(0.0, sheet.pick(30.0, 18.0, 16.0)),
@@ -227,6 +243,7 @@ fn draw_checker(sheet: &mut Sheet, disc: Rect, ballot: &Ballot) {
         style,
         ballot.checker_note(sheet),
     );
+
     if sheet.condition(GUARD) != Condition::Down {
         sheet.text(disc.at(0.5, 0.55), &text, bold(radius * 0.54, paint).centred());
         for (is_counted, x) in counted.into_iter().zip([0.34, 0.5, 0.66]) {
@@ -261,11 +278,13 @@ fn draw_user(sheet: &mut Sheet, areas: &Areas, ballot: &Ballot) {
             (tr!("Wrong: should get {numbers}", numbers = ballot.input.sorted()), Tone::Bad)
         }
     };
+
     let is_harmed = tone == Tone::Bad || sheet.scene().service.failed;
     let sign =
         if is_harmed { Some(Sign::Wrong) } else { (tone == Tone::Good).then_some(Sign::Right) };
     sheet.panel(areas.user, tone);
     sheet.person(areas.person.centre(), areas.person.width(), Paint::Ink, sign);
+
     let style = sheet.title_style(Tone::Plain).centred().wrap(areas.user.width() - 12.0);
     sheet.caption(
         areas.user_title,
@@ -273,6 +292,7 @@ fn draw_user(sheet: &mut Sheet, areas: &Areas, ballot: &Ballot) {
         style,
         stopped_note(sheet, USERS).unwrap_or((&note, tone)),
     );
+
     if ballot.received != Received::Idle || ballot.decision == Decision::Pending {
         tiles::draw(sheet, areas.result, &ballot.tiles(ballot.received.answer()), Tone::Plain);
     }

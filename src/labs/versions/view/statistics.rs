@@ -60,6 +60,7 @@ pub fn draw(sheet: &mut Sheet, ballot: &Ballot, tally: &Tally) {
         {
             sheet.stream(&path, STREAM_RATE, dot, Look::Waits);
         }
+
         sheet.node(version.id, card, |sheet| {
             sheet.card(card, Tone::Plain);
             let (note, tone) = version.note(sheet, ballot.shared_percent == 100);
@@ -72,6 +73,7 @@ pub fn draw(sheet: &mut Sheet, ballot: &Ballot, tally: &Tally) {
             );
         });
     }
+
     let centre = checker.centre();
     let path =
         [centre, if sheet.is_upright() { xy(centre.x, user.top) } else { xy(user.left, centre.y) }];
@@ -80,9 +82,11 @@ pub fn draw(sheet: &mut Sheet, ballot: &Ballot, tally: &Tally) {
         &path,
         if ballot.is_user_connected { track } else { Brush::RESERVED },
     );
+
     if ballot.has_traffic && ballot.versions.iter().any(|it| it.is_connected) {
         sheet.stream(&path, STREAM_RATE, dot, Look::Waits);
     }
+
     sheet.node(GUARD, checker, |sheet| {
         let style = sheet.title_style(Tone::Plain).centred().wrap(sheet.pick(150.0, 94.0, 100.0));
         let at = centre.moved(6.0, sheet.pick(90.0, 48.0, -72.0));
@@ -98,6 +102,7 @@ pub fn draw(sheet: &mut Sheet, ballot: &Ballot, tally: &Tally) {
             },
         );
     });
+
     sheet.node(USERS, user, |sheet| {
         sheet.card(user, Tone::Plain);
         sheet.part(&["board"], board, |sheet| draw_board(sheet, board, tally));
@@ -108,6 +113,7 @@ pub fn draw(sheet: &mut Sheet, ballot: &Ballot, tally: &Tally) {
             Paint::Ink,
             sign,
         );
+
         sheet.part(&["failures"], rates, |sheet| {
             draw_rates(sheet, rates, tally, ballot.failures_alone)
         });
@@ -122,12 +128,14 @@ fn draw_board(sheet: &mut Sheet, area: Rect, tally: &Tally) {
     let [right, wrong, unanswered] =
         [RequestResult::Correct, RequestResult::Wrong, RequestResult::NoAnswer]
             .map(|it| cells(Some(it)));
+
     let note = tr!(
         "{right} right, {wrong} wrong, {unanswered} unanswered",
         right = right.len(),
         wrong = wrong.len(),
         unanswered = unanswered.len()
     );
+
     sheet.caption(
         area.offset(0.0, sheet.pick(-48.0, -34.0, -30.0)),
         tr!("The user's latest requests"),
@@ -137,12 +145,14 @@ fn draw_board(sheet: &mut Sheet, area: Rect, tally: &Tally) {
             Tone::Quiet,
         ),
     );
+
     let radius = area.width() / 90.0;
     sheet.rects(&cells(None), radius, Brush::RESERVED);
     sheet.rects(&right, radius, fill(Paint::PaleGood).edge(Paint::Good, 1.0));
     for cell in wrong {
         sheet.sign(cell.centre(), cell.width(), Sign::Wrong);
     }
+
     sheet.rects(&unanswered, radius, fill(Paint::PaleBad).edge(Paint::Bad, 2.0));
     // New results overwrite the oldest, so the last cell is not the newest.
     if let Some(index) = tally.newest_index() {
@@ -167,10 +177,12 @@ fn draw_rates(sheet: &mut Sheet, area: Rect, tally: &Tally, alone: Option<u64>) 
         ),
         (tr!("Expected with one alone"), alone, Tone::Quiet),
     ];
+
     for (index, (label, rate, tone)) in rows.into_iter().enumerate() {
         let row = area.cell(index, (1, 2), 0.0);
         let colours = palette(tone);
         sheet.text(row.at(0.0, 0.48), label, sheet.title_style(tone));
+
         let text = match rate {
             None => "–".into(),
             Some(_) if tally.requests < SAMPLE_SIZE_MIN => tr!(
@@ -180,6 +192,7 @@ fn draw_rates(sheet: &mut Sheet, area: Rect, tally: &Tally, alone: Option<u64>) 
             ),
             Some(rate) => tr!("{rate} in 1000"),
         };
+
         sheet.text(
             row.at(1.0, 0.48),
             &text,

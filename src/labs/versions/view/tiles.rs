@@ -25,6 +25,7 @@ impl Ballot {
                 .map(|it| (Some(*it), !answer.is_median_of(&self.input)))
                 .collect();
         }
+
         let mut rest = answer.as_slice().iter().copied().peekable();
         let with_gaps =
             right.iter().map(|it| rest.next_if_eq(it)).map(|it| (it, it.is_none())).collect();
@@ -47,10 +48,12 @@ pub fn draw(sheet: &mut Sheet, area: Rect, tiles: &[Tile], tone: Tone) {
         .iter()
         .map(|(it, _)| it.map_or(String::new(), |it| it.to_string().replace('-', "−")))
         .collect();
+
     let smallest = bold(12.0, Paint::Ink);
     if texts.iter().any(|text| sheet.text_width(text, smallest) > pitch * 0.9) {
         return sheet.text_in(area, &texts.join(" "), sheet.title_style(tone));
     }
+
     for (index, ((number, is_mistake), text)) in tiles.iter().zip(texts).enumerate() {
         let cell = row.cell(index, (tiles.len(), 1), pitch * 0.1);
         let colours = palette(if *is_mistake { Tone::Bad } else { tone });
@@ -60,6 +63,7 @@ pub fn draw(sheet: &mut Sheet, area: Rect, tiles: &[Tile], tone: Tone) {
             (_, false) if tone == Tone::Plain => fill(Paint::Surface).edge(Paint::Line, 1.5),
             _ => fill(colours.tint).edge(colours.line, 1.5),
         };
+
         sheet.rect(cell, pitch * 0.2, brush);
         if number.is_some() {
             sheet.text_in(cell, &text, bold(cell.height() * 0.52, colours.text));

@@ -63,15 +63,18 @@ impl NodeRole<Node> for Client {
             }
             _ => return fire!(cx, TooLate::Request),
         };
+
         let is_served = request.is_success_answer(&value, cx);
         if is_served {
             fire!(cx, Served::Answer, value)
         } else {
             fire!(cx, NotServed::Answer, value)
         }
+
         self.answer = Some(value);
         self.is_waiting = false;
         self.was_served = Some(is_served);
+
         // After an error the client waits longer before its next request. The wait also limits the number of writes
         // whose outcome is unknown.
         cx.set_timer(Timer::Wake, if is_served { THINK_TIME } else { exactly(REQUEST_TIMEOUT) });
@@ -86,6 +89,7 @@ impl NodeRole<Node> for Client {
             self.was_served = Some(false);
             return cx.set_timer(Timer::Wake, THINK_TIME);
         }
+
         // Derive the value from the seed and the step, so that a program cannot guess it.
         let value = 100_000 + mix(cx.config().seed ^ mix(cx.unique())) % 900_000;
         let mut to = cx.all(COMPUTER_PREFIX)[self.request_count % cx.all(COMPUTER_PREFIX).len()];
@@ -102,6 +106,7 @@ impl NodeRole<Node> for Client {
                 (key, _) => Operation::Get(key),
             },
         };
+
         let request = ClientRequest { id: cx.unique(), to, sent_at: cx.now(), operation };
         let msg = request.to_message();
         fire!(cx, Request, msg, to);
@@ -148,6 +153,7 @@ impl ClientRequest {
             }
             Operation::Get(name) => ("get", key(name)),
         };
+
         Msg::Word {
             word: MessageKind::from_static(kind),
             value: PlainValue::new_unchecked(value),

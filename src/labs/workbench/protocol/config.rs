@@ -121,6 +121,7 @@ impl Config {
             ProgramClass::Breaker => 1,
             ProgramClass::Retry => self.users,
         };
+
         Roster::new(&[
             (USER_PREFIX, self.users),
             (COMPUTER_PREFIX, shops),

@@ -66,6 +66,7 @@ impl Database {
                 ));
             }
         };
+
         if old != Some(new) {
             if log.len() == MAX_LOG_RECORDS {
                 return Err(format!("the database is full: it holds {MAX_LOG_RECORDS} records"));

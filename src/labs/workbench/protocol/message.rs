@@ -36,6 +36,7 @@ impl PlainValue {
         } else {
             return Ok(PlainValue::new_unchecked(value.clone()));
         };
+
         Err(MontyException::new(kind, Some(message)))
     }
 

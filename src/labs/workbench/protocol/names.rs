@@ -22,6 +22,7 @@ impl NameInterner {
         if let Some(known) = self.0.get(text) {
             return Some(known);
         }
+
         let is_word =
             text.chars().all(|character| character.is_alphanumeric() || "_-".contains(character));
         if !is_word
@@ -30,6 +31,7 @@ impl NameInterner {
         {
             return None;
         }
+
         let mut interned = INTERNED_NAMES.lock().unwrap_or_else(PoisonError::into_inner);
         let name = interned.get(text).copied().unwrap_or_else(|| text.to_string().leak());
         interned.insert(name);

@@ -79,11 +79,13 @@ impl PaymentService {
             Some(MontyObject::Int(order)) => u64::try_from(*order).ok(),
             _ => None,
         };
+
         let is_valid = request.get("valid") == Some(&MontyObject::Bool(true));
         let Some(order) = self.last_order.filter(|_| is_valid) else {
             fire!(cx, RefuseInvalid, request);
             return Err(PaymentError::Invalid);
         };
+
         let all = Ppm::percent(100).0;
         self.success_credit += all.saturating_sub(self.failure_rate.0);
         if self.success_credit < all {
@@ -91,6 +93,7 @@ impl PaymentService {
             fire!(cx, Unavailable, failure_rate = self.failure_rate);
             return Err(PaymentError::Unavailable);
         }
+
         self.success_credit -= all;
         let key = request.get("key").cloned();
         if key.is_some()
@@ -99,6 +102,7 @@ impl PaymentService {
             fire!(cx, RepeatReceipt, order = earlier.order);
             return Ok(receipt(earlier.order));
         }
+
         fire!(cx, Charge, order);
         self.charges.push(Charge { order, key });
         cx.save(Disk { charges: self.charges.clone(), ..Disk::default() });

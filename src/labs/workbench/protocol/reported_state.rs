@@ -48,6 +48,7 @@ impl ReportedState {
             let found = format_truncated(&result, 40);
             return (state, Some(format!("show() has to return a dictionary, not {found}")));
         };
+
         for (key, value) in pairs {
             let name = format_truncated(&key, MAX_FIELD_CHARS);
             let mut expect = |what: &str| {
@@ -55,6 +56,7 @@ impl ReportedState {
                 error = Some(format!("the \"{name}\" of show() has to be {what}, not {found}"));
                 None
             };
+
             let mut field = None;
             match (name.as_str(), &value) {
                 ("leader" | "term" | "state", MontyObject::None) => {}
@@ -83,8 +85,10 @@ impl ReportedState {
                     }
                 }
             }
+
             entries.push((field, key, value));
         }
+
         state.entries = Rc::new(entries);
         (state, error)
     }

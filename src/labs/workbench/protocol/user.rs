@@ -72,6 +72,7 @@ impl User {
         } else {
             fire!(cx, Order::Invalid, order)
         }
+
         let value = PlainValue::new_order(order, is_valid);
         cx.send(
             self.shop,

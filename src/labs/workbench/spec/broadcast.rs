@@ -38,6 +38,7 @@ impl BroadcastChecker {
         world: &World<Node>,
     ) -> Result<(), Broken> {
         let Some(request) = client.request else { return Ok(()) };
+
         match (request.operation, progress) {
             (Operation::Broadcast(value), RequestProgress::Sent) => {
                 _ = Rc::make_mut(&mut self.sent_values).insert(value)
@@ -62,8 +63,10 @@ impl BroadcastChecker {
                             value = shown()
                         ),
                     };
+
                     return Err(Broken { invariant: "valid-reads", why });
                 }
+
                 let is_missing = |(time, _, value): &&(Time, NodeId, u64)| {
                     *time + MAX_DELIVERY_DELAY <= request.sent_at && !read.contains(value)
                 };
@@ -91,6 +94,7 @@ impl BroadcastChecker {
         let lacks = |node: &NodeId, value: u64| {
             self.latest_reads.get(node).is_some_and(|(_, missing)| *missing == Some(value))
         };
+
         let oldest =
             self.acknowledged.iter().find(|(.., value)| nodes().any(|it| lacks(&it, *value)));
         let Some((time, origin, value)) = oldest else {
@@ -107,6 +111,7 @@ impl BroadcastChecker {
                 )
             });
         };
+
         let lacking: Vec<NodeId> = nodes().filter(|it| lacks(it, *value)).collect();
         let nodes = format_list(&lacking);
         let time = format_time(*time);

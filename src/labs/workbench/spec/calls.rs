@@ -71,6 +71,7 @@ impl ServiceCallChecker {
         self.recent_calls.truncate(QUIET_SERVICE_CALL_LIMIT.0 + 1);
         self.has_issued_receipt |=
             world.fired().any(|rule| matches!(rule, Rule::Charge | Rule::RepeatReceipt));
+
         let Some(order) = payments.last_order else { return Ok(()) };
         if world.fired().any(|rule| rule == Rule::RefuseInvalid) {
             if self.refused_orders.iter().any(|known| *known == order) {
@@ -78,11 +79,13 @@ impl ServiceCallChecker {
             }
             self.refused_orders.push(order);
         }
+
         if world.config().class == ProgramClass::Retry
             && world.fired().any(|rule| rule == Rule::Unavailable)
         {
             self.retry_pauses.record_failure(order, world.now());
         }
+
         if world.config().class == ProgramClass::Retry
             && world.fired().any(|rule| rule == Rule::Charge)
             && payments.charges.iter().rev().skip(1).any(|charge| charge.order == order)
@@ -103,6 +106,7 @@ impl ServiceCallChecker {
         let call_has_ended =
             world.fired().any(|rule| matches!(rule, Rule::TakeAnswer | Rule::GiveUp));
         self.failures_since_closing += u64::from(call_has_ended && computer.has_failed_call);
+
         let had_success = self.has_issued_receipt;
         if before != state {
             self.has_issued_receipt = false;
@@ -115,6 +119,7 @@ impl ServiceCallChecker {
                 BreakerState::Open | BreakerState::HalfOpen => {}
             }
         }
+
         let has_restarted = world.fired().any(|rule| rule == Rule::Begin);
         if (before, state) == (BreakerState::Open, BreakerState::Closed) && !has_restarted {
             let why = tr!("the breaker of {me} went from open to closed without a trial call");
@@ -136,8 +141,10 @@ impl ServiceCallChecker {
                     tr!("the breaker of {me} closed, although no trial call has succeeded")
                 }
             };
+
             return Err(Broken { invariant: "closes-after-probe", why });
         }
+
         let probes = computer.open_calls_since(self.breaker_changed_at);
         if state == BreakerState::HalfOpen && probes > 1 {
             let why = trn!(
@@ -179,12 +186,14 @@ impl ClassChecker for ServiceCallChecker {
         }
         self.served_orders += world.fired().filter(|rule| *rule == Rule::Served).count() as u64;
         self.failed_orders += world.fired().filter(|rule| *rule == Rule::NotServed).count() as u64;
+
         let last = world.last();
         let now = world.now();
         if last.happening == StepKind::Timer && world.fired().any(|rule| rule == Rule::NotServed) {
             let user = users(world).find(|(id, _)| Some(*id) == last.node);
             self.unanswered_user = self.unanswered_user.or(user.map(|(id, it)| (id, it.shop)));
         }
+
         if !world.node(PAYMENT_SERVICE).is_some_and(Node::has_active_fault) {
             self.outage_start = None;
         } else if let Some(start) = self.outage_start {
@@ -194,6 +203,7 @@ impl ClassChecker for ServiceCallChecker {
             self.outage_start = Some(now);
             self.had_quiet_period = false;
         }
+
         match (last.node.and_then(|node| world.node(node)), last.happening) {
             (Some(Node::Payments(payments)), StepKind::Deliver { from, .. }) => {
                 self.observe_service(from, payments, world).err().into_iter().collect()
@@ -219,11 +229,13 @@ impl ClassChecker for ServiceCallChecker {
         log.set_damage(self.double_charge_count, || {
             tr!("orders charged twice: {count}", count = self.double_charge_count)
         });
+
         let Some(node) = world.last().node.filter(|node| node.letter() == 'c') else { return };
         let user = usize::from(node.number()) - 1;
         if world.node(node).is_none() {
             log.withdraw_all(user);
         }
+
         let by_timer = world.last().happening == StepKind::Timer;
         for rule in world.fired() {
             match rule {
@@ -271,6 +283,7 @@ impl ClassChecker for ServiceCallChecker {
             BreakerState::Open => tr!("the breaker of {BREAKER} is open"),
             BreakerState::HalfOpen => tr!("the breaker of {BREAKER} is half-open"),
         };
+
         let with_state = |first: String| match world.config().class {
             ProgramClass::Breaker => tr!("{first}; {second}", second = state()),
             _ => first,
@@ -318,6 +331,7 @@ impl ClassChecker for ServiceCallChecker {
             (CheckStrictness::Thorough, _) => &["tolerant"],
             _ => &[],
         };
+
         let message = goals.iter().find_map(|goal| self.explain(goal, world))?;
         let (node, _) = live_computers(world).next()?;
         Some((node, ProgramError { message, frames: Vec::new() }))
@@ -363,6 +377,7 @@ impl ClassChecker for ServiceCallChecker {
                 )
             },
         ];
+
         if !has_breaker {
             acts.reverse();
         }
@@ -390,6 +405,7 @@ fn check_shown_state(world: &World<Node>) -> Result<(), Broken> {
         }
         Some(_) => return Ok(()),
     };
+
     Err(Broken { invariant: "true-state", why })
 }
 
@@ -405,6 +421,7 @@ fn explain_unserved_user(world: &World<Node>) -> Option<String> {
             "{id} got the receipt of another order from {shop}: each order needs a key of its own"
         ));
     }
+
     Some(match (&user.last_answer, user.was_served) {
         (Some(answer), _) => {
             let answer = format_truncated(answer.value(), 60);

@@ -50,9 +50,11 @@ impl CommitChecker {
                 () => Ok(()),
             };
         }
+
         let is_participant = |node: &NodeId| node.letter() == COMPUTER_PREFIX && node.number() > 1;
         let Some(node) = world.last().node.filter(is_participant) else { return Ok(()) };
         let Some(Node::Computer(computer)) = world.node(node) else { return Ok(()) };
+
         let log = computer.transactions();
         let checked =
             self.checked_records.insert(node, log.len()).unwrap_or_default().min(log.len());
@@ -81,6 +83,7 @@ impl CommitChecker {
             TransactionStatus::Committed => _ = transaction.committed_by.get_or_insert(node),
             TransactionStatus::Aborted => _ = transaction.aborted_by.get_or_insert(node),
         }
+
         let participants = world.roster().all(COMPUTER_PREFIX).len() - 1;
         let why = match *transaction {
             Transaction { committed_by: Some(one), aborted_by: Some(other), .. } => {
@@ -97,6 +100,7 @@ impl CommitChecker {
             }
             _ => return Ok(()),
         };
+
         Err(Broken { invariant: "atomic", why })
     }
 

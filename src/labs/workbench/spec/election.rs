@@ -87,6 +87,7 @@ impl ClassChecker for ElectionChecker {
             self.leader_changes += 1;
             self.last_leader = leader;
         }
+
         let is_undisturbed = leader.is_some_and(|leader| {
             awake_computers(world)
                 .all(|(node, _)| world.is_prompt(node) && world.reaches(leader, node))
@@ -95,9 +96,11 @@ impl ClassChecker for ElectionChecker {
             || world.ledger().faults().next().is_none())
             && is_undisturbed
             && awake_computers(world).any(|(_, it)| it.reported_state.leader != leader);
+
         let Some((me, computer)) = last_step_computer(world) else { return Vec::new() };
         self.has_shown_leader |= computer.reported_state.has_key("leader");
         let (term, heard) = self.senders_in_term.entry(me).or_default();
+
         // A restart continues the term, so the votes that are on their way still count.
         let reported = computer.reported_state.term;
         if reported.is_some() && *term != reported {
@@ -107,6 +110,7 @@ impl ClassChecker for ElectionChecker {
         } else if world.last().happening == StepKind::Start {
             heard.clear();
         }
+
         self.newest_message = self.newest_message.max(world.last_sent().map(|(it, _)| it.id).max());
         // A message that was sent before the election began cannot be a vote in it.
         let is_thorough = world.config().checks == CheckStrictness::Thorough;
@@ -117,6 +121,7 @@ impl ClassChecker for ElectionChecker {
         {
             heard.insert(from);
         }
+
         match (world.config().class, computer.reported_state.leader) {
             (ProgramClass::Bully, Some(follows)) if follows < me => {
                 let why = tr!("{me} follows {follows}, although its own number is higher");
@@ -138,6 +143,7 @@ impl ClassChecker for ElectionChecker {
         {
             return None;
         }
+
         Some(match awake_leaders(world).next() {
             Some(_) => phrase!("no agreed leader"),
             None => phrase!("no running leader"),
@@ -256,6 +262,7 @@ fn describe_dissent(leader: Option<NodeId>, world: &World<Node>) -> Option<Strin
             followers.entry(followed).or_default().push(node);
         }
     }
+
     let clauses = followers.iter().map(|(followed, nodes)| {
         let count = nodes.len();
         let nodes = format_list(nodes);
@@ -273,6 +280,7 @@ fn describe_dissent(leader: Option<NodeId>, world: &World<Node>) -> Option<Strin
             ),
         }
     });
+
     clauses.reduce(|first, second| tr!("{first}; {second}"))
 }
 

@@ -74,6 +74,7 @@ impl ProgramInvariants {
             IsolatedHost { now: Time::ZERO, budget: Budget::new(Time::ZERO, nodes.len() as u64) };
         let mut invariants =
             ProgramInvariants { checker: None, host, last_states: BTreeMap::new(), failure: None };
+
         if !text.is_empty()
             && let Ok(compiled) = python::compile(text)
             && compiled.has_invariants
@@ -105,6 +106,7 @@ impl ProgramInvariants {
                 .map(|(node, it)| (node, &it.reported_state))
                 .eq(self.last_states.iter().map(|(n, s)| (*n, s)))
         };
+
         if self.checker.is_some()
             && !is_starting
             && is_new()
@@ -113,6 +115,7 @@ impl ProgramInvariants {
             self.last_states =
                 running().map(|(node, it)| (node, it.reported_state.clone())).collect();
             self.host.now = world.now();
+
             let all = self
                 .last_states
                 .iter()
@@ -122,6 +125,7 @@ impl ProgramInvariants {
             let run_result = checker.resume(answer, &mut self.host);
             self.run_checker(run_result);
         }
+
         match &self.failure {
             Some(failure) => Err(Broken { invariant: "own-invariant", why: failure.to_string() }),
             None => Ok(()),

@@ -322,6 +322,7 @@ impl Spec<Node> for WorkbenchSpec {
             ProgramClass::Custom => AnyClassChecker::Custom(CustomClassChecker),
             class => AnyClassChecker::Workload(WorkloadChecker::new(class)),
         };
+
         let invariants = ProgramInvariants::of_learner(world);
         WorkbenchSpec {
             class_checker,
@@ -436,6 +437,7 @@ impl Spec<Node> for WorkbenchSpec {
             "working" => class_goals_and_invariants(world.config().class)[0],
             goal => goal,
         };
+
         GOALS
             .iter()
             .any(|known| known.name == goal)
@@ -505,6 +507,7 @@ impl Spec<Node> for WorkbenchSpec {
         {
             status.warning.get_or_insert(warning);
         }
+
         Some(ProgramState {
             nodes,
             failed_invariant: self.invariants.failure.clone(),

@@ -69,18 +69,22 @@ impl ClassChecker for HeartbeatMonitorChecker {
                 self.recovered_at.remove(&worker);
             }
         }
+
         if world.last().node != Some(MONITOR) {
             return Vec::new();
         }
+
         if world.fired().any(|rule| rule == Rule::Begin) {
             // A worker that has been up since its recovery may have crashed again, and so may get another recovery.
             let must_remember = world.config().checks == CheckStrictness::Thorough;
             self.considered_dead.retain(|it| must_remember && self.recovered_at.contains_key(it));
             self.monitor_started_at = world.now();
         }
+
         if let StepKind::Deliver { from, .. } = world.last().happening {
             self.considered_dead.remove(&from);
         }
+
         let mut violations = Vec::new();
         for (flight, _) in world.last_sent().filter(|(_, msg)| msg.kind() == RECOVER_MESSAGE_KIND) {
             self.recoveries += 1;
@@ -98,6 +102,7 @@ impl ClassChecker for HeartbeatMonitorChecker {
         if let Some(worker) = self.undetected_workers(world).next() {
             return Some(phrase!("no recovery for {worker}"));
         }
+
         let workers: Vec<NodeId> = self.falsely_suspected(world).collect();
         let error = || {
             phrase!([workers.len()] "{nodes} is wrongly presumed dead",
@@ -136,6 +141,7 @@ impl ClassChecker for HeartbeatMonitorChecker {
                 None => tr!("{worker} is paused, but {MONITOR} has not started its recovery"),
             });
         }
+
         let workers: Vec<NodeId> = self.falsely_suspected(world).collect();
         Some(trn!(
             workers.len(),
@@ -154,6 +160,7 @@ impl ClassChecker for HeartbeatMonitorChecker {
         if let Some(down) = world.longest_down() {
             acts.push(SuggestedAction::new(tr!("Restart {down}"), vec![Input::Restart(down)]));
         }
+
         if let Some(worker) = workers(world).find(|worker| is_up(*worker, world)) {
             acts.push(SuggestedAction::new(
                 tr!("Kill the worker {worker}"),
@@ -168,6 +175,7 @@ impl ClassChecker for HeartbeatMonitorChecker {
                 )
             });
         }
+
         Stage { acts, ..Stage::default() }
     }
 }

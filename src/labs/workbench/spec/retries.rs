@@ -44,16 +44,19 @@ impl RetryPauses {
         if count < ORDERS_MIN {
             return None;
         }
+
         let mean_ms = |pick: fn(&(Span, Span)) -> Span| {
             pauses.iter().map(|it| pick(it).us()).sum::<u64>() / count as u64 / 1_000
         };
         let first = mean_ms(|it| it.0);
+
         let last = mean_ms(|it| it.1);
         if last <= first + first / 10 {
             return Some(tr!(
                 "the pauses do not grow: on average, an order's first retry reaches {PAYMENT_SERVICE} after a pause of {first} ms, and its last retry after {last} ms"
             ));
         }
+
         // Orders that are still being retried have reached different pauses of the same schedule.
         let schedules: BTreeSet<_> =
             pauses.iter().map(|(first, last)| (rounded_ms(*first), rounded_ms(*last))).collect();

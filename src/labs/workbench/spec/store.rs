@@ -67,15 +67,18 @@ impl StoreChecker {
             Operation::Get(key) => (key, RegisterOp::Get),
             _ => return Ok(()),
         };
+
         let time = world.now();
         let op = OpId { client: id, number: request.id };
         let node = request.to;
+
         // A request that fails, or whose client crashes, may still take effect later.
         if let Some((op, key)) = self.in_flight.remove(&id)
             && progress != RequestProgress::Served
         {
             self.record(HistoryEntry { time, op, node, key, event: Event::Abandon })?;
         }
+
         let event = match (progress, operation, client.answer.as_ref().map(|it| it.value())) {
             (RequestProgress::Failed, ..) => return Ok(()),
             (RequestProgress::Sent, ..) => {
@@ -88,6 +91,7 @@ impl StoreChecker {
             (_, RegisterOp::Get, _) => Event::Respond(Answer::Value(None)),
             _ => Event::Respond(Answer::Done),
         };
+
         let result = self.record(HistoryEntry { time, op, node, key, event });
         result.map_err(|broken| Broken {
             why: self.explain_last_read().unwrap_or(broken.why),
@@ -106,6 +110,7 @@ impl StoreChecker {
         let client = read.op.client;
         let shown = value.map_or("None".into(), |value| value.to_string());
         let node = read.node;
+
         let is_its_put = |it: &&HistoryEntry| it.value_put().is_some_and(|put| Some(put) == value);
         match self.log.iter().find(is_its_put) {
             None if value.is_some() => {
@@ -122,9 +127,11 @@ impl StoreChecker {
             }
             _ => {}
         }
+
         let operations = self.operations(key);
         let read_began = operations.get(&read.op)?.began;
         let of_value = |value| operations.values().filter(move |it| it.value == value);
+
         // The initial `None` is older than every write.
         let visible_since = match value {
             Some(_) => of_value(value).filter_map(|it| Some(it.end?.0)).min()?,
@@ -138,6 +145,7 @@ impl StoreChecker {
             .filter(|((ended, _), other)| *ended < read_began && is_newer(*other))
             .max_by_key(|((ended, _), _)| *ended)?;
         let newer = newer?;
+
         let other = end.op.client;
         let time = format_time(end.time);
         let witness = end.node;
@@ -176,6 +184,7 @@ impl StoreChecker {
         if entry.value_read().is_some_and(|value| self.omitted_writes.contains(&value)) {
             return self.recheck_without_unread_writes();
         }
+
         let was_complete = self.checks_all_keys();
         entry.apply(&mut self.history)?;
         if was_complete && !self.checks_all_keys() {
@@ -194,6 +203,7 @@ impl StoreChecker {
         let mut omitted = BTreeMap::new();
         let mut result = Ok(());
         self.history = Store::default();
+
         for entry in self.log.iter() {
             let number = entry.op.number;
             if let Some(value) = entry.value_put()
@@ -205,6 +215,7 @@ impl StoreChecker {
             result =
                 if omitted.contains_key(&number) { Ok(()) } else { entry.apply(&mut self.history) };
         }
+
         self.omitted_writes = Rc::new(omitted.into_values().collect());
         result
     }
@@ -249,6 +260,7 @@ mod tests {
                 .and(register.record(entry(end)))
                 .is_ok()
         };
+
         assert!((1..100).all(|value| run(value, RegisterOp::Put(value), Event::Abandon)));
         let reads = [(100, 7), (101, 8), (102, 7)];
         let read = |(number, value)| {

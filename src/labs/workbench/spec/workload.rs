@@ -63,6 +63,7 @@ impl WorkloadChecker {
             ProgramClass::Commit => CorrectnessChecker::Commit(CommitChecker::default()),
             _ => CorrectnessChecker::Store(StoreChecker::default()),
         };
+
         WorkloadChecker {
             checker,
             served: 0,
@@ -135,6 +136,7 @@ fn explain_failure(
             tr!("{id} asked {node} for `{asked}` and got no answer within {REQUEST_TIMEOUT}")
         }
     };
+
     match computer.and_then(|it| it.current_line()).filter(|_| calls > 0) {
         Some(line) => ProgramError::at(line, message),
         None => ProgramError { message, frames: Vec::new() },
@@ -150,6 +152,7 @@ impl ClassChecker for WorkloadChecker {
         if matches!(world.last().happening, StepKind::Disturbed | StepKind::Start) {
             self.last_disturbance_at = world.now();
         }
+
         let progress = last_step_progress(world);
         if let Some((id, client @ Client { request: Some(request), .. }, progress)) = progress {
             self.has_confirmed_write |= progress == RequestProgress::Served
@@ -157,6 +160,7 @@ impl ClassChecker for WorkloadChecker {
                 && client.answer.as_ref().is_some_and(|it| !it.eq_ignore_case("aborted"));
             self.served += u64::from(progress == RequestProgress::Served);
             self.failed += u64::from(progress == RequestProgress::Failed);
+
             let is_due = request.sent_at >= self.last_disturbance_at + GRACE_PERIOD
                 && self.must_serve(request.to, world);
             if progress == RequestProgress::Failed && is_due {
@@ -164,6 +168,7 @@ impl ClassChecker for WorkloadChecker {
                     Some((world.now(), request.to, explain_failure(id, client, request, world)));
             }
         }
+
         let result = match (&mut self.checker, progress) {
             (CorrectnessChecker::Commit(checker), _) => checker.observe(progress, world),
             (CorrectnessChecker::Broadcast(checker), Some((_, client, it))) => {
@@ -196,6 +201,7 @@ impl ClassChecker for WorkloadChecker {
         let Some(node) = world.last().node.filter(|node| node.letter() == USER_PREFIX) else {
             return;
         };
+
         let index = usize::from(node.number()) - 1;
         match last_step_progress(world) {
             None if world.node(node).is_none() => log.withdraw_all(index),
@@ -286,6 +292,7 @@ impl ClassChecker for WorkloadChecker {
                 first.map(|it| SuggestedAction::new(tr!("Kill {it}"), vec![Input::Crash(*it)]))
             }
         });
+
         if nodes.iter().any(is_cut) {
             acts.push(SuggestedAction::new(tr!("Heal the network"), vec![Input::HealAll]));
         } else if let [rest @ .., last] = nodes
@@ -294,6 +301,7 @@ impl ClassChecker for WorkloadChecker {
             let partition = Input::Partition(vec![rest.to_vec(), vec![*last]]);
             acts.push(SuggestedAction::new(tr!("Isolate {last}"), vec![partition]));
         }
+
         Stage { acts, ..Stage::default() }
     }
 }

@@ -54,12 +54,14 @@ fn known_flaws_in_the_course_programs_are_reproduced() {
                 lines.join("\n").parse().unwrap_or_else(|why| panic!("{title}: {why}"));
             let text = as_printed_setup(class).program().unwrap().to_string()
                 + script.setup.written_program().unwrap_or_default();
+
             script.setup.set_program(&text).unwrap();
             let mut all = Vec::new();
             let outcome = watch_script(&script, Limits::default(), &mut |step, _| {
                 all.extend(describe_step(step))
             })
             .unwrap();
+
             wrong.extend(outcome.problems.iter().map(|it| format!("{title} {}", it.message)));
             let may_stop = counts.iter().any(|line| line.contains("Error"));
             wrong.extend(
@@ -67,6 +69,7 @@ fn known_flaws_in_the_course_programs_are_reproduced() {
                     .find(|it| !may_stop && it.contains(" fails "))
                     .map(|it| format!("{title} {it}")),
             );
+
             for (expected, text) in counts.iter().filter_map(|line| line.split_once(" × ")) {
                 let count = all.iter().filter(|fact| fact.contains(text)).count();
                 if count.to_string() != expected {
@@ -76,6 +79,7 @@ fn known_flaws_in_the_course_programs_are_reproduced() {
             cases += 1;
         }
     }
+
     assert!(wrong.is_empty(), "{wrong:#?}");
     assert_eq!(cases, 52);
 }
@@ -171,6 +175,7 @@ fn a_submission_from_an_earlier_release_still_gets_full_marks() {
             "../../../../tests/released/523e26e/submissions/survive-a-lost-coordinator.txt"
         ),
     );
+
     while grading.advance(LABS) {}
     let row = &grading.rows()[0];
     assert!(row.is_as_claimed && row.score.as_ref().unwrap().is_full(), "{}", row.note);
@@ -201,11 +206,13 @@ fn submitted_program_is_graded_even_if_email_strips_indentation() {
         include_str!("programs/monitor-saves-counts.py"),
     )];
     let (mut player, is_done, task) = run_with_edits(id, &fix);
+
     assert!(is_done, "{task:#?}");
     let key = Rc::new(Key::new(LessonRef::new(Some(id), text_of(id).unwrap()), load_lesson(id)));
     let work = player.record().work.clone();
     let score = Replay::new(key.clone(), work.clone()).finish().unwrap();
     assert_eq!((score.is_full(), score.seeds.got), (true, 21));
+
     let text = write("Ada", &key, &work, &score);
     let mailed = text.split_whitespace().collect::<Vec<_>>().join("\n> ").replace('-', "–");
     let last = text.lines().rfind(|line| line.starts_with("[program")).unwrap();
@@ -213,6 +220,7 @@ fn submitted_program_is_graded_even_if_email_strips_indentation() {
     grading.add("mail", &mailed);
     grading.add("cut", &text.replace(last, ""));
     while grading.advance(LABS) {}
+
     let rows = grading.rows();
     assert_eq!((&rows[0].score, rows[0].is_as_claimed), (&Some(score), true));
     assert!(rows[1].note.contains("its program is damaged"), "{}", rows[1].note);
@@ -225,6 +233,7 @@ fn a_submission_that_exceeds_resource_limits_is_still_graded() {
         load_lesson(BULLY_ASSIGNMENT_ID),
     ));
     let mut grading = Grading::default();
+
     let first = faultline_testkit::effort(3, 0);
     for (title, text) in super::parse_cases(include_str!("runaways.txt")).take(4).skip(first) {
         let (mut player, _) = LessonPlayer::begin(load_lesson(BULLY_ASSIGNMENT_ID), 0).unwrap();
@@ -234,6 +243,7 @@ fn a_submission_that_exceeds_resource_limits_is_still_graded() {
         let score = Replay::new(key.clone(), work.clone()).finish().unwrap();
         grading.add(title, &write(title, &key, &work, &score));
     }
+
     while grading.advance(LABS) {}
     assert_eq!(grading.rows().len(), 4 - first);
     for row in grading.rows() {

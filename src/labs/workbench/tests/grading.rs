@@ -33,11 +33,13 @@ fn check_programs(id: &str) {
     let assignment = card.assignment().unwrap();
     let mut right = vec![assignment.solution.as_ref().unwrap()];
     let mut wrong = Vec::new();
+
     let extra_count = is_right.len();
     let shipped = vec![false; assignment.attempts.len() - extra_count];
     for (version, is_right) in assignment.attempts.iter().zip([shipped, is_right].concat()) {
         if is_right { &mut right } else { &mut wrong }.push(version);
     }
+
     assert!(right.len() >= 2 && wrong.len() >= 5);
     // By default, only the assignment's own attempts are played.
     wrong.truncate(effort(assignment.attempts.len() - extra_count, usize::MAX));
@@ -45,6 +47,7 @@ fn check_programs(id: &str) {
         let failure = first_failure(&card, &version.text, effort(1, 20));
         assert_eq!(failure.map(|it| it.summary()), None, "line {}", version.line);
     }
+
     let initial = card.script.setup.program().unwrap();
     for text in wrong.iter().map(|version| &*version.text).chain([&*initial]) {
         let failure =
@@ -56,6 +59,7 @@ fn check_programs(id: &str) {
             !event.ends_with('.') && (is_about_run || !named_nodes(event).is_empty()),
             "{event}"
         );
+
         // A typo in a deliberately wrong program would make it fail for the wrong reason.
         let error = failure.error.map(|it| it.to_string()).unwrap_or_default();
         assert!(!error.contains("SyntaxError") && !error.contains("NameError"), "{error}");
@@ -89,6 +93,7 @@ fn the_seed_varies_the_crash_time_and_the_crashed_node() {
             .fail_fast(4 * offset..=4 * offset)
             .first_failure()
             .unwrap();
+
         let line = failure
             .script
             .lines
@@ -96,11 +101,13 @@ fn the_seed_varies_the_crash_time_and_the_crashed_node() {
             .map(ToString::to_string)
             .filter(|it| it.contains("crash"))
             .nth(1);
+
         line.unwrap()
             .split_once(" crash ")
             .map(|(time, node)| (time.to_string(), node.to_string()))
             .unwrap()
     };
+
     let (times, victims): (BTreeSet<_>, BTreeSet<_>) = (0..=20).map(crash).unzip();
     assert!(times.len() > 15, "{times:?}");
     assert_eq!(victims.into_iter().collect::<Vec<_>>(), ["n2", "n3", "n4"]);

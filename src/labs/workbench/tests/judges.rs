@@ -85,6 +85,7 @@ fn a_program_fails_the_goal_that_measures_its_harm() {
         let failed: Vec<usize> = reasons(&report(id, program)).iter().map(|it| it.0).collect();
         assert_eq!(failed, [goal], "{program}");
     }
+
     assert!(
         report("retry-without-harm", include_str!("programs/retry-full-jitter.py")).has_passed()
     );
@@ -125,6 +126,7 @@ fn solutions_in_other_styles_pass() {
         ("one-recovery-per-crash", include_str!("programs/monitor-timers.py")),
         ("linearizable-store", include_str!("programs/store-right.py")),
     ];
+
     for (id, program) in programs.into_iter().take(effort(5, 6)) {
         let failure =
             checks(text_of(id).unwrap(), program).fail_fast(0..=effort(0, 20)).first_failure();
@@ -151,6 +153,7 @@ fn a_monitor_that_forgets_in_a_restart_fails() {
         ("saved or []", "saved or []\nsave([])"),
         (" - set(recovered)", ""),
     ];
+
     let program = include_str!("programs/monitor-timers.py");
     for timeout in ["2.2", "4"] {
         let program = program.replace(", 3, ", &format!(", {timeout}, "));
@@ -189,6 +192,7 @@ fn the_invariants_of_an_assignment_cannot_be_removed_or_replaced() {
         assert!(checks(TOKEN_ASSIGNMENT, &program).first_failure().unwrap().is_violation);
         assert_eq!(score(TOKEN_ASSIGNMENT, work_of(&program)).goals.got, 0);
     }
+
     // Nodes that have stopped show nothing, and so violate no invariant.
     assert!(checks(TOKEN_ASSIGNMENT, "1 / 0").first_failure().unwrap().error.is_some());
     assert_eq!(score(TOKEN_ASSIGNMENT, work_of("1 / 0")).goals.got, 0);
@@ -196,6 +200,7 @@ fn the_invariants_of_an_assignment_cannot_be_removed_or_replaced() {
     let (mut player, _) = LessonPlayer::begin(parse(TOKEN_ASSIGNMENT), 0).unwrap();
     let session = player.run_program(&fixed).unwrap();
     player.follow(&session);
+
     let work = player.record().work.clone();
     assert!(matches!(&work[&0], CardWork::Tried(it) if it.program.as_deref() == Some(&*fixed)));
     assert!(score(TOKEN_ASSIGNMENT, work).is_full());
@@ -280,6 +285,7 @@ fn a_submission_has_the_program_in_the_editor_even_if_it_was_never_run() {
     let fixed = format!("{solution}\n# mine\n");
     assert!(score(TOKEN_ASSIGNMENT, player.work_with_program(&fixed)).is_full());
     assert_eq!([&*given, &*solution].map(|it| player.work_with_program(it).len()), [0, 0]);
+
     let session = player.run_program("x = 1").unwrap();
     player.follow(&session);
     assert!(score(TOKEN_ASSIGNMENT, player.work_with_program(&fixed)).is_full());
@@ -317,6 +323,7 @@ fn a_random_schedule_finds_what_the_script_misses_and_can_be_replayed() {
         while session.seek_step(missed.event.as_ref().unwrap().0 + 1).halt
             == faultline_play_core::Halt::Busy
         {}
+
         let run = session.run();
         assert!(
             run.holds(condition) == Some(false)
@@ -340,6 +347,7 @@ fn a_goal_earns_points_only_if_it_holds_in_every_run_unless_the_submission_is_ol
             .unwrap()
             .1
     });
+
     assert_eq!(points.map(|it| (it.got, it.of)), [(24, 24), (14, 24)]);
     grading.add("old.txt", include_str!("programs/submission.2a7ccc9b.txt"));
     while grading.advance(&[&LAB]) {}

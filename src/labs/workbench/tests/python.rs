@@ -65,6 +65,7 @@ fn unsupported_python_is_refused_before_anything_runs() {
         ("class Log(list):\n    pass", "attribute"),
         ("def later():\n    import hashlib", "hash"),
     ];
+
     for (text, advice) in programs {
         let state = run_program(&format!("print('ran')\n{text}"), 1, 1);
         let error = first_error(&state);
@@ -99,6 +100,7 @@ fn python_errors_include_a_line_number() {
         ("send(me, 'x')", "none"),
         ("def start():\n    if me == 1:\n        call(2, 'x')", "none"),
     ];
+
     let results = mistakes.map(|(text, expected)| (text, expected, program_error(text)));
     let wrong: Vec<_> =
         results.iter().filter(|(_, expected, error)| !error.starts_with(expected)).collect();
@@ -174,6 +176,7 @@ fn time_and_random_modules_work_with_or_without_an_import() {
         "import time as t\nfrom random import uniform as u\nx = t.time() + u(1, 2)",
         "def start():\n    import random\n    from time import sleep, time\n    sleep(random.choice([1, 2]))",
     ];
+
     for text in ways {
         assert_eq!(program_error(text), "none", "{text}");
     }
@@ -186,6 +189,7 @@ fn a_run_restored_from_snapshots_has_the_same_digest() {
             let mut setup = Setup::new(&LAB, 7);
             setup.set_param("class", class).unwrap();
             setup.set_variant(variant.name).unwrap();
+
             let mut whole = setup.start().unwrap();
             let mut copied = setup.start().unwrap();
             for _ in 0..effort(12, 300) {
@@ -210,6 +214,7 @@ fn operators_follow_python_semantics_and_float_results_are_platform_independent(
         format!("math.exp(1) == exp(1) == {:?}", libm::exp(1.0)),
         format!("x == 1.1 ** 2.5 == {:?}", libm::pow(1.1, 2.5)),
     ];
+
     for claim in claims {
         assert_eq!(
             program_error(&format!(

@@ -21,11 +21,13 @@ impl WorkbenchSpec {
         if world.now() == Time::ZERO && world.nodes().count() < world.roster().ids().len() {
             return Vec::new();
         }
+
         let stopped = live_computers(world).find_map(|(node, computer)| {
             let error = computer.error()?;
             let message = truncate_text(&error.message, MESSAGE_CHARS_MAX);
             Some(claim!(program_stopped, node, line = error.line()?, message))
         });
+
         let failed = self.invariant_failure().map(|message| claim!(invariant_failed, message));
         [self.class_claim(world, requests), stopped, failed].into_iter().flatten().collect()
     }
@@ -33,6 +35,7 @@ impl WorkbenchSpec {
     fn class_claim(&self, world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
         let is_served = requests.serves_everybody(world.now());
         let if_served = |claim: Claim| is_served.then_some(claim);
+
         match world.config().class {
             _ if self.hides_leader(world) => Some(claim!(leader_not_shown)),
             ProgramClass::Bully | ProgramClass::Raft => Some(election_claim(world)),
@@ -87,6 +90,7 @@ impl WorkbenchSpec {
     ) -> Option<Fact> {
         let node = arguments.first().and_then(Fact::node);
         let error = || world.node(node?)?.computer()?.program_status().error;
+
         Some(match name {
             "followers" => {
                 let followers =
@@ -124,6 +128,7 @@ fn election_claim(world: &World<Node>) -> Claim {
         running(world).next().is_some()
             && running(world).all(|(_, it)| it.reported_state.leader == Some(*leader))
     };
+
     let reaches_all = |leader: NodeId| {
         running(world)
             .all(|(id, _)| id == leader || (world.reaches(leader, id) && world.reaches(id, leader)))
@@ -135,6 +140,7 @@ fn election_claim(world: &World<Node>) -> Claim {
         running(world).all(|(id, _)| id == leader || world.is_cut(leader, id))
             && !has_follower(leader)
     };
+
     // In a bully election, a lower leader was only a rival.
     let can_succeed = |leader: NodeId, former: NodeId| {
         world.config().class != ProgramClass::Bully || former > leader

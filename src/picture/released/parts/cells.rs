@@ -19,6 +19,7 @@ impl<'a> Style<'a> {
             6..=10 => 36.0,
             _ => 22.0,
         });
+
         let side =
             side.max(if cells.cells.iter().any(|cell| cell.touch.is_some()) { 24.0 } else { 8.0 });
         let font = self.font(side * 0.3 / self.scale, true, Paint::Ink);
@@ -26,12 +27,14 @@ impl<'a> Style<'a> {
             .cells
             .iter()
             .any(|cell| cell.value.len() > 2 || count <= 10 && !cell.value.is_empty());
+
         let side = if has_text { side.max(20.0) } else { side };
         let width = cells
             .cells
             .iter()
             .map(|cell| font.width(&cell.value) + side * 0.3)
             .fold(side, f64::max);
+
         let across = if cells.across == 0 { count } else { cells.across };
         let tiles =
             Tiles { count, cell_size: (width, side), gap: side * 0.12, preferred_columns: across };
@@ -45,6 +48,7 @@ impl<'a> Style<'a> {
                     );
                 }
             });
+
         let text = Frame::text(&cells.text, self.label_font(Tone::Plain), Anchor::Start);
         Frame::column(
             vec![text.wrap_at(grid.width.ideal.max(self.scaled(220.0))), grid],
@@ -62,6 +66,7 @@ impl<'a> Style<'a> {
             gap: side * 0.16,
             preferred_columns: if count > 15 { 10 } else { self.by_orientation(5, 10) },
         };
+
         Frame::tiles(tiles, 3).with_background(move |canvas, area| {
             let colours = palette(coins.tone);
             let value = coins.value.to_string();
@@ -70,6 +75,7 @@ impl<'a> Style<'a> {
             } else {
                 (colours.solid, colours.on_solid)
             };
+
             let absent: Vec<Rect> =
                 (coins.ids.len()..count).map(|index| tiles.cell_area(area, index)).collect();
             canvas.draw_rects(&absent, side, Paint::None, Pen::thin(Paint::Line).dashed(true));
@@ -97,6 +103,7 @@ impl<'a> Style<'a> {
         } else {
             self.by_orientation(52.0, 40.0)
         });
+
         let across = if self.is_upright { count } else { count.div_ceil(people.rows.max(1)) };
         let tiles = Tiles {
             count,
@@ -104,6 +111,7 @@ impl<'a> Style<'a> {
             gap: side * 0.1,
             preferred_columns: across,
         };
+
         Frame::tiles(tiles, self.by_orientation(across, 5)).with_background(move |canvas, area| {
             for (index, sign) in people.outcomes.iter().enumerate() {
                 let at = tiles.cell_area(area, index).centre();
@@ -112,6 +120,7 @@ impl<'a> Style<'a> {
                     _ if people.is_unaffected => Paint::Line,
                     _ => Paint::Ink,
                 };
+
                 canvas.draw_glyph(at, side * 0.92, Glyph::Emblem(Emblem::Person), paint);
                 if let Some(sign) = sign
                     && count <= 12
@@ -136,6 +145,7 @@ impl Canvas<'_> {
             Tone::Quiet => (Paint::Soft, Pen::NONE, Paint::OnBlue),
             _ => (colours.solid, Pen::NONE, colours.on_solid),
         };
+
         self.with_key(cell.key, |canvas| {
             canvas.add_part_bounds(area);
             canvas.draw_rect(area, if cell.computed { side } else { side * 0.24 }, fill, pen);
@@ -143,6 +153,7 @@ impl Canvas<'_> {
                 .style
                 .font(side * 0.44 / canvas.style.scale, true, paint)
                 .shrunk_to_fit(&cell.value, area.width() - side * 0.25);
+
             match cell.sign {
                 Some(sign) if cell.value.is_empty() => {
                     canvas.draw_glyph(area.centre(), side * 0.62, glyphs::sign_style(sign).0, paint)
@@ -158,6 +169,7 @@ impl Canvas<'_> {
                     });
                 }
             }
+
             if let Some(touch) = &cell.touch {
                 canvas.add_click_target(area, touch, label.into());
             }

@@ -32,6 +32,7 @@ impl<'a> Style<'a> {
                 self.sized_figure_frame(&Figure { caption_side: side, ..figure.clone() }, size);
             Some((index, side, with_key_and_action(self, frame, part)))
         };
+
         let seats: Vec<_> = parts.iter().enumerate().filter_map(seat).collect();
         // The width of a figure with its caption has a lower bound, so that the figures do not move when a caption
         // changes.
@@ -40,6 +41,7 @@ impl<'a> Style<'a> {
         let above = seats.first().map_or(size, |(.., it)| it.height_and_slack(width).0);
         let below = seats.iter().find(|(_, side, _)| *side == Side::Below);
         let below = below.map_or(size * 1.2, |(.., it)| it.height_and_slack(width).0);
+
         let diameter = size * count as f64 * 0.5;
         Frame::fixed(2.0 * width - size + diameter, above + below - size + diameter)
             .with_growth(6.0, self.scaled(260.0))
@@ -52,6 +54,7 @@ impl<'a> Style<'a> {
                     right: area.right - width + half,
                     bottom: area.bottom - below + half,
                 };
+
                 for (index, side, frame) in &seats {
                     let angle = TAU * *index as f64 / count as f64;
                     let at = orbit.at(0.5 + libm::sin(angle) / 2.0, 0.5 - libm::cos(angle) / 2.0);
@@ -63,6 +66,7 @@ impl<'a> Style<'a> {
                         Side::Left => (at.x + half - width, at.y - height / 2.0),
                         Side::Right => (at.x - half, at.y - height / 2.0),
                     };
+
                     frame.paint_in(
                         canvas,
                         Rect::from_origin_size(left, top, width, height),

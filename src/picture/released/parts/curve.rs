@@ -50,6 +50,7 @@ impl<'a> Chart<'a> {
             bottom: area.bottom - label.size * 2.4,
             ..area
         };
+
         let plot =
             Rect { top: area.top + style.scaled(40.0), bottom: axis.at(0.0, 0.68).y, ..axis };
         let threshold = curve.levels.last().map_or(100, |(value, ..)| *value);
@@ -82,6 +83,7 @@ impl<'a> Chart<'a> {
             .iter()
             .position(|value| *value as f64 >= self.max_level())
             .map_or(curve.values.len(), |last| last + 1);
+
         curve.values[..shown]
             .iter()
             .enumerate()
@@ -149,6 +151,7 @@ impl Canvas<'_> {
             Pen::NONE,
             1.0,
         );
+
         for value in [0].into_iter().chain(curve.levels.iter().map(|(value, ..)| *value)) {
             let pen = if value == threshold {
                 Pen::new(Paint::Ink, 2.0).dashed(true)
@@ -160,6 +163,7 @@ impl Canvas<'_> {
                 pen,
             );
         }
+
         self.draw_polyline(line, Pen::new(Paint::Seen, 1.4).dashed(true));
         self.draw_polyline(&past, Pen::new(Paint::Seen, self.scaled(3.6)));
     }
@@ -170,16 +174,19 @@ impl Canvas<'_> {
         let now = chart.now();
         let is_suspected = curve.now.1 >= threshold;
         self.draw_polyline(&[now, Point { y: axis.bottom, ..now }], Pen::new(Paint::Seen, 2.0));
+
         let size = self.scaled(34.0).max(18.0);
         if is_suspected {
             self.draw_sign(now, size, Sign::Seen)
         } else {
             self.draw_disc(now, size * 0.26, Paint::Seen, Pen::NONE)
         }
+
         let (silence, value) = &curve.now_text;
         let half = self.pill_area(now, silence, false).width() / 2.0;
         let below = Point { x: now.x.min(area.right - half).max(area.left + half), y: labels_y };
         self.draw_pill(below, silence, (Tone::Seen, !is_suspected), None);
+
         // Lift the value above the threshold line if the line would cross it.
         let above = now.y - size * 0.85;
         let level = chart.y(threshold);
@@ -196,6 +203,7 @@ impl Canvas<'_> {
         let Chart { curve, area, axis, names_width, threshold, .. } = *chart;
         let note = self.style.note_font(Tone::Quiet);
         let label = self.style.label_font(Tone::Plain);
+
         for (value, name, meaning) in curve.levels.iter().rev() {
             let y = chart.y(*value);
             let font = if *value == threshold { label } else { note };
@@ -205,6 +213,7 @@ impl Canvas<'_> {
                 font,
                 area,
             );
+
             let crossing =
                 line.iter().find(|point| point.y <= y).map_or(axis.right, |point| point.x);
             let end = crossing.min(chart.now().x.max(crossing - 1.0)) - self.scaled(34.0);
@@ -225,6 +234,7 @@ impl Canvas<'_> {
         let beside = |side: f64, y: f64| Point { x: x + side * (font.width(text) / 2.0 + 8.0), y };
         let row = chart.plot.bottom + font.size * 1.1;
         let limits = [Rect { left: x + 4.0, ..area }, Rect { right: x - 4.0, ..area }];
+
         // Once the silence exceeds the timeout, the line of the present would cross a label on the right.
         let is_right_free = chart.now().x <= x || font.width(text) > limits[1].width();
         let _ = (is_right_free && self.try_draw_text(beside(1.0, row), text, font, limits[0]))
@@ -239,12 +249,14 @@ impl Canvas<'_> {
             x: pile - font.width(&curve.intervals_text) / 2.0 - self.scaled(14.0),
             y: (plot.bottom + axis.bottom * 2.0) / 3.0,
         };
+
         let fits_left = self.try_draw_text(
             at,
             &curve.intervals_text,
             font,
             Rect { left: axis.left + self.scaled(24.0), right: pile, ..axis },
         );
+
         if !fits_left && let Some(longest) = curve.intervals.iter().max() {
             let timeout = curve.timeout.as_ref().map_or(Span::ZERO, |it| it.0);
             let left = chart.x(timeout.max(*longest)) + self.scaled(24.0);
@@ -262,6 +274,7 @@ impl Canvas<'_> {
                 / size;
             bins[bin as usize] += 1;
         }
+
         let step = ((area.height() - size)
             / f64::from(bins.iter().copied().max().unwrap_or(1).max(1)))
         .min(size);
@@ -273,6 +286,7 @@ impl Canvas<'_> {
                 size * 0.9,
             )
         };
+
         let dots: Vec<Rect> = bins
             .iter()
             .enumerate()

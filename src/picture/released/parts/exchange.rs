@@ -48,6 +48,7 @@ impl Canvas<'_> {
         let progress = (scene.time.since(message.sent_at).us() as f64 / duration).min(1.0);
         let tip = from.towards(to, progress * reach);
         let pen = Pen::new(Paint::Blue, self.scaled(2.8).max(1.8));
+
         self.draw_polyline(&[tip, to], Pen::thin(Paint::Line).dashed(true));
         let note = self.style.note_font(message.reason.1);
         let above = left.moved(note.width(&message.reason.0) / 2.0 + 6.0, -note.size * 1.9);
@@ -66,9 +67,11 @@ impl Canvas<'_> {
                 );
             }
         }
+
         if let Some(sign) = message.result {
             self.draw_sign(right.moved(size * 0.6, 0.0), size * 0.9, sign);
         }
+
         // The label travels with the message, and comes to rest once the flight has ended.
         let half = self.pill_area(from, &message.label, true).width() / 2.0 / from.distance(to);
         let rest = if message.loss.is_some() { half.min(0.5) } else { 0.5 };
@@ -80,6 +83,7 @@ impl Canvas<'_> {
                 rest
             },
         );
+
         let direction = crate::Point { x: if message.is_reply { -1.0 } else { 1.0 }, y: 0.0 };
         self.draw_pill(at, &message.label, (Tone::Special, message.is_reply), Some(direction));
         if let Some(flight) = scene.messages.iter().find(|flight| flight.message.id == message.id) {

@@ -40,6 +40,7 @@ impl Canvas<'_> {
             } else {
                 Rect { left: area.at(from, 0.0).x, right: area.at(to, 0.0).x, ..area }
             };
+
             let mut inside = slot;
             self.with_key(Key::node(layer.node), |canvas| {
                 inside = canvas.draw_layer(layer, slot, (index == 0, index == last))
@@ -47,6 +48,7 @@ impl Canvas<'_> {
             if index > 0 {
                 self.draw_amplification(&fan.layers[index - 1], layer, area, from - 0.35 / total);
             }
+
             let count = layer.calls.len().max(1) as f64;
             let spread = |call: usize| (call as f64 + 0.5) / count;
             let entry = |call: usize| match (is_upright, index == last) {
@@ -55,12 +57,14 @@ impl Canvas<'_> {
                 (false, false) => inside.at(0.5, spread(call)),
                 (false, true) => Point { x: slot.left, ..inside.at(0.0, spread(call)) },
             };
+
             let thick = (self.scaled(9.0) / libm::sqrt(count)).clamp(0.8, self.scaled(4.5));
             let from_parent = |(call, it): (usize, &Call)| {
                 Some((s_curve(*before.get(it.parent)?, entry(call), is_upright, 12), *it, thick))
             };
             lines.extend(layer.calls.iter().enumerate().filter_map(from_parent));
             before = (0..layer.calls.len()).map(entry).collect();
+
             match index {
                 0 => {}
                 _ if index == last => self.draw_outcomes(&layer.calls, inside),
@@ -77,12 +81,14 @@ impl Canvas<'_> {
                 }
             }
         }
+
         for (line, call, thick) in lines {
             self.draw_polyline(
                 &line,
                 Pen::new(if call.is_retry { Paint::Doubt } else { Paint::Blue }, thick),
             );
         }
+
         for (at, size, is_retry) in dots {
             if is_retry {
                 self.draw_sign(at, size, Sign::Retry)
@@ -90,6 +96,7 @@ impl Canvas<'_> {
                 self.draw_request_dot(at, size, Look::Waits, None)
             }
         }
+
         if let Some(client) = fan.layers.first() {
             self.with_key(Key::node(client.node), |canvas| canvas.draw_fan_client(client));
         }
@@ -102,11 +109,13 @@ impl Canvas<'_> {
         if calls == 0 || layer.calls.len() <= calls {
             return;
         }
+
         let at = if is_upright {
             area.at(0.08, along)
         } else {
             area.at(along, 0.0).moved(0.0, self.scaled(62.0))
         };
+
         let factor = layer.calls.len().div_ceil(calls);
         let text = format!("× {factor}{}", if is_upright { "" } else { " tries" });
         self.draw_pill(at, &text, (Tone::Doubt, true), None);
@@ -126,14 +135,17 @@ impl Canvas<'_> {
             &ClickAction::Node(layer.node),
             self.style.describe_node(layer.node, layer.title.to_string()),
         );
+
         match (is_client, is_store) {
             (true, _) => {}
             (_, true) => self.draw_drum(slot, tone),
             (_, false) => self.draw_card(slot, tone),
         }
+
         if layer.is_faulty {
             self.draw_badge(slot, false, Sign::Fault);
         }
+
         let inside = self.draw_layer_caption(layer, slot, tone, (is_client, is_store));
         if is_client {
             self.set_symbol_area(
@@ -141,6 +153,7 @@ impl Canvas<'_> {
                 false,
             );
         }
+
         if is_store && self.style.is_upright {
             Rect { top: slot.top + 2.0 * self.drum_lid_half_height(slot), ..inside }
         } else {
@@ -162,12 +175,14 @@ impl Canvas<'_> {
             if is_client { "request" } else { "call" },
             if count == 1 { "" } else { "s" }
         );
+
         let title = self.style.title_font(Tone::Plain);
         let large = self.style.font(
             self.style.by_orientation(30.0, 22.0),
             true,
             self.style.title_font(tone).paint,
         );
+
         let height = title.line_height() + large.line_height();
         let (at, inside) = if self.style.is_upright {
             (
@@ -181,6 +196,7 @@ impl Canvas<'_> {
                 } else {
                     self.scaled(16.0)
                 };
+
             (
                 Point { y: top, ..slot.centre() },
                 Rect {
@@ -189,12 +205,14 @@ impl Canvas<'_> {
                 },
             )
         };
+
         self.draw_text(
             at.moved(0.0, title.line_height() / 2.0),
             &layer.title,
             title,
             Anchor::Middle,
         );
+
         self.draw_text(
             at.moved(0.0, height - large.line_height() / 2.0),
             &figure,
@@ -211,6 +229,7 @@ impl Canvas<'_> {
         if self.style.is_node_down(self.current_key) {
             return self.draw_cracked_disc(body.centre(), body.width() / 2.0);
         }
+
         self.draw_rect(body, body.width() * 0.28, Paint::Surface, Pen::thin(Paint::Wire));
         self.draw_glyph(
             body.centre(),
@@ -218,6 +237,7 @@ impl Canvas<'_> {
             Glyph::Emblem(Emblem::Person),
             Paint::Ink,
         );
+
         match client.calls.first().map(|call| call.look) {
             Some(Look::Served) => self.draw_badge(body, false, Sign::Right),
             Some(Look::Failed | Look::Rejected) => self.draw_badge(body, false, Sign::Wrong),

@@ -25,6 +25,7 @@ impl<'a> Style<'a> {
             Shape::Sign => [24.0, 36.0, 62.0],
             Shape::BankCard => [160.0, 200.0, 240.0],
         };
+
         let factor = if self.is_upright && figure.scale != Scale::Small { 0.78 } else { 1.0 };
         let least = if matches!(figure.shape, Shape::Disc | Shape::Tile) { 30.0 } else { 15.0 };
         self.sized_figure_frame(
@@ -41,17 +42,20 @@ impl<'a> Style<'a> {
             Shape::Crowd if self.is_upright => Side::Right,
             _ => figure.caption_side,
         };
+
         let (anchor, align) = match side {
             Side::Below | Side::Above => (Anchor::Middle, Align::Middle),
             Side::Left => (Anchor::End, Align::Stretch),
             Side::Right => (Anchor::Start, Align::Stretch),
         };
+
         let is_headline = scale == Scale::Large && matches!(shape, Shape::None | Shape::Sign);
         let title = if is_headline {
             self.font(22.0, true, palette(figure.title.1).text)
         } else {
             self.title_font(figure.title.1)
         };
+
         let lines = [(&figure.title.0, title), (&figure.note.0, self.note_font(figure.note.1))];
         let lines =
             lines.map(|(text, font)| Frame::text(text, font, anchor).wrap_at(font.size * 15.0));
@@ -60,6 +64,7 @@ impl<'a> Style<'a> {
         if shape == Shape::None && sign.is_none() {
             return Frame::column(vec![caption], 0.0);
         }
+
         let height = size
             * match (shape, figure.emblem) {
                 (Shape::Crowd, _) => 0.88,
@@ -68,11 +73,13 @@ impl<'a> Style<'a> {
                 (Shape::Emblem, Some(Emblem::City)) => 0.7,
                 _ => 1.0,
             };
+
         let halo = if figure.emblem == Some(Emblem::Crown) || figure.timer.is_some() {
             size * 0.1
         } else {
             0.0
         };
+
         let owned = figure.clone();
         let symbol = Frame::fixed(size, height)
             .with_background(move |canvas, area| canvas.draw_symbol(&owned, area));
@@ -103,6 +110,7 @@ impl Canvas<'_> {
         if figure.shape != Shape::None {
             self.set_symbol_area(area, is_round);
         }
+
         let mut sign = figure.sign;
         match figure.shape {
             Shape::Drum => {
@@ -125,6 +133,7 @@ impl Canvas<'_> {
                         0.16,
                     );
                 }
+
                 let paint = self.draw_process(centre, size / 2.0, figure.tone);
                 self.draw_emblem_and_name(figure, area, paint);
             }
@@ -152,6 +161,7 @@ impl Canvas<'_> {
             }
             Shape::BankCard => self.draw_bank_card(figure, area),
         }
+
         if let Some(percent) = figure.timer
             && !is_down
         {
@@ -162,6 +172,7 @@ impl Canvas<'_> {
                 Pen::new(Paint::Special, self.scaled(5.0)),
             );
         }
+
         if let Some(sign) = sign
             && !is_down
         {
@@ -178,6 +189,7 @@ impl Canvas<'_> {
             .style
             .font(size * 0.2 / self.style.scale, true, colours.on_solid)
             .shrunk_to_fit(&figure.name, size * 0.66);
+
         let cell = Rect::from_centre_size(
             at,
             (font.width(&figure.name) + 6.0).max(size * 0.55),
@@ -202,6 +214,7 @@ impl Canvas<'_> {
             .style
             .font(size * 0.28 / self.style.scale, true, paint)
             .shrunk_to_fit(&figure.name, size * 0.78);
+
         match figure.emblem {
             Some(emblem) if figure.name.is_empty() => {
                 self.draw_glyph(area.centre(), size * 0.54, Glyph::Emblem(emblem), paint)
@@ -222,16 +235,19 @@ impl Canvas<'_> {
             if is_coloured(figure.tone) { palette(figure.tone).solid } else { Paint::Ink },
             Pen::NONE,
         );
+
         self.draw_rect(
             Rect::from_centre_size(area.at(0.18, 0.27), width * 0.17, width * 0.125),
             width * 0.025,
             Paint::Doubt,
             Pen::NONE,
         );
+
         let digit = |index: u8| {
             Rect::around(area.at(0.11 + f64::from(index + index / 4) * 0.05, 0.54), width * 0.015)
         };
         self.draw_rects(&(0..12).map(digit).collect::<Vec<_>>(), width, Paint::Line, Pen::NONE);
+
         let font =
             self.style.font(23.0, true, Paint::OnBlue).shrunk_to_fit(&figure.name, width * 0.82);
         self.draw_text(area.at(0.09, 0.79), &figure.name, font, Anchor::Start);

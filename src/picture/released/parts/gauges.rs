@@ -31,6 +31,7 @@ impl<'a> Style<'a> {
                 self.scaled(self.by_orientation(150.0, 96.0)),
             )
             .with_growth(1.0, self.scaled(90.0));
+
             let vessel = vessel
                 .with_height_slack(self.scaled(90.0))
                 .with_background(move |canvas, area| canvas.draw_tank(tank, area));
@@ -39,6 +40,7 @@ impl<'a> Style<'a> {
                 self.scaled(8.0),
             );
         }
+
         let bar = Frame::fixed(self.scaled(90.0), self.scaled(22.0))
             .with_min_ideal_width(self.scaled(150.0))
             .with_background(move |canvas, area| canvas.draw_meter(tank, area));
@@ -53,6 +55,7 @@ impl<'a> Style<'a> {
             let label = Frame::text(limit, self.note_font(Tone::Quiet), Anchor::Middle);
             frames.push(Frame::row(vec![space(share), label, space(1.0 - share)], 0.0));
         }
+
         Frame::column(frames, self.scaled(9.0))
             .with_align(Align::Stretch)
             .round_width_up(self.scaled(40.0))
@@ -73,6 +76,7 @@ impl<'a> Style<'a> {
                         &[area.at(0.0, 0.5), area.at(1.0, 0.5)],
                         Pen::thin(Paint::Wire),
                     );
+
                     canvas.draw_rect(
                         Rect {
                             left: x(range.least) - half,
@@ -83,6 +87,7 @@ impl<'a> Style<'a> {
                         colours.tint,
                         Pen::thin(colours.line),
                     );
+
                     canvas.draw_disc(
                         Point { x: x(range.value), ..area.centre() },
                         half * 0.6,
@@ -90,12 +95,14 @@ impl<'a> Style<'a> {
                         Pen::NONE,
                     );
                 });
+
             vec![
                 Frame::text(&range.text, self.label_font(range.tone), Anchor::Start)
                     .round_width_up(self.scaled(60.0)),
                 bar,
             ]
         });
+
         let rows = rows.chain([vec![Frame::default(), self.axis_labels(&ranges.ends)]]);
         if self.is_upright {
             Frame::column(rows.flatten().collect(), self.scaled(4.0)).with_align(Align::Stretch)
@@ -133,6 +140,7 @@ impl<'a> Style<'a> {
             .with_background(move |canvas, area| canvas.draw_plot(plot, area));
         let legend = Frame::column(vec![self.wrapping_row(legend, self.scaled(22.0))], 0.0)
             .with_align(Align::Start);
+
         Frame::column(vec![legend, area, self.axis_labels(&plot.ends)], self.scaled(5.0))
             .with_align(Align::Stretch)
             .fill_width(4.0)
@@ -147,6 +155,7 @@ impl<'a> Style<'a> {
                 if is_on { Paint::Blue } else { Paint::Line },
                 Pen::NONE,
             );
+
             let at = Point {
                 x: if is_on { area.right - height / 2.0 } else { area.left + height / 2.0 },
                 ..area.centre()
@@ -155,6 +164,7 @@ impl<'a> Style<'a> {
                 canvas.draw_disc(at, height * 0.39, Paint::Surface, Pen::NONE)
             });
         });
+
         let caption = Figure::label(text, Tone::Plain)
             .note(note, if is_on { Tone::Quiet } else { Tone::Doubt })
             .caption_side(Side::Right);
@@ -172,6 +182,7 @@ impl<'a> Style<'a> {
                         4.5,
                     );
                 });
+
             let pill = Frame::fixed(font.width(name) + font.size * 1.5, font.size * 2.1)
                 .with_background(move |canvas, area| {
                     let colours =
@@ -186,6 +197,7 @@ impl<'a> Style<'a> {
                 });
             [arrow, pill]
         });
+
         self.wrapping_row(pills.skip(1).collect(), 0.0)
     }
 }
@@ -201,6 +213,7 @@ impl Canvas<'_> {
         let floor = [corner(area.right - round, 0.0), corner(area.left + round, PI / 2.0)].concat();
         let surface =
             (area.bottom - area.height() * fraction(tank.value, tank.max)).min(area.bottom - round);
+
         let phase = self.style.scene.time.0 as f64 / 1e6 * 2.0;
         let wave = (0..=32).map(|step| {
             let x = f64::from(step) / 32.0;
@@ -209,6 +222,7 @@ impl Canvas<'_> {
                 y: (surface + self.scaled(3.0) * libm::sin(x * 2.5 * TAU + phase)).max(area.top),
             }
         });
+
         let fill = if tank.tone == Tone::Doubt { Paint::Doubt } else { colours.tint };
         if tank.value > 0 {
             self.draw_polygon(
@@ -218,6 +232,7 @@ impl Canvas<'_> {
                 1.0,
             );
         }
+
         let pen = Pen::new(
             if tank.tone == Tone::Bad { Paint::Bad } else { Paint::Ink },
             self.scaled(4.0),
@@ -226,6 +241,7 @@ impl Canvas<'_> {
             &[vec![area.at(1.0, 0.0)], floor, vec![area.at(0.0, 0.0)]].concat(),
             pen,
         );
+
         // The first word is the reading. The reading is written inside the liquid if the liquid is deep enough, and
         // otherwise above the liquid.
         let (figure, rest) = tank.text.split_once(' ').unwrap_or((&tank.text, ""));
@@ -237,6 +253,7 @@ impl Canvas<'_> {
             false,
             area.width() - self.scaled(24.0),
         );
+
         let height = large.size * 1.15 + lines.len() as f64 * small.line_height();
         let is_inside = area.bottom - surface > area.height() / 2.0;
         let middle =
@@ -244,6 +261,7 @@ impl Canvas<'_> {
         let top = (middle - height / 2.0).clamp(area.top, (area.bottom - height).max(area.top));
         let paint = if is_inside && fill == Paint::Doubt { Paint::OnBright } else { Paint::Ink };
         let at = Point { x: area.centre().x, y: top + large.size * 0.55 };
+
         self.draw_text(at, figure, large.with_paint(paint), Anchor::Middle);
         for (index, line) in lines.iter().enumerate() {
             self.draw_text(
@@ -272,17 +290,20 @@ impl Canvas<'_> {
             }
             _ => self.draw_rect(area, round, Paint::Sunken, Pen::NONE),
         }
+
         let fill = if tank.tone == Tone::Good {
             Paint::Good
         } else {
             palette(level_tone(tank.tone)).solid
         };
+
         self.draw_rect(
             Rect { right: x(tank.value), ..area },
             round,
             if is_over { Paint::Bad } else { fill },
             Pen::NONE,
         );
+
         let Some(limit) = limit else { return };
         self.draw_rect(
             Rect::from_centre_size(
@@ -307,6 +328,7 @@ impl Canvas<'_> {
             };
             plot.bars.iter().enumerate().flat_map(step).collect()
         };
+
         let series = [
             (steps(|[low, high]| low + high), plot.tones[1]),
             (steps(|[low, _]| *low), plot.tones[0]),
@@ -321,6 +343,7 @@ impl Canvas<'_> {
             );
             self.draw_polyline(&line, Pen::new(colours.line, 1.8));
         }
+
         self.draw_polyline(&[area.at(0.0, 1.0), area.at(1.0, 1.0)], Pen::thin(Paint::Line));
         if let Some((at, _)) = &plot.mark {
             let x = (*at as f64 / 100.0 / count).min(1.0);

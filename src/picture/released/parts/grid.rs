@@ -43,6 +43,7 @@ impl<'a> Style<'a> {
         let widest = |texts: &mut dyn Iterator<Item = &String>| {
             texts.map(|text| font.width(text)).fold(0.0, f64::max)
         };
+
         let smallest = self.font(0.0, true, Paint::Ink);
         let value = grid
             .rows
@@ -50,11 +51,13 @@ impl<'a> Style<'a> {
             .flat_map(|row| &row.cells)
             .map(|cell| smallest.width(&cell.value))
             .fold(0.0, f64::max);
+
         let heads =
             widest(&mut grid.columns.iter().flat_map(|column| [&column.head, &column.note]));
         let before = widest(&mut grid.rows.iter().map(|row| &row.text));
         let notes = widest(&mut grid.rows.iter().map(|row| &row.note));
         let has_signs = grid.rows.iter().any(|row| row.sign.is_some());
+
         let line = font.line_height();
         let dimensions = GridDimensions {
             has_disk_columns: is_framed,
@@ -73,10 +76,12 @@ impl<'a> Style<'a> {
                 self.scaled(8.0)
             },
         };
+
         let count = grid.columns.len().max(1);
         let room = self.width * self.by_orientation(0.7, 1.0)
             - dimensions.left_label_width
             - dimensions.right_label_width;
+
         let across =
             count.div_ceil(count.div_ceil(((room / dimensions.min_column_width) as usize).max(1)));
         let piece = |from: usize| {
@@ -88,6 +93,7 @@ impl<'a> Style<'a> {
                 dimensions,
             )
         };
+
         Frame::column((0..count).step_by(across).map(piece).collect(), self.scaled(10.0))
     }
 
@@ -107,12 +113,14 @@ impl<'a> Style<'a> {
             header_height: head,
             footer_height: foot,
         } = dimensions;
+
         let largest = self.scaled(if is_framed { 190.0 } else { 98.0 }).max(pitch);
         let weights: f64 = grid.rows.iter().map(|row| row_weight(row, is_framed)).sum();
         let least = self.scaled(44.0).max(MIN_CELL_PITCH) * weights;
         let most = (self.width * 0.7 / across as f64)
             .clamp(MIN_CELL_PITCH, self.scaled(if is_framed { 120.0 } else { 110.0 }))
             * weights;
+
         Frame::fixed(before + after + pitch * across as f64, head + least + foot)
             .with_min_ideal_width(
                 before
@@ -149,6 +157,7 @@ impl Canvas<'_> {
                 bottom: area.bottom - 2.0 * line - self.scaled(6.0),
                 ..area
             };
+
             self.add_part_bounds(drum);
             self.draw_drum(drum, column.tone);
             let at = area.at(0.5, 1.0);
@@ -158,6 +167,7 @@ impl Canvas<'_> {
                 if is_down { font.with_paint(Paint::BadInk) } else { font },
                 Anchor::Middle,
             );
+
             self.draw_text(
                 at.moved(0.0, -0.5 * line),
                 &column.note,
@@ -174,6 +184,7 @@ impl Canvas<'_> {
             );
             Rect { bottom: area.top + line.max(24.0), ..area }
         };
+
         if let Some((touch, words)) = &column.touch {
             self.add_click_target(caption, touch, words.clone());
         }
@@ -197,6 +208,7 @@ impl Canvas<'_> {
             right: area.right - dimensions.right_label_width,
             bottom: area.bottom - foot,
         };
+
         let pitch = cells.width() / across as f64;
         for (index, column) in grid.columns[columns.clone()].iter().enumerate() {
             let left = cells.left + index as f64 * pitch;
@@ -204,6 +216,7 @@ impl Canvas<'_> {
                 canvas.draw_column(column, Rect { left, right: left + pitch, ..area }, foot)
             });
         }
+
         let mut top = cells.top;
         for (index, row) in grid.rows.iter().enumerate() {
             let height = cells.height() * row_weight(row, is_framed) / weights;
@@ -214,6 +227,7 @@ impl Canvas<'_> {
             });
             top += height;
         }
+
         for (index, _) in grid.columns[columns.clone()]
             .iter()
             .enumerate()
@@ -248,6 +262,7 @@ impl Canvas<'_> {
             Some(Sign::Alert) => Tone::Doubt,
             _ => Tone::Plain,
         };
+
         self.add_part_bounds(Rect { right: strip.right + dimensions.right_label_width, ..strip });
         if is_band {
             let band = Rect::from_centre_size(strip.centre(), strip.width(), strip.height() * 0.78);
@@ -258,27 +273,32 @@ impl Canvas<'_> {
                 Pen::NONE,
             );
         }
+
         self.draw_text(
             Point { x: strip.left - dimensions.left_label_width, y: middle },
             &row.text,
             font,
             Anchor::Start,
         );
+
         for (index, cell) in row.cells[columns.clone()].iter().enumerate() {
             if cell.tone == Tone::Quiet && cell.value.is_empty() {
                 continue;
             }
+
             let side = match (is_band, dimensions.has_disk_columns) {
                 (true, _) => (strip.height() * 0.52).min(pitch * 0.8).max(17.0),
                 (false, true) => (strip.height() * 0.62).min(pitch * 0.6).max(24.0),
                 (false, false) => (strip.height() * 0.8).min(pitch * 0.84).max(24.0),
             };
+
             let needed =
                 font.shrunk_to_fit(&cell.value, pitch * 0.6).width(&cell.value) + side * 0.5;
             let width = needed.clamp(
                 side,
                 (pitch * if dimensions.has_disk_columns { 0.78 } else { 0.92 }).max(side),
             );
+
             let at = Point { x: strip.left + (index as f64 + 0.5) * pitch, y: middle };
             self.draw_cell(
                 cell,
@@ -286,6 +306,7 @@ impl Canvas<'_> {
                 &format!("{} {}", row.does, grid.columns[columns.start + index].head),
             );
         }
+
         if row.lit && !is_band {
             self.draw_rect(
                 Rect::from_centre_size(strip.centre(), strip.width(), strip.height() * 0.92),
@@ -294,6 +315,7 @@ impl Canvas<'_> {
                 Pen::new(Paint::Blue, 2.2),
             );
         }
+
         self.draw_row_result(row, Point { x: strip.right + self.scaled(10.0), y: middle }, tone);
     }
 

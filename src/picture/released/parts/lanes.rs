@@ -50,6 +50,7 @@ impl<'a> Style<'a> {
             };
             Frame::column(streams.iter().map(text).collect(), 0.0).with_align(Align::Stretch)
         };
+
         let (first, others) = lane.streams.split_at(lane.streams.len().min(1));
         let before = labels(first, anchors[0]);
         let after = labels(others, anchors[1]);
@@ -61,17 +62,20 @@ impl<'a> Style<'a> {
                 side.width.ideal = (self.width - breadth) / 2.0 - self.scaled(14.0);
                 side
             };
+
             let tracks = Frame::fixed(breadth, self.scaled(64.0))
                 .with_height_slack(self.scaled(70.0))
                 .with_background(paint);
             return Frame::row(vec![side(before), tracks, side(after)], self.scaled(10.0));
         }
+
         let line = self.note_font(Tone::Plain).line_height();
         let side = |labels: Frame<'a>| {
             labels.pad([0.0, self.scaled(10.0), 0.0, self.scaled(14.0)]).with_min_height(line)
         };
         let tracks = Frame::fixed(self.scaled(80.0), breadth).with_background(paint);
         let column = Frame::column(vec![side(before), tracks, side(after)], self.scaled(6.0));
+
         column
             .with_align(Align::Stretch)
             .round_width_up(self.scaled(50.0))
@@ -95,6 +99,7 @@ impl<'a> Style<'a> {
             self.note_font(if is_open { Tone::Quiet } else { Tone::Doubt }),
             Anchor::Middle,
         );
+
         self.knife_switch_frame(
             if is_open { BreakerState::Closed } else { BreakerState::Open },
             self.by_orientation(130.0, 64.0),
@@ -117,6 +122,7 @@ impl<'a> Style<'a> {
                 0.0,
             );
         }
+
         // Keep the wire at half height, level with the centres of the neighbouring parts.
         let (above, below) = if is_small {
             (
@@ -129,6 +135,7 @@ impl<'a> Style<'a> {
                 Frame::fixed(length, rise + self.scaled(70.0)),
             )
         };
+
         let wire = Frame::fixed(length, 1.0).with_background(paint);
         let column = Frame::column(vec![above, wire, below], 0.0).with_align(Align::Stretch);
         column.with_growth(1.0, if is_small { self.scaled(20.0) } else { self.scaled(110.0) })
@@ -154,6 +161,7 @@ impl<'a> Style<'a> {
         let caption =
             self.figure_frame(&Figure::label(&barrier.title, Tone::Plain).note(note, *tone));
         let paint = move |canvas: &mut Canvas<'_>, area| canvas.draw_barrier(barrier, area);
+
         if self.is_upright {
             Frame::row(
                 vec![
@@ -187,6 +195,7 @@ impl Canvas<'_> {
         } else {
             (area.left + half * 0.5, area.right - half * 0.5)
         };
+
         let point = |along: f64, track: f64| {
             let across = half + self.style.scaled(TRACK_PITCH) * track;
             if is_upright {
@@ -195,6 +204,7 @@ impl Canvas<'_> {
                 Point { x: along, y: area.top + across }
             }
         };
+
         let turns = lane.streams.get(1).is_some_and(|stream| stream.back) && !is_upright;
         let radius = self.scaled(TRACK_PITCH) / 2.0;
         let pen = Pen::new(Paint::Sunken, 2.0 * half);
@@ -210,11 +220,13 @@ impl Canvas<'_> {
                 ]
             })
             .collect();
+
         let first_track = self.marks.len();
         if turns {
             self.draw_polyline(&arc_points(turn, (radius, radius), -PI / 2.0, PI / 2.0), pen);
         }
         paths.iter().for_each(|path| self.draw_polyline(path, pen));
+
         // The badge of the part before the lane may reach into it, and must stay on top.
         let is_covered = |mark: &Mark| {
             matches!(mark.ink, MarkShape::Sign { .. }) && mark.area().overlaps(&area.inset(-half))
@@ -230,6 +242,7 @@ impl Canvas<'_> {
         let half = self.scaled(TRACK_WIDTH) / 2.0;
         let cut = self.record_shown_cut(lane.between, true);
         let cut = if lane.cut && !cut.is_any() { Cut::BOTH } else { cut };
+
         for (index, (stream, [from, to])) in lane.streams.iter().zip(paths).enumerate() {
             let reach = -half * 0.7 / from.distance(to).max(1.0);
             let path = [from.towards(to, reach), to.towards(from, reach)];
@@ -241,6 +254,7 @@ impl Canvas<'_> {
             });
             let path = if stream.back { reversed } else { path };
             let size = self.scaled(24.0);
+
             // With a track for each direction, a one-way cut blocks only its own track.
             let has_own_cut = has_return_track && cut.forward != cut.backward;
             let cut = if !has_own_cut {
@@ -250,6 +264,7 @@ impl Canvas<'_> {
             } else {
                 Cut::default()
             };
+
             if (!has_messages || stream.a_second >= BUSY_STREAM_RATE) && !cut.is_any() {
                 self.draw_stream(&path, stream.a_second, size, |canvas, at, _| {
                     if is_retry_stream(stream) {
@@ -259,6 +274,7 @@ impl Canvas<'_> {
                     }
                 });
             }
+
             if has_own_cut || index == 0 || !stream.back {
                 self.draw_cut(&[from, to], cut, if has_own_cut { 18.0 } else { 30.0 });
             }
@@ -272,24 +288,29 @@ impl Canvas<'_> {
         } else {
             [area.at(0.0, 0.5), area.at(1.0, 0.5)]
         };
+
         self.set_symbol_area(
             Rect { left: ends[0].x, top: ends[0].y, right: ends[1].x, bottom: ends[1].y },
             false,
         );
+
         let arm = length * 0.62;
         let thick = (length * 0.05).clamp(3.0, self.scaled(14.0));
         let margin = (1.0 - arm / ends[0].distance(ends[1])) / 2.0;
         let pivot = ends[0].towards(ends[1], margin);
         let contact = ends[1].towards(ends[0], margin);
+
         let (raised, knob, beyond) = match lever {
             BreakerState::Closed => (0.0, Paint::Good, Paint::Ink),
             BreakerState::HalfOpen => (18.0, Paint::Doubt, Paint::Line),
             BreakerState::Open => (38.0, Paint::Doubt, Paint::Line),
         };
+
         self.draw_polyline(&[ends[0], pivot], Pen::new(Paint::Ink, thick * 0.55));
         self.draw_polyline(&[contact, ends[1]], Pen::new(beyond, thick * 0.55));
         self.draw_polyline(&[pivot, contact], Pen::thin(Paint::Line).dashed(true));
         self.draw_disc(contact, thick * 1.1, Paint::Surface, Pen::new(beyond, thick * 0.42));
+
         let degrees = if is_upright { 90.0 - raised } else { -raised };
         self.add_mark(pivot, MarkShape::Arm { length: arm, degrees, thick, knob });
         self.draw_disc(pivot, thick * 0.9, Paint::Surface, Pen::new(Paint::Ink, thick * 0.85));
@@ -304,20 +325,24 @@ impl Canvas<'_> {
                 Rect { top: area.at(0.0, from).y, bottom: area.at(0.0, to).y, ..area }
             }
         };
+
         let (fill, pen) = match barrier.tone {
             Tone::Pending | Tone::Gone => (Paint::None, Pen::thin(Paint::Line).dashed(true)),
             _ if barrier.gap.is_none() => (Paint::Ink, Pen::NONE),
             _ => (Paint::Line, Pen::NONE),
         };
+
         let (middle, half) = barrier.gap.map_or((0.5, 0.0), |gap| (f64::from(gap) / 100.0, 0.1));
         let pieces = if half > 0.0 {
             vec![part(0.0, middle - half), part(middle + half, 1.0)]
         } else {
             vec![area]
         };
+
         pieces
             .into_iter()
             .for_each(|piece| self.draw_rect(piece, area.width().min(area.height()), fill, pen));
+
         let centre = part(middle, middle).centre();
         // Set the area at which wires end, so that a wire passes unbroken through a gap in the barrier but stops in
         // front of a solid barrier.
@@ -330,6 +355,7 @@ impl Canvas<'_> {
             spot.symbol_area = body;
             spot.area_with_caption = body;
         }
+
         if let Some(sign) = barrier.sign {
             self.draw_sign(centre, self.scaled(44.0), sign);
         }

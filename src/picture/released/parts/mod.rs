@@ -42,6 +42,7 @@ impl<'a> Style<'a> {
             sheet.cards(|_| &[]);
             sheet.labels();
         });
+
         Frame::fixed(measured.least_size.0, measured.least_size.1)
             .with_min_ideal_width(measured.ideal_width)
             .with_growth(1.0, slack.0)
@@ -141,6 +142,7 @@ impl<'a> Style<'a> {
             PartKind::Race(race) => self.race_frame(race),
             PartKind::Graph(graph) => self.graph_frame(graph),
         };
+
         with_key_and_action(self, frame, part)
     }
 
@@ -169,6 +171,7 @@ impl<'a> Style<'a> {
                 .chunks(*across)
                 .all(|row| row.iter().map(needed).sum::<f64>() - gap <= self.width)
         };
+
         let count = frames.len().max(1);
         let across = (1..=count).map(|rows| count.div_ceil(rows)).find(fits).unwrap_or(1);
         let mut frames = frames.into_iter();
@@ -196,6 +199,7 @@ impl<'a> Style<'a> {
                     | PartKind::Exchange(_)
             )
         };
+
         let mut frames = Vec::new();
         let mut needs_gap = false;
         for part in self.visible_parts(parts) {
@@ -208,9 +212,11 @@ impl<'a> Style<'a> {
                         .with_growth(1.0, self.scaled(110.0))
                 });
             }
+
             frames.push(self.part_frame(part));
             needs_gap = !joins(part);
         }
+
         // Stretch the two parties of a message exchange to the full height of its list of messages.
         let has_exchange = parts.iter().any(|part| matches!(part.what, PartKind::Exchange(_)));
         if self.is_upright {
@@ -250,11 +256,13 @@ impl<'a> Style<'a> {
             }
             _ => self.part_frame(part),
         };
+
         let frames = parts.iter().enumerate().map(frame);
         if self.is_upright {
             let column = self.spaced_column(frames.rev().collect(), 8.0).with_align(Align::Start);
             return column.pad([0.0, self.scaled(90.0), 0.0, self.scaled(110.0)]);
         }
+
         let spacer = || Frame::fixed(self.scaled(8.0), 0.0).fill_width(1.0);
         Frame::row(frames.flat_map(|frame| [spacer(), frame]).skip(1).collect(), 0.0)
             .pad([0.0, self.scaled(16.0), 0.0, self.scaled(16.0)])
@@ -269,6 +277,7 @@ impl<'a> Style<'a> {
         if self.is_upright {
             return self.rows_as_paragraphs(rows);
         }
+
         let cell = |part: &'a Part| match &part.what {
             // Right-align the figures, so that their symbols line up regardless of the captions' lengths.
             PartKind::Figure(Figure { caption_side: Side::Left, .. }) => Frame::row(
@@ -280,6 +289,7 @@ impl<'a> Style<'a> {
             }
             _ => Frame::column(vec![self.part_frame(part)], 0.0).with_align(Align::Start),
         };
+
         let line = |parts: &'a Vec<Part>, slack: f64| {
             parts.iter().map(|part| cell(part).with_height_slack(slack)).collect()
         };
@@ -290,11 +300,13 @@ impl<'a> Style<'a> {
         let card = |columns: &std::ops::Range<usize>| {
             (columns.clone(), heads.get(columns.start).map_or(Key::NONE, |head| head.key))
         };
+
         let (gap, edge) = if cards.is_empty() {
             (self.scaled(22.0), 0.0)
         } else {
             (self.scaled(62.0), self.scaled(18.0))
         };
+
         Frame::table(Table {
             rows,
             gaps: (gap, self.scaled(8.0)),
@@ -311,6 +323,7 @@ impl<'a> Style<'a> {
         let rows = [heads]
             .into_iter()
             .chain(rows.iter().map(|row| row.iter().map(|part| self.part_frame(part)).collect()));
+
         Frame::table(Table {
             rows: rows.collect(),
             gaps: (self.scaled(14.0), self.scaled(10.0)),
@@ -331,6 +344,7 @@ impl<'a> Style<'a> {
             );
             Frame::column([first].into_iter().chain(wide).collect(), 2.0).with_align(Align::Stretch)
         };
+
         self.spaced_column(rows.iter().map(paragraph).collect(), 8.0).with_align(Align::Stretch)
     }
 }

@@ -22,11 +22,13 @@ impl<'a> Style<'a> {
         )
         .fill_width(8.0)
         .with_height_slack(self.scaled(18.0) * rows);
+
         frame.with_background(move |canvas, area| {
             let height = area.height() / rows;
             let gap = self.scaled(16.0);
             let line = if self.is_upright { area.left + 82.0 } else { area.at(0.44, 0.0).x };
             let head = Point { x: line, y: area.top + height / 2.0 };
+
             let left = &race.heads.0;
             canvas.draw_text(
                 head.moved(-gap / 2.0, 0.0),
@@ -34,12 +36,14 @@ impl<'a> Style<'a> {
                 self.label_font(Tone::Bad),
                 Anchor::End,
             );
+
             canvas.draw_text(
                 head.moved(gap, 0.0),
                 &race.heads.1,
                 self.label_font(Tone::Seen),
                 Anchor::Start,
             );
+
             let longest = race.runners.iter().map(|runner| runner.time.us()).max().unwrap_or(0);
             let most = longest.div_ceil(AXIS_STEP_US).max(1) * AXIS_STEP_US;
             let names = race
@@ -47,6 +51,7 @@ impl<'a> Style<'a> {
                 .iter()
                 .map(|runner| self.label_font(Tone::Plain).width(&runner.name))
                 .fold(0.0, f64::max);
+
             for (index, runner) in race.runners.iter().enumerate() {
                 let row = Rect::from_origin_size(
                     area.left,
@@ -54,6 +59,7 @@ impl<'a> Style<'a> {
                     area.width(),
                     height * 0.78,
                 );
+
                 canvas.with_key(Key("runner", runner.id), |canvas| {
                     canvas.draw_error_count(runner.mistakes, Rect { right: line - gap, ..row });
                     canvas.draw_competitor_bar(
@@ -64,6 +70,7 @@ impl<'a> Style<'a> {
                     );
                 });
             }
+
             canvas.draw_polyline(
                 &[area.top, area.bottom].map(|y| Point { x: line, y }),
                 Pen::new(Paint::Bad, 2.4),
@@ -82,6 +89,7 @@ impl Canvas<'_> {
             _ if count > room && room > 2 => (room - 1, format!("{count} …")),
             _ => (count.min(room), count.to_string()),
         };
+
         let at = |index: u64| row.at(1.0, 0.5).moved(-(index as f64) * size * 1.12, 0.0);
         self.draw_text(at(shown).moved(-2.0, 0.0), &text, font, Anchor::End);
         (0..shown)
@@ -96,12 +104,14 @@ impl Canvas<'_> {
         let room = row.width() - font.width("0000 ms") - size;
         let end = row.left + room * runner.time.us() as f64 / most as f64;
         self.draw_rect(Rect { right: end, ..row }, size * 0.2, Paint::PaleSeen, Pen::NONE);
+
         self.draw_text(
             row.at(0.0, 0.5).moved(self.scaled(16.0), 0.0),
             &runner.name,
             font,
             Anchor::Start,
         );
+
         let at = Point {
             x: end.max(row.left + names + size * 0.7).min(row.left + room),
             ..row.centre()

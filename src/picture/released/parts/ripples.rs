@@ -102,6 +102,7 @@ impl Canvas<'_> {
                 area,
             );
         }
+
         Rect { top: top + rows as f64 * font.line_height(), ..area }
     }
 
@@ -124,6 +125,7 @@ impl Canvas<'_> {
             |node: &NodeId| sides.iter().find(|(id, _)| id == node).map(|(_, letter)| *letter);
         let mut nodes = nodes.clone();
         nodes.sort_by_key(side);
+
         let groups: Vec<&[NodeId]> = nodes.chunk_by(|a, b| side(a) == side(b)).collect();
         for (index, group) in groups.iter().enumerate() {
             let room = self.slice_along_flow(
@@ -131,6 +133,7 @@ impl Canvas<'_> {
                 index as f64 / groups.len() as f64,
                 (index + 1) as f64 / groups.len() as f64,
             );
+
             if index > 0 {
                 let end = if self.style.is_upright { room.at(1.0, 0.0) } else { room.at(0.0, 1.0) };
                 self.draw_polyline(
@@ -138,10 +141,12 @@ impl Canvas<'_> {
                     Pen::new(Paint::Bad, 3.0),
                 );
             }
+
             if group.len() > MAX_MEMBERS_IN_CIRCLE {
                 self.scatter_members(group, room, Tone::Plain, nodes.len());
                 continue;
             }
+
             let radius = self
                 .scaled(40.0)
                 .min(room.width().min(room.height()) * 1.1 / group.len().max(6) as f64)
@@ -152,6 +157,7 @@ impl Canvas<'_> {
                 let angle = TAU * index as f64 / group.len() as f64 - PI / 2.0;
                 room.centre().moved(rx * libm::cos(angle), ry * libm::sin(angle))
             };
+
             let scene = self.style.scene;
             for (index, &node) in group.iter().enumerate() {
                 let at = centre(index);
@@ -162,15 +168,18 @@ impl Canvas<'_> {
                 } else {
                     Tone::Plain
                 };
+
                 self.draw_member(node, at, radius, tone);
                 if !self.style.is_upright {
                     // Keep the labels of the probes off the member.
                     self.text_areas.push(Rect::around(at, radius * 0.9));
                 }
+
                 if tone == Tone::Seen {
                     self.draw_sign(at.moved(radius * 0.7, radius * 0.7), radius * 0.7, Sign::Seen);
                 }
             }
+
             self.draw_cuts_between_members(group);
         }
     }
@@ -183,6 +192,7 @@ impl Canvas<'_> {
             for &other in members[index + 1..].iter().filter(is_cut) {
                 let spots = [node, other].map(|it| self.bounds_of(Key::node(it)));
                 let [Some(from), Some(to)] = spots else { continue };
+
                 let a = from.symbol_area.centre();
                 let b = to.symbol_area.centre();
                 let gap = |spot: Rect| spot.width() / 2.0 / a.distance(b).max(1.0);
@@ -190,6 +200,7 @@ impl Canvas<'_> {
                 self.paint_underneath(|canvas| {
                     canvas.draw_polyline(&line, Pen::thin(Paint::Bad).dashed(true))
                 });
+
                 // The label of a probe takes the middle of a link.
                 let at = a.towards(b, 0.3);
                 if self.is_area_free(Rect::around(at, 8.0)) {
@@ -219,6 +230,7 @@ impl Canvas<'_> {
             Some(*end)
         });
         let ends: Vec<f64> = ends.collect();
+
         ends.iter().rev().for_each(|end| self.draw_ripple(area, *end));
         self.draw_update_subject(*subject, text, self.slice_along_flow(area, 0.0, first));
         let mut start = first;
@@ -229,12 +241,14 @@ impl Canvas<'_> {
                 Tone::Seen,
                 self.slice_along_flow(area, start, end),
             );
+
             self.scatter_members(
                 &hop.members.iter().map(|(node, _)| *node).collect::<Vec<_>>(),
                 room,
                 Tone::Seen,
                 all,
             );
+
             let arrow = |(node, from): &(NodeId, Option<NodeId>)| {
                 let wire = match from {
                     Some(from) => Wire::new(*from, *node, Stroke::Arrow, Tone::Seen),
@@ -246,6 +260,7 @@ impl Canvas<'_> {
             self.wires.extend(hop.members.iter().map(arrow));
             start = end;
         }
+
         if !ripples.rest.0.is_empty() {
             let room = self.draw_group_caption(
                 &ripples.rest.1,
@@ -254,6 +269,7 @@ impl Canvas<'_> {
             );
             self.scatter_members(&ripples.rest.0, room, Tone::Plain, all);
         }
+
         if all <= MAX_MEMBERS_IN_CIRCLE && separated_sides(self.style.scene).is_empty() {
             let members: Vec<NodeId> = self.style.scene.nodes.iter().map(|it| it.id).collect();
             self.draw_cuts_between_members(&members);
@@ -288,6 +304,7 @@ impl Canvas<'_> {
                 across,
             )
         });
+
         let outline: Vec<Point> =
             [point(0.0, 1.0), point(0.0, 0.0)].into_iter().chain(front).collect();
         self.draw_polygon(&outline, Paint::Seen, Pen::NONE, 0.055);
@@ -308,16 +325,19 @@ impl Canvas<'_> {
                 34.0
             })
             .max(12.0);
+
         let count = nodes.len().max(1);
         let size = |lines: usize| {
             (depth / lines as f64).min(breadth / (count.div_ceil(lines) as f64 + 0.5)) * 0.44
         };
+
         let best = (1..=count).max_by(|a, b| size(*a).total_cmp(&size(*b))).unwrap_or(1);
         let lines = if tone == Tone::Plain {
             best
         } else {
             (1..=count).find(|lines| size(*lines) >= largest).unwrap_or(best)
         };
+
         let each = count.div_ceil(lines);
         for (index, node) in nodes.iter().enumerate() {
             let line = index % lines;
@@ -337,6 +357,7 @@ impl Canvas<'_> {
             let spots = [flight.message.from, flight.message.to]
                 .map(|node| self.bounds_of(Key::node(node)));
             let [Some(from), Some(to)] = spots else { continue };
+
             let a = from.symbol_area.centre();
             let b = to.symbol_area.centre();
             let distance = a.distance(b).max(1.0);
@@ -344,6 +365,7 @@ impl Canvas<'_> {
                 a.towards(b, from.symbol_area.width() / 2.0 / distance),
                 b.towards(a, to.symbol_area.width() / 2.0 / distance),
             ];
+
             self.with_key(Key("trail", flight.message.id.0), |canvas| {
                 canvas.paint_underneath(|canvas| {
                     canvas.draw_polyline(&path, Pen::new(Paint::Wire, 1.2))

@@ -44,6 +44,7 @@ impl<'a> Style<'a> {
             (_, ..=64) => (17.0, self.by_orientation(4, 3)),
             (_, _) => (13.0, self.by_orientation(5, 4)),
         };
+
         let across = if places.across > 0 { places.across } else { count.div_ceil(rows).max(1) };
         let side = self.scaled(side * self.by_orientation(1.0, 0.85)).max(7.0);
         let tiles =
@@ -51,12 +52,14 @@ impl<'a> Style<'a> {
         let pad = if places.kind == PlaceKind::Queue { self.scaled(10.0) } else { 0.0 };
         let has_wall = places.kind == PlaceKind::Queue && places.limit.is_some();
         let wall = if has_wall { self.scaled(16.0) } else { 0.0 };
+
         let grid = Frame::tiles(tiles, across.div_ceil(2).min(5)).pad([pad, pad, pad, pad + wall]);
         let grid = grid.with_background(move |canvas, area| {
             let tray = Rect { left: area.left + wall, ..area };
             if places.kind == PlaceKind::Queue {
                 canvas.draw_rect(tray, canvas.scaled(16.0), Paint::Sunken, Pen::NONE);
             }
+
             if has_wall {
                 let is_full =
                     places.places.is_some_and(|all| places.dots.len() as u64 * places.each >= all);
@@ -66,6 +69,7 @@ impl<'a> Style<'a> {
                     bottom: area.bottom + 4.0,
                     ..area
                 };
+
                 canvas.draw_rect(
                     bar,
                     wall,
@@ -73,8 +77,10 @@ impl<'a> Style<'a> {
                     Pen::NONE,
                 );
             }
+
             canvas.draw_requests(key, places, tiles, tray.inset(pad));
         });
+
         let wrap = grid.width.ideal.max(self.note_font(Tone::Plain).size * 13.0);
         let text =
             |text, tone| Frame::text(text, self.note_font(tone), Anchor::Start).wrap_at(wrap);
@@ -97,6 +103,7 @@ impl Canvas<'_> {
             ),
             PlaceKind::Slots | PlaceKind::Bare => tiles.cell_area(area, place),
         };
+
         let side = tiles.cell_size.0;
         let usable_slots = slot_count(places);
         let all: Vec<Rect> = (0..usable_slots).map(cell).collect();
@@ -111,10 +118,12 @@ impl Canvas<'_> {
                 self.draw_rects(&free, side, Paint::None, Pen::new(Paint::Line, 1.0).dashed(true));
             }
         }
+
         for lost in (usable_slots..tiles.count).map(cell) {
             self.draw_rect(lost, side * 0.26, Paint::None, Pen::thin(Paint::Bad).dashed(true));
             self.draw_glyph(lost.centre(), side * 0.45, Glyph::Bolt, Paint::Bad);
         }
+
         if let Some((after, _)) = places.limit.as_ref()
             && rows == 1
             && places.kind != PlaceKind::Queue
@@ -128,6 +137,7 @@ impl Canvas<'_> {
                 Pen::NONE,
             );
         }
+
         let mut within = Vec::new();
         for dot in &places.dots {
             let place = cell(dot.place as usize);
@@ -136,12 +146,14 @@ impl Canvas<'_> {
                 Rect::from_origin_size(place.left - area.left, place.top - area.top, side, side);
             within.extend(dot.touch.clone().map(|touch| (relative, touch)));
         }
+
         if let Some((_, first)) = within.first() {
             let area = Rect {
                 right: area.right.max(area.left + 24.0),
                 bottom: area.bottom.max(area.top + 24.0),
                 ..area
             };
+
             let name = match places.text.as_str() {
                 "" => "Select a request".into(),
                 text => format!("{text}: select one"),
@@ -154,6 +166,7 @@ impl Canvas<'_> {
     fn draw_request(&mut self, places: &Places, dot: &Dot, place: Rect) {
         let at = place.centre();
         let side = place.width();
+
         match (places.kind, dot.look) {
             (PlaceKind::Slots, Look::Waits) if places.tone == Tone::Bad => {
                 self.draw_rect(place, side * 0.26, Paint::PaleBad, Pen::thin(Paint::Bad));

@@ -38,11 +38,13 @@ impl Canvas<'_> {
                 - (area.width() - width)
                     * (ago.us() as f64 / ticks.span.us().max(1) as f64).min(1.0)
         };
+
         let on_base = |x: f64| Point { x, y: base };
         let pulse = |ago: &Span| {
             [(0.0, 0.0), (0.3, -0.58), (0.75, 0.26), (1.0, 0.0)]
                 .map(|(dx, dy)| on_base(x(*ago)).moved(dx * width, dy * height))
         };
+
         // Shorten a long silence, so that the last heartbeats stay in the picture. The label still gives the true
         // length of the silence.
         let longest = (ticks.span.us() * 2 / 3).max(ticks.limit.map_or(0, |it| it.us() * 5 / 4));
@@ -50,6 +52,7 @@ impl Canvas<'_> {
         let shortened = || ticks.heard.iter().map(|ago| Span(ago.us() - skipped));
         let mut heard: Vec<Span> = shortened().filter(|ago| *ago < ticks.span).collect();
         heard.sort_by(|a, b| b.cmp(a));
+
         let newest = shortened().min();
         let is_silent = !ticks.silence.is_empty();
         let since = heard.last().map_or(area.left, |ago| x(*ago) + width);
@@ -65,6 +68,7 @@ impl Canvas<'_> {
             };
             self.draw_rect(band, self.scaled(12.0), Paint::PaleSeen, Pen::NONE);
         }
+
         for lost in ticks
             .lost
             .iter()
@@ -74,6 +78,7 @@ impl Canvas<'_> {
             let low = pulse(lost).map(|it| Point { y: base + (it.y - base) * 0.4, ..it });
             self.draw_polyline(&low, Pen::new(Paint::Line, 1.2).dashed(true));
         }
+
         let end = if is_silent || heard.is_empty() { since } else { area.right };
         let trace = [on_base(area.left)]
             .into_iter()
@@ -87,10 +92,12 @@ impl Canvas<'_> {
             &[on_base(end), on_base(area.right)],
             Pen::new(Paint::Line, 2.4).dashed(true),
         );
+
         if skipped > 0 {
             self.draw_axis_break(on_base(area.right - width));
         }
         self.draw_silence_labels(&ticks.silence, area, on_base(since), limit.map(|_| until));
+
         // Keep later notes off the pulses.
         self.text_areas.push(area);
     }
@@ -102,6 +109,7 @@ impl Canvas<'_> {
             let x = x.clamp(area.left + size / 2.0, area.right - size / 2.0);
             self.draw_sign(Point { x, ..start }, size, Sign::Seen);
         }
+
         if !text.is_empty() {
             let font = self.style.label_font(Tone::Seen);
             let y = (start.y - size / 2.0 - font.size * 0.7).max(area.top + font.size * 0.4);
@@ -133,6 +141,7 @@ impl Canvas<'_> {
                 + size / 2.0
                 + (area.width() - size) * (time.since(timeline.from).us() as f64 / all).min(1.0)
         };
+
         let middle = area.top + size / 2.0;
         for stretch in &timeline.stretches {
             let strip = Rect {
@@ -141,6 +150,7 @@ impl Canvas<'_> {
                 top: middle - bar / 2.0,
                 bottom: middle + bar / 2.0,
             };
+
             let colours = palette(stretch.tone);
             let (fill, pen, paint) = match stretch.tone {
                 Tone::Pending => {
@@ -150,6 +160,7 @@ impl Canvas<'_> {
                 Tone::Plain => (Paint::Lit, Pen::NONE, Paint::DoubtInk),
                 _ => (colours.tint, Pen::NONE, colours.text),
             };
+
             self.draw_rect(strip, self.scaled(12.0), fill, pen);
             let free =
                 Rect { left: strip.left + size * 0.5, right: strip.right - size * 0.5, ..strip };
@@ -160,6 +171,7 @@ impl Canvas<'_> {
                 free,
             );
         }
+
         for post in &timeline.posts {
             let at = Point { x: x(post.at), y: middle };
             match post.sign {
@@ -173,6 +185,7 @@ impl Canvas<'_> {
                 ),
             }
         }
+
         // The newest labels matter most, so they are placed first.
         for post in timeline.posts.iter().rev() {
             let font = self.style.note_font(match post.sign {
@@ -180,6 +193,7 @@ impl Canvas<'_> {
                 Some(Sign::Right) => Tone::Good,
                 _ => Tone::Quiet,
             });
+
             self.try_draw_text(
                 Point { x: x(post.at), y: area.bottom - font.size * 0.6 },
                 &post.text,

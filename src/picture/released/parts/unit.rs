@@ -28,6 +28,7 @@ impl<'a> Style<'a> {
         } else {
             self.by_orientation(20.0, 14.0)
         });
+
         let inner = Style { width: self.width - 2.0 * pad, ..self };
         let is_down = self.is_node_down(key);
         let head = inner.unit_header_frame(unit, corner, is_down);
@@ -37,21 +38,25 @@ impl<'a> Style<'a> {
         let (grow, is_flexible) = widths.fold((1.0_f64, false), |(grow, any), it| {
             (grow.max(it.grow_weight), any || it.grow_weight > 1.0)
         });
+
         frames.extend(content);
         let spacer = || {
             Frame::fixed(0.0, self.scaled(self.by_orientation(12.0, 7.0)))
                 .with_height_slack(self.scaled(10.0))
         };
+
         let frames = frames
             .into_iter()
             .filter(|frame| !frame.is_empty())
             .flat_map(|frame| [spacer(), frame])
             .skip(1);
+
         let (top, bottom) = if housing == UnitOutline::Drum {
             (self.scaled(52.0), self.scaled(26.0))
         } else {
             (pad * 0.8, pad * 0.8)
         };
+
         let column = Frame::column(frames.collect(), 0.0).with_align(match housing {
             _ if inside.iter().any(is_band_unit) => Align::Stretch,
             UnitOutline::Card if matches!(inside, [Part { what: PartKind::Figure(_), .. }]) => {
@@ -61,6 +66,7 @@ impl<'a> Style<'a> {
             UnitOutline::Band if inside.len() == 1 && unit.title.is_empty() => Align::Start,
             UnitOutline::Band | UnitOutline::Drum => Align::Middle,
         });
+
         let mut frame = column.pad([top, pad, bottom, pad]).round_width_up(self.scaled(20.0));
         frame.has_pinned_header = !unit.title.is_empty();
         frame
@@ -72,6 +78,7 @@ impl<'a> Style<'a> {
                     UnitOutline::Drum => canvas.draw_drum(area, tone),
                     UnitOutline::Band => canvas.draw_band(area, tone),
                 }
+
                 if let Some(sign) = sign
                     && !is_down
                 {
@@ -87,20 +94,24 @@ impl<'a> Style<'a> {
         } else {
             (Anchor::Start, Align::Stretch)
         };
+
         let title = self.font(
             if unit.outline == UnitOutline::Band { 17.0 } else { 19.0 },
             true,
             if is_down { Paint::BadInk } else { Paint::Ink },
         );
+
         let note = self.note_font(if is_down { Tone::Bad } else { unit.note.1 });
         let lines = vec![
             Frame::text(&unit.title, title, anchor),
             Frame::text(&unit.note.0, note, anchor).wrap_at(note.size * 22.0),
         ];
+
         let head = Frame::column(lines, 0.0).with_align(align);
         if unit.outline == UnitOutline::Drum || head.is_empty() {
             return head;
         }
+
         let mark = match (is_down, corner) {
             (true, _) => Frame::fixed(self.scaled(48.0), self.scaled(48.0)).with_background(
                 |canvas, area| canvas.draw_cracked_disc(area.centre(), area.width() / 2.0),
@@ -122,12 +133,14 @@ impl<'a> Style<'a> {
                     .caption_side(Side::Right)
                     .scale(Scale::Small),
             );
+
             let frames = [head].into_iter().chain(self.part_frames(&step.inside)).collect();
             let before = if step.way != StepArrow::None {
                 index.checked_sub(1).map(|before| chain.steps[before].key)
             } else {
                 None
             };
+
             let pad = self.scaled(self.by_orientation(18.0, 9.0));
             let frame = Frame::column(frames, self.scaled(2.0))
                 .pad([pad, self.scaled(18.0), pad, self.scaled(18.0)])
@@ -136,21 +149,25 @@ impl<'a> Style<'a> {
                 canvas.set_symbol_area(area, false);
                 canvas.draw_card(area, step.tone);
                 let Some(before) = before else { return };
+
                 let (from, to) = if chain.back { (step.key, before) } else { (before, step.key) };
                 let (stroke, tone) = if step.way == StepArrow::Taken {
                     (Stroke::Arrow, Tone::Special)
                 } else {
                     (Stroke::Dashed, Tone::Quiet)
                 };
+
                 canvas
                     .wires
                     .push((Wire::new(from, to, stroke, tone).route(Route::AxisAligned), None));
             });
+
             match &step.touch {
                 Some(touch) => frame.on_click(touch.clone(), step.head.clone()),
                 None => frame,
             }
         });
+
         if self.is_upright {
             Frame::column(steps.collect(), self.scaled(22.0)).with_align(Align::Stretch)
         } else {
@@ -174,6 +191,7 @@ impl<'a> Style<'a> {
             slot.width.ideal = pitch;
             slot
         };
+
         let row =
             Frame::row(frames.into_iter().map(slot).collect(), 0.0).pad([1.5 * pad, 0.0, pad, 0.0]);
         let row = row.with_background(move |canvas, area| {
@@ -189,15 +207,18 @@ impl<'a> Style<'a> {
                 });
             }
         });
+
         let mut ordered: Vec<&Bracket> = brackets.iter().collect();
         ordered.sort_by_key(|bracket| {
             bracket.over.iter().sum::<usize>() * 100 / bracket.over.len().max(1)
         });
+
         let captions = ordered.into_iter().map(|bracket| {
             let (title, note) = super::title_and_note(&bracket.text);
             self.figure_frame(&Figure::label(title, bracket.tone).note(note, Tone::Quiet))
                 .fill_width(1.0)
         });
+
         let captions = Frame::row(captions.collect(), self.scaled(12.0))
             .with_growth(0.0, 0.0)
             .with_min_height(self.title_font(Tone::Plain).line_height() * 2.0);

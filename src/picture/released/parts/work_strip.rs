@@ -37,6 +37,7 @@ impl Canvas<'_> {
         let most = most.max(done);
         let saved = saved.min(done);
         let slots = self.style.by_orientation(90_u64, 40);
+
         // Let each slot represent several work items if necessary, so that both the checkpoint and the crash fit on
         // the strip.
         let each = ((most - saved) * 3 / 2).div_ceil(slots).next_power_of_two();
@@ -49,11 +50,13 @@ impl Canvas<'_> {
         let bottom = area.bottom - line - self.scaled(24.0);
         let top = bottom - (area.height() * 0.3).min(self.scaled(72.0));
         let strip = Strip { area, top, bottom, pitch, ends: [x(saved), x(done), x(most)] };
+
         self.draw_work_slots(Pieces { saved, done, most }, &strip);
         let size = self.scaled(44.0);
         let post = |x: f64, rise: f64| [Point { x, y: bottom }, Point { x, y: top - rise }];
         let flag = post(x(saved), size * 1.1);
         let crash = post(x(most), size * 0.8);
+
         if saved > 0 {
             self.draw_checkpoint_flag(flag, size, area);
         }
@@ -61,6 +64,7 @@ impl Canvas<'_> {
             let text = if saved > 0 { "Back to the checkpoint" } else { "Back to the start" };
             self.draw_rollback(crash, flag[1], text, size, area);
         }
+
         let now = post(x(done), self.scaled(22.0).max(15.0));
         self.draw_polyline(&now, Pen::new(Paint::Ink, 2.0));
         let pill = self.pill_area(now[1], "Now", false);
@@ -79,6 +83,7 @@ impl Canvas<'_> {
             format!("{} {}", done - saved, if most > done { "redone" } else { "not saved yet" });
         let lost_text =
             format!("{} {}", most - done, if done > saved { "to redo" } else { "lost" });
+
         let dashed = Pen::new(Paint::Bad, 1.0).dashed(true);
         let parts = [
             (area.left, saved_x, Paint::Blue, Pen::NONE, saved_text, Tone::Special),
@@ -86,6 +91,7 @@ impl Canvas<'_> {
             (done_x, most_x, Paint::PaleBad, dashed, lost_text, Tone::Bad),
             (most_x, area.right, Paint::Sunken, Pen::NONE, String::new(), Tone::Quiet),
         ];
+
         for (left, right, fill, pen, text, tone) in parts.into_iter().rev() {
             let count = ((right - left) / pitch).round() as usize;
             let slot = |index: usize| {
@@ -96,6 +102,7 @@ impl Canvas<'_> {
                     bottom - top,
                 )
             };
+
             self.draw_rects(&(0..count).map(slot).collect::<Vec<_>>(), pitch * 0.25, fill, pen);
             if count > 0 && !text.is_empty() {
                 let y = bottom + self.scaled(16.0);
@@ -106,6 +113,7 @@ impl Canvas<'_> {
                     (right - 1.0, y),
                     (right - 1.0, y - tick),
                 ];
+
                 self.draw_polyline(&corners.map(|(x, y)| Point { x, y }), Pen::thin(Paint::Line));
                 self.try_draw_text(
                     Point { x: (left + right) / 2.0, y: area.bottom - line / 2.0 },
@@ -125,6 +133,7 @@ impl Canvas<'_> {
             Glyph::Emblem(Emblem::Flag),
             Paint::Ink,
         );
+
         let font = self.style.title_font(Tone::Plain);
         let at = pole[1].moved(-font.width("Checkpoint") / 2.0 - self.scaled(14.0), -size * 0.2);
         self.try_draw_text(at, "Checkpoint", font, Rect { right: pole[1].x, ..area });
@@ -141,12 +150,14 @@ impl Canvas<'_> {
             [from, lifted(from.towards(to, 0.2)), lifted(from.towards(to, 0.8)), to],
             24,
         );
+
         self.draw_arrow(&back, Pen::new(Paint::GoodInk, 2.4), self.scaled(9.0));
         let at = point_along(&back, 0.5).0;
         let pill = self.pill_area(at, text, false);
         if self.is_area_free(pill) && pill.width() < from.x - to.x {
             self.draw_pill(at, text, (Tone::Good, false), None);
         }
+
         let font = self.style.label_font(Tone::Bad);
         self.try_draw_text(
             crash[1].moved(size * 0.6 + font.width("Crash") / 2.0, 0.0),

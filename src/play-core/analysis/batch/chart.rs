@@ -60,6 +60,7 @@ impl Chart {
             line: cumulative_path(distribution, axis),
             median: distribution.quantile(50).map(|median| axis.to_coordinate(median)),
         };
+
         let ticks = axis.tick_values().into_iter();
         let ticks =
             ticks.map(|value| Tick { at: axis.to_coordinate(value), label: measure.words(value) });
@@ -152,6 +153,7 @@ fn cumulative_path(distribution: &Distribution, axis: Axis) -> String {
         path.push_str(&format!("V{y}"));
         last = Some(x);
     }
+
     path.push_str(&format!("H{SIDE}"));
     path
 }

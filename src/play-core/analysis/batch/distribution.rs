@@ -99,6 +99,7 @@ impl Buckets {
             }
             (None, _) | (_, None) => (0, 0),
         };
+
         let max_count = max_count.max(2) as u64;
         let mut width = smallest_round(|width| width > (last - least) / max_count);
         loop {

@@ -79,6 +79,7 @@ impl Measure {
         if let Some((from, to)) = text.split_once(" to ") {
             return Ok(Measure::Between(Moment::read(from, lab)?, Moment::read(to, lab)?));
         }
+
         let renamed = RENAMED_METRICS.iter().find(|(before, _)| *before == text);
         let name = renamed.map_or(text, |(_, now)| now);
         let known = figures.iter().find(|figure| figure.name == name);
@@ -101,6 +102,7 @@ impl Measure {
             stage(FaultStage::Introduced, FaultStage::Recovered),
             stage(FaultStage::Failure, FaultStage::Recovered),
         ];
+
         // A selector that only ranks nodes by the age of their data is not an event to wait for.
         let selectors = lab.selectors.iter().filter(|it| !it.name.ends_with("oldest"));
         offered.extend(selectors.map(|definition| to(Condition::MeansSome(definition.name))));
@@ -137,6 +139,7 @@ impl Moment {
             "last act" => return Ok(Moment::LastAct),
             _ => {}
         }
+
         let (stage, fault) = match text.split_once(" of fault ") {
             Some((stage, number)) => (stage, Some(number)),
             None => (text, None),
@@ -149,6 +152,7 @@ impl Moment {
                 Ok(0) | Err(_) => Err(format!("`{text}`: faults are numbered from 1")),
             };
         }
+
         match read_condition(text, lab) {
             Ok(Condition::Sent { .. }) => {
                 Err("a `sent` condition cannot be used in a measure".into())
@@ -236,6 +240,7 @@ impl MeasureRecorder {
                 }
             }
         }
+
         MeasureRecorder { conditions, last_action_at: None }
     }
 
@@ -250,6 +255,7 @@ impl MeasureRecorder {
         if acted {
             self.last_action_at = Some(now);
         }
+
         let last_action_at = self.last_action_at.unwrap_or(Time::ZERO);
         for watched in self.conditions.iter_mut().filter(|it| !it.is_complete(now, last_action_at))
         {

@@ -111,11 +111,13 @@ impl Batch {
         if seeds == 0 || seeds > SEEDS_MAX {
             return Err(refuse(tr!("the number of seeds must be from 1 to {SEEDS_MAX}")));
         }
+
         let mut setups = vec![script.setup.clone()];
         setups.extend(others);
         for setup in &setups {
             setup.start().map_err(refuse)?;
         }
+
         let run = crate::script::started_run(&script.setup).map_err(refuse)?;
         MeasureRecorder::new(&measures, script.setup.lab()).check(&*run).map_err(refuse)?;
         let run_indexes = 0..seeds as usize * setups.len();
@@ -161,12 +163,14 @@ impl Batch {
             else {
                 return false;
             };
+
             loop {
                 let Some(turn) = player.advance() else {
                     self.record_result(player, &recorder);
                     left -= 1;
                     break;
                 };
+
                 let acted = matches!(turn, PlaybackEvent::Step { scripted: Some(_), .. });
                 recorder.observe(player.run(), acted);
                 left -= 1;
@@ -176,6 +180,7 @@ impl Batch {
                 }
             }
         }
+
         self.results.len() < self.total_runs()
     }
 
@@ -254,6 +259,7 @@ impl Batch {
         let end = FinalState { metrics: outcome.run.scene().metrics, faults: outcome.run.faults() };
         let values = self.measures.iter();
         let values = values.map(|measure| recorder.evaluate(measure, outcome.run.as_ref(), &end));
+
         let unchecked = self
             .script
             .setup
@@ -261,6 +267,7 @@ impl Batch {
             .invariants
             .iter()
             .filter(|it| outcome.run.applies(it.name) && outcome.run.is_undecided(it.name));
+
         let unchecked = unchecked.map(|it| format!("`{}` could not be checked", it.name));
         self.results.push(RunResult {
             setup,

@@ -59,9 +59,11 @@ impl Task for BatchPart {
             results: Vec::new(),
             current_run: None,
         };
+
         while batch.advance(STEPS_PER_SLICE) {
             pause().await;
         }
+
         let result = |RunResult { values, violations, problems, steps, time, .. }| PartResult {
             violations: violations.into_iter().map(String::from).collect(),
             values,
@@ -96,6 +98,7 @@ impl Job for Batch {
         let declared = |name: &String| {
             invariants.iter().find(|it| it.name == name).map_or("an invariant", |it| it.name)
         };
+
         for PartResult { values, violations, problems, steps, time } in results {
             let (setup, seed) = self.next_setup_and_seed();
             let violations = violations.iter().map(declared).collect();

@@ -25,6 +25,7 @@ impl Sweep {
         let param = lab
             .param(name.trim())
             .ok_or_else(|| format!("{} has no parameter `{}`", lab.id, name.trim()))?;
+
         let mut values = Vec::new();
         for value in list.split(',') {
             let value = param.read(value.trim())?;
@@ -33,6 +34,7 @@ impl Sweep {
                 values.insert(index, value);
             }
         }
+
         match values.len() {
             0..=1 => Err(form()),
             2..=MAX_SWEEP_VALUES => Ok(Sweep { param, values }),
@@ -120,6 +122,7 @@ impl Curves {
             Some(other) => medians(other),
             None => y_values.iter().zip(values.iter().cycle()).map(|(_, it)| Some(*it)).collect(),
         };
+
         let measures = batch.measures();
         let formula = if over.is_none() { find_formula(batch, &measures[measure]) } else { None };
         let of_first = &batch.setups()[..values.len()];
@@ -127,6 +130,7 @@ impl Curves {
             of_first.iter().map(|setup| Some((formula.value)(setup))).collect()
         });
         let up = linear_axis(0, &[&y_values[..], &expected].concat());
+
         let right = linear_axis(if over.is_some() { 0 } else { *values.first()? }, &x_values);
         let line = |(y_values, x_values): (&[Option<u64>], &[Option<u64>])| {
             let mut path = String::new();
@@ -141,14 +145,17 @@ impl Curves {
                     crosses.push_str(&format!("M{x} {y}m-6 0h12m-6 -15v30"));
                 }
             }
+
             path.push_str(&crosses);
             Curve { path, medians: y_values.to_vec(), over: x_values.to_vec() }
         };
+
         let lines = y_values.chunks(values.len()).zip(x_values.chunks(values.len()));
         let named = |value: &u64| Tick {
             at: right.to_coordinate(*value),
             label: sweep.param().text(*value),
         };
+
         Some(Curves {
             lines: lines.map(line).collect(),
             expected: formula.map(|it| (it.name, line((&expected, &x_values[..values.len()])))),

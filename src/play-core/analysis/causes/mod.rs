@@ -65,12 +65,14 @@ impl Experiment {
             || session.inputs().take_while(|it| it.step < scene.next_step && it.time <= ended);
         let mut faults = Fault::all(session.setup(), &scene, &Presses::of(session));
         faults.retain(|it| it.time <= ended);
+
         let mut period = (ended, ended);
         if question == Question::Failure {
             faults = suspects::suspects(&scene, &faults);
             let end = ended.max(began + WINDOW);
             period = (Time(end.0 - WINDOW.0), end);
         }
+
         // The id of a message means nothing in another history.
         let last_message =
             inputs().filter(|it| it.input.message().is_some()).last().map(|it| it.step);
@@ -78,6 +80,7 @@ impl Experiment {
             .into_iter()
             .partition(|it| it.number.is_some() && last_message < Some(it.steps.end));
         fixed.extend(varied.drain(..varied.len().saturating_sub(VARIED_MAX)));
+
         let first = varied.first().ok_or_else(|| match last_message {
             Some(_) => tr!("No fault can be left out, because a later action names a message that exists only in this run."),
             None => tr!("This incident has no injected fault that a replay could leave out."),
@@ -86,6 +89,7 @@ impl Experiment {
             Some(before) => session.run_at_time(Time(before)),
             None => session.setup().start()?,
         };
+
         let mut after_previous = 0;
         let inputs: Vec<_> = inputs()
             .map(|it| {
@@ -95,6 +99,7 @@ impl Experiment {
                 (it.clone(), if it.crowded { it.step - first_event } else { StepIndex::MAX })
             })
             .collect();
+
         Ok(Experiment {
             question,
             setup: session.setup().clone(),
@@ -120,6 +125,7 @@ impl Experiment {
             rows.push(self.replay(kept.filter_map(|(_, it)| it.number).collect()).await?);
             progress(rows.len());
         }
+
         let verdict =
             Verdict::of(&rows.iter().map(|it| (it.faults.clone(), it.harm)).collect::<Vec<_>>());
         rows.sort_by_key(|it| {

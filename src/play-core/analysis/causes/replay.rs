@@ -78,6 +78,7 @@ impl Experiment {
             .iter()
             .filter(|it| it.number.is_some_and(|it| !faults.contains(&it)))
             .collect();
+
         let mut replay = Replay { experiment: self, run: self.start.snapshot(), worst: None };
         let mut lines = Vec::new();
         for (input, events) in &self.inputs {
@@ -94,8 +95,10 @@ impl Experiment {
                     continue;
                 }
             }
+
             lines.push(recording_line(step, input.time, is_crowded, input.input.clone().into()));
         }
+
         replay.advance(self.period.1, StepIndex::MAX).await?;
         lines.push(recording_line(replay.run.next_step(), self.period.1, false, Action::Stop));
         let lines =
@@ -118,6 +121,7 @@ impl Replay<'_> {
         loop {
             self.measure();
             let now = self.run.now();
+
             if self.run.next_at() == Some(now) && (now < end || events > 0) {
                 events -= StepIndex::from(now == end);
                 self.run.skip();

@@ -42,12 +42,14 @@ impl Verdict {
         let Some((_, full)) = rows.last().filter(|(_, harm)| harm.failing > 0) else {
             return Verdict::default();
         };
+
         let enough = || rows.iter().filter(|(_, harm)| is_enough(*harm, *full)).map(|(set, _)| set);
         let mut sets: Vec<_> = enough()
             .filter(|set| !enough().any(|it| it != *set && includes(set, it)))
             .cloned()
             .collect();
         sets.sort_by_key(|it| (it.len(), it.clone()));
+
         let kind = match &sets[..] {
             [set] if set.is_empty() => Kind::Without,
             [set] if set.len() == 1 => Kind::Alone,
@@ -64,6 +66,7 @@ impl Verdict {
     pub fn sentence(&self, question: Question) -> String {
         let sets = self.sets.iter().map(|it| format_list(it));
         let faults = sets.reduce(|first, second| tr!("{first}; {second}")).unwrap_or_default();
+
         match (self.kind, question) {
             (Kind::None, _) => {
                 tr!("The replay with all faults shows no harm in this period.").into()
@@ -125,6 +128,7 @@ mod tests {
             let rows = table(&failing);
             let verdict = Verdict::of(&rows);
             assert_eq!(verdict.kind == Kind::None, failing[7] == 0);
+
             for (row, harm) in rows.iter().filter(|_| failing[7] > 0) {
                 let contained = verdict.sets.iter().filter(|it| includes(row, it)).count();
                 if verdict.sets.contains(row) {
@@ -132,11 +136,13 @@ mod tests {
                 } else {
                     assert!(harm.failing < failing[7] || contained > 0, "{failing:?}")
                 }
+
                 assert!(
                     verdict.kind != Kind::Together || harm.failing == 0 || contained == 1,
                     "{failing:?}"
                 );
             }
+
             // A fourth fault that changes no row changes no answer.
             assert_eq!(Verdict::of(&table(&failing.repeat(2))), verdict);
         }

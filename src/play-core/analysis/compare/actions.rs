@@ -30,18 +30,21 @@ impl Comparison {
         if let Some(session) = self.single_session() {
             session.begin_move();
         }
+
         let scene = self.sides[side].session.scene();
         let message = |input: &Input| {
             let id = input.message()?;
             let flight = scene.messages.iter().find(|flight| flight.message.id == id)?;
             Some(&flight.message)
         };
+
         let inputs: Vec<_> = inputs.iter().map(|input| (input, message(input))).collect();
         let before: Vec<_> = self
             .sides
             .iter()
             .map(|side| (side.session.run_id(), side.session.position()))
             .collect();
+
         let results: Vec<_> = self.sides.iter_mut().map(|side| side.act(&inputs)).collect();
         let mut changed_past = false;
         if results.iter().any(Result::is_ok) {
@@ -53,6 +56,7 @@ impl Comparison {
                 );
                 changed_past |= side.session.run_id() != run;
             }
+
             self.invalidate_differences(
                 before.iter().map(|(_, step)| *step).min().unwrap_or_default(),
             );
@@ -63,6 +67,7 @@ impl Comparison {
                 self.seek(self.clock() + Session::MOVE_INTERVAL, STEPS_PER_MOVE_MAX);
             }
         }
+
         ActionResults { told: results, changed_past }
     }
 
@@ -123,11 +128,13 @@ impl Side {
                 Err(why) => refused = refused.or(Some(why)),
             }
         }
+
         if let Some(why) = refused
             && sentences.is_empty()
         {
             return Err(why);
         }
+
         self.switch_track(run, fork_point);
         if self.track.position() > 0 {
             self.record_steps();

@@ -52,6 +52,7 @@ impl Outcome {
                 many => trn!(many, "{many} leader", "{many} leaders"),
             });
         }
+
         words.push(
             if self.failed { tr!("service fails") } else { tr!("service works") }.to_string(),
         );
@@ -92,6 +93,7 @@ impl Comparison {
             for (track, index) in tracks.iter().zip(&mut indexes) {
                 *index += usize::from(track.get(*index).is_some_and(|(at, _)| *at == time));
             }
+
             // Every track starts at time zero, so every index is at least 1 by now, and `index - 1` cannot underflow.
             let outcomes: Vec<Outcome> =
                 tracks.iter().zip(&indexes).map(|(track, &index)| track[index - 1].1).collect();
@@ -107,6 +109,7 @@ pub(super) fn find_difference(first: &mut Side, other: &mut Side) {
     if other.first_difference.is_some() {
         return;
     }
+
     let both = first.session.end().0.min(other.session.end().0);
     while other.matching_steps < both {
         let until = both.min(other.matching_steps + 256);
@@ -122,6 +125,7 @@ pub(super) fn find_difference(first: &mut Side, other: &mut Side) {
             None => other.matching_steps = until,
         }
     }
+
     other.first_difference = describe_difference(first, other);
 }
 
@@ -132,6 +136,7 @@ fn describe_difference(first: &mut Side, other: &mut Side) -> Option<Difference>
     let theirs = other.session.step_at(step);
     let times = [ours.as_ref().map(|step| step.time), theirs.as_ref().map(|step| step.time)];
     let time = times.into_iter().flatten().min()?;
+
     // A run that has not been computed up to this time may still produce the same step, so there is no difference to
     // report yet.
     let known =
@@ -139,6 +144,7 @@ fn describe_difference(first: &mut Side, other: &mut Side) -> Option<Difference>
     if !known(times[0], first) || !known(times[1], other) {
         return None;
     }
+
     let acts = times.map(|own| own == Some(time));
     let describe = |step: Option<&Step>, side: &Side| match step {
         Some(step) if step.time == time => side.session.sentence(step),
@@ -149,6 +155,7 @@ fn describe_difference(first: &mut Side, other: &mut Side) -> Option<Difference>
         }
         None => tr!("Nothing happens then.").to_string(),
     };
+
     let told = [describe(ours.as_deref(), first), describe(theirs.as_deref(), other)];
     let node = [ours.and_then(|step| step.node), theirs.and_then(|step| step.node)];
     Some(Difference { step, time, told, node, acts })

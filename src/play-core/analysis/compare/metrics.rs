@@ -80,27 +80,32 @@ impl Comparison {
             numeric_row(name, means, unit, tallies.iter().map(|tally| Some(of(tally))).collect())
         };
         let mut figures = Vec::new();
+
         let clients = tallies.iter().any(|tally| tally.client_messages > 0);
         // Omit this row if all messages involve clients, as in a lab with a single server.
         if !clients || tallies.iter().any(|tally| tally.messages > 0) {
             let means = tr!("Messages between nodes, not counting clients.");
             figures.push(key(counted(tr!("Messages"), means, MetricUnit::Count, |t| t.messages)));
         }
+
         if clients {
             let means = tr!("Messages to and from clients.");
             figures.push(counted(tr!("Client messages"), means, MetricUnit::Count, |t| {
                 t.client_messages
             }));
         }
+
         if self.has_leaders() {
             let of = |t: &Tally| t.leaderless.us();
             let means = tr!("Time during which no running node considered itself the leader.");
             figures.push(key(counted(tr!("Without a leader"), means, MetricUnit::Time, of)));
+
             let means = tr!(
                 "The largest number of nodes that considered themselves the leader at the same time."
             );
             let of = |t: &Tally| u64::from(t.most_leaders);
             figures.push(key(counted(tr!("Most leaders at once"), means, MetricUnit::Count, of)));
+
             let means =
                 tr!("Time during which two or more nodes considered themselves the leader.");
             figures.push(counted(
@@ -110,20 +115,24 @@ impl Comparison {
                 |t| t.rivals.us(),
             ));
         }
+
         figures.extend(self.lost_writes_row(&scenes).map(key));
         let means = tr!("How long users were not served.");
         figures.push(key(counted(tr!("Downtime"), means, MetricUnit::Time, |t| t.failing.us())));
+
         let common = matches!(self.kind, Kind::Labs(_));
         let labs = self.sides().iter().map(|side| side.session.lab());
         let metrics = labs
             .zip(&scenes)
             .flat_map(|(lab, scene)| scene.metrics.iter().map(move |it| (it, name_of(lab, it))));
+
         let mut own = lab_metric_rows(metrics, &scenes, common);
         // Without leaders, the key metrics are the downtime and the lab's own.
         if !self.has_leaders() && !own.is_empty() {
             figures.iter_mut().rev().skip(1).for_each(|it| it.main = false);
             own.iter_mut().for_each(|it| it.main = true);
         }
+
         figures.extend(own);
         figures
             .iter_mut()
@@ -140,6 +149,7 @@ impl Comparison {
             let texts = self.sides().iter().zip(&scenes);
             text_row(name, means, texts.map(|(side, scene)| describe(side, scene)).collect())
         };
+
         let mut verdicts = vec![
             all(tr!("Service now"), "", &|_, scene| describe_service(scene)),
             all(
@@ -154,12 +164,14 @@ impl Comparison {
                 describe_script_problems(side)
             }),
         ];
+
         let first = self.sides()[0].session.lab();
         let goals = first
             .goals
             .iter()
             .filter(|goal| self.sides().iter().any(|side| side.session.run().applies(goal.name)))
             .filter(|goal| self.sides().iter().all(|side| side.session.holds(goal.name).is_some()));
+
         verdicts.extend(goals.map(|goal| {
             let name = without_full_stop(translate(goal.means));
             all(name, "", &|side, _| match side.session.holds(goal.name) {
@@ -177,6 +189,7 @@ impl Comparison {
         if pair.writes == [None, None] {
             return None;
         }
+
         let texts = scenes.iter().zip(pair.writes).map(|(scene, durability_invariants)| {
             if let Some(metric) =
                 scene.metrics.iter().find(|metric| metric.name == WRITES_LOST_METRIC)
@@ -186,12 +199,14 @@ impl Comparison {
             let Some(durability_invariants) = durability_invariants else {
                 return NOT_APPLICABLE.to_string();
             };
+
             let broken =
                 scene.violations.iter().find(|v| durability_invariants.contains(&v.invariant));
             broken.map_or("0".to_string(), |v| {
                 tr!("some: {invariant} is broken", invariant = keyword_label(v.invariant))
             })
         });
+
         let means = tr!(
             "Writes that were acknowledged to a client and then lost, as detected by the invariants. \
             Not applicable to a lab without writes."
@@ -215,6 +230,7 @@ fn lab_metric_rows<'a>(
             scene.metrics.iter().find(same).map(|metric| metric.value)
         };
         let unit = if metric.unit == "µs" { MetricUnit::Time } else { MetricUnit::Count };
+
         let values: Vec<Option<u64>> = scenes.iter().map(own).collect();
         if !common || values.iter().all(Option::is_some) {
             figures.push(numeric_row(&name, "", unit, values));
@@ -232,6 +248,7 @@ fn numeric_row(name: &str, means: &str, unit: MetricUnit, values: Vec<Option<u64
             (_, Some(first), Some(value)) => Some(format_signed_difference(first, *value, unit)),
         },
     };
+
     let cells = values.iter().enumerate().map(cell).collect();
     let differs = values.iter().any(|value| *value != first);
     Figure { name: name.to_string(), means: means.to_string(), cells, differs, main: false }

@@ -125,6 +125,7 @@ impl Comparison {
             side.what = part.what.clone();
         }
         self.sides.iter_mut().for_each(|side| side.session.retranslate());
+
         let Some((first, others)) = self.sides.split_first_mut() else { return };
         for other in others {
             if other.first_difference.take().is_some() {
@@ -165,11 +166,13 @@ impl Comparison {
                 return false;
             }
         }
+
         let settle = match self.kind {
             Kind::Runs => Span::ZERO,
             Kind::Setups | Kind::Labs(_) => SETTLE_TIME,
         };
         let through = self.sides.iter().map(|side| side.script_end()).max().unwrap_or(Time::ZERO);
+
         // Compute the target time only once. Otherwise every later call would add the settling time again.
         let end = self.end().max(self.design_end().unwrap_or(Time::ZERO));
         let ready_at = *self.precompute_target.get_or_insert((through + settle).max(end));
@@ -266,6 +269,7 @@ impl Comparison {
         let mut order: Vec<usize> = (0..self.sides.len()).collect();
         let clock = |side: &usize| self.sides[*side].session.clock();
         order.sort_by_key(clock);
+
         let mut has_reached = true;
         for side in order {
             has_reached &= self.sides[side].advance(time, left);
@@ -357,14 +361,17 @@ impl Side {
             self.session.seek_time(time);
             return true;
         }
+
         if self.session.clock() < self.track.computed_until() {
             self.session.seek_time(self.track.computed_until());
         }
+
         // An action can schedule events for the current instant. The seek above has processed them, so record them
         // now.
         if self.session.position() > self.track.position() {
             self.record_steps();
         }
+
         while let Some(due) = self.session.next_at().filter(|due| *due <= time) {
             if *left == 0 {
                 return false;
@@ -376,6 +383,7 @@ impl Side {
                 return true;
             }
         }
+
         self.session.seek_time(time);
         // A request's deadline may have passed since the last step, which changes the outcome without any step.
         self.track.observe(&self.session, &[]);

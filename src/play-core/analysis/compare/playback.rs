@@ -63,6 +63,7 @@ impl Comparison {
                     Move::Back | Move::LastMessage | Move::LastChange => session.step_move_back(),
                 };
             }
+
             return match to {
                 Move::Step => session.step(),
                 Move::Back => session.step_back(),
@@ -73,6 +74,7 @@ impl Comparison {
             }
             .halt;
         }
+
         match to {
             Move::Step if !self.step() => return Halt::Quiet,
             Move::Step => {}
@@ -117,6 +119,7 @@ impl Comparison {
             let position = position.min(session.end().0);
             return session.seek_step(position).halt;
         }
+
         let last = position.checked_sub(1);
         let mark = last.map(|last| self.sides[side].session.marks().get(last));
         self.go_to(match mark {

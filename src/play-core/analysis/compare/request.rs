@@ -71,15 +71,18 @@ impl Request {
             (None, Some(lab)) => parse_lab_request(lab, query)?,
             (None, None) => return Err(unknown_name_error(id)),
         };
+
         if let Some(at) = query_value(query, "at") {
             match values::time(at, "ms") {
                 Ok(at) => request.at = Some(at),
                 Err(_) => request.notices.push(format!("`at={at}` is not a time in ms")),
             }
         }
+
         if arrival == Arrival::Cut {
             request.notices.push(translate(CUT).to_string());
         }
+
         let is_choice = |name: &str| lab.is_some_and(|lab| is_setup_param(lab, name));
         let unknown = query.iter().filter(|(name, _)| !is_known_param(name) && !is_choice(name));
         request.notices.extend(unknown.map(|(name, _)| {
@@ -97,6 +100,7 @@ impl Request {
         if tabs.len() < 2 {
             return None;
         }
+
         let shown = tabs.iter().find(|tab| tab.id == session.run_id());
         let left = shown.and_then(|tab| Some(tab.origin.as_ref()?.from));
         let mut chosen: Vec<RunId> = [session.run_id()].into_iter().chain(left).collect();
@@ -105,6 +109,7 @@ impl Request {
                 chosen.push(tab.id);
             }
         }
+
         tabs.retain(|tab| chosen.contains(&tab.id));
         let at = tabs.iter().filter_map(|tab| Some(tab.origin.as_ref()?.time)).min();
         let ids: Vec<(RunId, String, String)> = tabs
@@ -122,14 +127,17 @@ impl Request {
                 (tab.id, tab.name, what)
             })
             .collect();
+
         let mut parts = Vec::new();
         for (id, name, what) in ids {
             parts.push(SideSetup { name, what, script: session.script_of(id)? });
         }
+
         let query = parts
             .iter()
             .zip(SIDE_PARAMS)
             .map(|(part, side)| query_pair(side, part.script.to_string()));
+
         let address = (session.lab().id.to_string(), seal(query.collect()));
         Some(Request {
             kind: Kind::Runs,
@@ -158,11 +166,13 @@ impl Request {
             what: translate(setup.variant().what).to_string(),
             script: adapt(setup.clone()),
         };
+
         let mut query = vec![query_pair("script", script.to_string())];
         let sides = setups.iter().zip(SIDE_PARAMS);
         query.extend(
             sides.map(|(setup, side)| query_pair(side, describe_changes(setup, &script.setup))),
         );
+
         let parts: Vec<SideSetup> = setups.iter().take(SIDES_MAX).map(part).collect();
         // A program cannot be expressed as a `name=value` change to the setup, so each side needs its whole script in
         // the URL.
@@ -175,6 +185,7 @@ impl Request {
                 .map(|(part, side)| query_pair(side, part.script.to_string()))
                 .collect();
         }
+
         let address = (script.setup.lab().id.to_string(), seal(query));
         Request {
             kind: Kind::Setups,
@@ -195,18 +206,21 @@ impl Comparison {
         if !self.has_actions() {
             return opened.to_vec();
         }
+
         // Keep the scenario or script that a pair of labs shares, and any unknown parameters.
         let is_preserved = |(name, value): &&(String, String)| {
             let is_own =
                 SIDE_PARAMS.contains(&name.as_str()) || COMPARISON_PARAMS.contains(&name.as_str());
             name == "story" || name == "script" && !value.starts_with("lab ") || !is_own
         };
+
         let scripts = self.sides().iter().zip(SIDE_PARAMS).map(|(side, name)| {
             let session = side.session();
             let left = session.waits_for().is_some();
             let script = if left { session.resumable() } else { session.script() };
             query_pair(name, script.to_string())
         });
+
         let at = query_pair("at", self.clock().0.div_ceil(1_000).to_string());
         seal(opened.iter().filter(is_preserved).cloned().chain(scripts).chain([at]).collect())
     }
@@ -251,14 +265,17 @@ fn parse_lab_request(lab: &'static Lab, query: &[(String, String)]) -> Result<Re
     if query_value(query, SIDE_PARAMS[0]).is_none() && !sides.is_empty() {
         sides.insert(0, "");
     }
+
     if !sides.is_empty() && sides.iter().all(|text| text.starts_with("lab ")) {
         return request_from_scripts(lab, &sides);
     }
+
     let mut notices = Vec::new();
     let mut script = base_script(lab, query, &mut notices)?;
     for (name, value) in query.iter().filter(|(name, _)| is_setup_param(lab, name)) {
         notices.extend(choose(&mut script.setup, name, value).err());
     }
+
     let mut setups: Vec<Setup> = Vec::new();
     for words in sides {
         match changed_setup(&script.setup, words) {
@@ -266,6 +283,7 @@ fn parse_lab_request(lab: &'static Lab, query: &[(String, String)]) -> Result<Re
             Err(why) => notices.push(why),
         }
     }
+
     add_default_setups(lab, &script.setup, &mut setups);
     let is_other = !notices.is_empty();
     Ok(Request { notices, is_other, ..Request::of_setups(&script, &setups) })
@@ -279,6 +297,7 @@ fn request_from_scripts(lab: &'static Lab, sides: &[&str]) -> Result<Request, St
         let script = read_with(text, &[lab]).map_err(|why| format!("{name}: {why}"))?;
         parts.push(SideSetup { name, what: String::new(), script });
     }
+
     let setups: Vec<Setup> = parts.iter().map(|part| part.script.setup.clone()).collect();
     let mut kind = Kind::Runs;
     if setups.iter().any(|setup| *setup != setups[0]) {
@@ -287,6 +306,7 @@ fn request_from_scripts(lab: &'static Lab, sides: &[&str]) -> Result<Request, St
             .iter_mut()
             .for_each(|part| part.name = distinguishing_name(&part.script.setup, &setups));
     }
+
     Ok(Request {
         kind,
         parts,
@@ -309,6 +329,7 @@ fn base_script(
         scenario.ok_or_else(|| no_scenario(lab, id))
     });
     let witness = query_value(query, "witness").map(|name| witness_script(lab, name));
+
     let own = query_value(query, "script").map(|text| Ok(text.to_string()));
     let mut text = match own.or(witness).or(scenario) {
         Some(Ok(text)) => text,
@@ -318,6 +339,7 @@ fn base_script(
         }
         None => String::new(),
     };
+
     if text.is_empty() {
         text = format!("lab {}\n5s stop\n", lab.id);
     }
@@ -350,12 +372,14 @@ fn add_default_setups(lab: &'static Lab, base: &Setup, setups: &mut Vec<Setup>) 
     if setups.len() > 1 {
         return;
     }
+
     let mut other = setups[0].clone();
     let printed = |variant: &&Variant| variant.kind == VariantKind::AsPrinted;
     let best = lab.variants.iter().find(printed).or(lab.variants.get(1));
     let own = setups[0].variant().name;
     let wanted = best.map(|variant| variant.name).filter(|name| *name != own);
     let chosen = other.set_variant(wanted.unwrap_or(lab.variants[0].name));
+
     debug_assert!(chosen.is_ok(), "the variant belongs to this lab");
     if other == setups[0] {
         other.seed += 1;
@@ -379,9 +403,11 @@ fn distinguishing_name(setup: &Setup, all: &[Setup]) -> String {
             },
         );
     }
+
     if all.iter().any(|other| other.variant().name != setup.variant().name) {
         words.push(keyword_label(setup.variant().name));
     }
+
     for param in setup.lab().params {
         let value = setup.param(param.name);
         if all.iter().any(|other| other.param(param.name) != value) {
@@ -394,6 +420,7 @@ fn distinguishing_name(setup: &Setup, all: &[Setup]) -> String {
             words.push(text.trim_end().to_string());
         }
     }
+
     if words.is_empty() || all.iter().any(|other| other.seed != setup.seed) {
         words.push(tr!("seed {seed}", seed = setup.seed));
     }
@@ -418,6 +445,7 @@ fn describe_changes(setup: &Setup, base: &Setup) -> String {
     if setup.variant().name != base.variant().name {
         words.push(format!("variant={}", setup.variant().name));
     }
+
     for param in setup.lab().params {
         let value = setup.param(param.name);
         if value != base.param(param.name) {
@@ -441,6 +469,7 @@ fn parse_pair_request(
         notices
             .push(tr!("There is no scenario `{id}`; there are {names}", names = known.join(", ")));
     }
+
     let story = story_for(pair, wanted);
     let own = query_value(query, "script");
     let seed = match query_value(query, "seed").map(str::parse::<u64>) {
@@ -451,10 +480,12 @@ fn parse_pair_request(
             story.seed
         }
     };
+
     let is_other = !notices.is_empty();
     let both = pair
         .both(labs)
         .ok_or_else(|| tr!("“{pair}” needs a lab that is not available", pair = pair.id))?;
+
     let mut parts = Vec::new();
     for (lab, side) in both.into_iter().zip(SIDE_PARAMS) {
         let words = query_value(query, side).unwrap_or_default();
@@ -464,12 +495,14 @@ fn parse_pair_request(
             let setup = changed_setup(&Setup::new(lab, seed), words)?;
             parse_leniently(&setup, own.unwrap_or(story.script), &mut notices)?
         };
+
         parts.push(SideSetup {
             name: translate(lab.title).to_string(),
             what: translate(lab.summary).to_string(),
             script,
         });
     }
+
     let kind = Kind::Labs(pair);
     let story = own.is_none().then_some(story.id);
     Ok(Request { kind, parts, at: None, story, notices, is_other, address: Default::default() })

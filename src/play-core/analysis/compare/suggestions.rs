@@ -30,6 +30,7 @@ pub fn suggestions(setup: &Setup) -> Vec<Suggestion> {
         let witness = variant.witnesses.first()?;
         let mut setup = setup.clone();
         setup.set_variant(variant.name).ok()?;
+
         let title = match variant.kind {
             VariantKind::Mutation => {
                 tr!("With a bug: {variant}", variant = keyword_in_words(variant.name))
@@ -38,6 +39,7 @@ pub fn suggestions(setup: &Setup) -> Vec<Suggestion> {
                 tr!("As printed in the course").into()
             }
         };
+
         Some(Suggestion {
             title,
             shows: translate(witness.shows).into(),
@@ -45,6 +47,7 @@ pub fn suggestions(setup: &Setup) -> Vec<Suggestion> {
             witness: Some(witness),
         })
     });
+
     let mut suggestions: Vec<Suggestion> = variants.take(SUGGESTIONS_MAX).collect();
     let doubled = lab.tunable_params().filter(|param| param.choices.is_empty()).find_map(|param| {
         let mut other = setup.clone();
@@ -57,6 +60,7 @@ pub fn suggestions(setup: &Setup) -> Vec<Suggestion> {
         let shows = tr!("The same actions, with this setting doubled.").into();
         Some(Suggestion { title, shows, setup: other, witness: None })
     });
+
     let mut reseeded = setup.clone();
     reseeded.seed = setup.seed.wrapping_add(1);
     let title = tr!("Another random seed").into();

@@ -108,6 +108,7 @@ impl Sweep {
                 experiments.extend(wanted);
             }
         }
+
         let mut jobs = Vec::new();
         for experiment in experiments {
             for (index, lab) in both.into_iter().enumerate() {
@@ -118,6 +119,7 @@ impl Sweep {
                 }
             }
         }
+
         Ok(Sweep { pair, planned_runs: jobs, observations: Vec::new() })
     }
 
@@ -155,11 +157,13 @@ impl Sweep {
         if !aspect.measures.contains(&usual) || self.observations.len() < self.planned_runs.len() {
             return None;
         }
+
         let median = |lab: usize| {
             let times =
                 self.runs_for(usual, lab).filter_map(|(_, observation)| observation.recovery_time);
             median(&sorted(times.map(Span::us).collect())).map(Span)
         };
+
         let first = median(0)?;
         let second = median(1)?;
         let words = aspect.words.map(|it| translate(it).to_lowercase());
@@ -197,6 +201,7 @@ impl Sweep {
             } else {
                 self.format_summary(measure, lab, &own)
             };
+
             runs[lab] = own
                 .iter()
                 .map(|(job, observation)| MeasuredRun {
@@ -205,6 +210,7 @@ impl Sweep {
                 })
                 .collect();
         }
+
         Measured { what: describe_measure(measure), figures, runs }
     }
 
@@ -218,6 +224,7 @@ impl Sweep {
         let count = |wanted: &dyn Fn(&RunObservation) -> bool| {
             probes().filter(|observation| wanted(observation)).count()
         };
+
         match measure {
             Measure::Machinery => {
                 let rules: BTreeSet<&str> =
@@ -384,6 +391,7 @@ fn leader_crash_script(lab: &Lab, nodes: u8, alike: bool, seed: u64) -> String {
             head.push_str(&format!(" {name}={value}"));
         }
     };
+
     choose("clients", 0);
     if alike {
         choose("heartbeat_ms", 50);
@@ -394,6 +402,7 @@ fn leader_crash_script(lab: &Lab, nodes: u8, alike: bool, seed: u64) -> String {
             choose(greatest, 300);
         }
     }
+
     format!("{head}\n{FAULT_TIME} crash leader\nwhen agreed: stop\n")
 }
 
@@ -422,6 +431,7 @@ fn observe_run(script: &Script) -> Result<RunObservation, String> {
         fired_rules: BTreeSet::new(),
         message_kinds: BTreeSet::new(),
     };
+
     let mut fault_at: Option<Time> = None;
     let mut watch = |step: &Step, _: &dyn Run| {
         let server = |id: NodeId| id.letter() == 'n';
@@ -430,6 +440,7 @@ fn observe_run(script: &Script) -> Result<RunObservation, String> {
             observation.messages += u64::from(fault_at.is_some());
             observation.message_kinds.insert(message.kind);
         }
+
         if step.node.is_none_or(server) {
             observation.fired_rules.extend(step.fired.iter().map(|firing| firing.rule));
         }
@@ -437,12 +448,14 @@ fn observe_run(script: &Script) -> Result<RunObservation, String> {
             fault_at = fault_at.or(Some(step.time));
         }
     };
+
     let limits = Limits { wait: Span::from_secs(30), ..Limits::default() };
     let outcome = watch_script(script, limits, &mut watch).map_err(|why| why.to_string())?;
     let never = |problem: &Problem| problem.kind == ProblemKind::NeverReached;
     if !outcome.problems.iter().any(never) {
         observation.recovery_time = fault_at.map(|fault_at| outcome.time.since(fault_at));
     }
+
     let scene = outcome.scene();
     let leads = scene
         .nodes

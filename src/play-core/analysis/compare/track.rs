@@ -64,6 +64,7 @@ impl Sample {
         if leaders == 0 {
             tally.leaderless += passed;
         }
+
         if leaders > 1 {
             tally.rivals += passed;
         }
@@ -90,6 +91,7 @@ impl OutcomeHistory {
         let time = session.clock();
         self.computed_until = self.computed_until.max(time);
         self.record_deadline_failures(session);
+
         let last = self.samples.last().copied().unwrap_or_default();
         let mut tally = last.tally_at(time);
         let mut outcome = last.outcome;
@@ -99,12 +101,14 @@ impl OutcomeHistory {
             outcome.broken += u32::from(step.violation.is_some());
             turned |= may_change_leaders(step);
         }
+
         if turned {
             outcome.leaders = count_leaders(session);
         }
         outcome.failed = session.service().failed;
         tally.broken = outcome.broken;
         tally.most_leaders = tally.most_leaders.max(outcome.leaders);
+
         if !steps.is_empty() {
             self.position = session.position();
             self.samples.push(Sample { position: self.position, time, outcome, tally });
@@ -120,6 +124,7 @@ impl OutcomeHistory {
         let first = failures.partition_point(|(_, until)| *until <= since).saturating_sub(1);
         let changes =
             failures[first..].iter().flat_map(|&(from, until)| [(from, true), (until, false)]);
+
         let count = 2 * (failures.len() - first) - usize::from(lasts && !failures.is_empty());
         for (time, failed) in changes.take(count).filter(|(time, _)| *time > since) {
             let last = self.samples.last().copied().unwrap_or_default();

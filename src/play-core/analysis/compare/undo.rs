@@ -51,6 +51,7 @@ impl Comparison {
         if !self.can_redo() {
             return None;
         }
+
         actions.retain(|(_, action)| action.number == number);
         // Seek to the action's time first, so that the runs are switched at a time that their outcome histories cover.
         self.seek(time, u64::MAX);

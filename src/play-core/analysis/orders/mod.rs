@@ -85,6 +85,7 @@ impl OrderSearch {
             Verdict::Safe => Ok(Conclusion::Safe),
             _ => Ok(Conclusion::Incomplete),
         };
+
         let states = self.search.states();
         let deliveries = self.search.deliveries();
         Some(conclusion.map(|conclusion| Report {

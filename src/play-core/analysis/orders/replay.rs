@@ -29,6 +29,7 @@ impl FailingOrder {
     pub fn new(setup: &Setup, moves: &[Move], goal: &str) -> Result<FailingOrder, String> {
         let mut setup = setup.clone();
         setup.set_param(NETWORK.name, 1)?;
+
         // A message that arrives twice needs no duplicate if its sender has repeated it.
         let Recorder { lines, steps, .. } = Recorder::play(&setup, moves, false)
             .or_else(|_| Recorder::play(&setup, moves, true))?;
@@ -36,10 +37,12 @@ impl FailingOrder {
             format!("{setup}\n{lines}+0ms expect not {goal}\n+{} stop\n", MOVE_GAP.to_script());
         let describe = |error: ScriptError| error.to_string();
         let script = read_with(&text, &[setup.lab()]).map_err(describe)?;
+
         let outcome = run_script(&script, Limits::default()).map_err(describe)?;
         if !outcome.problems.is_empty() || outcome.run.holds(goal) != Some(false) {
             return Err(format!("this script should break `{goal}`: {text}"));
         }
+
         let with_names = |text: &String| setup.lab().with_node_names(text);
         let harm = outcome.run.outline().damage.as_ref().map(with_names);
         Ok(FailingOrder { script, steps: steps.iter().map(with_names).collect(), harm })
@@ -88,6 +91,7 @@ impl Recorder {
                 let (age, message) = similar
                     .find(|(_, it)| *it.text == **content)
                     .ok_or_else(|| format!("`{words}` is not waiting"))?;
+
                 // Words select the oldest message that contains them.
                 let name = if age == 0 { words } else { message.id.to_string() };
                 let kind = crate::explain::words::kind_name(kind);
@@ -100,6 +104,7 @@ impl Recorder {
                         step,
                     )?;
                 }
+
                 let step = tr!("{to} receives {kind} ({content}) from {from}.");
                 self.apply(Input::Hurry(message.id), Some(format!("deliver {name}")), step)
             }

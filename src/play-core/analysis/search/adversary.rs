@@ -86,6 +86,7 @@ impl Adversary {
             spares_clients: false,
             follow_up: None,
         };
+
         let all = new.random_below(3) == 0;
         for (kind, times) in ACTION_KIND_WEIGHTS {
             if new.random_below(2) == 0 || all {
@@ -153,6 +154,7 @@ impl Adversary {
             Some((_, decided)) => return Some(decided),
             None => {}
         }
+
         let node = self.pick(&scene.nodes)?;
         let other = self.pick(&scene.nodes)?.id;
         let id = node.id;
@@ -265,6 +267,7 @@ impl Adversary {
         if flight.fate == DeliveryOutcome::Waiting {
             return None;
         }
+
         let id = flight.message.id;
         Some(match self.random_below(6) {
             0..=1 => Input::Drop(id),

@@ -62,6 +62,7 @@ impl CoverageArchive {
             left = left.saturating_sub(weight(entry));
             is_drawn
         })?;
+
         entry.visits += 1;
         Some((
             entry.trace.with_actions(entry.trace.acts[..entry.point.action_count].to_vec()),

@@ -89,6 +89,7 @@ impl AttackResult {
             if at >= end {
                 return;
             }
+
             if let Some(input) = adversary.choose_action(&*self.run) {
                 self.act(input);
             }

@@ -62,6 +62,7 @@ impl<'a> Attacker<'a> {
             seed,
             Attack { time: Span::ZERO, pace, wipe: objective.allows_wipes },
         );
+
         let has_all = rng.below(3) == 0 || objective.promise.is_some();
         let chosen = TACTIC_WEIGHTS.into_iter().filter(|_| has_all || rng.below(2) == 0);
         let tactics =
@@ -71,6 +72,7 @@ impl<'a> Attacker<'a> {
         } else {
             random_one_of(&mut rng, [0, 0, 50, 80, 100, 100])
         };
+
         let wait_strategy = random_one_of(
             &mut rng,
             [
@@ -82,6 +84,7 @@ impl<'a> Attacker<'a> {
                 None,
             ],
         );
+
         let mean_wait_events = random_one_of(&mut rng, [2, 8, 30, 120]);
         Attacker {
             objective,
@@ -107,6 +110,7 @@ impl<'a> Attacker<'a> {
             ),
             None => Span::from_ms(random_one_of(&mut self.rng, [0, 0, 200, 1_000, 3_000])),
         };
+
         monitored.advance_to(Time::ZERO + begin).await?;
         let moves = random_one_of(&mut self.rng, [1, 1, 2, 2, 3, 4, 6, 10, 25, 60]);
         self.attack(monitored, moves).await
@@ -133,6 +137,7 @@ impl<'a> Attacker<'a> {
             self.make_move(monitored).await?;
             self.wait_for_next_move(monitored).await?;
         }
+
         let lab = monitored.trace.setup.lab();
         let promise = self.objective.promise(lab);
         if promise.is_some_and(|promise| promise.outlasts_faults) {
@@ -142,12 +147,14 @@ impl<'a> Attacker<'a> {
         } else if self.rng.below(3) == 0 {
             repair_all(monitored).await?;
         }
+
         let usual = Span::from_ms(random_one_of(&mut self.rng, [500, 500, 2_000, 6_000]));
         let lasts = if self.objective.target(lab).lasts() {
             self.objective.failure_duration
         } else {
             Span::ZERO
         };
+
         let end =
             monitored.run.now() + promise.map_or(usual, |promise| promise.effect_delay) + lasts;
         let stops_when_settled = lasts == Span::ZERO && self.rng.below(4) > 0;
@@ -161,6 +168,7 @@ impl<'a> Attacker<'a> {
     async fn make_move(&mut self, monitored: &mut MonitoredRun<'_>) -> Result<(), StopReason> {
         let scene = monitored.run.outline();
         let before = monitored.trace.acts.len();
+
         for _ in 0..MOVE_TRIES_MAX {
             let chosen =
                 if self.adversary.has_follow_up() || self.rng.below(100) >= self.tactic_percent {
@@ -171,6 +179,7 @@ impl<'a> Attacker<'a> {
                     pick_random(&mut self.rng, &self.tactics)
                         .and_then(|tactic| tactic.choose_move(monitored, &scene, &mut self.rng))
                 };
+
             match chosen {
                 Some(AttackMove::ApplyAll(inputs)) => {
                     for input in inputs {
@@ -189,6 +198,7 @@ impl<'a> Attacker<'a> {
                 }
                 None => {}
             }
+
             if monitored.trace.acts.len() > before {
                 break;
             }
@@ -211,6 +221,7 @@ impl<'a> Attacker<'a> {
         else {
             return Ok(false);
         };
+
         let is_repair =
             monitored.pending_repairs.iter().any(|repair| performs_repair(&input, repair));
         let inputs = monitored.trace.acts.iter().map(|act| &act.input).chain([&input]);
@@ -238,6 +249,7 @@ impl<'a> Attacker<'a> {
                 WaitStrategy::ParamDuration,
             ],
         );
+
         // A follow-up action of the adversary has its own delay.
         match if self.adversary.has_follow_up() {
             WaitStrategy::RandomTime

@@ -97,6 +97,7 @@ impl Search {
         let plan = Plan { setup: plan.setup.with_automatic_network(), ..plan };
         plan.validate()?;
         Target::read(&plan.target.to_string(), plan.setup.lab())?;
+
         let mut search = Search {
             plan,
             objective,
@@ -136,6 +137,7 @@ impl Search {
                 self.accept(report);
             }
         }
+
         !self.pending_rounds.is_empty()
     }
 
@@ -219,6 +221,7 @@ Assumption::LiarsWithinLimit => tr!("The promise held in {runs} runs with the nu
 Assumption::WithoutSettings(settings) => tr!("The promise held in {runs} runs with your settings, so the search continued with {settings}."),
 }
         });
+
         let spared = match &self.objective.spared_nodes[..] {
             [] => None,
             nodes => Some(trn!(
@@ -228,6 +231,7 @@ Assumption::WithoutSettings(settings) => tr!("The promise held in {runs} runs wi
                 nodes = format_list(nodes)
             )),
         };
+
         let spared = spared.map(|note| self.plan.setup.lab().with_node_names(&note));
         dropped.into_iter().chain(spared).collect()
     }
@@ -255,6 +259,7 @@ Assumption::WithoutSettings(settings) => tr!("The promise held in {runs} runs wi
                 .flatten()
                 .unzip();
             let trace = trace.unwrap_or_else(|| Trace::new(self.plan.setup.clone()));
+
             self.pending_rounds
                 .push_back(self.new_round(RoundKind::Attack { seed, runs, from }, trace));
             self.planned_runs += runs;
@@ -313,6 +318,7 @@ Assumption::WithoutSettings(settings) => tr!("The promise held in {runs} runs wi
                 self.archive = CoverageArchive::default();
             }
         }
+
         self.dropped_assumption = Some((assumption, self.runs));
         self.discard_rounds();
     }

@@ -58,6 +58,7 @@ impl Counterexample {
             Target::Not(name) => Some(Condition::Goal(name)),
             Target::Invariants | Target::Invariant(_) | Target::Users => None,
         };
+
         actions.extend(expected.map(|condition| (self.end, Action::Expect(condition))));
         actions.push((self.end, Action::Stop));
         let line =

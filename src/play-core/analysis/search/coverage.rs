@@ -48,6 +48,7 @@ impl Coverage {
         {
             return None;
         }
+
         let count = self.notable_step_counts.entry(rules).or_default();
         *count += 1;
         let previous = self.previous_rules.insert(node, rules);
@@ -55,6 +56,7 @@ impl Coverage {
             .goals
             .iter()
             .fold(0u64, |bits, goal| bits << 1 | u64::from(run.holds(goal.name) == Some(true)));
+
         let point = TracePoint { action_count, time: run.now(), node };
         for feature in [
             hash_feature((0, rules, previous)),

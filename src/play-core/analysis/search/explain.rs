@@ -67,6 +67,7 @@ pub(super) fn explain_finding(finding: &FailingTrace, objective: &SearchObjectiv
             None => kinds.push(vec![phrase]),
         }
     }
+
     let sentence = match kinds.len() {
         0 => tr!("Without any fault, {effect}."),
         1..=LISTED_ACTION_KINDS_MAX => tr!(
@@ -82,6 +83,7 @@ pub(super) fn explain_finding(finding: &FailingTrace, objective: &SearchObjectiv
             trn!(count, "After {count} action, {effect}.", "After {count} actions, {effect}.")
         }
     };
+
     finding.trace.setup.lab().with_node_names(&sentence)
 }
 
@@ -102,6 +104,7 @@ fn describe_run(
         if !causes.contains(&index) {
             continue;
         }
+
         let mut phrase = describe_action(&act.input, &step, lab);
         let duration = trace.repair_index(index).map(|end| trace.acts[end].at.since(act.at));
         if let Some(duration) = duration.filter(|duration| *duration > Span::ZERO) {
@@ -109,6 +112,7 @@ fn describe_run(
         }
         phrases.push(phrase);
     }
+
     advance_past_violations(run.as_mut(), broken.time);
     (phrases, describe_effect(run.as_ref(), objective, lab))
 }
@@ -140,6 +144,7 @@ fn describe_action(input: &Input, step: &Step, lab: &Lab) -> ActionPhrase {
         }
         _ => String::new(),
     };
+
     let (singular, plural, subject) = match input {
         Input::Crash(node) => {
             (msg!("a crash of {targets}"), msg!("crashes of {targets}"), node.to_string())
@@ -212,6 +217,7 @@ fn describe_action(input: &Input, step: &Step, lab: &Lab) -> ActionPhrase {
             tr!("“{text}”", text = labels::action_label(lab, &input.to_string())),
         ),
     };
+
     ActionPhrase { time: step.time, singular, plural, subject }
 }
 
@@ -229,10 +235,12 @@ fn describe_effect(run: &dyn Run, objective: &SearchObjective, lab: &'static Lab
         (Some(clause), None) | (None, Some(clause)) => return clause.into(),
         (None, None) => {}
     }
+
     // Ignore any incidental invariant violation, since it is not the target.
     let mut scene = run.scene();
     scene.error = scene.error.clone().filter(|error| violated_invariant(&scene, error).is_none());
     scene.violations.clear();
+
     let text = CheckedHeadline::of(lab, run, &scene).sentence.text;
     let sentences =
         text.trim_end_matches(['.', '!', '。']).split(". ").flat_map(|it| it.split('。'));
@@ -248,6 +256,7 @@ fn uncapitalized(lab: &Lab, sentence: &str) -> String {
     if names.any(|name| first_word(name) == first_word(sentence)) {
         return sentence.into();
     }
+
     let mut letters = sentence.chars();
     match (letters.next(), letters.clone().next()) {
         (Some(first), Some(second)) if second.is_lowercase() || (first, second) == ('A', ' ') => {

@@ -109,9 +109,11 @@ impl<'a> MonitoredRun<'a> {
             if let Some(&Violation { step, time, .. }) = self.target.violation(self.run.as_ref()) {
                 return Err(StopReason::Breach(Breach { step, since: time, time }));
             }
+
             if should_stop(self) {
                 time = self.run.now();
             }
+
             let next = self.run.next_at().filter(|next| *next <= time);
             if let Some((step, since)) = self.missed_since
                 && next.unwrap_or(time).since(since) >= self.failure_duration
@@ -123,9 +125,11 @@ impl<'a> MonitoredRun<'a> {
                 self.run.wait_until(time);
                 return Ok(());
             }
+
             if self.run.next_step() >= EVENTS_PER_RUN_MAX {
                 return Err(StopReason::TooManyEvents);
             }
+
             self.run.skip();
             self.observe();
             self.event_counter.update(|events| events + 1);
@@ -142,6 +146,7 @@ impl<'a> MonitoredRun<'a> {
         if self.run.apply(input).is_err() {
             return Ok(false);
         }
+
         self.trace.acts.push(TimedInput { at, input: input.clone() });
         self.pending_repairs.retain(|repair| !performs_repair(input, repair));
         self.pending_repairs.extend(
@@ -185,6 +190,7 @@ impl<'a> MonitoredRun<'a> {
             Target::Goal(name) => run.holds(name) == Some(false),
             Target::Not(name) => run.holds(name) == Some(true),
         };
+
         let here = (run.next_step().saturating_sub(1), run.now());
         self.missed_since = missed.then(|| self.missed_since.unwrap_or(here));
     }

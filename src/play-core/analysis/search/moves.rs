@@ -81,6 +81,7 @@ impl Tactic {
             [monitored.last_notable_node, monitored.last_notable_node, leader, None],
         )
         .unwrap_or(any.id);
+
         let sent = || {
             scene
                 .messages
@@ -88,6 +89,7 @@ impl Tactic {
                 .map(|flight| &flight.message)
                 .filter(move |message| message.from == node)
         };
+
         Some(AttackMove::ApplyAll(match self {
             Tactic::Isolate => vec![partition_isolating(node, scene, rng)],
             Tactic::CrashOrPause => {
@@ -130,6 +132,7 @@ impl Tactic {
         };
         let form = pick_random(rng, forms)?;
         let words = fill_placeholders(form, scene, rng);
+
         // Prefer clients: servers may accept commands too, but only the replies to clients are checked.
         let clients: Vec<&SceneNode> =
             scene.nodes.iter().filter(|it| it.view.look == Look::Client).collect();
@@ -138,11 +141,13 @@ impl Tactic {
             .filter(|_| matches!(self, Tactic::Command) && rng.below(4) > 0);
         let nodes =
             client.into_iter().chain(preferred).chain(scene.nodes.iter().map(|node| node.id));
+
         let times = if matches!(self, Tactic::Command) {
             random_one_of(rng, [1, 1, 1, 1, 2, 6])
         } else {
             1
         };
+
         Some(AttackMove::ApplyFirstAccepted(
             nodes.map(|node| input(node, words.clone())).collect(),
             times,
@@ -192,6 +197,7 @@ fn set_random_param(lab: &'static Lab, rng: &mut Rng) -> Option<Input> {
     let is_near = |value: &u64| {
         param.default == 0 || (param.default / 10..=param.default * 10).contains(value)
     };
+
     let values: Vec<u64> = match param.choices {
         [] => round_numbers()
             .skip_while(|value| *value < least)
@@ -200,6 +206,7 @@ fn set_random_param(lab: &'static Lab, rng: &mut Rng) -> Option<Input> {
             .collect(),
         _ => (least..=greatest).collect(),
     };
+
     Some(Input::Set(param.name.into(), *pick_random(rng, &values)?))
 }
 

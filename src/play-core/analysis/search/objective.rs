@@ -58,10 +58,12 @@ impl SearchObjective {
             // protocol relies on a client's disk.
             return self.allows_wipes || node.letter() == 'c' && self.promise.is_none();
         }
+
         let is_lab_specific = matches!(input, Input::Command(..) | Input::Fault(..));
         if !is_lab_specific && self.spared_nodes.iter().any(|node| affects_node(input, *node)) {
             return false;
         }
+
         match self.promise(lab).map(|promise| promise.actions) {
             None => true,
             Some([]) => {

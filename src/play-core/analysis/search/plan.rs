@@ -43,6 +43,7 @@ impl Plan {
                 "the duration of the failure must be from 1 ms to {FAILURE_DURATION_MAX}"
             ));
         }
+
         self.setup.start()?;
         Ok(())
     }

@@ -97,8 +97,10 @@ impl Trace {
                 Input::Pause(_) | Input::Cut(..) | Input::Link(..) | Input::Skew(..) => 11,
                 _ => 10,
             };
+
             harm + if never_ends { 5 } else { 0 }
         };
+
         self.non_repair_indexes().into_iter().map(rate).sum()
     }
 }

@@ -89,6 +89,7 @@ impl SearchRound {
                 ..report
             };
         }
+
         let nodes = undisturbed.run.outline().nodes;
         let is_only_node_of_its_kind =
             |id: NodeId| nodes.iter().filter(|other| other.id.letter() == id.letter()).count() == 1;
@@ -99,6 +100,7 @@ impl SearchRound {
             if !self.objective.allows_input(&Input::Crash(node.id), self.trace.setup.lab()) {
                 continue;
             }
+
             let crash = self.trace.with_actions(vec![TimedInput {
                 at: PROBE_CRASH_TIME,
                 input: Input::Crash(node.id),
@@ -134,16 +136,19 @@ impl SearchRound {
             let attempt = Attacker::new(&self.trace.setup, &self.objective, seed);
             let mut setup = self.trace.setup.clone();
             setup.seed = seed;
+
             let mut monitored = if has_replayed {
                 base.snapshot()
             } else {
                 self.start_monitored_run(&setup, events)
             };
+
             let end = if has_replayed {
                 attempt.attack_from_current_state(&mut monitored).await
             } else {
                 attempt.attack_from_start(&mut monitored).await
             };
+
             report.runs += 1;
             if let Err(StopReason::Breach(broken)) = end {
                 let finding = FailingTrace { trace: monitored.trace, broken };
@@ -188,6 +193,7 @@ fn credit_features_to_runs(runs: Vec<(Trace, Coverage)>) -> Vec<CoverageDiscover
         }
         discoveries.push(CoverageDiscovery { trace, features: Vec::new() });
     }
+
     for (feature, (index, point)) in best {
         discoveries[index].features.push((feature, point));
     }

@@ -47,6 +47,7 @@ pub fn shrink(failure: &Failure) -> Failure {
         let violation = target.violation(monitored.run.as_ref()).cloned().unwrap_or(violation);
         Failure { setup, acts, violation }
     };
+
     RunningTask::new(simplify).finish()
 }
 
@@ -93,6 +94,7 @@ impl FailingTrace {
         shrinker.round_times().await;
         shrinker.weaken_actions().await;
         shrinker.remove_actions().await;
+
         // Repair faults early in only two cases: when attacking a promise, and when looking for a lasting failure
         // without comparing with the corrected variant. A counterexample for a known flaw is easier to follow without
         // repairs.
@@ -150,6 +152,7 @@ impl Shrinker<'_> {
                     start += size;
                 }
             }
+
             if size == 1 && self.best.trace.acts.len() == before {
                 return;
             }
@@ -165,10 +168,12 @@ impl Shrinker<'_> {
             {
                 let mut acts = self.best_actions();
                 let Some(act) = acts.get(index) else { return };
+
                 let due = acts[..index].last().map_or(Time::ZERO, |before| before.at) + gap;
                 if act.at <= due {
                     break;
                 }
+
                 let excess = act.at.since(due);
                 acts[index..].iter_mut().for_each(|act| act.at = Time(act.at.0 - excess.us()));
                 if self.adopt_if_failing(acts).await {
@@ -183,6 +188,7 @@ impl Shrinker<'_> {
             for grain in TIME_GRANULARITIES_US {
                 let mut acts = self.best_actions();
                 let Some(Time(old)) = acts.get(index).map(|act| act.at) else { return };
+
                 let new = Time((old + grain / 2) / grain * grain);
                 // Simultaneous actions stay together.
                 acts.iter_mut().filter(|act| act.at == Time(old)).for_each(|act| act.at = new);
@@ -225,6 +231,7 @@ impl Shrinker<'_> {
         if let Some(end) = self.best.trace.repair_index(index) {
             latest = others.remove(end).at;
         }
+
         let ends = round_numbers().skip_while(|ms| *ms < 100).map(|ms| begin + Span::from_ms(ms));
         for at in ends.take_while(|at| *at < latest) {
             let mut acts = others.clone();
@@ -232,6 +239,7 @@ impl Shrinker<'_> {
                 acts.partition_point(|act| act.at <= at),
                 TimedInput { at, input: repair.clone() },
             );
+
             // Accept the candidate only if all its actions were applied: the run may have rejected the repair, or
             // failed before reaching it.
             let count = acts.len();

@@ -46,6 +46,7 @@ impl Target {
                 .find(|definition| definition.name == name)
                 .map(|definition| definition.name)
         };
+
         match plain.as_str() {
             INVARIANTS_KEYWORD | "invariant" | "any-invariant" | "any" => {
                 return Ok(Target::Invariants);
@@ -53,6 +54,7 @@ impl Target {
             USERS_KEYWORD | "user" | "service" => return Ok(Target::Users),
             _ => {}
         }
+
         if let Some(name) = named(lab.invariants, &plain) {
             return Ok(Target::Invariant(name));
         }
@@ -62,6 +64,7 @@ impl Target {
         if let Some(name) = plain.strip_prefix("not-").and_then(|name| named(lab.goals, name)) {
             return Ok(Target::Not(name));
         }
+
         let names = |definitions: &'static [Definition]| {
             definitions.iter().map(|definition| definition.name)
         };
@@ -70,6 +73,7 @@ impl Target {
             .chain(names(lab.invariants))
             .chain(names(lab.goals))
             .collect();
+
         let meant = nearest_match(&plain, all.iter().copied());
         let meant =
             meant.map_or_else(|| ".".to_string(), |name| format!("; did you mean `{name}`?"));
@@ -91,6 +95,7 @@ impl Target {
         if let Ok(run) = setup.start() {
             breaks.retain(|definition| run.applies(definition));
         }
+
         match breaks[..] {
             [] => Target::Users,
             [goal, ..] if !breaks.iter().any(|name| is_invariant(name)) => Target::Goal(goal),
@@ -108,6 +113,7 @@ impl Target {
             }
             run.skip();
         }
+
         let lab = setup.lab();
         let goal = |definition: &Definition| match run.holds(definition.name) {
             Some(true) => Target::Goal(definition.name),
@@ -115,6 +121,7 @@ impl Target {
         };
         let mut offered = vec![Target::Users, Target::Invariants];
         let applies = |definition: &&Definition| run.applies(definition.name);
+
         offered.extend(lab.goals.iter().filter(applies).map(goal));
         offered.extend(
             lab.invariants
@@ -122,6 +129,7 @@ impl Target {
                 .filter(applies)
                 .map(|definition| Target::Invariant(definition.name)),
         );
+
         // A goal that the variant is known to break may fail even without faults, and is then listed as `Not` above.
         // Offer it as `Goal` instead.
         let likely = Target::likely(setup);
@@ -140,6 +148,7 @@ impl Target {
             definition
                 .map_or_else(String::new, |definition| translate(definition.means).replace('`', ""))
         };
+
         match self {
             Target::Users => tr!("Users are not served for {lasts}."),
             Target::Invariants => {

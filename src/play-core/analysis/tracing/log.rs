@@ -141,6 +141,7 @@ impl TraceLog {
             ),
             _ => return,
         };
+
         for mut live in keys.iter().filter_map(|key| self.open.remove(key)) {
             live.span.end = Some((now, outcome));
             if let Some((key, index)) = live.place
@@ -164,6 +165,7 @@ impl TraceLog {
             let cause = if span.id.kind == SpanKind::Job { self.latest_place } else { None };
             self.traces.insert(self.span_count, Trace { id, spans: Vec::new(), cause });
         }
+
         let key = *self.keys.get(&id)?;
         let spans = &mut self.traces.get_mut(&key)?.spans;
         let parent = spans.iter().rposition(|it| Some(it.id) == parent);

@@ -67,6 +67,7 @@ impl Meter {
                 metrics.oldest_job = metrics.oldest_job.max(age);
             });
         }
+
         let finish = |(node, (metrics, mut latencies)): (NodeId, (SecondMetrics, Vec<Span>))| {
             latencies.sort_unstable();
             let p50 = percentile(&latencies, 50);

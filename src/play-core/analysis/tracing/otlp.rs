@@ -49,6 +49,7 @@ pub fn write_otlp_lines(
             line.extend_from_slice(spans);
         }
     }
+
     export.write_line(line.into_iter(), out)
 }
 
@@ -92,6 +93,7 @@ impl<'a> Export<'a> {
         for place @ (key, index) in places {
             nodes.entry(self.log.traces[&key].spans[index].node).or_default().push(place);
         }
+
         // The spans are written one by one, because a whole run as a `Value` would take gigabytes.
         let comma = |position: usize| if position == 0 { "" } else { "," };
         write!(out, r#"{{"resourceSpans":["#)?;
@@ -102,6 +104,7 @@ impl<'a> Export<'a> {
         ] });
             write!(out, r#"{}{{"resource":{resource},"#, comma(position))?;
             write!(out, r#""scopeSpans":[{{"scope":{{"name":"faultline"}},"spans":["#)?;
+
             for (position, place) in spans.iter().enumerate() {
                 write!(out, "{}{}", comma(position), self.span_json(*place))?;
             }
@@ -115,6 +118,7 @@ impl<'a> Export<'a> {
         let span = &trace.spans[index];
         let span_id = |index| self.span_id((key, index));
         let nanoseconds = |time: Time| (EPOCH_NS + time.0 * 1_000).to_string();
+
         let callee = span.callee.unwrap_or(span.node);
         let (name, kind) = match span.id.kind {
             SpanKind::Request => ("request".into(), KIND_INTERNAL),
@@ -126,6 +130,7 @@ impl<'a> Export<'a> {
             SpanKind::Waiting => ("wait".into(), KIND_INTERNAL),
             _ => ("work".into(), KIND_INTERNAL),
         };
+
         let outcome = span.end.map_or("unfinished", |(_, outcome)| outcome_name(outcome));
         let mut attributes = vec![attribute("faultline.outcome", outcome)];
         match span.id.kind {
@@ -137,12 +142,14 @@ impl<'a> Export<'a> {
             }
             _ => {}
         }
+
         attributes.extend(span.callee.map(|it| attribute("server.address", &it.to_string())));
         let status = if span.has_failed() {
             json!({ "code": STATUS_ERROR, "message": outcome })
         } else {
             json!({ "code": STATUS_UNSET })
         };
+
         let mut json = json!({
             "traceId": self.trace_id(key),
             "spanId": span_id(index),
@@ -154,6 +161,7 @@ impl<'a> Export<'a> {
             "attributes": attributes,
             "status": status,
         });
+
         if let Some(cause) = trace.cause.filter(|it| index == 0 && self.numbers.contains_key(&it.0))
         {
             json["links"] =

@@ -48,6 +48,7 @@ impl Recording {
                 discarded.extend(self.sample.offer(key, live.span));
             }
         });
+
         discarded.into_iter().for_each(|key| self.log.discard(key));
     }
 
@@ -123,11 +124,13 @@ impl Recorder {
         fn before(inputs: &[Recorded], second: usize) -> &[Recorded] {
             &inputs[..inputs.partition_point(|it| it.time < start_of(second))]
         }
+
         let playhead = (clock.0 / start_of(1).0) as usize;
         let shared = playhead.min(self.target);
         if *setup != self.setup || before(inputs, shared) != before(&self.inputs, shared) {
             *self = Recorder::new(setup)?;
         }
+
         if playhead > self.target {
             self.target = playhead;
             self.inputs = before(inputs, playhead).to_vec();
@@ -139,6 +142,7 @@ impl Recorder {
     /// Replays at most `max_steps` steps. Returns whether the recording has reached the playhead.
     pub fn advance(&mut self, max_steps: u64) -> bool {
         let until = start_of(self.playhead);
+
         for _ in 0..max_steps {
             let input = self.inputs.get(self.applied);
             let input = input.filter(|it| it.step <= self.run.next_step());
@@ -147,6 +151,7 @@ impl Recorder {
                 self.recording.finish_seconds_before(until);
                 return true;
             }
+
             let has_stepped = match input {
                 Some(recorded) => {
                     self.applied += 1;
@@ -155,6 +160,7 @@ impl Recorder {
                 }
                 None => self.run.skip(),
             };
+
             if has_stepped {
                 let now = self.run.now();
                 self.run.report_spans(&mut |node, event| self.recording.record(now, node, event));
@@ -194,6 +200,7 @@ impl Recorder {
             trace.spans.iter_mut().for_each(|it| it.end = it.end.filter(|(end, _)| *end < now));
             trace
         };
+
         let mut traces = self.recording.traces(second);
         traces.sort_by_key(|trace| {
             let root = trace.root();
@@ -210,6 +217,7 @@ fn parts_of(run: &dyn Run) -> Vec<Part> {
     let scene = started.scene();
     let goals = GoalStatus::from_scene(&scene);
     let rank = |part: &Part| (!part.is_users, part.id.to_string());
+
     let mut parts: Vec<Part> = Vec::new();
     for node in &scene.nodes {
         let id = node.id.group();

@@ -21,11 +21,13 @@ impl Sample {
         if rivals().count() <= SAMPLE_SIZE {
             return None;
         }
+
         let is_notable = |(key, root): &(TraceKey, TraceSpan)| {
             let alike = || rivals().filter(|(_, it)| it.has_failed() == root.has_failed());
             let notable = [alike().next(), alike().max_by_key(|(_, it)| it.duration())];
             notable.into_iter().flatten().any(|(notable, _)| notable == key)
         };
+
         let index = self.roots.iter().rposition(|it| it.1.node == root.node && !is_notable(it))?;
         Some(self.roots.remove(index).0)
     }

@@ -32,10 +32,12 @@ fn percentiles_and_the_sample_include_failures() {
         let outcome = if number > 90 { SpanOutcome::TimedOut } else { SpanOutcome::Done };
         end(&mut recording, number, "people", id(SpanKind::Request, number), outcome);
     }
+
     recording.finish_seconds_before(Time(1_000_000));
     let metrics = recording.metrics(node("people"), 0);
     assert_eq!((metrics.requests, metrics.errors), (100, 10));
     assert_eq!((metrics.p50, metrics.p99), (Some(Span::from_ms(50)), Some(Span::from_ms(99))));
+
     let sample: Vec<u64> = recording.traces(0).iter().map(|it| it.id.number).collect();
     assert_eq!(sample, [1, 2, 90, 91, 100]);
     assert_eq!(recording.kept_traces(), 5);
@@ -70,6 +72,7 @@ fn a_timeout_says_what_the_callee_was_doing() {
         end(it, 400, "people", id(Request, 1), SpanOutcome::TimedOut);
         it.finish_seconds_before(Time(1_000_000));
         assert_eq!(it.metrics(node("api"), 0), it.metrics(node("api2"), 0));
+
         let waterfall = Waterfall::new(it.traces(0)[0], None, Time(1_000_000));
         let rows: Vec<_> = waterfall.rows.iter().map(|row| (row.depth, &*row.name)).collect();
         assert_eq!(
@@ -79,6 +82,7 @@ fn a_timeout_says_what_the_callee_was_doing() {
         assert_eq!(waterfall.axis, Span::from_ms(800));
         waterfall.rows[1].label.clone()
     };
+
     assert_eq!(label(700), "Try 1 timed out: still waiting in the queue of api2");
     assert_eq!(label(300), "Try 1 timed out: api2 was still working on it");
 }

@@ -76,12 +76,14 @@ impl Waterfall {
         let ends = trace.spans.iter().map(|span| end(span).min(longest));
         let axis = ends.chain(time_limit.filter(|it| *it <= longest)).fold(Span(1), Span::max);
         let mut rows = Vec::new();
+
         let mut stack = vec![(0, 0)];
         while let Some((index, depth)) = stack.pop() {
             let span = trace.spans[index];
             let text = describe(trace, index, time_limit);
             let inner_depth = depth + usize::from(text.is_some());
             stack.extend(children(trace, index).rev().map(|(child, _)| (child, inner_depth)));
+
             let extent = (span.start.since(start).min(axis), end(&span).min(axis));
             rows.extend(text.map(|(name, label)| WaterfallRow {
                 span,
@@ -118,6 +120,7 @@ fn describe(trace: &Trace, index: usize, time_limit: Option<Span>) -> Option<(St
     let node = span.node;
     let outcome = span.end.map(|(_, outcome)| outcome);
     let time = span.duration().map(format_duration).unwrap_or_default();
+
     Some(match span.id.kind {
         SpanKind::Request | SpanKind::Job => {
             let label = match (RequestResult::of(trace, time_limit), outcome) {
@@ -153,6 +156,7 @@ fn describe(trace: &Trace, index: usize, time_limit: Option<Span>) -> Option<(St
                 Some(_) if span.has_failed() => tr!("Failed after {time}"),
                 Some(_) => time,
             };
+
             (
                 faultline_sim::language::format(tr!("is processing" => "{node} works"), &[&node]),
                 label,
@@ -172,6 +176,7 @@ fn describe_attempt(trace: &Trace, index: usize) -> String {
         _ => tr!("Try {number}", number = span.id.attempt),
     };
     let Some((end, outcome)) = span.end else { return tr!("{attempt} has no answer yet") };
+
     let time = format_duration(end.since(span.start));
     let handling = children(trace, index)
         .find(|(_, child)| child.id.kind == SpanKind::Handling && child.start <= end);
@@ -231,6 +236,7 @@ fn refusal_source(trace: &Trace, attempt: usize) -> &TraceSpan {
             (is_merged || is_call && it.has_failed()) && it.end.is_some_and(|(at, _)| at == end)
         })
     });
+
     cause.map_or(&trace.spans[attempt], |(index, _)| refusal_source(trace, index))
 }
 
@@ -245,6 +251,7 @@ fn describe_callee(trace: &Trace, handling: usize, time: Time) -> String {
         Some(_) => return tr!("the answer of {node} had not arrived"),
         None => {}
     }
+
     let current = children(trace, handling)
         .rfind(|(_, it)| it.start <= time && it.end.is_none_or(|(end, _)| end >= time));
     match current.map(|(_, span)| (span.id.kind, span.callee)) {

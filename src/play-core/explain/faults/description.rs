@@ -17,6 +17,7 @@ pub(crate) fn describe(lab: &Lab, inputs: &[&Input]) -> String {
                 | (Input::Partition(_), Input::Partition(_))
         )
     };
+
     let parts = inputs.chunk_by(are_links).map(|inputs| match (inputs, inputs.len()) {
         ([input], _) => describe_one(lab, input),
         ([Input::Cut(a, b), Input::Cut(c, d)], _) if (a, b) == (d, c) => {
@@ -30,6 +31,7 @@ pub(crate) fn describe(lab: &Lab, inputs: &[&Input]) -> String {
         }
         (_, count) => trn!(count, "{count} link cut", "{count} links cut"),
     });
+
     note_with_names(lab, &comma_list(&parts.into_iter().collect::<Vec<_>>()))
 }
 

@@ -52,6 +52,7 @@ impl Fault {
                     records.get(&it.step).map(|record| &record.ended).or(changes.get(&it.step))?;
                 Some((it.input.clone(), *end))
             });
+
             let (inputs, ends): (Vec<Input>, Vec<Option<Time>>) = parts.unzip();
             if !inputs.is_empty() {
                 faults.push(Fault {
@@ -64,6 +65,7 @@ impl Fault {
                 });
             }
         }
+
         faults.extend(
             scene
                 .faults
@@ -71,6 +73,7 @@ impl Fault {
                 .filter(|it| scene.fault_input(it.id).is_none())
                 .map(Fault::of_setup),
         );
+
         faults.sort_by_key(Fault::start);
         faults
     }
@@ -125,6 +128,7 @@ fn setting_changes(
         if latest.get(name).is_some_and(|(_, current)| current == value) {
             continue;
         }
+
         if let Some((step, _)) = latest.remove(name) {
             changes.insert(step, Some(recorded.time));
         }

@@ -20,6 +20,7 @@ pub fn suggested_actions(lab: &Lab, scene: &Scene) -> Vec<SuggestedAction> {
     } else {
         Vec::new()
     };
+
     put_repair_first(lab, scene, &mut acts);
     acts.truncate(SUGGESTIONS_MAX);
     acts.iter_mut().for_each(|act| act.label = lab.with_node_names(&act.label));
@@ -68,6 +69,7 @@ fn leader_actions(scene: &Scene) -> Vec<SuggestedAction> {
     let is_candidate =
         |node: &&SceneNode| node.condition == Condition::Up && node.view.look == Look::Candidate;
     let leader = super::leader(scene).map(|id| (id, tr!("Kill {leader}, the leader", leader = id)));
+
     // A leader without a quorum also looks like a candidate, so this label names no role.
     let candidate =
         scene.nodes.iter().find(is_candidate).map(|it| (it.id, tr!("Kill {node}", node = it.id)));
@@ -75,6 +77,7 @@ fn leader_actions(scene: &Scene) -> Vec<SuggestedAction> {
         leader.or(candidate).map(|(id, label)| SuggestedAction::new(label, vec![Input::Crash(id)]));
     let is_cut = scene.links.iter().any(|link| link.cut);
     let heal = is_cut.then(|| SuggestedAction::new(tr!("Heal the network"), vec![Input::HealAll]));
+
     let repairs =
         scene.nodes.iter().filter_map(|&SceneNode { id, condition, .. }| match condition {
             Condition::Down => Some(SuggestedAction::new(
@@ -86,5 +89,6 @@ fn leader_actions(scene: &Scene) -> Vec<SuggestedAction> {
             }
             Condition::Up => None,
         });
+
     kill.into_iter().chain(heal).chain(repairs).collect()
 }

@@ -29,6 +29,7 @@ impl CountText {
             // A node that "failed" would be taken for one that crashed.
             (capitalized(translate(service.users)), tr!("{failed} not served"))
         };
+
         let states = [
             (served, UserState::Served, tr!("{served} served")),
             (late, UserState::Late, tr!("{late} late")),
@@ -36,6 +37,7 @@ impl CountText {
             (failed, UserState::Failed, failures),
             (idle, UserState::Idle, tr!("{idle} idle")),
         ];
+
         let states =
             states.into_iter().filter(|it| it.0 > 0).map(|(_, state, text)| (Some(state), text));
         let silence = silence.map(format_span).map(|time| (None, tr!("last served {time} ago")));

@@ -46,6 +46,7 @@ fn only_fault(lab: &Lab, scene: &Scene) -> Option<Claim> {
     let first = present
         .first()
         .filter(|first| present.iter().all(|it| it.introduced().time == first.introduced().time))?;
+
     let inputs: Vec<_> = present.iter().filter_map(|it| scene.fault_input(it.id)).collect();
     let stopped = |condition| {
         let nodes =
@@ -53,6 +54,7 @@ fn only_fault(lab: &Lab, scene: &Scene) -> Option<Claim> {
         let nodes: Vec<_> = nodes.filter(|node| inputs.iter().any(|it| it.stops(*node))).collect();
         (!nodes.is_empty()).then_some(nodes)
     };
+
     let delayed = |node: NodeId, delay: fn(&faultline_sim::view::SceneNode) -> Span| {
         let nodes = scene.nodes.iter().filter(|it| node.covers(it.id) && delay(it) > Span::ZERO);
         Some(nodes.map(|it| it.id).collect::<Vec<_>>()).filter(|it| !it.is_empty())
@@ -83,6 +85,7 @@ fn cut_links(scene: &Scene) -> Option<Claim> {
             _ => claim!(cut_off, node, others),
         })
     };
+
     Some(match cuts.len() {
         1 => claim!(link_cut, from, to),
         _ => cut_off(from).or_else(|| cut_off(to)).unwrap_or_else(|| claim!(links_cut)),

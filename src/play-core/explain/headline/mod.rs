@@ -193,6 +193,7 @@ pub fn false_claims(lab: &Lab, run: &dyn Run, scene: &Scene) -> Vec<(&'static st
     let service = general::service(scene, &run.user_count());
     let general_claims = general::claims(lab, scene).chain([service]).map(|it| (&general, it));
     let claims = general_claims.chain(run.claims().into_iter().map(|it| (&own, it)));
+
     let check = |(file, claim): (&Rc<HeadlineFile>, Claim)| {
         let Some(entry) = file.entry(claim.id) else {
             return Some((claim.id, "headlines.txt has no such entry".into()));
@@ -235,6 +236,7 @@ fn true_claims(
         }
         headline
     };
+
     let mut all = vec![service.clone()];
     all.extend(general::claims(lab, scene).map(|it| completed(entry_of(&it), &it)));
     match run.filter(|run| !run.headlines().is_empty()) {
@@ -260,8 +262,10 @@ fn in_words(lab: &Lab, scene: &Scene, entry: &Entry, claim: &Claim) -> CheckedHe
             capitalized(text)
         }
     };
+
     let mut sentence = entry.say(claim).with_node_names(lab);
     sentence.text = sentence_case(&sentence.text);
+
     // A capital letter may have another length in bytes.
     let boundary = |at: usize| sentence.text.floor_char_boundary(at);
     sentence.emphasis = boundary(sentence.emphasis.start)..boundary(sentence.emphasis.end);

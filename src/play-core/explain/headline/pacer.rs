@@ -57,6 +57,7 @@ impl HeadlinePacer {
             }
             Some(_) | None => best,
         };
+
         // A steady headline that was chosen for its steadiness does not show that events have slowed down.
         if age >= MIN_DURATION_MS && id == best.id {
             self.unreadable_in_a_row = 0;

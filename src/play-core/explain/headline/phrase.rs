@@ -8,6 +8,7 @@ pub fn key_phrase(sentence: &str) -> Range<usize> {
     let first = sentence.split(". ").next().unwrap_or_default();
     let start = first.find(", and ").map_or(0, |at| at + ", and ".len());
     let clause = &first[start..];
+
     // A comma between two names, as in "n1, n2 and n3", does not end the clause.
     let is_list = |at: usize| {
         clause[..at].ends_with(|c: char| c.is_ascii_digit()) && clause[at..].starts_with(',')

@@ -177,6 +177,7 @@ impl Decisions {
     /// Returns the firings to tell. Each has the step of the first told decision that it has caused, if any.
     fn told(&self, session: &Session) -> BTreeMap<usize, Option<StepIndex>> {
         let mut told = BTreeMap::new();
+
         for (index, first) in self.firings.iter().enumerate().filter(|(_, it)| it.is_first) {
             told.entry(index).or_insert(None);
 

@@ -278,6 +278,7 @@ impl Scanner {
                 && !it.precedes_action
                 && it.headline.nodes().first().copied() == addressee
         };
+
         let has_action = news.first().is_some_and(|it| it.topic.source == Source::Action);
         if let Some(reaction) = news.iter_mut().find(is_reaction)
             && has_action

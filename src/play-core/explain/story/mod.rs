@@ -78,6 +78,7 @@ impl Story {
 
     fn read_line(&mut self, key: &str, value: &'static str) -> Result<(), String> {
         let count = self.steps.len();
+
         match (key, self.steps.last_mut()) {
             ("press", _) => self.steps.push(StoryStep { label: value, from: count, ..StoryStep::default() }),
             ("setup", None) => self.settings = value,

@@ -66,6 +66,7 @@ impl StoryProgress {
         let (presses, time) = address.split_once('@')?;
         let mut session = Story::opening(shown.lab(), shown.setup().seed).ok()?;
         session.seek_time(Time(time.parse().ok()?));
+
         let mut progress = StoryProgress::begin(Story::of(&session), &session)?;
         for _ in 0..progress.story.steps.len().min(presses.parse().ok()?) {
             let point = progress.advance(&mut session).ok()?;
@@ -75,6 +76,7 @@ impl StoryProgress {
                 shown.play_through(point);
             }
         }
+
         progress.reached = progress.current.saturating_sub(progress.is_shown(shown).into());
         progress.follow(shown);
         Some(progress)
@@ -182,6 +184,7 @@ impl StoryProgress {
             }
             self.current += 1;
         }
+
         Ok(self.points[self.current].time)
     }
 
@@ -189,9 +192,11 @@ impl StoryProgress {
         if self.current == 0 {
             self.points[0].time = session.clock();
         }
+
         let from = &self.points[step.from];
         session.show_run(&from.setup, &from.inputs, from.time)?;
         step.perform(session, &self.points[0].setup)?;
+
         let end = step.at_point(session);
         self.points.push(Point {
             setup: end.setup().clone(),

@@ -47,6 +47,7 @@ impl StoryStep {
                 (label, self.actions.iter().filter_map(input).collect())
             }
         };
+
         SuggestedAction::new(session.lab().with_node_names(&label), inputs)
     }
 
@@ -67,11 +68,13 @@ impl StoryStep {
                     words = format!("{words} {node}");
                 }
             }
+
             match read_action(&words, setup.lab())? {
                 Action::Input(template) => resolve_input(&template, run),
                 _ => Err(tr!("`{words}` is not an action on the run")),
             }
         };
+
         self.actions.iter().map(input).collect()
     }
 
@@ -87,6 +90,7 @@ impl StoryStep {
                 session.play_for(Span::from_secs(1), TRIGGER_STEPS_MAX as u64);
             }
         }
+
         self.wait_for_trigger(session)?;
         for _ in 0..TRIGGER_STEPS_MAX {
             if self.inputs(setup, session.run()).is_ok() {
@@ -94,12 +98,14 @@ impl StoryStep {
             }
             session.step();
         }
+
         // A story also runs with the lab's defaults, so a press may repeat a setting of the story's own setup.
         let mut inputs = self.inputs(setup, session.run())?;
         let is_repetition = |input: &Input| matches!(input, Input::Set(name, value) if session.param(name) == *value);
         if !inputs.iter().all(is_repetition) {
             inputs.retain(|input| !is_repetition(input));
         }
+
         for (index, input) in inputs.into_iter().enumerate() {
             let acted = if index == 0 { session.act(input) } else { session.act_too(input) };
             acted.map_err(|why| why.0)?;
@@ -121,6 +127,7 @@ impl StoryStep {
                     triggering_messages(&it).any(|it| condition.awaits(it, session.run()))
                 })
         };
+
         if (0..TRIGGER_STEPS_MAX).any(fires) {
             Ok(())
         } else {
@@ -143,6 +150,7 @@ impl StoryStep {
             }
             copy.play_through(copy.next_at().unwrap_or_default().max(copy.clock() + LOOK_INTERVAL));
         }
+
         copy.seek_time(earliest);
         copy
     }

@@ -22,6 +22,7 @@ pub fn describe_link(lab: &Lab, scene: &Scene, a: NodeId, b: NodeId) -> String {
         (true, false) => tr!("cut from {from} to {to}", from = short(a), to = short(b)),
         (false, true) => tr!("cut from {from} to {to}", from = short(b), to = short(a)),
     };
+
     let altered = scene
         .links
         .iter()
@@ -32,6 +33,7 @@ pub fn describe_link(lab: &Lab, scene: &Scene, a: NodeId, b: NodeId) -> String {
             Some(tr!("{from} to {to}: {settings}", from = short(link.from), to = short(link.to)))
         })
         .collect();
+
     let state = [vec![state], settings].concat().join(", ");
     tr!("Link {from} to {to}, {state}", from = short(a), to = short(b))
 }
@@ -42,6 +44,7 @@ pub fn link_differences(settings: &LinkSettings, usual: &LinkSettings) -> String
     if settings.latency != usual.latency {
         parts.push(settings.latency.to_string());
     }
+
     for (template, share, usual) in [
         (msg!("loss {share}"), settings.loss, usual.loss),
         (msg!("twice {share}"), settings.duplication, usual.duplication),
@@ -67,6 +70,7 @@ pub fn flight_name(flight: &Flight) -> String {
         DeliveryOutcome::Dropped => tr!("state of a message" => "dropped"),
         DeliveryOutcome::Corrupted => tr!("state of a message" => "damaged"),
     };
+
     let number = message.id.0;
     let kind = format_kind(message).replace(message.kind, &super::kind_name(message.kind));
     tr!(
@@ -91,6 +95,7 @@ pub fn initials(kind: &str) -> String {
     if let Some((start, end)) = kind.split_once('-') {
         return [first(start), first(end), end.chars().last()].into_iter().flatten().collect();
     }
+
     let is_uppercase = !kind.contains(|letter: char| letter.is_ascii_lowercase());
     let capitals: String = kind.chars().filter(char::is_ascii_uppercase).take(3).collect();
     if !is_uppercase && capitals.len() >= 2 {
@@ -100,6 +105,7 @@ pub fn initials(kind: &str) -> String {
             _ => capitals,
         };
     }
+
     let short: String = match kind.strip_suffix("ed").or(kind.strip_suffix("ED")) {
         // Distinguish a past participle from its verb, such as `Stored` from `Store`.
         Some(stem) => [first(stem), stem.chars().last(), Some('d')].into_iter().flatten().collect(),

@@ -58,6 +58,7 @@ pub fn impairments(node: &SceneNode) -> Vec<String> {
     if node.slow > Span::ZERO {
         states.push(tr!("slow by {delay}", delay = node.slow));
     }
+
     if node.slow_disk > Span::ZERO {
         states.push(tr!("slow disk, {delay}", delay = node.slow_disk));
     }
@@ -82,6 +83,7 @@ pub fn describe_node(lab: &Lab, scene: &Scene, node: &SceneNode) -> String {
     } else {
         capital(&spoken_name(node.id))
     };
+
     let mut add = |part: &str| name = tr!("{first}, {second}", first = name, second = part);
     // A crashed node has no role.
     if node.condition != Condition::Down {
@@ -90,23 +92,28 @@ pub fn describe_node(lab: &Lab, scene: &Scene, node: &SceneNode) -> String {
     if let Some(badge) = role_badge(node) {
         add(&badge);
     }
+
     if let Some(standing) = node.standing {
         add(translate(standing.word()));
     }
+
     match node.condition {
         Condition::Up => add(tr!("up")),
         Condition::Paused => add(tr!("paused")),
         Condition::Down => add(tr!("crashed")),
     }
+
     for state in &impairments(node) {
         add(state);
     }
+
     let others = scene.nodes.iter().map(|other| other.id).filter(|&id| id != node.id);
     let cut: Vec<NodeId> =
         others.filter(|&id| scene.is_cut(node.id, id) && scene.is_cut(id, node.id)).collect();
     if !cut.is_empty() {
         add(&tr!("cut from {nodes}", nodes = list(&cut)));
     }
+
     let suspecting = scene.suspected_by(node.id);
     if !suspecting.is_empty() {
         add(&tr!("suspected by {nodes}", nodes = list(&suspecting)));

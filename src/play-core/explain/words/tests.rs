@@ -46,6 +46,7 @@ fn add_partition(scene: &mut Scene, what: &str, first: u8) {
         cut_link(scene, one, other);
         cut_link(scene, other, one);
     }
+
     let what = what.to_string();
     scene.faults.push(FaultRecord {
         id: FaultId(1),
@@ -65,9 +66,11 @@ fn partition_group_labels_update_when_links_heal() {
         let groups = partition_groups(scene);
         groups.iter().map(|(node, letter)| format!("{node}{letter}")).collect::<String>()
     };
+
     assert_eq!(letters(&scene), "n3An4An5An1Bn2B");
     scene.links.retain(|link| link.from != NodeId::server(1) && link.to != NodeId::server(1));
     assert_eq!(letters(&scene), "", "n1 reaches both sides");
+
     add_partition(&mut scene, "partition n3 n4 n5 | n1 n2", 2);
     scene.faults.iter_mut().for_each(|fault| fault.present = false);
     assert_eq!(letters(&scene), "");
@@ -110,12 +113,14 @@ fn message_kind_abbreviations_are_short_and_unique_within_a_lab() {
         "START STOP SPAWNED READY EXITED ALIVE ESCALATE NOTED REQUEST REPLY CALL ANSWER",
         "PING ACK PING-REQ HEARTBEAT",
     ];
+
     for kinds in labs {
         let short: Vec<String> = kinds.split(' ').map(initials).collect();
         let distinct: std::collections::BTreeSet<&String> = short.iter().collect();
         assert_eq!(distinct.len(), short.len(), "{short:?}");
         assert!(short.iter().all(|letters| (2..=3).contains(&letters.len())), "{short:?}");
     }
+
     assert_eq!(initials("RequestVote"), "RV");
     assert_eq!(initials("Heartbeat"), "HEA");
     assert_eq!(initials("ok"), "OK");

@@ -35,18 +35,21 @@ pub(super) fn parse_condition_and_rest<'a>(
     let Some(last) = words.iter().position(|word| word.text.contains(':')) else {
         return error_at_column(end_column(words), "expected a `:` after the condition");
     };
+
     let colon = words[last];
     let (before, after) = colon.text.split_once(':').expect("the word contains a colon");
     let mut inside = words[1..last.max(1)].to_vec();
     if last > 0 && !before.is_empty() {
         inside.push(Word::new(colon.column, before));
     }
+
     let mut rest = Vec::new();
     if !after.is_empty() {
         let column = colon.column + before.chars().count() + 1;
         let (_, prose) = colon.prose.split_once([':', '：']).unwrap_or_default();
         rest.push(Word { column, text: after, prose });
     }
+
     rest.extend_from_slice(&words[last + 1..]);
     let column = words[0].column + words[0].text.chars().count() + 1;
     Ok((parse_condition(&inside, column, lab)?, rest))
@@ -61,6 +64,7 @@ pub(super) fn parse_condition(
     let Some(&first) = words.first() else {
         return error_at_column(column, format!("expected a condition: {}", list_conditions(lab)));
     };
+
     match first.text {
         "not" => match parse_condition(&words[1..], end_column(&words[..1]), lab)? {
             Condition::Sent { .. } | Condition::Not(_) => {
@@ -80,6 +84,7 @@ pub(super) fn parse_condition(
                 Some(_) => words[1].text.chars().take(2).all(char::is_alphabetic),
                 None => comparison::is_quantity(&text),
             };
+
             if is_comparison && text == join_words(&normalize::normalize_condition(words).words()) {
                 Ok(Condition::Shows(compat::WHOLE_RUN, text))
             } else {
@@ -100,12 +105,14 @@ fn parse_declared_condition(words: &[Word<'_>], lab: &'static Lab) -> ParseResul
             locate_error_at_word(node, parse_node_id(lab, node.text))?,
         ));
     }
+
     if let Some(goal) = find_definition(lab.goals.iter(), name) {
         return reject_extra_words(words, 1).map(|()| Condition::Goal(goal));
     }
     if let Some(verdict) = VerdictCondition::read(words)? {
         return Ok(Condition::Verdict(verdict));
     }
+
     match (parse_node_id(lab, name), &words[1..]) {
         (_, []) if let Some(it) = find_definition(lab.invariants.iter(), name) => {
             Ok(Condition::Goal(it))
@@ -133,11 +140,13 @@ fn unknown_condition_error(words: &[Word<'_>], lab: &Lab) -> String {
             .chain(lab.invariants)
             .map(|definition| definition.name)
     };
+
     let typed = join_words(words);
     let (not, rest) = match typed.strip_prefix('!').or_else(|| typed.strip_prefix("no ")) {
         Some(rest) => ("not ", rest.trim_start()),
         None => ("", typed.as_str()),
     };
+
     let first = words.first().map_or("", |word| word.text);
     match suggest::nearest_match(rest, definitions())
         .or_else(|| suggest::nearest_match(first, definitions()))

@@ -20,6 +20,7 @@ pub(crate) fn parse_single_action(text: &str, lab: &'static Lab) -> Result<Actio
     if words.is_empty() {
         return Err("expected an action such as `crash n1`".into());
     }
+
     let read = parse_action(&words, lab, false).or_else(|_| {
         let normalized = normalize::normalize_action(&words, lab);
         let words = normalized.words();
@@ -29,6 +30,7 @@ pub(crate) fn parse_single_action(text: &str, lab: &'static Lab) -> Result<Actio
                 .map_or(parse_error, |it| verify_suggestion(it, lab))
         })
     });
+
     read.map_err(|parse_error| parse_error.message)
 }
 
@@ -61,6 +63,7 @@ pub fn parse_line_leniently(
     if let Some((trigger, verb_index)) = match_text_statement(words, &["say"], lab) {
         return Ok((trigger, Action::Say(join_prose(&words[verb_index + 1..]))));
     }
+
     let words = without_slash_comment(words);
     require_words(words, "expected a line such as `1s crash n1`")?;
     parse_line(words, lab).or_else(|_| {
@@ -101,6 +104,7 @@ pub fn match_text_statement(
     if verb_index == 0 || verb_index + 1 == words.len() {
         return None;
     }
+
     // Parse the trigger by substituting `stop`, an action without arguments, for the rest of the line.
     let stop = Word::new(words[verb_index].column, "stop");
     let bare: Vec<Word<'_>> = words[..verb_index].iter().copied().chain([stop]).collect();
@@ -123,6 +127,7 @@ fn parse_line(words: &[Word<'_>], lab: &'static Lab) -> ParseResult<(Trigger, Ac
         }
         _ => (locate_error_at_word(first, parse_timed_trigger(first.text))?, words[1..].to_vec()),
     };
+
     if rest.is_empty() {
         return error_at_column(
             end_column(words),
@@ -132,6 +137,7 @@ fn parse_line(words: &[Word<'_>], lab: &'static Lab) -> ParseResult<(Trigger, Ac
     let (Trigger::When(condition) | Trigger::Every(condition)) = &trigger else {
         return Ok((trigger, parse_action(&rest, lab, false)?));
     };
+
     let message = matches!(condition, Condition::Sent { .. });
     let act = parse_action(&rest, lab, message)?;
     Ok((trigger, act))
@@ -148,9 +154,11 @@ pub(crate) fn parse_timed_trigger(word: &str) -> Result<Trigger, String> {
     if let Some(wait) = word.strip_prefix('+') {
         return parse_canonical_time(wait).map(Trigger::After);
     }
+
     if word.starts_with(|c: char| c.is_ascii_digit()) {
         return parse_canonical_time(word).map(|span| Trigger::At(Time(span.0)));
     }
+
     Err(values::time_suggestion(word).unwrap_or_else(|| {
         format!(
             "`{word}` is not a trigger; expected a time such as 1.250s, +200ms or @54, or `when …:` or \

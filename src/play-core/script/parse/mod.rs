@@ -31,13 +31,16 @@ pub(super) fn parse_script(text: &str, labs: &[&'static Lab]) -> Result<Script, 
             format!("the script is too long: at most {LINES_MAX} lines and {TEXT_MAX_LABEL}");
         error_at_start(message)
     };
+
     if text.len() > TEXT_MAX {
         return Err(too_long());
     }
+
     let design_lab =
         labs.iter().find(|lab| lab.id == design::LAB_ID && design::lacks_lab_line(text));
     let mut script =
         design_lab.map(|lab| Script { setup: Setup::new(lab, 1), lines: Vec::new(), digest: None });
+
     // The first invalid action in a script with a design.
     let mut action_error: Option<ScriptError> = None;
     let mut program = ProgramLines::default();
@@ -45,6 +48,7 @@ pub(super) fn parse_script(text: &str, labs: &[&'static Lab]) -> Result<Script, 
         if line.number > LINES_MAX {
             return Err(too_long());
         }
+
         let has_program = |script: &Script| script.setup.lab().program.is_some();
         if script.as_ref().is_some_and(has_program)
             && let Some(source) = line.program_line()
@@ -53,16 +57,19 @@ pub(super) fn parse_script(text: &str, labs: &[&'static Lab]) -> Result<Script, 
             program.push(source, line.number, indent);
             continue;
         }
+
         let has_design = script.as_ref().is_some_and(|it| it.setup.lab().designer.is_some());
         let mut add_to_design = || program.push(line.text.to_string(), line.number, 0);
         if has_design && design::is_statement(&line) {
             add_to_design();
             continue;
         }
+
         let number = line.number;
         let words = line.words();
         let code = without_slash_comment(&words);
         let Some(first) = code.first() else { continue };
+
         let on = |parse_error: ParseError| parse_error.on_line(number);
         match &mut script {
             None => {
@@ -79,6 +86,7 @@ pub(super) fn parse_script(text: &str, labs: &[&'static Lab]) -> Result<Script, 
                     script.digest = Some(parse_digest(&code[index..]).map_err(on)?);
                     continue;
                 }
+
                 let lab = script.setup.lab();
                 match parse_line_leniently(&words, lab) {
                     Ok((trigger, act)) => script.lines.push(Line { number, trigger, act }),
@@ -89,6 +97,7 @@ pub(super) fn parse_script(text: &str, labs: &[&'static Lab]) -> Result<Script, 
             }
         }
     }
+
     let script = script
         .ok_or_else(|| error_at_start("expected a first line such as `lab raft seed=42`".into()))?;
     finish_script(script, &program, action_error)
@@ -112,8 +121,10 @@ fn finish_script(
                 message: error.message,
             });
         }
+
         script.setup.set_program(&text).map_err(error_at_start)?;
     }
+
     let Some(error) = action_error else { return Ok(script) };
     let message = design::fill_in_part(&error.message, &script.setup).unwrap_or(error.message);
     Err(ScriptError { message, ..error })

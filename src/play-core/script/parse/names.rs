@@ -38,16 +38,19 @@ fn parse_node_with_suggestions(lab: &Lab, word: &str) -> Result<NodeId, String> 
     if lab.designer.is_some() {
         return parse_node_id(lab, word);
     }
+
     word.parse().map_err(|parse_error: String| {
         let names = || lab.all_selectors().map(|definition| definition.name);
         let suggestion = suggest::did_you_mean(word, names());
         if !suggestion.is_empty() {
             return format!("`{word}` is not a node{suggestion}");
         }
+
         let parse_error = values::node(word).err().unwrap_or(parse_error);
         if matches!(values::node_or_correction(word), Err(Some(_))) {
             return parse_error;
         }
+
         let ids = lab
             .keyed_labels()
             .filter_map(|(key, _)| if let LabelKey::Node(id) = key { Some(id) } else { None });
@@ -58,6 +61,7 @@ fn parse_node_with_suggestions(lab: &Lab, word: &str) -> Result<NodeId, String> 
         } else {
             format!("`{word}` is not a node; nodes are written like {}", nodes.join(", "))
         };
+
         let names: Vec<&str> = names().collect();
         format!("{parse_error}; or by role: {}", names.join(", "))
     })
@@ -97,6 +101,7 @@ impl Names for StaticNames {
         if forms.iter().any(|form| verb(form.name) == verb(text)) {
             return Ok(());
         }
+
         let id = self.lab.id;
         Err(match forms {
             [] => format!("{id} has no {what}s of its own"),

@@ -99,6 +99,7 @@ fn parse_error_reports_the_location_and_expected_syntax() {
         ("1s expect failur", 11, "did you mean `failure`"),
         ("digest 123", 8, "16 hexadecimal"),
     ];
+
     for (line, column, expected) in lines {
         let error = testing::parse_ring_script(&format!("lab ring\n{line}\n")).unwrap_err();
         assert_eq!((error.line, error.column), (2, column), "{line}: {error}");
@@ -121,6 +122,7 @@ fn parse_error_in_the_lab_header_suggests_valid_values() {
         ("lab ring colour=1", 10, "greet_ms"),
         ("lab ring variant=none", 10, "corrected, double"),
     ];
+
     for (text, column, expected) in texts {
         let error = testing::parse_ring_script(text).unwrap_err();
         assert_eq!((error.line, error.column), (1, column), "{text}: {error}");
@@ -146,10 +148,12 @@ fn unambiguous_alternative_spellings_are_accepted() {
         ("lab ring\n1s expect 2 Faults", "lab ring\n1s expect faults 2"),
         ("lab ring\nwhen False alarm: stop", "lab ring\nwhen false-alarm: stop"),
     ];
+
     for (typed, suggestion) in spellings {
         let read = |text| testing::parse_ring_script(text).map(|script| script.to_string());
         assert_eq!(read(typed), Ok(read(suggestion).unwrap()), "{typed}");
     }
+
     let caption = testing::parse_ring_script("lab ring\n1s say this // stays").unwrap();
     assert_eq!(caption.lines[0].act, crate::script::Action::Say("this // stays".into()));
 }
@@ -160,6 +164,7 @@ fn every_suggested_correction_parses() {
         "crash", "slow", "disk", "stop", "add", "if", "when", "warm", "then", "n1", "n2", "at",
         "1s", "4", "x",
     ];
+
     let mut suggested = 0;
     for round in 0..3_000 {
         let mut rng = Rng::new(2, Purpose::Outside(0), round);
@@ -173,17 +178,20 @@ fn every_suggested_correction_parses() {
         let Some((_, suggestion)) = error.message.split_once("did you mean `") else {
             continue;
         };
+
         // Skip one-word suggestions, which replace only one word of the line.
         let Some(suggestion) =
             suggestion.strip_suffix("`?").filter(|suggestion| suggestion.contains(' '))
         else {
             continue;
         };
+
         let is_read =
             |start| testing::parse_ring_script(&format!("lab ring\n{start}{suggestion}")).is_ok();
         assert!(is_read("") || is_read("1s "), "{line:?}: {error}");
         suggested += 1;
     }
+
     assert!(suggested > 50, "only {suggested} suggestions");
 }
 
@@ -197,6 +205,7 @@ fn lines_after_a_digest_are_rejected() {
 fn parser_never_panics_on_randomly_mutated_input() {
     let lines: Vec<&str> = SCRIPT_WITH_ALL_LINE_FORMS.lines().collect();
     let pieces: Vec<char> = " :#@+|=.,*mn190sxé%\u{1F4A5}\t".chars().collect();
+
     for round in 0..20_000 {
         let mut rng = Rng::new(1, Purpose::Outside(0), round);
         let mut line: Vec<char> = lines[rng.below(lines.len() as u64) as usize].chars().collect();
@@ -209,6 +218,7 @@ fn parser_never_panics_on_randomly_mutated_input() {
                 _ => line.truncate(index),
             }
         }
+
         let line: String = line.into_iter().collect();
         let text = format!("lab ring\n{line}\n");
         if let Ok(script) = testing::parse_ring_script(&text) {

@@ -211,6 +211,7 @@ impl ScriptRunner {
         if !self.state.pending_firings.is_empty() {
             return Some(now);
         }
+
         // A timed line runs after all events that are due at or before the line's time.
         let due_time = |time: Time| {
             let idle = run.next_at().is_none_or(|next| next > time);
@@ -231,10 +232,12 @@ impl ScriptRunner {
         if let Some(firing) = self.state.pending_firings.pop_front() {
             return self.execute_firing(firing, run);
         }
+
         let index = self.state.next_line_index;
         self.state.next_line_index += 1;
         self.state.previous_line_time = run.now();
         self.state.next_condition_holds = false;
+
         let script = Rc::clone(&self.script);
         match &script.lines[index].trigger {
             Trigger::Every(_) => {
@@ -270,6 +273,7 @@ impl ScriptRunner {
         if self.state.stopped {
             return;
         }
+
         if let Some(step) = step {
             self.record_sent_messages(step);
         }
@@ -301,9 +305,11 @@ impl ScriptRunner {
             Trigger::Before(due) => due < step,
             Trigger::After(_) | Trigger::When(_) | Trigger::Every(_) => false,
         };
+
         if !is_late {
             return None;
         }
+
         let message = tr!("`{line}` ran late, at @{step}, because its time had passed");
         Some(Problem { kind: ProblemKind::Late, line: line.number, step, time, message })
     }
@@ -333,6 +339,7 @@ impl ScriptRunner {
         if self.state.firing_count > FIRINGS_MAX {
             return ScriptEffect::Nothing;
         }
+
         self.state.firing_count += 1;
         if self.state.firing_count > FIRINGS_MAX {
             let line = &self.script.lines[firing.line];
@@ -346,6 +353,7 @@ impl ScriptRunner {
                 run,
             ));
         }
+
         match self.execute_action(firing.line, firing.message, run) {
             // An `every` line fires often, so an occasional rejection is not an error in the script.
             ScriptEffect::Problem(Problem { kind: ProblemKind::Refused, .. }) => {
@@ -361,6 +369,7 @@ impl ScriptRunner {
             self.evaluate_next_condition(run);
             return ScriptEffect::Nothing;
         }
+
         let script = Rc::clone(&self.script);
         let Line { number, act, .. } = &script.lines[index];
         match act {
@@ -439,6 +448,7 @@ impl ScriptRunner {
         if self.state.firing_count > FIRINGS_MAX {
             return false;
         }
+
         let mut changed = false;
         for armed in &mut self.state.active_every_lines {
             let sent = step.into_iter().flat_map(triggering_messages);

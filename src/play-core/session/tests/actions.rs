@@ -40,6 +40,7 @@ fn eviction_keeps_the_current_run_and_at_least_four_runs() {
         assert!(session.runs().len() >= 4.min(round + 2));
         assert!(session.runs().iter().filter(|tab| tab.current).count() == 1);
     }
+
     assert_eq!(session.runs().last().unwrap().name, "Run 21");
 }
 
@@ -48,6 +49,7 @@ fn a_rejected_action_changes_nothing() {
     let mut session = new_session();
     session.play_for(Span::from_secs(1), 10_000);
     session.seek_time(ms(500));
+
     let at = position_and_clock(&session);
     let digest = session.digest();
     for input in [
@@ -60,6 +62,7 @@ fn a_rejected_action_changes_nothing() {
     ] {
         assert!(session.act(input).is_err());
     }
+
     assert!(session.act_from_text("stop").is_err() && session.act_from_text("").is_err());
     assert_eq!(
         (position_and_clock(&session), session.digest(), session.runs().len()),
@@ -99,10 +102,12 @@ fn deleting_a_fault_replays_the_remaining_actions() {
     session.play_for(Span::from_ms(300), 10_000);
     session.act(Input::Restart(server(1))).unwrap();
     session.play_for(Span::from_ms(200), 10_000);
+
     let changed = session.edit_chip(0, &ChipEdit::Delete).unwrap();
     let why = ("restart n1".to_string(), "n1 is not down".to_string());
     assert_eq!(changed.refused, [why]);
     assert_eq!(session.clock(), ms(1_500));
+
     let inputs: Vec<String> = session.inputs().map(|r| r.input.to_string()).collect();
     assert_eq!(inputs, ["command n2 add 5"]);
     assert!(session.scene().faults.is_empty());
@@ -115,6 +120,7 @@ fn switching_back_to_a_run_restores_the_playback_position() {
     session.play_for(Span::from_secs(1), 10_000);
     let (position, end) = position_and_clock(&session);
     session.seek_step(position / 2);
+
     let fork = session.act(Input::Crash(server(1))).unwrap();
     let first = fork.kept.unwrap();
     let second = session.runs()[1].id;
@@ -122,6 +128,7 @@ fn switching_back_to_a_run_restores_the_playback_position() {
     session.seek_time(end);
     session.step_back();
     session.seek_time(Time(end.0 - 1));
+
     let left = position_and_clock(&session);
     session.switch_run(second);
     session.switch_run(first);
@@ -148,21 +155,25 @@ fn opening_a_run_preserves_existing_runs_and_can_be_undone() {
     session.act(Input::Crash(server(1))).unwrap();
     session.play_for(Span::from_secs(1), 10_000);
     session.seek_time(ms(1_500));
+
     let there = position_and_clock(&session);
     let old = session.script();
     let text = "lab ring seed=9\n0.300s crash n2\n1s stop\n";
     let before = session.open_run(&parse_ring_script(text).unwrap(), "found".into()).unwrap();
     assert_eq!((position_and_clock(&session), session.setup().seed), ((0, Time::ZERO), 9));
+
     session.follow_script(10_000);
     assert_eq!(
         session.inputs().next().map(|made| made.input.clone()),
         Some(Input::Crash(server(2)))
     );
     assert_reproducible(&session);
+
     let opened = session.run_id();
     // The old run is unchanged, and resumes at the position where it was left.
     session.switch_run(before);
     assert_eq!((position_and_clock(&session), session.script()), (there, old));
+
     session.switch_run(opened);
     session.undo().unwrap();
     assert_eq!((session.run_id(), session.runs().len()), (before, 2));

@@ -11,6 +11,7 @@ fn causal_chain_is_ordered_from_effect_to_root_cause() {
     let mut session = new_session();
     session.step_to_delivery(None);
     session.step_to_delivery(None);
+
     let last = session.position() - 1;
     let chain = session.why(last);
     let kinds: Vec<MarkKind> =

@@ -32,6 +32,7 @@ fn random_operation(session: &mut Session, rng: &mut Rng) {
         message.map_or("crash first".to_string(), |message| format!("hurry {message}")),
         message.map_or("crash n1".to_string(), |message| format!("duplicate {message}")),
     ];
+
     let (end, end_time) = session.end();
     match rng.below(12) {
         0 => drop(session.seek_time(Time(rng.below(end_time.0 + 1)))),
@@ -94,6 +95,7 @@ fn recording_reproduces_a_scenario_modified_by_random_operations() {
          when first: cut first n3\nevery first n1: command n1 add 1\n+100ms heal all\n+1s expect warm\n",
     )
     .unwrap();
+
     for seed in 0..30 {
         let mut rng = Rng::new(seed, Purpose::Outside(2), 0);
         let mut session = Session::play_script(&story).unwrap();

@@ -12,6 +12,7 @@ fn scripted_session_matches_non_interactive_playback() {
         "lab ring seed=5\n500ms crash n2\nevery sent Hi n1 *: drop it\n+300ms restart n2\n2s stop\n",
     )
     .unwrap();
+
     let mut inputs = Vec::new();
     let alone = watch_script(&scenario, Limits::default(), &mut |step, _| {
         if let Cause::Input { input, .. } = &step.cause {
@@ -19,10 +20,12 @@ fn scripted_session_matches_non_interactive_playback() {
         }
     })
     .unwrap();
+
     let mut session = Session::play_script(&scenario).unwrap();
     let moved = session.play_for(Span::from_secs(60), 10_000);
     assert_eq!((moved.halt, position_and_clock(&session)), (Halt::Stop, (alone.steps, alone.time)));
     assert_eq!(session.digest(), alone.digest);
+
     let scripted = session.inputs().filter(|recorded| recorded.is_scripted());
     assert!(scripted.map(|r| (r.step, r.input.clone())).eq(inputs.iter().cloned()));
     assert!(inputs.len() > 10, "{inputs:?}");
@@ -36,6 +39,7 @@ fn replay_of_a_recording_halts_at_the_stop_action() {
     first.play_for(Span::from_ms(700), 10_000);
     first.act(Input::Crash(server(2))).unwrap();
     first.play_for(Span::from_ms(900), 10_000);
+
     let mut second = Session::play_script(&first.script()).unwrap();
     assert_eq!(second.follow_script(10).halt, Halt::Busy);
     assert_eq!(second.follow_script(10_000).halt, Halt::Stop);
@@ -72,6 +76,7 @@ fn undo_preserves_the_clock_past_the_end_of_the_script() {
     session.follow_script(10_000);
     session.play_for(Span::from_ms(300), 10_000);
     session.act(Input::Command(server(1), "add 1".into())).unwrap();
+
     let undone = session.undo().unwrap();
     assert_eq!((session.clock(), undone.what), (ms(1_000), "command n1 add 1".into()));
     let undone = session.undo().unwrap();
@@ -99,6 +104,7 @@ fn undoing_a_scripted_fault_keeps_the_other_script_lines() {
     let mut session = Session::play_script(&scenario).unwrap();
     session.seek_time(ms(2_000));
     assert_eq!(session.undo().unwrap().what, "cut n1 n3");
+
     let inputs: Vec<String> = session.inputs().map(|r| r.input.to_string()).collect();
     assert_eq!(inputs, ["crash n2", "restart n2"]);
     session.undo().unwrap();
@@ -111,11 +117,13 @@ fn count_of_met_expectations_updates_during_playback() {
     let text = "lab ring\n100ms expect not warm\n500ms crash n2\n600ms expect warm\n2s stop\n";
     let mut session = Session::play_script(&parse_ring_script(text).unwrap()).unwrap();
     assert_eq!(session.expectations(), (0, 2), "nothing has happened yet");
+
     session.seek_time(ms(200));
     assert_eq!(session.expectations(), (1, 2));
     session.follow_script(10_000);
     assert_eq!(session.problems().count(), 1, "n2 is down, so not all are warm");
     assert_eq!(session.expectations(), (1, 2));
+
     let tried =
         [ExpectationResult { line: 2, met: true }, ExpectationResult { line: 4, met: false }];
     assert_eq!(session.tried(), tried, "each with its line");
@@ -131,6 +139,7 @@ fn digest_mismatch_is_ignored_after_a_learner_action() {
     let mut session = Session::play_script(&record).unwrap();
     session.seek_time(ms(800));
     assert!(!session.has_digest_mismatch(), "a mismatch is only known at the end");
+
     session.follow_script(10_000);
     assert!(session.has_digest_mismatch());
     let mut session = Session::play_script(&record).unwrap();

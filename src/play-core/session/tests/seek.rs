@@ -76,6 +76,7 @@ fn step_back_restores_the_previous_position_and_clock() {
     session.play_for(Span::from_secs(1), 10_000);
     let (end, _) = session.end();
     session.step_back();
+
     let before = session.marks().get(end - 2).unwrap().time;
     assert_eq!(position_and_clock(&session), (end - 1, before));
     let moved = session.seek_step(0);
@@ -126,9 +127,11 @@ fn step_to_change_stops_at_a_role_change_or_timeout() {
     session.step_to_change();
     let step = session.step_at(session.position() - 1).unwrap();
     assert!(step.changes.iter().any(|change| change.field == "role"), "{step:?}");
+
     for _ in 0..9 {
         session.step_to_change();
     }
+
     let clock = session.clock();
     let moved = session.step_to_change();
     assert_eq!((moved.to.1, moved.halt), (clock + Span::from_secs(10), Halt::Unchanged));
@@ -144,6 +147,7 @@ fn long_run_remains_seekable_with_a_bounded_cache() {
         session.play_for(Span::from_secs(10), 500);
         digests.push((session.position(), session.digest()));
     }
+
     assert!(session.cache_sizes().0 <= 256, "{:?}", session.cache_sizes());
     for (position, digest) in digests.iter().rev().step_by(7) {
         session.seek_step(*position);
@@ -162,9 +166,11 @@ fn seek_time_sets_the_exact_clock_after_the_last_event() {
     let last = session.marks().get(position - 1).unwrap().time;
     let between = Time((last.0 + end.0) / 2);
     assert!(last < between && between < end);
+
     session.step_back();
     session.seek_time(between);
     assert_eq!(position_and_clock(&session), (position, between));
+
     session.step_back();
     session.seek_step(position);
     assert_eq!(position_and_clock(&session), (position, last));
@@ -186,6 +192,7 @@ fn message_backlog_at_a_paused_node_does_not_bloat_keyframes() {
     let mut session = Session::new(setup).unwrap();
     session.play_for(Span::from_ms(100), 10_000);
     session.act(Input::Pause(server(1))).unwrap();
+
     while session.position() < 60_000 {
         session.play_for(Span::from_secs(10), 10_000);
     }

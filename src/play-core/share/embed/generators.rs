@@ -86,6 +86,7 @@ pub fn block_text(link: &Link, embed: &Embed, is_figure: bool) -> String {
         options.extend(link.at.map(|step| ("step", step.to_string())));
         options.extend(link.look.view.clone().map(|view| ("view", view)));
     }
+
     options.extend(link.look.speed.map(|speed| ("speed", speed.to_script())));
     let options: Vec<String> =
         options.iter().map(|(name, value)| format!(" {name}={value}")).collect();

@@ -141,6 +141,7 @@ impl HostRequest {
         if fields.remove("ns").as_ref().and_then(Value::as_str) != Some(NAMESPACE) {
             return Err(RequestError::NotOurs);
         }
+
         let id = match fields.remove("id") {
             Some(Value::String(id)) if id.len() <= 64 => id,
             Some(Value::Number(id)) => id.to_string(),
@@ -150,6 +151,7 @@ impl HostRequest {
                 return Err(RequestError::Malformed { id: String::new(), why });
             }
         };
+
         match fields.remove("v").as_ref().and_then(Value::as_u64) {
             Some(VERSION) => {}
             _ => {
@@ -157,6 +159,7 @@ impl HostRequest {
                 return Err(RequestError::Malformed { id, why });
             }
         }
+
         match serde_json::from_value(Value::Object(fields)) {
             Ok(request) => Ok(HostRequest { id, request }),
             Err(error) => Err(RequestError::Malformed { id, why: error.to_string() }),
@@ -350,6 +353,7 @@ pub fn statement(verb: Verb, object: &str, name: &str, grade: Option<Grade>) -> 
         },
         "object": { "id": object, "definition": { "name": { "en": name } } },
     });
+
     if let Some(grade) = grade {
         statement["result"] = json!({
             "score": { "raw": grade.met, "min": 0, "max": grade.of },
@@ -412,6 +416,7 @@ mod tests {
             let why = parse_request(body).expect_err(body);
             assert!(why.contains(expected), "{body}: {why}");
         }
+
         let old = r#"{"ns":"faultline","v":2,"id":"7","type":"hello"}"#;
         assert!(matches!(HostRequest::read(old), Err(RequestError::Malformed { .. })));
         let deep = r#"{"ns":"faultline","v":1,"id":{"a":1},"type":"hello"}"#;

@@ -279,6 +279,7 @@ impl Embed {
     pub fn read(query: &[(String, String)]) -> ParsedOptions {
         let mut parsed =
             ParsedOptions { embed: Embed::default(), rest: Vec::new(), notices: Vec::new() };
+
         // Read `ui` first, because it sets the defaults for `panels` and `controls`.
         let ui = query.iter().filter(|(name, _)| name == "ui");
         let others = query.iter().filter(|(name, _)| name != "ui");
@@ -346,6 +347,7 @@ impl Embed {
                 query.push((name, value));
             }
         };
+
         push_if("ui", self.ui != defaults.ui, self.ui.word().into());
         push_if("panels", self.panels != panels, join_keywords(&self.panels, Part::word));
         push_if(
@@ -353,6 +355,7 @@ impl Embed {
             self.controls != controls,
             join_keywords(&self.controls, Control::word),
         );
+
         let actions = if self.actions.is_empty() {
             "none".to_string()
         } else {
@@ -362,17 +365,20 @@ impl Embed {
         push_if("theme", self.theme != defaults.theme, self.theme.word().into());
         push_if("motion", self.motion != defaults.motion, self.motion.word().into());
         push_if("keys", self.keys != defaults.keys, self.keys.word().into());
+
         match self.open {
             Open::Beginning => {}
             Open::Moment(time) => push_if("t", true, format_ms(time.0)),
             Open::Position(step) => push_if("step", true, step.to_string()),
         }
+
         if let Some(until) = self.until {
             push_if("until", true, format_ms(until.0));
         }
         if let Some(speed) = self.speed {
             push_if("speed", true, format_ms(speed.0));
         }
+
         push_if("play", self.play, "1".into());
         push_if("lock", self.lock, "1".into());
         for (name, value) in [("origin", &self.origin), ("id", &self.id)] {
@@ -477,6 +483,7 @@ fn parse_origin(value: &str) -> Result<String, String> {
         let fits = |c: char| c.is_ascii_alphanumeric() || ".-:[]".contains(c);
         !host.is_empty() && host.len() < 254 && host.chars().all(fits)
     };
+
     match host.filter(named) {
         Some(_) => Ok(plain),
         None => Err(format!(
@@ -519,6 +526,7 @@ mod tests {
         assert_eq!(parsed.notices, Vec::<String>::new());
         assert_eq!(parsed.embed.panels, [Part::Stage, Part::Log]);
         assert_eq!(parsed.embed.open, Open::Moment(Time(1_250_500)));
+
         let again: Vec<String> =
             parsed.embed.query().iter().map(|(name, value)| format!("{name}={value}")).collect();
         assert_eq!(again.join("&"), query);
@@ -553,6 +561,7 @@ mod tests {
             assert_eq!(admitted(same), "https://lms.example.org");
         }
         assert_eq!(admitted("http://localhost:8080"), "http://localhost:8080");
+
         for wrong in ["javascript:alert(1)", "https://", "lms.example.org"] {
             assert_eq!(
                 (admitted(wrong).as_str(), parse_query(&format!("origin={wrong}")).notices.len()),

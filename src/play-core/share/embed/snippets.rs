@@ -121,6 +121,7 @@ fn open_edx_problem(frame: &Frame) -> String {
     let folder = page.rsplit_once('/').map_or("", |(folder, _)| folder);
     let url = format!("{folder}/jsinput.html#{hash}");
     let title = escape_html(&frame.title);
+
     format!(
         r#"<problem>
 <script type="loncapa/python">

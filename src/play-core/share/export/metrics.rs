@@ -15,6 +15,7 @@ pub fn metrics(session: &mut Session) -> String {
     let end = session.end().0;
     let stride = end.div_ceil(ROWS_MAX).max(1);
     let mut table = header_row(&session.scene().metrics);
+
     let mut last = String::new();
     for position in (0..end).step_by(stride as usize).chain([end]) {
         session.seek_step(position);
@@ -27,6 +28,7 @@ pub fn metrics(session: &mut Session) -> String {
             last = values;
         }
     }
+
     session.back_to(here);
     table
 }

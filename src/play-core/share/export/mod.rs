@@ -115,6 +115,7 @@ impl Exporter {
             rules.join(" "),
             self.narrator.sentence(step),
         ];
+
         let cells: Vec<String> = cells.iter().map(|cell| quoted(cell)).collect();
         format!("{}\r\n", cells.join(","))
     }

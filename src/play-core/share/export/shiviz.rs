@@ -32,8 +32,10 @@ impl VectorClocks {
         } else {
             None
         };
+
         self.track_messages(step);
         let (Some(node), Some(clock)) = (step.node, clock) else { return String::new() };
+
         let counts: Vec<String> =
             clock.iter().map(|(node, count)| format!("\"{node}\":{count}")).collect();
         let sentence = narrator.sentence(step);
@@ -64,6 +66,7 @@ impl VectorClocks {
             };
             self.messages.insert(sent.message.id, clock.unwrap_or_default());
         }
+
         match &step.cause {
             Cause::Deliver(message) | Cause::Undelivered { message, .. } => {
                 self.messages.remove(&message.id);

@@ -37,6 +37,7 @@ pub fn read(text: &str, lab: &'static Lab) -> (Vec<Line>, Vec<String>) {
             notices.push(tr!("the link has more than {LINES_MAX} actions; the rest are left out"));
             break;
         }
+
         let piece = restore_plus_signs(&piece);
         let written = expand_short_code(&piece).unwrap_or_else(|| decode_full_line(&piece));
         match read_line(&written, lab) {
@@ -70,6 +71,7 @@ fn encode_short_code(line: &Line) -> Option<String> {
         Trigger::Before(step) => format!("s{step}"),
         Trigger::When(_) | Trigger::Every(_) => return None,
     };
+
     let act = match &line.act {
         Action::Stop => "e".to_string(),
         Action::Input(template) => encode_input(template.fixed()?)?,
@@ -81,6 +83,7 @@ fn encode_short_code(line: &Line) -> Option<String> {
 fn encode_input(input: &Input) -> Option<String> {
     let of_nodes = |letter: char, list: &[NodeId]| Some(format!("{letter}{}", encode_nodes(list)?));
     let of_message = |letter: char, msg: &MsgId| Some(format!("{letter}{}", &msg.to_string()[1..]));
+
     match input {
         Input::Crash(node) => of_nodes('k', &[*node]),
         Input::Restart(node) => of_nodes('r', &[*node]),
@@ -134,6 +137,7 @@ fn encode_nodes(list: &[NodeId]) -> Option<String> {
         }
         text.push_str(bare.unwrap_or(&name));
     }
+
     (!list.iter().any(|node| node.is_named())).then_some(text)
 }
 
@@ -160,6 +164,7 @@ fn split_escaped(text: &str) -> Vec<String> {
             _ => piece.push(c),
         }
     }
+
     pieces.retain(|piece| !piece.is_empty());
     pieces
 }
@@ -207,6 +212,7 @@ fn expand_short_code(piece: &str) -> Option<String> {
         let digits = !rest.is_empty() && rest.bytes().all(|byte| byte.is_ascii_digit());
         digits.then(|| format!("{word} m{rest}"))
     };
+
     let act = match (letter, rest) {
         ('e', "") => "stop".to_string(),
         ('h', "") => "heal all".to_string(),
@@ -227,6 +233,7 @@ fn expand_short_code(piece: &str) -> Option<String> {
         ('b', _) => message("corrupt")?,
         _ => return None,
     };
+
     Some(format!("{} {act}", decode_trigger(trigger_text)?))
 }
 
@@ -246,6 +253,7 @@ fn decode_nodes(text: &str) -> Option<String> {
             _ => return None,
         }
     }
+
     (!names.is_empty()).then(|| names.join(" "))
 }
 
@@ -253,6 +261,7 @@ fn decode_trigger(trigger_text: &str) -> Option<String> {
     if let Some(step) = trigger_text.strip_prefix('s') {
         return Some(format!("@{step}"));
     }
+
     let (sign, number) = match trigger_text.strip_prefix('+') {
         Some(number) => ("+", number),
         None => ("", trigger_text),
@@ -288,6 +297,7 @@ mod tests {
         ] {
             assert_eq!(expand_short_code(piece).as_deref(), Some(line));
         }
+
         for piece in ["", "k", "k1", "k@1000", "k1@", "g1@1000", "d@5", "1s_crash_n1"] {
             assert_eq!(expand_short_code(piece), None, "{piece}");
         }

@@ -162,6 +162,7 @@ impl Link {
             // Invalid settings were already reported when the link was parsed.
             let _ = choose(&mut setup, name, value);
         }
+
         if setup.start().is_ok() {
             script.setup = setup;
         }
@@ -218,6 +219,7 @@ impl Link {
         if needs_markers(&query) {
             query = seal(query);
         }
+
         let mut hash = format!("/lab/{}", self.setup.lab().id);
         for (index, (name, value)) in query.iter().enumerate() {
             let packed = pack(name, value);
@@ -227,6 +229,7 @@ impl Link {
             };
             hash.push(if index == 0 { '?' } else { '&' });
             hash.push_str(name);
+
             if !value.is_empty() {
                 hash.push('=');
                 hash.push_str(&encode(value));
@@ -243,6 +246,7 @@ impl Link {
         let mut add = |name: &str, value: Option<String>| {
             query.extend(value.map(|value| (name.to_string(), value)));
         };
+
         add("scenario", self.scenario.map(str::to_string));
         let seed = self.scenario.is_none() || setup.seed != 1;
         add("seed", seed.then(|| setup.seed.to_string()));
@@ -250,6 +254,7 @@ impl Link {
             let value = setup.param(param.name);
             add(param.name, (value != param.default).then(|| param.text(value)));
         }
+
         let variant = setup.variant().name;
         add("variant", (variant != lab.variants[0].name).then(|| variant.to_string()));
         add("program", setup.written_program().map(str::to_string));
@@ -277,11 +282,13 @@ impl Link {
             Arrival::Unplaced => Some(translate(POSITION_LOST_NOTICE).to_string()),
             Arrival::Cut => Some(translate(CUT).to_string()),
         });
+
         for (name, value) in &query {
             if let Err(notice) = reading.apply_param(reader, name, value) {
                 reading.notices.push(notice);
             }
         }
+
         // An edited or truncated link is expected to differ from the recording, so skip the digest check.
         if matches!(arrival, Arrival::Edited | Arrival::Cut) {
             reading.link.digest = None;
@@ -299,12 +306,14 @@ impl Reading {
         if setup.start().is_ok() {
             return self;
         }
+
         let wanted = std::mem::replace(setup, Setup::new(setup.lab(), setup.seed));
         *digest = None;
         let variant = ("variant", wanted.variant().name.to_string());
         let params =
             wanted.lab().params.iter().filter(|param| wanted.param(param.name) != param.default);
         let params = params.map(|param| (param.name, param.text(wanted.param(param.name))));
+
         let mut left: Vec<(&str, String)> = [variant].into_iter().chain(params).collect();
         // Repeat, because a value may become valid only after another has been applied.
         loop {
@@ -318,6 +327,7 @@ impl Reading {
                 }
                 setup.text(name).as_ref() != Some(value)
             });
+
             if left.len() == before || left.is_empty() {
                 self.notices.extend(refused);
                 return self;
@@ -331,6 +341,7 @@ impl Reading {
             |line: &Line| line.act == Action::Stop && !matches!(line.trigger, Trigger::Every(_));
         let lines = &mut self.link.lines;
         let Some(stop) = lines.iter().position(stops) else { return };
+
         let left = lines.len() - stop - 1;
         lines.truncate(stop + 1);
         if left > 0 {
@@ -347,6 +358,7 @@ impl Reading {
         let lab = link.setup.lab();
         let name = name.trim().to_ascii_lowercase();
         let name = name.as_str();
+
         match name {
             "scenario" => link.scenario = Some(find_scenario(lab, value)?.id),
             "at" => {
@@ -437,6 +449,7 @@ pub fn unpack(query: &[(String, String)]) -> (Vec<(String, String)>, Vec<String>
             pairs.push((name.clone(), value.clone()));
             continue;
         }
+
         match packed::unpack(value) {
             Unpacked::Complete(acts) => pairs.push(("f".to_string(), acts)),
             Unpacked::Truncated(acts) if acts.contains('~') => {
@@ -450,6 +463,7 @@ pub fn unpack(query: &[(String, String)]) -> (Vec<(String, String)>, Vec<String>
             ),
         }
     }
+
     // The notice already reports the damage, so skip the checksum and digest checks.
     if !notices.is_empty() {
         pairs.retain(|(name, _)| !["sum", "end", "d"].contains(&name.as_str()));

@@ -31,6 +31,7 @@ pub fn unpack(text: &str) -> Unpacked {
     let bytes = bytes
         .or_else(|_| URL_SAFE_NO_PAD.decode(text.get(..text.len() / 4 * 4).unwrap_or_default()));
     let Ok(bytes) = bytes else { return Unpacked::Damaged };
+
     match decompress_to_vec_with_limit(&bytes, TEXT_MAX) {
         Ok(bytes) => String::from_utf8(bytes).map_or(Unpacked::Damaged, Unpacked::Complete),
         Err(error) => match error.status {

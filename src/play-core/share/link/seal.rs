@@ -62,11 +62,13 @@ pub fn unseal(query: &[(String, String)]) -> (Query, Arrival) {
     let Some((_, written)) = query.iter().find(|(name, _)| name == CHECKSUM_PARAM) else {
         return (inner, Arrival::Whole);
     };
+
     let plus = |(name, value): &(String, String)| (name.clone(), value.replace(' ', "+"));
     let with_plus: Query = inner.iter().map(plus).collect();
     if checksum(&with_plus) == *written {
         inner = with_plus;
     }
+
     let is_same = checksum(&inner) == *written;
     if query.iter().any(|(name, _)| is_end(name)) {
         return (inner, if is_same { Arrival::Whole } else { Arrival::Edited });
@@ -76,15 +78,18 @@ pub fn unseal(query: &[(String, String)]) -> (Query, Arrival) {
         inner.push((name, value));
         return (inner, Arrival::Whole);
     }
+
     if checksum(&inner) == *written {
         let only_mark = value.is_empty() && END_PARAM.starts_with(&name);
         return (inner, if only_mark { Arrival::Whole } else { Arrival::Unplaced });
     }
+
     let line_separator = match name.as_str() {
         "f" => Some('~'),
         _ if value.starts_with("lab ") => Some('\n'),
         _ => None,
     };
+
     if let Some((whole, _)) =
         line_separator.and_then(|line_separator| value.rsplit_once(line_separator))
     {

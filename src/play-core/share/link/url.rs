@@ -20,6 +20,7 @@ pub fn place(url: &str) -> Option<String> {
     if hash.starts_with('/') {
         return Some(hash);
     }
+
     // On a lab's own landing page, the fragment holds only the query.
     let (_, lab) = before.trim_end_matches('/').rsplit_once("/lab/")?;
     Some(format!("/lab/{lab}?{hash}"))
@@ -34,6 +35,7 @@ pub fn pairs(query: &str) -> Query {
         let (name, value) = part.split_once('=').unwrap_or((part, ""));
         (percent_decode(name), percent_decode(value))
     };
+
     // HTML source writes `&` as `&amp;`.
     let part = |mut part| {
         while let Some(rest) = str::strip_prefix(part, "amp;") {
@@ -41,6 +43,7 @@ pub fn pairs(query: &str) -> Query {
         }
         part
     };
+
     let mut pairs: Query =
         query.split('&').map(part).filter(|part| !part.is_empty()).map(pair).collect();
     if let Some((name, value)) = pairs.last_mut()
@@ -94,6 +97,7 @@ mod tests {
         ] {
             assert_eq!(place(url).as_deref(), Some("/lab/raft?seed=42&f=k1@1000"), "{url}");
         }
+
         assert_eq!(place("https://example.org/lab/raft"), None);
         assert_eq!(place("hello"), None);
     }

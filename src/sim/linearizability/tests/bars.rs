@@ -59,6 +59,7 @@ fn the_search_agrees_with_the_online_checker() {
             other => panic!("seed {seed}: {other:?}"),
         }
     }
+
     assert!(orders > 500 && contradicted_replies > 30, "{orders}, {contradicted_replies}");
 }
 
@@ -72,6 +73,7 @@ fn a_long_history_keeps_its_evidence_first() {
         store.now = Time(number + 1);
         assert_eq!(store.respond(op, 'x', answer).is_ok(), number < 500);
     }
+
     store.invoke(OpId { client: NodeId::client(2), number: 0 }, 'y', Get);
     let bars = store.client_history().unwrap().bars;
     assert_eq!(bars[..4].iter().map(|it| it.op.number).collect::<Vec<_>>(), [500, 8, 7, 499]);

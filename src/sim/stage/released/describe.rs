@@ -270,6 +270,7 @@ impl Places {
                 count => words.push(tr!("about {count} {state}", count = count * self.each)),
             }
         }
+
         if let Some((_, text)) = &self.limit {
             words.push(text.clone());
         }
@@ -315,6 +316,7 @@ impl Ticks {
             0 => String::new(),
             lost => format!("{lost} lost"),
         };
+
         join_non_empty(&[
             &format!(
                 "{} {} received in {}",

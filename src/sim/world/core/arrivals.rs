@@ -31,12 +31,14 @@ impl Core {
             (true, false) => self.flights.take_envelope(index, nodes),
             (true, true) => self.flights.blank_envelope(index, nodes),
         };
+
         let flight = self.flights.get(index).expect("the message is in flight");
         let (from, to) = flight.slots();
         let parent = Some(flight.parent);
         let Flight { id, fault, from: sender, origin, .. } = *flight;
         let link = self.link_index(from, to);
         let receiver = &self.slots[to];
+
         // A node that is down computes no checksum.
         let is_evident =
             |it: &Loss| *it != Loss::Corrupted || receiver.condition != Condition::Down;
@@ -49,6 +51,7 @@ impl Core {
                 None
             }
         });
+
         if let Some((why, fault)) = loss {
             let flight = self.flights.take(index);
             nodes.forget_message(index);
@@ -58,6 +61,7 @@ impl Core {
             self.record_loss(&flight, why, fault, link);
             return self.end_tampering(&flight);
         }
+
         if receiver.condition == Condition::Paused {
             let cause = envelope.map(|message| Cause::Held(Held::Message(message)));
             self.begin_step(nodes, Some(to), StepKind::Held, parent, cause);
@@ -66,22 +70,26 @@ impl Core {
                 DeliveryOutcome::Waiting;
             return self.hold_event(to, (EventKind::Deliver(index), 0), &|| tr!("{id} waits"));
         }
+
         let flight = self.flights.take(index);
         let kind = StepKind::Deliver { from: sender, msg: id };
         self.begin_step(nodes, Some(to), kind, parent, envelope.map(Cause::Deliver));
         self.digest.write_u64(id.0);
         self.origin = origin;
+
         if waited > Span::ZERO
             && let Some(slow) = self.slots[to].slow_fault.or(self.slots[to].slow_disk_fault)
         {
             self.obstruct_and_blame(slow, waited);
         }
+
         let link = &mut self.links[link];
         link.last_delivery = self.now;
         link.last_loss = None;
         if let Some(fault) = fault {
             self.record_disturbed_delivery(&flight, fault);
         }
+
         self.end_tampering(&flight);
         self.call_handler(nodes, to, HandlerCall::Message { from: sender, index });
     }
@@ -116,10 +124,12 @@ impl Core {
         Loss::of(flight.fate).unwrap_or(why).hash(&mut self.digest);
         let moment = self.last_step_position();
         self.links[link].last_loss = Some((moment.step, fault));
+
         let Some(fault) = fault else { return };
         self.links[link].last_disturbance = Some((fault, self.now));
         self.obstruct(fault, FOREVER);
         self.blame_step_on_fault(fault);
+
         let Flight { id, from, to, .. } = *flight;
         self.ledger.record_activation(fault, moment, &|| match why {
             Loss::Lost | Loss::Dropped | Loss::Overflow => {
@@ -129,6 +139,7 @@ impl Core {
             Loss::Corrupted => tr!("{id} from {from} arrived damaged"),
             Loss::Down => tr!("{id} from {from} found {to} down"),
         });
+
         if why == Loss::Corrupted {
             self.ledger.record_detection(Some(fault), to, moment, &|| {
                 tr!("the checksum of {id} does not match")

@@ -33,6 +33,7 @@ impl Core {
         } else {
             range.start
         };
+
         let due = self.now + clock.global_span(wait);
         let seq = self.queue.allocate_seq();
         let queued_event = match index.map(|index| timers[index].queued_event) {
@@ -43,6 +44,7 @@ impl Core {
                 (due, seq)
             }
         };
+
         let range = (range.start, Span(range.end.0.saturating_sub(1)).max(range.start));
         let pending =
             PendingTimer { range, set_at: self.now, due, seq, queued_event, parent, origin };
@@ -50,6 +52,7 @@ impl Core {
             Some(index) => timers[index] = pending,
             None => timers.push(pending),
         }
+
         if let Some(record) = self.full_record() {
             reserve_if_empty(&mut record.timers, 1);
             record.timers.push(TimerSet { name: name.to_string(), range, drawn: wait });
@@ -70,6 +73,7 @@ impl Core {
         let name = recording.then(|| {
             if self.is_outline { String::new() } else { nodes.timer_name(slot, index).to_string() }
         });
+
         if self.slots[slot].condition == Condition::Paused {
             let cause = name.map(|name| Cause::Held(Held::Timer(name)));
             self.begin_step(nodes, Some(slot), StepKind::Held, parent, cause);
@@ -77,6 +81,7 @@ impl Core {
             let event = (EventKind::Timer(slot as u16), seq);
             return self.hold_event(slot, event, &|| tr!("its {timer} timer waits"));
         }
+
         self.begin_step(nodes, Some(slot), StepKind::Timer, parent, name.map(Cause::Timer));
         if let Some(fault) = self.slots[slot].skew_fault {
             let timer = nodes.timer_name(slot, index);

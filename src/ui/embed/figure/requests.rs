@@ -14,11 +14,13 @@ impl FigurePage {
         if !self.channel.accepts_origin(&message.origin) || self.channel.answer_prose(message) {
             return;
         }
+
         let (id, result) = match HostRequest::read(&message.text) {
             Ok(HostRequest { id, request }) => (id, self.handle_request(request, &message.origin)),
             Err(RequestError::NotOurs) => return,
             Err(RequestError::Malformed { id, why }) => (id, Err(why)),
         };
+
         let answer = result.map_or_else(|why| Notice::Error { why }, |()| Notice::Done);
         reply(&answer.write(&id), &message.origin);
     }

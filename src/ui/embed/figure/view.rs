@@ -32,10 +32,12 @@ impl FigurePage {
             (false, true) => (Icon::Restart, tr!("Replay")),
             (false, false) => (Icon::Play, tr!("Play")),
         };
+
         let toggle = ctx.link().callback(|_: MouseEvent| FigureMsg::TogglePlayback);
         let reset = ctx.link().callback(|_: MouseEvent| FigureMsg::Reset);
         let progress = format!("--progress:{}", decimal(figure.progress().unwrap_or_default(), 2));
         let has_controls = !offers.is_empty() || !figure.sliders.is_empty();
+
         let preview_end = figure.preview.last().map_or(figure.start, |scene| scene.time);
         html! {
             <main class="figure" data-playing={self.is_running().to_string()} data-changed={figure.is_changed().to_string()}
@@ -66,6 +68,7 @@ impl FigurePage {
         let lab = self.figure.session.lab();
         let spotlight = self.channel.spotlight(&self.figure.session);
         let node_ref = view.node_refs.0.clone();
+
         let dispatch = self.dispatch.clone();
         let stage = match &view.picture {
             Some(picture) => html! {
@@ -92,9 +95,11 @@ impl FigurePage {
                     node_ref,
                     dispatch,
                 };
+
                 html! { <RingStage ..props /> }
             }
         };
+
         let least = self.heights.0.ceil();
         let ideal = self.heights.1.ceil();
         let style =
@@ -119,6 +124,7 @@ impl FigurePage {
                 </li>
             }
         });
+
         html! { <ol class="figure-chain" aria-label={tr!("From fault to recovery")}>{ for steps }</ol> }
     }
 
@@ -127,6 +133,7 @@ impl FigurePage {
         if self.is_running() {
             return tr!("A running simulation. Pause it for a description.").to_string();
         }
+
         let rows = self.view.scene.stage.table().into_iter();
         let parts = rows.map(|(part, state)| tr!("{part} {state}."));
         let sentences: Vec<String> =
@@ -150,6 +157,7 @@ impl FigurePage {
             None if self.figure.is_changed() => self.headline.get().sentence.text.clone(),
             None => translate(session.caption(&[]).unwrap_or_default()).to_string(),
         };
+
         // A figure that plays by itself must not interrupt a screen reader.
         let live =
             if self.figure.is_changed() || self.rejection.is_some() { "polite" } else { "off" };
@@ -167,15 +175,18 @@ impl FigurePage {
         let value = self.figure.session.param(param.name);
         let last = stops.len() - 1;
         let index = stops.partition_point(|stop| *stop < value).min(last);
+
         let text = if param.choices.is_empty() {
             labels::setting_label(param, value)
         } else {
             labels::choice_label(self.figure.session.lab(), param, &param.text(value))
         };
+
         let oninput = ctx.link().callback(move |event: InputEvent| {
             let index = browser::target_value(&event).parse::<usize>().unwrap_or_default();
             FigureMsg::Act(format!("set {} {}", param.name, param.text(stops[index.min(last)])))
         });
+
         let filled = format!("--from:0;--to:{}", decimal(index as f64 / last.max(1) as f64, 3));
         html! {
             <div class="setting">
@@ -203,6 +214,7 @@ fn render_logs(logs: &Logs) -> Html {
             cell.term.filter(|_| cell.text.is_some()).map_or("…".into(), |it| it.to_string());
         html! { <td class={state}>{ term }<span class="unseen">{ format!(", {}", translate(state)) }</span></td> }
     };
+
     let render_row = |(row, state): (&Row, &ServerState)| {
         html! {
             <tr class={(*state == ServerState::Down).then_some("down")}>
@@ -211,6 +223,7 @@ fn render_logs(logs: &Logs) -> Html {
             </tr>
         }
     };
+
     let render_heading = |column: usize| match logs.table.columns.get(column) {
         Some(indices) => html! { <th scope="col">{ column_label(indices) }</th> },
         None => html! { <td></td> },
@@ -237,6 +250,7 @@ fn render_chart(chart: &Chart) -> Html {
         0 => "0 s".to_string(),
         us => format_span(Span(us)),
     };
+
     let top = format_metric(&Metric { value: chart.top, ..chart.metric.clone() });
     html! {
         <div class="figure-chart">

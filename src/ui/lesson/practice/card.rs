@@ -54,6 +54,7 @@ pub fn class_question(state: &Practice) -> Option<QuestionView> {
         answer: Vec::new(),
         turned: None,
     });
+
     Some(QuestionView {
         text: String::new(),
         offers: choices.iter().map(|it| (it.clone(), Vec::new())).collect(),
@@ -84,6 +85,7 @@ fn render_choices(state: &Practice, question: &Question, link: &Link) -> Html {
     let rules =
         question.decision.rules.iter().filter_map(|name| book.iter().find(|it| it.name == *name));
     let toggle = if state.shows_rules { tr!("Hide the rules") } else { tr!("Show the rules") };
+
     html! {
         <>
             <h2 id="lesson-heading" tabindex="-1" aria-describedby="knowledge">{ tr!("What do you do?") }</h2>
@@ -116,6 +118,7 @@ fn render_answer(
     else {
         return html! {};
     };
+
     let show = |stage, label: &str| html! { <button type="button" class="button quiet" onclick={on_press(link, move || Msg::Show(stage))}>{ label }</button> };
     // The mistake's title states its rule, which a look-alike does not show.
     let title = if state.is_harmless_mistake() {
@@ -126,6 +129,7 @@ fn render_answer(
     } else {
         tr!("It depends on the facts")
     };
+
     html! {
         <>
             <h2 id="lesson-heading" tabindex="-1" aria-describedby="decided">{ title }</h2>
@@ -177,12 +181,14 @@ fn render_score(
             &mistakes.iter().map(|it| translate(it.harm).into()).collect::<Vec<_>>(),
         );
     }
+
     let points = mistakes.iter().filter(|it| state.results(it) == [true, true]).count();
     let is_free = !is_framed() && learner.is_none();
     let mut unseen = Book::of(lab).mistakes;
     unseen.retain(|it| {
         is_free && !mistakes.contains(it) && progress::practice_result(lab.id, it.id).is_none()
     });
+
     html! {
         <>
             <h2 id="lesson-heading" tabindex="-1">{ tr!("You applied {points} of {total} rules", total = mistakes.len()) }</h2>

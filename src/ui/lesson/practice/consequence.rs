@@ -47,10 +47,12 @@ pub fn Consequence(props: &ConsequenceProps) -> Html {
             host,
         );
     }
+
     let setups = [mistake.seeded_into(script).setup, script.setup.clone()];
     let mut request =
         Request { kind: Kind::Runs, at: Some(*time), ..Request::of_setups(script, &setups) };
     request.parts.iter_mut().zip(props.names()).for_each(|(part, name)| part.name = name.into());
+
     let request = OpenRequest::Comparison(Box::new(request));
     lazy_view(vec![&COMPARE], move || {
         player::render_player(
@@ -126,6 +128,7 @@ impl PageHost for ConsequenceProps {
                 html! { <><p class="say">{ tr!("This is how the run goes on if {node} decides correctly.") }</p>{ stage(0) }</> },
             );
         };
+
         let (condition, harm) = translate(mistake.harm).trim_end_matches('*').split_once('*')?;
         let verdicts = match trap.harm {
             Harm::Worse { with, without } => [with, without].map(|value| {
@@ -133,11 +136,13 @@ impl PageHost for ConsequenceProps {
             }),
             _ => [capitalized(harm), translate(mistake.otherwise).into()],
         };
+
         let sides =
             self.names().into_iter().zip(verdicts).zip([Icon::Cross, Icon::Check]).enumerate();
         let sides = sides.map(|(side, ((name, verdict), icon))| (name, html! {
             <><p class={classes!("fate", (now < self.stop_time()).then_some("pending"))}>{ icon.html() }{ verdict }</p>{ stage(side) }</>
         }));
+
         Some(html! {
             <>
                 <p class="say">{ condition }<span class="is-fault">{ harm }</span></p>
@@ -161,6 +166,7 @@ fn BothRuns(BothRunsProps { sides }: &BothRunsProps) -> Html {
         let choose = chosen.setter();
         html! { <button type="button" aria-pressed={(side == *chosen).to_string()} onclick={move |_| choose.set(side)}>{ *name }</button> }
     });
+
     html! {
         <div class="both-runs">
             <div class="segments">{ for switch }</div>

@@ -40,6 +40,7 @@ fn render_facts(question: &Question, Wording { facts, kind, others, say, .. }: &
             <dl>for (label, value) in fields { <div><dt>{ *label }</dt><dd>{ lab.with_node_names(value) }</dd></div> }</dl>
         }
     };
+
     html! {
         <main class="knowledge" id="knowledge">
             <p class="say">{ tr!("You are {node}.") }{ " " }<span class="is-doubt">{ say }</span></p>

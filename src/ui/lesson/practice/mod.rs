@@ -55,17 +55,20 @@ fn Opening(page: &LessonProps) -> Html {
                 .map(Shared::new),
             );
         }
+
         let mut due = Book::of(lab).mistakes;
         due.sort_by_cached_key(|it| match progress::practice_result(lab.id, it.id) {
             Some(false) => 0,
             None => 1,
             Some(true) => 2 + random(),
         });
+
         let ids: String = due.iter().take(MISTAKES_MAX).flat_map(|it| ["/", it.id]).collect();
         let route = format!("{path}{ids}/number={}{query}", random());
         Timeout::new(0, move || browser::redirect(&route)).forget();
         None
     });
+
     match &*round {
         None => html! {},
         Some(Ok(round)) => html! { <Practice page={page.clone()} round={round.clone()} /> },
@@ -134,6 +137,7 @@ impl Component for Practice {
         };
         let store = Rc::new(WorkStore::new(&ctx.props().page, about, Lesson::from_round(round)));
         let classroom = classroom::is_enabled().then(Classroom::default);
+
         let work = if classroom.is_some() { Work::new() } else { store.load() };
         let position = match classroom {
             Some(_) => classroom::stored_position(round.questions.len()).0,
@@ -141,6 +145,7 @@ impl Component for Practice {
                 store.task.position().and_then(|it| it.parse().ok()).unwrap_or(0).min(work.len())
             }
         };
+
         let _keys = classroom::listen_for_presenter_keys(|| true, ctx.link().callback(Msg::Press));
         let mut practice = Practice {
             round: round.clone(),
@@ -156,6 +161,7 @@ impl Component for Practice {
             _report: None,
             _keys,
         };
+
         practice.go_to(position);
         // A frame must not take the focus from its page.
         practice.needs_focus = !is_framed();
@@ -164,6 +170,7 @@ impl Component for Practice {
 
     fn update(&mut self, ctx: &Context<Practice>, msg: Msg) -> bool {
         let open = card::class_question(self).filter(|it| it.chosen.is_none());
+
         match (msg, &mut self.classroom) {
             (Msg::Answer(choice), _) | (Msg::Press(ClassroomMsg::AddVote(choice)), None) => {
                 self.answer(choice)
@@ -213,6 +220,7 @@ impl Component for Practice {
                 }
             </>
         };
+
         let shown = self.question().zip(self.wording.as_ref());
         let beside = match shown.filter(|_| self.stage != Stage::Question) {
             None => knowledge::render(
@@ -230,9 +238,11 @@ impl Component for Practice {
                     trap.is_some(),
                     page.settings.language_changes
                 );
+
                 html! { <Consequence {key} page={page.clone()} question={question.clone()} end={wording.end} {trap} {is_own} {menu} /> }
             }
         };
+
         html! {
             <div class={classes!("lesson", "practice", shown.is_none().then_some("ended"), self.classroom.as_ref().map(Classroom::css_classes), is_framed().then_some("framed"))}>
                 { card::render(self, page, link) }
@@ -298,6 +308,7 @@ impl Practice {
             choice < it.decision.choices.len() && self.chosen(self.position).is_none()
         };
         let Some(mistake) = self.question().filter(is_open).map(|it| it.mistake) else { return };
+
         self.work.insert(self.position, CardWork::Answered(choice));
         if let [first, second] = self.results(&mistake)[..]
             && self.classroom.is_none()
@@ -309,6 +320,7 @@ impl Practice {
                 .mistakes
                 .iter()
                 .all(|it| progress::practice_result(lab.id, it.id) == Some(true));
+
             progress::note(
                 Item::Practice(lab.id),
                 self.work.len() == self.round.questions.len(),
@@ -332,6 +344,7 @@ impl Practice {
         if self.classroom.is_some() {
             return classroom::store_position(Some(self.position + 1));
         }
+
         self.store.save(&self.work, &self.position.to_string());
         let is_finished = self.work.len() == self.round.questions.len();
         self._report =

@@ -22,16 +22,19 @@ pub fn render_actions(state: &OnCallPage, dashboard: &Dashboard, send: &Callback
             </>
         }
     };
+
     let node =
         if notes.iter().any(|it| it.target.is_some()) { state.selected_node() } else { None };
     let has_replica_actions = |part: NodeId| {
         notes.iter().filter_map(|it| it.target).any(|it| it != part && part.covers(it))
     };
+
     let running = if dashboard.is_action_in_progress && !state.is_over() {
         dashboard.issued_actions.last()
     } else {
         None
     };
+
     html! {
         <>
             <h2 id="actions-title" tabindex="-1">{ node.map_or(tr!("What do you do?").into(), |node| tr!("Act on {node}")) }</h2>
@@ -64,6 +67,7 @@ fn render_action(
         .issued_actions
         .last()
         .filter(|it| dashboard.is_action_in_progress && it.action == index);
+
     let icon = match running {
         Some(_) => Icon::Clock,
         None if is_open => Icon::Down,
@@ -76,6 +80,7 @@ fn render_action(
         }
         None => Icon::Right,
     };
+
     let aside = running.map_or(tr!("{minutes} min", minutes = takes), |it| {
         tr!("{minutes} min left", minutes = it.done_at - dashboard.now)
     });
@@ -84,6 +89,7 @@ fn render_action(
         (_, true) => tr!("Wait for the action in progress, or cancel it.").into(),
         _ => tr!("It takes effect at {time}.", time = dashboard.time_of_day(dashboard.now + takes)),
     };
+
     let toggle = on_click(send, Msg::Focus(FocusMsg::Action((!is_open).then_some(index))));
     html! {
         <div key={index}>

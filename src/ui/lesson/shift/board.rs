@@ -23,6 +23,7 @@ pub fn render_board(state: &OnCallPage, dashboard: &Dashboard, look: &Callback<F
     let mut names = vec![tr!("Overview")];
     names.extend(briefing.dashboards.iter().map(|(name, _)| translate(name)));
     names.extend(state.system.as_ref().map(|_| tr!("Map and traces")));
+
     let body = match &state.system {
         Some((map, recorder)) if has_only_map || open + 1 == names.len() => {
             Investigation { state, dashboard, map, recorder, look }.render()
@@ -39,6 +40,7 @@ pub fn render_board(state: &OnCallPage, dashboard: &Dashboard, look: &Callback<F
             ))
         }
     };
+
     let tab = |(index, name): (usize, &&str)| {
         render_segment(name, index == open, FocusMsg::Dashboard(index), look)
     };
@@ -82,6 +84,7 @@ impl Investigation<'_> {
         let format_time = &|minute: usize| dashboard.time_of_day(minute as u64);
         let replica =
             |id: NodeId, label: &str| render_segment(label, id == node, FocusMsg::Node(id), look);
+
         let description = describe_part(map.part(node)?, &state.outage.setup);
         Some(html! {
             <>
@@ -116,6 +119,7 @@ impl Investigation<'_> {
         let is_open = page_me::opens_first_trace()
             || traces.is_empty()
             || traces.iter().any(|it| Some(it.id) == state.focus.trace);
+
         let requests = if is_open {
             render_requests(
                 recorder,
@@ -132,6 +136,7 @@ impl Investigation<'_> {
                 </>
             }
         };
+
         html! {
             <div class="card design-charts requests">
                 <section class="traces" aria-labelledby="traces-title">
@@ -162,11 +167,13 @@ fn describe_part(part: &MapPart, setup: &Setup) -> String {
             "{threads} threads per server, {work} of work per request"
         ));
     }
+
     let form = setup
         .lab()
         .designer
         .zip(setup.program())
         .map(|(designer, text)| (designer.form)(&text, FormSubject::Whole));
+
     for control in form.unwrap_or_default().sections.into_iter().flat_map(|it| it.controls) {
         if let Control::Link { label, detail, subject: FormSubject::Call(from, _) } = control
             && from == part.id

@@ -45,6 +45,7 @@ pub fn render_question(state: &OnCallPage, send: &Callback<Msg>) -> Html {
                 tr!("End the shift, and show the causes"),
             ),
         };
+
         return html! {
             <div class="lesson-ask">
                 <p>{ warning }</p>
@@ -52,6 +53,7 @@ pub fn render_question(state: &OnCallPage, send: &Callback<Msg>) -> Html {
             </div>
         };
     }
+
     let (question, choices) = root_cause_question(&state.lesson);
     let map = state.system.as_ref().map(|(map, _)| map);
     let order = shuffled_order(&question.text, choices.iter().map(|choice| choice.text.as_str()));
@@ -59,6 +61,7 @@ pub fn render_question(state: &OnCallPage, send: &Callback<Msg>) -> Html {
         let (part, text) = split_choice(&choices[index].text, map?)?;
         Some(Cause { index, part: Some(part), text: translate_text(text) })
     };
+
     let plain =
         |&index: &usize| Cause { index, part: None, text: translate_text(&choices[index].text) };
     let causes: Vec<Cause> = order
@@ -66,6 +69,7 @@ pub fn render_question(state: &OnCallPage, send: &Callback<Msg>) -> Html {
         .map(on_part)
         .collect::<Option<_>>()
         .unwrap_or_else(|| order.iter().map(plain).collect());
+
     let mut parts: Vec<NodeId> =
         map.iter().flat_map(|map| &map.parts).map(|part| part.id).collect();
     parts.retain(|part| causes.iter().any(|it| it.part == Some(*part)));
@@ -90,6 +94,7 @@ fn CauseForm(CauseFormProps { text, parts, causes, send }: &CauseFormProps) -> H
         event.prevent_default();
         chosen.into_iter().for_each(|choice| send.emit(Msg::SubmitCause(choice)));
     };
+
     let offer = |name: &'static str, label: String, checked: bool, value| {
         let mark = marked.setter();
         html! {
@@ -99,11 +104,13 @@ fn CauseForm(CauseFormProps { text, parts, causes, send }: &CauseFormProps) -> H
             </label>
         }
     };
+
     let offer_part =
         |id: &NodeId| offer("part", id.to_string(), part == Some(*id), (Some(*id), None));
     let offer_cause = |it: &Cause| {
         offer("cause", it.text.clone(), chosen == Some(it.index), (part, Some(it.index)))
     };
+
     html! {
         <form class="lesson-ask" {onsubmit}>
             if !parts.is_empty() {

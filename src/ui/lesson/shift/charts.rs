@@ -26,6 +26,7 @@ pub fn render_chart_grid(
             spotlight == Some(&series.title),
         )
     };
+
     html! { <div class="plots" data-count={shown.len().to_string()}>{ for shown.iter().map(chart) }</div> }
 }
 
@@ -49,6 +50,7 @@ pub fn line_and_area_paths(values: &[Option<u64>], end: u64, top: u64) -> (Strin
             PLOT_SIZE - (*value)? as f64 / top as f64 * PLOT_SIZE,
         ))
     };
+
     let points: Vec<Option<(f64, f64)>> = values.iter().enumerate().map(point).collect();
     let mut line = String::new();
     let mut area = String::new();
@@ -85,6 +87,7 @@ fn render_chart(
     let up = |value: u64| position_style(value as f64 / top as f64);
     let done =
         dashboard.issued_actions.iter().enumerate().filter(|(_, order)| order.done_at <= end);
+
     let is_bad = series.shows_failures && dashboard.is_failing;
     html! {
         <figure class={classes!("card", "plot", series.shows_failures.then_some("failures"), is_lit.then_some("lit"))}>

@@ -25,11 +25,13 @@ pub fn render_console(
     let (mut changes, channel): (Vec<_>, Vec<_>) =
         dashboard.incident_channel.iter().cloned().partition(|it| it.from == CHANGE_AUTHOR);
     changes.iter_mut().for_each(|it| it.from.clear());
+
     let feeds = [
         (Feed::Changes, msg!("Changes")),
         (Feed::Channel, msg!("Channel")),
         (Feed::Logs, msg!("Logs")),
     ];
+
     let feeds = &feeds[usize::from(changes.is_empty())..];
     let feed = state.focus.feed.unwrap_or(feeds[0].0);
     html! {
@@ -71,6 +73,7 @@ fn render_messages(
             </li>
         }
     };
+
     html! {
         if messages.is_empty() {
             <p class="soft small">{ empty }</p>

@@ -50,6 +50,7 @@ pub fn DebriefPage(props: &DebriefProps) -> Html {
         (tr!("Doing nothing"), &debrief.without_action),
         (tr!("A better design"), &debrief.counterfactual),
     ];
+
     let runs = &runs[..2 + usize::from(outage.has_counterfactual())];
     let end = runs.iter().map(|(_, run)| run.failed_percent.len()).max().unwrap_or(1) as u64;
     let row = |(index, (name, run)): (usize, &(&'static str, &RunSummary))| {
@@ -64,6 +65,7 @@ pub fn DebriefPage(props: &DebriefProps) -> Html {
             </button>
         }
     };
+
     let layout = if shown.is_some() { "lesson" } else { "shift" };
     let hide = shown.setter();
     html! {
@@ -122,6 +124,7 @@ fn render_cause_verdict(lesson: &Lesson, chosen_cause: Option<usize>) -> Html {
     } else {
         (Icon::Cross, tr!("That was not the cause"))
     };
+
     html! {
         <div class={classes!("lesson-ask", if is_right { "right" } else { "wrong" })}>
             <h3>{ icon.html() }{ words }</h3>
@@ -142,6 +145,7 @@ fn render_incident_report(report: &IncidentReport) -> Html {
             .map(|text| html! { <p>{ render_prose(&translate_text(text)) }</p> })
             .collect::<Html>()
     };
+
     let labs = report.labs.iter().filter_map(|id| find_listing(id));
     html! {
         <>

@@ -58,6 +58,7 @@ pub fn submit_dialog(state: &OnCallPage, send: &Callback<Msg>) -> Html {
     if state.dialog != Some(Dialog::Submit) {
         return html! {};
     }
+
     let on_message = send.reform(|msg| {
         if matches!(msg, LessonMsg::ClearStoredWork) {
             Msg::ClearStoredWork
@@ -76,6 +77,7 @@ fn render_runbook(outage: &Outage, has_par: bool) -> Html {
         "Serve at least {share} of all requests over {minutes} minute, before the error budget is gone.",
         "Serve at least {share} of all requests over {minutes} minutes, before the error budget is gone."
     );
+
     let rules = tr!(
         "Then name the cause. Each action takes time, and you can do one at a time. You can pause, but not go back."
     );
@@ -99,17 +101,20 @@ fn render_hints(outage: &Outage, revealed: usize, send: &Callback<Msg>) -> Html 
         } else {
             tr!("Show me where to look")
         };
+
         let chart = hint
             .spotlight
             .first()
             .map(|title| html! { <b>{ lead_in(&translate_text(title)) }</b> });
         (label, html! { <>{ chart }{ render_prose(&translate_text(&hint.text)) }</> })
     });
+
     let solution = outage.solutions.first().map(|plan| {
         let steps = list_steps(&plan.describe(outage));
         let text = join_sentences(&[steps.as_str(), tr!("This counts as shown, not as solved.")]);
         (tr!("Show me how"), html! { <><b>{ tr!("A solution.") }{ " " }</b>{ text }</> })
     });
+
     let rung = |(index, (label, text)): (usize, (&'static str, Html))| match index.cmp(&revealed) {
         std::cmp::Ordering::Less => {
             html! { <li class="revealed" tabindex="-1"><p>{ text }</p></li> }
@@ -119,6 +124,7 @@ fn render_hints(outage: &Outage, revealed: usize, send: &Callback<Msg>) -> Html 
         }
         std::cmp::Ordering::Greater => html! { <li class="soft">{ label }</li> },
     };
+
     let rungs: Vec<Html> = hints.chain(solution).enumerate().map(rung).collect();
     html! {
         if rungs.is_empty() { <p>{ tr!("This outage has no hints.") }</p> } else { <ol class="hints" aria-label={tr!("Hints")}>{ for rungs }</ol> }
@@ -133,6 +139,7 @@ fn render_readings_table(dashboard: &Dashboard) -> Html {
         };
         html! { <tr><th scope="row">{ dashboard.time_of_day(minute) }</th>{ for dashboard.charts.iter().map(cell) }</tr> }
     };
+
     html! {
         <div class="readings" tabindex="0" role="region" aria-label={tr!("Readings, newest first")}>
             <table>

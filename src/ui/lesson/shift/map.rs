@@ -55,6 +55,7 @@ impl MapView<'_> {
         let right = to.depth * CELL;
         let [start, end] = [from, to].map(|part| self.row(part) * CELL + CELL / 2);
         let out = left + GAP / 2;
+
         let into = right - GAP / 2;
         let d = if out == into {
             format!("M{left} {start}C{out} {start} {into} {end} {right} {end}")
@@ -62,6 +63,7 @@ impl MapView<'_> {
             // A call that skips a column runs between two rows of cards.
             format!("M{left} {start}L{out} {}H{into}L{right} {end}", end + CELL / 2)
         };
+
         let is_troubled = self.status(to).1
             || has_failed_call(from, to.id, self.recorder, self.recorder.seconds() - 1);
         html! { <g class={classes!(is_troubled.then_some("troubled"))}><path d={d.clone()} /><path class="dots" {d} /></g> }
@@ -79,6 +81,7 @@ impl MapView<'_> {
                 self.dashboard.is_failing,
             );
         }
+
         let metrics = self.recorder.metrics(part.id, self.recorder.seconds() - 1);
         let silent = silent_replicas(part, self.recorder, self.recorder.seconds() - 1);
         match (metrics.errors, metrics.p99) {
@@ -105,6 +108,7 @@ impl MapView<'_> {
         } else {
             translate(part.kind.keyword()).into()
         };
+
         html! {
             <button type="button" aria-pressed={(id == self.selected).to_string()} onclick={self.look.reform(move |_| FocusMsg::Node(id))}
                 ~style={format!("--column:{};--row:{}", part.depth, self.row(part))}>

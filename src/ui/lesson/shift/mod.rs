@@ -334,6 +334,7 @@ impl OnCallPage {
                 Err(why) => self.notice = Some(tr!("An action was skipped: {why}.")),
             }
         }
+
         self.dashboard = Some(self.shift.dashboard());
         if self.record.is_in_debrief() { self.open_debrief(ctx) } else { self.send_progress() }
     }
@@ -367,6 +368,7 @@ impl OnCallPage {
         if let Some(chart) = self.outage.charts.iter().position(|it| Some(&it.title) == title) {
             self.focus.dashboard = self.briefing.dashboard_of(chart);
         }
+
         self.hints_revealed += 1;
         if self.hints_revealed > self.outage.hints.len()
             && self.shift.end() != Some(ShiftEnd::Restored)

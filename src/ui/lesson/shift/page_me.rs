@@ -85,6 +85,7 @@ fn start_generating(lab: &'static Lab, number: &str) -> Result<PageMe, String> {
                 built_in_design(lab, &id).ok_or(tr!("there is no such design: choose one below"))?
         }
     }
+
     let number = number.parse().map_err(|_| {
         tr!("the number must be a whole number from 0 to {maximum}", maximum = u32::MAX)
     })?;
@@ -168,6 +169,7 @@ impl Component for PageMe {
                 html! { <OutageEditor {language_changes} lab={*lab} text={text.clone()} /> }
             }
         };
+
         html! {
             <>
                 <header class="bar">{ render_logo_link("#/".into()) }</header>
@@ -206,6 +208,7 @@ fn IncidentForm(IncidentFormProps { lab, .. }: &IncidentFormProps) -> Html {
         event.prevent_default();
         browser::navigate(&target);
     };
+
     let offer = |name: &'static str,
                  state: &UseStateHandle<String>,
                  (value, label): (&'static str, &'static str)| {
@@ -216,6 +219,7 @@ fn IncidentForm(IncidentFormProps { lab, .. }: &IncidentFormProps) -> Html {
             </label>
         }
     };
+
     let set_number = number.setter();
     html! {
         <form class="lesson-ask" {onsubmit}>

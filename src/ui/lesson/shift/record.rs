@@ -55,6 +55,7 @@ impl ShiftRecord {
             work,
             chosen_cause: None,
         };
+
         (record, left.map(|link| (link.issued_actions, link.now)).unwrap_or_default())
     }
 
@@ -98,17 +99,20 @@ impl ShiftRecord {
                 CardWork::Tried(TaskWork::from_shift(shift, self.knows_solution)),
             );
         }
+
         let Some(work_store) = &self.store else { return };
         let link = ShiftLink {
             seed: 0,
             issued_actions: shift.issued_actions().to_vec(),
             now: shift.now(),
         };
+
         let flags = [
             (self.knows_solution, SOLUTION_SHOWN_SUFFIX),
             (self.is_in_debrief, DEBRIEF_SUFFIX),
             (self.is_committed, COMMITTED_SUFFIX),
         ];
+
         let flags: String =
             flags.into_iter().filter_map(|(is_set, flag)| is_set.then_some(flag)).collect();
         work_store.save(&self.work, &(link.query() + &flags));
@@ -126,6 +130,7 @@ impl ShiftRecord {
         self.is_in_debrief = true;
         self.knows_solution = true;
         self.save(shift);
+
         if self.store.is_some()
             && !is_framed()
             && shift.end() == Some(ShiftEnd::Restored)

@@ -93,11 +93,13 @@ pub fn RunReplay(props: &RunReplayProps) -> Html {
         player: RefCell::default(),
         playback: playback.setter(),
     });
+
     let mut query = vec![
         ("script".to_string(), run.script_with_cause(cause).to_string()),
         ("speed".into(), "1s".into()),
     ];
     query.extend(run.alert_step.map(|step| ("at".to_string(), step.to_string())));
+
     let at = PlayerUrl { id: page.lab.id.into(), query, labs: vec![page.lab], notices: Vec::new() };
     let player = player::render_lab(
         at,
@@ -105,6 +107,7 @@ pub fn RunReplay(props: &RunReplayProps) -> Html {
         page.set_settings.clone(),
         Some(HostRef(host.clone())),
     );
+
     let control = Callback::from(move |msg| host.player.borrow().emit(Msg::from(msg)));
     let (minute, is_playing) = *playback;
     let end = run.failed_percent.len() as u64;
@@ -115,6 +118,7 @@ pub fn RunReplay(props: &RunReplayProps) -> Html {
     let (icon, word) =
         if is_playing { (Icon::Pause, tr!("Pause")) } else { (Icon::Play, tr!("Play")) };
     let dashboard = dashboard_at(props, minute);
+
     let time = dashboard.time_of_day(minute);
     html! {
         <div class="lesson-player shift-replay">

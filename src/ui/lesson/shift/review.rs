@@ -60,12 +60,14 @@ impl Review {
                 self.grading = None;
             }
         }
+
         if self.grading.is_none() {
             self.actions = self
                 .replays
                 .advance(|| browser::now_ms() > deadline)
                 .map(Result::unwrap_or_default);
         }
+
         self.slice_timer =
             self.actions.is_none().then(|| Timeout::new(0, move || link.send_message(Msg::Review)));
         self.slice_timer.is_none()
@@ -87,6 +89,7 @@ pub fn copy_post_mortem(state: &OnCallPage, link: &Scope<OnCallPage>) {
             reviewed_actions(state).unwrap_or_default(),
         )
     });
+
     let link = link.clone();
     browser::copy_to_clipboard(&text.clone(), move |is_copied| {
         if is_copied {
@@ -106,6 +109,7 @@ pub fn render_review(state: &OnCallPage, dashboard: &Dashboard, send: &Callback<
         };
         html! { <li><time>{ dashboard.time_of_day(review.at) }</time>{ " " }<b>{ translate_text(&review.label) }</b>{ " " }<span class={tone}>{ review.describe(dashboard.start_minute) }</span></li> }
     };
+
     let actions = match reviewed_actions(state) {
         None => {
             html! { <p class="soft" aria-busy="true">{ tr!("Replaying your shift without each action…") }</p> }
@@ -118,12 +122,14 @@ pub fn render_review(state: &OnCallPage, dashboard: &Dashboard, send: &Callback<
             </>
         },
     };
+
     let lab = state.outage.setup.lab();
     let idle_run = if lab.designer.is_some() && !is_framed() {
         state.debrief.as_ref().map(|it| &it.without_action)
     } else {
         None
     };
+
     html! {
         <>
             <p class="row">
@@ -169,11 +175,13 @@ fn render_par(state: &OnCallPage) -> Option<Html> {
             par = par.actions
         ),
     ];
+
     let goal = |(is_reached, text): (bool, String)| {
         let (icon, tone) =
             if is_reached { (Icon::Check, "is-good") } else { (Icon::Cross, "is-fault") };
         html! { <li><span class={tone}>{ icon.html() }</span>{ text }</li> }
     };
+
     let free = free_actions(state, par);
     Some(html! {
         <>

@@ -30,11 +30,13 @@ pub fn render_footer(state: &OnCallPage, dashboard: &Dashboard, send: &Callback<
         Some(order) => order.done_at - dashboard.now,
         None => SKIP_MINUTES,
     };
+
     let pace_item = |(ms, name): (u32, &'static str)| {
         let item = MenuItem::new(Icon::Clock, name)
             .with_note(tr!("a minute in {seconds} s", seconds = decimal(f64::from(ms) / 1e3, 1)));
         item.with_current(ms == pace).into_button(on_click(send, Msg::SetSpeed(ms)))
     };
+
     let pace_name = speeds().into_iter().find(|(ms, _)| *ms == pace).map_or("", |(_, name)| name);
     html! {
         <footer class="timeline">
@@ -63,6 +65,7 @@ fn render_fault_chain(dashboard: &Dashboard, counts_jobs: bool) -> Html {
     let recovered = (dashboard.end == Some(ShiftEnd::Restored)).then(|| {
         faultline_sim::language::format(tr!("time of day" => "at {time}"), &[&time(dashboard.now)])
     });
+
     let steps = [
         (FaultStage::Introduced, tr!("Fault"), "", None, tr!("unknown")),
         (FaultStage::Error, tr!("Error"), "", None, tr!("unknown")),
@@ -76,6 +79,7 @@ fn render_fault_chain(dashboard: &Dashboard, counts_jobs: bool) -> Html {
         (FaultStage::Detected, tr!("Detected"), "is-seen", detected, tr!("not yet")),
         (FaultStage::Recovered, tr!("Recovered"), "is-good", recovered, tr!("not yet")),
     ];
+
     let step = |(stage, title, tone, reached, otherwise): (
         _,
         &'static str,
@@ -90,6 +94,7 @@ fn render_fault_chain(dashboard: &Dashboard, counts_jobs: bool) -> Html {
             </span></li>
         }
     };
+
     let latest = dashboard.traffic.last().copied().unwrap_or_default();
     let served = latest.served;
     let all = latest.served + latest.failed;
@@ -98,6 +103,7 @@ fn render_fault_chain(dashboard: &Dashboard, counts_jobs: bool) -> Html {
     } else {
         tr!("{served} of {all} requests served")
     };
+
     html! {
         <div class="story">
             <ol class="chain" aria-label={tr!("From fault to recovery")}>{ for steps.map(step) }</ol>
@@ -120,6 +126,7 @@ pub fn render_traffic_track(dashboard: &Dashboard) -> Html {
     let most =
         dashboard.traffic.iter().map(|it| it.served.max(it.failed)).max().unwrap_or(0).max(1);
     let mut served = String::new();
+
     let mut failed = String::new();
     for (minute, traffic) in dashboard.traffic.iter().enumerate() {
         for (bars, count, sign) in
@@ -131,6 +138,7 @@ pub fn render_traffic_track(dashboard: &Dashboard) -> Html {
             }
         }
     }
+
     html! {
         <div class="shift-track">
             <svg viewBox={format!("0 -16 {end} 32")} preserveAspectRatio="none">

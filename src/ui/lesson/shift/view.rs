@@ -26,6 +26,7 @@ pub fn render_page(state: &OnCallPage, ctx: &Context<OnCallPage>) -> Html {
     let Some(dashboard) = &state.dashboard else {
         return html! { <div class="later" role="status"><p>{ tr!("Loading the dashboards…") }</p><div class="later-bar" aria-hidden="true" /></div> };
     };
+
     let evidence = html! {
         <>
             { render_top_bar(state, props, &send) }
@@ -35,6 +36,7 @@ pub fn render_page(state: &OnCallPage, ctx: &Context<OnCallPage>) -> Html {
             </main>
         </>
     };
+
     let footer = timeline::render_footer(state, dashboard, &send);
     let key = props.settings.language_changes;
     if let Some(debrief) = state.debrief.clone() {
@@ -43,6 +45,7 @@ pub fn render_page(state: &OnCallPage, ctx: &Context<OnCallPage>) -> Html {
         let page = props.clone();
         let can_submit = state.record.submission().is_some();
         let review = review::render_review(state, dashboard, &send);
+
         let board = html! { <>{ evidence }{ footer }{ dialogs::current_dialog(state, dashboard, &send) }</> };
         return html! {
             <>
@@ -52,6 +55,7 @@ pub fn render_page(state: &OnCallPage, ctx: &Context<OnCallPage>) -> Html {
             </>
         };
     }
+
     html! {
         <div {key} class="shift">
             { evidence }
@@ -73,6 +77,7 @@ fn render_top_bar(state: &OnCallPage, props: &LessonProps, send: &Callback<Msg>)
         item.with_current(it.exercise.id == props.exercise.id)
             .into_link(&learn_hash(it.exercise.id))
     };
+
     let items = html! {
         <>
             <div class="only-narrow">
@@ -87,6 +92,7 @@ fn render_top_bar(state: &OnCallPage, props: &LessonProps, send: &Callback<Msg>)
             <hr />
         </>
     };
+
     let reference = html! { if !is_framed() { { crate::manual::link("outages", "item") }{ MenuItem::new(Icon::Book, tr!("Glossary")).into_link("/glossary") } } };
     let is_over = state.is_over();
     html! {
@@ -147,6 +153,7 @@ fn render_alert(state: &OnCallPage, dashboard: &Dashboard, send: &Callback<Msg>)
             (tr!("A quiet shift").into(), tr!("The alert never fired.").into())
         }
     };
+
     let is_restored = dashboard.end == Some(ShiftEnd::Restored);
     let (tone, icon) =
         if is_restored { ("is-good", Icon::Check) } else { ("is-fault", Icon::Pager) };
@@ -189,6 +196,7 @@ fn describe_service(state: &OnCallPage, dashboard: &Dashboard) -> String {
     let percent = failed_percent(dashboard);
     let latest = dashboard.traffic.last().copied().unwrap_or_default();
     let away = shift.turned_away();
+
     let all = latest.served + latest.failed;
     if away > 0 {
         let percent_of = |count: u64, total: u64| (100 * count + total / 2).checked_div(total);
@@ -200,6 +208,7 @@ fn describe_service(state: &OnCallPage, dashboard: &Dashboard) -> String {
             None => tr!("All requests are turned away.").into(),
         };
     }
+
     match (dashboard.is_failing, shift.remaining_hold()) {
         (true, _) if shift.counts_jobs() => {
             tr!("{percent} % of requests and jobs are late or fail.")

@@ -21,6 +21,7 @@ impl ShareDialog {
         for (name, value) in self.embed.query() {
             hash.push_str(&format!("&{name}={}", browser::percent_encode(&value)));
         }
+
         let hash = with_chosen_language(&hash);
         let generator =
             self.snippet_index.checked_sub(SNIPPETS.len()).map(|index| &GENERATORS[index]);
@@ -31,6 +32,7 @@ impl ShareDialog {
         } else {
             browser::absolute_url(&hash)
         };
+
         let (how, code, copied) = match generator {
             Some(generator) => (generator.how, generator.wrap(&block), "The code"),
             None => {
@@ -40,11 +42,13 @@ impl ShareDialog {
                 (snippet.how, (snippet.write)(&frame), "The frame")
             }
         };
+
         let figure =
             ctx.link().callback(|event: Event| ShareMsg::Figure(browser::is_checked(&event)));
         let height = ctx
             .link()
             .callback(|event: InputEvent| ShareMsg::Height(browser::target_value(&event)));
+
         let lock = ctx.link().callback(|event: Event| ShareMsg::Lock(browser::is_checked(&event)));
         html! {
             <>
@@ -95,6 +99,7 @@ impl ShareDialog {
         let task = self.task.clone();
         let set_title =
             ctx.link().callback(|event: InputEvent| ShareMsg::Title(browser::target_value(&event)));
+
         let set_task =
             ctx.link().callback(|event: InputEvent| ShareMsg::Task(browser::target_value(&event)));
         html! {

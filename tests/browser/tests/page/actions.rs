@@ -26,12 +26,14 @@ fn raft_cluster_recovers_after_the_user_kills_the_leader(page: &Page) {
     let killed = leader_number(page);
     page.kill(&killed);
     page.wait_for_control("Fault at…");
+
     let name = page.wait_for_control(&format!("Node {killed},…")).name;
     assert!(name.contains("crashed") && !name.contains("leader"), "{name}");
     page.step_to_next_change();
     page.step_to_next_change();
     page.set_speed("8");
     page.click("Play");
+
     // No client has sent a request yet, so the election harms nobody.
     page.wait_for_control("Masked…");
     page.click("Pause");
@@ -44,9 +46,11 @@ fn step_buttons_move_playback_forward_and_backward(page: &Page) {
     let start = page.position();
     page.step_to_next_event();
     assert_eq!(page.position(), start + 1);
+
     page.step_to_next_message();
     let there = page.position();
     assert!(there > start + 1);
+
     page.step_to_previous_event();
     assert_eq!(page.position(), there - 1);
     page.choose_menu_item("button:Raft", "Start this run again");
@@ -105,6 +109,7 @@ fn a_partition_is_built_by_clicking_nodes(page: &Page) {
     page.click("Apply partition");
     page.wait_for_control("Link 1 to 2, open");
     page.wait_for_control("Link 1 to 3, cut both ways");
+
     let regions = "[...document.querySelectorAll('.region-words')].map(text => text.textContent.split(': ').pop()).join()";
     assert_eq!(page.eval(regions), "2 of 5 nodes,3 of 5 nodes");
     page.click("Heal the network");
@@ -136,6 +141,7 @@ fn rules_tab_highlights_the_fired_rule_and_why_tab_shows_the_fault() {
             break;
         }
     }
+
     page.open_tab("Rules");
     page.wait_until("a marked rule", "document.querySelector('.rule[aria-current=step]')");
     page.open_tab("Why");

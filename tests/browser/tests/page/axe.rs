@@ -35,18 +35,21 @@ impl AccessibilityAudit {
             let pair = (self.views_checked * sampled + index) * 7 % pairs;
             let theme = THEMES[pair % THEMES.len()];
             let (width, height) = VIEWPORT_SIZES[pair / THEMES.len()];
+
             // The system's colour scheme affects the "auto" and "contrast" themes.
             self.page.set_color_scheme(if self.views_checked.is_multiple_of(2) {
                 "dark"
             } else {
                 "light"
             });
+
             self.page.eval(&match theme {
                 "auto" => "delete document.documentElement.dataset.theme".to_string(),
                 theme => format!("document.documentElement.dataset.theme = '{theme}'"),
             });
             self.page.set_viewport_size(width, height);
             self.page.wait_for_next_frame();
+
             if width < 600 {
                 // The phone's bottom bar covers content that a user would scroll into view. Make the viewport tall
                 // enough that nothing is covered.
@@ -54,12 +57,14 @@ impl AccessibilityAudit {
                 self.page
                     .set_viewport_size(width, whole.as_u64().expect("it is a height") as u32 + 200);
             }
+
             self.page.wait_for_next_frame();
             self.page.wait_for_next_frame();
             let found = self.page.accessibility_violations();
             self.violations
                 .extend(found.iter().map(|what| format!("{label}, {theme}, {width}: {what}")));
         }
+
         self.views_checked += 1;
         // Restore the default theme and the large viewport, so that no controls are collapsed.
         self.page.eval("delete document.documentElement.dataset.theme");
@@ -100,6 +105,7 @@ fn non_lab_pages_have_no_accessibility_violations() {
     ] {
         audit.check_route(route);
     }
+
     audit.check_route(COMPARISON_ROUTE);
     for (what, key) in [("inspector", "i"), ("tables", "t"), ("causes", "y"), ("help", "?")] {
         audit.page.goto("#/");
@@ -110,6 +116,7 @@ fn non_lab_pages_have_no_accessibility_violations() {
         audit.page.wait_until(what, "document.querySelector('dialog[open]')");
         audit.check_view(&format!("{what} of a comparison"));
     }
+
     audit.check_route("#/embed/lab/raft?ui=std");
     audit.check_route("#/embed/compare/bully-raft?story=minority-cut&at=4900");
     audit.page.goto("#/");
@@ -177,6 +184,7 @@ fn check_overlays(all: &[(&str, &[&str])]) {
         audit.page.eval("localStorage.clear()");
         audit.page.goto_url("about:blank");
     }
+
     audit.assert_no_violations();
 }
 

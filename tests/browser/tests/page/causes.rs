@@ -11,10 +11,12 @@ fn three_crashes_are_explained_and_a_replay_opens_as_a_run() {
     };
     page.click("What caused this?");
     page.wait_until("the rows", "document.querySelectorAll('.replays button').length === 8");
+
     for place in ["#causes-answer", ".harmful", ".marker"] {
         assert_eq!(texts(&format!("{place} .fault-number")), json!(["1", "2", "3"]), "{place}");
     }
     assert_eq!(page.accessibility_violations(), [""; 0]);
+
     page.click("Replay with 1 3…");
     page.wait_until("served users", "document.querySelector('.status .is-good')");
     assert_eq!(texts(".marker .fault-number"), json!(["1", "2"]));

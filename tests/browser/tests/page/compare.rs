@@ -43,11 +43,13 @@ fn four_forked_runs_are_shown_with_their_first_differences() {
         page.step_to_next_change();
         page.step_to_next_change();
     }
+
     page.choose_menu_item("Experiments", "Show my runs side by side");
     wait_until_ready(&page);
     for (run, node) in [("First run", 5), ("Second run", 4), ("Third run", 3), ("Fourth run", 2)] {
         wait_for_crash(&page, &format!("{run}, node"), node);
     }
+
     page.click("Look inside");
     page.wait_until("the first events", "!!document.querySelector('.compare-parted')");
     let text = page.text();
@@ -61,10 +63,12 @@ fn playback_controls_apply_to_all_runs() {
     wait_until_ready(&page);
     let start = clock_text(&page);
     page.step_to_next_event();
+
     let next = clock_text(&page);
     assert!(next > start, "{next} after {start}");
     page.step_to_previous_event();
     assert_eq!(clock_text(&page), start);
+
     for run in ["Bully", "Raft"] {
         assert!(
             page.wait_for_control(&format!("{run}, node 5,…")).name.contains("crashed"),
@@ -72,9 +76,11 @@ fn playback_controls_apply_to_all_runs() {
         );
         assert_eq!(leader_count(&page, run), 0, "{run}");
     }
+
     page.set_value("Time in all runs", "4000000");
     assert_eq!(clock_text(&page), "4.000 s");
     assert_eq!((leader_count(&page, "Bully"), leader_count(&page, "Raft")), (1, 1));
+
     page.click("Play");
     page.wait_until(
         "time to pass",
@@ -83,6 +89,7 @@ fn playback_controls_apply_to_all_runs() {
     page.click("Pause");
     page.set_value("Time in all runs", "2000000");
     assert_eq!(clock_text(&page), start);
+
     page.eval("document.querySelector('[data-side=\"1\"] [data-node=n1]').focus()");
     page.press_key(".");
     page.wait_until(
@@ -103,11 +110,13 @@ fn actions_in_a_comparison_carry_over_to_the_lab() {
     wait_until_ready(&page);
     page.wait_for_control("First difference…");
     page.wait_for_control("as-printed, node 1,…");
+
     let text = page.text();
     assert!(text.contains("Verdicts") && text.contains("Invariants"), "{text}");
     page.click("corrected, node 2,…");
     page.click("Kill node 2");
     wait_for_crash(&page, "corrected, node", 2);
+
     let script = page.text_of("[aria-label=Script]");
     assert_eq!(script.matches("crash n2").count(), 2, "in each run: {script}");
     page.click("Back to the lab");
@@ -207,15 +216,18 @@ fn every_shortcut_in_the_help_works_in_a_comparison() {
     let page = Page::open("#/compare/bully-raft?story=leader-crash&at=1500");
     wait_until_ready(&page);
     page.tab_to("Raft, node 1…");
+
     let focused = || page.focused_control().map(|control| control.name).unwrap_or_default();
     // Clients are numbered after the servers.
     page.press_key("6");
     assert!(focused().starts_with("Raft, client 1,"), "{}", focused());
+
     page.press_key("ArrowRight");
     assert!(focused().starts_with("Raft, node "), "{}", focused());
     page.press_key("2");
     page.press_key("Enter");
     assert_eq!(focused(), "Kill node 2");
+
     page.press_key("Escape");
     assert!(focused().starts_with("Raft, node 2,"), "{}", focused());
     for (key, title) in [
@@ -235,11 +247,13 @@ fn every_shortcut_in_the_help_works_in_a_comparison() {
         page.wait_until("the dialog to be closed", "!document.querySelector('dialog')");
         assert!(focused().starts_with("Raft, node 2,"), "{key}: {}", focused());
     }
+
     let mut regions = Vec::new();
     for _ in 0..6 {
         page.press_key("F6");
         regions.push(page.eval("document.activeElement.ariaLabel").to_string());
     }
+
     regions.sort();
     regions.dedup();
     assert_eq!(regions.len(), 6, "{regions:?}");
@@ -317,6 +331,7 @@ fn action_applies_to_both_runs_and_rejections_are_reported_per_run(page: &Page) 
     for run in ["Bully", "Raft"] {
         wait_for_crash(page, &format!("{run}, node"), 2);
     }
+
     page.click("Raft, client 1,…");
     page.click("Kill client 1");
     page.wait_for_text("Bully refuses “Kill c1”");
@@ -343,6 +358,7 @@ fn results_table_is_computed_on_demand_and_links_to_runs() {
     let page = Page::open("#/compare/bully-raft");
     wait_until_ready(&page);
     assert!(!page.text().contains("two leaders in"), "nothing is claimed before it is measured");
+
     page.eval("document.querySelector('.compare-measured').scrollIntoView()");
     page.click("Measure it");
     page.wait_for_text("two leaders in 10 of 10");
@@ -353,6 +369,7 @@ fn results_table_is_computed_on_demand_and_links_to_runs() {
     page.wait_for_text("“Critical consensus”");
     page.wait_for_text("Quoted from the course");
     page.eval("document.querySelectorAll('.measure details')[6].querySelector('summary').click()");
+
     let link =
         page.eval("document.querySelectorAll('.measure details')[6].querySelector('a').hash");
     page.goto(link.as_str().unwrap());
@@ -369,6 +386,7 @@ fn each_run_shows_request_rates_while_playing_but_not_when_paused() {
     page.click("Nodes");
     page.set_speed("9");
     page.click("Play");
+
     let flowing = "[...document.querySelectorAll('.compare-side')].filter(side => \
          [...side.querySelectorAll('.flow-number .pill-words')].some(words => /\\d\\/s$/.test(words.textContent))).length";
     page.wait_until("the rates of both runs", &format!("{flowing} === 2"));
@@ -413,6 +431,7 @@ fn assert_both_pictures_fit(page: &Page) {
                  .every(y => it.contains(document.elementFromPoint(box.x + box.width / 2, y))) }}).length === 3"
             ),
         );
+
         page.wait_until(
             &format!("no text below 12 pixels at {width} px"),
             "[...document.querySelectorAll('.parts-picture text')].every(it => \

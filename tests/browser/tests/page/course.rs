@@ -17,6 +17,7 @@ fn teaching_notes_for_each_lab_fit_on_one_printed_page() {
             "its notes",
             &format!("document.querySelector('h1')?.textContent === {:?}", lab.title),
         );
+
         assert_eq!(
             (printed_page_count(&page, A4_INCHES), printed_page_count(&page, US_LETTER_INCHES)),
             (1, 1),
@@ -24,6 +25,7 @@ fn teaching_notes_for_each_lab_fit_on_one_printed_page() {
             lab.id
         );
     }
+
     assert_eq!(page.console_errors(), Vec::<String>::new());
 }
 
@@ -32,10 +34,12 @@ fn course_schedule_has_the_selected_number_of_weeks() {
     let page = Page::open("#/");
     page.click("For teachers");
     page.wait_for_text("Term schedule");
+
     let weeks = || page.eval("document.querySelectorAll('.term tbody tr').length");
     assert_eq!(weeks(), 12);
     page.set_value("Weeks", "6");
     assert_eq!(weeks(), 6);
+
     page.click("How to write a lesson");
     page.wait_for_text("faultline check my-lesson.txt");
     assert_eq!(page.console_errors(), Vec::<String>::new());
@@ -53,6 +57,7 @@ fn progress_can_be_imported_as_text_and_persists() {
     page.click("Add this progress");
     page.wait_for_text("You have done 1 of");
     page.wait_for_control("Raft Lesson Finished");
+
     // Restarting a finished lesson keeps it marked as done.
     page.goto("#/learn/leader-in-the-minority");
     page.wait_for_text("How many can fail?");
@@ -86,8 +91,10 @@ fn no_worksheet_section_is_split_across_pages() {
     page.click("Worksheet…");
     page.wait_for_text("Why do you think so?");
     assert!(!page.text().contains("Both n1 and n5"));
+
     let tall = "[...document.querySelectorAll('.worksheet :is(figure, .ask, header)')].filter(part => part.offsetHeight > 900).length";
     assert_eq!(page.eval(tall), 0);
+
     // The worksheet has six steps, and two fit on each page.
     let pages = [printed_page_count(&page, A4_INCHES), printed_page_count(&page, US_LETTER_INCHES)];
     assert!(pages[0] <= 3 && pages[1] <= 3, "{pages:?}");

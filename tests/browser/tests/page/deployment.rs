@@ -17,6 +17,7 @@ fn wait_for_lab_or_reload_advice(page: &Page) -> bool {
     let lab = "!!document.querySelector('[data-node], .parts-stage svg')";
     let advice = "/reload/i.test(document.body.innerText)";
     page.wait_until("a lab, or the advice to reload the page", &format!("{lab} || {advice}"));
+
     let builds = "new Set(performance.getEntriesByType('resource').flatMap(({ name }) => name.match(/program.\\w+/) ?? [])).size";
     assert_eq!(page.eval(builds), 1, "chunks of two builds are never mixed");
     let works = page.eval(lab) == true;
@@ -34,6 +35,7 @@ fn a_missing_file_gives_the_advice_to_reload() {
     page.send_cdp_command("Network.enable", serde_json::json!({}));
     page.send_cdp_command("Network.setBypassServiceWorker", serde_json::json!({ "bypass": true }));
     make_second_build(&site);
+
     let files = ["boot.js", "page.css", "page.js", "page_bg.wasm", "bully.wasm"];
     let uploaded = |file| site.join(SECOND_BUILD_DIR).join(file);
     files.iter().for_each(|file| fs::rename(uploaded(file), site.join(file)).unwrap());
@@ -41,6 +43,7 @@ fn a_missing_file_gives_the_advice_to_reload() {
         assert!(!try_open_lab(&page, &url), "{file}");
         fs::rename(site.join(file), uploaded(file)).unwrap();
     }
+
     assert!(try_open_lab(&page, &url));
     // The missing files cause console errors.
     page.console_errors();
@@ -51,11 +54,13 @@ fn source_viewer_does_not_load_code_from_a_different_build() {
     let site = site::copy_site("sources");
     let page = Page::blank();
     assert!(try_open_lab(&page, &browser::serve(&site)));
+
     page.open_tab("Rules");
     make_second_build(&site);
     page.click("Rust source");
     page.wait_for_text("could not be fetched");
     assert_eq!(page.eval("document.querySelectorAll('.source-lines').length"), 0);
+
     // The missing file causes a console error.
     page.console_errors();
 }

@@ -11,9 +11,11 @@ fn native_and_browser_digests_match_for_every_lab() {
         "the runs are done",
         "document.querySelector('#selftest-result')?.dataset.done === 'true'",
     );
+
     let text = page.text_of("#selftest-result");
     let browser: Vec<serde_json::Value> = serde_json::from_str(&text).expect("a JSON list");
     assert_eq!(browser.len() as u64, selftest::RUNS);
+
     let mut steps = 0;
     for (n, there) in browser.iter().enumerate() {
         let here = selftest::run(n as u64, labs::ALL);
@@ -22,6 +24,7 @@ fn native_and_browser_digests_match_for_every_lab() {
         assert_eq!(there["digest"], here.digest, "{}", here.setup);
         steps += here.steps;
     }
+
     // Require enough steps, because the digests of empty runs would match trivially.
     assert!(steps > 100 * selftest::RUNS, "{steps}");
 }

@@ -15,6 +15,7 @@ fn open_host_page(element: &str) -> Page {
          <script>window.lab = document.querySelector('fault-line');</script>",
         browser::base_url()
     );
+
     let listener = TcpListener::bind("127.0.0.1:0").expect("a free port can be opened");
     let url = format!("http://{}/", listener.local_addr().expect("it has an address"));
     thread::spawn(move || {
@@ -29,6 +30,7 @@ fn open_host_page(element: &str) -> Page {
             });
         }
     });
+
     let page = Page::blank_in(browser::Browser::Chromium, StoragePolicy::Allowed);
     page.goto_url(&url);
     page.wait_until(
@@ -63,6 +65,7 @@ fn assigning_properties_sets_attributes_without_overwriting_methods() {
     );
     assert_eq!(await_promise(&page, "lab.pause().then(({ type }) => type)"), "done");
     assert_eq!(await_promise(&page, "lab.step().then(({ type }) => type)"), "done");
+
     // The element's id (2) equals the id of a request. The element must still distinguish replies from events.
     page.eval("(window.heard = 0, lab.addEventListener('faultline-event', () => heard += 1))");
     assert_eq!(
@@ -72,6 +75,7 @@ fn assigning_properties_sets_attributes_without_overwriting_methods() {
         ),
         "done"
     );
+
     page.wait_until("what it tells by itself", "heard > 5");
 }
 
@@ -106,6 +110,7 @@ fn theme_height_and_title_change_without_recreating_the_iframe() {
     page.wait_until("height and title", "frame.clientHeight === 444 && frame.title === 'Mine'");
     await_promise(&page, "lab.getState()");
     assert_eq!(page.eval_in_frame("document.documentElement.dataset.theme"), "dark");
+
     page.eval("(lab.height = null, 0)");
     page.wait_until("the lab's own height", "frame.clientHeight !== 444");
     assert_eq!(page.eval("frame === lab.querySelector('iframe')"), true);
@@ -116,6 +121,7 @@ fn iframe_releases_focus_on_escape_and_allows_clipboard_writes() {
     let page = open_host_page("<fault-line lab=\"bully\" run=\"seed=1\" ui=\"min\"></fault-line>");
     await_promise(&page, "lab.focusLab()");
     page.eval("(window.left = 0, lab.addEventListener('faultline-focusExit', () => left += 1))");
+
     // The first Escape moves from the stage to the playback controls, and the second leaves the frame.
     page.press_key("Escape");
     page.press_key("Escape");
@@ -138,5 +144,6 @@ fn focused_lab_forwards_slide_navigation_keys_to_the_host() {
         let has_focus = "(document.activeElement.tagName === 'IFRAME')";
         page.wait_until("the focus", &format!("{has_focus} === {}", key == "."));
     }
+
     page.wait_until("the slides turn", "heard.join() === 'next,prev,togglePause'");
 }

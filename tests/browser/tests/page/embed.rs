@@ -41,6 +41,7 @@ fn open_host_page(page: &Page, body: &str) {
   window.ask = (id, request) => post({{ ns: "faultline", v: 1, id, ...request }});
 </script>"#
     );
+
     page.goto_url(&serve_html(html));
 }
 

@@ -43,6 +43,7 @@ fn search_defaults_to_the_lab_invariant_and_replays_the_violation() {
         page.eval("document.querySelector('dialog select').selectedOptions[0].textContent"),
         "Elect two leaders at once"
     );
+
     page.click("Break it");
     page.wait_until(
         "the last step",
@@ -62,9 +63,11 @@ fn search_result_is_independent_of_the_worker_count() {
         page.eval(script);
         (run_fault_search(&page), page.eval("workers.answers > 0"))
     };
+
     let (expected, has_used_workers) = result(1, "true");
     assert_eq!(has_used_workers, true);
     assert_eq!(result(3, "true"), (expected.clone(), true.into()));
+
     let forbid =
         "(window.Worker = class { constructor() { throw new Error('forbidden'); } }, true)";
     assert_eq!(result(3, forbid), (expected, false.into()));
@@ -74,6 +77,7 @@ fn search_result_is_independent_of_the_worker_count() {
 fn search_uses_all_cores_and_terminates_workers_when_stopped() {
     let page = Page::open("#/lab/raft?seed=1");
     instrument_workers(&page, 2);
+
     // Only busy workers are terminated. A worker that gets ahead of the other is idle, so no task may finish.
     page.eval("(Worker.prototype.postMessage = () => {}, true)");
     page.choose_menu_item("Experiments", "Break it for me…");

@@ -39,6 +39,7 @@ fn a_figure_follows_the_prose_and_the_colours_of_its_page() {
         ),
         true
     );
+
     page.wait_until("the value", "document.querySelector('b').textContent === '0'");
     page.click("Crash");
     page.wait_until("the effect", "document.querySelector('b').textContent > 0");
@@ -74,6 +75,7 @@ fn mistakes_are_shown_instead_of_another_lab() {
         "1s <b>explode"
     );
     assert_eq!(page.eval("document.querySelector('pre > span').checkVisibility()"), true);
+
     assert_eq!(
         page.eval(
             "['.faultline-error', 'iframe'].map((it) => document.querySelectorAll(it).length)"
@@ -94,12 +96,14 @@ fn blocks_are_read_from_the_markup_of_each_generator() {
         "<table class=language-faultline><td id=numbers><pre>1\n2</pre><td><pre>lab raft\n1s stop</pre></table>",
         "<fault-line>\n  lab raft\n  1s stop\n</fault-line>",
     ];
+
     let others =
         "<pre>faultline check notes.md</pre><pre class=no-faultline># figure:\nlab raft</pre>";
     page.eval(&format!(
         "document.querySelector('main').innerHTML = {}",
         json!(blocks.concat() + others)
     ));
+
     let texts = page.eval("[...document.querySelectorAll('main fault-line')].map((it) => it.text)");
     assert_eq!(texts, json!(blocks.map(|_| "lab raft\n1s stop")));
     assert_eq!(page.eval("getComputedStyle(numbers).display"), "none");
@@ -146,6 +150,7 @@ fn a_lab_gets_the_height_of_its_whole_picture_and_is_printed_within_its_column()
         "document.querySelector('.parts-picture').textContent.includes('Half-open')",
     );
     page.send_cdp_command("Emulation.setEmulatedMedia", json!({ "media": "print" }));
+
     let right = page
         .eval_in_frame("document.querySelector('.parts-picture').getBoundingClientRect().right");
     page.send_cdp_command("Emulation.setEmulatedMedia", json!({ "media": "" }));
@@ -178,15 +183,18 @@ fn a_page_keeps_its_text_and_its_figures_when_vue_hydrates_it() {
     ));
     let vue = faultline_build::npm::dev_dependency_dir("@vue/runtime-dom").unwrap();
     let vue = std::fs::read_to_string(vue.join("dist/runtime-dom.global.prod.js")).unwrap();
+
     // VitePress only counts the nodes of static text, and compares the others.
     page.eval(&format!(
         "(() => {{ {vue}; const {{ createSSRApp, createStaticVNode, h }} = VueRuntimeDOM;
          const block = h('div', [h('pre', [h('code', document.querySelector('code').textContent)])]);
          createSSRApp(() => h('main', [block, createStaticVNode('', 3)])).mount('#app'); }})()"
     ));
+
     wait_for_element(&page);
     let parts = "[...app.querySelectorAll('fault-line, p')].map((it) => it.textContent)";
     assert_eq!(page.eval(parts), json!(["", "Middle", "", "End"]));
+
     // Vue reports the figure in the block that it compares.
     assert_eq!(page.console_errors().len(), 1);
 }

@@ -53,6 +53,7 @@ impl Student {
         if !self.uses_keyboard {
             return self.page.click(name);
         }
+
         let first = self.page.focused_control().map(|it| it.name).unwrap_or_default();
         if !first.starts_with(name.trim_end_matches('…')) {
             self.page.tab_to(name);
@@ -87,6 +88,7 @@ impl Student {
         if !self.uses_keyboard {
             return self.page.click(&format!("tab:{name}"));
         }
+
         let chosen = || self.page.text_of("[role=tab][aria-selected=true]");
         self.page.tab_to(&format!("tab:{}", chosen()));
         let all = self.page.eval("document.querySelectorAll('[role=tab]').length");
@@ -96,6 +98,7 @@ impl Student {
             }
             self.page.press_key("ArrowRight");
         }
+
         assert_eq!(chosen(), name);
     }
 
@@ -117,6 +120,7 @@ impl Student {
                 window.hasPaused = true;
             }})(), true)"
         ));
+
         self.activate_control("Play");
         self.page.wait_until(description, "window.hasPaused");
     }
@@ -189,10 +193,12 @@ impl Student {
         self.partition_leader_into_minority();
         self.send_request(&old, "put x 111");
         self.play_until_text("also believes that it leads");
+
         // The old leader's state explains why it cannot commit.
         self.open_tab("State");
         self.select_node(&old);
         self.wait_for_text("on 2 of 5 servers: 3 are needed");
+
         let controls = self.page.controls();
         let leads =
             |name: &str| name.contains(", leader,") && !name.contains(&format!("Node {old},"));
@@ -200,6 +206,7 @@ impl Student {
         let new = new.name.trim_start_matches("Node ").split(',').next().expect("it has a number");
         self.send_request(new, "put x 222");
         self.press_dock_button("Heal the network");
+
         // The old leader steps down at once, but its log is repaired only some heartbeats later.
         let clock = "parseFloat(document.querySelector('[data-clock]').textContent)";
         let healed = self.page.eval(clock);
@@ -223,6 +230,7 @@ impl Student {
         ] {
             self.play_until(text, &has_text_js(text));
         }
+
         self.open_tab("Events");
         self.fill_in("Find an event", "does not vote");
         self.wait_for_text("it already voted for");
@@ -261,6 +269,7 @@ impl Student {
         } else {
             self.page.click("radio:As printed…");
         }
+
         self.activate_control("Restart with these settings");
         self.wait_for_text("as printed");
     }
@@ -283,6 +292,7 @@ impl Student {
             self.page.eval("[...document.querySelectorAll('[data-hit^=m]')].at(-1).focus()");
             self.page.click("Drop message…");
         }
+
         self.wait_for_text("is dropped");
     }
 
@@ -305,6 +315,7 @@ impl Student {
         self.kill(&leader);
         self.press_menu_item("Share", "Embed, QR code, present, file");
         self.page.wait_until("the link", "!!document.querySelector('.share textarea')?.value");
+
         let link = self.page.eval("document.querySelector('.share textarea').value");
         let other = Page::blank();
         other.goto_url(link.as_str().expect("the value is a string"));

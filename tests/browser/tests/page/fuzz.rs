@@ -34,6 +34,7 @@ fn fuzz_all_routes(fuzz_option: &str) {
             "document.documentElement.dataset.fuzzed >= {} || !!document.querySelector('.failed')",
             actions_per_route()
         );
+
         page.wait_until(&format!("the acts at {route}, {fuzz_option}={seed}"), &done);
         let failed = page.eval("document.querySelector('.failed textarea')?.value ?? ''");
         assert_eq!(failed, "", "{route}, {fuzz_option}={seed}");

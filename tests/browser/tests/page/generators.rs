@@ -171,10 +171,12 @@ fn the_clicker_keeps_working_after_a_click_in_a_figure_a_lab_or_a_lesson() {
         let site = serve_deck("clicker", &format!("```faultline\n{block}\n```\n"));
         let page = open(&format!("{site}notes.html"), 1280, "dark");
         wait_for_figure(&page);
+
         // A frame receives clicks only after it has been painted.
         page.eval_in_frame(
             "new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))",
         );
+
         let centre = page.centre_of(FRAME);
         for event in ["mouseMoved", "mousePressed", "mouseReleased"] {
             page.send_mouse_event(event, centre);
@@ -183,6 +185,7 @@ fn the_clicker_keeps_working_after_a_click_in_a_figure_a_lab_or_a_lesson() {
             "the frame to take the focus",
             &format!("document.activeElement === {FRAME}"),
         );
+
         for (key, slide) in [("PageDown", 1), ("PageDown", 2), ("PageUp", 1), ("PageUp", 0)] {
             page.press_key(key);
             page.wait_until("the slide to change", &format!("Reveal.getIndices().h === {slide}"));

@@ -81,6 +81,7 @@ fn a_pooled_browser_that_stops_responding_is_replaced() {
         let actions = MouseActions::new("mouse".into()).then(press);
         stuck.client.perform_actions(actions).await.expect("the button is pressed");
     });
+
     stuck.release(true);
     drop(stuck);
     assert_eq!(Page::blank().eval("window.onmouseup === null"), true);

@@ -25,6 +25,7 @@ fn requests_are_aggregated_during_playback_and_drawn_individually_when_stepping(
         page.eval("document.querySelectorAll('.flights .flight, .traces .arrival').length"),
         0
     );
+
     page.click("Pause");
     page.step_to_next_event();
     page.wait_until("single messages", "document.querySelectorAll('.flight').length > 0");
@@ -49,6 +50,7 @@ fn a_dense_diagram_shows_counts_until_zoomed_in() {
     page.click("Pause");
     assert_eq!(page.eval("document.querySelectorAll('.slant').length"), 0);
     assert!(page.text_of(".diagram-head").contains("delivered messages, up to"));
+
     for _ in 0..6 {
         page.click("Zoom in");
     }
@@ -77,6 +79,7 @@ fn all_views_keep_updating_on_a_slow_machine() {
     page.open_diagram();
     page.click("Play");
     page.click("Kill n4, the leader");
+
     for (part, shown) in [
         ("the stage", ".stage-picture .node.leader.up"),
         ("the chain", ".chain .reached:last-child"),

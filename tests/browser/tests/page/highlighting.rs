@@ -58,6 +58,7 @@ fn hovering_and_focusing_a_log_row_highlight_the_same_event() {
     let page = open_lab_with_panel("Events");
     let row = ".log-row.here .log-text";
     hover_over(&page, row);
+
     let by_pointer = (count_elements(&page, ".node.lit"), count_elements(&page, ".log-row.lit"));
     assert_eq!(by_pointer, (1, 1));
     let lit = page.eval("document.querySelector('.log-row.lit').dataset.step");
@@ -88,6 +89,7 @@ fn focusing_an_in_flight_message_highlights_the_send_event() {
     page.step_to_next_message();
     page.eval("document.querySelector('[data-hit]').focus()");
     page.wait_for_next_frame();
+
     let name = page.focused_control().unwrap().name;
     assert!(name.starts_with("Message "), "{name}");
     assert!(count_elements(&page, ".slant.lit") >= 1, "its line in the diagram");

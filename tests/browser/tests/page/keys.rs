@@ -28,6 +28,7 @@ fn leader_can_be_killed_and_restarted_with_three_keystrokes(page: &Page) {
     let number = leader.name.trim_start_matches("Node ").split(',').next().unwrap().to_string();
     page.press_key(&number);
     assert!(page.focused_control().unwrap().name.starts_with(&format!("Node {number}, leader")));
+
     page.press_key("k");
     page.wait_for_action(&format!("crash n{number}"));
     assert!(
@@ -50,10 +51,12 @@ fn keyboard_shortcuts_control_playback(page: &Page) {
     let start = page.position();
     page.press_key(".");
     assert_eq!(page.position(), start + 1);
+
     page.press_key(",");
     assert_eq!(page.position(), start);
     page.press_key("u");
     assert!(page.position() > start);
+
     page.press_key("Space");
     page.wait_for_control("Pause");
     page.press_key("Space");
@@ -66,6 +69,7 @@ fn links_are_cut_and_healed_by_keyboard(page: &Page) {
     page.press_key("1");
     page.press_key("l");
     assert_eq!(page.focused_control().unwrap().name, "Link 1 to 2, open");
+
     page.press_key("c");
     page.wait_for_control("Link 1 to 2, cut both ways");
     page.press_key("l");
@@ -93,10 +97,12 @@ fn messages_can_be_selected_and_dropped_by_keyboard() {
     focus_stage(&page);
     page.press_key("n");
     page.press_key("m");
+
     let name = page.focused_control().unwrap().name;
     assert!(name.starts_with("Message "), "{name}");
     page.press_key("d");
     assert!(page.focused_control().unwrap().name.ends_with("dropped"));
+
     // The stage's shortcuts still work after the focused message has disappeared.
     page.press_key("u");
     page.press_key("u");
@@ -110,6 +116,7 @@ fn every_link_of_a_node_is_reachable_by_keyboard(page: &Page) {
         page.press_key("l");
         links.push(page.focused_control().unwrap().name);
     }
+
     links.sort();
     let expected =
         ["1 to 3", "2 to 3", "3 to 4", "3 to 5"].map(|link| format!("Link {link}, open"));
@@ -131,6 +138,7 @@ fn f6_reaches_every_region_and_the_stage_does_not_trap_focus() {
     let page = Page::open(crate::RAFT_AFTER_ELECTION);
     let here = "document.activeElement.closest('[id^=region]')?.id";
     page.open_diagram();
+
     let mut regions: Vec<String> = Vec::new();
     for _ in 0..6 {
         let last = regions.last().map_or("", String::as_str);
@@ -138,9 +146,11 @@ fn f6_reaches_every_region_and_the_stage_does_not_trap_focus() {
         page.wait_until("the next region", &format!("{here} && {here} !== '{last}'"));
         regions.push(page.eval(here).as_str().unwrap().to_string());
     }
+
     regions.sort();
     regions.dedup();
     assert_eq!(regions.len(), 6, "{regions:?}");
+
     focus_stage(&page);
     page.press_key("Tab");
     assert!(!page.focused_control().unwrap().name.starts_with("Node "), "the stage is one stop");
@@ -198,10 +208,12 @@ fn arrow_keys_move_the_scrubber_by_one_event(page: &Page) {
     let start = page.position();
     page.press_key("ArrowLeft");
     assert_eq!(page.position(), start - 1);
+
     page.press_key("PageDown");
     assert_eq!(page.position(), start - 11);
     page.press_key("End");
     assert_eq!(page.position(), start);
+
     let value_text =
         page.eval("document.querySelector('.scrubber').getAttribute('aria-valuetext')");
     assert!(
@@ -218,9 +230,11 @@ fn the_scrubber_and_the_diagram_show_the_same_time() {
     page.step_to_next_change();
     page.set_value("Position in the run", "150000");
     assert_eq!(page.text_of(".clock"), "0.150 s");
+
     let value_text =
         page.eval("document.querySelector('.scrubber').getAttribute('aria-valuetext')");
     assert!(value_text.as_str().unwrap().starts_with("0.150"), "{value_text}");
+
     // The marker's position on the scrubber corresponds to the action's time.
     let marked = page.eval(
         "document.querySelector('[data-chip]').parentNode.offsetLeft / document.querySelector('.track').clientWidth * document.querySelector('.scrubber').max / 1000",
@@ -290,6 +304,7 @@ fn action_bar_keeps_focus_when_the_focused_button_disappears() {
         "document.activeElement === document.querySelector('[data-dock] button:not(:disabled, .done)')",
     );
     assert_eq!(page.focused_control().unwrap().name, "Kill node 2");
+
     page.tab_to("Pause node 2");
     page.press_key("Enter");
     assert_eq!(
@@ -320,6 +335,7 @@ fn arrow_keys_follow_the_orientation_of_the_vertical_diagram() {
     page.open_diagram();
     page.eval("document.querySelector('.diagram-surface').focus()");
     page.press_key("ArrowUp");
+
     let node = "document.querySelector('.lane-id.selected').textContent";
     let first = page.eval(node);
     let before = page.position();
@@ -335,10 +351,12 @@ fn shortcuts_work_when_no_element_is_focused() {
     let page = Page::open(crate::RAFT_AFTER_ELECTION);
     page.click("Kill n4, the leader");
     page.eval("document.activeElement.blur()");
+
     let killed = page.position();
     page.press_key("u");
     let first = page.position();
     assert!(first > killed, "{first} after {killed}");
+
     page.press_key(".");
     assert_eq!(page.position(), first + 1);
     page.press_key("Space");
@@ -356,9 +374,11 @@ fn a_clicker_goes_from_moment_to_moment() {
         page.press_key("PageDown");
         changes.push(page.position());
     }
+
     assert!(changes.is_sorted() && changes[0] < changes[2], "{changes:?}");
     page.press_key("PageUp");
     assert_eq!(page.position(), changes[1]);
+
     page.click("Step back");
     assert_eq!(page.position(), changes[0]);
     assert!(

@@ -37,12 +37,14 @@ fn a_link_comes_before_the_learners_choice_and_that_before_the_browser() {
     wait_for_language(&page, "es");
     choose_language(&page, "English");
     wait_for_language(&page, "en");
+
     for (address, tag) in
         [("?a#/about", "en"), ("?lang=ES#/about", "es"), ("?lang=es#/about?lang=zh_CN", "zh-CN")]
     {
         page.goto(address);
         wait_for_language(&page, tag);
     }
+
     page.eval("location.hash = '/grade'");
     wait_for_language(&page, "en");
     page.eval("location.hash = '/glossary'");
@@ -57,10 +59,12 @@ fn english_needs_no_catalogue_and_switching_keeps_the_run() {
     page.click("Kill n4…");
     page.wait_until("the action in the URL", "location.hash.includes('f=')");
     assert_eq!(page.eval(CATALOGUE_REQUESTS), 0);
+
     let actions = page.timeline_actions();
     choose_language(&page, "Español");
     wait_for_language(&page, "es");
     assert!(page.route().ends_with("&lang=es"), "{}", page.route());
+
     choose_language(&page, "English");
     wait_for_language(&page, "en");
     page.wait_for_action(&actions[0]);
@@ -106,13 +110,16 @@ fn dropped_files_are_previewed_as_text_and_their_problems_have_lines() {
             ("broken.po", "nonsense\n"),
         ],
     );
+
     wait_for_language(&page, "de");
     page.wait_for_text("Der <u>Kurs</u>");
     assert_eq!(page.eval("document.body.textContent.includes('<u>Fehler</u>')"), true);
     assert_eq!(page.eval("document.querySelectorAll('u').length"), 0);
+
     page.wait_for_control("Language: de");
     let report = page.text_of(".translation-preview").to_lowercase();
     assert!(report.contains("broken.po: line 4") && report.contains("wrong.po: line "), "{report}");
+
     page.click("End the preview");
     wait_for_language(&page, "en");
     page.wait_for_text("The course");
@@ -134,6 +141,7 @@ fn switching_keeps_the_runs_the_undo_history_and_the_selection() {
     let page = Page::open("#/lab/raft?lang=en&seed=1");
     page.click("Kill n4…");
     page.wait_until("the action in the URL", "location.hash.includes('f=')");
+
     let actions = page.timeline_actions();
     page.click("Undo");
     page.click("Node 2…");
@@ -170,6 +178,7 @@ fn a_broken_file_keeps_the_preview_and_the_report_covers_nothing() {
     drop_files(&page, &[("de.po", "nonsense\n")]);
     page.wait_for_text("de.po: Line 4");
     assert!(page.text().contains("Hineinsehen"));
+
     let [report, lab] = [".translation-preview", ".lab"].map(area_of);
     let is_clear = format!("{report}.bottom <= {lab}.top && {lab}.bottom <= innerHeight");
     assert_eq!(page.eval(&is_clear), true);
@@ -184,6 +193,7 @@ fn the_navigation_never_covers_the_button_of_a_spanish_question() {
         page.wait_until(selector, &control);
         page.eval(&format!("{control}.click()"));
     }
+
     let [button, footer, card] = [".lesson-ask .main", ".lesson-ways", ".lesson-card"].map(area_of);
     page.wait_until(
         "the button",

@@ -62,10 +62,12 @@ fn initial_layout_has_few_controls_and_a_large_cluster_view() {
                 serde_json::from_value(page.eval(VISIBLE_CONTROLS_JS)).unwrap();
             let has_words = controls.iter().all(|words| !words.is_empty());
             assert!(has_words && controls.len() <= 20, "{} at {size:?}: {controls:?}", lab.id);
+
             // Two labs have an editor. For these labs, add the editor's area to the stage's area.
             let share = "[...document.querySelectorAll('.stage, .workbench, .side.design')]
                 .reduce((sum, it) => sum + it.clientWidth * it.clientHeight / innerWidth / innerHeight, 0)";
             let share = page.eval(share).as_f64().unwrap();
+
             // A headline can need a third line on a phone.
             let least = if size.0 < 600 { 0.48 } else { 0.5 };
             assert!(share >= least, "{} at {size:?}: {share}", lab.id);
@@ -86,11 +88,13 @@ fn elements_do_not_overlap_or_overflow_during_selection_or_partitioning() {
                     found.push(format!("{} at {size:?}, {state}: {misplaced}", lab.id));
                 }
             };
+
             open_lab_at_size(&page, lab.id, size);
             look("on arrival");
             page.eval("document.querySelector('[data-node]')?.click()");
             look("with a selection");
             page.eval("document.querySelector('.dock .done')?.click()");
+
             if !page.has_control("Split the network") {
                 page.eval("document.querySelector('.more > button').click()");
             }
@@ -98,6 +102,7 @@ fn elements_do_not_overlap_or_overflow_during_selection_or_partitioning() {
             look("while partitioning");
         }
     }
+
     assert!(found.is_empty(), "{}", found.join("\n"));
 }
 

@@ -37,6 +37,7 @@ fn play_solution(page: &Page) {
             page.wait_until("the hint", &format!("{revealed} > {before}"));
         }
     }
+
     activate_by_keyboard(page, "Show me how");
     // A phone has no speed control.
     if page.has_control("Speed: …") {
@@ -45,6 +46,7 @@ fn play_solution(page: &Page) {
         page.press_key("End");
         page.press_key("Escape");
     }
+
     activate_by_keyboard(page, "Play");
     page.wait_until("the goals", "document.querySelector('.lesson-ways .main, .ending')");
 }
@@ -72,6 +74,7 @@ fn complete_exercise(page: &Page, listed: &Listed) -> String {
     page.goto("#/about");
     page.goto(&format!("#/learn/{}", listed.id));
     page.wait_until("the first card", "document.querySelector('#lesson-heading')");
+
     loop {
         record_card("Next");
         let has = |part: &str| page.eval(&format!("!!document.querySelector('{part}')")) == true;
@@ -85,9 +88,11 @@ fn complete_exercise(page: &Page, listed: &Listed) -> String {
             play_solution(page);
             record_card("Show me how");
         }
+
         if page.has_control("Open the lab") {
             return transcript;
         }
+
         let card = "document.querySelector('.lesson-card').textContent";
         let before = page.eval(card).to_string();
         activate_by_keyboard(page, "Next");
@@ -99,6 +104,7 @@ fn complete_exercises(size: (u32, u32), tasks: Vec<&Listed>) {
     let page = Page::blank();
     page.set_viewport_size(size.0, size.1);
     page.emulate_media("prefers-reduced-motion", "reduce");
+
     // Programming assignments have no lesson cards, so skip them. `workbench.rs` tests an assignment in the editor.
     let is_assignment = |listed: &&Listed| {
         listed.lab == "workbench"

@@ -16,6 +16,7 @@ fn submit_answer(page: &Page, text: &str, verdict: &str) {
     let first = page.eval("document.querySelector('.offer').textContent");
     page.tab_to(first.as_str().expect("there are choices"));
     page.press_key("Space");
+
     for _ in 0..index {
         page.press_key("ArrowDown");
     }

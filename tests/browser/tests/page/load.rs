@@ -29,6 +29,7 @@ fn page_loads_under_a_strict_csp_without_console_errors() {
 fn front_page_meets_the_download_size_budget() {
     let page = Page::open("");
     page.wait_for_text("The course");
+
     // The front page is usable before its Raft demo has loaded.
     let cluster = "performance.getEntriesByType('resource').find(it => it.name.endsWith('/raft.wasm'))?.encodedBodySize";
     page.wait_until("the cluster", cluster);
@@ -45,6 +46,7 @@ fn every_lab_meets_the_download_size_budget() {
     let page = Page::blank();
     page.send_cdp_command("Network.enable", json!({}));
     page.send_cdp_command("Network.setBypassServiceWorker", json!({ "bypass": true }));
+
     // Apart from the workbench, `system` is the largest lab.
     let labs = crate::sample::labs_under_test().map(|lab| lab.id).chain(["system"]);
     let framed = |lab| format!("#/embed/lab/{lab}?seed=1");
@@ -62,6 +64,7 @@ fn every_lab_meets_the_download_size_budget() {
             (downloaded_bytes(&page), route)
         })
         .collect();
+
     let fits = |(bytes, route): &(u64, String)| {
         let interprets = route.contains("/workbench");
         (200_000..=FIRST_LOAD_MAX_BYTES + if interprets { INTERPRETER_EXTRA_BYTES } else { 0 })
@@ -119,6 +122,7 @@ fn every_resource_is_fetched_once_from_under_the_base_url() {
         loaded.as_array().unwrap().iter().map(|url| url.as_str().unwrap()).collect();
     let base = browser::base_url();
     assert!(loaded.iter().all(|url| url.starts_with(&base)), "{loaded:#?}");
+
     let different: BTreeSet<_> = loaded.iter().collect();
     assert_eq!(different.len(), loaded.len(), "{loaded:#?}");
     let of_other_labs = |url: &&&str| labs_owning_file(url).any(|lab| lab != "raft");
@@ -148,6 +152,7 @@ fn a_failed_lab_download_is_reported_and_can_be_retried() {
     page.eval("location.hash = '#/lab/bully'");
     page.wait_for_text("This part could not be fetched");
     assert!(!page.console_errors().is_empty(), "the error is on the console, too");
+
     page.send_cdp_command("Network.setBlockedURLs", serde_json::json!({ "urls": [] }));
     page.click("Try again");
     page.click("Step");
@@ -161,6 +166,7 @@ fn the_page_works_without_the_wasm_mime_type() {
         if (!answer.url.endsWith('.wasm')) return answer; \
         unknown.push(answer.url.split('/').pop()); \
         return new Response(answer.body, { headers: { 'content-type': 'application/octet-stream' } }); };";
+
     page.send_cdp_command("Page.addScriptToEvaluateOnNewDocument", json!({ "source": unknown }));
     page.goto("#/lab/raft");
     page.click("Step");
@@ -180,10 +186,12 @@ fn paused_lab_schedules_no_animation_frames_or_timers() {
         serde_json::json!({ "source": count }),
     );
     page.goto("#/lab/raft");
+
     // Play first, to prove that the counter works.
     page.click("Play");
     page.wait_until("frames are asked for", "asked > 10");
     page.click("Pause");
+
     // `wait_until` itself sets one timer per poll. The page counts as idle after thirty consecutive polls in which no
     // other timer or animation frame was requested.
     page.eval("(globalThis.quiet = 0, globalThis.before = 0)");
@@ -213,6 +221,7 @@ fn a_slow_load_shows_a_progress_message() {
             "offline": false, "latency": 0, "uploadThroughput": -1, "downloadThroughput": bytes_a_second,
         })
     };
+
     page.send_cdp_command("Network.enable", serde_json::json!({}));
     page.send_cdp_command("Network.setCacheDisabled", serde_json::json!({ "cacheDisabled": true }));
     page.send_cdp_command("Network.emulateNetworkConditions", network(30_000));

@@ -24,6 +24,7 @@ fn record_transcript(page: &Page, keys: &str) -> String {
             new MutationObserver(heard).observe(caption, { childList: true, subtree: true, characterData: true });
         })()",
     );
+
     page.tab_to("Node 1…");
     let mut announcements = String::new();
     for key in keys.split(", ") {
@@ -35,6 +36,7 @@ fn record_transcript(page: &Page, keys: &str) -> String {
             }
             None => page.press_key(key),
         }
+
         page.wait_for_next_frame();
         announcements.push_str(&format!("{key}\n"));
         for said in page.eval("said.splice(0)").as_array().unwrap() {
@@ -53,12 +55,15 @@ fn raft_split_brain_narration_matches_the_saved_transcript() {
     if std::env::var_os("FAULTLINE_UPDATE").is_some() {
         fs::write(&file, &announcements).expect("the file can be written");
     }
+
     let written = fs::read_to_string(&file).expect("the transcript is there");
     assert_eq!(announcements, written, "FAULTLINE_UPDATE=1 regenerates it");
+
     // The announcements include the most important events.
     for part in ["The network is partitioned", "becomes leader", "All links are healed"] {
         assert!(announcements.contains(part), "{part} is not announced:\n{announcements}");
     }
+
     for sentence in
         announcements.lines().filter(|line| line.starts_with(' ')).flat_map(|line| line.split(". "))
     {

@@ -7,18 +7,21 @@ fn a_pending_update_of_the_url_does_not_undo_a_navigation() {
     let page = Page::open("#/lab/raft?seed=1");
     page.click("Kill n4…");
     page.wait_until("the action in the URL", "location.hash.includes('f=')");
+
     // Hold back the timer of the next update, and run it between the change of the address and its event.
     page.eval(
         "(window.held = [], window.realTimeout = setTimeout, window.setTimeout = (run) => -held.push(run), true)",
     );
     page.click("Step");
     page.wait_until("the timer", "held.length > 0");
+
     page.eval_async(
         "window.setTimeout = realTimeout;
         location.hash = '/lab/bully';
         for (const run of held) try { run(); } catch {}
         requestAnimationFrame(() => done());",
     );
+
     page.wait_until("the other lab", "document.title.startsWith('Bully')");
     assert!(page.route().contains("/lab/bully"), "{}", page.route());
 }
@@ -32,6 +35,7 @@ fn back_returns_to_the_scroll_position() {
     );
     page.eval("document.querySelector('#course-bully').scrollIntoView({ behavior: 'instant' })");
     page.wait_for_next_frame();
+
     let top = page.eval("scrollY").as_f64().expect("it is a number");
     assert!(top > 500.0, "{top}");
     page.eval("document.querySelector('#course-bully a').click()");

@@ -60,6 +60,7 @@ fn an_update_that_drops_a_file_is_shown_and_what_is_opened_next_is_kept() {
     make_second_build(&site);
     fs::remove_file(site.join(SECOND_BUILD_DIR).join("bully.wasm")).unwrap();
     assert!(play(&page, &network, "workbench"));
+
     wait_until_cached(&page, &["workbench.wasm", "editor.js"]);
     network.disconnect();
     assert!(play(&page, &network, "workbench"));
@@ -123,12 +124,14 @@ fn start_other_application(has_released_worker: bool) -> String {
             }
             None => ("404", "html", "not found"),
         };
+
         // The browser may have closed the connection.
         _ = write!(
             stream,
             "HTTP/1.1 {status} Mock\r\nContent-Type: text/{kind}\r\nCache-Control: no-store\r\nConnection: close\r\n\r\n{body}"
         );
     };
+
     thread::spawn(move || {
         listener.incoming().flatten().for_each(|it| drop(thread::spawn(move || answer(it))))
     });
@@ -199,11 +202,13 @@ fn site_is_installable_as_a_web_app() {
     let page = Page::blank();
     open_new_visit(&page, &browser::base_url());
     wait_until_cached(&page, &[]);
+
     let errors = page.send_cdp_command("Page.getInstallabilityErrors", json!({}));
     let errors = errors["installabilityErrors"].as_array().cloned().unwrap_or_default();
     // An incognito browser cannot install apps, so ignore that error.
     let errors: Vec<_> = errors.iter().filter(|error| error["errorId"] != "in-incognito").collect();
     assert!(errors.is_empty(), "{errors:?}");
+
     let manifest = page.send_cdp_command("Page.getAppManifest", json!({}));
     assert_eq!(manifest["errors"], json!([]));
     assert!(

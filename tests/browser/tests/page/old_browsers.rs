@@ -15,6 +15,7 @@ fn no_style_rule_is_nested() {
         let page = Page::blank();
         page.goto_url(&url);
         page.wait_for_control("Share");
+
         let nested = page.eval(
             "(function nested(parent) {
                 const own = parent instanceof CSSStyleRule && parent.cssRules.length ? [parent.selectorText] : [];

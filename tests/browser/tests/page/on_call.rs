@@ -46,6 +46,7 @@ fn restore_the_service(page: &Page, activate: fn(&Page, &str)) {
         activate(page, name);
         page.wait_for_next_frame();
     }
+
     page.wait_for_text("1 min left");
     assert_cause_is_hidden(page);
     for _ in 0..8 {
@@ -54,6 +55,7 @@ fn restore_the_service(page: &Page, activate: fn(&Page, &str)) {
             page.wait_for_next_frame();
         }
     }
+
     page.wait_for_text("The service is back");
     assert_cause_is_hidden(page);
 }
@@ -144,6 +146,7 @@ fn front_page_links_to_eight_outages_without_revealing_root_causes() {
         links,
         (1..=8).map(|number| format!("#/learn/outage-{number}")).collect::<Vec<_>>().join(",")
     );
+
     page.click("Go on call…");
     page.wait_for_text("Just paged");
     assert_eq!(page.route(), "#/learn/outage-1");
@@ -228,6 +231,7 @@ fn the_form_and_the_debrief_each_start_an_incident() {
     page.wait_until("a chosen trace", "document.querySelector('.traces:has(.waterfall) .link')");
     page.click("Skip…");
     page.wait_until("the latest minute", "!document.querySelector('.traces .link')");
+
     for name in [
         "Name the cause",
         "End the shift…",
@@ -238,6 +242,7 @@ fn the_form_and_the_debrief_each_start_an_incident() {
     ] {
         page.click(name);
     }
+
     page.wait_for_text("incident 16");
     page.wait_for_text("Just paged");
 }

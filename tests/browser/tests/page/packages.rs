@@ -160,9 +160,11 @@ fn learner_passes_immediately_and_permanently_after_meeting_all_goals() {
     learner.wait_for_text("✓ Met: Nobody agrees.");
     learner.wait_for_stored_value("core.score.raw", "50");
     assert_eq!(learner.stored_value("core.lesson_status"), "incomplete");
+
     learner.call_lab("check(4, 'met')");
     learner.wait_for_stored_value("core.lesson_status", "passed");
     learner.wait_for_text("Passed.");
+
     // Later events do not change the result.
     learner.call_lab("back(4)");
     learner.call_lab("check(4, 'missed')");
@@ -181,6 +183,7 @@ fn a_learner_who_misses_a_goal_can_step_back_and_pass() {
     learner.wait_for_text("Not every goal is met. Step back and try again.");
     learner.wait_for_stored_value("core.score.raw", "50");
     assert_eq!(learner.stored_value("core.lesson_status"), "incomplete", "it is not over yet");
+
     learner.call_lab("back(4)");
     learner.wait_for_text("○ To do: Everybody agrees.");
     learner.call_lab("check(4, 'met')");
@@ -199,6 +202,7 @@ fn a_learner_fails_only_by_leaving_with_a_missed_goal() {
         learner.leave_package();
         assert_eq!(learner.stored_value("core.lesson_status"), status, "after {back}");
     }
+
     learner.open_scorm();
     learner.wait_for_text("your result won't change");
     learner.leave_package();
@@ -216,17 +220,20 @@ fn leaving_midway_saves_progress_and_records_the_session_time() {
     learner.open_scorm();
     learner.call_lab("check(3, 'met')");
     learner.wait_for_stored_value("core.score.raw", "50");
+
     let began = "(window.began = Date.now())";
     learner.page.eval(began);
     learner.page.wait_until("more than a second", "Date.now() - began > 1100");
     learner.call_lab("act()");
     learner.page.eval("(window.run = frames[0].frames[0].lab.state())");
+
     // The package polls the lab once a second.
     learner.page.wait_until("the run", "API.LMSGetValue('cmi.suspend_data') === run");
     learner.leave_package();
     assert_eq!(learner.stored_value("core.lesson_status"), "incomplete");
     assert_eq!(learner.stored_value("core.exit"), "suspend");
     assert_ne!(learner.stored_value("core.session_time"), "00:00:00");
+
     learner.open_scorm();
     learner.wait_for_text("✓ Met: Nobody agrees.");
     assert_eq!(learner.page.eval("frames[0].frames[0].lab.state() === run"), true);
@@ -243,6 +250,7 @@ fn lms_pass_mark_applies_and_an_unfinished_attempt_stays_incomplete() {
     learner.wait_for_text("✗ Missed: Nobody agrees.");
     learner.leave_package();
     assert_eq!(learner.stored_value("core.lesson_status"), "incomplete");
+
     learner.open_scorm();
     learner.call_lab("check(4, 'met')");
     learner.wait_for_stored_value("core.lesson_status", "passed");
@@ -258,6 +266,7 @@ fn scorm_state_is_not_committed_during_playback_until_the_page_is_hidden() {
         learner.call_lab("step()");
         learner.page.wait_until("the run is with the course's page", latest);
     }
+
     assert_eq!(learner.page.eval("requests"), 0);
     learner.hide_page();
     learner.page.wait_until("it is stored", "requests === 1 && !!stored['cmi.suspend_data']");
@@ -374,8 +383,10 @@ fn a_result_that_is_lost_when_the_learner_leaves_is_sent_at_the_next_visit() {
     learner.call_lab("check(3, 'met')");
     learner.call_lab("check(4, 'met')");
     learner.wait_for_text("Your result is not recorded.");
+
     let requests = learner.lms.records().request_count;
     learner.leave_package();
+
     // Leaving sends the statements and the state.
     for _ in 0..1_000 {
         if learner.lms.records().request_count >= requests + 2 {
@@ -383,6 +394,7 @@ fn a_result_that_is_lost_when_the_learner_leaves_is_sent_at_the_next_visit() {
         }
         learner.page.wait_for_next_frame();
     }
+
     learner.lms.records().fault = None;
     learner.open_cmi5();
     learner.wait_for_verbs(&["initialized", "completed", "passed"]);
@@ -397,6 +409,7 @@ fn an_actor_in_the_old_tin_can_format_is_converted() {
     let actor = json!({ "objectType": "Person", "account": [account] }).to_string();
     let others: Vec<_> =
         url.query_pairs().into_owned().filter(|(name, _)| name != "actor").collect();
+
     url.query_pairs_mut().clear().extend_pairs(others).append_pair("actor", &actor);
     learner.open_package(&format!("visit({})", json!(url.as_str())));
     learner.wait_for_verbs(&["initialized"]);
@@ -432,6 +445,7 @@ fn a_run_saved_by_a_released_package_resumes_and_is_graded() {
     learner.open_scorm();
     learner.page.wait_until("the run", "frames[0].frames[0].location.hash.includes('at=40')");
     learner.wait_for_text("○ To do: Nobody agrees.");
+
     // The first goal requires that the nodes do not agree at 3 s. They agree long before then, so that goal is missed.
     learner.page.eval("frames[0].ask({ type: 'seek', t: 7000 })");
     learner.wait_for_text("✗ Missed: Nobody agrees.");
@@ -439,6 +453,7 @@ fn a_run_saved_by_a_released_package_resumes_and_is_graded() {
     learner.wait_for_stored_value("core.score.raw", "50");
     learner.leave_package();
     assert_eq!(learner.stored_value("core.lesson_status"), "failed");
+
     let run = learner.stored_value("suspend_data");
     let run = run.as_str().expect("the run is a string");
     assert!(run.starts_with("/lab/bully?sum=") && run.contains("&seed=1&f=k5@1000"), "{run}");
@@ -464,6 +479,7 @@ fn learner_can_rewind_and_pass_in_an_unmocked_lab() {
     learner.wait_for_text("Step back and try again.");
     asks("type: 'seek', t: 2990");
     learner.wait_for_text("○ To do: Nobody agrees.");
+
     // Restart n5 just before the first goal is checked. n5 has not won its election by then, so the goal "Nobody
     // agrees" is met.
     asks("type: 'inject', act: 'restart n5'");
@@ -508,11 +524,13 @@ fn open_edx_receives_the_grade_and_state_and_restores_the_state() {
     let learner = Learner::new(JSINPUT_PROBLEM_HTML, FilesByName::new());
     let url = format!("{}jsinput.html#{GRADED_ROUTE}&t=7000", browser::base_url());
     learner.page.eval(&format!("(show({}), 0)", json!(url)));
+
     let submitted = learner.page.eval_async("submit().then(done)");
     assert_eq!(submitted["answer"], r#"{"met":1,"of":2}"#);
     let state = &submitted["state"];
     let run = state.as_str().expect("the state is a string");
     assert!(run.starts_with("/lab/bully?sum=") && run.contains("&seed=1&f="), "{run}");
+
     let url = format!("{}jsinput.html#{GRADED_ROUTE}", browser::base_url());
     learner.page.eval_async(&format!("show({}, {state}).then(done)", json!(url)));
     let again = learner.page.eval_async("submit().then(done)");

@@ -17,16 +17,19 @@ fn the_log_is_filtered_by_kind_node_and_text() {
     (0..4).for_each(|_| page.step_to_next_change());
     page.open_tab("Events");
     page.wait_until("the log", "document.querySelector('.log-row')");
+
     let all = element_texts(&page, ".log-text");
     page.set_value("Filter by kind", "Actions");
     assert_eq!(
         element_texts(&page, ".log-text"),
         ["n4 crashes. Error: no leader with a majority."]
     );
+
     page.set_value("Filter by kind", "");
     page.set_value("Filter by node", "n3");
     let of_one = element_texts(&page, ".log-text");
     assert!(of_one.len() < all.len() && of_one.iter().all(|text| text.starts_with("n3")));
+
     page.set_value("Filter by node", "");
     page.set_value("Find an event", "TERM 2");
     let found = element_texts(&page, ".log-text");
@@ -55,12 +58,14 @@ fn table_view_shows_links_node_state_timers_faults_and_metrics() {
     page.kill(4);
     page.choose_menu_item("Menu", "Everything as tables");
     page.wait_for_text("Everything as tables");
+
     let tables = page.text_of("dialog");
     for expected in
         ["open, loss 30%", "leader n4 (wrong)", "election in", "n4 crashed", "elections"]
     {
         assert!(tables.contains(expected), "{expected}: {tables}");
     }
+
     let diagram =
         "document.querySelector('.on-paper .diagram-picture').getBoundingClientRect().height > 50";
     assert_eq!(page.eval(diagram), false, "on the screen it has its own place");
@@ -90,6 +95,7 @@ fn mobile_diagram_shows_the_causal_chain_until_the_selection_changes() {
     page.open_tab("Why");
     page.wait_until("the causes", "document.querySelector('.why-first')");
     page.open_diagram();
+
     let chain = "document.querySelector(':is(.slant, .point).chain')";
     page.wait_until("the chain in the diagram", chain);
     page.touch_tap("Node 1…");
@@ -128,6 +134,7 @@ fn no_table_in_the_side_panel_is_clipped() {
             cut.push(format!("{}: {tables}", lab.id));
         }
     }
+
     assert!(cut.is_empty(), "{}", cut.join("\n"));
 }
 

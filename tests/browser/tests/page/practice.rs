@@ -11,9 +11,11 @@ fn a_round_is_played_on_a_phone_survives_a_reload_and_is_graded_natively() {
     page.wait_for_control("Refuse the vote");
     assert_eq!(page.accessibility_violations(), [""; 0]);
     assert_eq!(page.eval("document.documentElement.scrollHeight"), 844);
+
     page.touch_tap("Vote for…");
     page.wait_until("the harm", "document.querySelector('.shown .fate:not(.pending)')");
     assert_eq!(page.accessibility_violations(), [""; 0]);
+
     page.reload();
     page.click("Next");
     page.wait_for_control("Refuse the vote");
@@ -24,9 +26,11 @@ fn a_round_is_played_on_a_phone_survives_a_reload_and_is_graded_natively() {
         "the next item",
         "document.querySelector('[rel=next]')?.hash === '#/lab/breaker'",
     );
+
     let mut grading = Grading::default();
     grading.add("ada.txt", &crate::submissions::submission_text(&page, "Ada"));
     while grading.advance(faultline::labs::ALL) {}
+
     let row = &grading.rows()[0];
     assert_eq!((row.points.map(|it| (it.got, it.of)), &*row.note), (Some((0, 1)), ""));
     assert_eq!(page.console_errors(), [""; 0]);

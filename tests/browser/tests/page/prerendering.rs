@@ -86,6 +86,7 @@ fn early_click_takes_effect_after_wasm_loads() {
 fn a_lab_url_never_flashes_the_front_page_or_the_wrong_theme() {
     let page = Page::open("");
     page.eval("localStorage.setItem('theme', 'dark')");
+
     // The observer runs as soon as the parser has created the heading, and therefore before the heading can be painted.
     let watch = "new MutationObserver((_, observer) => { const heading = document.querySelector('.hero h1'); \
         if (!heading) return; observer.disconnect(); \

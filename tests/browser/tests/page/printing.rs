@@ -27,6 +27,7 @@ fn visible_classes(page: &Page, selectors: &[&str]) -> Vec<String> {
 fn a_lab_prints_on_one_sheet_with_a_qr_code() {
     let acts = (0..30).map(|index| format!("{}5@{}", ["k", "r"][index % 2], 1_000 + 300 * index));
     let acts = acts.collect::<Vec<_>>().join("~");
+
     for route in ["#/lab/raft?seed=42".to_string(), format!("#/lab/bully?f={acts}~e@12000&at=400")]
     {
         let page = Page::open(&route);
@@ -36,19 +37,23 @@ fn a_lab_prints_on_one_sheet_with_a_qr_code() {
             "((parts) => parts.some((part) => part.includes('/share.')) || !parts.some((part) => part.includes('/chunks.'))) \
              (performance.getEntriesByType('resource').map(({ name }) => name))",
         );
+
         assert_eq!(
             (printed_page_count(&page, A4_INCHES), printed_page_count(&page, US_LETTER_INCHES)),
             (1, 1),
             "{route}"
         );
+
         page.eval("dispatchEvent(new Event('beforeprint'))");
         page.send_cdp_command("Emulation.setEmulatedMedia", json!({ "media": "print" }));
         page.wait_until("the sheet", "!!document.querySelector('.paper-foot .qr')");
+
         let parts = ["stories", "stage", "diagram-surface", "paper-head", "paper-foot", "qr"];
         let classes: Vec<String> = parts.iter().map(|part| format!(".{part}")).collect();
         let classes: Vec<&str> = classes.iter().map(String::as_str).collect();
         let mut there = visible_classes(&page, &classes);
         there.sort();
+
         let mut all = parts.to_vec();
         all.sort();
         assert_eq!(there, all, "{route}");
@@ -56,6 +61,7 @@ fn a_lab_prints_on_one_sheet_with_a_qr_code() {
             visible_classes(&page, &["header.bar", ".transport", ".dock", ".side", ".toasts"]),
             [""; 0]
         );
+
         page.send_cdp_command("Emulation.setEmulatedMedia", json!({ "media": "" }));
         page.eval("dispatchEvent(new Event('afterprint'))");
         page.wait_until("the page as it was", "!document.querySelector('.paper-foot')");
@@ -72,6 +78,7 @@ fn table_view_prints_in_full() {
     page.eval("dispatchEvent(new Event('beforeprint'))");
     page.send_cdp_command("Emulation.setEmulatedMedia", json!({ "media": "print" }));
     page.wait_for_next_frame();
+
     let others = [
         "header.bar",
         ".stories",
@@ -81,17 +88,20 @@ fn table_view_prints_in_full() {
         ".side",
         "dialog .button",
     ];
+
     assert_eq!(
         visible_classes(&page, &others),
         [""; 0],
         "the tables are printed, and the diagram below them"
     );
+
     let titles = page.eval("[...document.querySelectorAll('dialog h3')].map(h => h.textContent)");
     let titles: Vec<&str> = titles.as_array().unwrap().iter().flat_map(Value::as_str).collect();
     for title in ["Nodes", "Messages in flight", "Faults", "n1: log", "What happened, latest first"]
     {
         assert!(titles.contains(&title), "{title}: {titles:?}");
     }
+
     let cut = page.eval(
         "[...document.querySelectorAll('dialog .scroll')].filter(part => part.scrollWidth > part.clientWidth + 1 && getComputedStyle(part).overflowX !== 'visible').length",
     );

@@ -32,16 +32,19 @@ fn two_hundred_leader_crashes_reproduce_figure_16_of_the_raft_paper() {
     page.choose_menu_item("Experiments", "Run many seeds…");
     page.set_value("Script to run with each seed", LEADER_CRASH_SCRIPT);
     page.set_value("Seeds", "200");
+
     let others = "election_ms_min=12 election_ms_max=24 heartbeat_ms=5; election_ms_max=155";
     page.click("Advanced");
     page.set_value("Other settings with…", others);
     page.click("Run them");
     page.wait_for_text("All 600 runs are finished.");
+
     let medians: Vec<f64> = (0..3).map(|index| parse_ms(&summary_row(&page, index)[4])).collect();
     assert_eq!(
         (summary_row(&page, 0)[1].as_str(), summary_row(&page, 0)[2].as_str()),
         ("200", "0")
     );
+
     // With the narrow timeout range, most first elections end in a split vote, and the second election takes another
     // 150 ms.
     assert!(medians[1] * 5.0 < medians[0] && medians[2] >= 290.0, "{medians:?}");
@@ -60,9 +63,11 @@ fn batch_replays_user_actions_across_seeds_and_links_to_each_run() {
     page.set_value("Seeds", "20");
     page.click("Run them");
     page.wait_for_text("All 20 runs are finished.");
+
     let script = page.eval("document.querySelector('[name=script]').value");
     assert!(script.as_str().unwrap().contains("crash leader"), "{script}");
     assert_eq!(summary_row(&page, 0)[2], "0", "every run elects a new leader");
+
     page.eval("document.querySelector('.runs-list').closest('details').open = true");
     page.click("Seed 7");
     page.click("Options");
@@ -88,6 +93,7 @@ fn a_batch_can_be_stopped_and_reports_invalid_settings() {
 fn one_click_plots_the_jitter_experiment() {
     let page = Page::open("#/lab/retry");
     page.choose_menu_item("Experiments", "Run many seeds…");
+
     // Runs an experiment and returns its last row, which is for 120 writers. The columns are full jitter, no backoff,
     // no jitter, equal jitter and decorrelated jitter.
     let most = |experiment: &str, figure: fn(&String) -> f64| -> Vec<f64> {
@@ -98,9 +104,11 @@ fn one_click_plots_the_jitter_experiment() {
         assert_eq!(cells[0], "120");
         cells[1..].iter().map(figure).collect()
     };
+
     let calls = most("Jitter: calls by number of clients", |cell| cell.parse().unwrap());
     page.wait_for_text("Calls: medians over");
     let [full, no_backoff, no_jitter, equal, decorrelated] = calls[..] else { panic!("{calls:?}") };
+
     assert!(no_backoff > no_jitter && no_jitter > 1.5 * equal && equal > full, "{calls:?}");
     assert!(no_jitter > 1.5 * decorrelated, "{calls:?}");
     let times = most("Jitter: time until all writes are done", |cell| parse_ms(cell));
@@ -119,6 +127,7 @@ fn batch_compares_detectors_across_a_parameter_sweep_and_multiple_seeds() {
     page.set_value("Sweep a parameter", "setting=2,4,6");
     page.click("Run them");
     page.wait_for_text("All 60 runs are finished.");
+
     let measure = |name: &str| -> Vec<Vec<f64>> {
         let measures =
             "[...document.querySelector('figure.spread').parentElement.querySelectorAll('option')]";
@@ -129,6 +138,7 @@ fn batch_compares_detectors_across_a_parameter_sweep_and_multiple_seeds() {
             |cell: &String| if cell.contains('s') { parse_ms(cell) } else { cell.parse().unwrap() };
         (0..3).map(|index| summary_row(&page, index)[1..].iter().map(figure).collect()).collect()
     };
+
     let slow = measure("Mean detection");
     let wrong = measure("False alarms");
     for detector in 0..2 {
@@ -136,6 +146,7 @@ fn batch_compares_detectors_across_a_parameter_sweep_and_multiple_seeds() {
         assert!(of(&slow).is_sorted_by(|a, b| a < b), "{slow:?}");
         assert!(of(&wrong).is_sorted_by(|a, b| a >= b) && of(&wrong)[0] > 0.0, "{wrong:?}");
     }
+
     // Plot one measure against the other: a line for each detector, with a cross for each setting.
     let options = "[...document.querySelector('figure.spread').parentElement.querySelector('select').options]";
     let index =

@@ -92,15 +92,18 @@ fn a_link_can_include_the_theme_speed_and_panel() {
     page.open_tab("Rules");
     page.open_share();
     assert!(!share_text(&page).contains("theme="), "{}", share_text(&page));
+
     for look in ["checkbox:Colours: Dark", "checkbox:Speed…", "checkbox:Panel: Rules"] {
         page.click(look);
     }
+
     let url = share_text(&page);
     let other = Page::blank();
     other.goto_url(&url);
     other.wait_until("the panel", "!!document.querySelector('#tab-rules[aria-selected=true]')");
     assert_eq!(other.eval("document.documentElement.dataset.theme"), "dark", "{url}");
     assert!(other.has_control("Speed: 100× slower"), "{url}");
+
     // The link's theme applies only until the visitor chooses another theme.
     other.choose_theme("Light");
     assert_eq!(other.eval("document.documentElement.dataset.theme"), "light");
@@ -115,6 +118,7 @@ fn the_link_length_notice_is_coloured_by_severity() {
     });
     let acts: String = acts.collect();
     let long = format!("#/lab/bully?seed=1&f={acts}90s_expect_agreed~91s_stop");
+
     for (place, words, colour) in [
         ("#/lab/bully?seed=1", "short enough to work everywhere", "--good"),
         (long.as_str(), "some programs cut off links this long", "--fault"),
@@ -138,6 +142,7 @@ fn embed_tab_shows_a_configurable_iframe_snippet_and_a_live_preview(page: &Page)
         "the lock",
         "document.querySelector('.share textarea').value.includes('lock=1')",
     );
+
     let code = share_text(page);
     assert!(code.starts_with("<iframe src=\"http") && code.lines().count() == 1, "{code}");
     let preview = page.eval("document.querySelector('.share-preview').src");
@@ -158,6 +163,7 @@ const EMBED_CHECKBOXES: [(&str, &str, &str, &str); 3] = [
 fn embed_checkboxes_toggle_ui_components_in_the_snippet_and_preview() {
     let page = open_share_dialog();
     page.click("Embed");
+
     // Make the whole dialog visible, because the preview does not load while it is out of view.
     page.set_viewport_size(1280, 1800);
     let preview = "document.querySelector('.share-preview')";
@@ -174,6 +180,7 @@ fn embed_checkboxes_toggle_ui_components_in_the_snippet_and_preview() {
             let so = format!("{found} && {found}.checkVisibility() === {is_there}");
             page.wait_until(&format!("{name} in the preview: {is_there}"), &so);
         };
+
         is_there(true);
         page.click(name);
         is_there(false);
@@ -193,6 +200,7 @@ fn file_tab_exports_every_format_and_imports_a_script(page: &Page) {
          URL.createObjectURL = (blob) => (last = blob, blob.text().then((text) => saved.push(text)), 'blob:none'); \
          HTMLAnchorElement.prototype.click = function () { saved.names = [...(saved.names ?? []), this.download]; }; })()",
     );
+
     page.eval(
         "document.querySelectorAll('.share-files button').forEach((button) => button.click())",
     );
@@ -207,6 +215,7 @@ fn file_tab_exports_every_format_and_imports_a_script(page: &Page) {
         let found = format!("saved.some((text) => text.startsWith({}))", serde_json::json!(begins));
         page.wait_until(what, &found);
     }
+
     page.wait_until("a picture in pixels", "saved.some((text) => text.slice(1, 4) === 'PNG')");
     upload_file(page, "lab bully seed=3\n1s crash n5\n2s stop\n");
     page.wait_until("the other lab", "location.hash.startsWith('#/lab/bully?script=')");
@@ -252,6 +261,7 @@ fn importing_an_invalid_file_shows_an_error_message(page: &Page) {
     upload_file(page, "hello");
     page.wait_for_text("his is not a script");
     assert!(!drop_file(page, ".share", "{\"end\":{\"script\":\"<img src=x onerror=alert(1)>\"}}"));
+
     drop_file(page, ".share", "lab <b>none</b> seed=1");
     page.wait_for_text("here is no lab");
     page.wait_for_text("<b>none</b>");
@@ -276,10 +286,12 @@ fn the_exported_diagram_has_the_displayed_zoom_level() {
         page.click("Diagram .svg");
         page.wait_until("the diagram", "saved.startsWith('<svg')");
         page.press_key("Escape");
+
         // The time between the first and last labels of the time axis.
         let span = "(times => times.at(-1) - times[0])([...saved.matchAll(/middle[^>]*>([0-9.]+) s</g)].map(([, time]) => Number(time)))";
         page.eval(span).as_f64().expect("there are moments")
     };
+
     let wide = saved("Zoom out");
     let near = saved("Zoom in");
     let nearer = saved("Zoom in");
@@ -323,11 +335,13 @@ fn the_share_dialog_works_by_keyboard() {
     page.tab_to("Embed, QR code, present, file");
     page.press_key("Enter");
     page.wait_until("the dialog", "!!document.querySelector('.share textarea')");
+
     let link = share_text(&page);
     page.tab_to("This moment: the run with all actions, opened at the current time");
     page.press_key("ArrowUp");
     page.wait_until("the bare link", &format!("/#seed=42&v=[0-9.]+$/.test({SHARE_TEXT_JS})"));
     assert_ne!(share_text(&page), link);
+
     page.tab_to("tab:Embed");
     page.press_key("Space");
     page.wait_until(
@@ -352,9 +366,11 @@ fn projector_link_preserves_playback_speed_and_has_a_fullscreen_qr_code() {
     page.click("Pause");
     page.open_share();
     page.click("Present");
+
     let link = page.eval("document.querySelector('.share-text').value");
     let link = link.as_str().expect("there is a link").to_string();
     assert!(link.contains("theme=projector") && link.contains("seed=3"), "{link}");
+
     page.eval("document.querySelector('details.wall summary').click()");
     let share = "document.querySelector('.wall .qr').clientHeight / innerHeight";
     page.wait_until("the code", &format!("{share} > 0.8"));

@@ -54,6 +54,7 @@ fn every_sharing_method_reproduces_the_run_from_any_playback_position() {
                     page.wait_for_control("Play");
                 }
             }
+
             assert_eq!(&final_digest(&page), digest, "{how}");
         }
     }
@@ -64,29 +65,35 @@ fn share_by_every_method(page: &Page, when: &str) -> Vec<(String, SharedRun)> {
     page.eval(CAPTURE_DOWNLOADS_JS);
     page.open_share();
     page.click("tab:Link");
+
     let shown = || page.eval("document.querySelector('.share textarea').value");
     let shown = || shown().as_str().expect("the value is a string").to_string();
     let link = shown();
     page.click("tab:QR code");
+
     let code = decode_qr_code(page);
     page.click("tab:File");
     page.click("Script .txt");
     page.wait_until("the script", "!!saved['raft.txt']");
+
     let file = page.eval("saved['raft.txt']").as_str().expect("the value is a string").to_string();
     page.click("tab:Embed");
     let frame = shown();
     let frame = frame.split('"').nth(1).expect("its source comes first").replace("&amp;", "&");
     page.click("Save for a course…");
+
     let package = "Object.entries(saved).find(([name]) => name.endsWith('.zip'))?.[1]";
     page.wait_until("the package", &format!("!!{package}"));
     let course = page.eval(&format!("{package}.match(/data-src=\"(faultline[^\"]*)/)[1]"));
     let course = course.as_str().expect("it opens the file").replace("&amp;", "&");
     page.press_key("Escape");
+
     // The address bar is updated to the same position as the link.
     let at = link.split('&').find(|part| part.starts_with("at=")).expect("the link has a position");
     if when != "before" {
         page.wait_until("the address", &format!("location.hash.includes('&{at}&')"));
     }
+
     let address = page.eval("location.href").as_str().expect("the value is a URL").to_string();
     // The single-file page needs no server.
     let disk = browser::file_url(browser::dist_dir());
@@ -119,6 +126,7 @@ fn decode_qr_code(page: &Page) -> String {
     let dark: Vec<(u64, u64)> = serde_json::from_value(dark).expect("the values are coordinates");
     let size = size.as_f64().expect("it is a number") as usize;
     let mut modules = vec![false; size * size];
+
     dark.iter().for_each(|(x, y)| modules[*y as usize * size + *x as usize] = true);
     let code = Grid::new(SimpleGrid::from_func(size, |x, y| modules[y * size + x]));
     code.decode().expect("it can be read").1
@@ -162,6 +170,7 @@ fn a_script_can_be_pasted_or_dropped_on_the_catalogue() {
     paste_text(&page, "lab bully seed=3\n1s Kill Node 5\n2s stop\n");
     page.wait_until("the lab", "location.hash.startsWith('#/lab/bully')");
     page.wait_for_control("Play");
+
     // A lab accepts a pasted link as well as a script.
     paste_text(&page, &format!("{}{SCHEDULED_ACTIONS_ROUTE}", browser::base_url()));
     page.wait_until("the other lab", "location.hash.startsWith('#/lab/raft')");
@@ -174,6 +183,7 @@ fn actions_survive_a_reload_without_adding_history_entries() {
     let length = page.eval("history.length");
     page.kill(5);
     page.step_to_next_change();
+
     let clock = page.text_of("[data-clock]");
     page.wait_until("the address", "/f=k5@.*&at=/.test(location.hash)");
     let position = "document.querySelector('.scrubber').ariaValueText.match(/event ([0-9]+)/)[1]";
@@ -181,6 +191,7 @@ fn actions_survive_a_reload_without_adding_history_entries() {
     page.reload();
     page.wait_for_action("crash n5");
     assert_eq!((page.text_of("[data-clock]"), page.eval("history.length")), (clock, length));
+
     // Following a link to the same lab starts the run that the link describes.
     page.eval("location.hash = '#/lab/bully?seed=1'");
     page.wait_until("a new run", "!document.querySelector('[data-chip]')");

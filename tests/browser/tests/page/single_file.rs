@@ -83,6 +83,7 @@ fn share_dialog_downloads_the_single_file_build_and_a_course_package() {
     page.set_value("Title", "Who is next?");
     page.set_value("Task for the learner", "Kill the leader.");
     page.click("Save for a course…");
+
     let package = "Object.entries(saved).find(([name]) => /^faultline-bully-[0-9a-f]{8}.zip$/.test(name))?.[1]";
     page.wait_until("the package", &format!("{package}?.size > 100000"));
     let inside = page.eval_async(&format!(
@@ -102,6 +103,7 @@ fn single_file_build_can_save_a_copy_of_itself() {
     page.click("tab:File");
     page.click("All of Faultline in one file…");
     page.wait_until("the file", "saved['faultline.html']?.size > 100000");
+
     let copy = page.eval_async("saved['faultline.html'].text().then(done)");
     let copied = browser::repo_root().join("target/browser/copy.html");
     fs::create_dir_all(copied.parent().expect("the path has a parent")).expect("it can be made");

@@ -31,6 +31,7 @@ impl Proxy {
         let host = Arc::new(Mutex::new(Some(host.to_owned())));
         let is_up = up.clone();
         let opened = open.clone();
+
         let target = host.clone();
         thread::spawn(move || {
             for browser in listener.incoming().flatten() {
@@ -44,6 +45,7 @@ impl Proxy {
                 }
             }
         });
+
         Proxy { is_up: up, host, connections: open, url: format!("http://{own}/{path}") }
     }
 

@@ -16,6 +16,7 @@ fn select_trip_failures(route: &str) -> (Page, u64) {
     page.click("Rust source");
     page.wait_for_control("Source file");
     page.set_value("Source file", "src/labs/breaker/protocol/guard.rs");
+
     let line = "document.querySelector('.fires [aria-label*=\"trip failures\"]')";
     page.wait_until("the rule's line", line);
     let position = page.position();

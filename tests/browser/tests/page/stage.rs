@@ -76,18 +76,21 @@ fn no_node_moves_when_faults_are_injected() {
             page.goto(crate::RAFT_AFTER_ELECTION);
             page.wait_until("the stage", "document.querySelector('.stage-picture .node')");
             page.wait_for_next_frame();
+
             let before = page.eval(NODE_POSITIONS_JS);
             assert_eq!(before.as_array().map(Vec::len), Some(7), "{before}");
             page.kill(4);
             page.step_to_next_change();
             page.wait_for_next_frame();
             assert_eq!(page.eval(NODE_POSITIONS_JS), before, "{width}×{height}, {theme}");
+
             page.tab_to("Node 1…");
             ["k", "k", "2", "k"].iter().for_each(|key| page.press_key(key));
             page.wait_for_next_frame();
             page.wait_for_action("crash n2");
             page.click("Deselect");
             page.wait_for_next_frame();
+
             assert_eq!(
                 page.eval(NODE_POSITIONS_JS),
                 before,
@@ -162,6 +165,7 @@ fn the_projector_theme_is_readable_without_overlaps() {
     page.set_viewport_size(1024, 768);
     page.goto("#/");
     page.choose_theme("Projector");
+
     let extensions = "check_quorum=on&membership=joint&snapshots=on&reads=lease";
     for setup in ["nodes=5&clients=2", "nodes=12&spares=3&clients=4"] {
         page.goto(&format!("#/lab/raft?seed=1&{setup}&{extensions}"));
@@ -195,6 +199,7 @@ fn diagram_message_labels_do_not_overlap_raft_term_badges() {
     page.goto(crate::RAFT_AFTER_ELECTION);
     page.open_diagram();
     page.kill(4);
+
     let mut named = 0;
     for change in 1..=6 {
         page.step_to_next_change();
@@ -206,6 +211,7 @@ fn diagram_message_labels_do_not_overlap_raft_term_badges() {
         );
         named += page.eval("document.querySelectorAll('.slant-words').length").as_u64().unwrap();
     }
+
     assert!(named > 0, "messages have labels");
 }
 
@@ -252,9 +258,11 @@ fn stage_is_not_clipped_at_any_viewport_size() {
             "the stage",
             "document.querySelector('.parts-picture text, .stage-picture')",
         );
+
         if page.eval("!document.querySelector('.parts-picture')") == true {
             continue;
         }
+
         for (width, height) in [(1440, 900), (1280, 720), (1024, 768), (390, 844)] {
             page.set_viewport_size(width, height);
             (0..3).for_each(|_| page.wait_for_next_frame());
@@ -264,6 +272,7 @@ fn stage_is_not_clipped_at_any_viewport_size() {
             }
         }
     }
+
     assert!(found.is_empty(), "{}", found.join("\n"));
 }
 
@@ -272,9 +281,11 @@ fn a_queued_request_can_be_selected_and_dropped() {
     let page = Page::open("#/lab/shed?seed=1&rate=200&policy=none&at=2000");
     let queue = "[...document.querySelectorAll('.part-spot')].find(spot => / calls? waits?: select/.test(spot.ariaLabel))";
     page.wait_until("the queue", &format!("!!{queue}"));
+
     let at = page.centre_of(queue);
     page.send_mouse_event("mousePressed", at);
     page.send_mouse_event("mouseReleased", at);
+
     let name = "document.querySelector('[data-request]')?.ariaLabel";
     page.wait_until("the request to be marked", name);
     let first = page.eval(name);
@@ -293,6 +304,7 @@ fn servers_and_running_requests_are_selectable_on_the_stage() {
         page.send_mouse_event("mouseReleased", at);
     };
     let server = "document.querySelector('.part-spot[data-node=s1]')";
+
     page.wait_until("the server", &format!("!!{server}"));
     // Click the corner, to avoid the threads and the queue, which are separate controls.
     let corner =

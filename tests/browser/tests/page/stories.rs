@@ -67,11 +67,13 @@ fn a_task_offers_only_allowed_actions_and_plays_once_the_try_is_finished() {
         for event in ["mousePressed", "mouseReleased"] {
             page.send_mouse_event(event, centre);
         }
+
         let kill = disk.replace('d', "Kill disk ");
         page.wait_for_control(&kill);
         assert!(!["Pause…", "Options", "Request…"].iter().any(|name| page.has_control(name)));
         page.click(&kill);
     }
+
     page.wait_until("the verdict", "document.querySelector('#lesson-missed')");
 }
 
@@ -91,12 +93,14 @@ fn a_phone_keeps_the_picture_and_the_goal_on_screen_until_the_verdict() {
     page.goto("#/learn/the-wrong-two");
     page.wait_until("the disk", "document.querySelector('[data-node=d1]')");
     assert!(!page.has_control("Try again") && !page.has_control("Run it"));
+
     let wait_until_visible = |css: &str| {
         page.wait_until(css, &format!(
             "(it => (box => scrollY === 0 && it.contains(document.elementFromPoint(box.x + 30, box.bottom - 4)))
                 (it.getBoundingClientRect()))(document.querySelector('{css}'))"
         ));
     };
+
     page.eval("document.querySelector('[data-node=d1]').click()");
     page.touch_tap("Kill disk…");
     wait_until_visible(".goals");
@@ -123,6 +127,7 @@ fn the_main_button_does_not_change_under_a_resting_pointer() {
     page.wait_until("the main button", MAIN_BUTTON);
     let label = page.text_of(".dock .break");
     assert_ne!(label, "Kill n4, the leader");
+
     page.send_mouse_event("mouseMoved", page.centre_of(MAIN_BUTTON));
     page.eval("document.querySelector('.transport .play').click()");
     page.wait_until("a leader", "document.querySelector('.stage-picture .node.leader')");
@@ -139,6 +144,7 @@ fn a_choice_in_the_dock_replays_the_actions_under_that_choice() {
     page.wait_until("the main button", MAIN_BUTTON);
     page.eval(&format!("{MAIN_BUTTON}.click()"));
     page.wait_for_next_frame();
+
     let fault = page.text_of(".chain li");
     let picture = page.eval("document.querySelector('.parts-picture').textContent");
     page.click("Refuse");
@@ -151,6 +157,7 @@ fn a_picture_that_has_played_equals_one_that_is_drawn_at_once() {
     const IS_STILL: &str = "document.querySelector('[data-playing=false] [data-chip]') && !document.getAnimations().length";
     const SHAPES: &str = "[...document.querySelectorAll('.parts-picture > g > g')]
         .map(it => [it.textContent, it.getBoundingClientRect().x, it.getBoundingClientRect().y])";
+
     let [played, direct] = [Page::open_with_motion, Page::open].map(|open| {
         // The page opens paused, so that both presses happen at the same simulated time.
         let page = open("#/lab/shed?seed=1&at=1000");
@@ -161,6 +168,7 @@ fn a_picture_that_has_played_equals_one_that_is_drawn_at_once() {
         page.wait_for_next_frame();
         serde_json::from_value::<Vec<(String, f64, f64)>>(page.eval(SHAPES)).unwrap()
     });
+
     assert!(played.len() > 100 && played.len() == direct.len());
     for (one, other) in played.iter().zip(&direct) {
         assert!(

@@ -33,6 +33,7 @@ fn a_challenge_is_solved_submitted_and_graded() {
     solve_challenge(&page);
     let text = submission_text(&page, "Ada <b>Lovelace</b>");
     assert!(text.contains("[goals: 2 of 2]\n[seeds: 4 of 4]"), "{text}");
+
     page.goto("#/grade");
     page.wait_for_text("Assign a task");
     let other = text.replace("[goals: 2 of 2]", "[goals: 1 of 2]").replace("Ada", "Bob");
@@ -42,6 +43,7 @@ fn a_challenge_is_solved_submitted_and_graded() {
     );
     page.click("Grade these");
     page.wait_for_text("1 of 2 match their replay.");
+
     let cells = grade_table_cells(&page);
     let task = "What goes first?";
     assert_eq!(
@@ -49,6 +51,7 @@ fn a_challenge_is_solved_submitted_and_graded() {
         ["Ada <b>Lovelace</b>", task, "", "2 of 2", "4 of 4", "right", "Bob <b>Lovelace</b>"]
     );
     assert_eq!(cells[12..18], ["Bob <b>Lovelace</b>", task, "", "2 of 2", "4 of 4", "wrong"]);
+
     page.click("Clear");
     page.eval(&format!(
         "(() => {{ const dataTransfer = new DataTransfer(); \
@@ -56,6 +59,7 @@ fn a_challenge_is_solved_submitted_and_graded() {
          dataTransfer.items.add(new File(['I was ill.'], 'bob.txt')); \
          document.querySelector('.grade-in').dispatchEvent(new DragEvent('drop', {{ dataTransfer, bubbles: true, cancelable: true }})) }})()"
     ));
+
     page.wait_for_text("1 of 2 match their replay.");
     page.wait_for_text("bob.txt: it contains no submission");
     assert_eq!(page.console_errors(), Vec::<String>::new());
@@ -68,11 +72,13 @@ fn learner_progress_persists_across_reloads_until_deleted() {
     page.reload();
     page.wait_for_text("all features stay on");
     page.choose_menu_item("Menu", "Submit");
+
     // Only stored work has this offer.
     page.click("Did somebody else work here before you?");
     page.click("Delete it and start over");
     page.wait_until("a new page", "!document.querySelector('.hand-in')");
     page.wait_for_text("all features stay on");
+
     let text = submission_text(&page, "Bob");
     assert!(text.contains("[goals: 0 of 2]"), "{text}");
     assert_eq!(page.console_errors(), Vec::<String>::new());
@@ -94,6 +100,7 @@ fn seed_can_be_derived_from_the_learner_name() {
     page.set_value("Your name", "Ada Lovelace");
     page.click("Begin");
     page.wait_for_text("Leave five healthy servers");
+
     let text = submission_text(&page, "Ada Lovelace");
     assert!(text.contains("[seed: "), "{text}");
     assert_eq!(page.console_errors(), Vec::<String>::new());
@@ -109,6 +116,7 @@ fn a_custom_lesson_is_played_and_submitted() {
          document.body.dispatchEvent(new ClipboardEvent('paste', {{ clipboardData: data, bubbles: true, cancelable: true }})) }})()"
     ));
     page.wait_for_text("Crash somebody.");
+
     let text = submission_text(&page, "Ada");
     assert!(text.contains("[lesson: two-left "), "{text}");
     assert_eq!(page.console_errors(), Vec::<String>::new());
@@ -123,9 +131,11 @@ fn own_homework_with_a_seed_from_the_name_starts_as_a_link_and_in_a_frame() {
         include_str!("../../../grading/homework-with-seed.txt"),
     );
     page.click("Homework: ask for the learner's name, and show no solutions");
+
     let link =
         "[...document.querySelectorAll('input')].find(it => it.value.endsWith('&seed=name'))";
     page.wait_until("the link", link);
+
     let route = page.eval(&format!("{link}.value.split('#')[1]"));
     let route = route.as_str().expect("the route is a string");
     for prefix in ["#", "#/embed"] {
@@ -148,12 +158,14 @@ fn the_teacher_chooses_the_task_the_column_and_teams() {
     let cem = include_str!(
         "../../../grading/one-wrong-task/Cem Yilmaz_103_assignsubmission_file_/homework.txt"
     );
+
     page.set_value(
         "Or paste submissions, one after another",
         &(ada.replace("Ada Lovelace", "Ada & Ben") + cem),
     );
     page.click("Grade these");
     page.wait_for_text("2 of 2 match their replay.");
+
     let sheet = "Student,ID,Section,Homework 3 (55)\nPoints Possible,,,10\nAda,1,,\nBen,2,,\nCem Yilmaz,3,,\n";
     page.eval(&format!(
         "(() => {{ const list = new DataTransfer(); list.items.add(new File([{sheet:?}], 'class.csv')); \
@@ -162,6 +174,7 @@ fn the_teacher_chooses_the_task_the_column_and_teams() {
          URL.createObjectURL = (blob) => (blob.text().then((text) => window.saved = text), 'blob:none'); \
          HTMLAnchorElement.prototype.click = () => {{}}; }})()"
     ));
+
     page.click("Allow teams: a submission by “Ada Lovelace & Ben Okafor” counts for both");
     page.set_value("Column to fill in", "Homework 3 (55)");
     page.click("Save for the gradebook (.csv)");
@@ -187,6 +200,7 @@ fn a_moodle_archive_is_graded_into_a_gradebook_csv() {
              input.dispatchEvent(new Event('change', {{ bubbles: true }})); }})()"
         ));
     };
+
     page.wait_for_control("Grade these");
     choose(0, "moodle.zip", include_bytes!("../../../grading/moodle.zip"));
     page.wait_for_text("4 of 4 match their replay.");
@@ -208,19 +222,23 @@ fn homework_mode_hides_solutions_and_saves_progress_per_learner() {
     page.set_viewport_size(1440, 1000);
     page.choose_menu_item("Menu", "Share, embed or package");
     page.click("Homework: ask for the learner's name, and show no solutions");
+
     let link = "[...document.querySelectorAll('input')].some(it => it.value.endsWith('/learn/what-goes-first?homework=1'))";
     page.wait_until("the link", link);
     page.goto("#/learn/what-goes-first?homework=1");
+
     let begin = |name: &str| {
         page.wait_for_text("Write your name");
         page.set_value("Your name", name);
         page.click("Begin");
         page.wait_for_text(&format!("Working as {name}"));
     };
+
     begin("Ada");
     page.click("Give me a hint");
     page.click("Show me where to look");
     assert!(!page.text().contains("Show me how"));
+
     solve_challenge(&page);
     page.reload();
     page.click("Submit your work");
@@ -229,6 +247,7 @@ fn homework_mode_hides_solutions_and_saves_progress_per_learner() {
     page.click("Not you?");
     begin("Bob");
     assert!(submission_text(&page, "Bob").contains("[goals: 0 of 2]"));
+
     page.press_key("Escape");
     page.click("Not you?");
     begin("Ada");

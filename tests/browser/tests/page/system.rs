@@ -34,6 +34,7 @@ fn a_replay_on_a_phone_shows_the_whole_design() {
     page.goto("#/lab/system?seed=1");
     page.click("Break it for me");
     page.click("Replay");
+
     page.wait_until(
         "the picture ends above the dock",
         "!document.querySelector('.findings.is-current') && \
@@ -73,6 +74,7 @@ fn dragging_between_parts_connects_them_and_shows_the_policies_of_the_new_call()
         page.send_mouse_event("mouseMoved", to);
         page.send_mouse_event("mouseReleased", to);
     };
+
     drag("db", "lb");
     page.wait_for_text("cannot call lb");
     drag("web1", "db");

@@ -29,12 +29,15 @@ fn a_marker_is_dragged_by_pointer() {
     let before = page.first_action_ms();
     let (x, y) = page.centre_of("document.querySelector('[data-chip=\"0\"]')");
     page.send_mouse_event("mousePressed", (x, y));
+
     for by in [10.0, 30.0, 60.0] {
         page.send_mouse_event("mouseMoved", (x - by, y));
     }
     assert!(page.first_action_ms() < before, "the marker follows the pointer");
+
     page.send_mouse_event("mouseReleased", (x - 60.0, y));
     assert_action_moved_earlier(&page, before);
+
     // A click on the marker still opens the action's form.
     page.click("Kill n4 at…");
     page.wait_for_control("Change");

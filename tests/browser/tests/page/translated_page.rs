@@ -37,6 +37,7 @@ fn page_without_motion() -> Page {
 fn assert_translated(tours: impl IntoIterator<Item = (String, &'static str)>) {
     let page = page_without_motion();
     page.set_viewport_size(1440, 900);
+
     // A whole tour is one script.
     page.set_timeout(Duration::from_secs(180));
     let mut findings = Vec::new();
@@ -48,6 +49,7 @@ fn assert_translated(tours: impl IntoIterator<Item = (String, &'static str)>) {
         let (texts, error): (Vec<(String, String)>, Option<String>) =
             serde_json::from_value(result).unwrap();
         assert!(error.is_some() || texts.len() > 10, "{route} has too little text: {texts:?}");
+
         findings.extend(error.map(|error| format!("{route}: {error}")));
         let shows_design = route == SHIFT || route == lab_route("system");
         for (text, element) in texts {
@@ -58,12 +60,14 @@ fn assert_translated(tours: impl IntoIterator<Item = (String, &'static str)>) {
             words.retain(|word| {
                 !(shows_design && PART_NAMES.contains(&word.to_lowercase().as_str()))
             });
+
             let finding = format!("{words:?} in the {element}");
             if !words.is_empty() && reported.insert(finding.clone()) {
                 findings.push(format!("{route}: {finding}: “{text}”"));
             }
         }
     }
+
     assert!(findings.is_empty(), "{} findings:\n{}", findings.len(), findings.join("\n"));
 }
 
@@ -91,6 +95,7 @@ fn translated_elements_do_not_overlap_or_overflow() {
     if is_full_run() {
         routes.extend(["glossary?", LESSON, SHIFT].map(String::from));
     }
+
     let page = page_without_motion();
     let mut findings = Vec::new();
     for tag in ["qps", "es", "zh-CN"] {
@@ -99,6 +104,7 @@ fn translated_elements_do_not_overlap_or_overflow() {
             for (width, height) in VIEWPORT_SIZES {
                 page.set_viewport_size(width, height);
                 (0..3).for_each(|_| page.wait_for_next_frame());
+
                 // Only a lab must fit the window's height.
                 let misplaced = if route.starts_with("lab/") {
                     page.wait_until("the picture", "document.querySelector('.stage text')");
@@ -106,6 +112,7 @@ fn translated_elements_do_not_overlap_or_overflow() {
                 } else {
                     json!([])
                 };
+
                 let excess = page
                     .eval(&format!("Math.max(0, document.documentElement.scrollWidth - {width})"));
                 if misplaced != json!([]) || excess != 0 {
@@ -116,5 +123,6 @@ fn translated_elements_do_not_overlap_or_overflow() {
             }
         }
     }
+
     assert!(findings.is_empty(), "{}", findings.join("\n"));
 }

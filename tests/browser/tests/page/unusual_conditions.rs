@@ -86,6 +86,7 @@ fn front_page_shows_a_path_or_the_results_of_a_search() {
     let page = Page::open("#/");
     let tiles = "[...document.querySelectorAll('.tile[id]')].map(it => it.id.slice(7)).join()";
     assert_eq!(page.eval(tiles), "progression,bully,raft,breaker,retry,shed,detectors");
+
     page.click("All labs…");
     let all = faultline::labs::LISTING.iter().map(|it| it.id).collect::<Vec<_>>().join(",");
     page.wait_until("all labs", &format!("{tiles} === '{all}'"));
@@ -117,6 +118,7 @@ fn table_view_lists_nodes_links_messages_and_events_with_action_buttons() {
     let page = Page::open(crate::RAFT_AFTER_ELECTION);
     page.step_to_next_message();
     page.choose_menu_item("Menu", "Everything as tables");
+
     let text = page.text_of("dialog");
     for part in ["Nodes", "Links", "Messages in flight", "Kill n1"] {
         assert!(text.contains(part), "{part}: {text}");
@@ -151,10 +153,12 @@ fn reduced_motion_disables_message_animation_but_the_diagram_still_advances() {
     page.goto(crate::RAFT_AFTER_ELECTION);
     page.open_diagram();
     page.step_to_next_message();
+
     let shift = "document.querySelector('[data-moving]').getAttribute('transform') + document.querySelector('[data-present]').getAttribute('transform')";
     page.eval(&format!("globalThis.before = {shift}"));
     page.click("Play");
     page.wait_until("the diagram to move", &format!("{shift} !== before"));
+
     let places = "[...document.querySelectorAll('[data-mover]')].map(m => [m.dataset.mover, m.getAttribute('transform')])";
     page.eval(&format!("(globalThis.seen = {{}}, globalThis.moved = 0, globalThis.look = () => {{
         for (const [id, at] of {places}) {{ if (seen[id] && seen[id] !== at) moved += 1; seen[id] = at; }}
@@ -169,6 +173,7 @@ fn active_fault_bar_tracks_the_playhead_between_events() {
     page.open_diagram();
     page.kill(4);
     page.click("Play");
+
     // At this speed (50 simulated ms per second), no event triggers a redraw during the measurement. A busy machine may
     // draw the fault bar and the line that marks the current time one frame apart. Therefore check the upper quartile
     // of the distance between the two, not the maximum distance.
@@ -181,6 +186,7 @@ fn active_fault_bar_tracks_the_playhead_between_events() {
         };
         requestAnimationFrame(look);",
     );
+
     assert!(off.as_f64().is_some_and(|off| off < 4.0), "the bar ends {off} px from the present");
 }
 
@@ -238,12 +244,14 @@ fn wcag_text_spacing_clips_nothing() {
                 sheet.replaceSync('* { line-height: 1.5 !important; letter-spacing: 0.12em !important; word-spacing: 0.16em !important }');
                 document.adoptedStyleSheets = [sheet]; })()",
         );
+
         page.wait_for_next_frame();
         assert_eq!(
             page.eval("document.documentElement.scrollWidth <= innerWidth"),
             true,
             "{width}"
         );
+
         let cut = page.eval(
             "[...document.querySelectorAll('button:not(.spot), .tab, .chain b, h2')]
                 .filter(part => part.checkVisibility() && part.scrollHeight > part.clientHeight + 4 && getComputedStyle(part).overflowY === 'hidden')
@@ -265,6 +273,7 @@ fn a_lab_is_never_drawn_at_the_wrong_size() {
             requestAnimationFrame(look);
         }(), location.hash = '#/lab/raft')",
     );
+
     page.wait_until("the stage", "seen.size >= 1");
     page.wait_for_control("Play");
     let seen = page.eval("[...seen].sort()");

@@ -47,10 +47,12 @@ fn program_can_be_edited_executed_and_shared_by_url() {
         editor_text(&page),
         "def start():\n    if me == 1:\n        print('hello from', me)"
     );
+
     page.press_key("Control+Enter");
     page.wait_until("the program runs", "location.hash.includes('program=')");
     page.step_to_next_event();
     page.wait_for_text("hello from 1");
+
     let other = Page::open(&page.route());
     other.step_to_next_event();
     other.wait_for_text("hello from 1");
@@ -76,6 +78,7 @@ fn editor_highlights_the_error_line_and_preserves_edits_across_reloads() {
     page.click("Run my code");
     page.wait_for_text("NameError: name 'leader' is not defined");
     assert_eq!(page.text_of(".mark-line.is-error"), "y = leader");
+
     // Edits that have not run survive a reload.
     focus_editor(&page);
     page.press_key("Mod+End");
@@ -143,17 +146,20 @@ fn a_small_laptop_shows_twenty_lines_and_the_editor_can_be_resized() {
     focus_editor(&page);
     page.type_text("#");
     page.wait_until("the draft's notice", "!!document.querySelector('.is-draft')");
+
     let size = |css: &str, side: &str| {
         page.eval(&format!("document.querySelector('{css}').getBoundingClientRect().{side}"))
             .as_f64()
             .unwrap()
     };
+
     let lines = size("#editor-code", "height") / size(".cm-line", "height");
     assert!(lines >= 20.0, "{lines}");
     let width = size(".workbench", "width");
     let divider = ".editor-divider[aria-orientation=vertical]";
     let x = size(divider, "x") + 6.0;
     let y = size(divider, "y") + 6.0;
+
     page.send_mouse_event("mousePressed", (x, y));
     page.send_mouse_event("mouseMoved", (x + 150.0, y));
     page.send_mouse_event("mouseReleased", (x + 150.0, y));
@@ -224,6 +230,7 @@ fn a_draft_saved_by_an_earlier_version_is_restored_until_discarded() {
     let setup = Setup::new(find("workbench").unwrap(), 1);
     let mut digest = Digest::default();
     digest.write(setup.program().unwrap().trim_end().as_bytes());
+
     let sum = digest.text();
     for name in [setup.variant().name, &sum] {
         let page = Page::open("#/lab/workbench");
@@ -243,6 +250,7 @@ fn lab_summary_states_the_interpreter_download_size() {
     let bytes = page.eval(
         "performance.getEntriesByType('resource').find(it => it.name.endsWith('/workbench.wasm')).encodedBodySize",
     );
+
     // The size varies slightly between builds, so either figure is right within 10 kB of a rounding boundary.
     let sizes =
         [-1e4, 1e4].map(|margin| format!("({:.1} MB)", (bytes.as_f64().unwrap() + margin) / 1e6));
@@ -270,12 +278,14 @@ fn an_assignment_is_checked_solved_saved_and_submitted() {
     page.wait_for_text("4 of 6 checks pass");
     page.eval("[...document.querySelectorAll('.checks .fails button')].pop().click()");
     page.wait_for_text("A promise is broken");
+
     let fixed =
         include_str!("../../../../src/labs/workbench/tests/programs/monitor-saves-counts.py");
     drop_program_file(&page, &format!("# mine\n{fixed}"));
     page.wait_for_text("6 of 6 checks pass");
     page.reload();
     assert!(editor_text(&page).starts_with("# mine"));
+
     // The submission has the latest edit, although it has not been run.
     page.type_text("# latest\n");
     page.choose_menu_item("Menu", "Submit");
@@ -296,12 +306,14 @@ fn non_workbench_worksheet_does_not_fetch_the_interpreter() {
     );
     page.click("Worksheet");
     page.wait_until("the sheet", "document.querySelector('.ask')");
+
     let fetched = |file| {
         page.eval(&format!(
             "performance.getEntriesByType('resource').some(it => it.name.endsWith('/{file}.wasm'))"
         ))
     };
     assert_eq!([fetched("request"), fetched("workbench")], [true, false]);
+
     assert_eq!(
         page.eval(
             "performance.getEntriesByType('resource').some(it => it.name.endsWith('/editor.js'))"

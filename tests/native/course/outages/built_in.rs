@@ -42,6 +42,7 @@ fn outage_catalogue_matches_the_outage_files_and_simulation_results() {
     let entries = catalogue::outages();
     let ids: Vec<String> = entries.iter().map(|entry| entry.exercise.id.to_string()).collect();
     assert_eq!(ids, (1..=8).map(|number| format!("outage-{number}")).collect::<Vec<_>>());
+
     let mut cards = Vec::new();
     let mut expected = Vec::new();
     for entry in entries {
@@ -51,6 +52,7 @@ fn outage_catalogue_matches_the_outage_files_and_simulation_results() {
         let digit =
             |pair: &[u64; 2]| char::from(b'0' + (((pair[0] + pair[1]) * 9 + 100) / 200) as u8);
         let failures: String = failed.as_chunks().0.iter().take(24).map(digit).collect();
+
         let OutageEntry { exercise: listed, .. } = entry;
         cards.push((
             listed.title.into(),
@@ -60,6 +62,7 @@ fn outage_catalogue_matches_the_outage_files_and_simulation_results() {
         ));
         expected.push((lesson.title, lesson.minutes, outage.setup.lab().id, failures));
     }
+
     assert_eq!(cards, expected);
 }
 
@@ -69,11 +72,13 @@ fn every_outage_has_a_citation_an_unbiased_question_and_progressive_hints() {
         let id = entry.exercise.id;
         let lesson = read(outage_text(entry), ALL).unwrap();
         assert_eq!(giveaway_warnings(&lesson), [], "{id}");
+
         let Prompt::Ask(question) = &lesson.cards[1].then else { panic!("{id} has no question") };
         assert!(matches!(&question.offers, Offers::Choices(choices) if choices.len() >= 4), "{id}");
         let outage = lesson.outage.unwrap();
         let report = &outage.report;
         assert!(report.source.as_ref().is_some_and(|(_, url)| url.starts_with("https://")), "{id}");
+
         assert!(
             !report.facts.is_empty()
                 && !report.model_differences.is_empty()
@@ -90,11 +95,13 @@ fn dashboard_and_link_match_a_healthy_run_before_the_fault() {
         let outage = parse_outage(outage_text(entry));
         let fault = outage.hidden_lines.iter().find(|line| matches!(line.act, Action::Input(_)));
         let Some(Trigger::At(time)) = fault.map(|line| &line.trigger) else { panic!("no fault") };
+
         let mut shifts = [outage.clone(), Rc::new(outage.without_fault())]
             .map(|it| OnCallShift::new(it).unwrap());
         for _ in 0..time.0 / 1_000_000 {
             shifts.iter_mut().for_each(OnCallShift::advance);
         }
+
         let [faulty, healthy] = shifts.each_ref().map(|shift| {
             let link = ShiftLink {
                 seed: 1,
@@ -103,6 +110,7 @@ fn dashboard_and_link_match_a_healthy_run_before_the_fault() {
             };
             (shift.dashboard(), link.query())
         });
+
         assert_eq!(faulty, healthy, "{}", entry.exercise.id);
     }
 }

@@ -59,12 +59,14 @@ fn errors_include_a_line_number_and_a_suggested_fix() {
     assert_edit_causes_error("+1s heal all", "when serving: heal all", "when", "have times");
     assert_edit_causes_error("+1s heal all", "3s heal all", "3s", "earlier");
     assert_edit_causes_error("+1s heal all", "+1s stop", "+1s stop", "no `expect` or `stop`");
+
     assert_edit_causes_error(
         ": d1 in the queue",
         ": d1 thraeds",
         "chart Calls",
         "did you mean `threads`?",
     );
+
     assert_edit_causes_error(": d1 in the queue", ": x9 threads", "chart Calls", "is not a metric");
     assert_edit_causes_error("look Calls waiting", "look Calls", "look", "there is no `chart");
     assert_edit_causes_error(
@@ -73,6 +75,7 @@ fn errors_include_a_line_number_and_a_suggested_fix() {
         "solution",
         "there is no action",
     );
+
     assert_edit_causes_error("clock 02:00", "clock 25:00", "clock", "time of day");
     assert_edit_causes_error(
         "learn retry",
@@ -80,6 +83,7 @@ fn errors_include_a_line_number_and_a_suggested_fix() {
         "source",
         "https://",
     );
+
     assert_edit_causes_error("right Retries", "wrong Retries", "outage", "a `right`");
     assert_edit_causes_error("change work_ms=50\n", "", "outage", "`change` or a `replace`");
     assert_edit_causes_error("clock 02:00", &"runbook Text.\n".repeat(2_000), "outage", "too long");
@@ -95,24 +99,28 @@ fn the_check_finds_errors_by_simulating_the_outage() {
         "15s",
         "recovers without any action",
     );
+
     assert_edit_causes_error(
         "+1s heal all",
         "+1s heal all\n+1s restart d1",
         "+1s restart",
         "cannot be applied",
     );
+
     assert_edit_causes_error(
         "change work_ms=50",
         "change queue=99",
         "otherwise",
         "has an outage, too",
     );
+
     assert_edit_causes_error(
         "budget 30s",
         "budget 15s",
         "solution",
         "before the `budget` runs out",
     );
+
     assert_edit_causes_error("budget 30s", "budget 90s", "action Restart", "every button in turn");
     assert_edit_causes_error(
         "budget 30s",
@@ -120,6 +128,7 @@ fn the_check_finds_errors_by_simulating_the_outage() {
         "attempt",
         "must fail",
     );
+
     assert_edit_causes_error(
         "do say Release: The old version is running.",
         "do set rate 1\ndo +7s set rate 20\ntakes 1s",
@@ -158,6 +167,7 @@ fn the_shift_command_prints_an_on_call_shift() {
         let output = command.arg("shift").arg(&file).args(["--plan", plan]).output().unwrap();
         (output.status.code(), String::from_utf8([output.stdout, output.stderr].concat()).unwrap())
     };
+
     let (code, text) = shift(FIXING_ACTION);
     assert!(
         code == Some(0) && text.contains("alert: More than half") && text.contains("\nRestored in"),

@@ -41,6 +41,7 @@ fn recovery_earns_two_points_and_correct_diagnosis_earns_one_point() {
             was_shown,
         )))
     };
+
     assert_eq!(points(FIXING_ACTION, 0, false), (Some((3, 3)), true));
     assert_eq!(points(FIXING_ACTION, 1, false), (Some((2, 3)), true));
     assert_eq!(points("Restart the database", 0, false), (Some((1, 3)), true));

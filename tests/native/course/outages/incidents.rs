@@ -45,6 +45,7 @@ fn incidents_are_valid_outages_whose_page_does_not_depend_on_the_cause() {
                     .collect::<String>(),
             );
         }
+
         assert!(pages.iter().all(|page| *page == pages[0]));
     }
 }
@@ -54,6 +55,7 @@ fn lazy_diagnosis(text: &str) -> String {
     let outage = parse_outage(text);
     let mut recorder = Recorder::new(&outage.setup).unwrap();
     shift_at_alert(&outage).update_recorder(&mut recorder);
+
     let map = outage.setup.start().unwrap().system_map().unwrap();
     let now = recorder.seconds() - 1;
     let red = map.parts.iter().rfind(|part| {
@@ -63,6 +65,7 @@ fn lazy_diagnosis(text: &str) -> String {
             || metrics.p99 > Some(map.time_limit)
             || silent_replicas(part, &recorder, now) > 0
     });
+
     let part = red.unwrap().id;
     format!(
         "{part}: {}",
@@ -82,11 +85,13 @@ fn causes_vary_and_the_rightmost_red_part_does_not_give_them_away() {
                 *causes.entry(incident.cause.split_once(':').unwrap().1.into()).or_default() += 1;
                 lazy_wins += u32::from(incident.cause.starts_with(&lazy_diagnosis(&incident.text)));
             }
+
             let commonest = *causes.values().max().unwrap();
             println!(
                 "{id}, {level:?}: {} causes, the commonest {commonest} times, {lazy_wins} lazy wins",
                 causes.len()
             );
+
             match level {
                 Level::Plain => assert!(causes.len() >= 3),
                 _ => assert!(causes.len() >= 6 && 3 * commonest <= count && 2 * lazy_wins < count),
@@ -168,6 +173,7 @@ fn the_charts_of_the_parts_show_the_run_of_the_shift() {
             shift.update_recorder(&mut recorder);
         }
     }
+
     let errors = (0..recorder.seconds())
         .map(|it| Some(recorder.metrics(NodeId::named("web2").unwrap(), it).errors));
     assert_eq!(errors.collect::<Vec<_>>(), shift.dashboard().charts[1].values);
@@ -215,6 +221,7 @@ fn the_hold_counts_down_and_the_replay_names_the_cause_instead_of_the_changes() 
         assert_eq!(shift.end(), None);
         shift.advance();
     }
+
     assert_eq!(shift.end(), Some(ShiftEnd::Restored));
     let script = shift.summary().script_with_cause("Gremlins").to_string();
     assert!(script.contains("Gremlins") && !script.contains("backup"));

@@ -44,6 +44,7 @@ fn in_written_outages_guessing_earns_under_half_and_a_late_solution_meets_par() 
                 "{id}, {strategy:?}"
             );
         }
+
         let solution = text.lines().find_map(|line| line.strip_prefix("solution ")).unwrap();
         assert_eq!(
             points(text, &play_shift(&outage, &format!("wait 10s > {solution}")), false),
@@ -84,6 +85,7 @@ fn the_review_finds_a_fix_that_was_undone() {
     let effects: Vec<_> = reviews.iter().map(|it| it.effect).collect();
     assert!(matches!(effects[..], [Neutral, Helped(_), Harmed(_), Unfinished]), "{effects:?}");
     assert!(reviews[2].until > shift.now() && reviews[2].costs[0] > shift.budget_spent());
+
     let report = post_mortem("Title", &[], &shift, &reviews);
     for review in reviews {
         let time = shift.dashboard().time_of_day(review.at);
@@ -112,6 +114,7 @@ fn an_outage_is_solved_by_restoring_the_service_and_naming_the_cause_even_over_p
         while replay.advance().is_none() {}
         (replay.points().got, replay.is_outage_solved().unwrap())
     };
+
     assert_eq!(
         [("wait 14s > 1 > 2", 0), ("2", 1), ("1", 0)].map(result),
         [(2, true), (4, false), (1, false)]

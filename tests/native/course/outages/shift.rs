@@ -30,9 +30,11 @@ fn action_in_progress_blocks_other_actions() {
         OnCallShift::new(outage.clone()).unwrap().issue_action(0),
         Err(IssueActionError::OffDuty)
     );
+
     let mut shift = shift_at_alert(&outage);
     assert_eq!(shift.issue_action(3), Err(IssueActionError::UnknownAction));
     shift.issue_action(1).unwrap();
+
     let has_reply = |shift: &OnCallShift| {
         shift.dashboard().incident_channel.iter().any(|it| it.from == "Release")
     };
@@ -43,6 +45,7 @@ fn action_in_progress_blocks_other_actions() {
         );
         shift.advance();
     }
+
     assert_eq!((shift.issue_action(2), has_reply(&shift)), (Ok(()), true));
 }
 
@@ -136,6 +139,7 @@ fn replay_rejects_off_duty_overlapping_and_unknown_actions() {
         let mut shift = OnCallShift::replay(outage.clone(), &orders).unwrap();
         std::iter::repeat_with(|| shift.catch_up(0)).find(|it| *it != Ok(false)).unwrap().err()
     };
+
     assert_eq!(error(&[(2, now)]), None);
     assert_eq!(error(&[(2, now - 1)]), Some(IssueActionError::OffDuty));
     assert_eq!(error(&[(2, 10_000)]), Some(IssueActionError::OffDuty));

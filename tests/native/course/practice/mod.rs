@@ -30,6 +30,7 @@ fn assert_harm(question: &Question, harm: Harm) {
         "{}",
         question.script
     );
+
     match harm {
         Harm::Worse { with, without } => {
             assert_eq!(
@@ -42,6 +43,7 @@ fn assert_harm(question: &Question, harm: Harm) {
                     .value),
                 [with, without]
             );
+
             assert!(with >= without + 3 && 10 * with >= 11 * without);
         }
         _ => assert_eq!(
@@ -66,6 +68,7 @@ fn assert_fair(lab: &str) {
             assert!(rules.iter().any(|it| it.name == *name), "{name}");
         }
     }
+
     let mut shapes: BTreeMap<_, _> =
         book.mistakes.iter().map(|it| (it.id, BTreeSet::new())).collect();
     let mut blind_points = [0; 4];
@@ -81,6 +84,7 @@ fn assert_fair(lab: &str) {
             assert_harm(question, trap.harm);
             shapes.get_mut(question.mistake.id).unwrap().insert(shape(question));
         }
+
         for mistake in mistakes {
             let asked = || questions.iter().enumerate().filter(|(_, it)| it.mistake == mistake);
             let cautious = asked()
@@ -88,6 +92,7 @@ fn assert_fair(lab: &str) {
                 .unwrap()
                 .1
                 .answer;
+
             for (strategy, points) in blind_points.iter_mut().enumerate() {
                 *points += usize::from(asked().all(|(at, it)| {
                     let last = it.decision.choices.len() - 1;
@@ -98,6 +103,7 @@ fn assert_fair(lab: &str) {
             possible += 1;
         }
     }
+
     println!("{lab}: blind strategies earn {blind_points:?} of {possible}");
     assert!(blind_points.iter().all(|it| 100 * it <= effort(45, 40) * possible));
     assert!(shapes.len() >= 2);
@@ -132,6 +138,7 @@ fn homework(name: &str, mistake: &str) -> String {
     let answer = |it: &Question| {
         if it.mistake.id == mistake { it.trap.map_or(it.answer, |it| it.choice) } else { it.answer }
     };
+
     let work: Work = round(&text, seed)
         .questions
         .iter()
@@ -154,6 +161,7 @@ fn the_grader_generates_each_round_again_and_groups_the_answers_by_mistake() {
     ] {
         grading.add("file.txt", &text);
     }
+
     while grading.advance(ALL) {}
     let rows = grading.rows();
     let marks = rows.iter().map(|it| (it.points.map(|it| (it.got, it.of)), it.note.is_empty()));
@@ -161,6 +169,7 @@ fn the_grader_generates_each_round_again_and_groups_the_answers_by_mistake() {
         marks.into_iter().collect::<Vec<_>>(),
         [(None, false), (None, false), (Some((2, 2)), true), (Some((1, 2)), true)]
     );
+
     let table = submission::questions(&rows);
     assert_eq!(
         table.iter().map(|it| (it.answered, it.wrong > 0)).collect::<Vec<_>>(),
@@ -181,6 +190,7 @@ fn an_error_has_its_position_and_the_valid_values() {
         let error = lesson::read(line, ALL).unwrap_err();
         assert!(error.column == column && error.message.contains(valid), "{line}: {error}");
     }
+
     assert_eq!(lesson::check("Practice: Raft\n- Two_Votes, number = 7", ALL), []);
 }
 

@@ -13,6 +13,7 @@ pub fn solve(lab: &str, facts: &Facts, mistake: &str) -> usize {
     let event = texts(&facts.event);
     let memory = texts(&facts.memory);
     let number = |text: &str| numbers(text).first().copied();
+
     // “Entry 5 of term 1” and “number 5 of incarnation 1” are ordered by their last number first.
     let pair = |text: &str| {
         numbers(text).try_into().map_or((0, 0), |[minor, major]: [u64; 2]| (major, minor))
@@ -21,6 +22,7 @@ pub fn solve(lab: &str, facts: &Facts, mistake: &str) -> usize {
     let tile = |position: u64| number(&tiles.get((position as usize).checked_sub(1)?)?[0]);
     let from = facts.from.map(|it| u64::from(it.number()));
     let me = Some(u64::from(facts.me.number()));
+
     let first = |conditions: &[bool]| conditions.iter().take_while(|it| !**it).count();
     match (lab, facts.decision) {
         ("raft", "vote") => {
@@ -30,6 +32,7 @@ pub fn solve(lab: &str, facts: &Facts, mistake: &str) -> usize {
             let is_free = [None, from].contains(&number(&memory[2]))
                 || term > own && mistake != "keeps-old-vote"
                 || mistake == "two-votes";
+
             let is_current = match mistake {
                 "no-log-check" => true,
                 "longer-log-wins" => pair(&event[1]).1 >= length,

@@ -20,6 +20,7 @@ fn every_as_printed_flaw_has_a_dedicated_rule_and_a_witness() {
             .iter()
             .flat_map(|it| it.witnesses.iter().map(|witness| (it.name, witness.flaw)))
             .collect();
+
         for number in 1..=flaws {
             let flaw = format!("{prefix}-{number}");
             // In the course's code, flaw PH-1 masks flaws PH-4 and PH-7, so the `as-printed` variant cannot show them.
@@ -29,6 +30,7 @@ fn every_as_printed_flaw_has_a_dedicated_rule_and_a_witness() {
                 rule.name.starts_with("printed_") != hidden
                     && rule.cite.starts_with(&format!("{flaw}, "))
             };
+
             assert_eq!(rules.iter().filter(own).count(), 1, "{flaw}");
             let shown = |(variant, shown): &(&str, &str)| {
                 *shown == flaw && (*variant == "as-printed") != hidden

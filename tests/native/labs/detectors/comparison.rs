@@ -42,6 +42,7 @@ fn longer_timeout_slows_detection_and_never_increases_false_alarms() {
             times[index].1.iter_mut().zip(points).for_each(|(sum, (took, _))| *sum += took);
         }
     }
+
     assert!(runs > 90, "only {runs} runs have all points");
     for (name, sums) in times {
         assert!(sums.is_sorted_by(|a, b| a < b), "{name}: {sums:?}");
@@ -62,6 +63,7 @@ fn polling_and_timeout_detectors_match_the_analytical_false_alarm_rate() {
     let wanted = [("loop", 0, 1), ("loop", 1, 2), ("loop", 2, 3), ("timeout", 0, 1)];
     let wanted = [&wanted[..], &[("timeout", 2, 2), ("timeout", 3, 3)]].concat();
     let mut sums = vec![0; wanted.len()];
+
     let mut runs = 0;
     for seed in 0..140 {
         let Some(curves) = tradeoff_curves(text, seed) else { continue };
@@ -71,6 +73,7 @@ fn polling_and_timeout_detectors_match_the_analytical_false_alarm_rate() {
             *sum += curve.points[*setting].1;
         }
     }
+
     assert!(runs >= 100, "only {runs} runs have all points");
     // 600 heartbeats in each run.
     let beats = 600.0 * f64::from(runs);
@@ -94,6 +97,7 @@ fn detector_that_suspects_a_partitioned_node_is_classified_as_inaccurate() {
     let classes = panels.iter().find(|panel| panel.title() == "Completeness and accuracy");
     let rows = classes.expect("the lab shows them").table().rows;
     assert_eq!(rows.len(), 7);
+
     for row in rows {
         let [name, class] = [&row[0], &row[1]].map(|value| value.to_string());
         let expected = if name == "probe" { "perfect (P)" } else { "strong (S)" };

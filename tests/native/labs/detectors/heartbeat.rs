@@ -20,6 +20,7 @@ fn as_printed_monitor_detects_a_crash_in_three_intervals_on_average() {
         assert!(recoveries >= 1);
         took.push(detection);
     }
+
     let mean = took.iter().sum::<u64>() / 200;
     // The offset between heartbeats and the monitor's ticks is uniformly distributed, so detection comes on average
     // 17.5 s after the last heartbeat. The crash comes on average 2.5 s after that heartbeat, which leaves a mean
@@ -66,10 +67,12 @@ fn false_alarm_rate_at_20_percent_loss_matches_the_analytical_value() {
         alarms += own;
         recoveries += all;
     }
+
     let expected = 0.0064 * 1_000.0 * 120.0;
     let off = (alarms as f64 - expected).abs() / expected;
     // The expected count is 768, and four standard deviations are 14 % of that.
     assert!(off < 0.15, "{alarms} false alarms, expected {expected}");
+
     // Flaw HB-1: each further consecutive loss starts another recovery, which gives 1 / (1 − p) recoveries per alarm.
     let each = recoveries as f64 / alarms as f64;
     assert!((1.15..1.35).contains(&each), "{each} recoveries for each alarm");
@@ -85,6 +88,7 @@ fn shorter_intervals_raise_fewer_false_alarms_at_the_same_detection_time() {
         let lab = format!("lab heartbeat seed=1 nodes=1 monitors=1 {links} {settings}");
         let crash = format!("{lab}\n30s expect nobody-suspected\n+1ms crash n1\n+5s stop\n");
         let quiet = format!("{lab} loss_percent=5\n3600s stop\n");
+
         let mut alarms = 0;
         for seed in 0..10 {
             let [detection, _] = measure_metrics(&crash, seed, ["last detection", "recoveries"]);
@@ -93,9 +97,11 @@ fn shorter_intervals_raise_fewer_false_alarms_at_the_same_detection_time() {
         }
         alarms
     };
+
     let short = watch("interval_ms=500 threshold=4");
     let long = watch("interval_ms=1000 threshold=2");
     assert!(short <= 4, "{short} in ten hours, expected 0.45");
+
     // An alarm needs two losses after a delivered heartbeat, so 0.05² · 0.95 of the 36,000 heartbeats raise an alarm.
     // Four standard deviations are 37 alarms.
     assert!((48..=123).contains(&long), "{long} in ten hours, expected 85.5");
@@ -111,6 +117,7 @@ fn slow_heartbeats_are_not_reported_as_a_pause() {
         );
         firing_reasons(&text, 1, "trust_again")
     };
+
     let phi = "lab phi seed=1 nodes=1\n2s link n1 m1 latency=1s\n+3s stop\n";
     for (reasons, expected) in [
         (slow(1), "was paused or its heartbeats were slow"),
@@ -175,6 +182,7 @@ fn monitor_detects_a_brief_crash_from_the_new_incarnation_number() {
         ["n1 has a new incarnation, and it was never suspected"]
     );
     assert_eq!(firing_reasons(text, 1, "suspect").len(), 0);
+
     let nodes = run_with_seed(text, 1).scene().nodes;
     let m1 = nodes.iter().find(|node| node.id == NodeId::new('m', 1)).unwrap();
     assert!(m1.beliefs[0].note.contains("so it had crashed"), "{:?}", m1.beliefs[0]);

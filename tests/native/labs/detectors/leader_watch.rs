@@ -15,6 +15,7 @@ fn detection_time_us(lab: &str, detector: &str, seed: u64) -> u64 {
     let outcome = run_with_seed(&text, seed);
     assert!(outcome.problems.is_empty(), "{text}{:?}", outcome.problems);
     assert!(outcome.run.violations().is_empty(), "{text}");
+
     let faults = outcome.run.faults();
     let crash = faults.first().expect("the leader crashed");
     // Use the first detection, since a recurring error is detected again.
@@ -66,6 +67,7 @@ fn every_detector_gives_bounded_leader_crash_detection_in_bully_and_raft() {
         let heartbeat = of("heartbeat_ms");
         let [least, most] = bounds.map(of);
         let latency = of("latency_ms_max");
+
         let near = 1_000.0;
         for seed in 0..20 {
             for detector in ALL_DETECTORS {

@@ -90,6 +90,7 @@ fn phi_matches_the_table_in_the_documentation() {
             assert!(around(-2.0) < threshold && around(2.0) > threshold, "{deviation} {silence}");
         }
     }
+
     assert_close(phi(Shape::Logistic, 1_200.0, 1_000.0, 100.0), 1.64, 0.01);
     assert_close(phi(Shape::Logistic, 1_000.0, 1_000.0, 100.0), 0.301, 0.001);
 }
@@ -163,6 +164,7 @@ fn pekko_use_good_enough_cumulative_distribution_function() {
     ] {
         assert_close(at(silence, 0.0, 10.0), expected, within);
     }
+
     let phis: Vec<f64> = (0..=40).map(|x| phi(Shape::Logistic, f64::from(x), 0.0, 10.0)).collect();
     assert!(phis.is_sorted_by(|a, b| a < b));
     assert_close(at(22.0, 20.0, 3.0), 0.7475, 0.001);
@@ -188,6 +190,7 @@ fn pekko_return_realistic_phi_values() {
     ] {
         assert_close(at(silence, 100.0), expected, 0.1);
     }
+
     assert!(at(1_100.0, 500.0) < at(1_100.0, 100.0));
 }
 
@@ -242,14 +245,17 @@ fn pekko_mark_node_as_available_if_it_starts_heartbeat_again_after_being_marked_
     let mut intervals = vec![0];
     intervals.extend([1_000; 999]);
     intervals.extend([300_000, 100, 900, 100, 7_000, 100, 900, 100, 900]);
+
     let settings = Settings { pause: Span::from_secs(3), ..pekko_settings() };
     let mut detector = FakeClockDetector::new(settings, 8.0, intervals);
     for _ in 0..1_000 {
         detector.record_heartbeat();
     }
+
     assert!(!detector.is_available(), "after the long pause");
     detector.record_heartbeat();
     assert!(detector.is_available());
+
     detector.record_heartbeat();
     assert!(!detector.is_available(), "after the 7 seconds pause");
     for _ in 0..2 {
@@ -292,6 +298,7 @@ fn pekko_use_max_sample_size_heartbeats() {
     for _ in 0..4 {
         detector.record_heartbeat();
     }
+
     let first = detector.phi();
     for _ in 0..4 {
         detector.record_heartbeat();
@@ -309,6 +316,7 @@ fn pekko_calculate_correct_mean_and_variance() {
         }
         (phi.mean_us(), phi.deviation_us() * phi.deviation_us())
     };
+
     for (size, samples, mean, variance) in [
         (20, vec![100, 200, 125, 340, 130], 179.0, 7_584.0),
         (600, vec![1_000], 1_000.0, 0.0),

@@ -43,6 +43,7 @@ fn memberlist_suspicion_timer() {
     let foo = 2;
     let bar = 3;
     let baz = 4;
+
     let zoo = 5;
     let cases: [(&[(u8, bool)], u64); 6] = [
         (&[], 2_000),
@@ -52,6 +53,7 @@ fn memberlist_suspicion_timer() {
         (&[(me, false), (foo, true), (bar, true), (baz, true)], 500),
         (&[(me, false), (foo, true), (bar, true), (baz, true), (zoo, false)], 500),
     ];
+
     for (confirmations, expected) in cases {
         let mut suspicion = Suspicion::new(NodeId::server(me), Time::ZERO);
         for (from, news) in confirmations {
@@ -110,6 +112,7 @@ fn the_mean_time_to_first_suspicion_matches_the_swim_paper() {
         // period in which the node is probed.
         periods += (to - 100_000) / 200_000;
     }
+
     let mean = periods as f64 / 300.0;
     // The exact value, excluding the failed node, is 1 / (1 − (1 − 1/19)^19) = 1.56. Four standard deviations are
     // 0.22.
@@ -156,6 +159,7 @@ fn all_to_all_heartbeating_detects_a_crash_after_each_local_timeout() {
     let period = Span::from_ms(of("period_ms"));
     let patience = period.0 * of("missed");
     let latency = of("latency_ms_max") * 1_000;
+
     let text = "lab swim seed=1 members=10 detector=all-to-all\n2100ms crash n5\n+8s stop\n";
     for seed in 0..100 {
         let [first, all] =

@@ -26,10 +26,12 @@ impl LessonParser<'_> {
         let lab = self.lab(first)?;
         check_placeholders(&text, lab)
             .map_err(|message| ParseError { column: first.column, message })?;
+
         let column = first.column;
         if self.lesson_mut().steps.is_empty() {
             return error_at_column(column, "begin a step before this line: `step` and its title");
         }
+
         let timed = trigger.is_some();
         match (verb, self.card.as_mut().map(|card| (&mut card.then, card.texts.len()))) {
             ("answer", Some((Prompt::Ask(question), _))) if question.answer.is_empty() => {
@@ -69,6 +71,7 @@ impl LessonParser<'_> {
             (_, Some((Prompt::Read, _)) | None) => {}
             (_, Some((Prompt::Ask(_) | Prompt::Try(_), _))) => self.close_card(first)?,
         }
+
         if let Some(trigger) = trigger {
             self.push_script_line(trigger, Action::Say(text.clone()));
         }
@@ -82,6 +85,7 @@ impl LessonParser<'_> {
         let step = self.lesson_mut().steps.len() - 1;
         let card = self.card.get_or_insert_with(|| Card::new(step, line, script.clone()));
         card.script = script.clone();
+
         match verb {
             "ask" => {
                 card.then = Prompt::Ask(Question {
@@ -128,6 +132,7 @@ impl LessonParser<'_> {
                 if task.goals.is_empty() {
                     return Err((task.line, "this task has no `goal`".into()));
                 }
+
                 if task.assignment.is_some() {
                     if !task.allowed.is_empty() {
                         return Err((task.line, PROGRAM_OR_ACTIONS_ERROR.into()));
@@ -138,6 +143,7 @@ impl LessonParser<'_> {
                         "this task allows no actions: list them after `allow`".into(),
                     ));
                 }
+
                 if let (Some((_, lines)), Some(back)) =
                     (&mut self.current_run, self.lines_before_task.take())
                 {
@@ -145,6 +151,7 @@ impl LessonParser<'_> {
                 }
             }
         }
+
         if self.lesson_mut().cards.len() == CARDS_MAX {
             return Err((
                 card.line,
@@ -153,6 +160,7 @@ impl LessonParser<'_> {
                 ),
             ));
         }
+
         self.lesson_mut().cards.push(card);
         Ok(())
     }

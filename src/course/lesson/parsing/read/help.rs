@@ -13,6 +13,7 @@ impl LessonParser<'_> {
         let column = words[0].column;
         let syntax = join_words(&words[1..]);
         let (label, explanation) = text.split_once([':', '：']).unwrap_or_default();
+
         let halves = |example: &str| match syntax.split_once(':') {
             Some((before, after)) if !before.trim().is_empty() && !after.trim().is_empty() => {
                 Ok((before.trim(), after.trim()))
@@ -22,6 +23,7 @@ impl LessonParser<'_> {
                 format!("expected two parts with a `:` between them, such as `{example}`"),
             ),
         };
+
         match verb {
             "hint" => self.current_task(verb, column)?.hints.push(Hint {
                 line,

@@ -20,6 +20,7 @@ impl LessonParser<'_> {
                 format!("the nodes of {} run no program; those of `lab workbench` do", lab.id),
             );
         }
+
         if allowed != "program" {
             return error_at_column(first.column, PROGRAM_OR_ACTIONS_ERROR);
         }
@@ -29,6 +30,7 @@ impl LessonParser<'_> {
                 "an assignment must begin at a time, not at a condition, which may never hold with another program",
             );
         }
+
         task.assignment = Some(Assignment::default());
         Ok(())
     }
@@ -47,6 +49,7 @@ impl LessonParser<'_> {
                 format!("`{verb}` needs `allow program` above it"),
             );
         };
+
         match verb {
             "vary" => assignment.variations.push(Variation::parse(words).map_err(invalid)?),
             "recover" => assignment.set_recovery(Recovery::parse(words).map_err(invalid)?),
@@ -77,6 +80,7 @@ impl LessonParser<'_> {
         let Some((purpose, lines)) = self.program.take() else { return Ok(()) };
         let line = self.line_number;
         let text = lines.join("\n");
+
         match (purpose, &mut self.current_run, self.card.as_mut().map(|card| &mut card.then)) {
             (ProgramPurpose::Run, _, _) if text.is_empty() => {}
             (ProgramPurpose::Run, Some((setup, _)), _) => {

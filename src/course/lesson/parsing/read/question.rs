@@ -44,6 +44,7 @@ impl LessonParser<'_> {
         let Some(choice) = choice else {
             return error_at_column(column, "`but` needs a choice above it");
         };
+
         choice.but = Some(text);
         Ok(())
     }
@@ -58,6 +59,7 @@ impl LessonParser<'_> {
             },
             _ => Err("expected `pick rule` and a node, such as `pick rule n1`".into()),
         };
+
         let node = node.map_err(|message| ParseError { column: first.column, message })?;
         self.current_question(first.column)?.offers = Offers::Rule(node);
         Ok(())

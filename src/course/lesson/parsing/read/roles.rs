@@ -35,9 +35,11 @@ impl LessonParser<'_> {
                 );
                 return error_at_column(column, message);
             };
+
             self.resolved_role = Some((card.line, role.name));
             names.push((index, format!("{node}{mark}")));
         }
+
         self.reject_roles_with_seeds(words[0])?;
         Ok(names)
     }
@@ -47,6 +49,7 @@ impl LessonParser<'_> {
         let (Some(card), Some((line, role))) = (&self.card, self.resolved_role) else {
             return Ok(());
         };
+
         match &card.then {
             Prompt::Try(task) if task.seeds > 1 && line == card.line => error_at_column(
                 first.column,

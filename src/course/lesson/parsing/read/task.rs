@@ -38,6 +38,7 @@ impl LessonParser<'_> {
         if text.split(',').any(|act| act.trim() == "program") {
             return self.allow_program(&text, first);
         }
+
         let mut allowed = Vec::new();
         for act in text.split(',').map(str::trim).filter(|act| !act.is_empty()) {
             let verb = act.split(' ').next().unwrap_or_default();
@@ -46,6 +47,7 @@ impl LessonParser<'_> {
                 "deliver" => "hurry",
                 verb => verb,
             };
+
             if !suggest::action_verbs().any(|known| known == verb) {
                 let near = suggest::nearest_match(verb, suggest::action_verbs());
                 let near = near.map_or(String::new(), |near| format!("; did you mean `{near}`?"));
@@ -64,12 +66,15 @@ impl LessonParser<'_> {
                     ),
                 );
             }
+
             let more = act.split_once(' ').map_or(String::new(), |(_, more)| format!(" {more}"));
             allowed.push(format!("{verb}{more}"));
         }
+
         if allowed.is_empty() {
             return error_at_column(end_column(&[first]), "expected actions such as `crash, cut`");
         }
+
         self.current_task("allow", first.column)?.allowed.extend(allowed);
         Ok(())
     }
@@ -110,6 +115,7 @@ impl LessonParser<'_> {
         if self.current_task(verb, first.column)?.assignment.is_some() {
             return self.begin_program(verb, rest, first);
         }
+
         let solution_step = self.parse_solution_step(rest, first)?;
         let task = self.current_task(verb, first.column)?;
         match verb {
@@ -130,6 +136,7 @@ impl LessonParser<'_> {
         if words.is_empty() {
             return error_at_column(end_column(&[first]), "expected an action such as `crash n1`");
         }
+
         let at_once = Word::new(words[0].column, "+0ms");
         let bare: Vec<Word<'_>> = [at_once].into_iter().chain(words.iter().copied()).collect();
         let has_time = words[0].text.starts_with('+');

@@ -20,6 +20,7 @@ pub(super) fn resolve<'a>(
     for credit in credits.iter().filter(|(row, _)| row.points.is_some()) {
         by_task.entry(&credit.0.task).or_default().push(*credit);
     }
+
     let mut rows = Vec::new();
     let mut notes = Vec::new();
     for (task, mut credits) in by_task {
@@ -36,6 +37,7 @@ pub(super) fn resolve<'a>(
             ));
             continue;
         }
+
         // Naming a classmate as an author must not change the mark that the classmate earned with their own team.
         credits.retain(|credit| {
             let counts = own_teams.is_empty() || own_teams.contains(&team(credit));
@@ -45,6 +47,7 @@ pub(super) fn resolve<'a>(
             }));
             counts
         });
+
         rows.extend(credits.iter().map(|(row, _)| *row));
     }
     (rows, notes)

@@ -22,6 +22,7 @@ impl Maximum {
             cell.chars().filter(|c| *c != group_mark && !c.is_whitespace()).collect();
         let number =
             if cell.is_empty() { Ok(0.0) } else { digits.replace(',', ".").parse::<f64>() };
+
         // `1,000` is a thousand in some countries, and one in others.
         let is_ambiguous = digits.len() == cell.len()
             && cell

@@ -22,6 +22,7 @@ pub(super) fn fill_in(
     for (row, found) in marks.rows.iter().zip(&attributions) {
         found.credited.iter().for_each(|index| credits[*index].push((row, found)));
     }
+
     let mut students: Vec<Vec<&Row>> = Vec::new();
     for (index, student) in class.students.iter().enumerate() {
         let (rows, notes) = conflicts::resolve(index, &student.name, &credits[index]);
@@ -29,12 +30,14 @@ pub(super) fn fill_in(
         remarks.extend(notes.iter().map(|note| format!("{}: {note}", student.name)));
         students.push(rows);
     }
+
     let mut sheet = Sheet::new(class, marks.out_of);
     let options = marks.options;
     let single = sheet.single_grade_column(options.column.as_deref())?;
     if single.is_some() && options.tasks.is_empty() {
         marks.keep_most_submitted_task(&students)?;
     }
+
     // Each column, with the range of tasks that count towards it.
     let columns: Vec<_> = match single {
         Some(column) => vec![(column, 0..marks.tasks.len())],
@@ -43,6 +46,7 @@ pub(super) fn fill_in(
             columns.enumerate().map(|(index, column)| (column, index..index + 1)).collect()
         }
     };
+
     let mut unscaled = Vec::new();
     for (student, rows) in class.students.iter().zip(&students) {
         let mut notes = Vec::new();
@@ -60,6 +64,7 @@ pub(super) fn fill_in(
             }
         }
     }
+
     remarks.extend(unscaled.into_iter().map(|column| {
         let header = &sheet.headers[column];
         format!("{header}: the sheet gives no maximum above 0, so the points are not scaled; set one with --out-of, or “Out of” on the page")
@@ -107,6 +112,7 @@ impl<'a> Sheet<'a> {
             return Err(GradebookError::Scale);
         }
         let Some(name) = name else { return Ok(self.moodle_columns.map(|(grade, _)| grade)) };
+
         match self.columns_called(name)[..] {
             [column] => Ok(Some(column)),
             _ => Err(GradebookError::UnknownColumn(name.into(), self.class.grade_columns())),
@@ -120,6 +126,7 @@ impl<'a> Sheet<'a> {
             let columns = self.class.grade_column_indexes();
             columns.filter(|at| title(self.headers[*at].trim()).to_lowercase() == name).collect()
         };
+
         let exact = matching(|header| header);
         if exact.is_empty() {
             matching(|header| header.rsplit_once(" (").map_or(header, |(title, _)| title))
@@ -135,6 +142,7 @@ impl<'a> Sheet<'a> {
         if let Some(column) = existing.into_iter().flatten().next() {
             return column;
         }
+
         let column = self.rows[self.class.header_row].len();
         self.rows[self.class.header_row].push(escape_formula(&title));
         self.pad_rows();
@@ -166,6 +174,7 @@ impl<'a> Sheet<'a> {
             }
             _ => "",
         };
+
         let maximum = if self.out_of.is_some() { self.out_of } else { Maximum::parse(maximum)? };
         let earned = points.iter().flatten();
         self.rows[row][column] = match maximum {

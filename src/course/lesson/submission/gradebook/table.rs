@@ -20,6 +20,7 @@ pub(super) fn write(marks: &Marks<'_>, remarks: &mut Vec<String>) -> (String, bo
     let header = header.chain(["note".into()]).collect();
     let mut lines = Vec::new();
     let mut is_complete = true;
+
     let mut by_loose_name = BTreeMap::new();
     for ((id, _), rows) in rows_by_person(marks.rows) {
         let name = rows
@@ -27,6 +28,7 @@ pub(super) fn write(marks: &Marks<'_>, remarks: &mut Vec<String>) -> (String, bo
             .map(|row| row.name.as_str())
             .find(|name| !name.is_empty())
             .unwrap_or_default();
+
         let attempts = rows.iter().filter(|row| row.score.is_some()).count();
         let similar = by_loose_name
             .insert(loose_name_key(name), name)
@@ -36,14 +38,17 @@ pub(super) fn write(marks: &Marks<'_>, remarks: &mut Vec<String>) -> (String, bo
             .into_iter()
             .collect();
         let points = marks.of_student(&rows, &mut notes);
+
         remarks.extend(notes.iter().map(|note| format!("{name}: {note}")));
         notes.extend(rows.iter().map(|row| row.note.clone()).filter(|note| !note.is_empty()));
         is_complete &= points.iter().any(Option::is_some);
+
         let mut line = vec![escape_formula(name), escape_formula(id), attempts.to_string()];
         line.extend(points.iter().map(|it| it.map(grade).unwrap_or_default()));
         line.push(escape_formula(&notes.join(". ")));
         lines.push(line);
     }
+
     lines.sort();
     (write_csv(b',', std::iter::once(header).chain(lines)), is_complete)
 }
@@ -57,15 +62,18 @@ fn rows_by_person(rows: &[Row]) -> BTreeMap<(&str, String), Vec<&Row>> {
         // Canvas.
         Some(_) | None => name_key(&row.name),
     };
+
     // A submission without an id belongs to the person with the same name, if that name occurs with exactly one id.
     let mut by_name: BTreeMap<String, Option<&Row>> = BTreeMap::new();
     let is_own_name = |row: &&Row| {
         Uploader::with_number(&row.file, &row.id)
             .is_none_or(|uploader| is_name_in_file_name(&row.name, uploader.name))
     };
+
     for row in rows.iter().filter(|row| !row.id.is_empty()).filter(is_own_name) {
         by_name.entry(name_key(&row.name)).or_insert(Some(row)).take_if(|it| it.id != row.id);
     }
+
     let mut people: BTreeMap<(&str, String), Vec<&Row>> = BTreeMap::new();
     for row in rows.iter().filter(|row| !row.name.is_empty() || !row.id.is_empty()) {
         let namesake = by_name.get(&name_key(&row.name)).copied().flatten();

@@ -40,16 +40,19 @@ impl Task for GradingTask {
         } else {
             Default::default()
         };
+
         let mut grading = Grading {
             custom_lessons: self.custom_lessons,
             answer_keys,
             waiting: [self.pending].into(),
             ..Grading::default()
         };
+
         let labs = catalogue::labs();
         while grading.advance(&labs) {
             pause().await;
         }
+
         let row = grading.rows.pop_first().map(|(_, row)| row);
         // Drop the answer keys for seeds derived from names. Each such key applies to one student only, so these keys
         // would accumulate without being reused.
@@ -80,6 +83,7 @@ impl Job for Grading {
                 .collect(),
             pending: pending.clone(),
         };
+
         self.waiting
             .iter()
             .map(task)

@@ -28,6 +28,7 @@ impl DocumentReader {
         if archive.index_for_name("xl/workbook.xml").is_some() {
             return source.single_document(Err("this is an Excel workbook: save it as CSV".into()));
         }
+
         let open_document =
             archive.index_for_name("mimetype").and(archive.index_for_name("content.xml"));
         if let Some(index) = archive.index_for_name("word/document.xml").or(open_document) {
@@ -36,6 +37,7 @@ impl DocumentReader {
                 xml.and_then(|xml| markup::office_text(&xml).ok_or(DAMAGED_MESSAGE.into())),
             );
         }
+
         let mut documents = Vec::new();
         let mut is_empty = true;
         for index in 0..archive.len() {
@@ -43,6 +45,7 @@ impl DocumentReader {
             if path.ends_with('/') || is_hidden_path(&path) {
                 continue;
             }
+
             is_empty = false;
             let inner = source.nested(&path);
             documents.extend(match self.unpack(&mut archive, index) {
@@ -50,6 +53,7 @@ impl DocumentReader {
                 Err(why) => inner.single_document(Err(why)),
             });
         }
+
         if is_empty {
             source.single_document(Err("the archive is empty".into()))
         } else {
@@ -67,14 +71,17 @@ impl DocumentReader {
         if entry.size().max(entry.compressed_size()) > limit as u64 {
             return Err(TOO_LARGE_MESSAGE.into());
         }
+
         let mut packed = Vec::new();
         entry.read_to_end(&mut packed).map_err(|_| DAMAGED_MESSAGE)?;
         self.unpack_budget -= packed.len();
+
         let bytes = match entry.compression() {
             CompressionMethod::STORE => return Ok(packed),
             CompressionMethod::DEFLATE => decompress_to_vec_with_limit(&packed, limit),
             _ => return Err("it is compressed in an unusual way: unpack it".into()),
         };
+
         // Count the output of a failed entry too, so that many failing entries cannot take unbounded time.
         self.unpack_budget = self
             .unpack_budget

@@ -16,6 +16,7 @@ impl DocumentReader {
         if has_mail_headers(bytes) {
             return Some(self.read_mail(source, bytes));
         }
+
         let first_line_end =
             bytes.strip_prefix(b"From ").and(bytes.iter().position(|it| *it == b'\n'))?;
         has_mail_headers(&bytes[first_line_end + 1..]).then(|| {
@@ -35,6 +36,7 @@ impl DocumentReader {
         let Some(mail) = MessageParser::default().parse(bytes) else {
             return source.single_document(Err("this email is damaged: save it again".into()));
         };
+
         let source = with_sender(source, &mail);
         let mut text = String::new();
         let mut problem = None;
@@ -49,6 +51,7 @@ impl DocumentReader {
                 }
                 _ => self.read(&attached, part.contents()),
             };
+
             let is_single = inside.len() == 1;
             match inside.pop_if(|only| is_single && only.source.id == source.id) {
                 Some(Document { text: Ok(more), .. }) => text.extend([more.as_str(), "\n"]),
@@ -58,6 +61,7 @@ impl DocumentReader {
                 None => others.extend(inside),
             }
         }
+
         let mut documents = source
             .single_document(problem.filter(|_| !has_submission(&text)).map_or(Ok(text), Err));
         documents.extend(others);

@@ -35,6 +35,7 @@ pub fn html_text(html: &str) -> String {
 pub fn office_text(xml: &[u8]) -> Option<String> {
     let mut reader = Reader::from_reader(xml);
     let mut text = String::new();
+
     loop {
         match reader.read_event().ok()? {
             Event::Start(tag)

@@ -110,6 +110,7 @@ impl DocumentReader {
         if let Some(why) = unsupported_format_error(bytes) {
             return source.single_document(Err(why.into()));
         }
+
         self.depth += 1;
         let is_utf16 = detect_utf16(bytes).is_some();
         let documents = if bytes.starts_with(b"PK\x03\x04") || bytes.starts_with(b"PK\x05\x06") {
@@ -128,6 +129,7 @@ impl DocumentReader {
         } else {
             source.single_document(Ok(markup::extract_text(&decode_text(bytes))))
         };
+
         self.depth -= 1;
         documents
     }
@@ -147,6 +149,7 @@ fn unsupported_format_error(bytes: &[u8]) -> Option<&'static str> {
         (b"\x89PNG", "this is an image: ask for the text"),
         (b"\xff\xd8\xff", "this is an image: ask for the text"),
     ];
+
     formats.into_iter().find(|(mark, _)| bytes.starts_with(mark)).map(|(_, why)| why)
 }
 
@@ -165,6 +168,7 @@ pub fn decode_text(bytes: &[u8]) -> Cow<'_, str> {
     if !is_damaged || Encoding::for_bom(bytes).is_some() {
         return text;
     }
+
     let head = String::from_utf8_lossy(&bytes[..bytes.len().min(1_024)]).to_ascii_lowercase();
     let label = head
         .split_once("charset=")

@@ -25,6 +25,7 @@ impl Table {
             .strip_prefix("sep=")
             .and_then(|rest| rest.split_once('\n'))
             .map_or(text, |(_, rest)| rest);
+
         let rows = |separator: u8| {
             let reader = ReaderBuilder::new()
                 .delimiter(separator)
@@ -36,6 +37,7 @@ impl Table {
                 .flatten()
                 .map(|row| row.iter().map(str::to_string).collect::<Vec<_>>())
         };
+
         let fit = |separator: &u8| {
             let widths: Vec<usize> = rows(*separator).take(20).map(|row| row.len()).collect();
             let percent = |width: usize| {
@@ -43,6 +45,7 @@ impl Table {
             };
             widths.iter().filter(|width| **width > 1).map(|&width| (percent(width), width)).max()
         };
+
         let separator = [b'\t', b';', b','].into_iter().max_by_key(fit).unwrap_or(b',');
         Table { separator, rows: rows(separator).collect() }
     }
@@ -61,6 +64,7 @@ pub fn documents_from_form_rows(source: &DocumentSource, text: &str) -> Vec<Docu
     {
         return Vec::new();
     }
+
     let rows = Table::read(text).rows;
     let filled =
         |row: &[String]| row.iter().filter(|cell| cell.contains(char::is_alphanumeric)).count();
@@ -68,6 +72,7 @@ pub fn documents_from_form_rows(source: &DocumentSource, text: &str) -> Vec<Docu
     let Some(first) = texts.iter().position(|text| has_submission(text)) else {
         return source.single_document(Err("this table contains no submission".into()));
     };
+
     // This file is a plain submission that merely has a `.csv` or `.tsv` extension. Splitting it into rows would break
     // the submission apart.
     if !texts[first].to_lowercase().contains("[digest")
@@ -76,10 +81,12 @@ pub fn documents_from_form_rows(source: &DocumentSource, text: &str) -> Vec<Docu
     {
         return source.single_document(Ok(text.into()));
     }
+
     let widest = rows[..first].iter().map(|row| filled(row)).max().unwrap_or_default();
     let header = rows[..first].iter().position(|row| {
         filled(row) >= widest.min(2) && !row.iter().any(|cell| is_email_address(cell))
     });
+
     let below = rows.iter().zip(texts).enumerate().skip(header.map_or(0, |index| index + 1));
     below
         .filter(|(_, (row, _))| filled(row) > 0)

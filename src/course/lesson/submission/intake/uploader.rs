@@ -50,6 +50,7 @@ fn canvas_name(part: &str) -> Option<Uploader<'_>> {
         }
         _ => return None,
     };
+
     is_number(number).then_some(Uploader { platform: Platform::Canvas, name, number })
 }
 

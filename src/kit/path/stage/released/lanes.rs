@@ -25,6 +25,7 @@ pub(super) fn users_lane<M: Mechanism>(
         () if is_paused(world, first) => "Calls pile up",
         () => "Calls arrive",
     };
+
     let a_second = if is_sending { last.offered } else { 0 };
     let calls = Stream { look: Look::Waits, a_second, back: false, text: text.into() };
     let (look, count, word, returns) = match last.bad {
@@ -34,12 +35,14 @@ pub(super) fn users_lane<M: Mechanism>(
         }
         _ => (Look::Failed, last.bad, "failed", carries_calls(world, &[client, first, client])),
     };
+
     // Requests also fail without an answer, when their users give up.
     let text = if returns || is_sending && last.bad > 0 {
         format!("{} {word}", format_with_separators(count))
     } else {
         "No answers".into()
     };
+
     let answers = Stream { look, a_second: if returns { count } else { 0 }, back: true, text };
     lane_between(world, client, first, vec![calls, answers])
 }

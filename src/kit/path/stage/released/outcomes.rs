@@ -18,6 +18,7 @@ pub fn outcome_dots(key: Key, (good, bad): (u64, u64), most: u64) -> Part {
     } else {
         format!("{} of {} served", format_with_separators(good), format_with_separators(all))
     };
+
     let mut part = Places::outcomes(key, looks, text);
     if let PartKind::Places(places) = &mut part.what {
         places.places = Some(most);
@@ -47,6 +48,7 @@ pub fn history_plot(
         let [low, all] = sum.map(|count| count * 100 / (point + 1 - first) as u64);
         [low, all.saturating_sub(low)]
     };
+
     let ends = ("start".into(), "now".into());
     Plot {
         bars: (0..points).map(bar).collect(),

@@ -56,9 +56,11 @@ pub fn threads<M: Mechanism>(
             working.push(request_dot(world, id, number, job, letter));
         }
     }
+
     let busy = working.len() as u64;
     let nobody = working.iter().filter(|dot| dot.look == Look::Abandoned).count() as u64;
     let places = threads.max(busy).max(1);
+
     // In a large pool, each slot represents several threads.
     let each = items_per_square(places);
     let mut taken = vec![false; places.div_ceil(each) as usize];
@@ -70,6 +72,7 @@ pub fn threads<M: Mechanism>(
         taken[free] = true;
         dot.place = free as u32;
     }
+
     let all = counted(threads, "thread", "threads");
     let mut text = match (busy, nobody) {
         _ if node.is_none() => "No threads".into(),
@@ -83,9 +86,11 @@ pub fn threads<M: Mechanism>(
         (busy, nobody) if busy >= threads => format!("{busy} busy, {nobody} abandoned"),
         (busy, _) => format!("{busy} of {all} busy"),
     };
+
     if each > 1 {
         text.push_str(&format!(" (1 slot = {each})"));
     }
+
     let now = world.clock(id).unwrap_or_default();
     let jobs =
         node.into_iter().flat_map(|node| node.jobs.values()).filter(|job| job.pool == pool_index);
@@ -100,6 +105,7 @@ pub fn threads<M: Mechanism>(
     } else {
         Tone::Good
     };
+
     let places = Places {
         kind: PlaceKind::Slots,
         dots,
@@ -111,6 +117,7 @@ pub fn threads<M: Mechanism>(
         text,
         tone,
     };
+
     Part::new(Key("threads", Key::node(id).1 << 8 | pool_index as u64), PartKind::Places(places))
 }
 
@@ -125,16 +132,19 @@ pub fn waiting<M: Mechanism>(
     let node = world.node(id);
     let queue = node.and_then(|node| node.pools.get(pool_index)).map(|pool| &pool.queue);
     let total = queue.map_or(0, |queue| queue.len() as u64);
+
     // Do not draw a large queue limit until the queue's length has reached a quarter of that limit.
     let wall = bound.filter(|bound| *bound <= QUEUE_DOTS_MAX || total * 4 >= *bound);
     let each = items_per_square(total.max(wall.unwrap_or(0)).max(1));
     let mut dots = Vec::new();
     let mut abandoned = 0;
+
     let mut rank = 0;
     for (number, job) in node.into_iter().flat_map(|node| node.jobs.iter()) {
         if job.pool != pool_index || job.began.is_some() {
             continue;
         }
+
         abandoned += u64::from(!is_awaited(world, job));
         if rank % each == 0 {
             dots.push(Dot {
@@ -144,6 +154,7 @@ pub fn waiting<M: Mechanism>(
         }
         rank += 1;
     }
+
     let full = wall.is_some_and(|most| total >= most);
     let mut text = match (total, full) {
         // New calls pile up in front of a paused server, and not in its queue.
@@ -153,6 +164,7 @@ pub fn waiting<M: Mechanism>(
         (_, false) => format!("Queue: {}", counted(total, "call waits", "calls wait")),
         (_, true) => format!("Queue is full: {}", counted(total, "call waits", "calls wait")),
     };
+
     if abandoned > 0 {
         text = if abandoned == total {
             format!("{text}, all abandoned")
@@ -160,15 +172,18 @@ pub fn waiting<M: Mechanism>(
             format!("{text}, {} abandoned", format_with_separators(abandoned))
         };
     }
+
     if each > 1 {
         text.push_str(&format!(" (1\u{a0}dot\u{a0}=\u{a0}{each})"));
     }
+
     let limit = wall.map(|most| (most, String::new()));
     let tone = match (abandoned, total) {
         (1.., _) => Tone::Bad,
         (0, 1..) => Tone::Doubt,
         (0, 0) => Tone::Plain,
     };
+
     let places = Places {
         kind: PlaceKind::Queue,
         dots,
@@ -180,5 +195,6 @@ pub fn waiting<M: Mechanism>(
         text,
         tone,
     };
+
     Part::new(Key("queue", Key::node(id).1 << 8 | pool_index as u64), PartKind::Places(places))
 }

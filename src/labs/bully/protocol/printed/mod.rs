@@ -195,12 +195,14 @@ impl PrintedNode {
             self.report_election_in_progress(cx);
             return self.finish_thread(info, cx);
         }
+
         self.election_in_progress = true;
         self.round = info.round;
         fire!(cx, PrintedStartElection);
         if let Some(leader) = self.leader_id {
             fire!(cx, PrintedKeepLeader, leader);
         }
+
         let all = self.treats_all_as_higher;
         cx.activate_fault("ask-all");
         let higher: Vec<NodeId> =
@@ -233,6 +235,7 @@ impl PrintedNode {
                 self.wait_for_coordinator(info, cx)
             };
         }
+
         let to = remaining.remove(0);
         let call = self.allocate_call_id();
         let round = info.round;
@@ -267,6 +270,7 @@ impl PrintedNode {
             fire!(cx, PrintedOkAtOnce);
             return self.return_ok(from, call, cx);
         }
+
         let Some(id) = self.unused_thread_id() else { return };
         fire!(cx, PrintedNestedElection, from);
         self.start_election(ThreadInfo { id, caller: Some((from, call)), round }, cx);
@@ -292,6 +296,7 @@ impl PrintedNode {
         if remaining.is_empty() {
             return self.finish_thread(info, cx);
         }
+
         let to = remaining.remove(0);
         let call = self.allocate_call_id();
         let leader = self.me;
@@ -316,6 +321,7 @@ impl PrintedNode {
         } else {
             fire!(cx, PrintedAdopt, leader);
         }
+
         self.leader_id = Some(leader);
         self.election_in_progress = false;
         if let Err(OsError) = self.send(from, Msg::Return { call, ok: false }, cx) {
@@ -349,6 +355,7 @@ impl PrintedNode {
         if !self.election_in_progress {
             return self.end_coordinator_wait(info, cx);
         }
+
         self.sleep(info, since, cx);
     }
 
@@ -369,6 +376,7 @@ impl PrintedNode {
         else {
             return fire!(cx, PrintedLateReturn, from);
         };
+
         let Thread { info, blocked_at: at } = self.threads.remove(index);
         cx.cancel_timer(Timer::Deadline(info.id));
         match at {

@@ -142,6 +142,7 @@ impl Branch {
         if cx.me() == INITIATOR {
             cx.set_timer(Timer::Save, exactly(cx.config().interval));
         }
+
         if cx.now() == Time::ZERO {
             let snapshot =
                 LocalSnapshot { id: 0, balance: INITIAL_BALANCE, in_transit: Vec::new() };
@@ -151,6 +152,7 @@ impl Branch {
                 last_complete_snapshot: 0,
                 last_started_snapshot: 0,
             };
+
             branch.persist(cx);
             branch.restore_snapshot(0, cx);
         } else if branch.durable.snapshots.is_empty() {
@@ -178,6 +180,7 @@ impl Branch {
     fn restore_snapshot(&mut self, snapshot_id: SnapshotId, cx: &mut Cx<'_, Node>) -> bool {
         let snapshot = self.durable.snapshots.iter().find(|snapshot| snapshot.id == snapshot_id);
         let Some(money) = snapshot.map(LocalSnapshot::total) else { return false };
+
         let channels = vec![Channel::default(); cx.config().branches.into()];
         self.volatile = Some(VolatileState {
             balance: money,
@@ -208,6 +211,7 @@ impl Branch {
             }
             return;
         };
+
         let open: Vec<(NodeId, u64, ChannelMsg)> = cx
             .peers()
             .to_vec()
@@ -219,6 +223,7 @@ impl Branch {
                     .map(move |it| (to, it.0, it.1))
             })
             .collect();
+
         if !open.is_empty() {
             fire!(cx, SendAgain, unacknowledged = open.len());
         }
@@ -238,6 +243,7 @@ impl Branch {
         let Some(state) = &mut self.volatile else {
             return fire!(cx, IgnoreEpoch::NoBalance);
         };
+
         let channel = &mut state.channels[branch_index(from)];
         let ready = channel.receive(number, payload);
         let received = channel.delivered_count;
@@ -249,6 +255,7 @@ impl Branch {
                 fire!(cx, NotInOrder::Duplicate, number)
             }
         }
+
         for payload in ready {
             match payload {
                 ChannelMsg::Money(money) => self.on_money(from, money, cx),
@@ -271,6 +278,7 @@ impl Branch {
         self.last_event = BranchEvent::Other;
         cx.set_timer(Timer::Transfer, exactly(cx.config().transfer));
         let Some(money) = self.volatile.as_ref().map(|state| state.balance) else { return };
+
         let others = cx.peers().to_vec();
         let to = others[cx.pick(others.len() as u64) as usize];
         let state = self.volatile.as_mut().expect("the balance was checked above");
@@ -281,6 +289,7 @@ impl Branch {
                 _ => fire!(cx, KeepMoney::ChannelFull, to, unacknowledged = open),
             };
         }
+
         let amount = 1 + cx.pick(money.min(MAX_TRANSFER_AMOUNT));
         state.balance -= amount;
         fire!(cx, GiveMoney, to, amount, money);
@@ -291,6 +300,7 @@ impl Branch {
         let state =
             self.volatile.as_mut().expect("only a branch with a balance processes messages");
         state.balance += money;
+
         let active_recording =
             state.recording.as_mut().filter(|recording| recording.awaited_markers.contains(&from));
         match active_recording {
@@ -316,6 +326,7 @@ impl Branch {
         else {
             return fire!(cx, NotRunning::SnapshotPending);
         };
+
         state.pending_branches = [vec![INITIATOR], others].concat();
         let snapshot_id = self.durable.last_started_snapshot + 1;
         let last = self.durable.last_complete_snapshot;
@@ -341,6 +352,7 @@ impl Branch {
         let awaited_markers =
             others.iter().copied().filter(|it| Some(*it) != first && !alone).collect();
         let snapshot = LocalSnapshot { id: snapshot_id, balance: money, in_transit: Vec::new() };
+
         state.recording = Some(SnapshotInProgress { snapshot, awaited_markers });
         self.durable_mut().snapshots.retain(|snapshot| snapshot.id >= last);
         self.persist(cx);
@@ -350,6 +362,7 @@ impl Branch {
                 self.send_reliably(to, ChannelMsg::Marker { snapshot_id, last_complete: last }, cx);
             }
         }
+
         self.finish_local_snapshot(cx);
     }
 
@@ -381,11 +394,13 @@ impl Branch {
         else {
             return;
         };
+
         let snapshot_id = snapshot.id;
         let all = snapshot.total();
         self.durable_mut().snapshots.push(snapshot);
         self.persist(cx);
         fire!(cx, EndShare, snapshot_id, total = all);
+
         if cx.me() == INITIATOR {
             self.on_snapshot_saved(INITIATOR, snapshot_id, cx)
         } else {
@@ -397,10 +412,12 @@ impl Branch {
         let state =
             self.volatile.as_mut().expect("only a branch with a balance processes messages");
         state.pending_branches.retain(|missing| *missing != from);
+
         let left = state.pending_branches.len();
         if left > 0 {
             return fire!(cx, ShareIsSaved, left);
         }
+
         self.durable_mut().last_complete_snapshot = snapshot_id;
         self.persist(cx);
         self.last_event = BranchEvent::SnapshotComplete(snapshot_id);
@@ -421,12 +438,14 @@ impl Branch {
         let durable = self.durable_mut();
         durable.epoch += 1;
         durable.snapshots.retain(|snapshot| snapshot.id <= snapshot_id);
+
         let epoch = durable.epoch;
         self.persist(cx);
         self.restore_snapshot(snapshot_id, cx);
         self.last_event = BranchEvent::RolledBack(snapshot_id);
         cx.trust(cx.me());
         fire!(cx, TakeAllBack, epoch, snapshot_id);
+
         for to in cx.peers().to_vec() {
             self.send_reliably(to, ChannelMsg::RollBack(snapshot_id), cx);
         }
@@ -442,10 +461,12 @@ impl Branch {
         if !self.restore_snapshot(snapshot_id, cx) {
             return fire!(cx, NothingLeft::MissingSnapshot, snapshot_id);
         }
+
         let durable = self.durable_mut();
         durable.epoch = epoch;
         durable.snapshots.retain(|snapshot| snapshot.id <= snapshot_id);
         self.persist(cx);
+
         let state = self.volatile.as_mut().expect("the rollback has restored the balance");
         state.channels[branch_index(from)].receive(1, ChannelMsg::RollBack(snapshot_id));
         let money = state.balance;

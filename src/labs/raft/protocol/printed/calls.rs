@@ -60,6 +60,7 @@ impl PrintedServer {
         if waited < timeout {
             fire!(cx, SkipNewDraw, timeout, waited);
         }
+
         self.reset_election_timeout(cx);
         self.report_timeout_not_restarted(cx);
         self.request_next_vote(0, 1, term, cx);
@@ -71,10 +72,12 @@ impl PrintedServer {
         let Some(&callee) = cx.peers().get(usize::from(peer)) else {
             return self.finish_election(votes, term, cx);
         };
+
         self.call_count += 1;
         let call = self.call_count;
         self.election_thread =
             ElectionThread::AwaitingVote { callee, peer_index: peer, call_id: call, term, votes };
+
         let request = RequestVote {
             term: self.server.term(),
             last_log_entry: self.server.log().last(),
@@ -100,6 +103,7 @@ impl PrintedServer {
                 return drop_late_reply(from, cx);
             }
         };
+
         let own = self.server.term();
         if reply.term > own {
             fire!(cx, IgnoreTermOfVote, from, own, term = reply.term);
@@ -108,6 +112,7 @@ impl PrintedServer {
             let side = if reply.granted { votes } else { refusals };
             side.insert(from);
         }
+
         cx.cancel_timer(Timer::VoteCall);
         self.request_next_vote(peer + 1, votes + u8::from(reply.granted), term, cx);
     }
@@ -133,11 +138,13 @@ impl PrintedServer {
             }
             return self.become_follower();
         }
+
         let role = self.server.role.name();
         let own = self.server.term();
         if own != term || !matches!(self.server.role, Role::Candidate { .. }) {
             fire!(cx, CountRegardless, term, role, own);
         }
+
         report_false_majority(usize::from(votes), cx);
         self.become_leader(votes, cx);
     }
@@ -153,6 +160,7 @@ impl PrintedServer {
         self.server.leader = Some(cx.me());
         self.heartbeat_thread = HeartbeatThread::Idle;
         cx.cancel_timer(Timer::HeartbeatCall);
+
         let interval = cx.config().heartbeat;
         fire!(cx, NoFirstHeartbeat, interval);
         cx.set_timer(Timer::Heartbeat, exactly(interval));
@@ -178,11 +186,13 @@ impl PrintedServer {
         let Some(follower) = followers.get_mut(slot) else {
             return self.finish_heartbeat_round(answered, cx);
         };
+
         let log = &self.server.disk.log;
         let callee = follower.id;
         let last = log.last_index();
         follower.last_sent = last;
         follower.next_index = last.next();
+
         let commit = self.server.commit_index;
         let term = self.server.disk.term;
         self.call_count += 1;
@@ -194,6 +204,7 @@ impl PrintedServer {
             last_index: last,
             reply_count: answered,
         };
+
         let prev = Position { index: commit, term: log.term(commit).unwrap_or_default() };
         let entries = log.entries(commit.next(), last.0 - commit.0);
         let request = AppendEntries { term, prev, entries, commit, stamp: Time::ZERO };
@@ -223,11 +234,13 @@ impl PrintedServer {
                 return drop_late_reply(from, cx);
             }
         };
+
         let role = self.server.role.name();
         let own = self.server.term();
         if reply_term > own {
             fire!(cx, IgnoreTermOfAck, from, reply_term, role, own);
         }
+
         cx.cancel_timer(Timer::HeartbeatCall);
         if let Role::Leader { followers, .. } = &mut self.server.role
             && success
@@ -237,6 +250,7 @@ impl PrintedServer {
             *matched = last.max(*matched);
             self.advance_commit(cx);
         }
+
         self.call_next_peer(peer + 1, answered + 1, cx);
     }
 

@@ -76,6 +76,7 @@ impl NodeRole<Node> for PrintedServer {
                 panic!("{} has a timer of a client", cx.me())
             }
         }
+
         self.schedule_timeout_check(cx);
     }
 
@@ -88,6 +89,7 @@ impl NodeRole<Node> for PrintedServer {
                 return fire!(cx, RefuseOrder::AsPrinted);
             }
         };
+
         match command {
             _ if !self.server.is_leader() => self.server.refuse_not_leader(cx),
             Command::Put { .. } => self.append_command(command, None, cx),
@@ -109,6 +111,7 @@ impl PrintedServer {
             call_count: 0,
             next_timeout_check_at: None,
         };
+
         if now > Time::ZERO {
             fire!(cx, ForgetEverything);
         }
@@ -133,6 +136,7 @@ impl PrintedServer {
                 self.on_append_entries_reply(from, call, term, success, cx);
             }
         }
+
         self.schedule_timeout_check(cx);
     }
 
@@ -148,6 +152,7 @@ impl PrintedServer {
             self.update_term(term, cx);
             self.become_follower();
         }
+
         let own = self.server.term();
         let voted_for = self.server.disk.voted_for;
         let other = voted_for.filter(|other| *other != candidate);
@@ -171,6 +176,7 @@ impl PrintedServer {
                 ),
             }
         }
+
         RequestVoteReply { term: own, granted }
     }
 
@@ -186,6 +192,7 @@ impl PrintedServer {
         if self.server.is_leader() && term == own {
             fire!(cx, LeaderFollowsEqual, leader, term);
         }
+
         if term > own {
             self.update_term(term, cx);
         }
@@ -193,10 +200,12 @@ impl PrintedServer {
             fire!(cx, RefuseAppend, leader, term, own);
             return false;
         }
+
         self.become_follower();
         self.server.leader = Some(leader);
         self.last_heartbeat = cx.now();
         fire!(cx, FollowLeader, leader, term);
+
         let prev = request.prev;
         let entries = request.entries.len();
         if entries > 0 || self.server.log().term(prev.index) != Some(prev.term) {
@@ -222,6 +231,7 @@ impl PrintedServer {
                 return self.append_command(command, Some(id), cx);
             }
         };
+
         cx.send(client, Msg::ClientReply(ClientReply { number, outcome }));
     }
 
@@ -244,6 +254,7 @@ impl PrintedServer {
         let mut held: Vec<Index> = followers.iter().map(|follower| follower.match_index).collect();
         held.push(self.server.log().last_index());
         held.sort();
+
         // The course's code requires more than half of the number of *other* nodes, but then counts this node's own
         // copy toward that number.
         let enough = cx.peers().len() / 2 + 1;
@@ -251,6 +262,7 @@ impl PrintedServer {
         if index <= self.server.commit_index {
             return;
         }
+
         let own = self.server.term();
         let term = self.server.log().term(index).unwrap_or_default();
         let holders = held.iter().filter(|&&other| other >= index).count();
@@ -258,6 +270,7 @@ impl PrintedServer {
         if term < own {
             fire!(cx, CommitOldTerm, index, term);
         }
+
         report_false_majority(holders, cx);
         self.server.commit_to(index, cx);
     }
@@ -307,11 +320,13 @@ impl PrintedServer {
             }
             return;
         }
+
         let due = self.last_heartbeat + self.election_timeout;
         let next = due.max(cx.now() + TIMEOUT_CHECK_INTERVAL);
         if self.next_timeout_check_at.is_some_and(|check| due <= check && check <= next) {
             return;
         }
+
         self.next_timeout_check_at = Some(next);
         cx.set_timer(Timer::Election, exactly(next.since(cx.now())));
     }
@@ -328,6 +343,7 @@ impl PrintedServer {
             HeartbeatThread::Idle => None,
             HeartbeatThread::AwaitingReply { callee, .. } => Some(callee),
         };
+
         let mut view = self.server.view();
         view.fields.extend([
             Field::new("waits for the vote of", asks),

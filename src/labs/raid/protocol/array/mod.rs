@@ -122,6 +122,7 @@ impl Array {
             lost_records: vec![false; records],
             journal: Vec::new(),
         };
+
         let durable = saved.unwrap_or_else(|| Rc::new(fresh()));
         let mut array = Array {
             durable,
@@ -131,6 +132,7 @@ impl Array {
             last_reconstruction: None,
             reconstruction_count: 0,
         };
+
         array.save(cx);
         cx.set_timer(Timer::Rebuild, exactly(cx.config().rebuild));
         cx.set_timer(Timer::Ping, exactly(PING_INTERVAL));
@@ -139,6 +141,7 @@ impl Array {
         {
             cx.suspect(NodeId::new('d', disk));
         }
+
         for entry in array.durable.journal.clone() {
             let stripe = entry.stripe;
             fire!(cx, ReplayJournal::Interrupted, stripe = stripe + 1);
@@ -183,6 +186,7 @@ impl Array {
                 (record, StripeJob::Write { client, record, number, value })
             }
         };
+
         let (stripe, block) = cx.config().locate_record(record);
         fire!(cx, FindStripe, record, block = block + 1, stripe = stripe + 1);
         self.submit_job(stripe, job, cx);
@@ -213,6 +217,7 @@ impl Array {
             // task gives up.
             self.tasks.iter_mut().flatten().for_each(|task| task.has_retried = false);
         }
+
         let known = self.disk_state_mut(disk);
         known.is_up = true;
         if !has_all_sectors {
@@ -220,6 +225,7 @@ impl Array {
         } else if trusts {
             known.stale_stripes.fill(false);
         }
+
         let stale = known.stale_stripes.iter().filter(|stale| **stale).count();
         self.save(cx);
         fire!(cx, TakeBack, disk, stale);
@@ -249,6 +255,7 @@ impl Array {
             fire!(cx, ReplayJournal::Incomplete, stripe = stripe + 1);
             return self.submit_job(stripe, StripeJob::Replay(entry), cx);
         }
+
         let missing = self.durable.disks.iter().zip(1..).filter(|(known, _)| known.is_up);
         let next = missing
             .flat_map(|(known, number)| {
@@ -256,6 +263,7 @@ impl Array {
                 stale.map(move |(_, stripe)| (stripe, NodeId::new('d', number)))
             })
             .find(|(stripe, _)| self.tasks[usize::from(*stripe)].is_none());
+
         if let Some((stripe, disk)) = next {
             fire!(cx, Rebuild, disk, stripe = stripe + 1);
             self.submit_job(stripe, StripeJob::Rebuild(disk), cx);
@@ -280,11 +288,13 @@ impl Array {
             cx.send(client, Msg::Answer(Answer::Written { record, number }));
             return self.start_next_job(stripe, cx);
         }
+
         let unfinished = self.durable.journal.iter().any(|entry| entry.stripe == stripe);
         if unfinished && matches!(job, StripeJob::Write { .. } | StripeJob::Rebuild(_)) {
             fire!(cx, CannotWrite::UnfinishedWrite);
             return self.start_next_job(stripe, cx);
         }
+
         let chunks = cx.config().code().chunk_count();
         let mut task = StripeTask::new(cx.unique(), job, chunks);
         let (own, entry) = match &task.job {
@@ -297,10 +307,12 @@ impl Array {
             StripeJob::Replay(entry) => (None, Some(entry.clone())),
             StripeJob::Write { .. } | StripeJob::Rebuild(_) => (None, None),
         };
+
         if let Some(entry) = entry {
             self.tasks[usize::from(stripe)] = Some(task);
             return self.write_chunks(stripe, &entry.chunks, Some(entry.version), cx);
         }
+
         let wanted: Vec<usize> = match own {
             Some(chunk) => vec![chunk],
             None => (0..chunks).collect(),

@@ -83,6 +83,7 @@ impl Array {
         else {
             return fire!(cx, IgnoreOldChunk, disk);
         };
+
         let trusts = cx.config().has(Flaw::NoChecksums);
         let is_intact = |sector: &Sector| {
             trusts || cx.config().checksummed_sector(stripe, disk, sector.chunk) == *sector
@@ -107,6 +108,7 @@ impl Array {
                 ChunkStatus::Missing
             }
         };
+
         if !task.chunk_status.contains(&ChunkStatus::Requested) {
             cx.cancel_timer(Timer::DiskTimeout(stripe));
             self.on_chunks_collected(stripe, cx);
@@ -117,10 +119,12 @@ impl Array {
     pub fn on_disk_timeout(&mut self, stripe: Stripe, cx: &mut Cx<'_, Node>) {
         self.events.clear();
         let Some(mut task) = self.tasks[usize::from(stripe)].take() else { return };
+
         let silent = |chunk: &usize| {
             task.chunk_status[*chunk] == ChunkStatus::Requested
                 || task.unconfirmed_writes.contains(chunk)
         };
+
         let silent: Vec<usize> = (0..task.chunk_status.len()).filter(silent).collect();
         for &chunk in &silent {
             let disk = cx.config().disk_for_chunk(stripe, chunk);
@@ -133,6 +137,7 @@ impl Array {
             }
             task.chunk_status[chunk] = ChunkStatus::Missing;
         }
+
         self.save(cx);
         let wrote = !task.unconfirmed_writes.is_empty();
         task.unconfirmed_writes.clear();
@@ -175,17 +180,20 @@ impl Array {
         if let ChunkStatus::Received(found) = task.chunk_status[chunk] {
             return Some(found);
         }
+
         let config = cx.config();
         let equation = config.code().recovery_equation(chunk, &task.arrived_chunks())?;
         let term = |&(it, factor): &(usize, u8)| {
             (factor, config.disk_for_chunk(stripe, it), task.chunk(it))
         };
+
         let solved = Reconstruction {
             stripe,
             disk: config.disk_for_chunk(stripe, chunk),
             terms: equation.iter().map(term).collect(),
             result: Code::evaluate_equation(&equation, |chunk| task.chunk(chunk)),
         };
+
         self.reconstruction_count += 1;
         fire!(cx, SolveEquation, equation = solved);
         let result = solved.result;
@@ -210,6 +218,7 @@ impl Array {
             self.request_chunks(stripe, &mut task, &all, cx);
             return self.advance_task(stripe, task, cx);
         }
+
         let lost = self.durable.lost_records[usize::from(record) - 1];
         let found = if lost { None } else { self.get_or_reconstruct(stripe, &task, block, cx) };
         let value = found.map(|chunk| u64::from(u16::from_be_bytes(chunk)));
@@ -224,6 +233,7 @@ impl Array {
                 cx.send(client, Msg::Answer(Answer::Lost { record, number }));
             }
         }
+
         let missing = task.chunk_status[block] == ChunkStatus::Missing;
         match found {
             // The disk is up and only this sector was bad, so write the chunk back.
@@ -255,6 +265,7 @@ impl Array {
             .iter_mut()
             .filter(|it| **it == ChunkStatus::Missing)
             .for_each(|it| *it = ChunkStatus::NotRequested);
+
         let all: Vec<usize> = (0..task.chunk_status.len()).collect();
         self.request_chunks(stripe, &mut task, &all, cx);
         self.advance_task(stripe, task, cx);

@@ -29,6 +29,7 @@ impl Array {
                 && all.clone().any(|it| code.depends_on(it, block) && code.depends_on(it, *other))
         };
         let mut data = vec![[0; 2]; code.data_block_count()];
+
         let mut unknown = Vec::new();
         for other in (0..code.data_block_count()).filter(shared) {
             match self.get_or_reconstruct(stripe, &task, other, cx) {
@@ -36,9 +37,11 @@ impl Array {
                 None => unknown.push(other),
             }
         }
+
         if !unknown.is_empty() && !task.has_retried {
             return self.retry_missing_chunks(stripe, task, cx);
         }
+
         data[block] = (value as u16).to_be_bytes();
         let changes = |chunk: &usize| {
             code.depends_on(*chunk, block)
@@ -50,6 +53,7 @@ impl Array {
                 .all(|it| !code.depends_on(*chunk, it) || it == block || shared(&it))
         };
         let touched = all.clone().filter(|it| changes(it) || missing(it) && known(it));
+
         let chunks: Vec<(usize, Chunk)> =
             touched.map(|it| (it, code.encode_chunk(it, &data))).collect();
         let left: Vec<usize> = all
@@ -63,12 +67,14 @@ impl Array {
                 }
             })
             .collect();
+
         let waits = !self.all_disks_up() && !cx.config().has(Flaw::GivesUpEarly);
         let out = !unknown.is_empty() && waits;
         if out || code.recovery_equation(block, &left).is_none() {
             fire!(cx, CannotWrite::TooManyFailed);
             return self.start_next_job(stripe, cx);
         }
+
         self.mark_lost(stripe, &unknown, cx);
         let version = cx.unique();
         let entry = JournalEntry { stripe, record, number, value, version, chunks };
@@ -76,6 +82,7 @@ impl Array {
         if !cx.config().has(Flaw::NoJournal) {
             self.durable_mut().journal.push(entry.clone());
         }
+
         fire!(cx, WriteJournal, chunks = entry.chunks.len());
         self.tasks[usize::from(stripe)] = Some(task);
         self.write_chunks(stripe, &entry.chunks, Some(version), cx);
@@ -100,6 +107,7 @@ impl Array {
             fire!(cx, RebuildLater);
             return self.start_next_job(stripe, cx);
         }
+
         // All disks are up, but the chunk still cannot be reconstructed. Reset the unknown blocks to 0.
         let code = cx.config().code().clone();
         let blocks: Vec<Option<Chunk>> = (0..code.data_block_count())
@@ -107,6 +115,7 @@ impl Array {
             .collect();
         let unknown: Vec<usize> =
             (0..blocks.len()).filter(|&block| blocks[block].is_none()).collect();
+
         self.mark_lost(stripe, &unknown, cx);
         let data: Vec<Chunk> = blocks.into_iter().map(Option::unwrap_or_default).collect();
         let chunks: Vec<(usize, Chunk)> =
@@ -147,6 +156,7 @@ impl Array {
             if !cx.config().has(Flaw::NoJournal) {
                 self.disk_state_mut(disk).newest_versions[usize::from(stripe)] = version;
             }
+
             if self.is_up(disk) {
                 writing.push(chunk);
                 let sector = cx.config().checksummed_sector(stripe, disk, content);
@@ -155,12 +165,14 @@ impl Array {
                 self.disk_state_mut(disk).stale_stripes[usize::from(stripe)] = true;
             }
         }
+
         self.save(cx);
         let waits = !writing.is_empty();
         if let Some(task) = &mut self.tasks[usize::from(stripe)] {
             task.id = number;
             task.unconfirmed_writes = writing;
         }
+
         if waits {
             cx.set_timer(Timer::DiskTimeout(stripe), exactly(cx.config().disk_timeout))
         } else {
@@ -180,15 +192,18 @@ impl Array {
         let Some(task) = slot.as_mut().filter(|task| task.id == number) else {
             return fire!(cx, IgnoreOldChunk, disk);
         };
+
         task.unconfirmed_writes.retain(|writing| *writing != chunk);
         let left = task.unconfirmed_writes.len();
         let known = self.disk_state_mut(disk);
         known.stale_stripes[usize::from(stripe)] = false;
+
         let whole = !known.stale_stripes.contains(&true);
         fire!(cx, ChunkIsWritten, disk, left);
         if whole {
             cx.trust(disk);
         }
+
         self.save(cx);
         if left == 0 {
             cx.cancel_timer(Timer::DiskTimeout(stripe));
@@ -208,6 +223,7 @@ impl Array {
             }
             Some(StripeJob::Read { .. } | StripeJob::Rebuild(_)) | None => None,
         };
+
         if let Some((client, record, number, value)) = done {
             let (_, block) = cx.config().locate_record(record);
             if cx
@@ -220,6 +236,7 @@ impl Array {
                 fire!(cx, CannotWrite::Unconfirmed);
                 return self.start_next_job(stripe, cx);
             }
+
             let durable = self.durable_mut();
             durable.journal.retain(|entry| entry.stripe != stripe);
             durable.last_write_numbers[usize::from(record) - 1] = number;
@@ -227,10 +244,12 @@ impl Array {
             self.save(cx);
             self.events.push(RecordEvent::WriteCompleted(record, value));
             fire!(cx, StripeIsWritten, record, value);
+
             if let Some(client) = client {
                 cx.send(client, Msg::Answer(Answer::Written { record, number }));
             }
         }
+
         self.start_next_job(stripe, cx);
     }
 

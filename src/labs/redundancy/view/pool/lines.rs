@@ -20,6 +20,7 @@ pub(super) fn draw(sheet: &mut Sheet, balancer: Rect, cards: &[Card]) {
     };
     let count =
         (0..cards.len()).filter(|it| !is_aside(*it)).map(|it| cards[it].drawn_lines()).sum();
+
     let mut next = 0;
     for (index, card) in cards.iter().enumerate() {
         for line in 0..card.drawn_lines() {
@@ -29,6 +30,7 @@ pub(super) fn draw(sheet: &mut Sheet, balancer: Rect, cards: &[Card]) {
                 let before = card.area.at(0.0, if from < index { 0.1 } else { 0.95 });
                 to = before.moved(-balancer.width() * 0.2, 0.0).towards(to, share);
             }
+
             let path = if is_aside(index) {
                 let shift = card.line_offset(line) * 0.103;
                 let from = if index == 0 {
@@ -107,6 +109,7 @@ impl Card<'_> {
                     return sheet
                         .path(path, stroke(Paint::Line, sheet.pick(1.8, 1.2, 1.0)).dashed());
                 }
+
                 sheet.path(path, stroke(colours.line, width));
                 let dots = sheet.pick(3, 2, 1);
                 for dot in 0..dots {
@@ -119,6 +122,7 @@ impl Card<'_> {
                 }
             },
         );
+
         if line == (self.drawn_lines() - 1) / 2 {
             // The dots stand for the requests, so single messages appear only while a node is selected.
             match sheet.selected_node() {

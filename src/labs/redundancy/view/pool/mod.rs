@@ -35,6 +35,7 @@ pub fn draw(sheet: &mut Sheet, balancer: Rect, cluster: &Cluster) {
         xywh(296.0, 4.0, 340.0, 310.0),
         xywh(60.0, 116.0, 294.0, 324.0),
     );
+
     let cards = arrange(sheet, column, cluster);
     sheet.part(&["servers"], column, |sheet| {
         for card in &cards {
@@ -43,6 +44,7 @@ pub fn draw(sheet: &mut Sheet, balancer: Rect, cluster: &Cluster) {
             });
         }
     });
+
     lines::draw(sheet, balancer, &cards);
 }
 
@@ -57,6 +59,7 @@ fn arrange<'a>(sheet: &Sheet, column: Rect, cluster: &'a Cluster) -> Vec<Card<'a
             1.0
         }
     };
+
     let unit = (column.height() + gap) / cluster.servers.iter().map(weight).sum::<f64>();
     let mut top = column.top;
     let card = |server| {
@@ -72,6 +75,7 @@ fn arrange<'a>(sheet: &Sheet, column: Rect, cluster: &'a Cluster) -> Vec<Card<'a
         };
         Card { server, cluster, area, body, is_large }
     };
+
     cluster.servers.iter().map(card).collect()
 }
 
@@ -120,14 +124,17 @@ impl Card<'_> {
         let area = self.area;
         let name = LAB.node_name(self.server.id);
         sheet.rect(area, sheet.pick(20.0, 14.0, 14.0), fill(Paint::PaleBad).edge(Paint::Bad, 1.6));
+
         let radius = (area.height() * 0.36).min(sheet.pick(40.0, 20.0, 18.0));
         let centre = area.at(0.1, 0.5);
         sheet.cracked_disc(centre, radius);
+
         let title = match self.server.health {
             Health::Crashed { seconds_ago: 0 } => tr!("{name} has crashed"),
             Health::Crashed { seconds_ago } => tr!("{name} crashed {seconds_ago} s ago"),
             _ => tr!("{name} ran out of memory"),
         };
+
         let share = self.cluster.servers.iter().map(|it| it.load).sum::<u64>()
             / self.cluster.servers.len() as u64;
         // A server had the equal share only if it left a full pool.
@@ -137,6 +144,7 @@ impl Card<'_> {
                 .cluster
                 .handover
                 .is_some_and(|it| it.loads[it.from].abs_diff(share) * 10 <= share);
+
         let note = match self.server.load {
             _ if self.server.health == Health::OutOfMemory => {
                 tr!("Its queue overflowed; it restarts").into()
@@ -168,6 +176,7 @@ impl Card<'_> {
             _ if self.cluster.entrance_trouble.is_some() => String::new(),
             load => tr!("It is still sent {load} requests/s"),
         };
+
         sheet.caption(
             area.at(0.185, 0.5).moved(0.0, -5.0),
             &title,
@@ -182,9 +191,11 @@ impl Card<'_> {
         let rate = self.server.arriving;
         let is_healthy = server.health == Health::Working;
         sheet.card(self.area, if is_healthy { Tone::Plain } else { Tone::Bad });
+
         let y = body.top - if self.is_large { 15.0 } else { 6.0 };
         let name =
             sheet.text(xy(body.left, y), &LAB.node_name(server.id), sheet.title_style(Tone::Plain));
+
         // Beside the answers of the last second, a newer rate would suggest that requests vanish.
         let is_new_rate = self.is_large
             && rate > 0
@@ -202,17 +213,20 @@ impl Card<'_> {
             }
             (false, _) => server.health.label().into(),
         };
+
         let tone = if is_healthy && rate <= server.limit { Tone::Quiet } else { Tone::Bad };
         let note = sheet.text(
             xy(name.right + sheet.pick(12.0, 8.0, 8.0), y),
             &note,
             sheet.note_style(tone),
         );
+
         let memory = Rect {
             left: body.at(sheet.pick(0.425, 0.5, 0.53), 0.0).x,
             right: body.at(0.98, 0.0).x,
             ..body
         };
+
         self.draw_slots(sheet);
         // A delayed server falls behind far below its limit.
         if !server.is_slow {
@@ -224,6 +238,7 @@ impl Card<'_> {
     fn draw_slots(&self, sheet: &mut Sheet) {
         let dropped: Vec<&Server> = self.cluster.servers.iter().filter(|it| !it.is_used).collect();
         let filled = self.slots_for(self.server.accepted());
+
         for index in 0..=SLOTS {
             let slot = self.slot(index);
             let share = (filled - index as f64).min(1.0);
@@ -237,6 +252,7 @@ impl Card<'_> {
                     stroke(Paint::Wire, 1.0).dashed()
                 },
             );
+
             if share > 0.0 {
                 sheet.rect(
                     Rect { right: slot.at(share, 0.0).x, ..slot },
@@ -244,6 +260,7 @@ impl Card<'_> {
                     fill(palette(self.line_tone(index)).solid),
                 );
             }
+
             if let [source] = dropped[..]
                 && sheet.is_wide()
                 && slot.height() > 16.0
@@ -267,16 +284,19 @@ impl Card<'_> {
         let y = (within.bottom + beyond.top) / 2.0;
         let x = within.right + sheet.pick(8.0, 5.0, 5.0);
         let width = if self.is_large { 3.0 } else { 1.6 };
+
         sheet.path(&[xy(within.left - (x - within.right), y), xy(x, y)], stroke(Paint::Ink, width));
         let limit = server.limit;
         let excess = server.excess();
         let omits_number = self.is_large && server.answered == limit;
         let label = if omits_number { tr!("Limit").into() } else { tr!("Limit {limit}") };
         let baseline = (y + 5.0).min(beyond.centre().y - 5.0);
+
         sheet.text(xy(x + 5.0, baseline), &label, bold(sheet.pick(14.0, 12.0, 12.0), Paint::Ink));
         // A number that is capped by the length of the queue is not a rate.
         let is_capped =
             server.is_answered_a_rate && (server.load + 1..limit).contains(&server.answered);
+
         // The first answers after an outage are no rate either, and may come too late.
         let is_resuming = is_new_rate && self.cluster.service.failed && 2 * server.answered < limit;
         if self.is_large && !is_capped && !is_resuming {
@@ -286,6 +306,7 @@ impl Card<'_> {
                 xy(x + 8.0, within.bottom - 5.0),
                 xy(x, within.bottom - 5.0),
             ];
+
             sheet.path(&bracket, stroke(Paint::GoodInk, 2.0));
             sheet.caption(
                 xy(x + 20.0, within.centre().y - 8.0),
@@ -298,11 +319,13 @@ impl Card<'_> {
                 (tr!("answered"), Tone::Quiet),
             );
         }
+
         if excess > 0 {
             sheet.arrow(
                 &[x, memory_left - sheet.pick(8.0, 5.0, 5.0)].map(|x| xy(x, beyond.centre().y)),
                 stroke(Paint::DoubtLine, width),
             );
+
             let at = xy(
                 memory_left - sheet.pick(22.0, 16.0, 16.0),
                 baseline - sheet.pick(0.0, 18.0, 18.0),
@@ -330,6 +353,7 @@ impl Card<'_> {
         let capacity = self.cluster.capacity;
         let tone = if queued * 4 > capacity { Tone::Doubt } else { Tone::Quiet };
         let corner = xy(self.body.right, title.y);
+
         let style = bold(sheet.pick(18.0, 13.0, 13.0), palette(tone).text);
         if sheet.is_wide() {
             // A slow server may not have read the requests that wait for it.
@@ -340,6 +364,7 @@ impl Card<'_> {
                     style,
                 );
             }
+
             sheet.text(
                 corner,
                 &self.memory_note(),
@@ -348,12 +373,14 @@ impl Card<'_> {
         } else if !sheet.text_if_free(corner, &tr!("Memory: {queued}/{capacity}"), style.right()) {
             sheet.text(corner, &format!("{queued}/{capacity}"), style.right());
         }
+
         sheet.rect(area, sheet.pick(14.0, 6.0, 6.0), fill(Paint::Sunken));
         sheet.rect(Rect { left: self.body.at(0.987, 0.0).x, ..self.body }, 4.0, fill(Paint::Bad));
         let count = capacity.min(MEMORY_DOTS);
         let tray = area.inset(sheet.pick(7.0, 2.0, 2.0));
         let rows = if self.is_large { 5 } else { tray.grid_for(count as usize).1 };
         let columns = (count as usize).div_ceil(rows);
+
         let radius = (tray.width() / columns as f64).min(tray.height() / rows as f64) * 0.43;
         let dot = |index: usize| {
             Rect::around(
@@ -362,6 +389,7 @@ impl Card<'_> {
                 radius,
             )
         };
+
         let dots: Vec<Rect> = (0..count as usize).map(dot).collect();
         let (full, free) = dots.split_at((queued * count / capacity).min(count) as usize);
         let is_filling = self.is_large && tone == Tone::Doubt;

@@ -37,6 +37,7 @@ impl Design {
                 None => {}
             }
         }
+
         let Some(users) = design.parts.iter().position(|part| part.kind == DesignPartKind::Users)
         else {
             return Err(error_on_line(1)((
@@ -44,6 +45,7 @@ impl Design {
                 "a design needs users; add a line such as `users people rate=50`".into(),
             )));
         };
+
         for (line, statement) in others {
             match statement {
                 Statement::Call { from, to, clauses } => {
@@ -56,6 +58,7 @@ impl Design {
             }
             .map_err(error_on_line(line))?;
         }
+
         for (index, part) in design.parts.iter().enumerate() {
             if !part.kind.is_server() && design.calls_from(index).next().is_none() {
                 let is_target = |(other, it): &(usize, &Part)| {
@@ -67,6 +70,7 @@ impl Design {
                     .enumerate()
                     .find(is_target)
                     .map_or("NAME", |(_, it)| &it.name);
+
                 let message = format!(
                     "`{0}` needs exactly one call; add a line such as `{0} -> {target}`",
                     part.name
@@ -74,6 +78,7 @@ impl Design {
                 return Err(error_on_line(part.line)((1, message)));
             }
         }
+
         if design.goals.is_empty() {
             let defaults = SettingValues::new(&settings::GOAL);
             design.goals.push(Goal {
@@ -100,9 +105,11 @@ impl Design {
                 name.text, other.line
             ));
         }
+
         let mut values = SettingValues::new(super::settings_of(kind));
         apply_settings(&mut values, kind.keyword(), settings)?;
         self.parts.push(Part { kind, name: name.text.clone(), id, values, line });
+
         let value_of = |wanted: &str| {
             settings.iter().find(|(name, _)| name.text == wanted).map_or(name, |(_, value)| value)
         };
@@ -113,6 +120,7 @@ impl Design {
             );
             return value_of("replicas").error(message);
         }
+
         let rate: u64 = self.parts.iter().map(|part| part.values.count("rate")).sum();
         if rate > RATE_MAX {
             return value_of("rate").error(format!(
@@ -127,6 +135,7 @@ impl Design {
         if let Some(index) = index(&name.text) {
             return Ok(index);
         }
+
         let bare = name.text.trim_end_matches(|letter: char| letter.is_ascii_digit());
         match index(bare) {
             Some(_) => name
@@ -152,6 +161,7 @@ impl Design {
         let target = self.parts[callee].kind;
         let name = &from.text;
         let other = &to.text;
+
         if kind == DesignPartKind::Database {
             return from.error(format!("a database makes no calls; declare `{name}` as a service"));
         }
@@ -165,6 +175,7 @@ impl Design {
                 target.keyword()
             ));
         }
+
         if let Some(earlier) = self.calls_from(caller).find(|_| kind != DesignPartKind::Service) {
             let line = earlier.line;
             return from.error(format!("`{name}` already has its one call in line {line}; only a service makes several calls"));
@@ -175,12 +186,14 @@ impl Design {
                 earlier.line
             ));
         }
+
         if self.reaches(callee, caller) {
             return to.error(format!("this call creates a cycle, because `{other}` leads back to `{name}`; remove one of the calls"));
         }
         if self.calls.len() == CALLS_MAX {
             return from.error(format!("a design has at most {CALLS_MAX} calls"));
         }
+
         self.calls.push(Call {
             from: caller,
             to: callee,
@@ -208,9 +221,11 @@ impl Design {
                 kind.keyword()
             ));
         }
+
         if self.goals.len() == GOALS_MAX {
             return Err((1, format!("a design has at most {GOALS_MAX} goals")));
         }
+
         let values = read_arguments(&settings::GOAL, &[share, within])?;
         self.goals.push(Goal {
             part,
@@ -229,6 +244,7 @@ fn read_name(name: &Token) -> Result<NodeId, ColumnError> {
     if RESERVED_NAMES.contains(&text) {
         return name.error(format!("`{text}` is a reserved word in scripts; choose another name"));
     }
+
     match NodeId::named(&letters) {
         Some(id) if letters == text => Ok(id),
         Some(_) => name.error(format!(
@@ -260,6 +276,7 @@ pub fn apply_settings(
         if settings[..position].iter().any(|(earlier, _)| earlier.text == name.text) {
             return name.error(format!("`{}` is set twice; remove one", name.text));
         }
+
         values.set(index, table[index].parse(&value.text).or_else(|message| value.error(message))?);
     }
     Ok(())
@@ -287,11 +304,13 @@ pub fn read_clauses(caller: DesignPartKind, written: &[Clause]) -> Result<Clause
         hedge: None,
         passes_deadline: false,
     };
+
     for (index, Clause { keyword, argument, settings }) in written.iter().enumerate() {
         let word = keyword.text.as_str();
         if caller == DesignPartKind::Queue {
             return keyword.error("a queue's call has no policies; set `redeliver` and `deliveries` on the queue instead");
         }
+
         let (most, times) = if word == "timeout" { (2, "twice") } else { (1, "once") };
         if written[..index].iter().filter(|earlier| earlier.keyword.text == word).count() == most {
             return keyword.error(format!("a call can have `{word}` at most {times}; remove one"));
@@ -304,6 +323,7 @@ pub fn read_clauses(caller: DesignPartKind, written: &[Clause]) -> Result<Clause
                 "users have no caller whose deadline they could pass on; use a `timeout` instead",
             );
         }
+
         let read = |table| {
             let mut values = read_arguments(table, argument.as_ref().as_slice())?;
             apply_settings(&mut values, word, settings).map(|()| values)
@@ -324,6 +344,7 @@ pub fn read_clauses(caller: DesignPartKind, written: &[Clause]) -> Result<Clause
             _ => clauses.calls_each_replica = true,
         }
     }
+
     if !clauses.policies.iter().any(|policy| matches!(policy, Policy::Timeout(_))) {
         clauses
             .policies

@@ -309,11 +309,13 @@ impl Setting {
         if let Some(number) = self.range.parse(text) {
             return Ok(Value::Number(number));
         }
+
         let suggestion = self
             .with_likely_unit(text)
             .or_else(|| closest_match(text, keywords()).map(String::from));
         let name = self.name;
         let allowed = self.describe_allowed();
+
         let text = truncate_word(text);
         Err(match suggestion {
             Some(suggestion) => {
@@ -332,6 +334,7 @@ impl Setting {
             return Some(Ppm(ppm as u32 * 100).to_string())
                 .filter(|it| self.range.parse(it).is_some());
         }
+
         let usual = self.range.parse(self.default).filter(|it| *it > 0).unwrap_or(1_000_000);
         let with_units = ["ms", "s", "%"].map(|unit| format!("{text}{unit}"));
         let valid = with_units.into_iter().filter_map(|it| Some((self.range.parse(&it)?, it)));
@@ -375,6 +378,7 @@ impl Setting {
                 Some(format!("a whole percentage from {least}% to 100%"))
             }
         };
+
         let words = self.keywords.iter().map(|(word, _)| format!("`{word}`"));
         words.chain(numbers).collect::<Vec<_>>().join(" or ")
     }
@@ -407,6 +411,7 @@ impl NumericRange {
             NumericRange::Share => share()?,
             NumericRange::Percent(_) => share().filter(|ppm| ppm.is_multiple_of(10_000))?,
         };
+
         self.bounds().filter(|(least, most)| (*least..=*most).contains(&number)).map(|_| number)
     }
 }
@@ -470,6 +475,7 @@ pub fn closest_match<'a>(word: &str, known: impl Iterator<Item = &'a str>) -> Op
         6..=40 => 2,
         _ => return None,
     };
+
     let distances = known.map(|known| (strsim::osa_distance(word, known), known));
     distances
         .filter(|(distance, _)| *distance <= tolerance)

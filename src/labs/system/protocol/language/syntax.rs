@@ -96,10 +96,12 @@ pub fn tokenize(code: &str) -> Vec<Token> {
         ';' => ',',
         letter => letter,
     };
+
     let letters: Vec<char> = code.chars().map(plain).collect();
     let is_digit = |index: usize| letters.get(index).is_some_and(char::is_ascii_digit);
     let mut words = Vec::<Token>::new();
     let mut index = 0;
+
     let mut is_open = false;
     while index < letters.len() {
         let (sign, length) = match letters[index..] {
@@ -111,6 +113,7 @@ pub fn tokenize(code: &str) -> Vec<Token> {
             ['=', ..] => (Some("="), 1),
             _ => (None, 1),
         };
+
         let letter = letters[index];
         let column = index + 1;
         match (sign, words.last_mut()) {
@@ -119,9 +122,11 @@ pub fn tokenize(code: &str) -> Vec<Token> {
             (None, Some(word)) if is_open => word.text.extend(letter.to_lowercase()),
             (None, _) => words.push(Token { text: letter.to_lowercase().collect(), column }),
         }
+
         is_open = sign.is_none() && !letter.is_whitespace();
         index += length;
     }
+
     words.dedup_by(|next, number| {
         let is_number =
             number.text.chars().all(|letter| letter.is_ascii_digit() || ".,".contains(letter));
@@ -133,6 +138,7 @@ pub fn tokenize(code: &str) -> Vec<Token> {
         }
         joins
     });
+
     words.dedup_by(|next, first| {
         let is_breaker = first.text == "circuit" && next.text == "breaker";
         if is_breaker {
@@ -140,6 +146,7 @@ pub fn tokenize(code: &str) -> Vec<Token> {
         }
         is_breaker
     });
+
     words.iter_mut().for_each(|word| normalize_number(&mut word.text));
     words
 }
@@ -153,6 +160,7 @@ fn normalize_number(text: &mut String) {
     if !number.contains(|letter: char| letter.is_ascii_digit()) {
         return;
     }
+
     let unit = UNIT_SPELLINGS
         .iter()
         .find(|(spelling, _)| *spelling == unit)
@@ -214,6 +222,7 @@ impl<'a> Parser<'a> {
                 "`{text}` is not a setting with a value; write settings as `name=value`"
             ));
         }
+
         let value = self.expect_word(&format!("a value after `{}=`", truncate_word(&name.text)))?;
         Ok((name, value))
     }
@@ -243,11 +252,13 @@ impl<'a> Parser<'a> {
             return self.rest[0]
                 .error("a line has one call; write the next call on a line of its own");
         }
+
         let mut keyword = self.expect_word("a policy such as `timeout 1s`")?;
         if matches!(keyword.text.as_str(), "circuit-breaker" | "circuitbreaker") {
             keyword.text = "breaker".into();
         }
         self.skip_if(":");
+
         let mut clause = Clause::default();
         match keyword.text.as_str() {
             "timeout" | "bulkhead" | "hedge" | "share" => {
@@ -275,6 +286,7 @@ impl<'a> Parser<'a> {
                         "the number needs a name; did you mean `attempts={next}`?"
                     ));
                 }
+
                 self.skip_if(",");
                 clause.settings.push(self.parse_assignment()?);
             },
@@ -290,6 +302,7 @@ impl<'a> Parser<'a> {
                 ));
             }
         }
+
         Ok(Clause { keyword, ..clause })
     }
 
@@ -299,11 +312,13 @@ impl<'a> Parser<'a> {
         let has_part = self.peek(0).starts_with(char::is_alphabetic) && self.peek(1) != "within";
         let part = if has_part { Some(self.expect_word("a part")?) } else { None };
         self.skip_if(":");
+
         let share = self.expect_word(&format!("a share, {EXAMPLE}"))?;
         if !self.skip_if("within") && !self.skip_if("in") {
             let column = self.rest.first().map_or(self.end_column, |word| word.column);
             return Err((column, format!("expected `within` and a time, {EXAMPLE}")));
         }
+
         let within = self.expect_word(&format!("a time, {EXAMPLE}"))?;
         match self.rest.first() {
             Some(extra) => extra.error(format!(
@@ -351,6 +366,7 @@ pub fn parse_statement(line: &str) -> Result<Option<Statement>, ColumnError> {
     if words.is_empty() {
         return Ok(None);
     }
+
     let first = reader.expect_word("a part, a call or a goal")?;
     if reader.skip_if("->") {
         let to = reader.expect_word("the name of the part that is called")?;
@@ -377,10 +393,12 @@ pub fn parse_statement(line: &str) -> Result<Option<Statement>, ColumnError> {
         return first
             .error(format!("expected a part, a call or a goal; did you mean `{suggestion}`?"));
     };
+
     let expected = format!("a name, as in `{} {}`", kind.keyword(), kind.default_name());
     if reader.peek(1) == "=" {
         return reader.rest[0].error(format!("expected {expected}"));
     }
+
     let name = reader.expect_word(&expected)?;
     if reader.peek(0) == "->" {
         return reader.rest[0].error("a call needs a line of its own, as in `web -> db`");

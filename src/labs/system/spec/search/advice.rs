@@ -54,6 +54,7 @@ self.with_share(best, result)
             }
             _ => None,
         };
+
         if advice.is_some() { Ok(advice) } else { self.advise_for_lost_replica() }
     }
 
@@ -77,12 +78,14 @@ self.with_share(best, result)
             |cure| (0..RERUNS).map(|seed| RunKey { plan, seed, cure: Some(cure) }).collect();
         let mut all: Vec<Tested> =
             cures.iter().filter_map(|cure| Some((cure.advice(self)?, reruns(*cure)))).collect();
+
         // A change can make the text too long.
         all.retain(|(advice, _)| self.setup.clone().set_program(&advice.design).is_ok());
         for seed in 0..usize::from(RERUNS) {
             self.measured(all.iter().map(|(_, reruns)| reruns[seed]))?;
             all.retain(|(_, reruns)| helps(reruns[seed]));
         }
+
         let lost = |key: &RunKey| {
             self.measurements[key].tallies.iter().flatten().map(|it| it.lost()).sum::<u64>()
         };
@@ -97,6 +100,7 @@ self.with_share(best, result)
         } else {
             &baseline.cures_after
         };
+
         for (advice, reruns) in self.ranked(cures, Plan::Baseline, |_| true)? {
             let cured = Design::parse(&advice.design).expect("a cure keeps the design valid");
             if judge::weakness(&cured, &self.measured(reruns.clone())?).is_none() {
@@ -120,6 +124,7 @@ self.with_share(best, result)
             if self.design.goals[goal].is_met_by(before.served_in_time, before.total) {
                 continue;
             }
+
             let halves_loss = |key| 2 * self.served(&[key]).1.lost() <= before.lost();
             let run = &self.measurements[&crash];
             if let Some((mut advice, reruns)) =
@@ -131,6 +136,7 @@ self.with_share(best, result)
                     self.setup,
                     run.seconds()
                 ));
+
                 let result = tr!(
                     "In {RERUNS} reruns with this change, {share} of {requests} were served in time while {node} stayed down."
                 );
@@ -161,6 +167,7 @@ self.with_share(best, result)
             };
             run.tally(goal, seconds)
         };
+
         let by_goal = (0..self.design.goals.len())
             .map(|goal| (goal, runs.iter().map(|key| tally(key, goal)).sum::<Tally>()));
         by_goal

@@ -91,12 +91,14 @@ impl Cure {
         let caller = &from.name;
         let callee = &to.name;
         let limit = design.shortest_time_limit();
+
         let timeouts = || {
             call.clauses
                 .policies
                 .iter()
                 .filter_map(|it| if let Policy::Timeout(time) = it { Some(*time) } else { None })
         };
+
         let timeout = timeouts().min()?;
         let threads = to.values.count("threads");
         let work = to.values.count("work").max(1);
@@ -106,11 +108,13 @@ impl Cure {
         };
         let waiting =
             || tr!("Most threads of {caller} wait for {callee}, with a timeout of {timeout}.");
+
         let bulkhead = |diagnosis, permits: u64| {
             let permits = permits.clamp(1, 200);
             let label = tr!("Limit the calls in flight from {caller} to {callee} to {permits}");
             Some(Advice::new(diagnosis, label, editor.with_bulkhead(permits)?))
         };
+
         let retime = |diagnosis, time: Span| {
             let label = tr!("Set the timeout from {caller} to {callee} to {time}");
             let text = editor.with_policy(
@@ -120,6 +124,7 @@ impl Cure {
             )?;
             Some(Advice::new(diagnosis, label, text))
         };
+
         let set = |diagnosis, label, part, name, value: String| {
             Some(Advice::new(diagnosis, label, editor.with_setting(part, name, &value)?))
         };
@@ -139,6 +144,7 @@ impl Cure {
                     .iter()
                     .find_map(open_time)
                     .filter(|it| *it > Span::from_secs(2))?;
+
                 Some(Advice::new(
                     tr!(
                         "The breaker of {caller} for {callee} is open, and stays open for {open} at a time."

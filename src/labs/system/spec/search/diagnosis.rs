@@ -43,6 +43,7 @@ impl CallState {
         };
         let lacks_balancer = (1..parts[call.to].replicas()).contains(&running(call.to).count())
             && world.config().design.calls_to(call.to).all(is_plain);
+
         let mut state = CallState { lacks_balancer, ..CallState::default() };
         for (node, now) in running(call.from) {
             let caller = &node.base.caller;
@@ -56,6 +57,7 @@ impl CallState {
                     route.rotation.targets.iter().map(|it| it.in_flight as usize).sum::<usize>()
                         / route.fan_out();
             }
+
             match &node.role {
                 Role::Server(server) => state.caller_threads += server.usable_threads(),
                 Role::Cache(cache) => {
@@ -69,6 +71,7 @@ impl CallState {
                 Role::Users(_) | Role::Balancer(_) => {}
             }
         }
+
         for (node, now) in running(call.to) {
             if let Role::Server(server) = &node.role {
                 state.callee_threads += server.usable_threads();
@@ -86,6 +89,7 @@ impl CallState {
             self.callee_waiting > 0 && 2 * self.callee_busy_threads > self.callee_threads;
         let is_wasteful = is_overloaded && 2 * self.callee_wasted_threads > self.callee_threads;
         let holds_threads = self.caller_threads > 0 && 2 * self.in_flight > self.caller_threads;
+
         match kind {
             CureKind::AddBalancer => self.lacks_balancer,
             CureKind::ShortenOpenTime => self.is_breaker_open,
@@ -130,6 +134,7 @@ pub fn diagnose(world: &World<Node>, is_during_fault: bool) -> Vec<Cure> {
         });
         cures.extend(fitting.map(|kind| Cure { kind, call: index as u8 }));
     }
+
     cures.sort_by_key(|it| {
         let depth = design.depth(design.calls[usize::from(it.call)].to);
         (is_during_fault && !it.kind.contains_fault(), Reverse(depth), it.kind)

@@ -86,6 +86,7 @@ pub struct CandidateFault {
 /// only tried on the first replica of each part.
 pub fn candidate_faults(design: &Design) -> Vec<CandidateFault> {
     let mut all = Vec::new();
+
     for (index, part) in design.parts.iter().enumerate() {
         let mut add = |target, divisor: usize, faults: &[(FaultKind, u64)]| {
             all.extend(faults.iter().map(|&(kind, eighths)| {
@@ -93,6 +94,7 @@ pub fn candidate_faults(design: &Design) -> Vec<CandidateFault> {
                 CandidateFault { part: index, target, kind, weight }
             }));
         };
+
         let faults: &[(FaultKind, u64)] = match part.kind {
             DesignPartKind::Service | DesignPartKind::Database => &SERVER_FAULTS,
             DesignPartKind::Users => &SURGES,
@@ -100,6 +102,7 @@ pub fn candidate_faults(design: &Design) -> Vec<CandidateFault> {
             DesignPartKind::Cache => &[(FaultKind::Flush, 8), (FaultKind::Crash, 9)],
             DesignPartKind::Balancer | DesignPartKind::Queue => &[(FaultKind::Crash, 8)],
         };
+
         add(part.id, 1, faults);
         if part.replicas() > 1 {
             add(part.id.replica(1), part.replicas(), faults);

@@ -65,6 +65,7 @@ pub fn weakness(design: &Design, runs: &[&Measurement]) -> Option<Weakness> {
         (!goal.is_met_by(tally.served_in_time, tally.total))
             .then_some(Weakness::MissedGoal(index, tally))
     });
+
     let is_growing = |part: &usize| {
         let sizes: [u64; 4] =
             std::array::from_fn(|at| runs.iter().map(|run| run.backlogs[*part][at]).sum());
@@ -74,6 +75,7 @@ pub fn weakness(design: &Design, runs: &[&Measurement]) -> Option<Weakness> {
             && sizes[3] >= 10 * runs.len() as u64
             && (sizes[3] >= 3 * sizes[0] || is_beyond_capacity(design, *part))
     };
+
     missed.or_else(|| (0..design.parts.len()).find(is_growing).map(Weakness::GrowingBacklog))
 }
 
@@ -171,6 +173,7 @@ impl Trial<'_> {
         });
         let missed_from = missed.clone().next();
         let good_from = missed.next_back().map_or(end, |last| end.max(last + 1));
+
         // Seconds without requests prove nothing.
         let is_proven = self.run.tally(goal, good_from..seconds).total > 0
             || pooled(self.baselines, goal).total == 0;
@@ -179,6 +182,7 @@ impl Trial<'_> {
         let recovery_seconds = (is_proven && has_held).then_some(good_from - end);
         let during: Tally = self.run.need_groups[goal].iter().map(|it| it.tally).sum();
         let share = |count: u64| count * 1_000_000 / during.total.max(1);
+
         let collateral_ppm = share(self.collateral_loss(goal));
         let verdict = match recovery_seconds {
             None => Verdict::StaysDown,
@@ -187,6 +191,7 @@ impl Trial<'_> {
             _ if missed_from.is_some() && !self.is_total_outage(goal) => Verdict::MissesGoal,
             _ => Verdict::Withstands,
         };
+
         Judgement {
             verdict,
             goal,

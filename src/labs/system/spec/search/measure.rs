@@ -92,11 +92,13 @@ impl Measurement {
             cures(&self.cures_during),
             cures(&self.cures_after),
         ];
+
         for (tallies, groups) in self.tallies.iter().zip(&self.need_groups) {
             lists.push(tallies.iter().flat_map(|it| [it.total, it.served_in_time]).collect());
             let numbers = |it: &NeedGroup| [it.needs, it.tally.total, it.tally.served_in_time];
             lists.push(groups.iter().flat_map(numbers).collect());
         }
+
         lists.extend_from_slice(&self.backlogs);
         lists.into_iter().flat_map(|list| [list.len() as u64].into_iter().chain(list)).collect()
     }
@@ -109,6 +111,7 @@ impl Measurement {
         };
         let cures = |list: &[u64]| list.iter().filter_map(|it| Cure::decode(*it as u16)).collect();
         let &[goals, dropped_jobs] = next()? else { return None };
+
         let mut measurement = Measurement {
             dropped_jobs,
             missed_at: next()?.to_vec(),
@@ -116,6 +119,7 @@ impl Measurement {
             cures_after: cures(next()?),
             ..Measurement::default()
         };
+
         let tally = |&[total, served_in_time]: &[u64; 2]| Tally { total, served_in_time };
         for _ in 0..goals {
             measurement.tallies.push(next()?.as_chunks().0.iter().map(tally).collect());
@@ -123,6 +127,7 @@ impl Measurement {
                 |&[needs, ref counts @ ..]: &[u64; 3]| NeedGroup { needs, tally: tally(counts) };
             measurement.need_groups.push(next()?.as_chunks().0.iter().map(group).collect());
         }
+
         measurement.backlogs = std::iter::from_fn(next).map(<[u64]>::to_vec).collect();
         Some(measurement)
     }
@@ -154,6 +159,7 @@ fn play_observed(
         run.skip();
         observe(run);
     }
+
     run.wait_until(start_of_second(second));
     true
 }
@@ -166,6 +172,7 @@ type WatchedRequests = BTreeMap<u64, (u64, bool)>;
 fn watch_requests(watched: &mut [WatchedRequests], run: &SystemRun, is_open: bool) {
     let Some((id, node)) = active_node(run.world()) else { return };
     let design = &run.world().config().design;
+
     for (requests, goal) in watched.iter_mut().zip(&design.goals) {
         let source = design.parts[goal.part].id;
         for event in node.base.events.iter().filter(|_| id == source) {
@@ -180,6 +187,7 @@ fn watch_requests(watched: &mut [WatchedRequests], run: &SystemRun, is_open: boo
                 }
             }
         }
+
         for (trace, callee) in
             node.base.caller.tracer.needs.iter().filter(|it| it.0.source == source)
         {
@@ -238,6 +246,7 @@ impl Measurer {
             }) {
                 return None;
             }
+
             self.sample(second);
             for (_, input) in self.inputs.iter().filter(|(at, _)| *at == second) {
                 self.run.apply(input).expect("the faults are made for this design");
@@ -261,13 +270,16 @@ impl Measurer {
         if second == FAULT_START_SECOND {
             self.dropped_before = spec.dropped_jobs;
         }
+
         if !spec.all_goals_met() {
             measurement.missed_at.push(second);
         }
+
         // A flush has no duration, and a run without a fault is diagnosed once it has settled.
         if second == if end > FAULT_START_SECOND { end } else { self.watched_until } {
             measurement.cures_during = diagnose(world, true);
         }
+
         if second == end + WINDOW_SECONDS
             || second == end + TRIAL_SECONDS
                 && measurement.cures_after.is_empty()
@@ -275,6 +287,7 @@ impl Measurer {
         {
             measurement.cures_after = diagnose(world, false);
         }
+
         if second.is_multiple_of(BACKLOG_INTERVAL_SECONDS) {
             for (part, samples) in world.config().design.parts.iter().zip(&mut measurement.backlogs)
             {
@@ -304,6 +317,7 @@ impl Measurer {
             Ending::After(seconds) => return evaluated >= seconds,
             Ending::Recovery { seconds } => seconds,
         };
+
         let is_met_since = |from: u64| {
             spec.trackers.iter().all(|tracker| {
                 let windows = (from..=evaluated - WINDOW_SECONDS)
@@ -315,8 +329,10 @@ impl Measurer {
                         .all(|it| tracker.goal.is_met_by(it.served_in_time, it.total))
             })
         };
+
         let is_met = evaluated >= end + WINDOW_SECONDS && is_met_since(1)
             || evaluated >= end + HOLD_SECONDS && is_met_since(evaluated - HOLD_SECONDS);
+
         // A cache can hide an overloaded part until its entries have expired.
         let design = &world.config().design;
         let overloaded = world.living().filter(|(id, node)| {
@@ -324,6 +340,7 @@ impl Measurer {
                 && Symptom::detect(node, world.clock(*id).unwrap_or_default())
                     == Some(Symptom::AbandonedRequest)
         });
+
         let hidden = overloaded
             .filter_map(|(id, _)| design.index_of(id))
             .map(|part| hidden_seconds(design, part))
@@ -342,6 +359,7 @@ impl Measurer {
             }
             groups.into_iter().map(|(needs, tally)| NeedGroup { needs, tally }).collect()
         };
+
         let tallies =
             spec.trackers.iter().map(|it| (0..seconds).map(|at| it.tally(at..at + 1)).collect());
         Measurement {

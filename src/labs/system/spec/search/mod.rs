@@ -107,6 +107,7 @@ impl Search {
             is_complete: false,
             events_processed: 0,
         };
+
         search.needed = search.conclude().err().unwrap_or_default();
         Ok(search)
     }
@@ -150,6 +151,7 @@ impl Search {
         if self.audited_verdict.is_none() {
             self.single_points_of_failure = Some(self.find_single_points_of_failure()?);
         }
+
         if self.weakness.is_none() {
             let singles =
                 (0..self.candidates.len()).map(|it| TimedFault::single(it, &self.candidates));
@@ -159,6 +161,7 @@ impl Search {
                 self.find_worst(&self.pairs(&singles), Verdict::Spreads)?;
             }
         }
+
         if self.audited_verdict.is_none() {
             self.advice = self.find_advice()?;
         }
@@ -194,6 +197,7 @@ impl Search {
             singles.iter().map(|it| (it, &self.judgements[&it.trial(0)])).collect();
         ranked
             .sort_by_key(|(_, it)| Reverse((it.recovery_seconds.unwrap_or(u64::MAX), it.lost_ppm)));
+
         let part = |fault: &TimedFault| self.candidates[usize::from(fault.first)].part;
         let mut worst: Vec<TimedFault> = Vec::new();
         for (fault, _) in ranked {
@@ -201,6 +205,7 @@ impl Search {
                 worst.push(*fault);
             }
         }
+
         let pairs =
             (1..worst.len()).flat_map(|second| (0..second).map(move |first| (first, second)));
         pairs.take(PAIRS_MAX).map(|(first, second)| worst[first].with(worst[second])).collect()
@@ -216,6 +221,7 @@ impl Search {
             let mut suspects: Vec<TimedFault> = faults.iter().copied().filter(is_suspect).collect();
             // Check the most severe faults first, because their verdicts are the most likely to repeat on other seeds.
             suspects.sort_by_key(|it| Reverse(it.severity(&self.candidates)));
+
             let Some(severe) = self.first_confirmed(&suspects, verdict)? else { continue };
             self.finding = Some((verdict, severe));
             if self.audited_verdict.is_none() {
@@ -265,6 +271,7 @@ impl Search {
                 break;
             }
         }
+
         Ok(self.judged(self.decisive_run(fault))?.verdict <= verdict)
     }
 
@@ -303,15 +310,18 @@ impl DesignSearch for Search {
         else {
             return;
         };
+
         self.current_run = None;
         self.events_processed += events;
         let Some(measurement) = Measurement::decode(result) else { return };
+
         if let (Plan::Trial(fault) | Plan::LongTrial(fault), Ok(baselines)) =
             (key.plan, self.baselines())
         {
             let judgement = judge::judge(self, fault, &measurement, &baselines, key.seed);
             self.judgements.insert(key, judgement);
         }
+
         self.measurements.insert(key, measurement);
         match self.conclude() {
             Ok(()) => self.is_complete = true,

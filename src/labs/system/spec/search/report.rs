@@ -33,6 +33,7 @@ pub fn build_report(search: &Search) -> SearchReport {
         ),
         (None, None) => (tr!("Nothing found so far"), tr!("The search stopped before it had a result.").into(), None),
     };
+
     let mut title = title;
     // Goals do not count dropped jobs unless the queue has a goal of its own, so the verdict stays as it is.
     if let Some((timed, count)) = search.most_dropped_jobs() {
@@ -42,6 +43,7 @@ pub fn build_report(search: &Search) -> SearchReport {
             "There is lasting damage when {fault}: 1 job is dropped.",
             "There is lasting damage when {fault}: {count} jobs are dropped."
         );
+
         if search.is_complete && verdict >= Verdict::MissesGoal {
             // The damage is the worst finding, and it contradicts a description of a full recovery.
             description = damage;
@@ -55,6 +57,7 @@ pub fn build_report(search: &Search) -> SearchReport {
             description = join_sentences(&[description, damage]);
         }
     }
+
     if let Some((node, run)) = search.lost_replicas().first()
         && search.weakness.is_none()
     {
@@ -64,6 +67,7 @@ pub fn build_report(search: &Search) -> SearchReport {
         );
         description = join_sentences(&[description, loss]);
     }
+
     let name = |part: &usize| match &search.design.parts[*part] {
         part if part.replicas() == 1 => part.name.clone(),
         part => tr!("every replica of {part}", part = part.name),
@@ -144,6 +148,7 @@ fn describe_weakness(
     let mut setup = search.setup.clone();
     setup.seed = setup.seed.wrapping_add(search.failing_seed().into());
     let script = Some(format!("{setup}\n{BASELINE_SECONDS}s stop\n"));
+
     match weakness {
         Weakness::MissedGoal(index, tally) => {
             let share = format_served(tally);
@@ -179,6 +184,7 @@ fn describe_finding(
     let goal = search.design.goals[judged.goal].describe();
     let last = run.tally(judged.goal, run.seconds() - HOLD_SECONDS..run.seconds());
     let share = format_served(last);
+
     let minutes = LONG_TRIAL_SECONDS / 60;
     match (verdict, judged.recovery_seconds) {
         (Verdict::StaysDown, _) if last.served_in_time == 0 => (
@@ -261,18 +267,21 @@ fn describe_scope(search: &Search) -> String {
         .filter(is_tried)
         .map(|it| search.candidates[it].kind)
         .collect();
+
     let mut kinds: Vec<&str> = Vec::new();
     for kind in tried.iter().map(|kind| kind.plural()) {
         if !kinds.contains(&kind) {
             kinds.push(kind);
         }
     }
+
     let pairs = search.measurements.keys().filter_map(|key| match key.plan {
         Plan::Trial(TimedFault { first, second: Some(second), .. }) => Some((first, second)),
         _ => None,
     });
     let mut pairs: Vec<(u8, u8)> = pairs.collect();
     pairs.dedup();
+
     let mut sentences = vec![match tried.len() {
         0 => tr!("No temporary fault was tried.").into(),
         count => {
@@ -284,6 +293,7 @@ fn describe_scope(search: &Search) -> String {
             )
         }
     }];
+
     sentences.extend(match pairs.len() {
         0 => None,
         1 => Some(tr!("The most harmful faults of two parts were also tried as a pair.").into()),
@@ -293,6 +303,7 @@ fn describe_scope(search: &Search) -> String {
             "The most harmful faults of the parts were also tried in {count} pairs."
         )),
     });
+
     sentences.extend(match search.single_points_of_failure {
         Some(_) if search.weakness.is_some() => Some(
             tr!("A design that fails without a fault can hide its single points of failure.").into(),
@@ -306,11 +317,13 @@ fn describe_scope(search: &Search) -> String {
             .is_none()
             .then(|| tr!("The single points of failure are not known yet.").into()),
     });
+
     sentences.extend(
         (!search.is_complete).then(|| {
             tr!("The search stopped early, so a milder or a worse fault may exist.").into()
         }),
     );
+
     sentences.extend((!tried.is_empty()).then(|| {
         tr!("This is not a proof: other severities and combinations were not tried.").into()
     }));
@@ -323,17 +336,20 @@ fn replay_script(search: &Search, fault: TimedFault) -> String {
     } else {
         fault.trial(0)
     };
+
     let judged = search.judgements[&key];
     let run = &search.measurements[&key];
     let inputs = fault.inputs(&search.candidates).into_iter();
     let mut lines: Vec<(u64, String)> =
         inputs.map(|(second, it)| (second, it.to_string())).collect();
     let limit = search.design.goals[judged.goal].time_limit.us().div_ceil(1_000_000);
+
     let missed_at = run
         .missed_at
         .iter()
         .copied()
         .find(|at| judged.missed_from.is_some_and(|from| *at > from + 4));
+
     let end = fault.end_second(&search.candidates)
         + judged.recovery_seconds.map_or(TRIAL_SECONDS, |it| it + 12)
         + limit;

@@ -83,6 +83,7 @@ impl RunKey {
         if let Some(cured) = self.cure.and_then(|cure| cure.advice(search)) {
             setup.set_program(&cured.design).expect("a cure keeps the design valid");
         }
+
         let trial = |fault: TimedFault, seconds| {
             (
                 fault.inputs(&search.candidates),
@@ -90,6 +91,7 @@ impl RunKey {
                 fault.watched_seconds(),
             )
         };
+
         let (inputs, ending, watched_seconds) = match self.plan {
             Plan::Baseline => (Vec::new(), Ending::After(BASELINE_SECONDS), 20),
             Plan::Crash(index) => {
@@ -102,6 +104,7 @@ impl RunKey {
             Plan::Trial(fault) => trial(fault, TRIAL_SECONDS),
             Plan::LongTrial(fault) => trial(fault, LONG_TRIAL_SECONDS),
         };
+
         let run = start_run(&setup).expect("the design has started before");
         let mut measurer = Measurer::new(run, inputs, ending, watched_seconds);
         let mut total = 0;

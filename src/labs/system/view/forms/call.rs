@@ -26,6 +26,7 @@ pub fn form(design: &Design, text: &str, call: &Call) -> Form {
         line: Some(call.line),
         ..Form::default()
     };
+
     if from.kind == DesignPartKind::Queue {
         let note = tr!(
             "A queue's call has no policies. Select {queue} to change how it delivers jobs.",
@@ -34,11 +35,13 @@ pub fn form(design: &Design, text: &str, call: &Call) -> Form {
         form.sections.push(Section::new("", vec![Control::Note(note)]));
         return form;
     }
+
     let policies = &call.clauses.policies;
     form.sections.push(Section::new("", vec![worst_case_attempts_diagram(design, policies)]));
     form.sections
         .extend((0..policies.len()).flat_map(|index| policy_sections(design, call, index)));
     form.sections.push(Section::new("", further_controls(text, call, from.kind)));
+
     if from.kind == DesignPartKind::Service {
         let mut flags =
             vec![switch("optional", tr!("Continue if this call fails"), call.clauses.is_optional)];
@@ -47,11 +50,13 @@ pub fn form(design: &Design, text: &str, call: &Call) -> Form {
                 switch("each", tr!("Call every replica"), call.clauses.calls_each_replica)
             }),
         );
+
         flags.push(setting_control(
             "share".into(),
             &settings::SHARE[0],
             Value::Number(call.clauses.share.0.min(Ppm::ALWAYS.0).into()),
         ));
+
         form.sections.push(Section::new("", flags));
         form.header_buttons.push(button("remove", tr!("Remove")));
     }
@@ -99,6 +104,7 @@ fn worst_case_attempts_diagram(design: &Design, policies: &[Policy]) -> Control 
             Policy::Breaker(_) | Policy::Bulkhead(_) => {}
         }
     }
+
     Control::Attempts { attempts, goal: design.goals[0].time_limit }
 }
 
@@ -109,6 +115,7 @@ fn policy_sections(design: &Design, call: &Call, index: usize) -> [Section; 2] {
     let setting = |(setting, value): (&'static settings::Setting, Value)| {
         setting_control(format!("policy {index} {}", setting.name), setting, value)
     };
+
     let on =
         |which: usize| switch(POLICY_SWITCHES[which].0, translate(POLICY_SWITCHES[which].1), true);
     let (mut controls, more): (Vec<Control>, Vec<Control>) = match policy {
@@ -130,6 +137,7 @@ fn policy_sections(design: &Design, call: &Call, index: usize) -> [Section; 2] {
                 "If every attempt fails, {rate:.0} calls a second become {most:.0}.",
                 most = rate * attempts as f64
             );
+
             let warning = (attempts > 1 && values.has_keyword("budget", "none"))
                 .then_some(Control::Warning(warning));
             (
@@ -149,6 +157,7 @@ fn policy_sections(design: &Design, call: &Call, index: usize) -> [Section; 2] {
             (vec![on(2), setting((&settings::BULKHEAD[0], Value::Number(*permits)))], Vec::new())
         }
     };
+
     if let Some(outer) = index.checked_sub(1).map(|outer| policy_name(&policies[outer])) {
         controls.push(button(
             format!("policy {index} outward"),
@@ -156,6 +165,7 @@ fn policy_sections(design: &Design, call: &Call, index: usize) -> [Section; 2] {
             tr!("Move {inner} outside {outer}", inner = policy_name(policy)),
         ));
     }
+
     let more = Section::new(more_settings_title(policy), more);
     [Section::new("", controls), Section { is_collapsed: true, ..more }]
 }
@@ -169,6 +179,7 @@ fn further_controls(text: &str, call: &Call, caller: DesignPartKind) -> Vec<Cont
         .filter(|(word, _)| !has(word))
         .map(|(word, label)| switch(word, translate(label), false))
         .collect();
+
     if timeout_count(call) == 1 && has("retry") {
         controls.push(button("add-deadline", tr!("Add a deadline for all attempts")));
     }
@@ -176,6 +187,7 @@ fn further_controls(text: &str, call: &Call, caller: DesignPartKind) -> Vec<Cont
     controls.extend(call.clauses.hedge.map(|delay| {
         setting_control("hedge".into(), &settings::HEDGE[0], Value::Number(delay.us()))
     }));
+
     if caller != DesignPartKind::Users {
         controls.push(switch(
             "deadline",

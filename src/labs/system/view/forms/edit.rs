@@ -28,6 +28,7 @@ pub fn edit(text: &str, subject: FormSubject, key: &str, value: &str) -> Result<
         FormSubject::Part(node) => (design.index_of(node), None),
         FormSubject::Call(from, to) => (None, call_between(&design, from, to)),
     };
+
     let mut subject = subject;
     match (&words[..], part, call) {
         (["blank"], ..) => {
@@ -82,6 +83,7 @@ pub fn edit(text: &str, subject: FormSubject, key: &str, value: &str) -> Result<
         (words, _, Some(call)) => edit_call(&mut document, call, words, &value)?,
         _ => return Err(translate(OUTDATED_CONTROL_ERROR).into()),
     }
+
     let text = document.text();
     Design::parse(&text).map_err(|error| error.message)?;
     Ok(FormEdit { text, subject })
@@ -113,6 +115,7 @@ fn edit_goal(
         write_default_goal(design, document);
         *document = Document::new(&document.text());
     }
+
     let line = line.unwrap_or_else(|| document.text().lines().count());
     match name {
         "remove" => document.remove(line),
@@ -146,12 +149,14 @@ fn edit_call(
     if matches!(key, ["policy", ..] | ["add-deadline"]) && find(&clauses, "timeout").is_none() {
         clauses.push(new_clause("timeout", Some(TIMEOUT[0].default)));
     }
+
     let is_policy = |clause: &Clause| {
         !matches!(
             clause.keyword.text.as_str(),
             "optional" | "each" | "share" | "hedge" | "deadline"
         )
     };
+
     let policies: Vec<usize> =
         (0..clauses.len()).filter(|index| is_policy(&clauses[*index])).collect();
     match *key {
@@ -165,6 +170,7 @@ fn edit_call(
                 "bulkhead" => &["timeout"],
                 _ => &[],
             };
+
             let fallback = if inner.is_empty() { 0 } else { clauses.len() };
             let position =
                 inner.iter().filter_map(|word| find(&clauses, word)).min().unwrap_or(fallback);
@@ -189,6 +195,7 @@ fn edit_call(
                 .ok()
                 .filter(|index| *index < policies.len())
                 .ok_or(translate(OUTDATED_CONTROL_ERROR))?;
+
             match name {
                 "remove" => drop(clauses.remove(policies[index])),
                 "outward" => clauses.swap(policies[index.saturating_sub(1)], policies[index]),
@@ -200,6 +207,7 @@ fn edit_call(
         }
         _ => return Err(translate(OUTDATED_CONTROL_ERROR).into()),
     }
+
     document.edit_clauses(call.line, |old| *old = clauses);
     Ok(())
 }

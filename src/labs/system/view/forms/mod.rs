@@ -34,6 +34,7 @@ pub fn form(text: &str, subject: FormSubject) -> Form {
             document::call_between(&design, from, to).map(|call| call::form(&design, text, call))
         }
     };
+
     let form = own.unwrap_or_else(|| overview_form(&design));
     let users = design.parts.iter().find(|part| part.kind == DesignPartKind::Users);
     let load_slider = users.map(|part| Slider {
@@ -44,6 +45,7 @@ pub fn form(text: &str, subject: FormSubject) -> Form {
             Value::Number(part.values.count("rate")),
         )
     });
+
     Form { load_slider, add_part_buttons: buttons_for_adding_parts(), ..form }
 }
 
@@ -60,6 +62,7 @@ fn buttons_for_adding_parts() -> Vec<Control> {
         (DesignPartKind::Queue, tr!("Queue"), tr!("Stores jobs; adds a worker for them")),
         (DesignPartKind::Users, tr!("Users"), tr!("Another source of requests")),
     ];
+
     kinds
         .map(|(kind, label, about)| Control::Button {
             key: format!("add {}", kind.keyword()),
@@ -81,6 +84,7 @@ fn setting_slider(key: String, setting: &'static Setting, value: Value) -> Slide
             [10, 15, 20, 30, 40, 50, 60, 80].map(|step| step * 10_u64.pow(power) / 10 * unit)
         })
     };
+
     let mut numbers: Vec<u64> = match setting.range {
         NumericRange::Count(..) => (0..=10).chain(round(1)).collect(),
         NumericRange::Time(..) => round(1_000).collect(),
@@ -94,17 +98,20 @@ fn setting_slider(key: String, setting: &'static Setting, value: Value) -> Slide
             .map(|percent| percent * 10_000)
             .collect(),
     };
+
     numbers.extend([least, most]);
     numbers.extend(if let Value::Number(number) = value { Some(number) } else { None });
     numbers.retain(|number| (least..=most).contains(number));
     numbers.sort_unstable();
     numbers.dedup();
+
     let values: Vec<Value> = setting
         .keywords
         .iter()
         .map(|(word, _)| Value::Keyword(word))
         .chain(numbers.into_iter().map(Value::Number))
         .collect();
+
     let step = |value: &Value| {
         let text = setting.format(*value);
         let label =
@@ -117,6 +124,7 @@ fn setting_slider(key: String, setting: &'static Setting, value: Value) -> Slide
             };
         (text, label)
     };
+
     Slider {
         key,
         label: translate(setting.label),
@@ -176,6 +184,7 @@ fn call_link(design: &Design, call: &crate::protocol::language::Call) -> Control
     } else {
         comma_list(&clause_labels(&call.clauses))
     };
+
     Control::Link {
         label: format!("{} → {}", from.name, to.name),
         detail,
@@ -191,6 +200,7 @@ fn overview_form(design: &Design) -> Form {
             design.calls.iter().map(|call| call_link(design, call)).collect(),
         ),
     ];
+
     for (index, goal) in design.goals.iter().enumerate() {
         let values = [Value::Number(goal.share.0.into()), Value::Number(goal.time_limit.us())];
         let sliders = settings::GOAL.iter().zip(values).map(|(setting, value)| {
@@ -198,11 +208,13 @@ fn overview_form(design: &Design) -> Form {
         });
         let remove = (design.goals.len() > 1)
             .then(|| button(format!("goal {index} remove"), tr!("Remove this goal")));
+
         sections.push(Section::new(
             tr!("Goal for {part}", part = design.parts[goal.part].name),
             sliders.chain(remove).collect(),
         ));
     }
+
     let header_buttons = vec![button("blank", tr!("Start from scratch"))];
     Form {
         eyebrow: tr!("Select a part or a call to change it").into(),
@@ -219,12 +231,14 @@ fn part_form(design: &Design, index: usize, node: faultline_sim::NodeId) -> Form
         .values
         .iter()
         .filter(|(setting, _)| part.kind != DesignPartKind::Database || setting.name != "calls");
+
     let mut main: Vec<Control> = settings
         .map(|(setting, value)| match setting.name {
             "replicas" => replicas_slider(design, part, setting),
             name => setting_control(format!("set {name}"), setting, value),
         })
         .collect();
+
     let mut more = main.split_off(main.len().min(if part.kind.is_server() { 5 } else { 4 }));
     more.push(Control::Name { key: "rename".into(), label: tr!("Name"), value: part.name.clone() });
     if part.kind.is_server() && design.calls_from(index).next().is_none() {
@@ -236,11 +250,13 @@ fn part_form(design: &Design, index: usize, node: faultline_sim::NodeId) -> Form
             rate = design.baseline_rate(index)
         )));
     }
+
     let calls = design
         .calls_to(index)
         .chain(design.calls_from(index))
         .map(|call| call_link(design, call))
         .collect();
+
     let label = |name: &str| match part.kind {
         DesignPartKind::Service => tr!("Connect to {name}"),
         _ => tr!("Redirect to {name}"),
@@ -251,11 +267,13 @@ fn part_form(design: &Design, index: usize, node: faultline_sim::NodeId) -> Form
     let may_have_goal = matches!(part.kind, DesignPartKind::Users | DesignPartKind::Queue)
         && !has_goal
         && design.goals.len() < GOALS_MAX;
+
     let header_buttons = may_have_goal
         .then(|| button("add-goal", tr!("Add a goal")))
         .into_iter()
         .chain([button("remove", tr!("Remove"))])
         .collect();
+
     // The buttons come first, because the sliders alone fill the panel.
     let sections = vec![
         fault_section(part, node),
@@ -264,6 +282,7 @@ fn part_form(design: &Design, index: usize, node: faultline_sim::NodeId) -> Form
         Section { is_collapsed: true, ..Section::new(tr!("More settings"), more) },
         Section::new(tr!("Calls"), calls),
     ];
+
     Form {
         eyebrow: selection_title(part.kind).into(),
         title: part.name.clone(),
@@ -285,12 +304,14 @@ fn fault_section(part: &Part, node: faultline_sim::NodeId) -> Section {
         DesignPartKind::Users => &[(tr!("Double the load"), "surge 200%")],
         DesignPartKind::Balancer | DesignPartKind::Queue => &[],
     };
+
     let action = |label: &str, input| Control::Action(SuggestedAction::new(label, vec![input]));
     let mut controls = Vec::new();
     if part.kind != DesignPartKind::Users {
         controls.push(action(tr!("Kill"), Input::Crash(node)));
         controls.push(action(tr!("a node" => "Restart"), Input::Restart(node)));
     }
+
     controls.extend(
         faults.iter().map(|(label, words)| action(label, Input::Fault(node, words.to_string()))),
     );
@@ -302,5 +323,6 @@ fn fault_section(part: &Part, node: faultline_sim::NodeId) -> Section {
         };
         controls.push(action(label, Input::Command(node, "mend".into())));
     }
+
     Section::new(tr!("Faults of {node}"), controls)
 }

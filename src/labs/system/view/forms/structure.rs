@@ -47,8 +47,10 @@ pub fn add_part(
             "a design has at most {NODES_MAX} nodes, counting replicas; remove one first"
         ));
     }
+
     let name = fresh_name(design, kind, default_names(kind));
     declare_and_connect(design, document, kind, &name, selected)?;
+
     // Users do not wait for jobs, so only a goal of its own reveals a stalled queue.
     if kind == DesignPartKind::Queue && design.goals.len() < GOALS_MAX {
         if design.goals[0].line.is_none() {
@@ -75,6 +77,7 @@ pub fn connectable_targets(design: &Design, from: usize) -> impl Iterator<Item =
         fits && !design.reaches(*index, from)
             && design.calls_from(from).all(|call| call.to != *index)
     };
+
     design.parts.iter().enumerate().filter(is_allowed).map(|(_, part)| part)
 }
 
@@ -95,6 +98,7 @@ pub fn connect_parts(
         None => document
             .insert_after(last_call_line(design), format!("{} -> {name}: timeout 1s", part.name)),
     }
+
     Ok(FormSubject::Call(part.id, to.id))
 }
 
@@ -104,6 +108,7 @@ fn connection_error(design: &Design, from: usize, name: &str) -> String {
     let Some(to) = design.parts.iter().position(|part| part.name == name) else {
         return tr!("there is no part called {name}");
     };
+
     match kind {
         _ if design.calls_from(from).any(|call| call.to == to) => {
             tr!("{caller} already calls {name}")
@@ -145,6 +150,7 @@ pub fn remove_part(design: &Design, document: &mut Document, index: usize) -> Re
     {
         return Err(tr!("a design needs users").into());
     }
+
     for call in design.calls_to(index) {
         let caller = &design.parts[call.from];
         let is_reachable = |next: &&Part| {
@@ -161,6 +167,7 @@ pub fn remove_part(design: &Design, document: &mut Document, index: usize) -> Re
             }
         }
     }
+
     let goals = design.goals.iter().filter(|goal| goal.part == index).filter_map(|goal| goal.line);
     design
         .calls_from(index)
@@ -187,13 +194,16 @@ fn declare_and_connect(
     let is_behind = |index: usize, kinds: &[DesignPartKind]| {
         design.calls_to(index).any(|call| kinds.contains(&parts[call.from].kind))
     };
+
     let service = || {
         find(&|index| parts[index].kind == Service)
             .map(|index| &parts[index].name)
             .ok_or(tr!("add a service first"))
     };
+
     let mut declarations = vec![format!("{} {name}", kind.keyword())];
     let mut calls = Vec::new();
+
     // Inserts the new part in front of an existing part. All calls to the existing part are redirected to the new part,
     // and the new part calls the existing part.
     let mut intercept = |index: usize| {
@@ -244,6 +254,7 @@ fn declare_and_connect(
             calls.extend(service().map(|caller| format!("{caller} -> {name}: timeout 1s")))
         }
     }
+
     let last_part = parts[parts.len() - 1].line;
     declarations.into_iter().for_each(|line| document.insert_after(last_part, line));
     calls.into_iter().for_each(|line| document.insert_after(last_call_line(design), line));

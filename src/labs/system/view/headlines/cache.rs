@@ -25,6 +25,7 @@ pub fn bulkhead_effect(world: &World<Node>, part: &Part, is_goal_met: bool) -> O
     if !route.clauses.policies.iter().any(|it| matches!(it, Policy::Bulkhead(_))) {
         return None;
     }
+
     let cache = part.id;
     let callee = route.callee;
     let calls_succeed = last.served + current.served > 4 * (last.errors + current.errors);
@@ -45,6 +46,7 @@ pub fn cold_cache(world: &World<Node>, caller: NodeId, callee: NodeId) -> Claim 
         ledger.input(it.id).is_some_and(flushes)
             && world.now().since(it.introduced().time) < FLUSH_AGE_MAX
     });
+
     if is_flushed && ledger.faults_from(|it| !flushes(it)).next().is_some() {
         claim!(flushed_cache, caller, callee)
     } else {

@@ -53,6 +53,7 @@ fn of_part(name: &str, part: NodeId, world: &World<Node>) -> Option<Fact> {
             if let Role::Server(server) = &node.role { Some((server, now)) } else { None }
         })
     };
+
     let first = nodes(world, part).next();
     Some(match (name, first.map(|(node, now)| (&node.role, now))) {
         ("replicas", _) => world
@@ -105,6 +106,7 @@ fn of_call(
             Some((node, node.base.caller.routes.iter().find(|it| it.callee == callee)?, now))
         })
     };
+
     let seconds = || routes().flat_map(|(_, route, now)| route.meter.recent(now));
     let design = &world.config().design;
     Some(match name {

@@ -25,6 +25,7 @@ pub fn claim(world: &World<Node>, spec: &SystemSpec, requests: &RequestLog) -> O
     if !spec.all_goals_met() {
         return Some(missed_goal(world, tracker));
     }
+
     // The general headlines report damage and waiting users, which matter more than a goal that is met.
     if service.failed
         || service.total == 0
@@ -35,12 +36,14 @@ pub fn claim(world: &World<Node>, spec: &SystemSpec, requests: &RequestLog) -> O
     {
         return None;
     }
+
     let goal_met = || match spec.trackers.len() {
         1 => claim!(goal_met, goal = tracker.goal.describe()),
         _ => claim!(goals_met),
     };
     let protected =
         || world.config().design.parts.iter().find_map(|it| bulkhead_effect(world, it, true));
+
     // A goal without traffic is not missed, but nothing shows that it is met.
     let are_all_measured = spec.trackers.iter().all(|it| it.window_tally.total > 0);
     tolerated_symptom(world).or_else(protected).or_else(|| are_all_measured.then(goal_met))
@@ -60,6 +63,7 @@ fn tolerated_symptom(world: &World<Node>) -> Option<Claim> {
         .filter_map(|(id, _, state)| Some((Symptom::detect(state, world.clock(id)?)?, id, state)));
     let (symptom, node, state) = symptoms.min_by_key(|(symptom, ..)| *symptom)?;
     let caller = &state.base.caller;
+
     Some(match symptom {
         Symptom::EjectedReplica => {
             let route = &caller.routes[0];
@@ -95,6 +99,7 @@ fn missed_goal(world: &World<Node>, tracker: &GoalTracker) -> Claim {
     {
         return claim!(turned_away, users = part.id, share = users.admitted_share.to_string());
     }
+
     let injected = || world.ledger().faults_from(|_| true);
     let path = failing_path(world, goal);
     if injected().next().is_none() {
@@ -106,6 +111,7 @@ fn missed_goal(world: &World<Node>, tracker: &GoalTracker) -> Claim {
     if running(world, part).next().is_none() || !world.is_prompt(part.id) {
         return claim!(missed, limit);
     }
+
     let latest = tracker.latest_tally(now);
     let pending = tracker.pending_tally();
     let is_unmeasured = has_unmeasured_fault(world, limit);
@@ -113,6 +119,7 @@ fn missed_goal(world: &World<Node>, tracker: &GoalTracker) -> Claim {
         let may_relapse = is_unmeasured || injected().count() > 1 && uses_faulty_replica(world);
         return if may_relapse { claim!(missed, limit) } else { claim!(recovering) };
     }
+
     let is_over = injected().all(|fault| {
         !fault.present
             && fault.ended.is_some_and(|end| now.since(end) > RECOVERY_GRACE_PERIOD + limit)
@@ -122,6 +129,7 @@ fn missed_goal(world: &World<Node>, tracker: &GoalTracker) -> Claim {
     {
         return claim;
     }
+
     let is_down = latest.share_in_time() < 0.5 && pending.share_in_time() < 0.5;
     let recent = injected().filter(|it| it.ended.is_none_or(|end| now.since(end) < GOAL_WINDOW));
     match path.last() {
@@ -154,6 +162,7 @@ fn stays_down(world: &World<Node>, hop: &Hop) -> Claim {
         Role::Server(server) => (server.wasted_threads(now), server.usable_threads()),
         Role::Users(_) | Role::Balancer(_) | Role::Cache(_) | Role::Queue(_) => (0, 0),
     });
+
     let (wasted, threads) = wasted.fold((0, 0), |sum, next| (sum.0 + next.0, sum.1 + next.1));
     match () {
         () if hop.has_no_replica => claim!(down_no_replica, caller, callee),

@@ -41,6 +41,7 @@ pub fn failing_path<'a>(world: &'a World<Node>, goal: &Goal) -> Vec<Hop<'a>> {
     let design = &world.config().design;
     let mut path: Vec<Hop> = Vec::new();
     let mut part = goal.part;
+
     // The calls form no cycle, so this ends.
     while design.parts[part].kind != DesignPartKind::Queue {
         let upstream = path.last().map_or(0, |hop| hop.harmed);
@@ -51,6 +52,7 @@ pub fn failing_path<'a>(world: &'a World<Node>, goal: &Goal) -> Vec<Hop<'a>> {
             .filter(|(_, hop)| hop.explains(upstream))
             .max_by_key(|(_, hop)| (hop.holds_threads, hop.rejects(), hop.harmed));
         let Some((callee, hop)) = worst else { break };
+
         // What happens beyond a cut does not affect the users.
         let is_cut = |from| hop.callee.nodes().all(|to| is_cut_either_way(world, from, to));
         let is_last = hop.rejects() || hop.caller.nodes().all(is_cut);
@@ -71,28 +73,33 @@ impl<'a> Hop<'a> {
         let mut is_breaker_open = false;
         let mut has_no_replica = false;
         let mut is_optional = false;
+
         let mut ejected: Vec<NodeId> = Vec::new();
         for (node, now) in running(world, caller) {
             let Some(route) = node.base.caller.routes.iter().find(|it| it.callee == callee.id)
             else {
                 continue;
             };
+
             harmed += harmed_attempts(route, now, goal);
             in_flight += route.rotation.targets.iter().map(|target| target.in_flight).sum::<u64>()
                 / route.fan_out() as u64;
             if let Role::Server(server) = &node.role {
                 threads += server.usable_threads() as u64;
             }
+
             is_breaker_open |= node.base.caller.is_breaker_open(route);
             has_no_replica |= route.rotation.members().next().is_none();
             is_optional |= route.clauses.is_optional;
             ejected.extend(route.rotation.ejected());
         }
+
         let mut crashed: Vec<NodeId> =
             callee.nodes().filter(|id| world.condition(*id) == Some(Condition::Down)).collect();
         if crashed.len() < callee.replicas() {
             crashed.retain(|id| !ejected.contains(id));
         }
+
         // Calls across a cut would fail without the crash too.
         crashed.retain(|to| !caller.nodes().all(|from| is_cut_either_way(world, from, *to)));
         let holds_threads = threads > 0 && 2 * in_flight > threads;

@@ -93,6 +93,7 @@ impl NodeRole<Node> for Box<Computer> {
     fn on_timer(&mut self, timer: Timer, cx: Context<'_, '_>) {
         self.finish_save(cx);
         let Some(wait) = self.waiting_for() else { return };
+
         let event = match (timer, wait) {
             (Timer::Loopback, _) => return self.deliver_loopback(cx),
             (Timer::Alarm, _) => build_event("alarm", Vec::new()),
@@ -130,6 +131,7 @@ impl Computer {
             saved: disk.saved_value.as_ref().map_or(MontyObject::None, PlainValue::to_python),
             is_checker: false,
         };
+
         let mut computer = Computer {
             me: cx.me(),
             class: cx.config().class,
@@ -151,6 +153,7 @@ impl Computer {
             database: Database::recover(&disk.transaction_log),
             disk,
         };
+
         fire!(cx, Begin, lines = text.lines().count());
         let run_result = python::compile(&text)
             .and_then(|compiled| Program::start(compiled, inputs, &mut computer.host_services(cx)));
@@ -163,9 +166,11 @@ impl Computer {
         if !self.is_running() {
             return fire!(cx, NobodyServes);
         }
+
         if from != self.me {
             cx.trust(from);
         }
+
         match msg {
             Msg::Word { call: Some(call), .. } if self.is_repeated_request(from, call, cx) => {
                 fire!(cx, TooLate::Duplicate, from);
@@ -206,20 +211,24 @@ impl Computer {
         if self.pending_calls.remove(&call).is_none() {
             return fire!(cx, TooLate::Call, from);
         }
+
         match &answer {
             Ok(value) => fire!(cx, TakeAnswer::Value, from, value),
             Err(error) => fire!(cx, TakeAnswer::Error, from, error),
         }
         self.has_failed_call = answer == Err(PaymentError::Unavailable);
+
         if self.has_failed_call {
             cx.doubt(from);
         }
+
         let event = match answer {
             Ok(value) => build_event("answer", vec![value.to_python()]),
             Err(error) => {
                 build_event(error.event_name(), vec![MontyObject::String(error.to_string())])
             }
         };
+
         if self.waiting_for() == Some(WaitingFor::Answer(call)) {
             self.resume(event, cx);
         } else {
@@ -296,6 +305,7 @@ impl Computer {
                 Err((wait, line)) => break ProgramState::Waiting(program, wait, line),
             }
         };
+
         self.output.flush(cx);
         let wake = match &self.state {
             ProgramState::Failed(error) => return fire!(cx, Fail, error),
@@ -305,6 +315,7 @@ impl Computer {
                 self.pending_calls.get(call).map(|it| it.deadline)
             }
         };
+
         if let Some(wake) = wake {
             cx.set_timer(Timer::Wake, exactly(wake.since(cx.now())));
         }

@@ -63,6 +63,7 @@ impl Output {
         if !is_stderr {
             fire!(cx, Print, line);
         }
+
         if self.step != cx.unique() {
             self.lines = Rc::default();
             self.step = cx.unique();

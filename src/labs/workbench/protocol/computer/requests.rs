@@ -77,6 +77,7 @@ impl Computer {
             }
             _ => result = Err(value_error(format!("{name} cannot take these arguments"))),
         }
+
         Ok(result.map_or_else(ExtFunctionResult::Error, ExtFunctionResult::Return))
     }
 
@@ -92,10 +93,12 @@ impl Computer {
         let mistake;
         (self.reported_state, mistake) =
             ReportedState::parse(shown, cx.all(COMPUTER_PREFIX), &mut self.message_names);
+
         // A program that gives up its leader has noticed the leader's failure, if there is one.
         if let (Some(leader), None) = (former_leader, self.reported_state.leader) {
             cx.doubt(leader);
         }
+
         self.warning = match problem {
             Tuple(parts) => match &parts[..] {
                 [Int(line), Text(error)] => {
@@ -160,8 +163,10 @@ impl Computer {
             );
             return Err(value_error(why));
         }
+
         let word =
             MessageKind { interned_name: self.message_names.intern(&text), text: text.into() };
+
         // A program makes at most one call per step, so the step index identifies the call.
         let call = timeout.map(|_| cx.unique());
         if let Some((call, timeout)) = call.zip(timeout) {
@@ -171,12 +176,14 @@ impl Computer {
         } else {
             fire!(cx, Send, word, to);
         }
+
         if self.class == ProgramClass::Heartbeat
             && &*word.text == RECOVER_MESSAGE_KIND
             && to != self.me
         {
             cx.suspect(to);
         }
+
         self.transmit(to, Msg::Word { word, value, call }, cx);
         Ok(call.map_or(MontyObject::None, |call| Int(call as i64)))
     }
@@ -224,6 +231,7 @@ impl Computer {
                 self.database.in_doubt_transactions().map(|it| Int(it as i64)).collect(),
             ));
         }
+
         let transaction = transaction as u64;
         let log = &mut self.disk.transaction_log;
         let is_refused = cx.config().votes_against(self.me, transaction);

@@ -22,6 +22,7 @@ impl Computer {
             Some(WaitingFor::Until(_)) => (msg!("waiting"), Look::Follower),
             Some(WaitingFor::Idle) => (msg!("listening"), Look::Follower),
         };
+
         let is_first = self.me.number() == 1;
         let (class_role, look) = match self.class {
             ProgramClass::Bully
@@ -38,14 +39,17 @@ impl Computer {
             ProgramClass::Commit if is_first => (msg!("coordinator"), Look::Relay),
             ProgramClass::Commit => (msg!("participant"), Look::Store),
         };
+
         let role = if self.is_running() { class_role } else { activity };
         let mut fields = Vec::new();
         if self.class.is_election() || shown.leader.is_some() {
             fields.push(Field::notable("leader", shown.leader));
         }
+
         if self.class.is_election() || shown.term.is_some() {
             fields.push(Field::notable("term", shown.term.map_or(Value::None, Value::Number)));
         }
+
         let text = |text: Option<String>| text.map_or(Value::None, Value::Text);
         fields.push(Field::notable("error", text(self.error().map(ToString::to_string))));
         fields.push(Field::notable("state", text(shown.state.clone())));
@@ -56,6 +60,7 @@ impl Computer {
                 text(self.warning.as_ref().map(ToString::to_string)),
             ));
         }
+
         fields.extend(shown.custom_fields().map(|(name, value)| Field::new(name, value)));
         NodeView { role, look, badge: if self.class.is_election() { "leader" } else { "" }, fields }
     }
@@ -69,12 +74,14 @@ impl Computer {
         if self.class.is_election() || self.class == ProgramClass::Breaker {
             return None;
         }
+
         let field = || {
             self.reported_state
                 .custom_fields()
                 .next()
                 .map(|(name, value)| format!("{name}: {value}"))
         };
+
         let text = self.reported_state.state.clone().or_else(field)?;
         Some(NodeCaption::new(truncate_text(&text, MAX_CAPTION_CHARS)))
     }

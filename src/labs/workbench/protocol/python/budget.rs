@@ -48,6 +48,7 @@ impl Budget {
         if available >= MAX_BURST_WORK_UNITS / 2 {
             self.half_full_at = now;
         }
+
         self.refilled_at = now;
         self.memory_bytes = memory;
         self.is_exceeded = memory > MAX_MEMORY_BYTES || work > available;
@@ -57,6 +58,7 @@ impl Budget {
                 "MemoryError: the program holds more than {limit} MB of data; remove what it no longer needs"
             ));
         }
+
         self.remaining_work = available.checked_sub(work).ok_or(if now > self.half_full_at {
             "the program does too much work for the time that passes: wait longer, or send and copy less"
         } else {

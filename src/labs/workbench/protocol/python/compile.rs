@@ -136,6 +136,7 @@ fn prologue(facts: &ProgramFacts) -> String {
     for name in facts.functions.iter().filter(|name| !is_generated_name(name)) {
         code += &format!("{name} = __undefined('{name}')\n");
     }
+
     for name in facts.read_variables.iter().map(String::as_str).chain(HOOK_FUNCTIONS) {
         if library::has_builtin(name) {
             code += &format!("{name} = __builtin_{name}\n");
@@ -166,11 +167,13 @@ fn map_error(error: &MontyException, lines: &[(usize, usize)], end: usize) -> Fa
         let function = frame.frame_name.clone().filter(|name| !name.starts_with('<'));
         Some(Frame { line: lines[index].1, function })
     };
+
     let mut frames: Vec<Frame> = error.traceback().iter().filter_map(frame).collect();
     frames.dedup_by_key(|frame| frame.line);
     if frames.len() > 2 * TRACEBACK_FRAMES_PER_END {
         frames.drain(TRACEBACK_FRAMES_PER_END..frames.len() - TRACEBACK_FRAMES_PER_END);
     }
+
     // The runtime encodes the message of an exception after a NUL-delimited prefix; see `__raised` in
     // runtime/exceptions.py.
     let own = error.message().and_then(|text| text.strip_prefix('\0')?.split_once('\0'));

@@ -138,6 +138,7 @@ impl Module {
                 _ if has_builtin(name) => Some(format!("__builtin_{name}")),
                 _ => native_alias(name),
             };
+
             to_definitions(body, &rename)
         })
     }
@@ -156,6 +157,7 @@ fn runtime_definitions() -> &'static [Definition] {
                     Metering::Free => "args".to_string(),
                     Metering::ChargedBy(charge) => format!("{charge}(owner, args, kwargs)"),
                 };
+
                 // Methods such as `get` and `pop` return an existing value, so only methods that create a value have
                 // their result checked by `__made`.
                 let is_new = matches!(metering, Metering::ChargedBy("__method_arguments" | "__deep_arguments"));
@@ -166,6 +168,7 @@ fn runtime_definitions() -> &'static [Definition] {
                 );
             }
         }
+
         source += &format!("__METHODS = {{{methods}}}\n");
         to_definitions(parse_library_source(&source), &native_alias)
     })
@@ -186,6 +189,7 @@ fn parse_library_source(source: &str) -> Suite {
             body.push(stmt);
             continue;
         };
+
         for mut alias in import.names.clone() {
             alias.asname.get_or_insert(alias.name.clone());
             let names = vec![alias];
@@ -214,11 +218,13 @@ fn to_definitions(mut body: Suite, rename: &dyn Fn(&str) -> Option<String>) -> V
             name.id = renamed.into();
         }
     });
+
     let define = |mut stmt: Stmt| {
         let name = defined_name(&mut stmt).expect("each statement of the library defines a name");
         if let Some(renamed) = rename(name) {
             *name = renamed.into();
         }
+
         let name = name.to_string();
         Definition {
             name,
@@ -226,6 +232,7 @@ fn to_definitions(mut body: Suite, rename: &dyn Fn(&str) -> Option<String>) -> V
             is_function: stmt.is_function_def_stmt(),
         }
     };
+
     body.into_iter().map(define).collect()
 }
 
@@ -253,6 +260,7 @@ pub fn link(program: &str, is_wanted: &dyn Fn(&str) -> bool) -> String {
             }
         }
     }
+
     linked.into_values().collect()
 }
 
@@ -274,6 +282,7 @@ fn resolve_definition(
         let code = format!("{name} = __module('{}', {{{members}}})\n", module.name);
         return Some(((3, module.name, 0), code));
     }
+
     match name[2..].split_once("__").and_then(|(owner, _)| find_module(owner)) {
         Some(module) => find(2, module.name, module.definitions()),
         None => find(1, "", runtime_definitions()),

@@ -41,6 +41,7 @@ pub fn evaluate(request: &str) -> String {
             (_, [x], Some((_, function))) => function(*x),
             _ => return "arguments".into(),
         };
+
     if result.is_finite() || arguments.iter().any(|x| !x.is_finite()) {
         format!("{result:?}")
     } else if result.is_nan() || name.starts_with("log") {

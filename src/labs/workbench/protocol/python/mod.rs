@@ -108,6 +108,7 @@ impl Program {
         let inputs =
             vec![me, MontyObject::List(nodes), saved, now, wall, MontyObject::Bool(is_checker)];
         let limits = ResourceLimits::default().max_memory(VALUE_BYTES_MAX).gc_interval(20_000);
+
         let mut channel = HostBridge { host, last_caught: None };
         let next = compiled.monty_run.clone().start(
             inputs,
@@ -194,6 +195,7 @@ impl HostBridge<'_> {
                     let [MontyObject::Int(work)] = call.args[..] else {
                         unreachable!("it is counted")
                     };
+
                     let now = self.host.now();
                     if let Err(message) =
                         self.host.budget().charge(work as u64, size_of(&call), now)
@@ -206,6 +208,7 @@ impl HostBridge<'_> {
                             error.map(|it| compiled.map_error(&it).frames).unwrap_or_default();
                         return Err(Failure { frames, message });
                     }
+
                     call.resume(MontyObject::None, self.writer())
                 }
                 RunProgress::FunctionCall(mut call) => {
@@ -267,6 +270,7 @@ impl PrintWriterCallback for HostBridge<'_> {
             }
             None => return Ok(()),
         };
+
         Err(MontyException::new(ExcType::ValueError, Some(answer)))
     }
 

@@ -30,6 +30,7 @@ impl Snapshot {
         let same = |pair: &(&u8, &u8)| pair.0 == pair.1;
         let before = bytes[..here].iter().rev().zip(reference[..there].iter().rev());
         let before = before.take_while(same).count();
+
         let after = bytes[here..].iter().zip(&reference[there..]).take_while(same).count();
         Snapshot {
             head: bytes[..here - before].to_vec(),

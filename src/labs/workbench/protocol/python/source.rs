@@ -34,6 +34,7 @@ pub fn parse(text: &str) -> Result<(Suite, LineIndex), Failure> {
         let message = "SyntaxError: this expression is too long; split it into several statements";
         return Err(Failure::at(line, message.into()));
     }
+
     let read = |text: &str| {
         parse_module(text).map_err(|error| {
             let line = LineIndex::new(text).line_number(error.location.start());
@@ -41,6 +42,7 @@ pub fn parse(text: &str) -> Result<(Suite, LineIndex), Failure> {
             Failure::at(line.min(last), format!("SyntaxError: {}", error.error))
         })
     };
+
     let parsed = read(text)?;
     let mut classes = Vec::new();
     inspect_all(parsed.suite(), &mut |node| {
@@ -48,6 +50,7 @@ pub fn parse(text: &str) -> Result<(Suite, LineIndex), Failure> {
             classes.push(class);
         }
     });
+
     let mut renamed = String::new();
     let mut copied = 0;
     for token in parsed.tokens().iter().filter(|token| token.kind() == TokenKind::Name) {
@@ -64,9 +67,11 @@ pub fn parse(text: &str) -> Result<(Suite, LineIndex), Failure> {
             copied = token.start().to_usize();
         }
     }
+
     if renamed.is_empty() {
         return Ok((parsed.into_suite(), LineIndex::new(text)));
     }
+
     renamed += &text[copied..];
     Ok((read(&renamed)?.into_suite(), LineIndex::new(&renamed)))
 }
@@ -79,6 +84,7 @@ fn find_overlong_expression(text: &str) -> Option<usize> {
     // earlier commas.
     let mut levels = vec![(0, 0)];
     let mut line = 1;
+
     loop {
         let token = lexer.next_token();
         let depth = levels.len() - 1;
@@ -100,6 +106,7 @@ fn find_overlong_expression(text: &str) -> Option<usize> {
             _ if token.is_operator() || token.is_keyword() => levels[depth].0 += 1,
             _ => {}
         }
+
         if levels.len() > OPERATOR_CHAIN_MAX
             || levels.iter().map(|level| level.0).sum::<usize>() > OPERATOR_CHAIN_MAX
         {

@@ -19,6 +19,7 @@ fn prepared_comparison() -> Comparison {
         ))
         .unwrap(),
     };
+
     let mut runs = Comparison::new(Kind::Setups, &[side(3), side(4)]).unwrap();
     while !runs.prepare(10_000) {}
     runs
@@ -90,6 +91,7 @@ fn redo_stops_at_an_action_evicted_from_any_run_history() {
     for _ in 0..RUNS_MAX {
         runs.act(1, &[crash(4), restart(4)]);
     }
+
     runs.act(0, &[crash(3)]);
     runs.begin_again((0, Time::ZERO));
     assert_eq!(learner_input_counts(&runs), [0, 0]);

@@ -18,6 +18,7 @@ fn only_visible_frames_load_the_application() {
             format!("<p style=\"height: 3000px\">{id}</p>{}", iframe_html(&hash, SANDBOX_ATTRIBUTE))
         })
         .collect();
+
     open_host_page(&page, &frames.concat());
     page.eval("(window.loaded = 0, document.querySelectorAll('iframe').forEach((frame) => frame.addEventListener('load', () => loaded += 1)))");
     page.eval(
@@ -25,6 +26,7 @@ fn only_visible_frames_load_the_application() {
     );
     page.wait_until("the still pictures", "loaded === 3");
     assert_eq!(page.eval("heard.length"), 0, "none of the three is in view");
+
     page.eval("document.querySelectorAll('iframe')[1].scrollIntoView()");
     page.wait_until("the second", "count('ready') === 1");
     assert_eq!(page.eval("heard[0].id"), "two");
@@ -56,6 +58,7 @@ fn the_mouse_wheel_over_a_lab_scrolls_the_host_page() {
         &format!("{}<p style=\"height: 5000px\">below</p>", iframe_html(hash, SANDBOX_ATTRIBUTE)),
     );
     perform_handshake(&page);
+
     let wheel = json!({ "type": "mouseWheel", "x": 300, "y": 250, "deltaX": 0, "deltaY": 200 });
     page.send_cdp_command("Input.dispatchMouseEvent", wheel);
     page.wait_until("the host has scrolled", "scrollY > 100");
@@ -100,11 +103,13 @@ fn an_embedded_lab_stores_nothing_and_contacts_no_other_host() {
     let page = Page::open("#/embed/lab/raft?seed=1");
     page.click("Step");
     page.press_key("Shift+Tab");
+
     let kept = page.eval_async(
         "Promise.all([indexedDB.databases(), caches.keys(), navigator.serviceWorker.getRegistrations()]) \
          .then((lists) => done([localStorage.length, sessionStorage.length, document.cookie.length, ...lists.map((list) => list.length)]))",
     );
     assert_eq!(kept, json!([0, 0, 0, 0, 0, 0]));
+
     let asked = page.eval("performance.getEntriesByType('resource').map(({ name }) => name)");
     let asked: Vec<&str> =
         asked.as_array().into_iter().flatten().filter_map(Value::as_str).collect();
@@ -121,9 +126,11 @@ fn reported_frame_height_converges() {
          <div style=\"width: 800px\"><fault-line lab=\"raft\" run=\"seed=1\"></fault-line></div>\
          <script>window.heights = []; addEventListener('message', ({{ data }}) => data.px && heights.push(data.px));</script>"
     );
+
     page.goto_url(&serve_html(format!("<!doctype html><title>host</title>{body}")));
     page.wait_until("a height", "heights.length > 0");
     wait_until_stable(&page, "heights.length");
+
     let is_so = "document.querySelector('fault-line iframe').clientHeight === heights.at(-1)";
     assert_eq!(page.eval(is_so), true);
     let wide = page.eval("heights.at(-1)");
@@ -150,10 +157,12 @@ fn embedded_lab_meets_the_download_budget_for_first_paint() {
               frame.src = '{url}'; frame.style.marginTop = '99999px'; \
               window.there = false; frame.onload = () => window.there = true; document.body.append(frame); }})()"
         ));
+
         page.wait_until(
             "the still picture",
             "there && frames[0].document.querySelector('.poster img')?.complete",
         );
+
         let weight = page.eval(
             "['navigation', 'resource'].flatMap((type) => frames[0].performance.getEntriesByType(type)) \
              .reduce((sum, entry) => sum + entry.transferSize, 0)",
@@ -166,6 +175,7 @@ fn embedded_lab_meets_the_download_budget_for_first_paint() {
             true
         );
     }
+
     // A JSON document declares no icon, so the browser may request the default one.
     let errors = page.console_errors();
     assert!(errors.iter().all(|error| error.contains("/favicon.ico")), "{errors:#?}");

@@ -79,6 +79,7 @@ fn the_motion_option_overrides_the_system_preference() {
         "as the system says"
     );
     assert!(page.has_control("Play"), "no autoplay with reduced motion");
+
     page.goto_url("about:blank");
     page.goto("#/embed/lab/bully?seed=1&play=1&motion=full");
     page.wait_until("it plays", "document.querySelector('.play').textContent.includes('Pause')");
@@ -111,12 +112,15 @@ fn only_the_actions_that_are_allowed_have_buttons() {
     let page = Page::open("#/embed/lab/raft?seed=1");
     page.wait_for_control("Split the network");
     assert!(page.has_control("Kill n4, the leader"));
+
     page.goto("#/embed/lab/raft?seed=1&actions=kill");
     page.wait_for_control("Kill n4, the leader");
     assert!(!page.has_control("Split the network"));
+
     page.goto("#/embed/lab/raft?seed=1&actions=part,cut");
     page.wait_for_control("Split the network");
     assert!(!page.has_control("Kill n4, the leader"));
+
     page.goto("#/embed/lab/raft?seed=1&lock=1");
     page.wait_for_control("Step");
     assert!(!page.has_control("Split the network") && !page.has_control("Kill n4, the leader"));
@@ -128,9 +132,11 @@ fn only_the_requested_panels_and_controls_are_shown() {
     page.wait_until("the log", "!!document.querySelector('#panel .log-row')");
     assert!(page.has_control("tab:Events") && !page.has_control("tab:State"));
     assert!(page.has_control("Step") && !page.has_control("Play"));
+
     let before = page.position();
     page.click("Step");
     assert!((1..5).contains(&(page.position() - before)), "the next delivery is a few events away");
+
     page.goto("#/embed/lab/raft?seed=1&controls=speed");
     page.wait_for_control("Speed…");
     assert!(!page.has_control("Step"));
@@ -150,10 +156,12 @@ fn every_requested_panel_is_visible_at_any_frame_size() {
             page.goto_url("about:blank");
             page.set_viewport_size(width, height);
             page.goto(&format!("#/embed/lab/bully?seed=1&{options}"));
+
             // If the panels do not fit beside the stage, they start closed.
             if page.eval("!document.querySelector('.side')") == true {
                 page.click("Look inside");
             }
+
             let seen = format!(
                 "(part => {{ const box = part?.getBoundingClientRect(); \
                    return !!box && part.checkVisibility({{ visibilityProperty: true }}) && box.width > 100 && box.height > 10 \
@@ -162,6 +170,7 @@ fn every_requested_panel_is_visible_at_any_frame_size() {
             page.wait_until(&format!("{options} at {width} by {height}"), &seen);
         }
     }
+
     page.goto_url("about:blank");
     page.goto("#/embed/lab/bully?seed=1&panels=stage,space,log");
     page.open_diagram();
@@ -195,12 +204,14 @@ fn stage_and_controls_fit_the_smallest_frame_without_scrolling() {
         page.set_viewport_size(width, height);
         page.goto(&format!("#/embed/lab/{lab}?seed=1"));
         page.wait_for_control("Step");
+
         let overflows = page.eval(
             "['.stage', '.dock', '.transport', '.play'].filter((part) => { \
                const { left, right, top, bottom, height } = document.querySelector(part).getBoundingClientRect(); \
                return left < 0 || right > innerWidth || top < 0 || bottom > innerHeight || height < 24; })",
         );
         assert_eq!(overflows, json!([]), "{lab} at {width} by {height}");
+
         let scrolls = "document.documentElement.scrollWidth > innerWidth || document.documentElement.scrollHeight > innerHeight";
         assert_eq!(page.eval(scrolls), false, "{lab} at {width} by {height}");
         assert_eq!(page.eval("innerWidth"), width);

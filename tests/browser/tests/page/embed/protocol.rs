@@ -136,9 +136,11 @@ fn the_same_state_can_be_restored_repeatedly() {
             &format!("act {ready}"),
             json!({ "type": "inject", "act": "crash n1" }),
         );
+
         let set = json!({ "type": "setState", "state": state });
         assert_eq!(send_request(&page, &format!("in {ready}"), set)["type"], "done");
         page.wait_until("it begins anew", &format!("count('ready') === {ready}"));
+
         let again = send_request(&page, &format!("out {ready}"), json!({ "type": "getState" }));
         let again = again["state"].as_str().unwrap_or_default();
         assert!(again.starts_with("/lab/bully?") && !again.contains("k1@"), "{again}");
@@ -152,12 +154,14 @@ fn host_receives_results_when_subscribing_after_the_run_ends() {
     let grade = send_request(&page, "grade", json!({ "type": "getGrade" }));
     assert_eq!(grade["met"], 1, "the run is at its end");
     assert_eq!(page.eval("count('check') + count('completed') + count('xapi')"), 0);
+
     for id in ["first", "again"] {
         send_request(&page, id, json!({ "type": "subscribe", "to": ["check", "xapi"] }));
         // Pending notifications are sent before the next reply.
         send_request(&page, &format!("after {id}"), json!({ "type": "getGrade" }));
         assert_eq!(page.eval("[count('check'), count('completed')]"), json!([2, 1]), "{id}");
     }
+
     assert_eq!(page.eval("heard.find(({ type }) => type === 'completed').met"), 1);
     assert_eq!(xapi_verbs(&page), json!(["initialized", "completed", "failed"]));
 }
@@ -168,11 +172,13 @@ fn theme_set_by_the_host_applies_immediately_and_persists_across_runs() {
     page.set_viewport_size(1280, 800);
     open_host_page(&page, &iframe_html("/embed/lab/raft?seed=1", SANDBOX_ATTRIBUTE));
     perform_handshake(&page);
+
     let theme = "document.documentElement.dataset.theme";
     let size = "document.querySelector('.stage-picture').style.getPropertyValue('--u')";
     let before = page.eval_in_frame(size);
     send_request(&page, "theme", json!({ "type": "setTheme", "theme": "projector" }));
     wait_in_frame(&page, &format!("{size} !== {before}"));
+
     let state = send_request(&page, "out", json!({ "type": "getState" }))["state"].clone();
     send_request(&page, "in", json!({ "type": "setState", "state": state }));
     page.wait_until("it begins anew", "count('ready') === 2");
@@ -184,9 +190,11 @@ fn a_forbidden_action_is_rejected_with_the_reason() {
     let page = open_connected_frame("/embed/lab/raft?seed=42&lock=1");
     let answer = send_request(&page, "a", json!({ "type": "inject", "act": "crash n1" }));
     assert!(answer["why"].as_str().is_some_and(|why| why.contains("open the run in its own page")));
+
     let page = open_connected_frame("/embed/lab/raft?seed=42&actions=cut,msg");
     let answer = send_request(&page, "a", json!({ "type": "inject", "act": "crash n1" }));
     assert!(answer["why"].as_str().is_some_and(|why| why.contains("“kill” are switched off")));
+
     let answer = send_request(&page, "b", json!({ "type": "inject", "act": "cut n1 n2" }));
     assert_eq!(answer["type"], "done");
     let answer = send_request(&page, "c", json!({ "type": "inject", "act": "partition n1 | n2" }));
@@ -202,6 +210,7 @@ fn frame_sends_only_ready_and_height_messages_before_the_handshake() {
     );
     page.wait_until("its height", "count('height') > 0");
     page.eval("(ask('x', { type: 'hello' }), ask('y', { type: 'getState' }))");
+
     // Messages arrive in order, so the reloaded frame's `ready` comes after any reply from the first frame.
     page.eval("frame.src = frame.src + '&id=second'");
     page.wait_until("the second", "heard.some((said) => said.id === 'second')");
@@ -223,11 +232,13 @@ fn host_requests_before_the_handshake_return_an_error() {
         let why = answer["why"].as_str().unwrap_or_default();
         assert!(answer["type"] == "error" && why.contains("send `hello` first"), "{answer}");
     }
+
     // Sending a request without `hello` does not enable notifications either.
     send_request(&page, "malformed", json!({ "type": "explode" }));
     page.eval("frame.focus()");
     page.press_key("Escape");
     assert_eq!(send_request(&page, "hello", json!({ "type": "hello" }))["type"], "done");
+
     let state = send_request(&page, "state", json!({ "type": "getState" }))["state"].clone();
     assert!(!state.as_str().unwrap_or_default().contains("f=k1"), "nothing was done: {state}");
     assert_eq!(page.eval("count('focusExit') + count('event')"), 0);
@@ -242,6 +253,7 @@ fn navigation_inside_the_frame_preserves_options_and_the_host_connection() {
     );
     perform_handshake(&page);
     send_request(&page, "sub", json!({ "type": "subscribe", "to": ["xapi"] }));
+
     let inside = |script: &str| page.eval_in_frame(script);
     inside("document.querySelector('.picker > button').click()");
     inside(
@@ -253,9 +265,11 @@ fn navigation_inside_the_frame_preserves_options_and_the_host_connection() {
         "heard.some(({ type, lab }) => type === 'ready' && lab === 'raft')",
     );
     assert_eq!(inside("location.hash"), "#/embed/lab/raft?ui=full&theme=dark&id=one");
+
     let state = send_request(&page, "again", json!({ "type": "getState" }));
     assert_eq!(state["type"], "state", "the greeting is sent only once");
     assert_eq!(inside("localStorage.length"), 0);
+
     inside("document.querySelector('.brand').click()");
     assert_eq!(
         inside("document.querySelector('.brand').target"),
@@ -274,6 +288,7 @@ fn custom_element_works_in_a_page_with_an_opaque_origin() {
            document.getElementById('one').getState().then((state) => parent.postMessage(state, '*'));\
          </script>"
     ));
+
     let page = Page::blank();
     page.goto_url(&serve_html(format!(
         "<!doctype html><title>page</title>\
@@ -290,6 +305,7 @@ fn an_embedded_comparison_handles_host_requests() {
     open_host_page(&page, &iframe_html(place, SANDBOX_ATTRIBUTE));
     perform_handshake(&page);
     assert_eq!(page.eval("heard.find(({ type }) => type === 'ready')")["lab"], "bully-raft");
+
     page.wait_until("its height", "heard.some((said) => said.type === 'height' && said.px > 600)");
     for (id, request, answer) in [
         ("play", json!({ "type": "play" }), "done"),
@@ -301,12 +317,14 @@ fn an_embedded_comparison_handles_host_requests() {
     ] {
         assert_eq!(send_request(&page, id, request)["type"], answer, "{id}");
     }
+
     let page = Page::open("#/compare/bully-raft?story=minority-cut");
     page.eval(
         "navigator.clipboard.writeText = (text) => (window.copied = text, Promise.resolve())",
     );
     page.choose_menu_item("Share", "Copy the embed code");
     page.wait_until("the frame", "window.copied?.startsWith('<iframe')");
+
     let copied = page.eval("copied");
     let copied = copied.as_str().unwrap_or_default();
     assert!(copied.contains("#/embed/compare/bully-raft?story=minority-cut"), "{copied}");
@@ -318,6 +336,7 @@ fn comparison_opened_from_a_lab_handles_host_requests_and_pauses_offscreen() {
     let lab = iframe_html("/embed/lab/raft?seed=1&ui=full", SANDBOX_ATTRIBUTE);
     open_host_page(&page, &format!("{lab}<p style=\"height: 5000px\">below</p>"));
     perform_handshake(&page);
+
     let before = page.eval_in_frame("document.querySelector('.clock').textContent");
     let click = |name: &str| {
         let named = format!("(button.ariaLabel ?? button.textContent.trim()).startsWith('{name}')");
@@ -328,6 +347,7 @@ fn comparison_opened_from_a_lab_handles_host_requests_and_pauses_offscreen() {
             ),
         );
     };
+
     let shows = |word: &str| {
         let play = "document.querySelector('.compare .play:enabled')";
         wait_in_frame(&page, &format!("{play}?.textContent.includes('{word}') === true"));
@@ -356,6 +376,7 @@ fn custom_element_methods_return_promises_and_embed_js_is_small() {
         "<script type=\"module\" src=\"{script}\"></script>\
          <fault-line lab=\"bully\" run=\"seed=1\" ui=\"min\" actions=\"kill\" title=\"Bully\" id=\"one\"></fault-line>"
     );
+
     page.goto_url(&serve_html(format!("<!doctype html><title>host</title>{body}")));
     page.wait_until("the element", "!!document.querySelector('fault-line iframe')");
     let told = page.eval_async(
@@ -366,6 +387,7 @@ fn custom_element_methods_return_promises_and_embed_js_is_small() {
            .then(() => Promise.all([lab.getState(), crashed, lab.inject('cut n1 n2').catch((error) => error.message)])) \
            .then(done, (error) => done(String(error)));",
     );
+
     assert!(told[0].as_str().is_some_and(|state| state.contains("f=k1@")), "{told}");
     assert!(told[2].as_str().is_some_and(|why| why.contains("switched off")), "{told}");
     assert_eq!(
@@ -374,6 +396,7 @@ fn custom_element_methods_return_promises_and_embed_js_is_small() {
         ),
         "done"
     );
+
     let packed = browser::dist_dir().join("embed.js.br");
     let bytes = std::fs::metadata(packed).expect("it was compressed").len();
     assert!(bytes <= 9_000, "{bytes} bytes");

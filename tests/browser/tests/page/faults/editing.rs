@@ -21,6 +21,7 @@ fn a_message_can_be_selected_in_the_diagram_and_dropped() {
     page.click("Zoom in");
     page.click("Zoom in");
     page.wait_for_next_frame();
+
     // Selecting a delivered message rewinds the run to a time at which the message was in flight.
     let at = page.eval(
         "(() => { for (const line of [...document.querySelectorAll('.slant.arrived .reach')].reverse()) {
@@ -30,19 +31,23 @@ fn a_message_can_be_selected_in_the_diagram_and_dropped() {
             }
         } })()",
     );
+
     let at = (at[0].as_f64().expect("a message arrow is unobscured"), at[1].as_f64().unwrap());
     page.send_mouse_event("mousePressed", at);
+
     // A pointer that slips during the click must not move the run.
     let clock = text_content(&page, ".clock");
     let slipped = (at.0 + 6.0, at.1 - 6.0);
     page.send_mouse_event("mouseMoved", slipped);
     page.send_mouse_event("mouseReleased", slipped);
     assert_eq!(text_content(&page, ".clock"), clock);
+
     page.wait_until(
         "the acts of the message",
         "document.querySelector('.dock-title')?.textContent.startsWith('message')",
     );
     page.click("Drop message…");
+
     assert!(
         page.timeline_actions().iter().any(|chip| chip.starts_with("drop m")),
         "{:?}",
@@ -96,12 +101,14 @@ fn action_marker_can_be_dragged_by_touch() {
     page.touch_tap("Zoom out");
     page.wait_until("the act", "document.querySelector('.point.input')");
     page.eval("document.querySelector('.diagram-surface').scrollIntoView({ block: 'center' })");
+
     let before = page.first_action_ms();
     let (x, y) = page.centre_of("document.querySelector('.point.input')");
     page.send_touch_event("touchStart", &[(x, y)]);
     for by in [10.0, 20.0, 30.0, 40.0] {
         page.send_touch_event("touchMove", &[(x, y - by)]);
     }
+
     page.send_touch_event("touchEnd", &[]);
     assert_eq!(crate::run_count_and_current_name(&page).0, 2, "the earlier run is kept");
     assert!(page.first_action_ms() < before - 5.0, "{} → {}", before, page.first_action_ms());
@@ -116,14 +123,17 @@ fn moving_or_deleting_a_marker_by_keyboard_replays_the_run() {
     for _ in 0..3 {
         page.press_key("Shift+ArrowRight");
     }
+
     assert_eq!(page.first_action_ms(), before + 30.0, "each a fortieth of what the diagram shows");
     assert!(
         page.focused_control().unwrap().name.starts_with("Kill n4 at"),
         "the focus stays on the chip"
     );
+
     page.press_key("Delete");
     assert_eq!(page.timeline_actions(), Vec::<String>::new());
     assert!(page.wait_for_control("Node 4,…").name.contains(", up"));
+
     page.press_key("Control+z");
     assert_eq!(page.timeline_actions(), ["crash n4"]);
     page.press_key("Control+Shift+Z");
@@ -140,12 +150,14 @@ fn an_action_can_be_edited_in_a_form_or_as_text() {
     page.set_value("Node", "n1");
     page.click("Change");
     assert_eq!(page.timeline_actions(), ["crash n1"]);
+
     page.set_value("As text", "0.150s pause n2");
     page.click("Change to this");
     assert_eq!(
         (page.timeline_actions(), page.first_action_ms()),
         (vec!["pause n2".to_string()], 150.0)
     );
+
     page.set_value("As text", "soon pause n2");
     page.click("Change to this");
     page.wait_for_text("“soon” is not a trigger");
@@ -164,6 +176,7 @@ fn an_action_can_be_added_at_any_time() {
         page.wait_for_control("Kill leader at 0.100 s…").name.contains("not done"),
         "there is no leader yet"
     );
+
     page.choose_menu_item("Playhead…", "Add an action at…");
     page.set_value("Do", "crash n2");
     page.set_value("At, time", "0.1");
@@ -183,6 +196,7 @@ fn undo_clear_and_restart_have_different_effects() {
     page.kill(1);
     page.click("Undo");
     assert_eq!(page.timeline_actions(), ["crash n4"]);
+
     page.choose_menu_item("Playhead…", "Redo");
     assert_eq!(page.timeline_actions(), ["crash n4", "crash n1"]);
     let clock = text_content(&page, ".clock");
@@ -191,6 +205,7 @@ fn undo_clear_and_restart_have_different_effects() {
         (page.timeline_actions(), text_content(&page, ".clock")),
         (Vec::new(), clock.clone())
     );
+
     page.click("Undo");
     assert_eq!(page.timeline_actions(), ["crash n4", "crash n1"]);
     page.choose_menu_item("button:Raft", "Start this run again");
@@ -204,6 +219,7 @@ fn the_diagram_is_navigable_by_keyboard() {
     let page = Page::open(crate::RAFT_AFTER_ELECTION);
     open_run_with_crashed_leader(&page);
     page.tab_to("Events. Arrow keys…");
+
     let clock = || text_content(&page, ".clock");
     let wait_for = |time: &str| {
         let shown = format!("document.querySelector('.clock').textContent === '{time}'");
@@ -214,6 +230,7 @@ fn the_diagram_is_navigable_by_keyboard() {
         "the ring around the event",
         "document.querySelector('.diagram-picture .cursor')",
     );
+
     let there = clock();
     page.press_key("ArrowUp");
     page.wait_until(
@@ -221,11 +238,13 @@ fn the_diagram_is_navigable_by_keyboard() {
         &format!("document.querySelector('.clock').textContent !== '{there}'"),
     );
     assert!(clock() < there, "{} is before {there}", clock());
+
     page.press_key("ArrowDown");
     wait_for(&there);
     page.press_key("Home");
     wait_for("0.000 s");
     page.press_key("End");
+
     // When the user presses Enter on a delivered message, the page offers to drop that message retroactively.
     for _ in 0..30 {
         if text_content(&page, ".caption").contains(" gets ") {
@@ -233,6 +252,7 @@ fn the_diagram_is_navigable_by_keyboard() {
         }
         page.press_key("ArrowUp");
     }
+
     page.press_key("Enter");
     assert!(
         page.focused_control().unwrap().name.starts_with("Drop message"),

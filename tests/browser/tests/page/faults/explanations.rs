@@ -11,6 +11,7 @@ fn why_tab_shows_the_root_cause_of_a_violation() {
                   %2B1ms%20restart%20n2%0A%2B1ms%20fire%20n3%20election%0A%2B100ms%20stop";
     let page = Page::open(&format!("#/lab/raft?script={script}"));
     page.open_tab("State");
+
     let broken = "document.querySelector('#panel .notice')?.textContent.includes('is broken')";
     for _ in 0..30 {
         if page.eval(broken) == true {
@@ -18,6 +19,7 @@ fn why_tab_shows_the_root_cause_of_a_violation() {
         }
         page.step_to_next_change();
     }
+
     assert_eq!(page.eval(broken), true, "the inspector reports it");
     page.eval("document.querySelector('#panel .notice button').click()");
     page.wait_until(
@@ -47,18 +49,21 @@ fn why_tab_traces_bully_split_brain_to_the_partition() {
     page.click("Split the network");
     page.click("Halves");
     page.click("Apply partition");
+
     let leaders = || {
         page.controls()
             .iter()
             .filter(|c| c.name.contains(", leader,") || c.name.contains(", coordinator,"))
             .count()
     };
+
     for _ in 0..12 {
         if leaders() >= 2 {
             break;
         }
         page.step_to_next_change();
     }
+
     assert!(leaders() >= 2, "each side has a leader of its own");
     page.open_tab("Why");
     page.wait_until(

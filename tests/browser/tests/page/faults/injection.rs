@@ -239,6 +239,7 @@ fn perform_all_by_tapping(page: &Page, input_method: &str, tap: impl Fn(&Page, &
                 name => tap(page, name),
             }
         }
+
         assert_last_action(page, case, input_method);
     }
 }
@@ -348,9 +349,11 @@ fn reset_link_restores_defaults_after_a_one_way_change() {
     {
         page.click(name);
     }
+
     assert!(page.timeline_actions()[0].starts_with("link n2 n1"), "{:?}", page.timeline_actions());
     page.click("Reset link");
     assert_eq!(page.timeline_actions().len(), 2, "{:?}", page.timeline_actions());
+
     page.wait_until(
         "its usual acts",
         "document.querySelector('[data-dock]').textContent.includes('Lose 30')",

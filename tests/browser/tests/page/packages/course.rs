@@ -70,6 +70,7 @@ impl MockLms {
             documents: BTreeMap::new(),
             is_token_issued: false,
         }));
+
         let known = records.clone();
         thread::spawn(move || {
             for stream in listener.incoming().flatten() {
@@ -90,6 +91,7 @@ impl MockLms {
         let mut records = self.records();
         records.is_token_issued = false;
         records.visits.push(Vec::new());
+
         let mut url = Url::parse(&self.url).and_then(|url| url.join("index.html")).expect("a URL");
         url.query_pairs_mut()
             .append_pair("endpoint", &format!("{}xapi", self.url))
@@ -135,6 +137,7 @@ impl LmsRecords {
                 json(200, json!({ "auth-token": AUTH_TOKEN }))
             };
         }
+
         let Some(resource) = path.strip_prefix("xapi/") else { return (404, Vec::new()) };
         self.request_count += 1;
         if self.is_down {
@@ -145,6 +148,7 @@ impl LmsRecords {
         {
             return (status, Vec::new());
         }
+
         let broken =
             if auth == format!("Basic {AUTH_TOKEN}") { None } else { Some("8.2.2: the token") };
         let query: BTreeMap<String, String> = url.query_pairs().into_owned().collect();
@@ -181,6 +185,7 @@ impl LmsRecords {
                     Value::Array(statements) => statements,
                     statement => vec![statement],
                 };
+
                 // A cmi5 player validates a statement against the stored statements, not against others in the same
                 // request.
                 let is_initialized = self.visits.last().is_some_and(|visit| !visit.is_empty());
@@ -190,6 +195,7 @@ impl LmsRecords {
                     }
                     self.visits.last_mut().expect("a visit was begun").push(statement);
                 }
+
                 json(
                     if self.fault == Some(StoreFault::LosesResponse) { 504 } else { 200 },
                     json!([]),
@@ -293,6 +299,7 @@ fn handle_connection(mut stream: &TcpStream, records: &Mutex<LmsRecords>) -> std
         };
         headers.iter().find_map(of).unwrap_or_default()
     };
+
     let mut body = vec![0; header("Content-Length").parse().unwrap_or_default()];
     reader.read_exact(&mut body)?;
     let mut words = first.split(' ');
@@ -302,12 +309,14 @@ fn handle_connection(mut stream: &TcpStream, records: &Mutex<LmsRecords>) -> std
     let body = serde_json::from_slice(&body).unwrap_or(Value::Null);
     let mut known = records.lock().expect("the lock is not poisoned");
     let (status, body) = known.respond(method, &url, &header("Authorization"), body);
+
     drop(known);
     let mime = match url.path() {
         path if path.ends_with(".js") => "text/javascript",
         path if path.starts_with("/xapi") || path == "/token" => "application/json",
         _ => "text/html; charset=utf-8",
     };
+
     let length = body.len();
     write!(
         stream,

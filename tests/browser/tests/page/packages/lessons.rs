@@ -38,6 +38,7 @@ impl Learner {
             "scorm12.js".into(),
             fs::read(runtime.join("dist/scorm12.js")).expect("it has this file"),
         );
+
         let learner = Learner::new(include_str!("scorm-again.html"), files);
         learner.page.emulate_media("prefers-reduced-motion", "reduce");
         learner
@@ -144,6 +145,7 @@ fn own_homework_with_a_seed_from_the_name_starts_in_a_package() {
         hash,
         is_challenge: true,
     }]);
+
     learner.page.eval("visit('item-1.html')");
     learner.wait_for_lesson_text("Write your name");
     learner.page.eval("frames[0].frames[0].document.querySelector('[name=name]').value = 'Ada'");
@@ -159,6 +161,7 @@ fn package_opened_outside_an_lms_warns_that_nothing_is_recorded() {
             .into_iter()
             .filter(|(name, _)| name != "faultline.html"),
     );
+
     let learner = Learner::new(COURSE_PAGE_HTML, files);
     for page in ["item-1.html", "index.html"] {
         learner.page.eval(&format!("visit('{page}')"));

@@ -19,6 +19,7 @@ pub fn lower(body: &mut Suite, facts: &ProgramFacts, temporaries: &TemporaryName
             origin: TextRange::default(),
             body: Suite::new(),
         };
+
         match stmt {
             Stmt::Assign(it) => {
                 lowered.origin = it.range;
@@ -110,6 +111,7 @@ impl AssignmentLowerer<'_> {
         if !self.in_class && !targets.is_empty() && targets.iter().all(Expr::is_name_expr) {
             return self.push_template("_0 = _1", &[super::syntax::list_expr(targets), values]);
         }
+
         let values = self.store_in_temporary(values);
         for (index, target) in targets.into_iter().enumerate() {
             self.lower_assignment(
@@ -133,6 +135,7 @@ impl AssignmentLowerer<'_> {
             }
             _ => target.clone(),
         };
+
         set_load_context(&mut current);
         let operator = operator_method_name(stmt.op);
         let parts =

@@ -98,6 +98,7 @@ impl Transformer for CallRewriter<'_> {
                         wrap_in_call(callee, "__fn");
                     }
                 }
+
                 self.visit_arguments(&mut it.arguments);
             }
             Expr::Attribute(it) if it.ctx.is_load() => {

@@ -28,6 +28,7 @@ fn lower_method(mut function: StmtFunctionDef, temporaries: &TemporaryNames) -> 
     let own = name_expr(&function.name);
     let mut lowered = Suite::new();
     let mut decorated = own.clone();
+
     let decorators = std::mem::take(&mut function.decorator_list);
     // `@x.setter` has to be evaluated before `def x` replaces the property.
     for decorator in decorators.iter().rev() {
@@ -41,6 +42,7 @@ fn lower_method(mut function: StmtFunctionDef, temporaries: &TemporaryNames) -> 
         ));
         decorated = call_expr(&variable, [decorated]);
     }
+
     lowered.push(Stmt::FunctionDef(function));
     if !decorators.is_empty() {
         lowered.extend(stmts_from_template(origin, "_0 = _1", &[own, decorated], vec![]));
@@ -63,6 +65,7 @@ fn lower_class(mut class: StmtClassDef, temporaries: &TemporaryNames) -> Suite {
                 let origin = inner.range;
                 let member = name_expr(&inner.name);
                 inner.name.id = temporaries.fresh_name().into();
+
                 let alias = stmts_from_template(
                     origin,
                     "_0 = _1",
@@ -73,6 +76,7 @@ fn lower_class(mut class: StmtClassDef, temporaries: &TemporaryNames) -> Suite {
             }
             _ => {}
         }
+
         let member = match &stmt {
             Stmt::FunctionDef(it) => Some(it.name.as_str()),
             Stmt::Assign(it) => as_identifier(&it.targets[0]),
@@ -82,6 +86,7 @@ fn lower_class(mut class: StmtClassDef, temporaries: &TemporaryNames) -> Suite {
         members.extend(member.filter(|member| !is_generated_name(member)).map(string_expr));
         class.body.push(stmt);
     }
+
     let bases = class.arguments.take().map(|arguments| arguments.args).unwrap_or_default();
     class.type_params = None;
     class.decorator_list.iter_mut().for_each(|it| wrap_in_call(&mut it.expression, "__fn"));
@@ -93,6 +98,7 @@ fn lower_class(mut class: StmtClassDef, temporaries: &TemporaryNames) -> Suite {
             [string_expr(&class.name), list_expr(bases), list_expr(members), token],
         ),
     });
+
     lowered.push(Stmt::ClassDef(class));
     lowered
 }
@@ -101,6 +107,7 @@ fn resolve_super(method: &mut StmtFunctionDef, token: &Expr) {
     let Some(owner) = method.parameters.iter().next().map(|first| name_expr(first.name())) else {
         return;
     };
+
     rewrite_expressions(&mut method.body, &|expr| {
         if let Expr::Call(it) = expr
             && as_identifier(&it.func) == Some("super")

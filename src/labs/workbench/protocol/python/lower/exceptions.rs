@@ -50,11 +50,13 @@ fn merge_handlers(stmt: &mut StmtTry, temporaries: &TemporaryNames) {
             handler.type_.map_or_else(|| name_expr("__native_BaseException"), |class| *class);
         cases.push((handler.range, Some(call_expr("__matches", [name_expr(&error), class])), body));
     }
+
     cases.push((origin, None, stmts_from_template(origin, "raise", &[], vec![])));
     let native = temporaries.fresh_name();
     let template = format!(
         "try: pass\nexcept __native_BaseException as {native}:\n {error} = __caught({native})\n BLOCK0"
     );
+
     if let Stmt::Try(merged) =
         stmts_from_template(origin, &template, &[], vec![if_chain(cases)]).remove(0)
     {
@@ -91,6 +93,7 @@ finally:
     if {is_open}:
         __exit({manager}, None)"
     );
+
     let bound = item.optional_vars.as_deref().cloned().unwrap_or_else(|| store_target(&unused));
     stmts_from_template(origin, &template, &[item.context_expr.clone(), bound], vec![body])
 }

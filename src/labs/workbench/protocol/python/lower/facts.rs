@@ -59,6 +59,7 @@ impl ProgramFacts {
                 facts.add_statement(stmt);
             }
         });
+
         let is_used =
             |name: &&str| facts.read_variables.contains(*name) || facts.attributes.contains(*name);
         facts.uses_only_basic_features &= !REFLECTION_NAMES.iter().any(is_used);

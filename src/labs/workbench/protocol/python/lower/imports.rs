@@ -37,12 +37,14 @@ pub fn lower(body: &mut Suite, facts: &mut ProgramFacts) -> Result<(), Unsupport
                     bindings.push((&alias.name, alias.asname.as_ref().unwrap_or(&alias.name)));
                 }
             }
+
             let bind = |(export, name)| lower_import_from(module, export, name, it.range);
             let pass = stmts_from_template(it.range, "pass", &[], vec![]);
             pass.into_iter().chain(bindings.into_iter().flat_map(bind)).collect()
         }
         _ => [stmt].into(),
     });
+
     facts.bound_variables.extend(starred);
     resolve_attributes(body, facts)
 }
@@ -96,6 +98,7 @@ fn resolve_attributes(
         if facts.assigned_attributes.contains(it.attr.as_str()) {
             return;
         }
+
         match module.attribute_global(&it.attr) {
             Some(global) => {
                 functions.borrow_mut().extend(module.is_function(&global).then(|| global.clone()));
@@ -108,6 +111,7 @@ fn resolve_attributes(
             }
         }
     });
+
     facts.functions.extend(functions.into_inner());
     refusals.into_inner().into_iter().next().map_or(Ok(()), Err)
 }

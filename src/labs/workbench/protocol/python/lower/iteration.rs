@@ -23,11 +23,13 @@ pub fn lower(body: &mut Suite, facts: &ProgramFacts, temporaries: &TemporaryName
             *first = list_comprehension((*generator.elt).clone(), generator.generators.clone());
         }
     });
+
     rewrite_expressions(body, &|expr| {
         if let Expr::Generator(generator) = expr {
             *expr = lower_generator(generator.clone(), temporaries);
         }
     });
+
     rewrite_expressions(body, &|expr| {
         for clause in comprehension_clauses(expr) {
             if !clause.iter.is_list_expr() {
@@ -40,6 +42,7 @@ pub fn lower(body: &mut Suite, facts: &ProgramFacts, temporaries: &TemporaryName
             }
         }
     });
+
     rewrite_statements(body, &mut |stmt, _| match stmt {
         Stmt::For(it) => lower_for_loop(it, temporaries),
         _ => [stmt].into(),
@@ -69,6 +72,7 @@ fn lower_generator(generator: ExprGenerator, temporaries: &TemporaryNames) -> Ex
     if any_subexpression(&Expr::Generator(generator.clone()), Expr::is_named_expr) {
         return call_expr("__iter", [list_comprehension(*generator.elt, generator.generators)]);
     }
+
     let mut result = *generator.elt;
     for (depth, mut clause) in generator.generators.into_iter().rev().enumerate() {
         let item = temporaries.fresh_name();
@@ -94,9 +98,11 @@ fn lower_for_loop(stmt: StmtFor, temporaries: &TemporaryNames) -> Suite {
     _1 = {item}
     BLOCK0\n"
     );
+
     if !stmt.orelse.is_empty() {
         template += &format!("else:\n    {item} = __END\nif {item} is __END:\n    BLOCK1");
     }
+
     stmts_from_template(
         stmt.range,
         &template,

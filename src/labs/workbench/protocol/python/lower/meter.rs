@@ -27,11 +27,13 @@ pub fn insert_line_tracking(body: &mut Suite, lines: &LineIndex) {
                 |id: &str| !is_generated_name(id) || id[2..].contains("__") || id == "__raised";
             is_marked |= as_identifier(expr).is_some_and(is_own) || expr.is_bin_op_expr();
         });
+
         let mut marked = Suite::new();
         if is_marked && !in_class {
             let template = format!("__line[0] = {}", lines.line_number(stmt.start()));
             marked = stmts_from_template(stmt.range(), &template, &[], vec![]);
         }
+
         marked.push(stmt);
         marked
     });
@@ -51,6 +53,7 @@ pub fn insert_ticks(body: &mut Suite) {
                 .for_each(|clause| clause.ifs.insert(0, tick.clone()));
         }
     });
+
     // The top level itself is not charged: it runs only once, and the length of a program is limited.
     body.iter_mut().for_each(|stmt| _ = meter_statement(stmt));
 }
@@ -75,11 +78,13 @@ fn meter_statement(stmt: &mut Stmt) -> usize {
     if stmt.as_assign_stmt().is_some_and(is_line_mark) {
         return 0;
     }
+
     let mut nodes = 1;
     inspect_own_expressions(stmt, &mut |_| nodes += 1);
     let origin = stmt.range();
     let header = nodes;
     let repeats = matches!(stmt, Stmt::FunctionDef(_) | Stmt::For(_) | Stmt::While(_));
+
     let is_class = stmt.is_class_def_stmt();
     for (index, block) in nested_blocks(stmt).into_iter().enumerate() {
         let inner: usize = block.iter_mut().map(meter_statement).sum();

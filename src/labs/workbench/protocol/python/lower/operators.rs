@@ -13,6 +13,7 @@ pub fn lower(body: &mut Suite, facts: &ProgramFacts, temporaries: &TemporaryName
     if !facts.uses_only_basic_features {
         lower_truth_tests(body);
     }
+
     rewrite_expressions(body, &|expr| match expr {
         Expr::BinOp(it) => {
             let helper = format!("__{}", operator_method_name(it.op));
@@ -75,6 +76,7 @@ fn meter_collection_literal(expr: &mut Expr) {
         _ if key.is_literal_expr() => {}
         _ => wrap_in_call(key, "__weighed"),
     };
+
     let has_star = |items: &[Expr]| items.iter().any(Expr::is_starred_expr);
     match expr {
         Expr::Starred(it) if it.ctx.is_load() => wrap_in_call(&mut it.value, "__items"),
@@ -101,6 +103,7 @@ fn meter_collection_literal(expr: &mut Expr) {
                 first.value = call_expr("__or", [take_expr(&mut first.value), second.value]);
                 first
             });
+
             it.arguments.keywords.extend(named);
             if let Some(mut merged) = merged {
                 wrap_in_call(&mut merged.value, "__made");
@@ -129,6 +132,7 @@ fn lower_comparison(
             right = expr_from_template(&format!("({variable} := _0)"), [right]);
             next = name_expr(&variable);
         }
+
         let has_literal = left.is_literal_expr() || right.is_literal_expr();
         let operands = [std::mem::replace(&mut left, next), right];
         tests.push(match operator {
@@ -148,6 +152,7 @@ fn lower_comparison(
             CmpOp::NotIn => call_expr("__not_in", operands),
         });
     }
+
     let all =
         tests.into_iter().reduce(|first, second| expr_from_template("_0 and _1", [first, second]));
     all.expect("a comparison has an operator")
@@ -164,6 +169,7 @@ fn lower_truth_tests(body: &mut Suite) {
             wrap_in_call(expr, "__truth");
         }
     };
+
     rewrite_expressions(body, &|expr| match expr {
         Expr::If(it) => test(&mut it.test),
         Expr::UnaryOp(it) if it.op == UnaryOp::Not => test(&mut it.operand),
@@ -175,6 +181,7 @@ fn lower_truth_tests(body: &mut Suite) {
             comprehension_clauses(expr).iter_mut().flat_map(|clause| &mut clause.ifs).for_each(test)
         }
     });
+
     rewrite_statements(body, &mut |mut stmt, _| {
         match &mut stmt {
             Stmt::While(it) => test(&mut it.test),

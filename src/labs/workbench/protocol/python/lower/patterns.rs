@@ -36,6 +36,7 @@ fn match_condition(pattern: &Pattern, subject: Expr, temporaries: &TemporaryName
         tests.extend(rest.map(|rest| bind_capture(Some(rest), value(inner.len()))));
         join_conditions("and", tests)
     };
+
     match pattern {
         Pattern::MatchValue(it) => expr_from_template("_0 == _1", [subject, (*it.value).clone()]),
         Pattern::MatchSingleton(it) => match it.value {

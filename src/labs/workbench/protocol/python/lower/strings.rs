@@ -23,18 +23,21 @@ fn lower_fstring_element(element: &InterpolatedStringElement) -> Vec<Expr> {
         InterpolatedStringElement::Interpolation(field) => field,
     };
     let value = (*field.expression).clone();
+
     let is_debug = field.debug_text.is_some() && field.format_spec.is_none();
     let value = match field.conversion {
         ConversionFlag::Str => call_expr("__text", [value]),
         ConversionFlag::None if !is_debug => value,
         _ => call_expr("__repr", [value]),
     };
+
     let spec = field.format_spec.as_ref().map(|spec| {
         call_expr(
             "__concatenate",
             [list_expr(spec.elements.iter().flat_map(lower_fstring_element))],
         )
     });
+
     let label = field.debug_text.as_ref().map(|text| string_expr(text.as_str()));
     label
         .into_iter()

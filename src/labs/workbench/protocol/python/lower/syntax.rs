@@ -63,6 +63,7 @@ pub fn call_expr(function: &str, args: impl IntoIterator<Item = Expr>) -> Expr {
         args: args.into_iter().collect(),
         keywords: Default::default(),
     };
+
     let func = Box::new(name_expr(function));
     Expr::Call(ExprCall {
         node_index: AtomicNodeIndex::default(),
@@ -137,6 +138,7 @@ pub fn stmts_from_template(
         }
         [stmt].into()
     });
+
     rewrite_expressions(&mut built, &|expr| fill_placeholder(expr, parts));
     let mut holes = holes.into_iter();
     rewrite_statements(&mut built, &mut |stmt, _| {
@@ -152,6 +154,7 @@ pub fn if_chain(cases: Vec<(TextRange, Option<Expr>, Suite)>) -> Suite {
     let mut cases = cases.into_iter();
     let Some((origin, test, body)) = cases.next() else { return Suite::new() };
     let Some(test) = test else { return body };
+
     let mut built = stmts_from_template(origin, "if _0: BLOCK0", &[test], vec![body]);
     if let Stmt::If(first) = &mut built[0] {
         first.elif_else_clauses.extend(cases.map(|(range, test, body)| {

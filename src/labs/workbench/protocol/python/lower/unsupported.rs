@@ -98,6 +98,7 @@ pub fn check_supported(body: &[Stmt]) -> Result<(), UnsupportedConstruct> {
             );
         }
     });
+
     found.into_iter().min_by_key(|refusal| refusal.offset).map_or(Ok(()), Err)
 }
 
@@ -116,6 +117,7 @@ fn check_import(stmt: &Stmt) -> Option<String> {
             let Some(module) = library::find_module(name) else {
                 return Some(format!("ImportError: {}", missing_module_message(name)));
             };
+
             let mut names = it.names.iter().map(|alias| alias.name.as_str());
             missing_attribute_message(
                 module,
@@ -124,6 +126,7 @@ fn check_import(stmt: &Stmt) -> Option<String> {
         }
         _ => return None,
     };
+
     Some(format!("ImportError: {message}"))
 }
 
@@ -144,12 +147,14 @@ fn check_class(class: &StmtClassDef) -> Option<UnsupportedConstruct> {
     if !class.keywords().iter().all(is_harmless) {
         return refuse(class.name.start(), "a metaclass", "use a plain base class, such as ABC");
     }
+
     let bases: Vec<&str> = class.bases().iter().filter_map(as_identifier).collect();
     let collections = "list dict set tuple float deque defaultdict Counter OrderedDict";
     if let Some(base) = bases.iter().find(|base| is_listed(base, collections)) {
         let construct = format!("inheriting from `{base}`");
         return refuse(class.name.start(), &construct, "keep such a value in an attribute");
     }
+
     class.body.iter().find_map(|stmt| {
         let member = match stmt {
             Stmt::FunctionDef(method) => method.name.as_str(),
@@ -166,6 +171,7 @@ fn check_class(class: &StmtClassDef) -> Option<UnsupportedConstruct> {
                 );
             }
         };
+
         let special = member.strip_prefix("__")?.strip_suffix("__")?;
         let operator = special.strip_prefix(['r', 'i']).unwrap_or(special);
         if is_listed(special, SUPPORTED_SPECIAL_NAMES)
@@ -174,6 +180,7 @@ fn check_class(class: &StmtClassDef) -> Option<UnsupportedConstruct> {
         {
             return None;
         }
+
         let instead =
             "Python would call it by itself: give it an ordinary name and call it yourself";
         refuse(stmt.start(), &format!("the special method `{member}`"), instead)
@@ -186,6 +193,7 @@ fn check_expression(expr: &Expr) -> Option<String> {
         Expr::Call(it) => as_identifier(&it.func) == Some("vars"),
         _ => false,
     };
+
     let changing_dict =
         || unsupported_message("changing `__dict__`", "use setattr(object, name, value)");
     Some(match expr {
