@@ -18,6 +18,9 @@ const FIRE: &str = "fire!(";
 /// The file with the code that seeded bugs call.
 const MUTATIONS: &str = "mutations.rs";
 
+/// The file that declares what the handlers receive.
+const MESSAGES: &str = "protocol/message.rs";
+
 /// Returns the ids of all labs, sorted.
 pub fn lab_ids() -> Result<Vec<String>> {
     let folder = shell::repo_root().join("src/labs");
@@ -48,7 +51,8 @@ pub fn extract_rule_sources(lab: &str) -> Result<String> {
         let bugs = seeded_bugs::find(text);
         // A state machine without a context marks its decisions on a `DecidingLine`.
         let decides = text.contains(FIRE) || text.contains("line.mark(");
-        if !decides && bugs.is_empty() && !path.ends_with(MUTATIONS) {
+        let is_needed_by_reader = path.ends_with(MUTATIONS) || path.ends_with(MESSAGES);
+        if !decides && bugs.is_empty() && !is_needed_by_reader {
             continue;
         }
 

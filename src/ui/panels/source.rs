@@ -205,7 +205,7 @@ impl Component for SourceView {
                 </div>
                 <ol ref={&self.list} class="source-lines" tabindex="0" aria-label={files[shown].path.clone()}>{ for lines }</ol>
                 <div class="row small">
-                    <p class="soft">{ tr!("Select a line with an arrow to go to the next time that it fires.") }</p>
+                    <p class="soft">{ tr!("fire! only reports a rule, and changes no node. Select a line with an arrow to go to the next time that it fires.") }</p>
                     if has_other_bugs {
                         <label class="row">
                             <input type="checkbox" checked={self.shows_all_bugs} onchange={show_all_bugs} />

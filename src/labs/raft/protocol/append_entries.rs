@@ -16,6 +16,9 @@ use super::variants::Flaw;
 
 impl Server {
     /// Handles AppendEntries. A higher term has already been adopted, by `on_message` in `node.rs`.
+    ///
+    /// `from` is the paper's leaderId. The reply has an outcome instead of `success`: a message, unlike a call, must say
+    /// which entries it answers.
     pub(crate) fn on_append_entries(
         &mut self,
         from: NodeId,
@@ -149,6 +152,7 @@ impl Server {
 
             let lost = describe_entries(log, index);
             if index <= self.commit_index {
+                // Correct Raft never deletes a committed entry (§5.4). Only a bug or a wiped disk leads here.
                 fire!(cx, TruncateConflict::Committed, lost, index, their_term, term);
             } else {
                 fire!(cx, TruncateConflict, lost, index, their_term, term);

@@ -50,7 +50,7 @@ impl Server {
         self.step_down(cx);
     }
 
-    /// Becomes a follower, from any role.
+    /// Becomes a follower, from any role. A leader has no election timer, so it starts one.
     pub(crate) fn step_down(&mut self, cx: &mut Cx<'_, Node>) {
         if self.is_leader() {
             cx.cancel_timer(Timer::Heartbeat);
@@ -93,6 +93,7 @@ impl Server {
     /// granting vote to candidate: convert to candidate" (Figure 2, followers), and "if election
     /// timeout elapses: start new election" (candidates).
     pub(crate) fn on_election_timeout(&mut self, cx: &mut Cx<'_, Node>) {
+        // Extensions, which are not in Figure 2: members without a vote, and other failure detectors.
         if self.report_if_non_voter(cx.me(), cx) || self.postpone_election_if_leader_alive(cx) {
             return;
         }
@@ -176,8 +177,7 @@ impl Server {
         cx: &mut Cx<'_, Node>,
     ) -> bool {
         if request.is_transfer {
-            // "Servers … process a RequestVote request even if they believe a current cluster leader exists", if that
-            // leader requested the election (dissertation §4.2.3).
+            // The current leader has asked for this election, so its existence is no reason to refuse.
             return false;
         }
         let Some(evidence) = self.reason_to_block_election(cx) else { return false };
@@ -195,7 +195,7 @@ impl Server {
         true
     }
 
-    /// Handles RequestVote (Figure 2, RequestVote RPC, receiver).
+    /// Handles RequestVote (Figure 2, RequestVote RPC, receiver). `from` is the paper's candidateId.
     pub(crate) fn on_request_vote(
         &mut self,
         from: NodeId,
@@ -260,7 +260,7 @@ impl Server {
         true
     }
 
-    /// Handles a vote. A server counts it "only while it is still candidate in the same term" (§5.2).
+    /// Handles a vote. It counts only while this server is a candidate in the term of the vote (§5.2).
     pub(crate) fn on_request_vote_reply(
         &mut self,
         from: NodeId,

@@ -13,15 +13,18 @@ use super::text::EntryRange;
 use super::variants::Flaw;
 
 impl Server {
-    /// "Repeat during idle periods to prevent election timeouts" (Figure 2, leaders). A heartbeat carries the entries
-    /// that the follower has not acknowledged, so heartbeats also retransmit lost entries: "servers retry RPCs if they
-    /// do not receive a response in a timely manner" (§5.1).
+    /// "Repeat during idle periods to prevent election timeouts" (Figure 2, leaders). Without pipelining, a heartbeat
+    /// carries the entries that the follower has not acknowledged, and so retransmits lost ones (§5.1). With it, they
+    /// are sent again once the follower rejects a later message.
     pub(crate) fn on_heartbeat_due(&mut self, cx: &mut Cx<'_, Node>) {
-        if !self.step_down_if_quorum_lost(cx) {
-            self.abort_overdue_transfer(cx);
-            self.abort_overdue_change(cx);
-            self.send_heartbeats(cx);
+        // Extensions, which are not in Figure 2.
+        if self.step_down_if_quorum_lost(cx) {
+            return;
         }
+        self.abort_overdue_transfer(cx);
+        self.abort_overdue_change(cx);
+
+        self.send_heartbeats(cx);
     }
 
     pub(crate) fn send_heartbeats(&mut self, cx: &mut Cx<'_, Node>) {
@@ -31,7 +34,7 @@ impl Server {
     }
 
     /// Appends an entry to the leader's log and sends it to the followers (Figure 2, leaders: "append entry to local
-    /// log").
+    /// log"). Snapshots and the window of pipelining are extensions: in Figure 2, every follower is sent the entry.
     pub(crate) fn replicate(&mut self, entry: Entry, cx: &mut Cx<'_, Node>) {
         seeded_bug!(
             cx.config(),
@@ -116,6 +119,8 @@ impl Server {
                 fire!(cx, AdvanceMatch, from, index);
                 self.send_unsent_entries(from, cx);
                 self.advance_commit(index, cx);
+
+                // Extensions, which are not in Figure 2.
                 self.advance_transfer(cx);
                 self.advance_membership_change(cx);
             }
@@ -160,6 +165,7 @@ impl Server {
             mutations::take_hint_for_match(progress, hinted_index)
         );
 
+        // The rejected request began at nextIndex, so `prev` is nextIndex − 1. Entries up to matchIndex are known to match.
         let old = progress.next_index;
         let next = hinted_index.unwrap_or(prev).min(prev).max(progress.match_index.next());
         progress.next_index = next;
@@ -213,9 +219,12 @@ impl Server {
 
         // "If there exists an N such that N > commitIndex, a majority of matchIndex[i] ≥ N, …" The highest such N is
         // enough: terms never decrease along a log, so if its entry is of an earlier term, so are all before it.
-        let quorum = self.members.majority_size();
+        // `replicated` is the highest index that a majority has stored, counting the leader's own log.
         let last_index = self.disk.log.last_index();
         let replicated = self.quorum_value(cx, last_index, |follower| follower.match_index);
+
+        // The size of a majority is needed only to report why the leader waits.
+        let quorum = self.members.majority_size();
         seeded_bug!(
             cx.config(),
             Flaw::MajorityOfTheLiving,
