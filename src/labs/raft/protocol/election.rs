@@ -93,7 +93,7 @@ impl Server {
     /// granting vote to candidate: convert to candidate" (Figure 2, followers), and "if election
     /// timeout elapses: start new election" (candidates).
     pub(crate) fn on_election_timeout(&mut self, cx: &mut Cx<'_, Node>) {
-        // Extensions, which are not in Figure 2: members without a vote, and other failure detectors.
+        // Extensions, which are not in Figure 2: members without a vote, and CheckQuorum.
         if self.report_if_non_voter(cx.me(), cx) || self.postpone_election_if_leader_alive(cx) {
             return;
         }
