@@ -72,7 +72,7 @@ fn counts(sheet: &Sheet, facts: &Facts) -> Vec<(usize, &'static str, Tone)> {
     vec![
         (
             unanswered,
-            sheet.pick(tr!("Pings without a direct answer"), tr!("Timed out"), tr!("Timed out")),
+            sheet.pick(tr!("Pings that are overdue now"), tr!("Timed out"), tr!("Timed out")),
             Tone::Bad,
         ),
         (
