@@ -128,7 +128,7 @@ impl BarProps {
                     .filter(|it| *it != self.lab.variants[0].name)
                     .map(|it| it.replace('-', " "));
                 let parts = chosen.map(|it| it.title).into_iter().chain(variant.as_deref());
-                let detail = join_phrases(&parts.map(translate).into_iter().collect::<Vec<_>>());
+                let detail = join_phrases(&parts.map(translate).collect::<Vec<_>>());
                 let restart = self.dispatch_on_click(|| Msg::from(PlaybackMsg::Reset));
                 let current_scenario = Some(scenario.unwrap_or_default());
 

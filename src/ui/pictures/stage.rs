@@ -145,7 +145,7 @@ impl CustomStageProps {
             self.picture.touches.iter().all(|it| it.touch != ClickAction::Link(*a, *b))
         });
         let paths: BTreeMap<_, _> =
-            links.map(|link @ ((a, b), _)| ((a.min(b), a.max(b)), link)).into_iter().collect();
+            links.map(|link @ ((a, b), _)| ((a.min(b), a.max(b)), link)).collect();
 
         let button = |(pair, &((a, b), ref path)): (_, &DrawnLink)| {
             let name = describe_link(self.lab, &self.scene, a, b);
