@@ -68,6 +68,7 @@ pub static LAB: Lab = Lab {
     challenges: content::CHALLENGES,
     labels: &[
         ("ask", "Ask a question on {0}"),
+        ("done=ask", "a question is posted on {0}"),
         ("say", "Post a remark on {0}"),
         ("mend", "Correct the clock of {0}"),
         ("clock", "Set the clock offset of {0} to {1}"),

@@ -130,6 +130,7 @@ pub static LAB: Lab = Lab {
         ("tamper", "Tamper with record {1}"),
         ("done=tamper", "record {1} tampered with"),
         ("read", "Read record {1}"),
+        ("done=read", "{0} asks for record {1}"),
         ("write", "Write {2} to record {1}"),
         ("scrub", "Scrub the memory"),
         ("code=internet", "Internet checksum"),

@@ -159,6 +159,7 @@ pub static LAB: Lab = Lab {
         ("load-bug", "Commit a bug that needs load"),
         ("done=load-bug", "bug that needs load committed"),
         ("release", "Release"),
+        ("done=release", "a release is requested"),
         ("next", "Next canary step"),
         ("flag-off", "Turn the flag off"),
         ("flag-on", "Turn the flag on"),

@@ -117,6 +117,7 @@ pub static LAB: Lab = Lab {
     challenges: content::CHALLENGES,
     earlier: content::EARLIER,
     labels: &[
+        ("done=read", "{0} is told to read"),
         ("node=n", "Replica {0} | replica {0}"),
         ("node=c", "Client {0} | client {0}"),
         ("node=m1", "Failover manager | the failover manager"),

@@ -76,6 +76,7 @@ pub static LAB: Lab = Lab {
         ("poison", "Poison customer {1}"),
         ("done=poison", "customer {1} sends poison"),
         ("block", "Block the harmful requests of customer {1}"),
+        ("done=block", "{0} blocks the harmful requests of customer {1}"),
         ("mend", "Block all harmful requests"),
         ("placement=pairs", "Fixed pairs"),
         ("node=r1", "Router | the router"),

@@ -141,6 +141,7 @@ pub static LAB: Lab = Lab {
         ("done=bad-config", "configuration of {0} broken"),
         ("kill", "Terminate {0}"),
         ("reset", "Reset the supervisor"),
+        ("done=reset", "{0} is reset"),
         ("race", "Race condition in {0}"),
         ("node=w", "Process {0} | process {0}"),
         ("node=c1", "Client | the client"),

@@ -128,6 +128,7 @@ pub static LAB: Lab = Lab {
     challenges: content::CHALLENGES,
     earlier: content::EARLIER,
     labels: &[
+        ("done=sort", "{0} asks for some numbers to be sorted"),
         ("node=c1", "User | the user"),
         ("node=g1", "Checker | the checker"),
         ("node=v", "Version {0} | version {0}"),
