@@ -106,10 +106,10 @@ fn front_page_shows_a_path_or_the_results_of_a_search() {
 
 #[test]
 fn user_can_cause_a_failure_three_clicks_from_the_front_page() {
-    let page = Page::open("#/");
+    let page = Page::open_with_motion("#/");
     page.click("Open the Raft lab");
+    page.click("Explore");
     page.click("Kill n…");
-    page.click("Play");
     page.wait_until("the failure", "document.querySelector('.reached[data-stage-name=failure]')");
 }
 

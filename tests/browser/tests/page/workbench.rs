@@ -98,6 +98,8 @@ fn a_runaway_program_stops_with_a_message() {
     assert!(editor_text(&page).starts_with("def key(x):"));
 }
 
+const CRASH_NOTICE: &str = "document.querySelector('.editor-notice[role=alert]')";
+
 #[test]
 fn program_does_not_autostart_after_crashing_the_page() {
     let page = Page::open("#/");
@@ -106,7 +108,7 @@ fn program_does_not_autostart_after_crashing_the_page() {
     page.wait_for_text("it has not been started again");
     assert_eq!(editor_text(&page), "print(6 * 7)");
     page.click("Run my code");
-    page.wait_until("the program runs", "!document.querySelector('.editor-notice')");
+    page.wait_until("the program runs", &format!("!{CRASH_NOTICE}"));
 }
 
 #[test]
@@ -118,7 +120,7 @@ fn a_program_that_runs_in_another_window_has_not_crashed() {
     );
     page.eval("location.hash = '#/lab/workbench?program=print(6%20*%207)'");
     assert_eq!(editor_text(&page), "print(6 * 7)");
-    assert_eq!(page.eval("!!document.querySelector('.editor-notice')"), false);
+    assert_eq!(page.eval(&format!("!!{CRASH_NOTICE}")), false);
 }
 
 #[test]
