@@ -25,7 +25,7 @@ pub struct Outline {
     pub labs: Vec<&'static str>,
 }
 
-/// Parses only a lesson's metadata. Errors are ignored here; [`read`](super::read()) reports them.
+/// Parses only a lesson's metadata. Errors are ignored here; [`read`](super::read::read) reports them.
 pub fn outline(text: &str) -> Outline {
     let mut outline = Outline::default();
     if let Ok(Request { lab, number, .. }) = Request::read(text) {
