@@ -1,4 +1,4 @@
-//! The nodes and their messages. A node knows only its own state and what it receives.
+//! The nodes and their messages. Nothing here knows how a run is checked or drawn.
 
 pub mod config;
 pub mod node;
