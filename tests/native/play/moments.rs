@@ -132,6 +132,18 @@ fn a_decision_just_before_an_action_is_told_before_it() {
 }
 
 #[test]
+fn a_sentence_about_several_nodes_follows_the_causes_of_each() {
+    let script =
+        "lab bully seed=15\n3675ms slow n5 400ms\n3892ms partition n2 | n1 n3 n4 n5\n8s stop";
+    let walk = walk_of(&script.parse().unwrap(), Time(8_000_000));
+    let names_n2 = |it: &&Moment| it.headline.nodes().first() == Some(&"n2".parse().unwrap());
+    let decisions = walk.iter().filter(|it| it.source == Source::Decision).filter(names_n2);
+
+    let ids: Vec<&str> = decisions.map(|it| it.headline.id).collect();
+    assert_eq!(ids, ["suspect_leader", "become_leader"], "{}", listed(&walk));
+}
+
+#[test]
 fn every_walk_has_written_sentences_causes_and_outcomes() {
     for (script, end) in random_runs(1).chain(random_runs(2)) {
         let moments = walk_of(&script, end);
@@ -153,13 +165,14 @@ fn every_walk_has_written_sentences_causes_and_outcomes() {
             let next_action = parts.get(index + 1).map_or(end, |it| it[0].time);
             let is_interrupted = next_action <= last.time + Span::from_secs(1);
             assert!(last.source == Source::Outcome || is_interrupted, "{context}");
-            check_candidacies(part, &context);
         }
+
+        check_candidacies(&moments, &context);
     }
 }
 
 /// Checks that a node is said to stand for election before it is said to win.
-fn check_candidacies(part: &[Moment], context: &str) {
+fn check_candidacies(moments: &[Moment], context: &str) {
     const CANDIDACIES: [&str; 7] = [
         "start_election",
         "start_with_election",
@@ -171,16 +184,22 @@ fn check_candidacies(part: &[Moment], context: &str) {
     ];
     let tells = |moment: &Moment, ids: &[&str]| moment.topics.iter().any(|it| ids.contains(&it.id));
 
-    for (index, won) in part.iter().enumerate().filter(|(_, it)| tells(it, &["become_leader"])) {
+    let wins = moments.iter().enumerate().filter(|(_, it)| tells(it, &["become_leader"]));
+    for (index, won) in wins {
+        let so_far = &moments[..=index];
+        let Some(action) = so_far.iter().rfind(|it| it.source == Source::Action) else { continue };
+        let candidacies = || so_far.iter().filter(|it| tells(it, &CANDIDACIES));
+
+        // A slow node may have begun its election seconds before the action.
         let winner = won.headline.nodes()[0];
-        let mut candidacies = part[..=index].iter().filter(|it| tells(it, &CANDIDACIES));
+        let has_stood = candidacies()
+            .filter(|it| it.time >= action.time || it.time + Span::from_secs(3) > won.time)
+            .any(|it| it.headline.nodes().contains(&winner));
+
         // A walk does not look back beyond its action, which may have come during the election.
-        let is_early =
-            won.time < part[0].time + Span::from_ms(500) && candidacies.clone().count() == 0;
-        assert!(
-            is_early || candidacies.any(|it| it.headline.nodes().contains(&winner)),
-            "{context}"
-        );
+        let is_early = won.time < action.time + Span::from_ms(500)
+            && candidacies().all(|it| it.time < action.time);
+        assert!(has_stood || is_early, "{context}");
     }
 }
 

@@ -16,6 +16,9 @@ use crate::{Mark, MarkKind, Session};
 
 type Arguments = Vec<(&'static str, Fact)>;
 
+/// The firings to tell. Each has the step of the first told decision that it has caused, if any.
+type Told = BTreeMap<usize, Option<StepIndex>>;
+
 /// Returns a lab's `moment` and `routine` lines. Those of shared mechanisms count only if the lab has some of its own.
 pub(crate) fn sentence_lines(lab: &Lab) -> Vec<SentenceLine<'static>> {
     let lines = sentences::parse(lab.rules);
@@ -36,6 +39,13 @@ struct Firing {
     /// The sentence for one node and for several. Firings with the same sentence are of one kind.
     forms: [&'static str; 2],
     is_first: bool,
+}
+
+/// Like firings on different nodes, which one sentence tells.
+struct Group {
+    /// Indices of the firings, in order.
+    firings: Vec<usize>,
+    arguments: Arguments,
 }
 
 /// The decisions since the last action.
@@ -146,45 +156,67 @@ impl Decisions {
         self.firings.retain(|it| it.time >= time);
     }
 
-    /// Returns the sentences of the first firings and of their causes, in order, and forgets all firings. No sentence
-    /// is repeated word for word.
+    /// Returns the sentences of the first firings and of their causes, in order, and forgets all firings.
     pub fn take_news(&mut self, session: &Session) -> Vec<News> {
-        let told = self.told(session);
+        let mut subjects: BTreeSet<usize> =
+            (0..self.firings.len()).filter(|it| self.firings[*it].is_first).collect();
+
+        // A sentence may name more nodes than its subject. Their causes are told too.
+        let mut groups = loop {
+            let told = self.told(session, &subjects);
+            let (groups, merged) = self.groups(session, &told);
+
+            let named = groups.iter().flat_map(|it| &it.firings);
+            subjects.extend(named.filter(|it| !told.contains_key(it)));
+            if self.told(session, &subjects).keys().all(|it| merged.contains(it)) {
+                break groups;
+            }
+        };
+
+        groups.sort_by_key(|it| it.firings.last().copied());
+        let say = |group: Group| self.say(session.lab(), &group.firings, group.arguments);
+        let news = groups.into_iter().map(say).collect();
+
+        self.firings.clear();
+        self.request = None;
+        news
+    }
+
+    /// Returns one group for each sentence, and all firings that those sentences stand for. No sentence is repeated
+    /// word for word.
+    fn groups(&self, session: &Session, told: &Told) -> (Vec<Group>, BTreeSet<usize>) {
+        let mut groups = Vec::new();
         let mut merged = BTreeSet::new();
         let mut said = Vec::new();
-        let mut news = BTreeMap::new();
         for &index in told.keys() {
             if merged.contains(&index) {
                 continue;
             }
             let arguments = self.arguments(session, index);
-            let group = self.group(session, index, &arguments, &told, &merged);
+            let firings = self.group(session, index, &arguments, told, &merged);
+            merged.extend(&firings);
 
-            let words = (self.firings[index].forms, self.nodes_of(&group), arguments.clone());
+            let words = (self.firings[index].forms, self.nodes_of(&firings), arguments.clone());
             if !said.contains(&words) {
                 said.push(words);
-                let latest = *group.last().expect("the group has this firing");
-                news.insert(latest, self.say(session.lab(), &group, arguments));
+                groups.push(Group { firings, arguments });
             }
-            merged.extend(group);
         }
-
-        self.firings.clear();
-        self.request = None;
-        news.into_values().collect()
+        (groups, merged)
     }
 
-    /// Returns the firings to tell. Each has the step of the first told decision that it has caused, if any.
-    fn told(&self, session: &Session) -> BTreeMap<usize, Option<StepIndex>> {
-        let mut told = BTreeMap::new();
+    /// Returns these firings and their causes.
+    fn told(&self, session: &Session, subjects: &BTreeSet<usize>) -> Told {
+        let mut told = Told::new();
 
-        for (index, first) in self.firings.iter().enumerate().filter(|(_, it)| it.is_first) {
+        for &index in subjects {
+            let subject = &self.firings[index];
             told.entry(index).or_insert(None);
 
-            let mut rules = vec![first.rule];
-            let mut effect = first.step;
+            let mut rules = vec![subject.rule];
+            let mut effect = subject.step;
             let parent = |step: &StepIndex| session.marks().get(*step)?.parent;
-            let ancestors = std::iter::successors(parent(&first.step), parent);
+            let ancestors = std::iter::successors(parent(&subject.step), parent);
             for step in ancestors.take_while(|it| *it >= self.firings[0].step) {
                 let causes = self.firings_of(step);
                 if causes.is_empty() {
@@ -219,7 +251,7 @@ impl Decisions {
         session: &Session,
         index: usize,
         arguments: &Arguments,
-        told: &BTreeMap<usize, Option<StepIndex>>,
+        told: &Told,
         merged: &BTreeSet<usize>,
     ) -> Vec<usize> {
         let firing = &self.firings[index];
