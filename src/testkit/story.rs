@@ -18,7 +18,7 @@ const WAITS: [u64; 5] = [0, 4, 12, 2, 30];
 
 /// Presses through the story with several seeds, beginning at several times.
 pub fn each_press_of_the_story_makes_its_point(Suite { lab, .. }: &Suite) {
-    for (seed, wait) in (1..=effort(3, 10)).zip(WAITS.iter().cycle()) {
+    for (seed, wait) in (1..=effort(5, 10)).zip(WAITS.iter().cycle()) {
         let mut session =
             Story::opening(lab, seed).unwrap_or_else(|why| panic!("story.txt: {why}"));
         let story = Story::of(&session);

@@ -262,9 +262,11 @@ impl Spec<PathNode<BreakerGuard>> for BreakerSpec {
 
     fn fact(&self, name: &str, arguments: &[Fact], world: &PathWorld) -> Option<Fact> {
         match name {
-            "median-wait" => Some(self.waits.median()?.0.into()),
+            "median-wait" => Some(self.waits.median(world.now())?.0.into()),
             // Translators: follows a duration, as in "A user waits 88 ms for an answer".
-            "median-reply" if self.waits.median()?.1 => Some(msg!("for an answer").into()),
+            "median-reply" if self.waits.median(world.now())?.1 => {
+                Some(msg!("for an answer").into())
+            }
             "median-reply" => Some(msg!("for an error").into()),
             _ => headlines::fact(name, arguments, world, self.flow.last_second(world.now())),
         }

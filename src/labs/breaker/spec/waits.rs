@@ -21,9 +21,11 @@ impl Waits {
         self.0.extend(outcomes.map(|it| (world.now(), (node.waits.last, it.is_good()))));
     }
 
-    /// Returns the median wait of the last second, and whether that request was served.
-    pub fn median(&self) -> Option<(Span, bool)> {
-        let mut waits: Vec<_> = self.0.iter().map(|(_, wait)| *wait).collect();
+    /// Returns the median wait of the requests that began in the last second and have ended, and whether that
+    /// request was served. Older requests would tell of the breaker's earlier state.
+    pub fn median(&self, now: Time) -> Option<(Span, bool)> {
+        let recent = self.0.iter().filter(|(end, (wait, _))| *end + WINDOW > now + *wait);
+        let mut waits: Vec<_> = recent.map(|(_, wait)| *wait).collect();
         waits.sort();
         waits.get(waits.len() / 2).copied()
     }
