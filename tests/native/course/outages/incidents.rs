@@ -87,15 +87,16 @@ fn causes_vary_and_the_rightmost_red_part_does_not_give_them_away() {
             }
 
             let commonest = *causes.values().max().unwrap();
-            println!(
-                "{id}, {level:?}: {} causes, the commonest {commonest} times, {lazy_wins} lazy wins",
-                causes.len()
-            );
+            println!("{id}, {level:?}: {lazy_wins} lazy wins, {causes:?}");
 
-            match level {
-                Level::Plain => assert!(causes.len() >= 3),
-                _ => assert!(causes.len() >= 6 && 3 * commonest <= count && 2 * lazy_wins < count),
-            }
+            // Below level 3, one action must cure the fault, which rules out some causes.
+            let causes_min = match level {
+                Level::Plain => 3,
+                Level::Misleading => 5,
+                _ => 6,
+            };
+            assert!(causes.len() >= causes_min);
+            assert!(level == Level::Plain || 3 * commonest <= count && 2 * lazy_wins < count);
         }
     }
 }
