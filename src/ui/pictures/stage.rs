@@ -149,9 +149,10 @@ impl CustomStageProps {
 
         let button = |(pair, &((a, b), ref path)): (_, &DrawnLink)| {
             let name = describe_link(self.lab, &self.scene, a, b);
-            let area = Rect::around(point_along(path, 0.5).0, 15.0);
+            let middle = point_along(path, 0.5).0;
+            let style = format!("left:{}px;top:{}px", decimal(middle.x, 0), decimal(middle.y, 0));
             html! {
-                <button type="button" class="part-spot part-link" key={format!("{pair:?}")} ~style={position_style(&area)} data-link={format!("{a}-{b}")}
+                <button type="button" class="part-spot part-link" key={format!("{pair:?}")} ~style={style} data-link={format!("{a}-{b}")}
                     aria-label={with_run_name(&self.run_name, &name)} aria-pressed={self.selection.is_link(a, b).to_string()}
                     onclick={self.dispatch.reform(move |_| click_message(&ClickAction::Link(a, b)))} />
             }

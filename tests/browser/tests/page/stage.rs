@@ -116,6 +116,22 @@ fn clicking_anywhere_along_a_network_link_selects_the_link() {
     }
 }
 
+#[test]
+fn the_button_of_a_link_stays_large_enough_in_a_shrunken_picture() {
+    let page = Page::blank();
+    page.set_viewport_size(320, 568);
+    page.goto("#/embed/compare/bully-raft?story=minority-cut&at=4900");
+    page.wait_until("the links", "document.querySelector('.part-link')");
+    page.wait_for_next_frame();
+
+    let smallest = page.eval(
+        "Math.min(...[...document.querySelectorAll('.part-link')]
+            .map(link => link.getBoundingClientRect())
+            .flatMap(box => [box.width, box.height]))",
+    );
+    assert_eq!(smallest.as_f64().map(f64::round), Some(25.0));
+}
+
 /// A script that lists overlapping diagram badges and overlapping message labels.
 const LABEL_OVERLAPS_JS: &str = "(() => {
     const found = [];
