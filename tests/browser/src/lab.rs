@@ -61,7 +61,7 @@ impl Page {
             "(document.activeElement.blur(), document.body.dispatchEvent(new KeyboardEvent('keydown', {{ key: '{key}', code: '{code}', bubbles: true }})))"
         ));
         self.wait_for_next_frame();
-        self.wait_until_loaded();
+        self.wait_until_settled();
     }
 
     /// Sets the speed by its position on the slider.

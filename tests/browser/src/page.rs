@@ -73,7 +73,7 @@ impl Page {
     pub fn goto(&self, route: &str) {
         self.goto_url(&format!("{}{route}", base_url()));
         self.eval("void (navigator.serviceWorker && (navigator.serviceWorker.register = () => Promise.reject()))");
-        self.wait_until_loaded();
+        self.wait_until_settled();
     }
 
     /// Navigates to any URL, without waiting for the application to load.
@@ -84,7 +84,7 @@ impl Page {
     /// Reloads the page.
     pub fn reload(&self) {
         self.run_or_panic(self.client.refresh());
-        self.wait_until_loaded();
+        self.wait_until_settled();
     }
 
     /// Presses the browser's back button.
@@ -118,7 +118,7 @@ impl Page {
     /// mouse click at the element's centre, so it fails if the element is covered.
     pub fn click(&self, name: &str) {
         self.with_element(name, |element| self.block_on(element.click()));
-        self.wait_until_loaded();
+        self.wait_until_settled();
     }
 
     /// Taps the control with this name, using touch input.
@@ -134,7 +134,7 @@ impl Page {
             self.block_on(self.client.perform_actions(touch))
         });
 
-        self.wait_until_loaded();
+        self.wait_until_settled();
     }
 
     /// Returns the viewport coordinates of the centre of an element. `element` is a JavaScript expression that
@@ -162,7 +162,7 @@ impl Page {
         };
         let event = json!({ "type": kind, "x": x, "y": y, "button": button, "buttons": buttons, "clickCount": 1 });
         self.send_cdp_command("Input.dispatchMouseEvent", event);
-        self.wait_until_loaded();
+        self.wait_until_settled();
     }
 
     /// Sends one touch event: `touchStart`, `touchMove` or `touchEnd`.
@@ -172,20 +172,20 @@ impl Page {
             "Input.dispatchTouchEvent",
             json!({ "type": kind, "touchPoints": points }),
         );
-        self.wait_until_loaded();
+        self.wait_until_settled();
     }
 
     /// Presses a key or chord on the focused element: `"k"`, `"Space"`, `"Shift+Tab"`. Keys have their
     /// `KeyboardEvent.key` names.
     pub fn press_key(&self, chord: &str) {
         self.run_or_panic(self.client.perform_actions(keys::chord_actions(chord)));
-        self.wait_until_loaded();
+        self.wait_until_settled();
     }
 
     /// Types a text into the focused element.
     pub fn type_text(&self, text: &str) {
         self.run_or_panic(self.client.perform_actions(keys::typing_actions(text)));
-        self.wait_until_loaded();
+        self.wait_until_settled();
     }
 
     /// Presses Tab until the control of this name has the focus; fails after 200 presses.
@@ -204,7 +204,7 @@ impl Page {
             };
 
             if has_focus {
-                return self.wait_until_loaded();
+                return self.wait_until_settled();
             }
         }
 
@@ -221,7 +221,7 @@ impl Page {
         self.with_element(name, |element| {
             self.execute_script(script, vec![json!(element), json!(value)])
         });
-        self.wait_until_loaded();
+        self.wait_until_settled();
     }
 
     /// Calls `act` on the control with this name. Retries if the element was re-rendered in the meantime.
@@ -394,8 +394,15 @@ impl Page {
         );
     }
 
-    /// Waits until the page has loaded the code that it needs. Every input method ends with this wait.
-    pub(crate) fn wait_until_loaded(&self) {
+    /// Waits until the page has handled the input and loaded the code that it needs. Every input method ends with this
+    /// wait.
+    pub(crate) fn wait_until_settled(&self) {
+        // After a slow render, Yew leaves the next messages to a timer, which Chromium holds back until the frame after
+        // an input. Timers fire in order, so this one fires after Yew's. The script fails if the input leaves the
+        // document, and then there is no timer to wait for.
+        let timer = "const [done] = arguments; setTimeout(() => done(), 0);";
+        let _ = self.block_on(self.client.execute_async(timer, vec![]));
+
         self.wait_until("the program, or a part of it", IS_SETTLED_JS);
     }
 

@@ -53,6 +53,26 @@ fn keys_go_to_the_focused_element() {
 }
 
 #[test]
+fn an_input_returns_after_the_work_that_the_page_defers() {
+    // After an input, Chromium holds timers back until the next frame. The filters make frames slow to paint.
+    let page = open_sample_page();
+    page.eval_async(
+        "document.body.style = 'height: 100vh; filter:' + ' blur(9px) hue-rotate(9deg)'.repeat(6);
+        window.handled = 0;
+        onkeydown = (event) => {
+            document.body.style.background = `#${event.key.repeat(3)}`;
+            setTimeout(() => handled++, 0);
+        };
+        done();",
+    );
+
+    for presses in 1..=9 {
+        page.press_key(&presses.to_string());
+        assert_eq!(page.eval("handled"), presses);
+    }
+}
+
+#[test]
 #[should_panic(expected = "no control is called \"Stop\"; there are:\n  button \"Play\"")]
 fn clicking_a_missing_control_panics_and_lists_available_controls() {
     let page = open_sample_page();

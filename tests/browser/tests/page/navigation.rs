@@ -8,9 +8,11 @@ fn a_pending_update_of_the_url_does_not_undo_a_navigation() {
     page.click("Kill n4…");
     page.wait_until("the action in the URL", "location.hash.includes('f=')");
 
-    // Hold back the timer of the next update, and run it between the change of the address and its event.
+    // Hold back the timer of the next update, and run it between the change of the address and its event. Timers
+    // without a delay still run, because rendering depends on them.
     page.eval(
-        "(window.held = [], window.realTimeout = setTimeout, window.setTimeout = (run) => -held.push(run), true)",
+        "(window.held = [], window.realTimeout = setTimeout,
+          window.setTimeout = (run, delay) => delay ? -held.push(run) : realTimeout(run), true)",
     );
     page.click("Step");
     page.wait_until("the timer", "held.length > 0");
