@@ -152,7 +152,6 @@ fn reduced_motion_disables_message_animation_but_the_diagram_still_advances() {
     page.emulate_media("prefers-reduced-motion", "reduce");
     page.goto(crate::RAFT_AFTER_ELECTION);
     page.open_diagram();
-    page.step_to_next_message();
 
     let shift = "document.querySelector('[data-moving]').getAttribute('transform') + document.querySelector('[data-present]').getAttribute('transform')";
     page.eval(&format!("globalThis.before = {shift}"));
