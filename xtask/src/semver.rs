@@ -11,10 +11,11 @@ use std::process::Command;
 
 /// Each release, and the crates that it added. The tool skips procedural macros, so the released labs cover
 /// `faultline-macros`.
-const RELEASES: [(&str, &[&str]); 3] = [
+const RELEASES: [(&str, &[&str]); 4] = [
     ("f98ab79d", &["sim", "rulebook", "kit", "testkit"]),
     ("2a7ccc9b", &["picture", "language"]),
     ("5994bf03", &[]),
+    ("5b1c6d75", &[]),
 ];
 
 const TOOL: &str = "cargo-semver-checks";

@@ -8,6 +8,7 @@ mod names;
 mod release_4bf1cb8;
 mod release_523e26e;
 mod saved_data;
+mod stored_work;
 
 use faultline::play::{Limits, Script, run_script};
 

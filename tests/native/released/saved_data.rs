@@ -25,10 +25,10 @@ use serde_json::Value;
 
 use super::{expected_digest, run_digest};
 
-const RELEASES: [&str; 3] = ["f98ab79d", "2a7ccc9b", "5994bf03"];
+const RELEASES: [&str; 4] = ["f98ab79d", "2a7ccc9b", "5994bf03", "5b1c6d75"];
 
 /// The submissions whose programs take seconds to replay. Only the full suite grades them.
-const SLOW_SUBMISSIONS: [&str; 10] = [
+const SLOW_SUBMISSIONS: [&str; 11] = [
     "broadcast-ten-times",
     "linearizable-store",
     "one-leader-per-term",
@@ -36,6 +36,7 @@ const SLOW_SUBMISSIONS: [&str; 10] = [
     "open-at-eighty-percent",
     "raft-late-vote",
     "reliable-broadcast",
+    "retry-full-jitter",
     "store-no-write-back",
     "survive-a-lost-coordinator",
     "two-phase-commit",
@@ -101,7 +102,7 @@ fn released_links_replay_identically() {
 #[test]
 fn released_homework_links_open_their_task() {
     let links = read_links("homework.tsv");
-    assert_eq!(links.len(), 8 + 4 + 3);
+    assert_eq!(links.len(), 8 + 4 + 3 + 3);
     for (path, query, sum) in links {
         let (name, value) = pairs(&query).remove(0);
         let (id, text) = match (path.strip_prefix("/learn/"), name.as_str()) {
@@ -118,7 +119,7 @@ fn released_homework_links_open_their_task() {
 #[test]
 fn released_shift_links_replay_identically() {
     let links = read_links("shifts.tsv");
-    assert_eq!(links.len(), 8 + 3 + 1);
+    assert_eq!(links.len(), 8 + 3 + 1 + 1);
     for (path, query, released) in links {
         let link = ShiftLink::read(&pairs(&query)).unwrap().unwrap();
         let text = lesson::text_of(path.strip_prefix("/learn/").unwrap()).unwrap();
@@ -132,7 +133,7 @@ fn released_shift_links_replay_identically() {
 #[test]
 fn released_scripts_and_designs_replay_identically() {
     let files = RELEASES.map(|release| read_folders(release, &["scripts", "designs"])).concat();
-    assert_eq!(files.len(), 37 + 41 + 37);
+    assert_eq!(files.len(), 37 + 41 + 37 + 35);
     for (name, text) in files {
         let script: Script = text.parse().unwrap_or_else(|error| panic!("{name}: {error}"));
         assert_eq!(script.to_string(), text);
@@ -179,7 +180,7 @@ fn released_json_export_replays_identically_and_keeps_its_fields() {
 #[test]
 fn released_tasks_start_and_remain_known_to_the_grader() {
     let files = RELEASES.map(|release| read_folders(release, &["lessons", "outages"])).concat();
-    assert_eq!(files.len(), 101 + 27 + 12);
+    assert_eq!(files.len(), 101 + 27 + 12 + 34);
     for (id, text) in files {
         let [released, today] = [text.as_str(), lesson::text_of(&id).unwrap()]
             .map(|text| LessonRef::new(Some(&id), text));
@@ -205,13 +206,16 @@ fn changed_marks(release: &str) -> Vec<[String; 2]> {
     let output = grade.args(["grade", "own"]).args(&files).output();
 
     // Compares the released columns except for the note, whose wording may change.
+    let grades = read_file(release, "grades.csv");
+    let column_count = grades.lines().next().unwrap().split(',').count();
     let cells = |table: &[u8]| -> BTreeSet<Vec<String>> {
         let rows = csv::Reader::from_reader(table).into_records().map(Result::unwrap);
         let rows = rows.filter(|row| files.iter().any(|file| *file == row[14]));
-        rows.map(|row| (0..13).chain(14..19).map(|column| row[column].into()).collect()).collect()
+        rows.map(|row| (0..13).chain(14..column_count).map(|column| row[column].into()).collect())
+            .collect()
     };
 
-    let released = cells(read_file(release, "grades.csv").as_bytes());
+    let released = cells(grades.as_bytes());
     assert_eq!(released.len(), files.len());
     let today = cells(&output.unwrap().stdout);
     assert_eq!(today.len(), released.len());
@@ -229,7 +233,8 @@ fn released_submissions_get_the_same_marks() {
 
 #[test]
 fn the_grader_knows_the_checksum_of_every_released_task() {
-    let tables = ["2a7ccc9b", "5994bf03"].map(|release| read_file(release, "tasks.tsv"));
+    let tables =
+        ["2a7ccc9b", "5994bf03", "5b1c6d75"].map(|release| read_file(release, "tasks.tsv"));
     for row in tables.iter().flat_map(|table| table.lines().skip(1)) {
         let (id, sum) = row.split_once('\t').unwrap();
         let today = LessonRef::new(Some(id), lesson::text_of(id).unwrap());
@@ -242,7 +247,7 @@ fn the_grader_knows_the_checksum_of_every_released_task() {
 
 #[test]
 fn a_released_incident_and_markdown_page_pass_their_checks() {
-    for release in ["2a7ccc9b", "5994bf03"] {
+    for release in ["2a7ccc9b", "5994bf03", "5b1c6d75"] {
         let output =
             program_in(release).args(["check", "own/incident.txt", "page.md"]).output().unwrap();
         assert!(output.status.success(), "{output:?}");
@@ -252,9 +257,10 @@ fn a_released_incident_and_markdown_page_pass_their_checks() {
 /// A submission has only the numbers of its answers, so a round must keep its questions.
 #[test]
 fn released_rounds_keep_their_questions_and_answers() {
-    let table = read_file("5994bf03", "rounds.tsv");
-    assert_eq!(table.lines().count(), 1 + 6);
-    for row in table.lines().skip(1) {
+    let tables = ["5994bf03", "5b1c6d75"].map(|release| read_file(release, "rounds.tsv"));
+    let rows: Vec<_> = tables.iter().flat_map(|table| table.lines().skip(1)).collect();
+    assert_eq!(rows.len(), 6 + 6);
+    for row in rows {
         let (link, released) = row.split_once('\t').unwrap();
         let round = Round::read(link.replace('/', " ").trim(), ALL, None).unwrap();
         let today = round.questions.iter().map(|it| format!("{}:{}", it.mistake.id, it.answer));
@@ -264,9 +270,10 @@ fn released_rounds_keep_their_questions_and_answers() {
 
 #[test]
 fn released_incident_links_generate_the_same_task() {
-    let table = read_file("5994bf03", "incidents.tsv");
-    assert_eq!(table.lines().count(), 1 + 2);
-    for row in table.lines().skip(1) {
+    let tables = ["5994bf03", "5b1c6d75"].map(|release| read_file(release, "incidents.tsv"));
+    let rows: Vec<_> = tables.iter().flat_map(|table| table.lines().skip(1)).collect();
+    assert_eq!(rows.len(), 2 + 2);
+    for row in rows {
         let (link, released) = row.split_once('\t').unwrap();
         let query: BTreeMap<_, _> = pairs(link.split_once('?').unwrap().1).into_iter().collect();
         let design = built_in_design(find("system").unwrap(), &query["design"]).unwrap();
@@ -274,13 +281,14 @@ fn released_incident_links_generate_the_same_task() {
 
         let incident = generate(&design, level, query["number"].parse().unwrap()).finish().unwrap();
         assert_eq!(LessonRef::new(None, &incident.text).sum, released, "{link}");
-        assert!(!incident.is_corrected, "{link}");
+        // The page warns about a `v=2` link to a corrected incident.
+        assert!(query["v"] != "2" || !incident.is_corrected, "{link}");
     }
 }
 
 #[test]
 fn a_released_translation_is_read_whole() {
-    for (release, translated) in [("2a7ccc9b", 167), ("5994bf03", 172)] {
+    for (release, translated) in [("2a7ccc9b", 167), ("5994bf03", 172), ("5b1c6d75", 40)] {
         let read = faultline_translation::read(read_file(release, "es.po").as_bytes()).unwrap();
         assert_eq!((read.translated, read.problems), (translated, vec![]));
     }

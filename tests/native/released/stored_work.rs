@@ -1,0 +1,101 @@
+//! The work that 5b1c6d75 kept in a browser, and the text with which it moved that work to another one.
+//!
+//! `storage.json` is a browser's local storage, with the desks of Zoë and Ben. `progress.txt` is Zoë's text from *Move
+//! my progress*. `shop.txt` is that release's default design, which Zoë has edited.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use faultline::labs::ALL;
+use faultline_course::course::{Item, Record};
+use faultline_course::lesson::submission::{LessonRef, find_in_plain};
+use faultline_course::lesson::{self, SavedState};
+use faultline_course::store::{Assignment, Key, Store, Transfer};
+
+const STORAGE: &str = include_str!("../../released/5b1c6d75/storage.json");
+const PROGRESS: &str = include_str!("../../released/5b1c6d75/progress.txt");
+const DEFAULT_DESIGN: &str = include_str!("../../released/5b1c6d75/shop.txt");
+
+const LESSON: &str = "the-highest-node-leads";
+
+fn released_storage() -> SavedState {
+    SavedState(serde_json::from_str(STORAGE).unwrap())
+}
+
+fn open(storage: SavedState) -> Store {
+    Store::open(Box::new(Rc::new(RefCell::new(storage))))
+}
+
+/// Returns the number of questions and tasks that the current learner has done in [`LESSON`].
+fn done_card_count(store: &Store, assignment: Assignment) -> usize {
+    let Some(saved) = store.get(store.desk(), &Key::answers(LESSON, assignment)) else { return 0 };
+    let submission = find_in_plain(&saved).pop().unwrap().unwrap();
+    let text = lesson::text_of(LESSON).unwrap();
+    assert!(submission.about.is_compatible_with(&LessonRef::new(Some(LESSON), text)));
+    submission.work(&lesson::read(text, ALL).unwrap()).unwrap().len()
+}
+
+fn assert_is_at_desk_of_zoe(store: &Store) {
+    assert_eq!(store.name().as_deref(), Some("Zoë Müller"));
+    assert_eq!(done_card_count(store, Assignment::Free), 4);
+    assert_eq!(done_card_count(store, Assignment::Homework), 1);
+
+    let draft = Key::draft("system", DEFAULT_DESIGN);
+    let design = |change: &str| DEFAULT_DESIGN.replace("replicas=3", change);
+    assert_eq!(store.versions(store.desk(), &draft), [design("replicas=4"), design("replicas=5")]);
+
+    let edited = design("replicas=6");
+    let last_run = design("replicas=2");
+    for (key, value) in [
+        (Key::path(), "first-hour"),
+        (Key::latest(), LESSON),
+        (Key::done("story-bully"), "done"),
+        (Key::mastered(LESSON), "done"),
+        (Key::practice("bully", "adopts-lower"), "false"),
+        (Key::position(LESSON, Assignment::Free), "done"),
+        (Key::position(LESSON, Assignment::Homework), "1"),
+        (Key::program("retry-without-harm", Some("Zoë Müller"), 0), "attempts = 3\n"),
+        (draft, edited.as_str()),
+        (Key::last_text("system", DEFAULT_DESIGN), last_run.as_str()),
+        (Key::last_setup("system"), "seed=1 variant=corrected"),
+    ] {
+        assert_eq!(store.get(store.desk(), &key).as_deref(), Some(value), "{key:?}");
+    }
+}
+
+#[test]
+fn released_desks_keep_the_work_of_each_name() {
+    let mut store = open(released_storage());
+    assert_eq!(store.name().as_deref(), Some("Ben Okafor"));
+    assert_eq!(done_card_count(&store, Assignment::Free), 2);
+    assert_eq!(done_card_count(&store, Assignment::Homework), 0);
+
+    let is_done = |item| store.get(store.desk(), &Key::done(item)).is_some();
+    assert_eq!(["story-request", "story-bully"].map(is_done), [true, false]);
+
+    store.set_name("Zoë Müller");
+    assert_is_at_desk_of_zoe(&store);
+}
+
+#[test]
+fn released_progress_text_moves_a_whole_desk() {
+    let mut store = open(SavedState::default());
+    assert!(store.import(&Transfer::read(PROGRESS).unwrap().unwrap()));
+    assert_is_at_desk_of_zoe(&store);
+}
+
+#[test]
+fn released_progress_text_keeps_its_marks_and_finished_stories() {
+    let record = Record::read(PROGRESS).unwrap();
+    let marks: Vec<_> = PROGRESS.lines().filter_map(|line| line.split_once("  #")).collect();
+    assert_eq!(record.places.len(), marks.len());
+    for (mark, _) in marks {
+        let (id, saved) = mark.split_once(": ").unwrap();
+        let mastered = if record.mastered.contains(id) { ", mastered" } else { "" };
+        assert_eq!(format!("{}{mastered}", record.places[id]), saved, "{id}");
+    }
+
+    for lab in ["progression", "bully", "raft", "breaker", "retry", "shed", "detectors"] {
+        assert!(record.is_finished(Item::Story(lab)), "{lab}");
+    }
+}

@@ -1,0 +1,3 @@
+//! The `Rule` enum, generated from `rules.txt`.
+
+faultline_kit::rules!(Rule in "protocol");

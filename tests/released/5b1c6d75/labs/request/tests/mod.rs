@@ -1,0 +1,5 @@
+//! The lab's tests.
+
+mod picture;
+
+faultline_testkit::lab_tests!(crate::LAB);
