@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use faultline_picture::{Glyph, Look, Mark, MarkShape, Paint, Sign};
+use faultline_picture::{Emblem, Glyph, Look, Mark, MarkShape, Paint, Sign};
 
 const COLOURS: &[&str] = &["red", "green", "blue", "amber", "purple", "grey", "black", "white"];
 
@@ -16,11 +16,23 @@ pub enum Kind {
     Icon,
     Sign,
     Dot,
+    /// The symbol for all users together.
+    Crowd,
+    /// The arm of a switch.
+    Lever,
 }
 
 impl Kind {
-    pub const ALL: [Kind; 6] =
-        [Kind::Text, Kind::Box, Kind::Line, Kind::Icon, Kind::Sign, Kind::Dot];
+    pub const ALL: [Kind; 8] = [
+        Kind::Text,
+        Kind::Box,
+        Kind::Line,
+        Kind::Icon,
+        Kind::Sign,
+        Kind::Dot,
+        Kind::Crowd,
+        Kind::Lever,
+    ];
 
     pub fn noun(self) -> &'static str {
         match self {
@@ -30,6 +42,8 @@ impl Kind {
             Kind::Icon => "icon",
             Kind::Sign => "sign",
             Kind::Dot => "dot",
+            Kind::Crowd => "crowd",
+            Kind::Lever => "lever",
         }
     }
 
@@ -39,12 +53,21 @@ impl Kind {
             Kind::Text => [COLOURS, &["bold"]].concat(),
             Kind::Box => [COLOURS, &["solid", "pale", "hollow", "dashed", "hatched"]].concat(),
             Kind::Line => [COLOURS, &["dashed"]].concat(),
-            Kind::Icon => [COLOURS, &["check", "cross"]].concat(),
+            Kind::Icon => [COLOURS, &GLYPHS.map(|(_, word)| word)].concat(),
             Kind::Sign => SIGNS.map(|(_, word)| word).into(),
             Kind::Dot => LOOKS.map(|(_, word)| word).into(),
+            Kind::Crowd => Vec::new(),
+            Kind::Lever => [COLOURS, &["closed", "half-open", "open"]].concat(),
         }
     }
 }
+
+const GLYPHS: [(Glyph, &str); 4] = [
+    (Glyph::Check, "check"),
+    (Glyph::Cross, "cross"),
+    (Glyph::Emblem(Emblem::Person), "person"),
+    (Glyph::Emblem(Emblem::Crown), "crown"),
+];
 
 const SIGNS: [(Sign, &str); 10] = [
     (Sign::Fault, "fault"),
@@ -117,19 +140,29 @@ impl Element {
                 vec![element(Kind::Line, &[flag(*dashed, "dashed"), colour(*paint)])]
             }
             MarkShape::Glyph { glyph, paint, .. } => {
-                let check = flag(*glyph == Glyph::Check, "check");
-                let cross = flag(*glyph == Glyph::Cross, "cross");
-                vec![element(Kind::Icon, &[colour(*paint), check, cross])]
+                vec![element(Kind::Icon, &[colour(*paint), word_for(&GLYPHS, *glyph)])]
             }
             MarkShape::Sign { sign, .. } => vec![element(Kind::Sign, &[word_for(&SIGNS, *sign)])],
             MarkShape::Dot { look, .. } => vec![element(Kind::Dot, &[word_for(&LOOKS, *look)])],
-            MarkShape::Users { .. } | MarkShape::Arm { .. } => Vec::new(),
+            MarkShape::Users { .. } => vec![element(Kind::Crowd, &[])],
+            MarkShape::Arm { degrees, knob, .. } => {
+                vec![element(Kind::Lever, &[Some(lever_position(*degrees)), colour(*knob)])]
+            }
         }
     }
 }
 
 fn word_for<T: PartialEq>(table: &[(T, &'static str)], value: T) -> Option<&'static str> {
     table.iter().find(|(own, _)| *own == value).map(|(_, word)| *word)
+}
+
+/// A closed lever lies along its wire, which runs to the right or downwards.
+fn lever_position(degrees: f64) -> &'static str {
+    match degrees.abs().min((90.0 - degrees).abs()) {
+        ..1.0 => "closed",
+        ..20.0 => "half-open",
+        _ => "open",
+    }
 }
 
 fn colour(paint: Paint) -> Option<&'static str> {
