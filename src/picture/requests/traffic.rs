@@ -1,6 +1,6 @@
 //! Measures the messages of exactly the last second on each link.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 
 use faultline_kit::path::flow::active_node;
 use faultline_kit::path::{CallId, Mechanism, Msg, Outcome, PathNode, carries_calls};
@@ -13,12 +13,16 @@ use crate::Look;
 /// A stream has ended after a silence of this length, or of three average gaps if that is longer.
 const SILENCE_MIN: Span = Span::from_ms(250);
 
-/// Number of the latest replies that decide what a returning stream shows.
+/// Number of the latest replies that decide which kind is [returning](Passage::returning).
 const LATEST_REPLIES: usize = 8;
 
 /// The times of recent requests and messages, oldest first. A lab's spec updates it after each step.
 #[derive(Clone, Debug, Default)]
-pub struct Traffic(Vec<(Event, VecDeque<Time>)>);
+pub struct Traffic {
+    events: Vec<(Event, VecDeque<Time>)>,
+    /// The replies from one node to another, in the order in which they were sent.
+    replies: BTreeMap<(NodeId, NodeId), VecDeque<(Time, Look)>>,
+}
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Event {
@@ -95,6 +99,9 @@ impl Traffic {
             };
 
             self.record(event, flight.sent_at, world.now());
+            if let Event::Reply(from, to, look) = event {
+                self.record_reply((from, to), look, flight.sent_at, world.now());
+            }
             if matches!(message, Msg::Reply(_))
                 && (is_lost(flight.fate) || world.node(flight.to).is_none())
             {
@@ -118,7 +125,8 @@ impl Traffic {
             .map(|look| (look, measure(Event::Reply(callee, caller, look))));
         let [answers, rejections, errors] = replies.map(|(_, (count, _))| count);
 
-        let latest = self.latest_replies(callee, caller, world.now());
+        let latest: Vec<Look> =
+            self.replies(callee, caller, world.now()).take(LATEST_REPLIES).collect();
         let returning = replies
             .into_iter()
             .filter(|(_, (_, continues))| *continues && world.reaches(callee, caller))
@@ -148,24 +156,23 @@ impl Traffic {
         }
     }
 
-    fn latest_replies(&self, from: NodeId, to: NodeId, now: Time) -> Vec<Look> {
-        let mut replies = Vec::new();
-        for (event, times) in &self.0 {
-            if let Event::Reply(sender, receiver, look) = *event
-                && (sender, receiver) == (from, to)
-            {
-                replies.extend(times.iter().filter(|it| **it <= now).map(|time| (*time, look)));
-            }
-        }
+    /// Returns the replies that `from` has sent to `to` in the last second, newest first.
+    #[doc(hidden)]
+    pub fn replies(&self, from: NodeId, to: NodeId, now: Time) -> impl Iterator<Item = Look> {
+        let replies = self.replies.get(&(from, to)).into_iter().flatten().rev();
+        replies.filter(move |(time, _)| *time <= now && now < *time + WINDOW).map(|(_, look)| *look)
+    }
 
-        replies.sort_by_key(|(time, _)| *time);
-        replies.iter().rev().take(LATEST_REPLIES).map(|(_, look)| *look).collect()
+    fn record_reply(&mut self, ends: (NodeId, NodeId), look: Look, at: Time, now: Time) {
+        let replies = self.replies.entry(ends).or_default();
+        while replies.pop_front_if(|(time, _)| *time + WINDOW <= now).is_some() {}
+        replies.push_back((at, look));
     }
 
     /// Records an event at a time that may lie ahead, because the messages of a slow node leave late.
     fn record(&mut self, event: Event, at: Time, now: Time) {
-        let Some((_, times)) = self.0.iter_mut().find(|(other, _)| *other == event) else {
-            return self.0.push((event, [at].into()));
+        let Some((_, times)) = self.events.iter_mut().find(|(other, _)| *other == event) else {
+            return self.events.push((event, [at].into()));
         };
         while times.pop_front_if(|time| *time + WINDOW <= now).is_some() {}
         times.push_back(times.back().map_or(at, |last| at.max(*last)));
@@ -173,7 +180,7 @@ impl Traffic {
 
     /// Returns how often an event has occurred in the last second, and whether it continues to.
     fn measure(&self, event: Event, now: Time) -> (u64, bool) {
-        let Some((_, times)) = self.0.iter().find(|(other, _)| *other == event) else {
+        let Some((_, times)) = self.events.iter().find(|(other, _)| *other == event) else {
             return (0, false);
         };
         let past = times.partition_point(|time| *time <= now);

@@ -81,6 +81,20 @@ impl Sheet<'_> {
         });
     }
 
+    /// Like [`stream`](Sheet::stream), for the requests of the last second, newest first. The dots show the newest
+    /// ones in their order, without skipping any.
+    #[doc(hidden)]
+    pub fn stream_sequence(&mut self, path: &[Point], looks: &[Look], diameter: f64) {
+        let items = self.canvas.stream_items(path, looks.len() as u64, diameter);
+        for ((key, at, _), look) in items.into_iter().zip(looks) {
+            if self.is_clear_of_cuts(at, diameter) {
+                self.keyed(key, |sheet| {
+                    sheet.canvas.draw_moving_dot(at, diameter, *look, Tone::Plain)
+                });
+            }
+        }
+    }
+
     /// Like [`stream`](Sheet::stream), for items of this length that `draw` draws around their centres.
     pub fn stream_of(
         &mut self,
@@ -90,10 +104,14 @@ impl Sheet<'_> {
         draw: &dyn Fn(&mut Self, Point),
     ) {
         for (key, at, _) in self.canvas.stream_items(path, per_second, length) {
-            if self.canvas.cut_marks.iter().all(|cut| cut.distance(at) > length * 1.2) {
+            if self.is_clear_of_cuts(at, length) {
                 self.keyed(key, |sheet| draw(sheet, at));
             }
         }
+    }
+
+    fn is_clear_of_cuts(&self, at: Point, length: f64) -> bool {
+        self.canvas.cut_marks.iter().all(|cut| cut.distance(at) > length * 1.2)
     }
 
     fn add_link(&mut self, link: Link, brush: Brush) {
