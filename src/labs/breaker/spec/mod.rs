@@ -1,7 +1,5 @@
 //! The lab's invariants, goals, selectors and metrics, checked from outside the nodes.
 
-pub mod waits;
-
 use std::rc::Rc;
 
 use faultline_kit::breaker::{Breaker, State};
@@ -25,8 +23,7 @@ use crate::protocol::guard::{BreakerGuard, BreakerImpl, ChangeReason, GATEWAY, S
 use crate::protocol::printed::StateKind;
 use crate::protocol::retries::Outermost;
 use crate::protocol::rules::Rule;
-use crate::view::{self, headlines};
-use waits::Waits;
+use crate::view::{self, Trials, headlines};
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -79,7 +76,7 @@ const TRANSITIONS_SHOWN: usize = 12;
 pub struct BreakerSpec {
     flow: Flow,
     traffic: Traffic,
-    waits: Waits,
+    trials: Option<Trials>,
     /// The last time at which the breaker was closed. Its count dates from then.
     closed_until: Time,
     /// The breaker's state when it was last observed.
@@ -115,7 +112,7 @@ impl Spec<PathNode<BreakerGuard>> for BreakerSpec {
         BreakerSpec {
             flow: Flow::new(world),
             traffic: Traffic::default(),
-            waits: Waits::default(),
+            trials: None,
             closed_until: Time::ZERO,
             last_state: None,
             open_period: (Time::ZERO, Span::ZERO),
@@ -134,11 +131,14 @@ impl Spec<PathNode<BreakerGuard>> for BreakerSpec {
     fn observe(&mut self, world: &PathWorld) -> Result<(), Broken> {
         self.flow.observe(world);
         self.traffic.observe(world);
-        self.waits.observe(world);
         if self.last_state == Some(StateKind::Closed) {
             self.closed_until = world.now();
         }
         let is_gateway = world.last().node == Some(GATEWAY);
+        if is_gateway {
+            self.trials = Trials::after_step(self.trials.take(), world);
+        }
+
         let breaker = if is_gateway { self.check_breaker(world) } else { Ok(()) };
         breaker.and(self.flow.check_within_capacity(world))
     }
@@ -252,7 +252,13 @@ impl Spec<PathNode<BreakerGuard>> for BreakerSpec {
     }
 
     fn drawing(&self, world: &PathWorld, requests: &RequestLog) -> Option<Drawing> {
-        let facts = view::Facts::of(world, requests, &self.traffic, self.closed_until);
+        let facts = view::Facts::of(
+            world,
+            requests,
+            &self.traffic,
+            self.closed_until,
+            self.trials.as_ref(),
+        );
         Some(faultline_picture::drawing(facts))
     }
 
@@ -261,15 +267,7 @@ impl Spec<PathNode<BreakerGuard>> for BreakerSpec {
     }
 
     fn fact(&self, name: &str, arguments: &[Fact], world: &PathWorld) -> Option<Fact> {
-        match name {
-            "median-wait" => Some(self.waits.median(world.now())?.0.into()),
-            // Translators: follows a duration, as in "A user waits 88 ms for an answer".
-            "median-reply" if self.waits.median(world.now())?.1 => {
-                Some(msg!("for an answer").into())
-            }
-            "median-reply" => Some(msg!("for an error").into()),
-            _ => headlines::fact(name, arguments, world, self.flow.last_second(world.now())),
-        }
+        headlines::fact(name, arguments, world, self.flow.last_second(world.now()))
     }
 
     fn panels(&self, world: &PathWorld) -> Vec<Panel> {

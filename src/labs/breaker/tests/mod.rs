@@ -449,28 +449,6 @@ fn the_breaker_half_opens_by_timer_only_if_configured() {
 }
 
 #[test]
-fn the_median_wait_leaves_out_calls_from_before_the_breaker_opened() {
-    let mut setup = setup_with_params(&[
-        ("threads", "5"),
-        ("work_ms", "80"),
-        ("work", "constant"),
-        ("window", "count"),
-        ("size", "20"),
-        ("slow_ms", "500"),
-    ]);
-    setup.seed = 4;
-    let mut run = build_simulation(&setup);
-
-    run_for(&mut run, Span(1_076_280));
-    run.apply(&Input::Fault(SERVICE, "slow 5s".into())).unwrap();
-    run_for(&mut run, Span::from_ms(1_500));
-
-    // Most replies of the last second are still timeouts of those calls.
-    assert_eq!(run.holds("open"), Some(true));
-    assert_eq!(run.fact("median-wait", &[]), Some(Span::from_ms(4).into()));
-}
-
-#[test]
 fn breaker_prevents_gateway_thread_exhaustion_during_an_outage() {
     let busy = |breaker: &str| {
         let mut run =

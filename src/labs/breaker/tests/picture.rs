@@ -59,6 +59,24 @@ fn lane_shows_the_answers_that_return_now() {
 }
 
 #[test]
+fn lane_shows_the_replies_in_their_real_order() {
+    for end in (2_400..2_700).step_by(20) {
+        let picture = drawn(&format!(
+            "window=in-a-row size=5 rate=20 arrivals=constant work=constant; 400ms fault s1 pattern FFFFS; {end}ms stop"
+        ));
+        let reply = |mark: &Mark| match mark.ink {
+            MarkShape::Dot { look: Look::Failed, .. } => Some('F'),
+            MarkShape::Dot { look: Look::Served, .. } => Some('S'),
+            _ => None,
+        };
+
+        let stream = picture.marks().iter().filter(|mark| mark.key.0.0 == "stream");
+        let lane: String = stream.filter_map(reply).collect();
+        assert!(lane.len() >= 10 && "FFFFS".repeat(5).contains(&lane), "{lane} at {end} ms");
+    }
+}
+
+#[test]
 fn closed_breaker_does_not_show_a_threshold_that_its_gauge_has_passed() {
     let gauges = (4..12).map(|end| {
         evidence(&format!(
@@ -91,7 +109,7 @@ fn captions_agree_with_the_breaker_and_the_traffic() {
 #[test]
 fn marker_stands_at_its_percentage_of_the_bar() {
     let drawn = Drawn::after(
-        "lab breaker seed=3133; 3616ms slow c1 200ms; 4572ms fault s1 failing 80%; 9754ms stop",
+        "lab breaker seed=3133; 3616ms slow c1 200ms; 4572ms fault s1 failing 80%; 9s stop",
     );
     let x = |drawn: &Drawn| {
         drawn.marks().iter().find_map(|it| match &it.ink {

@@ -11,7 +11,7 @@ use crate::protocol::guard::BreakerImpl;
 use crate::protocol::printed::StateKind;
 
 /// A larger window is drawn as a bar.
-const DOTS_MAX: u32 = 20;
+pub(super) const DOTS_MAX: u32 = 20;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Evidence {
@@ -139,19 +139,10 @@ impl Evidence {
             }
         } else {
             // The failures come first, so that their row grows towards the limit.
-            for index in 0..scale {
-                let cell = bar.cell(index as usize, (scale as usize, 1), 0.0);
-                let size = (cell.width() * 0.8).min(cell.height() * 1.2);
-                if index < calls {
-                    sheet.request(
-                        cell.centre(),
-                        size,
-                        if index < failed { Look::Failed } else { Look::Served },
-                    )
-                } else {
-                    sheet.circle(cell.centre(), size / 2.0, Brush::RESERVED)
-                }
-            }
+            let mut cells = vec![Some(Look::Failed); failed as usize];
+            cells.resize(calls as usize, Some(Look::Served));
+            cells.resize(scale as usize, None);
+            draw_row(sheet, bar, &cells, cells.len());
         }
 
         draw_limit(sheet, bar, marker, &self.limit_label(is_closed));
@@ -171,10 +162,22 @@ impl Facts {
 }
 
 /// Writes a title, and returns the area for its gauge.
-fn draw_title(sheet: &mut Sheet, area: Rect, title: &str) -> Rect {
+pub(super) fn draw_title(sheet: &mut Sheet, area: Rect, title: &str) -> Rect {
     let [head, bar, _] = area.rows([1, 1, 1], 1.2 * sheet.gap());
     sheet.write(head, Place::Left, &[boxes::title(title, Tone::Plain)]);
     bar
+}
+
+/// Draws calls from the left of a bar that has this many columns. `None` is a place for a further call.
+pub(super) fn draw_row(sheet: &mut Sheet, bar: Rect, calls: &[Option<Look>], columns: usize) {
+    for (index, call) in calls.iter().enumerate() {
+        let cell = bar.cell(index, (columns, 1), 0.0);
+        let size = (cell.width() * 0.8).min(cell.height() * 1.2);
+        match call {
+            Some(look) => sheet.request(cell.centre(), size, *look),
+            None => sheet.circle(cell.centre(), size / 2.0, Brush::RESERVED),
+        }
+    }
 }
 
 fn draw_limit(sheet: &mut Sheet, bar: Rect, share: f64, label: &str) {

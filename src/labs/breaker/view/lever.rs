@@ -147,7 +147,7 @@ impl Facts {
     }
 
     fn next_step(&self) -> String {
-        match (self.state, self.open_for, self.trials) {
+        match (self.state, self.open_for, self.permits) {
             (None, ..) => tr!("After a restart, the breaker is closed").into(),
             _ if self.gateway_pool.is_paused => tr!("Nothing, until the gateway resumes").into(),
             (Some(StateKind::Closed), ..) => tr!("It opens when too many calls fail").into(),

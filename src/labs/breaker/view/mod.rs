@@ -5,9 +5,11 @@ mod evidence;
 pub mod headlines;
 mod lever;
 mod nodes;
+mod trials;
 
 pub use actions::suggested_actions;
 pub use evidence::Evidence;
+pub use trials::Trials;
 
 use faultline_kit::breaker::{Breaker, State};
 use faultline_kit::path::{PathNode, carries_answers};
@@ -30,6 +32,8 @@ pub struct Facts {
     pub users: Users,
     /// The traffic between the users and the gateway.
     pub door: Passage,
+    /// The gateway's replies of the last second, newest first.
+    replies: Vec<Look>,
     gateway: Server,
     gateway_pool: Pool,
     /// The traffic between the gateway and the first service.
@@ -46,7 +50,9 @@ pub struct Facts {
     /// The time for which the breaker stays open, rounded up to tenths of a second. A slow gateway may take longer.
     open_for: Option<Span>,
     /// Number of trial calls. The printed code has no limit.
-    trials: Option<u32>,
+    permits: Option<u32>,
+    /// The latest trial calls, which take the place of the evidence until the breaker closes.
+    trials: Option<Trials>,
     pub evidence: Option<Evidence>,
     /// How long the gateway waits for a call. The printed code waits for ever.
     timeout: Option<Span>,
@@ -60,6 +66,7 @@ impl Facts {
         requests: &RequestLog,
         traffic: &Traffic,
         closed_until: Time,
+        trials: Option<&Trials>,
     ) -> Facts {
         let config = world.config();
         let gateway = world.node(GATEWAY);
@@ -83,6 +90,7 @@ impl Facts {
         Facts {
             users,
             door,
+            replies: traffic.replies(GATEWAY, CLIENT, world.now()).collect(),
             gateway: Server::of(world, &LAB, GATEWAY),
             gateway_pool,
             onward: traffic.passage(world, &path[..3]),
@@ -94,7 +102,8 @@ impl Facts {
             has_breaker: config.on,
             state,
             open_for: open_for.filter(|it| *it == Span::ZERO || world.is_prompt(GATEWAY)),
-            trials: (!config.is_printed()).then_some(config.permits),
+            permits: (!config.is_printed()).then_some(config.permits),
+            trials: state.and(trials).cloned(),
             evidence: breaker.and_then(|it| Evidence::of(it, &config.breaker_settings(), clock)),
             timeout: (!config.is_printed()).then_some(config.call_timeout),
             longest_wait: oldest.map_or(Span::ZERO, |began| clock.since(began)),
@@ -158,19 +167,22 @@ impl Subject for Facts {
         self.draw_services(sheet, areas.services);
 
         if !self.has_breaker {
-            return self
-                .draw_wait(sheet, areas.evidence.union(&areas.outlook.unwrap_or(areas.evidence)));
+            let area = areas.evidence.union(&areas.outlook.unwrap_or(areas.evidence));
+            return sheet.part(&["wait"], area, |sheet| self.draw_wait(sheet, area));
         }
 
-        sheet.part(&["evidence", "judged"], areas.evidence, |sheet| match &self.evidence {
-            Some(evidence) => evidence.draw(sheet, areas.evidence, self),
-            None => {
-                sheet.panel(areas.evidence, Tone::Pending);
-                sheet.write(
-                    areas.evidence,
-                    Place::Centre,
-                    &[boxes::note(tr!("The breaker counts no calls"), Tone::Quiet)],
-                );
+        sheet.part(&["evidence", "judged"], areas.evidence, |sheet| {
+            match (&self.trials, &self.evidence) {
+                (Some(trials), _) => trials.draw(sheet, areas.evidence),
+                (None, Some(evidence)) => evidence.draw(sheet, areas.evidence, self),
+                (None, None) => {
+                    sheet.panel(areas.evidence, Tone::Pending);
+                    sheet.write(
+                        areas.evidence,
+                        Place::Centre,
+                        &[boxes::note(tr!("The breaker counts no calls"), Tone::Quiet)],
+                    );
+                }
             }
         });
 

@@ -48,9 +48,10 @@ impl Facts {
         let track = stroke(Paint::Sunken, size * 1.45);
 
         let (label, tone) = match self.door.returning {
-            Some((Look::Rejected, _)) => (tr!("Turned away"), Tone::Bad),
+            Some((Look::Rejected, _)) => (tr!("Calls rejected"), Tone::Bad),
             Some((Look::Served, _)) => (tr!("Answers return"), Tone::Good),
-            Some(_) => (tr!("Errors return"), Tone::Bad),
+            Some(_) if self.users.served > 0 => (tr!("Some calls fail"), Tone::Bad),
+            Some(_) => (tr!("Calls fail"), Tone::Bad),
             None if self.door.flow() > 0 && self.door.loses_replies => {
                 (tr!("Answers lost"), Tone::Bad)
             }
@@ -77,8 +78,8 @@ impl Facts {
         sheet.link_target((CLIENT, GATEWAY), &replies);
         sheet.stream(&calls, self.door.flow(), size, Look::Waits);
 
-        if let Some((look, rate)) = self.door.returning {
-            sheet.stream(&replies, rate, size, look);
+        if self.door.returning.is_some() {
+            sheet.stream_sequence(&replies, &self.replies, size);
         }
         sheet.write(area.below(1.9 * size), Place::BottomLeft, &[boxes::note(label, tone)]);
 
