@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use faultline_kit::path::{Arrivals, CallId, Msg, PathNode};
 use faultline_sim::stage::{Call, Look};
-use faultline_sim::{NodeId, World};
+use faultline_sim::{NodeId, Span, Time, World};
 
 use crate::protocol::config::DATABASE;
 use crate::protocol::retrier::Retrier;
@@ -19,10 +19,22 @@ const MAX_CALLS_PER_LAYER: usize = 300;
 pub struct CallTree {
     /// The calls at each layer, beginning with the client.
     layers: Rc<Vec<Vec<(CallId, Call)>>>,
+    /// The start and the length of the client's wait after each of its calls, up to the latest wait.
+    waits: Vec<(Time, Span)>,
     /// The number of requests so far.
     request_count: u64,
     /// Whether the tree is unavailable, because requests have overlapped or there are too many calls.
     is_unavailable: bool,
+}
+
+/// A call from the client that the database has replied to.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Attempt {
+    pub reply: Look,
+    /// The client's wait before its next call, or zero if it has not decided on one.
+    pub wait: Span,
+    /// The part of the wait that has passed.
+    pub waited: Span,
 }
 
 /// Returns the client, the services and the database, in call order.
@@ -41,6 +53,7 @@ impl CallTree {
 
         let nodes = nodes_in_call_order(world);
         if std::mem::replace(&mut self.request_count, offered) < offered {
+            self.waits.clear();
             let request = (CallId(0), Call { parent: 0, is_retry: false, look: Look::Waits });
             self.layers = Rc::new(
                 [vec![request]].into_iter().chain(vec![Vec::new(); nodes.len() - 1]).collect(),
@@ -75,7 +88,20 @@ impl CallTree {
             }
         }
 
+        let calls = layers[1].len();
+        if let Some(client) = world.node(nodes[0])
+            && let Some(decision) = client.mech.last_decision
+            && client.jobs.values().any(|job| job.note.retry_scheduled)
+            && self.waits.len() < calls
+        {
+            // No wait precedes a hedged call.
+            self.waits.resize(calls - 1, (world.now(), Span::ZERO));
+            self.waits.push((world.now(), decision.delay));
+        }
+
         if waiting == 0 {
+            // A request that has ended no longer waits for a retry.
+            self.waits.truncate(calls.saturating_sub(1));
             let is_served = layers[1].iter().any(|(_, call)| call.look == Look::Served);
             layers[0][0].1.look = if is_served { Look::Served } else { Look::Failed };
         }
@@ -92,6 +118,22 @@ impl CallTree {
             && config.layers > 0
             && !config.replica)
             .then(|| (0..usize::from(config.layers) + 2).map(calls).collect())
+    }
+
+    /// Returns the request's replies and waits, if it goes straight to a single database that has replied to every
+    /// call, except perhaps the latest. Otherwise the list is empty.
+    pub fn attempts(&self, world: &RetryWorld) -> Vec<Attempt> {
+        let [_, calls] = self.layers.as_slice() else { return Vec::new() };
+        let replied = calls.iter().take_while(|(_, call)| call.look != Look::Waits).count();
+        if self.is_unavailable || world.config().replica || replied + 1 < calls.len() {
+            return Vec::new();
+        }
+
+        let attempt = |index: usize| {
+            let (start, wait) = self.waits.get(index).copied().unwrap_or_default();
+            Attempt { reply: calls[index].1.look, wait, waited: world.now().since(start).min(wait) }
+        };
+        (0..replied).map(attempt).collect()
     }
 
     /// Returns the number of calls to the database, if the client and a service have both retried.

@@ -283,6 +283,7 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
             requests,
             &self.traffic,
             &self.call_tree,
+            self.flow.last_second(world.now()),
             is_recent(self.budget_empty_at, world),
         );
         Some(faultline_picture::drawing(facts))

@@ -1,6 +1,6 @@
 //! Tests that the picture shows only what is true while nodes are stopped, slow or cut off.
 
-use faultline_picture::MarkShape;
+use faultline_picture::{Look, MarkShape};
 use faultline_sim::Span;
 use faultline_testkit::drawn::Drawn;
 use faultline_testkit::moments;
@@ -26,6 +26,47 @@ fn first_tries_and_retries_cover_exactly_one_second() {
             );
         }
     }
+}
+
+/// Returns the dots of a part with their horizontal positions, in the order in which they are drawn.
+fn dots(picture: &Drawn, part: &str) -> Vec<(Look, f64)> {
+    let marks = picture.marks().iter().filter(|mark| mark.key.0.0 == part);
+    let dots = marks.filter_map(|mark| match mark.ink {
+        MarkShape::Dot { look, .. } => Some((look, mark.at.x)),
+        _ => None,
+    });
+    dots.collect()
+}
+
+#[test]
+fn waits_of_a_single_request_are_drawn_to_one_scale() {
+    let replies = |end: &str| {
+        let picture = drawn(&format!(
+            "arrivals=by-hand layers=0 work=constant work_ms=20 attempts=4 base_ms=100 jitter=none budget=none; \
+             100ms fault d1 failing 100%; 101ms command c1 request; {end} stop"
+        ));
+        dots(&picture, "attempts")
+    };
+
+    let all = replies("700ms command d1 mend; 1s");
+    let looks: Vec<Look> = all.iter().map(|(look, _)| *look).collect();
+    assert_eq!(looks, [Look::Failed, Look::Failed, Look::Failed, Look::Served]);
+
+    // The second wait is 100 ms longer than the first, and the third is 200 ms longer than the second.
+    let gaps: Vec<f64> = all.windows(2).map(|pair| pair[1].1 - pair[0].1).collect();
+    let ratio = (gaps[2] - gaps[1]) / (gaps[1] - gaps[0]);
+    assert!((ratio - 2.0).abs() < 0.05, "{gaps:?}");
+    assert_eq!(replies("350ms"), all[..2]);
+}
+
+#[test]
+fn replies_of_the_last_second_are_drawn_in_their_real_order() {
+    let picture = drawn(
+        "arrivals=constant rate=10 layers=0 attempts=1 work=constant work_ms=1; 1s fault d1 pattern FS; 3050ms stop",
+    );
+    let replies = dots(&picture, "queue");
+    assert_eq!(replies.len(), 10);
+    assert!(replies.windows(2).all(|pair| pair[0].0 != pair[1].0), "{replies:?}");
 }
 
 #[test]

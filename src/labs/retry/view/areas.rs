@@ -61,4 +61,18 @@ impl Areas {
         }
         Areas { users, bands, services, database, replica }
     }
+
+    /// Returns the area of the bands, including the rates that are written beside them.
+    pub fn bands_with_rates(&self, sheet: &Sheet) -> Rect {
+        let bands = self.bands;
+        if sheet.is_upright() {
+            Rect { left: self.users.left, right: self.users.right, ..bands }
+        } else {
+            Rect::from_centre_size(
+                bands.centre(),
+                bands.width(),
+                bands.height() + 9.0 * sheet.gap(),
+            )
+        }
+    }
 }

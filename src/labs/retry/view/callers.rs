@@ -19,9 +19,21 @@ pub fn draw_try(sheet: &mut Sheet, at: Point, size: f64, is_retry: bool) {
 }
 
 impl Facts {
+    /// Says how many users are served, or how many had their answer only after the deadline.
+    pub(super) fn users_label(&self) -> (String, Tone) {
+        let late = self.users.failed;
+        if late > 0 && self.were_all_answered {
+            (tr!("{late} of {total} late", total = late + self.users.served), Tone::Bad)
+        } else {
+            self.users.label()
+        }
+    }
+
     pub(super) fn draw_users(&self, sheet: &mut Sheet, card: Rect) {
         sheet.node(CLIENT, card, |sheet| {
-            let body = self.users.draw_card(sheet, card);
+            let (note, tone) = self.users_label();
+            let heading = [boxes::title(tr!("Users"), Tone::Plain), boxes::note(note, tone)];
+            let body = sheet.titled_card(card, Tone::Plain, &heading);
             let inside = card.inset(sheet.gap() * 0.7);
             let [_, beside] = inside.columns([5, 6], 0.0);
             let room = sheet.pick(body, body, beside);

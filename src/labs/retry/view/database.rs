@@ -3,10 +3,11 @@
 use faultline_kit::detection::stage::brief;
 use faultline_picture::boxes::{self, Place};
 use faultline_picture::requests::{Call, draw_calls, squares};
-use faultline_picture::{Brush, Look, Paint, Rect, Sheet, Tone, fill, stroke, xy, xywh};
+use faultline_picture::{Brush, Paint, Rect, Sheet, Tone, fill, stroke, xy, xywh};
 use faultline_sim::language::grouped;
 use faultline_sim::{Condition, tr, trn};
 
+use super::attempts::{ATTEMPTS_MAX, draw_attempts};
 use super::callers::draw_try;
 use super::{DOTS_MAX, Facts, Hop};
 
@@ -132,22 +133,16 @@ impl Facts {
 
     /// Draws the replies of the last second, while the load is too light to fill the queue.
     fn draw_replies(&self, sheet: &mut Sheet, area: Rect) {
-        let calls = self.database().calls;
         let caption = sheet.write(
             area,
             Place::TopLeft,
             &[boxes::note(tr!("Replies sent in the last second"), Tone::Quiet)],
         );
 
-        let count = calls.answers + calls.errors;
         let places =
             squares(area.under(caption, sheet.gap() / 2.0), REPLIES_MAX as usize, 48.0, 1.0);
-        for (place, index) in places.into_iter().zip(0..count) {
-            sheet.request(
-                place.centre(),
-                place.width(),
-                if index < calls.answers { Look::Served } else { Look::Failed },
-            );
+        for (place, look) in places.into_iter().zip(self.replies.iter().rev()) {
+            sheet.request(place.centre(), place.width(), *look);
         }
     }
 
@@ -184,7 +179,13 @@ impl Facts {
     }
 
     fn draw_queue(&self, sheet: &mut Sheet, tray: Rect) {
-        let replies = self.database().calls.answers + self.database().calls.errors;
+        if self.pool.waiting() == 0 && (1..=ATTEMPTS_MAX).contains(&self.single_request.len()) {
+            return sheet.part(&["attempts"], tray, |sheet| {
+                draw_attempts(sheet, tray, &self.single_request)
+            });
+        }
+
+        let replies = self.replies.len() as u64;
         if self.pool.waiting() == 0
             && self.capacity > 2 * REPLIES_MAX
             && (1..=REPLIES_MAX).contains(&replies)

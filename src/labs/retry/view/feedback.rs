@@ -3,7 +3,9 @@
 use faultline_kit::detection::stage::brief;
 use faultline_picture::boxes::{self, Place};
 use faultline_picture::requests::CLIENT;
-use faultline_picture::{Brush, Paint, Rect, Sheet, Tone, bold, fill, stroke, svg_path, xy, xywh};
+use faultline_picture::{
+    Brush, Key, Paint, Rect, Sheet, Tone, bold, fill, stroke, svg_path, xy, xywh,
+};
 use faultline_sim::{Span, tr, trn};
 
 use super::Facts;
@@ -30,22 +32,21 @@ impl Facts {
 
         let from_stopwatch =
             sheet.pick("M420 66H140q-44 0-44 44V187", "M130 38H86q-20 0-20 20V90", path);
-        sheet.arrow(&svg_path(if self.is_database_in_loop { path } else { from_stopwatch }), brush);
+        let points = svg_path(if self.is_database_in_loop { path } else { from_stopwatch });
+        sheet.keyed(Key("loop", 0), |sheet| sheet.arrow(&points, brush));
 
         let timeout = format!("{seconds} s", seconds = self.timeout.us() as f64 / 1e6);
         let radius = sheet.pick(40.0, 21.0, 20.0);
         let half =
             sheet.text_width(&timeout, bold(f64::min(radius * 0.7, 21.0), Paint::Seen)) / 2.0 + 6.0;
-        sheet.stopwatch(
-            sheet.pick(
-                xy(460.0 - half.max(radius), 66.0),
-                xy(150.0 - half, 38.0),
-                // Place the stopwatch below the services, so that it cannot overlap their fault icons.
-                xy(half.max(20.0), database_top + 40.0),
-            ),
-            radius,
-            &timeout,
+        let centre = sheet.pick(
+            xy(460.0 - half.max(radius), 66.0),
+            xy(150.0 - half, 38.0),
+            // Place the stopwatch below the services, so that it cannot overlap their fault icons.
+            xy(half.max(20.0), database_top + 40.0),
         );
+        let face = Rect::from_centre_size(centre, 2.0 * half.max(radius), 2.0 * radius);
+        sheet.part(&["timeout"], face, |sheet| sheet.stopwatch(centre, radius, &timeout));
 
         if sheet.is_upright() {
             return;
@@ -62,7 +63,7 @@ impl Facts {
                 (tr!("Users send slow or failed calls again").into(), Tone::Doubt)
             }
             _ if is_retrying => {
-                (tr!("Users try again after a timeout or an error").into(), Tone::Doubt)
+                (tr!("Users try again if a call fails or times out").into(), Tone::Doubt)
             }
             0 | 1 => (tr!("Users do not try again").into(), Tone::Quiet),
             attempts => (

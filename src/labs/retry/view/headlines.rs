@@ -120,6 +120,7 @@ pub fn fact(name: &str, world: &RetryWorld, flow: &Flow, traffic: &Traffic) -> O
         "attempts" => world.config().attempts.into(),
         "deadline" => world.config().deadline.into(),
         "all-calls" => flow.called.into(),
+        "database-calls" => flow.total.reached.into(),
         "all-retries" => flow.again.into(),
         "longest-wait" => {
             let oldest = world.node(CLIENT)?.jobs.values().map(|job| job.came).min()?;

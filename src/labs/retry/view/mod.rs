@@ -3,6 +3,7 @@
 
 mod actions;
 mod areas;
+mod attempts;
 mod callers;
 mod database;
 mod feedback;
@@ -12,6 +13,7 @@ mod tree;
 pub use actions::suggested_actions;
 
 use faultline_kit::backoff::Backoff;
+use faultline_kit::path::flow::Counts;
 use faultline_kit::path::{Arrivals, PathNode, carries_answers, carries_calls, stage::is_awaited};
 use faultline_picture::requests::{CLIENT, Passage, Pool, Server, Traffic, Users};
 use faultline_picture::{Look, Request, Sheet, Subject};
@@ -22,7 +24,7 @@ use faultline_sim::{Condition, Input, NodeId, RequestLog, Span, Time, World, tr,
 use crate::LAB;
 use crate::protocol::config::{DATABASE, REPLICA};
 use crate::protocol::retrier::Retrier;
-use crate::spec::call_tree::{CallTree, nodes_in_call_order};
+use crate::spec::call_tree::{Attempt, CallTree, nodes_in_call_order};
 
 type RetryWorld = World<PathNode<Retrier>>;
 
@@ -40,6 +42,8 @@ pub struct Hop {
 #[derive(PartialEq)]
 pub struct Facts {
     users: Users,
+    /// Whether all users who count as not served have had a good answer since.
+    were_all_answered: bool,
     /// Number of users who wait before a retry, or `None` if the settings have no such wait or the client is slow.
     pub backing_off: Option<u64>,
     /// The services in call order, and then the database.
@@ -68,6 +72,10 @@ pub struct Facts {
     is_database_in_loop: bool,
     /// The calls of a single request in each layer, beginning with the request itself.
     pub tree: Option<Vec<Vec<Call>>>,
+    /// The replies to a single request that goes straight to the database.
+    single_request: Vec<Attempt>,
+    /// The database's replies of the last second, newest first.
+    replies: Vec<Look>,
 }
 
 impl Facts {
@@ -76,6 +84,7 @@ impl Facts {
         requests: &RequestLog,
         traffic: &Traffic,
         tree: &CallTree,
+        last: Counts,
         is_budget_empty: bool,
     ) -> Facts {
         let config = world.config();
@@ -97,6 +106,10 @@ impl Facts {
         let last_fault = world.ledger().faults().last().map(|it| it.introduced().time);
         Facts {
             users,
+            were_all_answered: last.bad == 0
+                && last.good >= users.served + users.failed
+                && world.is_prompt(CLIENT)
+                && world.node(CLIENT).is_some_and(|client| client.jobs.is_empty()),
             // A slow client keeps retries of requests that already count as failed.
             backing_off: (may_back_off && !users.is_client_slow).then_some(backing_off),
             hops: (1..path.len()).map(|end| hop(&path[..=end])).collect(),
@@ -121,6 +134,8 @@ impl Facts {
             is_database_in_loop: carries_calls(world, &path[..path.len() - 1])
                 && !world.is_cut(DATABASE, CLIENT),
             tree: tree.calls_by_layer(world),
+            single_request: tree.attempts(world),
+            replies: traffic.replies(DATABASE, path[path.len() - 2], world.now()).collect(),
         }
     }
 
@@ -185,7 +200,7 @@ impl Subject for Facts {
 
         let areas = areas::Areas::new(sheet, self.hops.len() - 1, self.replica.is_some());
         self.draw_onward_lanes(sheet, &areas);
-        sheet.part(&["way", "history", "fan"], areas.bands, |sheet| {
+        sheet.part(&["way", "history", "fan"], areas.bands_with_rates(sheet), |sheet| {
             self.draw_bands(sheet, areas.bands)
         });
         self.draw_users(sheet, areas.users);
@@ -201,7 +216,7 @@ impl Subject for Facts {
     fn table(&self) -> Vec<(String, String)> {
         let calls = self.database().calls;
         let rows = [
-            (tr!("Users").into(), self.users.label().0),
+            (tr!("Users").into(), self.users_label().0),
             (tr!("First tries in the last second").into(), calls.first_tries.to_string()),
             (tr!("Retries in the last second").into(), calls.retries.to_string()),
             (tr!("Queue").into(), self.pool.queue_label().0),
