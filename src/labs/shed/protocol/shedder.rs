@@ -315,6 +315,9 @@ fn report_admission(arrival: Arrival, load: Load, cx: PathCx<Shedder>) {
 fn report_refusal(arrival: Arrival, refusal: Refusal, cx: PathCx<Shedder>) {
     let Arrival { class, in_service, .. } = arrival;
     match refusal {
+        Refusal::Bound(limit) if in_service > limit => {
+            fire!(cx, RefuseBound::OverLimit, in_service, limit)
+        }
         Refusal::Bound(limit) => fire!(cx, RefuseBound, in_service, limit),
         Refusal::Class(limit) => {
             seeded_bug!(

@@ -173,9 +173,6 @@ impl Subject for Facts {
             areas.wait = areas.wait.moved(0.0, -lift);
         }
 
-        if self.has_brief_heading(sheet) {
-            areas.queue.top -= 14.0;
-        }
         self.draw_load(sheet, areas.load);
         self.draw_service(sheet, &areas);
         self.draw_chain(sheet, &areas);

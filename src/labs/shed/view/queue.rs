@@ -110,7 +110,8 @@ impl Facts {
         );
         sheet.path(&lane.path_to(exit, lane.columns * lane.rows - 1), lane.brush(Paint::Sunken));
 
-        let way = Rect { left: 4.0, right: lane.bounds.left, ..areas.queue };
+        let right = lane.bounds.left - lane.person_height * 0.35;
+        let way = Rect { left: 4.0, right, ..areas.queue };
         sheet.part(&["way"], way, |sheet| self.draw_entrance(sheet, &lane, areas));
         sheet.part(&["queue"], areas.queue, |sheet| {
             let gone = self.pool.queue_marks().take_while(|call| call.is_abandoned).count();
@@ -322,7 +323,9 @@ impl Facts {
                 )
             };
 
-            let centre = xy(179.0, lane.bounds.bottom - lane.pitch * 1.5);
+            // The callout stays above the users whom it counts.
+            let y = (lane.place(gone).y - lane.pitch * 1.5).max(lane.bounds.top + lane.pitch * 0.5);
+            let centre = xy(179.0, y);
             let label = boxes::label(label, Tone::Bad);
             let width = (sheet.width_of(&label) + 32.0).min(300.0);
             let callout = Rect::from_centre_size(centre, width, 28.0);

@@ -90,7 +90,9 @@ impl Facts {
             boxes::note(trn!(answers, "answer", "answers"), Tone::Plain),
             boxes::note(period, Tone::Quiet),
         ];
-        write_rate(sheet, first, tr!("Throughput"), (answers, Tone::Plain), &unit);
+        sheet.part(&["throughput"], first, |sheet| {
+            write_rate(sheet, first, tr!("Throughput"), (answers, Tone::Plain), &unit)
+        });
 
         // A slow or resumed client reads answers that were sent before the last second.
         let name = if served > answers { tr!("Answers read") } else { tr!("Goodput") };
@@ -98,7 +100,9 @@ impl Facts {
             boxes::note(trn!(served, "user served", "users served"), Tone::Plain),
             boxes::note(verdict, verdict_tone),
         ];
-        write_rate(sheet, second, name, (served, tone), &unit);
+        sheet.part(&["goodput"], second, |sheet| {
+            write_rate(sheet, second, name, (served, tone), &unit)
+        });
 
         if sheet.is_upright() {
             sheet.arrow(&[between.at(0.0, 0.5), between.at(0.9, 0.5)], stroke(Paint::Line, 2.0));

@@ -8,7 +8,7 @@ use faultline_sim::language::grouped;
 use faultline_sim::language::join_sentences;
 use faultline_sim::{Condition, Span, tr, trn};
 
-use super::{Areas, Facts};
+use super::{Areas, Facts, PEOPLE_MAX};
 use crate::protocol::config::SheddingPolicy;
 
 impl Facts {
@@ -17,26 +17,18 @@ impl Facts {
         let card = areas.card;
 
         service.draw_card(sheet, card, &|sheet| {
-            let note = if self.has_brief_heading(sheet) {
-                String::new()
-            } else {
-                self.capacity_note(sheet.is_wide())
-            };
-            service.draw_heading(sheet, card, (&note, Tone::Quiet));
+            let capacity = self.capacity_note(sheet.is_wide());
+            service.draw_heading(sheet, card, (&capacity, Tone::Quiet));
 
-            let Passage { answers, rejections, errors, .. } = self.door;
-            let growth = self.door.flow().saturating_sub(answers + rejections + errors);
+            let used = sheet.width_of(&boxes::note(capacity, Tone::Quiet)) + sheet.gap();
+            let room = sheet.padded(card).width() - used;
+            let fits = |note: &String| sheet.width_of(&boxes::note(note, Tone::Quiet)) <= room;
             let note = match self.pool.calls_per_mark() {
-                1 if sheet.is_wide()
-                    && self.is_steady
-                    && (2..self.pool.waiting()).contains(&growth) =>
-                {
-                    tr!("{growth} more each second")
-                }
-                1 => String::new(),
+                1 => self.growth_note().filter(fits).unwrap_or_default(),
                 // Translators: A figure is a drawn person.
                 calls => trn!(calls, "1 figure = {calls} calls", "1 figure = {calls} calls"),
             };
+
             // Calls that are lost, or whose answers are unread, wait outside the queue.
             let is_prompt = self.users.get_answers && !self.users.is_client_slow;
             if self.pool.waiting() > 0 || is_prompt && self.users.waiting == 0 {
@@ -52,14 +44,13 @@ impl Facts {
         });
     }
 
-    /// Returns whether a phone omits the capacity, because the throughput of a service with a long queue shows it.
-    pub(super) fn has_brief_heading(&self, sheet: &Sheet) -> bool {
-        sheet.is_upright()
-            && self.is_steady
-            && self.pool.abandoned() > 0
-            && self.pool.calls_per_mark() == 1
-            && self.pool.bound.is_none()
-            && self.services.iter().all(|it| it.trouble.is_none())
+    /// Says how fast the queue grows, unless it only fluctuates below a low limit.
+    fn growth_note(&self) -> Option<String> {
+        let Passage { answers, rejections, errors, .. } = self.door;
+        let growth = self.door.flow().saturating_sub(answers + rejections + errors);
+        let has_room = self.admits.is_none_or(|limit| u64::from(limit) > PEOPLE_MAX);
+        let is_growing = has_room && self.is_steady && (2..self.pool.waiting()).contains(&growth);
+        is_growing.then(|| tr!("{growth} more each second"))
     }
 
     fn capacity_note(&self, is_wide: bool) -> String {
@@ -74,12 +65,16 @@ impl Facts {
         };
 
         let admission = match self.admits {
-            _ if !is_wide => return speed,
-            Some(limit) if self.policy == Some(SheddingPolicy::Priority) => {
+            // The scale of a long queue needs the room.
+            _ if !is_wide && self.pool.calls_per_mark() > 1 => return speed,
+            Some(limit) if is_wide && self.policy == Some(SheddingPolicy::Priority) => {
                 tr!("Admits up to {limit}, and prefers starred users")
             }
+            Some(limit) if self.policy == Some(SheddingPolicy::Priority) => {
+                tr!("Admits up to {limit}")
+            }
             Some(limit) => tr!("Admits {limit} at a time"),
-            None if self.policy.is_some() && self.door.rejections == 0 => {
+            None if is_wide && self.policy.is_some() && self.door.rejections == 0 => {
                 if self.is_work_constant && capacity > 0 {
                     return tr!("Accepts every call, and can answer {capacity} per second");
                 }
