@@ -1,69 +1,156 @@
-//! Plays a lab's story as the page does, and checks its points, its figures and its moments.
+//! Plays a lab's story as the page does, and checks its stops, their evidence and its figures.
 
+use std::env;
 use std::path::Path;
 
+use faultline_course::lesson::Spotlight;
+use faultline_kit::Lab;
 use faultline_kit::headline::Facts;
+use faultline_picture::Layout;
 use faultline_play_core::explain::headline::CheckedHeadline;
 use faultline_play_core::explain::moments::Moments;
-use faultline_play_core::explain::story::{NextMove, Story, StoryProgress};
+use faultline_play_core::explain::story::{Caption, Story, StoryProgress};
 use faultline_play_core::{CHANGE_MAX, Session};
 use faultline_sim::{Fact, Span, Time};
 
-use crate::cases::{SECTION_MARK, recording};
+use crate::cases::{Assertion, SECTION_MARK, Vocabulary, recording};
 use crate::drawn::Drawn;
 use crate::{Suite, effort};
 
 /// The real seconds that a user waits before the first press.
 const WAITS: [u64; 5] = [0, 4, 12, 2, 30];
 
-/// Presses through the story with several seeds, beginning at several times.
+/// The limits that keep a written story short.
+const WORDS_MAX: usize = 24;
+const STOPS_PER_PART_MAX: usize = 4;
+const STOPS_MAX: usize = 16;
+
+/// Checks each stop of a written story. Any other story is played with several seeds, beginning at several times.
 pub fn each_press_of_the_story_makes_its_point(Suite { lab, .. }: &Suite) {
-    for (seed, wait) in (1..=effort(5, 10)).zip(WAITS.iter().cycle()) {
-        let mut session =
-            Story::opening(lab, seed).unwrap_or_else(|why| panic!("story.txt: {why}"));
-        let story = Story::of(&session);
-        let Some(mut progress) = StoryProgress::begin(story.clone(), &session) else { return };
-
-        let tempo = session.tempo().unwrap_or(Span::from_secs(1));
-        session.play_for(Span(tempo.us() * wait), u64::MAX);
-        for (number, step) in (1..).zip(&story.steps) {
-            let point = progress
-                .advance(&mut session)
-                .unwrap_or_else(|why| panic!("{}: {why}", step.label));
-            if seed == 1 {
-                check_moments(&mut session, point);
-            }
-
-            session.play_through(point);
-            progress.follow(&session);
-            let run = session.run();
-            let scene = session.scene();
-            let script = session.script_to_here();
-            let id = CheckedHeadline::of(lab, run, &scene).id;
-
-            assert!(step.point.contains(&id), "“{}” ends with `{id}`:\n{script}", step.label);
-            let figures = [("figure", number), ("previous", number - 1)].into_iter();
-            let figures: Vec<_> = figures
-                .filter_map(|(name, it)| Some((name, progress.figure(it)?.value.clone())))
-                .collect();
-
-            if let Some(condition) = step.expectation {
-                let result = Facts::new(Some(run), &scene).evaluate(condition, figures.clone());
-                assert_eq!(
-                    result,
-                    Ok(Fact::Flag(true)),
-                    "`{condition}` with {figures:?}:\n{script}"
-                );
-            }
+    let opening = Story::opening(lab, 1).unwrap_or_else(|why| panic!("story.txt: {why}"));
+    let story = Story::of(&opening);
+    if story.is_written() {
+        // Cargo runs a crate's tests in the crate's folder.
+        let vocabulary = Vocabulary::of(&env::current_dir().expect("the folder exists"));
+        let problems = written_story_problems(lab, story, &vocabulary);
+        assert!(problems.is_empty(), "{}", problems.join("\n\n"));
+    } else {
+        for (seed, wait) in (1..=effort(5, 10)).zip(WAITS.into_iter().cycle()) {
+            check_walked_story(lab, seed, wait);
         }
-
-        assert_eq!(progress.next_move(&session), Some(NextMove::End));
-        let has_ending = story.measure.title.is_empty() || !session.service().failed;
-        assert!(has_ending, "the story ends in a failure:\n{}", session.script_to_here());
     }
 }
 
-/// Compares the texts of the picture at each point of the story with `tests/story_pictures.txt`, if the lab has that file.
+/// Returns everything that is wrong with a written story.
+#[doc(hidden)]
+pub fn written_story_problems(
+    lab: &'static Lab,
+    story: Story,
+    vocabulary: &Vocabulary,
+) -> Vec<String> {
+    let mut problems = Vec::new();
+    let long = story.parts.iter().filter(|it| it.captions().len() > STOPS_PER_PART_MAX);
+    problems.extend(long.map(|it| format!("“{}” has over {STOPS_PER_PART_MAX} stops.", it.label)));
+    if story.parts.iter().flat_map(|it| it.captions()).count() > STOPS_MAX {
+        problems.push(format!("The story has over {STOPS_MAX} stops."));
+    }
+
+    let mut session = Story::opening(lab, 1).expect("the story opens");
+    let mut progress = StoryProgress::begin(story, &session).expect("the story has a part");
+    while progress.go_to_next(&mut session).unwrap_or_else(|why| {
+        problems.push(format!("story.txt, {why}"));
+        false
+    }) {
+        let caption = progress.stop().caption.as_ref().expect("the stop is written");
+        let mut own = stop_problems(caption, &session, vocabulary);
+        if progress.is_at_end_of_part() {
+            own.extend(check_figure(&progress, &session).err());
+        }
+
+        let locate = |why| format!("story.txt, line {}: {}\n{why}", caption.line, caption.text);
+        problems.extend(own.into_iter().map(locate));
+    }
+    problems
+}
+
+fn stop_problems(caption: &Caption, session: &Session, vocabulary: &Vocabulary) -> Vec<String> {
+    let mut problems = Vec::new();
+    if caption.text.split_whitespace().filter(|it| it.contains(char::is_alphanumeric)).count()
+        > WORDS_MAX
+    {
+        problems.push(format!("Shorten the sentence to {WORDS_MAX} words."));
+    }
+    if caption.text.matches('*').count() != 2 {
+        problems.push("Emphasize exactly one phrase, between asterisks.".into());
+    }
+    if !caption.evidence.iter().any(|line| line.starts_with("shows")) {
+        problems.push("The stop has no evidence. Add a `shows` line below it.".into());
+    }
+
+    for layout in Layout::ALL {
+        let drawn = Drawn::in_area(session, layout.size());
+        let check = |line: &&str| line.parse::<Assertion>()?.check_picture(&drawn, vocabulary);
+        let failures = caption.evidence.iter().filter_map(|line| check(line).err());
+        let missing = caption
+            .spotlight
+            .chunks(1)
+            .filter(|it| !drawn.can_point_at(&Spotlight::new(it, session.run())));
+        let missing = missing.map(|it| format!("the spotlight finds no `{}`.", it[0]));
+
+        let name = layout.pick("wide", "compact", "upright");
+        problems.extend(failures.chain(missing).map(|why| format!("In the {name} layout, {why}")));
+    }
+    problems
+}
+
+/// Checks the `true:` line of the part that has just ended. `{previous}` is the latest figure before its own.
+fn check_figure(progress: &StoryProgress, session: &Session) -> Result<(), String> {
+    let number = progress.stop().part;
+    let Some(condition) = progress.story().parts[number - 1].expectation else { return Ok(()) };
+
+    let previous = (1..number).rev().find_map(|it| progress.figure(it));
+    let figures = [("figure", progress.figure(number)), ("previous", previous)].into_iter();
+    let figures: Vec<_> =
+        figures.filter_map(|(name, it)| Some((name, it?.value.clone()))).collect();
+
+    match Facts::new(Some(session.run()), &session.scene()).evaluate(condition, figures.clone()) {
+        Ok(Fact::Flag(true)) => Ok(()),
+        result => Err(format!("`{condition}` gives {result:?} with {figures:?}.")),
+    }
+}
+
+fn check_walked_story(lab: &'static Lab, seed: u64, wait: u64) {
+    let mut session = Story::opening(lab, seed).unwrap_or_else(|why| panic!("story.txt: {why}"));
+    let story = Story::of(&session);
+    let Some(mut progress) = StoryProgress::begin(story.clone(), &session) else { return };
+
+    let tempo = session.tempo().unwrap_or(Span::from_secs(1));
+    session.play_for(Span(tempo.us() * wait), u64::MAX);
+    for (number, part) in (1..).zip(&story.parts) {
+        progress.advance(&mut session).unwrap_or_else(|why| panic!("{}: {why}", part.label));
+        let pressed = session.clock();
+        let last = progress.stops_of(number).end - 1;
+        progress.return_to(last, &mut session).expect("the part has just been played");
+        progress.follow(&session);
+
+        let script = session.script_to_here();
+        let id = CheckedHeadline::of(lab, session.run(), &session.scene()).id;
+        let is_point = part.walked().is_some_and(|it| it.point.contains(&id));
+        assert!(is_point, "“{}” ends with `{id}`:\n{script}", part.label);
+        check_figure(&progress, &session).unwrap_or_else(|why| panic!("{why}\n{script}"));
+
+        if seed == 1 {
+            session.play_through(pressed);
+            check_moments(&mut session, progress.stop().time);
+            session.play_through(progress.stop().time);
+        }
+    }
+
+    let has_ending = story.measure.title.is_empty() || !session.service().failed;
+    assert!(has_ending, "the story ends in a failure:\n{}", session.script_to_here());
+}
+
+/// Compares the texts of the picture at the end of each part with `tests/story_pictures.txt`, if the lab has that file.
 #[doc(hidden)]
 pub fn story_pictures_are_as_recorded(Suite { lab, .. }: &Suite) {
     let file = Path::new("tests/story_pictures.txt");
@@ -71,21 +158,18 @@ pub fn story_pictures_are_as_recorded(Suite { lab, .. }: &Suite) {
         return;
     }
 
-    let mut session = Story::opening(lab, 1).unwrap_or_else(|why| panic!("story.txt: {why}"));
-    let story = Story::of(&session);
-    let mut progress = StoryProgress::begin(story.clone(), &session).expect("the lab has a story");
     let mut actual = String::new();
-    for step in &story.steps {
-        let point =
-            progress.advance(&mut session).unwrap_or_else(|why| panic!("{}: {why}", step.label));
-        session.play_through(point);
-        progress.follow(&session);
+    let played = Story::visit_stops(lab, |progress, session| {
+        if progress.is_at_end_of_part() {
+            let part = &progress.story().parts[progress.stop().part - 1];
+            actual += &format!("{SECTION_MARK}{}\n", part.label);
+            actual.extend(
+                recording::wrap(Drawn::of(session).texts()).into_iter().map(|it| it + "\n"),
+            );
+        }
+    });
 
-        actual += &format!("{SECTION_MARK}{}\n", step.label);
-        actual.extend(recording::wrap(Drawn::of(&session).texts()).into_iter().map(|it| it + "\n"));
-    }
-
-    let result = recording::read(file).and_then(|it| recording::compare(file, &it, &actual));
+    let result = played.and_then(|()| recording::compare(file, &recording::read(file)?, &actual));
     result.unwrap_or_else(|why| panic!("{}\n{why}", file.display()));
 }
 

@@ -10,7 +10,7 @@ use faultline::play::Session;
 use faultline_build::{font, shell};
 use faultline_language::markup::escape_html;
 use faultline_picture::{Layout, fit_to_area_with_names, svg};
-use faultline_play_core::explain::story::{Story, StoryProgress};
+use faultline_play_core::explain::story::{Part, Story};
 
 const HEAD: &str = "<!doctype html><html lang=en><meta charset=utf-8><title>Pictures</title><style>\
     @font-face { font-family: Inter; font-weight: 100 900; src: url(inter.woff2) }\
@@ -40,19 +40,21 @@ pub fn write_page(accept: bool) -> Result<()> {
     Ok(())
 }
 
-/// Draws the lab as it opens, and at the point of each press of its story.
+/// Draws the lab as it opens, at each written stop of its story, and at the end of each part.
 fn rows_of(lab: &'static Lab) -> Result<Vec<Row>, String> {
-    let mut session = Story::opening(lab, 1)?;
-    let story = Story::of(&session);
-    let mut rows = vec![draw(&session, 0, "at the start")];
-    if let Some(mut progress) = StoryProgress::begin(story.clone(), &session) {
-        for step in &story.steps {
-            let point = progress.advance(&mut session)?;
-            session.play_through(point);
-            progress.follow(&session);
-            rows.push(draw(&session, rows.len(), step.label));
-        }
+    let opening = Story::opening(lab, 1)?;
+    let mut rows = vec![draw(&opening, 0, "at the start")];
+    if Story::of(&opening).parts.is_empty() {
+        return Ok(rows);
     }
+
+    Story::visit_stops(lab, |progress, session| {
+        let caption = progress.stop().caption.as_ref().map(|it| it.text.clone());
+        let part = if progress.is_at_end_of_part() { progress.part() } else { None };
+        if let Some(title) = caption.or(part.map(Part::title)) {
+            rows.push(draw(session, rows.len(), &title));
+        }
+    })?;
     Ok(rows)
 }
 

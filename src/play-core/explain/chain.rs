@@ -55,19 +55,10 @@ impl IncidentStep {
     }
 }
 
-/// Returns the chain of the current incident, in order of time. A step that is not reached follows the steps that
-/// usually precede it.
+/// Returns the chain of the current incident, in the order that the course teaches, whatever the times.
 pub fn incident_chain(lab: &Lab, scene: &Scene, faults: &[Fault]) -> [IncidentStep; 5] {
     let chain = Chain::new(lab, scene, faults);
-    let steps = [chain.fault(), chain.error(), chain.failure(), chain.detection(), chain.ending()];
-
-    let mut latest = None;
-    let mut steps = steps.map(|step| {
-        latest = latest.max(step.time());
-        (step.time().or(latest), step)
-    });
-    steps.sort_by_key(|(time, _)| *time);
-    steps.map(|(_, step)| step)
+    [chain.fault(), chain.error(), chain.failure(), chain.detection(), chain.ending()]
 }
 
 struct Chain<'a> {

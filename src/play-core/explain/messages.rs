@@ -44,6 +44,7 @@ pub fn of_lab(lab: &'static Lab) -> Vec<Message> {
 
     in_english(|| {
         if let Ok(run) = Setup::new(lab, 1).start() {
+            list.add_story(&Story::parse(run.story(), lab).unwrap_or_default());
             list.add_run(run.as_ref());
         }
         list.add_scenarios(lab);
@@ -127,8 +128,7 @@ impl List {
         }
     }
 
-    fn add_run(&mut self, run: &dyn Run) {
-        let story = Story::parse(run.story()).unwrap_or_default();
+    fn add_story(&mut self, story: &Story) {
         self.add(story.measure.title, "name of the story's figure");
         self.add(story.problem, "opening of the story: the problem");
         self.add(story.mechanism, "opening of the story: the mechanism");
@@ -136,12 +136,17 @@ impl List {
             self.0.push(Message::new(one, "follows the story's figure").with_plural(several));
         }
 
-        for step in story.steps {
-            self.add(step.result.unwrap_or_default(), "short label of a press's result");
-            self.add(step.label, "main button");
-            self.add(&step.waiting_label().unwrap_or_default(), "main button");
+        for part in &story.parts {
+            self.add(part.result.unwrap_or_default(), "short label of a press's result");
+            self.add(part.label, "main button");
+            self.add(&part.waiting_label().unwrap_or_default(), "main button");
+            for caption in part.captions() {
+                self.add(&caption.text, "stop of the story; use the words of the lab's picture");
+            }
         }
+    }
 
+    fn add_run(&mut self, run: &dyn Run) {
         self.0.extend(headlines(run.headlines()));
         for metric in run.scene().metrics {
             if !SYMBOLS.contains(&metric.unit) && !metric.name.contains(metric.unit) {

@@ -3,8 +3,8 @@
 //! | text | module |
 //! |---|---|
 //! | the sentence above the picture, and the suggested actions | [`headline`] |
-//! | the walk: the stops of *Step* and of the story, and their sentences | `moments` |
-//! | the presses and figures of a lab's story | `story` |
+//! | the walk: the stops of *Step*, and their sentences | `moments` |
+//! | the presses, stops and figures of a lab's story | `story` |
 //! | one sentence for each event, in the log and in *Why* | [`narrate`] |
 //! | what a screen reader says, and when | [`announce`] |
 //! | the steps from fault to recovery in the current incident | [`chain`] |

@@ -108,15 +108,16 @@ fn match_story(
     before: &dyn Run,
     inputs: &[&Recorded],
 ) -> Option<(usize, Option<String>)> {
-    let steps = story.steps.iter().filter(|step| {
+    let parts = story.parts.iter().filter_map(|part| Some((part.label, part.walked()?)));
+    let steps = parts.filter(|(_, step)| {
         (2..=inputs.len()).contains(&step.actions.len())
             && step.applied_to(setup).as_ref() == Ok(setup)
             && step
                 .inputs(setup, before)
                 .is_ok_and(|own| own.iter().zip(inputs).all(|(own, it)| *own == it.input))
     });
-    let step = steps.max_by_key(|step| step.actions.len())?;
-    Some((step.actions.len(), Some(expand_placeholders(translate(step.label), before))))
+    let (label, step) = steps.max_by_key(|(_, step)| step.actions.len())?;
+    Some((step.actions.len(), Some(expand_placeholders(translate(label), before))))
 }
 
 /// Finds the longest action that `before` suggests and that `inputs` begin with. Returns its input count, and its

@@ -93,16 +93,21 @@ impl Session {
 
     /// Returns the time at which a line of the followed script runs. It plays ahead on a copy.
     fn time_of_line(&self, index: usize) -> Option<Time> {
+        self.copy().play_to_line(index)
+    }
+
+    /// Plays until a line of the followed script has run, for at most [`REPLAY_MAX`] steps, and returns the line's time.
+    /// The playhead may end one step later.
+    pub(crate) fn play_to_line(&mut self, index: usize) -> Option<Time> {
         let time_in = |run: &Session| Some(run.script_progress()?.completed_at(index)?.1);
         let limit = self.position() + REPLAY_MAX;
 
-        let mut copy = self.copy();
-        while time_in(&copy).is_none() && copy.position() < limit {
-            if copy.step().halt != Halt::There {
+        while time_in(self).is_none() && self.position() < limit {
+            if self.step().halt != Halt::There {
                 break;
             }
         }
-        time_in(&copy)
+        time_in(self)
     }
 
     /// Returns a snapshot of the current state, which can be advanced with [`Session::replay_step`].

@@ -104,29 +104,39 @@ impl Session {
         self.runs[self.current_index].is(setup, inputs)
     }
 
-    /// Shows the run with this setup and these inputs at `time`. It is played again unless it is stored.
+    /// Shows the run with this setup and these inputs at `time`. Unless it is stored, the current run gets the inputs
+    /// that it lacks, or else the run is played from its start.
     pub(crate) fn show_run(
         &mut self,
         setup: &Setup,
         inputs: &[Recorded],
         time: Time,
     ) -> Result<(), String> {
+        let (known, missing) = inputs.split_at(self.inputs().len().min(inputs.len()));
         let mut runs = self.runs.iter().chain(&self.runs[self.current_index..=self.current_index]);
+
         if let Some(id) = runs.rfind(|it| it.is(setup, inputs)).map(|it| it.id) {
             self.switch_run(id);
+        } else if self.is_run(setup, known) {
+            self.repeat_inputs(missing)?;
         } else {
             let script = Script { setup: setup.clone(), lines: Vec::new(), digest: None };
-            self.open_run(&script, msg!("Back to the story").into()).map_err(|why| why.message)?;
-            for Recorded { step, time, input, joined, .. } in inputs.iter().cloned() {
-                self.seek_far(step);
-                self.run.wait_until(time);
-                let acted = if joined { self.act_too(input) } else { self.act(input) };
-                acted.map_err(|why| why.0)?;
-            }
+            self.open_run(&script, msg!("Story").into()).map_err(|why| why.message)?;
+            self.repeat_inputs(inputs)?;
             self.merge_actions_into_opening();
         }
 
         self.play_through(time);
+        Ok(())
+    }
+
+    fn repeat_inputs(&mut self, inputs: &[Recorded]) -> Result<(), String> {
+        for Recorded { step, time, input, joined, .. } in inputs.iter().cloned() {
+            self.seek_far(step);
+            self.run.wait_until(time);
+            let acted = if joined { self.act_too(input) } else { self.act(input) };
+            acted.map_err(|why| why.0)?;
+        }
         Ok(())
     }
 

@@ -89,15 +89,36 @@ impl Assertion {
 
     /// Fails if the assertion is false, or if it could never be false.
     pub fn check(&self, played: &PlayedCase, vocabulary: &Vocabulary) -> Result<(), String> {
+        let Place::Section(name) = &self.place else {
+            return self.check_picture(played.drawn(), vocabulary);
+        };
+
+        let lines = played.section(name).map_err(|why| format!("`{}`: {why}", self.line))?;
+        let elements: Vec<_> = lines.into_iter().map(Element::plain_text).collect();
+        self.check_elements(&elements, || format!("  {}", describe(&elements)), vocabulary)
+    }
+
+    /// Like [`check`](Assertion::check), for a picture alone.
+    pub fn check_picture(&self, drawn: &Drawn, vocabulary: &Vocabulary) -> Result<(), String> {
+        let elements =
+            self.place.elements(drawn).map_err(|why| format!("`{}`: {why}", self.line))?;
+        let contents = || match self.place {
+            Place::Picture => describe_parts(drawn),
+            _ => format!("  {}", describe(&elements)),
+        };
+        self.check_elements(&elements, contents, vocabulary)
+    }
+
+    fn check_elements(
+        &self,
+        elements: &[Element],
+        contents: impl Fn() -> String,
+        vocabulary: &Vocabulary,
+    ) -> Result<(), String> {
         let line = &self.line;
-        let elements = self.place.elements(played).map_err(|why| format!("`{line}`: {why}"))?;
-        let found = self.count_matches(&elements);
+        let found = self.count_matches(elements);
         if !self.count.map_or(found > 0, |count| found == count) {
-            let contents = match self.place {
-                Place::Picture => describe_parts(played.drawn()),
-                _ => format!("  {}", describe(&elements)),
-            };
-            return Err(format!("`{line}` is false: it has {found} matches in\n{contents}"));
+            return Err(format!("`{line}` is false: it has {found} matches in\n{}", contents()));
         }
 
         match &self.subject {
@@ -178,12 +199,7 @@ impl Place {
         }
     }
 
-    fn elements(&self, played: &PlayedCase) -> Result<Vec<Element>, String> {
-        if let Place::Section(name) = self {
-            return Ok(played.section(name)?.into_iter().map(Element::plain_text).collect());
-        }
-
-        let drawn = played.drawn();
+    fn elements(&self, drawn: &Drawn) -> Result<Vec<Element>, String> {
         let marks: Vec<_> =
             drawn.marks().iter().filter(|mark| self.has(mark.key.0, &drawn.scene)).collect();
         let may_be_absent =

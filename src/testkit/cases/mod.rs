@@ -27,7 +27,7 @@ use faultline_play_core::Script;
 use faultline_play_core::script::Action;
 
 use crate::Suite;
-use assertion::Assertion;
+pub(crate) use assertion::Assertion;
 use played::PlayedCase;
 use telling::Telling;
 pub use telling::describe_moment;

@@ -110,9 +110,9 @@ fn the_picture_names_the_winner_of_equal_timestamps() {
 #[test]
 fn the_story_can_be_replayed_under_every_policy() {
     let mut session = Session::new(Setup::new(&LAB, 1)).unwrap();
-    for (step, time) in Story::of(&session).steps.iter().zip([2_500_000, 9_000_000]) {
+    for (part, time) in Story::of(&session).parts.iter().zip([2_500_000, 9_000_000]) {
         session.seek_time(Time(time));
-        for action in &step.actions {
+        for action in &part.walked().unwrap().actions {
             session.act_from_text(action).unwrap();
         }
     }

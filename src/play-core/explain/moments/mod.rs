@@ -1,4 +1,4 @@
-//! The walk of a run: the moments at which *Step*, *Back*, the story and a clicker stop, each with its sentence.
+//! The walk of a run: the moments at which *Step*, *Back* and a clicker stop, each with its sentence.
 //!
 //! | module | job |
 //! |---|---|
@@ -18,6 +18,7 @@ use faultline_sim::{Span, Time};
 use serde::Serialize;
 
 use crate::explain::headline::CheckedHeadline;
+use crate::explain::story::Caption;
 use crate::{CHANGE_MAX, RunId, Session};
 use scanner::Scanner;
 
@@ -151,6 +152,17 @@ impl Moment {
     /// Returns the moment of the script's captions at the playhead, if there are any.
     pub fn caption(session: &Session) -> Option<Moment> {
         Some(Moment::new(session.clock(), Source::Caption, sentences::caption(session)?))
+    }
+
+    /// Returns a story's written stop, at which the session is.
+    pub(crate) fn written(session: &Session, caption: &Caption) -> Moment {
+        Moment::new(session.clock(), Source::Caption, sentences::written(session, caption))
+    }
+
+    /// Returns the ordinary headline at the playhead as a moment.
+    pub(crate) fn headline(session: &Session) -> Moment {
+        let headline = CheckedHeadline::of(session.lab(), session.run(), &session.scene());
+        Moment::new(session.clock(), Source::Outcome, headline)
     }
 
     /// Returns the single event before the playhead as a moment.

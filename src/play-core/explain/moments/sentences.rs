@@ -15,6 +15,8 @@ use crate::explain::faults::describe;
 use crate::explain::headline::{CheckedHeadline, user_noun};
 use crate::explain::labels::command_description;
 use crate::explain::narrate::capitalized;
+use crate::explain::placeholders::expand_placeholders;
+use crate::explain::story::Caption;
 
 const NOT_SERVED: &str = "*Not every {audience} was served.*";
 const SERVED_AGAIN: &str = "*{Audiences} are served again.*";
@@ -29,6 +31,12 @@ pub(super) fn caption(session: &Session) -> Option<CheckedHeadline> {
         .filter(|((step, time), _)| *time == session.clock() && *step <= session.position());
     let texts: Vec<_> = due.map(|(_, text)| AuthorText::new(translate(text)).to_plain()).collect();
     (!texts.is_empty()).then(|| CheckedHeadline::notice("say", &join_sentences(&texts)))
+}
+
+pub(super) fn written(session: &Session, caption: &Caption) -> CheckedHeadline {
+    let text = expand_placeholders(translate(&caption.text), session.run());
+    let nodes = caption.spotlight.iter().filter_map(|it| it.parse().ok().or(session.find(it)));
+    CheckedHeadline::filled(session.lab(), Priority::Point, &text, &claim!(say)).about(nodes)
 }
 
 pub(super) fn trace(session: &Session, step: &Step) -> CheckedHeadline {

@@ -1,66 +1,77 @@
-//! A lab's story: the presses of the main button that make the lab's point, in order. `docs/stage.md` has the format.
+//! A lab's story: the presses of the main button, and the stops that each leads to. `docs/stories.md` has the format.
+//!
+//! | module | job |
+//! |---|---|
+//! | `written` | reads and plays parts whose stops are the captions of a script |
+//! | `walked` | reads and plays parts whose stops are the moments of the generated walk |
+//! | `progress` | a learner's position among the stops |
+//! | `figure` | the number by which parts are compared |
 
 mod figure;
 mod progress;
-mod step;
+mod walked;
+mod written;
 
 use faultline_kit::{Lab, Setup};
 use faultline_rulebook::keyed::{self, Line};
-use faultline_sim::Span;
+use faultline_sim::language::translate;
+use faultline_sim::stage::SuggestedAction;
 
-use crate::Session;
-use crate::script::{change_setup, values};
+use crate::script::change_setup;
+use crate::{Script, Session};
 
 pub use figure::{Figure, Measure};
-pub use progress::{NextMove, StoryProgress};
+pub use progress::{NextMove, Stop, StoryAddress, StoryProgress};
+pub use walked::WalkedPart;
+pub use written::{Caption, WrittenPart};
 
 /// A parsed `story.txt`.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct Story {
-    /// The settings of the whole story that differ from the lab's defaults.
+    /// The settings of the opening that differ from the lab's defaults.
     pub settings: &'static str,
     /// The first sentence of the opening, in English. It is empty in a story without an opening.
     pub problem: &'static str,
     /// The second sentence, which says how the mechanism solves the problem.
     pub mechanism: &'static str,
-    /// The measure by which the presses are compared.
+    /// The measure by which parts are compared.
     pub measure: Measure,
-    /// One step for each press.
-    pub steps: Vec<StoryStep>,
+    /// The runs of a written story.
+    pub scripts: Vec<Script>,
+    /// One part for each press.
+    pub parts: Vec<Part>,
 }
 
-/// One press of the main button, and what it is meant to show.
-#[derive(Clone, Debug, Default, PartialEq)]
+/// One press of the main button, and what follows it.
+#[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
-pub struct StoryStep {
-    /// The button's text. A selector in braces stands for the node that it selects.
+pub struct Part {
+    /// The button's text, in English.
     pub label: &'static str,
-    /// If set, the press begins a new run. The text lists the settings that differ from the story's.
-    pub settings: Option<&'static str>,
-    /// The number of the press whose point this one continues. Zero is the opening.
-    pub from: usize,
-    /// The condition for which the actions wait, in script syntax.
-    pub trigger: Option<&'static str>,
-    /// The actions in script syntax, with selectors in braces.
-    pub actions: Vec<&'static str>,
-    /// The least time from the actions to the point.
-    pub after: Span,
-    /// The ids of the headlines that make the point. Any one of them is enough.
-    pub point: Vec<&'static str>,
-    /// The label of the press's figure.
+    /// The label of the part's figure.
     pub result: Option<&'static str>,
-    /// A condition on `{figure}` and `{previous}`, which the lab's tests check at the point.
+    /// A condition on `{figure}` and `{previous}`, which the lab's tests check at the part's last stop.
     pub expectation: Option<&'static str>,
-    /// Whether the point is that the mechanism works.
-    pub is_good_news: bool,
+    /// The actions and the stops.
+    pub plot: Plot,
+}
+
+/// The two ways to tell a part. All parts of a story use the same.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Plot {
+    /// Lines of a script, with captions.
+    Written(WrittenPart),
+    /// Actions, followed by the generated walk.
+    Walked(WalkedPart),
 }
 
 impl Story {
-    /// Parses the text of a `story.txt`. An error names the line.
-    pub fn parse(text: &'static str) -> Result<Story, String> {
+    /// Parses the text of a lab's `story.txt`. An error names the line.
+    pub fn parse(text: &'static str, lab: &'static Lab) -> Result<Story, String> {
         let mut story = Story::default();
-        for line in keyed::lines(text) {
+        let (head, runs) = written::split_at_first_run(text);
+        for line in keyed::lines(head) {
             match line? {
                 Line::Heading(heading) => return Err(heading.error("a story has no `[id]` lines")),
                 Line::Field(field) => {
@@ -70,17 +81,17 @@ impl Story {
             }
         }
 
-        match story.steps.iter().find(|step| step.actions.is_empty() || step.point.is_empty()) {
-            Some(step) => Err(format!("“{}” needs a `do:` line and a `point:` line", step.label)),
-            None => Ok(story),
-        }
+        story.read_runs(runs, head.matches('\n').count(), lab)?;
+        story.parts.iter().try_for_each(Part::check)?;
+        Ok(story)
     }
 
     fn read_line(&mut self, key: &str, value: &'static str) -> Result<(), String> {
-        let count = self.steps.len();
+        let count = self.parts.len();
 
-        match (key, self.steps.last_mut()) {
-            ("press", _) => self.steps.push(StoryStep { label: value, from: count, ..StoryStep::default() }),
+        match (key, self.parts.last_mut()) {
+            ("press", _) => self.parts.push(Part::new(value, Plot::Walked(WalkedPart::after(count)))),
+            (_, Some(part)) => part.read_line(key, value, count)?,
             ("setup", None) => self.settings = value,
             ("problem", None) => self.problem = value,
             ("mechanism", None) => self.mechanism = value,
@@ -88,77 +99,131 @@ impl Story {
             ("value", None) => self.measure.value = value,
             ("of", None) => self.measure.total = Some(value),
             ("unit", None) => self.measure.unit = Some(value),
-            (_, None) => return Err("expected `setup:`, `problem:`, `mechanism:`, `figure:`, `value:`, `of:`, `unit:` or `press:`".into()),
-            ("with", Some(step)) => step.settings = Some(value),
-            ("from", Some(step)) => {
-                let earlier = value.parse().ok().filter(|it| (1..count).contains(it));
-                step.from = earlier.ok_or("`from:` needs the number of an earlier press")?;
-            }
-            ("when", Some(step)) => step.trigger = Some(value),
-            ("do", Some(step)) => step.actions.push(value),
-            ("after", Some(step)) => step.after = Span(values::time(value, "")?.0),
-            ("point", Some(step)) => step.point.extend(value.split('|').map(str::trim)),
-            ("result", Some(step)) => step.result = Some(value),
-            ("true", Some(step)) => step.expectation = Some(value),
-            ("tone", Some(step)) if value == "good" => step.is_good_news = true,
-            _ => return Err("expected `with:`, `from:`, `when:`, `do:`, `after:`, `point:`, `result:`, `true:` or `tone: good`".into()),
+            (_, None) => return Err("expected `setup:`, `problem:`, `mechanism:`, `figure:`, `value:`, `of:`, `unit:` or a line such as `lab raft seed=42`".into()),
         }
         Ok(())
     }
 
-    /// Returns the story of a session's lab. A malformed file has no steps; every lab's tests rule that out.
+    /// Returns the story of a session's lab. A malformed file has no parts; every lab's tests rule that out.
     pub fn of(session: &Session) -> Story {
-        Story::parse(session.run().story()).unwrap_or_default()
+        Story::parse(session.run().story(), session.lab()).unwrap_or_default()
     }
 
     /// Returns the working system with which a lab's story begins.
     pub fn opening(lab: &'static Lab, seed: u64) -> Result<Session, String> {
         let mut setup = Setup::new(lab, seed);
-        let story = Story::parse(setup.start()?.story())?;
+        let story = Story::parse(setup.start()?.story(), lab)?;
         change_setup(&mut setup, story.settings)?;
         let mut session = Session::new(setup)?;
         session.run_until_healthy();
         Ok(session)
     }
 
-    /// Returns whether the headline with this id is the point of a step with `tone: good`.
+    /// Plays a lab's whole story, and calls `visit` at each stop.
+    pub fn visit_stops(
+        lab: &'static Lab,
+        mut visit: impl FnMut(&StoryProgress, &mut Session),
+    ) -> Result<(), String> {
+        let mut session = Story::opening(lab, 1)?;
+        let mut progress = StoryProgress::begin(Story::of(&session), &session)
+            .ok_or_else(|| format!("the lab `{}` has no story", lab.id))?;
+
+        while progress.go_to_next(&mut session)? {
+            visit(&progress, &mut session);
+        }
+        Ok(())
+    }
+
+    /// Returns whether the stops are captions, in runs of the story's own.
+    pub fn is_written(&self) -> bool {
+        !self.scripts.is_empty()
+    }
+
+    /// Returns whether the headline with this id is the point of a part with `tone: good`.
     pub fn is_good_news(&self, headline: &str) -> bool {
-        self.steps.iter().any(|step| step.is_good_news && step.point.contains(&headline))
+        let mut walked = self.parts.iter().filter_map(Part::walked);
+        walked.any(|part| part.is_good_news && part.point.contains(&headline))
+    }
+}
+
+impl Part {
+    fn new(label: &'static str, plot: Plot) -> Part {
+        Part { label, result: None, expectation: None, plot }
+    }
+
+    /// Reads a `key: value` line of the part with this number.
+    fn read_line(&mut self, key: &str, value: &'static str, number: usize) -> Result<(), String> {
+        match (key, &mut self.plot) {
+            ("result", _) => self.result = Some(value),
+            ("true", _) => self.expectation = Some(value),
+            (_, Plot::Walked(part)) => part.read_line(key, value, number)?,
+            (_, Plot::Written(_)) => {
+                return Err("expected `press:`, `result:`, `true:`, or a line of the script".into());
+            }
+        }
+        Ok(())
+    }
+
+    fn check(&self) -> Result<(), String> {
+        let missing = match &self.plot {
+            Plot::Written(part) if part.captions.is_empty() => "a `say` line",
+            Plot::Walked(part) if part.actions.is_empty() || part.point.is_empty() => {
+                "a `do:` line and a `point:` line"
+            }
+            _ => return Ok(()),
+        };
+        Err(format!("“{}” needs {missing}", self.label))
+    }
+
+    /// Returns the plot of a part that plays the generated walk.
+    pub fn walked(&self) -> Option<&WalkedPart> {
+        match &self.plot {
+            Plot::Walked(part) => Some(part),
+            Plot::Written(_) => None,
+        }
+    }
+
+    /// Returns the written stops.
+    pub fn captions(&self) -> &[Caption] {
+        match &self.plot {
+            Plot::Written(part) => &part.captions,
+            Plot::Walked(_) => &[],
+        }
+    }
+
+    /// Returns the English label while its node is unknown: "Kill the leader" for "Kill {leader}, the leader".
+    pub(crate) fn waiting_label(&self) -> Option<String> {
+        Some(match self.label.split_once('{') {
+            Some((before, rest)) => [before, rest.split_once("}, ")?.1].concat(),
+            None => self.label.to_string(),
+        })
+    }
+
+    /// Returns the button's text, without the node that it may name.
+    pub fn title(&self) -> String {
+        self.waiting_label().map_or_else(|| self.name(), |it| translate(&it).into())
+    }
+
+    /// Returns the label of the part's figure.
+    pub fn name(&self) -> String {
+        let label = self.result.map(String::from).or(self.waiting_label());
+        translate(label.as_deref().unwrap_or(self.label)).into()
+    }
+
+    /// Returns whether the part needs a run other than the one in which the story began.
+    pub fn may_begin_run(&self) -> bool {
+        self.walked().is_none_or(|it| it.settings.is_some())
+    }
+
+    /// Returns the button that begins the part.
+    fn button(&self, session: &Session) -> SuggestedAction {
+        let (label, inputs) = match &self.plot {
+            Plot::Written(part) => (translate(self.label).into(), part.inputs.clone()),
+            Plot::Walked(part) => part.button(self, session),
+        };
+        SuggestedAction::new(session.lab().with_node_names(&label), inputs)
     }
 }
 
 #[cfg(test)]
-mod tests {
-    use proptest::prelude::{ProptestConfig, proptest};
-    use proptest::test_runner::RngSeed;
-
-    use super::*;
-
-    #[test]
-    fn a_step_has_a_label_actions_and_alternative_points() {
-        let text =
-            "# Why.\r\npress: A: b\ndo: crash n1\ndo: heal all\nafter: 1.5 s\npoint: x | y\n";
-        let actions = vec!["crash n1", "heal all"];
-        let point = vec!["x", "y"];
-        let after = Span::from_ms(1_500);
-        let step = StoryStep { label: "A: b", actions, point, after, ..StoryStep::default() };
-        assert_eq!(Story::parse(text).unwrap().steps, [step]);
-    }
-
-    #[test]
-    fn an_incomplete_step_is_rejected() {
-        for text in ["do: crash n1", "press: A\ndo: crash n1", "press: A\npoint: x", "press A"] {
-            assert!(Story::parse(text).is_err(), "{text}");
-        }
-    }
-
-    proptest! {
-        #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default() })]
-
-        #[test]
-        fn an_accepted_press_continues_an_earlier_one(text in "(press: A\ndo: x\npoint: y\n((from|after): [0-3é]s?\n)?){1,4}") {
-            let steps = Story::parse(text.leak()).unwrap_or_default().steps;
-            assert!(steps.iter().enumerate().all(|(index, step)| step.from <= index));
-        }
-    }
-}
+mod tests;

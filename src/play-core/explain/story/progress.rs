@@ -1,47 +1,97 @@
-//! A learner's position in a story, with the run and the figure of each point.
-//!
-//! The first press acts at the playhead, and each later one continues from a point. The time of the first press
-//! therefore determines the whole story.
+//! A learner's position in a story, with the run of each stop.
+
+use std::fmt;
 
 use faultline_kit::Setup;
+use faultline_sim::Time;
 use faultline_sim::stage::SuggestedAction;
-use faultline_sim::{Input, Time};
 
-use super::{Figure, Story, StoryStep};
-use crate::explain::moments::{Moment, Moments, Source};
+use super::written::Rehearsal;
+use super::{Caption, Figure, Part, Plot, Story};
+use crate::explain::moments::{Moment, Moments};
 use crate::script::change_setup;
 use crate::{Recorded, Session};
 
 /// A story, and how far it has been played.
-#[derive(Clone, Debug)]
 pub struct StoryProgress {
     story: Story,
-    /// The opening, and then the point of each press that has been made.
-    points: Vec<Point>,
-    /// The index of the point that is shown or approached.
+    /// The opening, and then the stops of each part that has begun.
+    stops: Vec<Stop>,
+    /// The index of the stop that is shown or approached.
     current: usize,
-    /// The index of the last point that the playhead has reached.
+    /// The index of the last stop that the playhead has reached.
     reached: usize,
+    rehearsal: Option<Rehearsal>,
 }
 
+/// An instant at which the story waits. The run is shown after all events of that instant.
 #[derive(Clone, Debug)]
-struct Point {
-    setup: Setup,
-    inputs: Vec<Recorded>,
-    time: Time,
-    figure: Option<Figure>,
+#[non_exhaustive]
+pub struct Stop {
+    /// The number of the stop's part. Zero is the opening.
+    pub part: usize,
+    /// The simulated time.
+    pub time: Time,
+    /// The written sentence. Without one, the stop tells the generated walk.
+    pub caption: Option<Caption>,
+    /// The time from which the run plays to the stop.
+    pub(super) start: Time,
+    pub(super) setup: Setup,
+    pub(super) inputs: Vec<Recorded>,
+    /// The figure of the part that ends here.
+    pub(super) figure: Option<Figure>,
+}
+
+impl Stop {
+    fn is_run_of(&self, session: &Session) -> bool {
+        session.is_run(&self.setup, &self.inputs)
+    }
 }
 
 /// The function of the story's button.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub enum NextMove {
-    /// Makes the next press.
+    /// Begins the next part.
     Press(SuggestedAction),
-    /// Plays on to the point of the latest press.
+    /// Plays to the next stop of the current part.
     Continue,
-    /// The last point has been reached.
+    /// The last stop has been reached.
     End,
+}
+
+/// A position in a story, as a URL stores it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum StoryAddress {
+    /// The number of a written stop: `stop=5`.
+    Stop(usize),
+    /// The number of presses, and the time of the first, which determines a walked story: `presses=2@1500000`.
+    Presses(usize, Time),
+}
+
+impl StoryAddress {
+    /// The names of the query parameters.
+    pub const PARAMS: [&str; 2] = ["stop", "presses"];
+
+    /// Parses a query parameter.
+    pub fn read(name: &str, value: &str) -> Option<StoryAddress> {
+        match (name, value.split_once('@')) {
+            ("stop", None) => Some(StoryAddress::Stop(value.parse().ok()?)),
+            ("presses", Some((count, time))) => {
+                Some(StoryAddress::Presses(count.parse().ok()?, Time(time.parse().ok()?)))
+            }
+            _ => None,
+        }
+    }
+}
+
+impl fmt::Display for StoryAddress {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            StoryAddress::Stop(number) => write!(f, "stop={number}"),
+            StoryAddress::Presses(count, time) => write!(f, "presses={count}@{}", time.0),
+        }
+    }
 }
 
 impl StoryProgress {
@@ -51,35 +101,68 @@ impl StoryProgress {
         if setup != *session.setup() {
             change_setup(&mut setup, story.settings).ok()?;
         }
-        let applies = setup == *session.setup() && !story.steps.is_empty();
-        let points = vec![Point { setup, inputs: Vec::new(), time: session.clock(), figure: None }];
-        applies.then_some(StoryProgress { story, points, current: 0, reached: 0 })
-    }
-
-    /// Returns the progress as the address stores it: the number of presses, and the time of the first in microseconds.
-    pub fn address(&self) -> String {
-        format!("{}@{}", self.points.len() - 1, self.points[0].time.0)
-    }
-
-    /// Plays the story again as far as an [address](StoryProgress::address) says. `shown` is the address's run.
-    pub fn resume(address: &str, shown: &mut Session) -> Option<StoryProgress> {
-        let (presses, time) = address.split_once('@')?;
-        let mut session = Story::opening(shown.lab(), shown.setup().seed).ok()?;
-        session.seek_time(Time(time.parse().ok()?));
-
-        let mut progress = StoryProgress::begin(Story::of(&session), &session)?;
-        for _ in 0..progress.story.steps.len().min(presses.parse().ok()?) {
-            let point = progress.advance(&mut session).ok()?;
-            session.play_through(point);
-            // An address has the position, but not the time since the last event.
-            if progress.is_shown(shown) && shown.position() == session.position() {
-                shown.play_through(point);
-            }
+        if setup != *session.setup() || story.parts.is_empty() {
+            return None;
         }
 
+        let time = session.clock();
+        let inputs = Vec::new();
+        let opening =
+            Stop { part: 0, time, caption: None, start: time, setup, inputs, figure: None };
+        Some(StoryProgress { story, stops: vec![opening], current: 0, reached: 0, rehearsal: None })
+    }
+
+    /// Returns the position for a URL.
+    pub fn address(&self) -> StoryAddress {
+        if self.story.is_written() {
+            StoryAddress::Stop(self.current)
+        } else {
+            StoryAddress::Presses(self.stop().part, self.stops[0].time)
+        }
+    }
+
+    /// Plays the story again as far as an address says. `shown` is the run of the same URL.
+    ///
+    /// An address from before the story was written names none of its stops, so the story begins at its opening.
+    pub fn resume(address: StoryAddress, shown: &mut Session) -> Option<StoryProgress> {
+        let seed = if let StoryAddress::Stop(1..) = address { 1 } else { shown.setup().seed };
+        let mut session = Story::opening(shown.lab(), seed).ok()?;
+        let story = Story::of(&session);
+        if let StoryAddress::Presses(_, time) = address {
+            session.seek_time(time);
+        }
+
+        let mut progress = StoryProgress::begin(story, &session)?;
+        let is_ahead = |it: &StoryProgress| match address {
+            StoryAddress::Stop(number) => it.stops.len() <= number,
+            StoryAddress::Presses(count, _) => !it.story.is_written() && it.parts_begun() < count,
+        };
+        while is_ahead(&progress) && progress.parts_begun() < progress.story.parts.len() {
+            progress.find_next_stops(&mut session).ok()?;
+        }
+
+        let last = progress.stops.len() - 1;
+        progress.current = match address {
+            StoryAddress::Stop(number) => number.min(last),
+            StoryAddress::Presses(..) => progress.stop_ahead_in(shown).unwrap_or(last),
+        };
         progress.reached = progress.current.saturating_sub(progress.is_shown(shown).into());
+        progress.restore_clock(shown);
         progress.follow(shown);
         Some(progress)
+    }
+
+    /// Returns the index of the stop that a session's playhead is at or approaches.
+    fn stop_ahead_in(&self, session: &Session) -> Option<usize> {
+        self.stops.iter().position(|it| it.is_run_of(session) && it.time >= session.clock())
+    }
+
+    /// Moves the clock to the current stop if no event lies between, because a URL has only the position.
+    fn restore_clock(&self, session: &mut Session) {
+        let time = self.stop().time;
+        if self.is_shown(session) && session.next_at().is_none_or(|next| next > time) {
+            session.play_through(time.max(session.clock()));
+        }
     }
 
     /// Returns the story.
@@ -87,137 +170,162 @@ impl StoryProgress {
         &self.story
     }
 
-    /// Returns the number of the current press, or zero before the first.
+    /// Returns the number of the current stop, or zero before the first press.
     pub fn position(&self) -> usize {
         self.current
     }
 
-    /// Returns the number of points that have been reached.
+    /// Returns the stop that is shown or approached.
+    pub fn stop(&self) -> &Stop {
+        &self.stops[self.current]
+    }
+
+    /// Returns the part of the current stop, or `None` before the first press.
+    pub fn part(&self) -> Option<&Part> {
+        self.story.parts.get(self.stop().part.checked_sub(1)?)
+    }
+
+    /// Returns whether the current stop is the last of its part.
+    pub fn is_at_end_of_part(&self) -> bool {
+        self.stops_of(self.stop().part).end == self.current + 1
+    }
+
+    /// Returns the number of the furthest stop that has been reached.
     pub fn reached(&self) -> usize {
         self.reached
     }
 
-    /// Returns the figure at the point of the press with this number, once that point has been reached.
-    pub fn figure(&self, press: usize) -> Option<&Figure> {
-        self.points[..=self.reached].get(press)?.figure.as_ref()
+    /// Returns the numbers of the stops of the part with this number. There are none until it has begun.
+    pub fn stops_of(&self, part: usize) -> std::ops::Range<usize> {
+        self.stops.partition_point(|it| it.part < part)
+            ..self.stops.partition_point(|it| it.part <= part)
+    }
+
+    /// Returns the figure of the part with this number, once its last stop has been reached.
+    pub fn figure(&self, part: usize) -> Option<&Figure> {
+        self.stops[..=self.reached].get(self.stops_of(part).last()?)?.figure.as_ref()
+    }
+
+    /// Returns the sentence of the current stop, at which the session must be. The opening has none.
+    pub fn moment(&self, session: &Session, moments: &mut Moments) -> Option<Moment> {
+        match &self.stop().caption {
+            Some(caption) => Some(Moment::written(session, caption)),
+            None if self.current == 0 => None,
+            None if self.is_at_end_of_part() => Some(Moment::headline(session)),
+            None => moments.up_to(session, self.stop().time).last().cloned(),
+        }
     }
 
     /// Updates the position after the session has moved or changed its run.
     pub fn follow(&mut self, session: &Session) {
-        if let Some(index) = self.points.iter().position(|it| session.is_run(&it.setup, &it.inputs))
-        {
-            self.current = index;
-            if session.clock() >= self.points[index].time {
-                self.reached = self.reached.max(index);
-            }
+        if !self.is_shown(session) {
+            let last = || self.stops.iter().rposition(|it| it.is_run_of(session));
+            self.current = self.stop_ahead_in(session).or_else(last).unwrap_or(self.current);
+        }
+        if self.is_shown(session) && session.clock() >= self.stop().time {
+            self.reached = self.reached.max(self.current);
         }
     }
 
-    /// Returns whether the session shows the run of the current press, with no other action.
+    /// Returns whether the session shows the run of the current stop, with no other action.
     pub fn is_shown(&self, session: &Session) -> bool {
-        session.is_run(&self.points[self.current].setup, &self.points[self.current].inputs)
+        self.stop().is_run_of(session)
     }
 
-    /// Returns the time of the current press's point, if the session shows its run.
-    pub fn point(&self, session: &Session) -> Option<Time> {
-        (self.current > 0 && self.is_shown(session)).then_some(self.points[self.current].time)
+    /// Returns the time of the current stop, if the story has begun and the session shows its run.
+    pub fn stop_time(&self, session: &Session) -> Option<Time> {
+        (self.current > 0 && self.is_shown(session)).then_some(self.stop().time)
     }
 
-    /// Returns the moments from the current press to just before its point, which is their outcome.
-    pub fn moments(&self, session: &Session, moments: &mut Moments) -> Vec<Moment> {
-        let Some(point) = self.point(session) else { return Vec::new() };
-        let pressed = self.points[self.current].inputs.last().map_or(point, |it| it.time);
-
-        let known = self.known_moments(session, moments);
-        let is_known = |moment: &Moment| {
-            let has_topic = |topic| known.iter().any(|it| it.topics.contains(topic));
-            let has_node = |node| known.iter().any(|it| it.headline.nodes().contains(node));
-            moment.source == Source::Decision
-                && moment.topics.iter().all(has_topic)
-                && moment.headline.nodes().iter().all(has_node)
-        };
-        let is_told = |it: &&Moment| {
-            (pressed..point).contains(&it.time)
-                && !matches!(it.source, Source::Trace | Source::Outcome)
-                && !is_known(it)
-        };
-        let mut told: Vec<Moment> =
-            moments.up_to(session, point).iter().filter(is_told).cloned().collect();
-
-        let claims = &self.story.steps[self.current - 1].point;
-        told.pop_if(|it| it.source == Source::Claim && claims.contains(&it.headline.id));
-        told
-    }
-
-    /// Returns the previous part's moments if the current press only changes settings, and otherwise none.
-    fn known_moments(&self, session: &Session, moments: &mut Moments) -> Vec<Moment> {
-        let inputs = &self.points[self.current].inputs;
-        let mut presses = inputs.chunk_by(|one, next| one.time == next.time).rev();
-        let (Some(press), Some(previous)) = (presses.next(), presses.next()) else {
-            return Vec::new();
-        };
-        if !press.iter().all(|it| matches!(it.input, Input::Set(..))) {
-            return Vec::new();
-        }
-
-        let earlier = moments.up_to(session, Time(press[0].time.0 - 1));
-        earlier.iter().filter(|it| it.time >= previous[0].time).cloned().collect()
+    /// Returns whether the session shows the current stop.
+    pub fn is_at_stop(&self, session: &Session) -> bool {
+        let now = session.clock();
+        self.stop_time(session) == Some(now) && session.next_at().is_none_or(|next| next > now)
     }
 
     /// Returns what the story's button does now, or `None` if the session has left the story.
     pub fn next_move(&self, session: &Session) -> Option<NextMove> {
-        self.is_shown(session).then(|| match self.story.steps.get(self.current) {
-            _ if self.point(session) > Some(session.clock()) => NextMove::Continue,
-            Some(step) => NextMove::Press(step.button(session)),
+        let part = self.stop().part;
+        let is_within_part =
+            self.stop_time(session) > Some(session.clock()) || !self.is_at_end_of_part();
+
+        self.is_shown(session).then(|| match self.story.parts.get(part) {
+            _ if is_within_part => NextMove::Continue,
+            Some(next) => NextMove::Press(next.button(session)),
             None => NextMove::End,
         })
     }
 
-    /// Makes the next press if one is due, and returns the time of the point to play to.
+    /// Puts the session at the start of the way to the next stop, and returns that stop's time.
     pub fn advance(&mut self, session: &mut Session) -> Result<Time, String> {
-        if let Some(NextMove::Press(_)) = self.next_move(session) {
-            match self.points.get(self.current + 1) {
-                Some(Point { setup, inputs, time, .. }) => {
-                    session.show_run(setup, inputs, inputs.last().map_or(*time, |it| it.time))?
-                }
-                None => self.press(&self.story.steps[self.current].clone(), session)?,
-            }
-            self.current += 1;
+        let is_on_the_way = self.stop_time(session) > Some(session.clock());
+        if is_on_the_way || matches!(self.next_move(session), None | Some(NextMove::End)) {
+            return Ok(self.stop().time);
         }
 
-        Ok(self.points[self.current].time)
+        if self.stops.len() == 1 {
+            self.stops[0].time = session.clock();
+        }
+        if self.current + 1 == self.stops.len() {
+            self.find_next_stops(session)?;
+        }
+
+        let next = &self.stops[self.current + 1];
+        session.show_run(&next.setup, &next.inputs, next.start)?;
+        self.current += 1;
+        Ok(self.stop().time)
     }
 
-    fn press(&mut self, step: &StoryStep, session: &mut Session) -> Result<(), String> {
-        if self.current == 0 {
-            self.points[0].time = session.clock();
+    /// Jumps to the next stop. Returns false at the end of the story.
+    pub fn go_to_next(&mut self, session: &mut Session) -> Result<bool, String> {
+        if matches!(self.next_move(session), None | Some(NextMove::End)) {
+            return Ok(false);
         }
 
-        let from = &self.points[step.from];
-        session.show_run(&from.setup, &from.inputs, from.time)?;
-        step.perform(session, &self.points[0].setup)?;
+        let time = self.advance(session)?;
+        session.play_through(time);
+        self.follow(session);
+        Ok(true)
+    }
 
-        let end = step.at_point(session);
-        self.points.push(Point {
-            setup: end.setup().clone(),
-            inputs: end.inputs().cloned().collect(),
-            time: end.clock(),
-            figure: self.story.measure.read(end.run(), &end.scene()).ok(),
-        });
+    fn parts_begun(&self) -> usize {
+        self.stops.last().map_or(0, |it| it.part)
+    }
+
+    /// Adds the stops of the next part. A walked part is played in `session`.
+    fn find_next_stops(&mut self, session: &mut Session) -> Result<(), String> {
+        let number = self.parts_begun() + 1;
+        let part = &self.story.parts[number - 1];
+        let end_of = |part| &self.stops[self.stops_of(part).end - 1];
+
+        let stops = match &part.plot {
+            Plot::Written(written) => {
+                let previous = &self.stops[self.stops.len() - 1];
+                written.stops(number, &self.story, previous, &mut self.rehearsal)?
+            }
+            Plot::Walked(walked) => {
+                let from = end_of(walked.from);
+                session.show_run(&from.setup, &from.inputs, from.time)?;
+                walked.perform(part.label, session, &self.stops[0].setup)?;
+                walked.stops(number, &self.story.measure, session)
+            }
+        };
+        self.stops.extend(stops);
         Ok(())
     }
 
-    /// Shows the point of an earlier press, or the opening for zero. The session keeps the run that it leaves.
-    pub fn return_to(&mut self, press: usize, session: &mut Session) -> Result<(), String> {
-        self.current = press.min(self.points.len() - 1);
-        let point = &self.points[self.current];
-        session.show_run(&point.setup, &point.inputs, point.time)
+    /// Shows an earlier stop, or the opening for zero. The session keeps the run that it leaves.
+    pub fn return_to(&mut self, stop: usize, session: &mut Session) -> Result<(), String> {
+        self.current = stop.min(self.stops.len() - 1);
+        let stop = self.stop();
+        session.show_run(&stop.setup, &stop.inputs, stop.time)
     }
 
     /// Forgets all presses, and shows the opening.
     pub fn restart(&mut self, session: &mut Session) -> Result<(), String> {
-        self.points.truncate(1);
+        self.stops.truncate(1);
         self.reached = 0;
+        self.rehearsal = None;
         self.return_to(0, session)
     }
 }

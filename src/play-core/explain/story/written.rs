@@ -1,0 +1,257 @@
+//! Parts whose stops are the captions of a script:
+//!
+//! ```text
+//! lab raft seed=89
+//!
+//! press: Kill the leader
+//! 800ms crash n1
+//! +100ms say The leader's heartbeats *have stopped*.
+//! spotlight n1
+//! shows fault sign in n1
+//! ```
+
+use faultline_kit::Lab;
+use faultline_sim::{Input, Span, Time};
+
+use super::{Part, Plot, Stop, Story};
+use crate::explain::placeholders::check_placeholders;
+use crate::script::{Action, Line, any_input, read_with};
+use crate::{Recorded, Session};
+
+/// The lines of a script from one press to the next.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct WrittenPart {
+    /// The index of the part's run in [`Story::scripts`].
+    pub script: usize,
+    /// The stops, in order.
+    pub captions: Vec<Caption>,
+    /// Inputs of the same kinds as the part's actions, by which a host decides whether it permits the part.
+    pub(super) inputs: Vec<Input>,
+}
+
+/// A `say` line, with the lines below it.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Caption {
+    /// The line's number in `story.txt`.
+    pub line: usize,
+    /// The sentence in English, with its emphasis between asterisks.
+    pub text: String,
+    /// The nodes and parts that the picture points at.
+    pub spotlight: Vec<String>,
+    /// The `shows` and `never` lines, which the lab's tests check.
+    pub evidence: Vec<&'static str>,
+}
+
+/// A line of a run, by its first word.
+enum Statement {
+    Key(&'static str, &'static str),
+    Spotlight(&'static str),
+    Evidence(&'static str),
+    Script,
+}
+
+impl Statement {
+    fn of(line: &'static str) -> Statement {
+        let line = line.trim();
+        if let Some((key, value)) = line.split_once(':')
+            && key.trim_end().chars().all(char::is_alphabetic)
+        {
+            return Statement::Key(key.trim_end(), value.trim());
+        }
+
+        match line.split_once(char::is_whitespace) {
+            Some(("spotlight", targets)) => Statement::Spotlight(targets),
+            Some(("shows" | "never", _)) => Statement::Evidence(line),
+            _ => Statement::Script,
+        }
+    }
+}
+
+fn begins_run(line: &str) -> bool {
+    line.trim_start_matches('\u{feff}').split_whitespace().next() == Some("lab")
+}
+
+/// Returns the text before the first `lab` line, and the rest.
+pub(super) fn split_at_first_run(text: &'static str) -> (&'static str, &'static str) {
+    let head = text.split_inclusive('\n').take_while(|line| !begins_run(line));
+    text.split_at(head.map(str::len).sum())
+}
+
+impl Story {
+    /// Reads the runs of a file, which has `lines_before` other lines above them.
+    pub(super) fn read_runs(
+        &mut self,
+        text: &'static str,
+        lines_before: usize,
+        lab: &'static Lab,
+    ) -> Result<(), String> {
+        let lines: Vec<_> = (lines_before + 1..).zip(text.lines()).collect();
+        if let (Some(_), Some((number, _))) = (self.parts.first(), lines.first()) {
+            return Err(format!("line {number}: move the `lab` line above the first press"));
+        }
+
+        lines.chunk_by(|_, (_, next)| !begins_run(next)).try_for_each(|it| self.read_run(it, lab))
+    }
+
+    fn read_run(
+        &mut self,
+        lines: &[(usize, &'static str)],
+        lab: &'static Lab,
+    ) -> Result<(), String> {
+        // Blank lines take the place of all others, so that the script has the file's line numbers.
+        let mut text = "\n".repeat(lines[0].0 - 1);
+        for (_, line) in lines {
+            if matches!(Statement::of(line), Statement::Script) {
+                text += line;
+            }
+            text.push('\n');
+        }
+        let script = read_with(&text, &[lab]).map_err(|error| error.to_string())?;
+
+        let mut parts = Vec::new();
+        for (number, line) in lines {
+            let own = script.lines.iter().find(|it| it.number == *number);
+            read_statement(&mut parts, Statement::of(line), own, self.scripts.len(), lab)
+                .map_err(|why| format!("line {number}: {why}"))?;
+        }
+        if parts.is_empty() {
+            return Err(format!("line {}: add a `press:` line to this run", lines[0].0));
+        }
+
+        self.parts.append(&mut parts);
+        self.scripts.push(script);
+        Ok(())
+    }
+}
+
+/// Adds a statement to the parts of the run with the index `script`. `line` is its meaning in the script, if any.
+fn read_statement(
+    parts: &mut Vec<Part>,
+    statement: Statement,
+    line: Option<&Line>,
+    script: usize,
+    lab: &'static Lab,
+) -> Result<(), String> {
+    const NO_PRESS: &str = "add a `press:` line above this one";
+    const NO_CAPTION: &str = "move this line below the `say` line that it belongs to";
+
+    let count = parts.len();
+    let part = match parts.last_mut() {
+        Some(Part { plot: Plot::Written(part), .. }) => Ok(part),
+        _ => Err(NO_PRESS),
+    };
+
+    match (statement, line) {
+        (Statement::Key("press", label), _) => {
+            let plot = Plot::Written(WrittenPart { script, ..WrittenPart::default() });
+            parts.push(Part::new(label, plot));
+        }
+        (Statement::Key(key, value), _) => {
+            parts.last_mut().ok_or(NO_PRESS)?.read_line(key, value, count)?
+        }
+        (Statement::Spotlight(targets), _) => {
+            let caption = part?.captions.last_mut().ok_or(NO_CAPTION)?;
+            let targets = targets.split([' ', '\t', ',']).filter(|it| !it.is_empty());
+            caption.spotlight.extend(targets.map(String::from));
+        }
+        (Statement::Evidence(line), _) => {
+            part?.captions.last_mut().ok_or(NO_CAPTION)?.evidence.push(line)
+        }
+        (Statement::Script, Some(Line { number, act: Action::Say(text), .. })) => {
+            check_placeholders(text, lab)?;
+            part?.captions.push(Caption {
+                line: *number,
+                text: text.clone(),
+                spotlight: Vec::new(),
+                evidence: Vec::new(),
+            });
+        }
+        (Statement::Script, Some(Line { act: act @ Action::Input(_), .. })) => {
+            part?.inputs.extend(any_input(&act.to_string(), lab))
+        }
+        (Statement::Script, _) => {}
+    }
+    Ok(())
+}
+
+/// A session that follows one of the story's scripts ahead of the learner, to find the stops.
+///
+/// The learner's own session gets only the inputs up to the current stop, so nothing happens by itself after a takeover.
+pub(super) struct Rehearsal {
+    script: usize,
+    session: Session,
+}
+
+impl WrittenPart {
+    /// Returns the stops of the part with this number. `rehearsal` is what the previous part has left.
+    pub(super) fn stops(
+        &self,
+        number: usize,
+        story: &Story,
+        previous: &Stop,
+        rehearsal: &mut Option<Rehearsal>,
+    ) -> Result<Vec<Stop>, String> {
+        let script = &story.scripts[self.script];
+        rehearsal.take_if(|it| it.script != self.script);
+        let mut before = rehearsal.is_some().then_some(previous.time);
+        let Rehearsal { session, .. } = match rehearsal {
+            Some(rehearsal) => rehearsal,
+            None => {
+                let session = Session::play_script(script).map_err(|error| error.to_string())?;
+                rehearsal.insert(Rehearsal { script: self.script, session })
+            }
+        };
+
+        let mut stops = Vec::new();
+        for caption in &self.captions {
+            let time = play_to(caption, session)?;
+            if before >= Some(time) {
+                return Err(format!("line {}: leave a gap after the previous stop", caption.line));
+            }
+
+            // A press acts at once. Without an action, a new run begins a second on the screen before its first stop.
+            let inputs = inputs_until(time, session);
+            let action = inputs.iter().map(|it| it.time).find(|it| Some(*it) > before);
+            let lead = session.tempo().unwrap_or(Span::ZERO);
+            let start = if stops.is_empty() { action.or(before) } else { before };
+            let start = start.unwrap_or(Time(time.0.saturating_sub(lead.us())));
+
+            let caption = Some(caption.clone());
+            let setup = script.setup.clone();
+            stops.push(Stop { part: number, time, caption, start, setup, inputs, figure: None });
+            before = Some(time);
+        }
+
+        if let (Some(last), Some(_)) = (stops.last_mut(), story.parts[number - 1].result) {
+            let run = session.run_at_time(last.time);
+            last.figure = story.measure.read(run.as_ref(), &run.scene()).ok();
+        }
+        Ok(stops)
+    }
+}
+
+/// Plays at least to the end of a caption's instant, and returns its time.
+fn play_to(caption: &Caption, session: &mut Session) -> Result<Time, String> {
+    let mut lines = session.followed().into_iter().flat_map(|script| &script.lines);
+    let index = lines.position(|it| it.number == caption.line);
+    let time = index.and_then(|index| session.play_to_line(index));
+    if let Some(problem) = session.problems().next() {
+        return Err(format!("line {}: {}", problem.line, problem.message));
+    }
+
+    let time = time.ok_or_else(|| format!("line {}: the run never gets here", caption.line))?;
+    session.play_through(time.max(session.clock()));
+    Ok(time)
+}
+
+/// Returns the inputs up to a time. Those of one instant are one action.
+fn inputs_until(time: Time, session: &Session) -> Vec<Recorded> {
+    let mut inputs: Vec<Recorded> = Vec::new();
+    for input in session.inputs().take_while(|it| it.time <= time) {
+        let joined = inputs.last().is_some_and(|last| last.time == input.time);
+        inputs.push(Recorded { joined, ..input.clone() });
+    }
+    inputs
+}
