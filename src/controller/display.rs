@@ -150,6 +150,9 @@ impl Controller {
         if hides_answer {
             let prompt = tr!("The run is paused, so make your prediction.");
             display.headline.shown.update(CheckedHeadline::notice("predict", prompt));
+        } else if self.playback.story_travel().is_some() {
+            // The previous stop's sentence would contradict the picture.
+            display.headline.shown.update(CheckedHeadline::notice("story", ""));
         } else if self.playback.is_between_moments() {
             // The headline waits for the end of the move.
         } else if let Some((.., moment)) = &display.moment {
@@ -169,7 +172,6 @@ impl Controller {
             None => self.retranslate_comparison(opened),
         }
         self.displays = RunDisplay::of_each(&self.runs);
-        self.story.forget_moments();
         self.notifier.toast = None;
         self.notifier.clear_announcement();
     }

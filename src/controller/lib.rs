@@ -56,10 +56,10 @@ pub use notifier::Toast;
 pub use pace::{Pace, SPEEDS, ZOOM_LEVELS, window_start};
 pub use partition::{PartitionDraft, PartitionEdit, PartitionPreset};
 pub use playback::Playback;
-pub use request::{LabRequest, STORY_PARAM, StoryRequest};
+pub use request::{LabRequest, StoryRequest};
 pub use selection::{Selection, SelectionState};
 pub use shared::Shared;
-pub use story::{PartProgress, Preferences, StoryBar};
+pub use story::{Preferences, StoryBar};
 pub use travel::Direction;
 
 use comparison::SuspendedLab;

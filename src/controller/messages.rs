@@ -95,6 +95,10 @@ pub enum Redraw {
 pub enum FocusTarget {
     /// The dock's first button.
     FirstAction,
+    /// The story's orange button.
+    StoryButton,
+    /// The link that replaces that button at the story's end, but only if the button has the focus.
+    StoryEnd,
     /// The selected item, or else the stage.
     Stage,
     /// The stage of the run with this index, but only if the focus was on the message that has left it.
@@ -118,7 +122,7 @@ pub enum PlaybackMsg {
     PageHidden,
     /// The requested animation frame has come.
     Frame,
-    /// Plays to the next or previous moment.
+    /// Plays to the next or previous moment, or to the stop of a story that is under way.
     Step(Direction),
     /// Plays to the next or previous caption; without one, to the story's next stop; and without that, to a moment.
     TurnPage(Direction),
@@ -232,13 +236,13 @@ pub enum MarkerMsg {
 /// Moves within the lab's story.
 #[derive(Clone, Copy, Debug)]
 pub enum StoryMsg {
-    /// Makes the next press if one is due, and otherwise goes to the next moment.
+    /// Makes the next press if one is due, and otherwise goes to the next stop.
     Advance,
-    /// Shows the point of the press with this number.
+    /// Shows the stop with this number.
     ReturnTo(usize),
     /// Returns to the story's opening.
     Restart,
-    /// Shows the dock (`true`), or returns to the story's last point.
+    /// Shows the dock (`true`), or returns to the story's current stop.
     Explore(bool),
 }
 

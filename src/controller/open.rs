@@ -34,9 +34,9 @@ impl Controller {
         environment: Environment,
     ) -> (Controller, Vec<Effect>) {
         let is_mismatch = request.script.as_deref().is_some_and(has_digest_mismatch);
-        let mut session = start_session(request, is_mismatch);
-        let may_restart = host.as_ref().is_none_or(|host| host.options().offers_setup);
-        let story = StoryState::new(&request.story, &mut session, may_restart, preferences);
+        let has_opening = matches!(request.story, StoryRequest::Begin(_)) && host.is_none();
+        let mut session = start_session(request, has_opening, is_mismatch);
+        let story = StoryState::new(request.story, &mut session, host.as_deref(), preferences);
         let notices = notices_for(request, &session, is_mismatch);
         let scenario = request.scenario.and_then(|id| session.lab().scenario(id));
 
@@ -55,9 +55,15 @@ impl Controller {
             controller.displays[0].show_moment(session, Moment::caption(session));
         }
         controller.refresh(true);
-        controller.announce_suggestion();
+        let is_at_stop = controller.is_at_story_stop();
+        if is_at_stop {
+            controller.show_story_stop();
+        } else {
+            controller.announce_suggestion();
+        }
 
         if request.position.is_none()
+            && !is_at_stop
             && controller.host.is_none()
             && notices.is_empty()
             && !environment.reduces_motion
@@ -190,10 +196,8 @@ fn summarize_notices(notices: &[String]) -> String {
 
 /// Creates the requested session and seeks to its initial position. If `is_mismatch` is true, the link's digest no
 /// longer matches the run. The digest is then dropped, so that new links describe the current run.
-fn start_session(request: &LabRequest, is_mismatch: bool) -> Session {
-    if request.story == StoryRequest::Begin
-        && let Ok(session) = Story::opening(request.setup.lab(), request.setup.seed)
-    {
+fn start_session(request: &LabRequest, has_opening: bool, is_mismatch: bool) -> Session {
+    if has_opening && let Ok(session) = Story::opening(request.setup.lab(), request.setup.seed) {
         return session;
     }
 

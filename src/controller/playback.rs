@@ -55,7 +55,7 @@ pub enum Driver {
     Moves { next_at_ms: f64 },
     /// A move to a moment.
     Travel(Travel),
-    /// Nothing yet: a moment of the story is being read.
+    /// Nothing yet: a stop of the story is being read.
     Hold { duration_ms: f64, until_ms: f64 },
 }
 
@@ -102,12 +102,12 @@ impl Playback {
         !matches!(self.driver, Driver::Paused)
     }
 
-    /// Returns whether the picture is in motion. It stands still while a moment of the story is being read.
+    /// Returns whether the picture is in motion. It stands still while a stop of the story is being read.
     pub fn is_moving(&self) -> bool {
         !matches!(self.driver, Driver::Paused | Driver::Hold { .. })
     }
 
-    /// Returns whether playback is on its way to a moment, a caption or a story's point.
+    /// Returns whether playback is on its way to a moment, a caption or a story's stop.
     pub fn is_travelling(&self) -> bool {
         matches!(self.driver, Driver::Travel(_) | Driver::Hold { .. })
     }
@@ -117,9 +117,34 @@ impl Playback {
         matches!(&self.driver, Driver::Travel(travel) if travel.purpose != Purpose::Passage)
     }
 
-    /// Returns whether a move of *Step* or *Back* is being animated.
+    /// Returns whether a move of *Step*, *Back* or *Next* is being animated.
     pub fn is_in_step(&self) -> bool {
-        matches!(&self.driver, Driver::Travel(travel) if matches!(travel.purpose, Purpose::Step(_)))
+        matches!(&self.driver, Driver::Travel(travel) if matches!(travel.purpose, Purpose::Step(_) | Purpose::Story { plays_on: false }))
+    }
+
+    /// Returns whether the button that starts playback now pauses it.
+    pub fn offers_pause(&self) -> bool {
+        self.is_playing() && !self.is_in_step()
+    }
+
+    /// Returns the purpose of the current move, if it leads to a stop of the story.
+    pub(crate) fn story_travel(&self) -> Option<Purpose> {
+        match self.driver {
+            Driver::Travel(Travel { purpose: purpose @ Purpose::Story { .. }, .. }) => {
+                Some(purpose)
+            }
+            _ => None,
+        }
+    }
+
+    /// Decides whether the story continues after the stop that it is playing to. Returns false if there is none.
+    pub(crate) fn set_story_plays_on(&mut self, value: bool) -> bool {
+        let Driver::Travel(Travel { purpose: Purpose::Story { plays_on }, .. }) = &mut self.driver
+        else {
+            return false;
+        };
+        *plays_on = value;
+        true
     }
 
     pub(crate) fn pause(&mut self) {
@@ -193,13 +218,16 @@ impl Controller {
         if self.is_preparing() {
             return;
         }
-        if self.playback.is_playing() && !self.playback.is_in_step() {
-            return self.pause_and_say_so();
+        if self.playback.offers_pause() {
+            if !self.stop_playing_story() {
+                self.playback.pause();
+            }
+            return self.notifier.announce(tr!("Paused."));
         }
         if let Some(excerpt) = self.options.excerpt {
             return self.play_excerpt(excerpt);
         }
-        if self.resume_story() {
+        if self.play_story() {
             return;
         }
 
@@ -273,7 +301,7 @@ impl Controller {
                 None
             }
             (Driver::Hold { .. }, _) => {
-                self.play_part(false);
+                self.play_to_next_stop(true);
                 Some(Redraw::Page)
             }
             (Driver::Moves { next_at_ms }, true) if self.environment.now_ms < next_at_ms => {

@@ -2,25 +2,23 @@
 
 use faultline_kit::{Lab, Setup};
 use faultline_play_core::Script;
+use faultline_play_core::explain::story::StoryAddress;
 use faultline_play_core::script::read_with;
 use faultline_play_core::share::link::{Link, Look, Reader, Reading, other_version, read_actions};
-use faultline_sim::StepIndex;
+use faultline_sim::{StepIndex, tr};
 
 use crate::Shared;
 
 /// The part that a lab's story has in an address.
-#[derive(Clone, PartialEq)]
+#[derive(Clone, Copy, PartialEq)]
 pub enum StoryRequest {
     /// The address describes a run of its own.
     None,
-    /// The address names only the lab, and perhaps display options.
-    Begin,
-    /// The address has a run, and the story's progress.
-    Resume(String),
+    /// The address names only the lab, and perhaps display options and the number of a stop. Zero is the opening.
+    Begin(usize),
+    /// The address has a run, and the story's position.
+    Resume(StoryAddress),
 }
-
-/// The query parameter with the story's progress.
-pub const STORY_PARAM: &str = "presses";
 
 /// The valid parts of a lab's URL, and a notice for each invalid part.
 #[derive(Clone, PartialEq)]
@@ -50,19 +48,26 @@ impl LabRequest {
     pub fn read(lab: &'static Lab, query: &[(String, String)]) -> LabRequest {
         let (own, run): (Vec<_>, Vec<_>) = query.iter().cloned().partition(|(name, _)| {
             // These parameters do not describe the run, so they are handled separately.
-            ["fail", "theme", "v", "fuzz", "fuzzboard", STORY_PARAM].contains(&name.as_str())
+            ["fail", "theme", "v", "fuzz", "fuzzboard"].contains(&name.as_str())
+                || StoryAddress::PARAMS.contains(&name.as_str())
         });
         let reader = Reader { acts: read_actions, script: read_with };
-        let Reading { link, notices } = Link::read_by(reader, lab, &run).startable();
+        let Reading { link, mut notices } = Link::read_by(reader, lab, &run).startable();
         let script = link.script().or_else(|| link.story(reader, &run));
         let fail = own.iter().find(|(name, _)| name == "fail");
 
         let is_bare =
             run.iter().all(|(name, _)| ["lang", "speed", "view"].contains(&name.as_str()));
+        let address = own.iter().find_map(|(name, value)| StoryAddress::read(name, value));
+        if address.is_none() && own.iter().any(|(name, _)| name == "stop") {
+            notices.push(tr!("the story's stop must be a number, such as `stop=3`").into());
+        }
+
         LabRequest {
-            story: match own.iter().find(|(name, _)| name == STORY_PARAM) {
-                Some((_, address)) => StoryRequest::Resume(address.clone()),
-                None if is_bare => StoryRequest::Begin,
+            story: match address {
+                Some(StoryAddress::Stop(number)) if is_bare => StoryRequest::Begin(number),
+                Some(address) => StoryRequest::Resume(address),
+                None if is_bare => StoryRequest::Begin(0),
                 None => StoryRequest::None,
             },
             script: script.map(Shared::new),

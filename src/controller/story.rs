@@ -1,17 +1,18 @@
-//! The lab's story: its presses, and the choice between its bar and the dock.
+//! The lab's story: the moves between its stops, and the choice between its bar and the dock.
 
+use faultline_play_core::Session;
 use faultline_play_core::explain::headline::suggested_actions;
 use faultline_play_core::explain::moments::Moment;
-use faultline_play_core::explain::story::{NextMove, Story, StoryProgress};
-use faultline_play_core::{RunId, Session};
+use faultline_play_core::explain::story::{Caption, NextMove, Story, StoryAddress, StoryProgress};
+use faultline_sim::language::join_sentences;
 use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Time, tr};
 
 use crate::playback::Driver;
 use crate::travel::Purpose;
-use crate::{Controller, Direction, Effect, FocusTarget, Selection, StoryMsg, StoryRequest};
+use crate::{Controller, Direction, Effect, FocusTarget, Host, Selection, StoryMsg, StoryRequest};
 
-/// How long a moment stays on screen: a fixed time, and a time for each word.
+/// How long *Play* stays at a stop: a fixed time, and a time for each word.
 const HOLD_MS: f64 = 1_000.0;
 const WORD_MS: f64 = 250.0;
 
@@ -31,80 +32,86 @@ pub struct StoryState {
     has_bar: bool,
     shows_hint: bool,
     preferences: Preferences,
-    /// The moments of a part before its point, with its run and its number.
-    part: Option<(RunId, usize, Vec<Moment>)>,
 }
 
 impl StoryState {
-    /// `may_restart` is false in a frame that forbids new runs, where the story ends before the first one.
+    /// Finds the story's position for a URL. If that names only a stop, the session goes there.
     pub fn new(
-        request: &StoryRequest,
+        request: StoryRequest,
         session: &mut Session,
-        may_restart: bool,
-        preferences: Preferences,
+        host: Option<&dyn Host>,
+        mut preferences: Preferences,
     ) -> StoryState {
+        // In a frame that forbids new runs, the story ends before the first one.
+        let may_restart = host.is_none_or(|host| host.options().offers_setup);
         let mut story = Story::of(session);
-        let offered = story.steps.iter().take_while(|step| may_restart || step.settings.is_none());
-        story.steps.truncate(offered.count());
+        let offered = story.parts.iter().take_while(|part| may_restart || !part.may_begin_run());
+        story.parts.truncate(offered.count());
 
         let progress = match request {
-            StoryRequest::Resume(address) => StoryProgress::resume(address, session),
-            StoryRequest::Begin | StoryRequest::None => StoryProgress::begin(story, session),
+            StoryRequest::Begin(stop @ 1..) if may_restart => {
+                preferences.explores = false;
+                open_at(stop, session)
+            }
+            StoryRequest::Resume(address) if host.is_none() => {
+                StoryProgress::resume(address, session)
+            }
+            // A written story would replace the run that the URL asks for.
+            StoryRequest::None | StoryRequest::Resume(_) if story.is_written() => None,
+            _ => StoryProgress::begin(story, session),
         };
         StoryState {
-            has_bar: progress.is_some() && *request != StoryRequest::None,
+            has_bar: progress.is_some() && request != StoryRequest::None && host.is_none(),
             progress,
-            shows_hint: *request == StoryRequest::Begin && !preferences.has_seen_hint,
+            shows_hint: matches!(request, StoryRequest::Begin(_)) && !preferences.has_seen_hint,
             preferences,
-            part: None,
         }
     }
 
-    pub fn forget_moments(&mut self) {
-        self.part = None;
-    }
-
-    fn moments(&self) -> &[Moment] {
-        self.part.as_ref().map_or(&[], |(.., moments)| moments)
+    fn is_explored(&self) -> bool {
+        self.has_bar && self.preferences.explores
     }
 }
 
-/// The playhead's position among the moments of the current part. The last of them is the part's point.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct PartProgress {
-    /// The number of moments that have been reached.
-    pub reached: usize,
-    /// The number of all moments.
-    pub total: usize,
-    /// How long the current moment stays, in milliseconds, if the story then continues by itself.
-    pub hold_ms: Option<f64>,
+fn open_at(stop: usize, session: &mut Session) -> Option<StoryProgress> {
+    let mut progress = StoryProgress::resume(StoryAddress::Stop(stop), session)?;
+    progress.return_to(stop, session).ok()?;
+    Some(progress)
 }
 
 /// The contents of the story's bar.
 pub struct StoryBar<'a> {
-    /// The presses so far, and their figures.
+    /// The stops so far, and the figures.
     pub progress: &'a StoryProgress,
     /// The effect of the main button.
     pub next: NextMove,
-    /// The position in the current part, once the story has begun.
-    pub part: Option<PartProgress>,
+    /// How long the current stop stays, in milliseconds, if the story then continues by itself.
+    pub hold_ms: Option<f64>,
     /// Whether to show the hint about selecting.
     pub shows_hint: bool,
 }
 
 impl Controller {
-    /// Returns the story's bar, unless the learner is exploring.
+    /// Returns the story's progress while the page is laid out for it: until the learner acts or chooses *Explore*.
+    pub fn followed_story(&self) -> Option<&StoryProgress> {
+        let is_followed = self.story.has_bar && !self.story.is_explored();
+        self.story_progress().filter(|it| is_followed && it.is_shown(self.session(0)))
+    }
+
+    /// Returns the bar of a followed story, unless the dock is needed for a selection.
     pub fn story_bar(&self) -> Option<StoryBar<'_>> {
-        let is_idle =
-            self.selection.selection == Selection::Nothing && self.draft_partition.is_none();
-        if !self.story.has_bar || self.story.preferences.explores || !is_idle {
+        if self.selection.selection != Selection::Nothing || self.draft_partition.is_some() {
             return None;
         }
 
+        let hold_ms = match self.playback.driver {
+            Driver::Hold { duration_ms, .. } => Some(duration_ms),
+            _ => None,
+        };
         Some(StoryBar {
-            progress: self.story_progress()?,
+            progress: self.followed_story()?,
             next: self.next_story_move()?,
-            part: self.part_progress(),
+            hold_ms,
             shows_hint: self.story.shows_hint,
         })
     }
@@ -116,6 +123,12 @@ impl Controller {
         } else {
             None
         }
+    }
+
+    /// Returns the written stop that the story is at, or is playing to.
+    pub fn story_caption(&self) -> Option<&Caption> {
+        let is_told = self.playback.story_travel().is_some() || self.is_at_story_stop();
+        self.story_progress()?.stop().caption.as_ref().filter(|_| is_told)
     }
 
     /// Returns the dock's actions, and whether the first one continues the story.
@@ -140,17 +153,21 @@ impl Controller {
 
         match message {
             StoryMsg::Advance => self.advance_story(),
-            StoryMsg::ReturnTo(press) => {
-                self.jump_in_story(|it, session| it.return_to(press, session))
+            StoryMsg::ReturnTo(stop) => {
+                self.jump_in_story(|it, session| it.return_to(stop, session))
             }
             StoryMsg::Restart => self.jump_in_story(StoryProgress::restart),
             StoryMsg::Explore(explores) => {
                 self.story.preferences.explores = explores;
                 self.effects.push(Effect::Remember(self.story.preferences));
-                self.effects.push(Effect::Focus(FocusTarget::FirstAction));
-                if !explores {
+
+                if explores {
+                    self.stop_playing_story();
+                    self.effects.push(Effect::Focus(FocusTarget::FirstAction));
+                } else {
                     self.select(0, Selection::Nothing);
                     self.handle_story(StoryMsg::ReturnTo(position));
+                    self.effects.push(Effect::Focus(FocusTarget::StoryButton));
                 }
             }
         }
@@ -163,7 +180,7 @@ impl Controller {
         }
     }
 
-    /// Lets the story notice where the run is.
+    /// Lets the story notice where the run is. At a stop, it shows that stop's sentence.
     pub(crate) fn follow_story(&mut self) {
         let (Some(progress), Some(session)) =
             (&mut self.story.progress, self.runs.single_session())
@@ -172,108 +189,107 @@ impl Controller {
         };
         progress.follow(session);
 
-        let part = progress.point(session).map(|_| (session.run_id(), progress.position()));
-        self.story.part.take_if(|(run, number, _)| Some((*run, *number)) != part);
-        if let (Some((run, number)), None) = (part, &self.story.part) {
-            let moments = progress.moments(session, &mut self.displays[0].moments);
-            self.story.part = Some((run, number, moments));
+        let has_sentence = self.displays[0].moment().is_some_and(|it| it.time == self.runs.clock());
+        if self.is_at_story_stop() && !has_sentence {
+            let moment = self.story_moment();
+            self.displays[0].show_moment(self.runs.sides()[0].session(), moment);
         }
     }
 
-    fn part_progress(&self) -> Option<PartProgress> {
-        let point = self.story_point()?;
-        let times = self.story.moments().iter().map(|it| it.time).chain([point]);
-        let hold_ms = match self.playback.driver {
-            Driver::Hold { duration_ms, .. } => Some(duration_ms),
-            _ => None,
-        };
-
-        Some(PartProgress {
-            reached: times.filter(|it| *it <= self.runs.clock()).count(),
-            total: self.story.moments().len() + 1,
-            hold_ms,
-        })
+    /// Returns the sentence of the current stop, at which the run must be.
+    pub(crate) fn story_moment(&mut self) -> Option<Moment> {
+        let session = self.runs.sides()[0].session();
+        self.story.progress.as_ref()?.moment(session, &mut self.displays[0].moments)
     }
 
     fn advance_story(&mut self) {
-        if self.skip_travel(Purpose::Story) {
+        match self.playback.story_travel() {
+            Some(purpose) => drop(self.skip_travel(purpose)),
+            None => self.play_to_next_stop(matches!(self.playback.driver, Driver::Hold { .. })),
+        }
+    }
+
+    /// Plays to the next stop, and gives each action on the way an equal share of the time.
+    pub(crate) fn play_to_next_stop(&mut self, plays_on: bool) {
+        let has_next = self.next_story_move().is_some_and(|it| it != NextMove::End);
+        if !has_next || !self.change_story(|it, session| it.advance(session).map(drop)) {
             return;
         }
 
-        match self.next_story_move() {
-            Some(NextMove::Continue) => self.play_part(false),
-            Some(NextMove::Press(_)) => {
-                let has_begun = self.change_story(|it, session| it.advance(session).map(drop));
-                if has_begun {
-                    self.play_part(true);
-                }
+        let now = self.runs.clock();
+        let Some(end) = self.story_stop_time() else { return };
+        let actions = self.session(0).inputs().map(|it| it.time).filter(|it| now < *it);
+        let mut times: Vec<Time> = [now].into_iter().chain(actions).chain([end]).collect();
+        times.dedup();
+
+        self.playback.ticks = None;
+        self.travel(times, Purpose::Story { plays_on }, Vec::new());
+    }
+
+    /// Announces the stop that has been reached. With `plays_on`, the story continues once it has been read.
+    pub(crate) fn tell_story_stop(&mut self, sentence: String, plays_on: bool) {
+        self.follow_story();
+        let next = self.next_story_move();
+        let mut sentences = vec![sentence];
+        sentences.extend(self.figure_sentence());
+
+        match &next {
+            Some(NextMove::Press(button)) => {
+                sentences.push(tr!("Next: “{action}”.", action = button.label))
+            }
+            Some(NextMove::End) => {
+                sentences.push(tr!("The story ends here.").into());
+                self.effects.push(Effect::Focus(FocusTarget::StoryEnd));
             }
             _ => {}
         }
-    }
+        self.notifier.announce_in_full(join_sentences(&sentences));
 
-    /// Goes to the next moment of the current part. Just after a press, that is the press itself.
-    pub(crate) fn play_part(&mut self, is_just_pressed: bool) {
-        self.follow_story();
-        let now = self.runs.clock();
-        let Some(point) = self.story_point() else { return };
-
-        let is_next = |it: &&Moment| it.time > now || is_just_pressed && it.time == now;
-        let moment = self.story.moments().iter().find(is_next).cloned();
-        let mut stops = vec![now, moment.as_ref().map_or(point, |it| it.time)];
-        stops.dedup();
-
-        self.playback.ticks = None;
-        self.travel(stops, Purpose::Story, vec![moment]);
-    }
-
-    /// Keeps the moment that the story has just reached for long enough to read it, and then continues.
-    pub(crate) fn hold_moment(&mut self) {
-        let is_before_point = self.story_point() > Some(self.runs.clock());
-        let Some(moment) = self.displays[0].moment() else { return };
-        if is_before_point && self.plays_story_by_itself() {
-            let duration_ms = HOLD_MS + WORD_MS * moment.word_count() as f64;
+        if plays_on && next != Some(NextMove::End) {
+            let words = self.displays[0].moment().map_or(0, Moment::word_count);
+            let duration_ms = HOLD_MS + WORD_MS * words as f64;
             let until_ms = self.environment.now_ms + duration_ms;
             self.playback.driver = Driver::Hold { duration_ms, until_ms };
         }
     }
 
-    /// Lets *Play* continue a part that was paused. Returns whether there was one.
-    pub(crate) fn resume_story(&mut self) -> bool {
-        let is_in_part = self.story_bar().is_some_and(|bar| bar.next == NextMove::Continue);
-        let resumes = is_in_part && self.plays_story_by_itself();
-        if resumes {
-            self.play_part(false);
-        }
-        resumes
+    /// Returns the figure of the part that ends at the current stop, in words.
+    fn figure_sentence(&self) -> Option<String> {
+        let progress = self.story_progress().filter(|it| it.is_at_end_of_part())?;
+        let figure = progress.figure(progress.stop().part)?;
+        let state = [figure.number(), figure.unit()].join(" ");
+        Some(tr!("{part}: {state}.", part = progress.part()?.name(), state = state.trim_end()))
     }
 
-    fn plays_story_by_itself(&self) -> bool {
-        !self.environment.reduces_motion && !self.environment.is_presenting
+    /// Lets *Play* go through the remaining stops. Returns false if the story has not begun, is left, or is over.
+    pub(crate) fn play_story(&mut self) -> bool {
+        let is_under_way = self.followed_story().is_some_and(|it| it.position() > 0)
+            && self.next_story_move() != Some(NextMove::End);
+        if is_under_way && !self.playback.set_story_plays_on(true) {
+            self.play_to_next_stop(true);
+        }
+        is_under_way
+    }
+
+    /// Makes the story wait at the stop that it is at or is playing to. Returns false if it was doing neither.
+    pub(crate) fn stop_playing_story(&mut self) -> bool {
+        let is_holding = matches!(self.playback.driver, Driver::Hold { .. });
+        if is_holding {
+            self.playback.pause();
+        }
+        is_holding || self.playback.set_story_plays_on(false)
     }
 
     /// Goes to the story's next or previous stop. Returns false if the run has none.
     pub(crate) fn turn_story(&mut self, direction: Direction) -> bool {
-        let now = self.runs.clock();
-        let earlier = self.story.moments().iter().rfind(|it| it.time < now);
-        let earlier = if direction == Direction::Back && self.story_point() >= Some(now) {
-            earlier
-        } else {
-            None
-        };
-        if let Some(moment) = earlier.cloned() {
-            self.travel(vec![moment.time], Purpose::Step(direction), vec![Some(moment)]);
-            return true;
-        }
-
         let position = self.story_progress().map_or(0, StoryProgress::position);
-        let is_past_point = self.story_point() < Some(self.runs.clock());
+        let is_past_stop = self.story_stop_time() < Some(self.runs.clock());
         let message = match (direction, self.next_story_move()) {
             (Direction::Forward, Some(NextMove::Press(_) | NextMove::Continue)) => {
                 StoryMsg::Advance
             }
             (Direction::Back, Some(_)) if position > 0 => {
-                StoryMsg::ReturnTo(position - usize::from(!is_past_point))
+                StoryMsg::ReturnTo(position - usize::from(!is_past_stop))
             }
             _ => return false,
         };
@@ -282,14 +298,30 @@ impl Controller {
         true
     }
 
-    /// Lets the story show another point, and announces it.
+    /// Returns whether *Step* and *Back* go through the story's stops, instead of the generated walk.
+    pub(crate) fn steps_through_story(&self) -> bool {
+        !self.story.is_explored() && self.story_stop_time().is_some()
+    }
+
+    pub(crate) fn is_at_story_stop(&self) -> bool {
+        self.steps_through_story()
+            && self.story_progress().is_some_and(|it| it.is_at_stop(self.session(0)))
+    }
+
+    /// Lets the story show another stop, and announces it.
     fn jump_in_story(
         &mut self,
         go: impl FnOnce(&mut StoryProgress, &mut Session) -> Result<(), String>,
     ) {
         if self.change_story(go) {
-            self.play_to(self.runs.clock());
+            self.show_story_stop();
         }
+    }
+
+    /// Shows and announces the stop at which the run is.
+    pub(crate) fn show_story_stop(&mut self) {
+        self.playback.ticks = None;
+        self.travel(vec![self.runs.clock()], Purpose::Story { plays_on: false }, Vec::new());
     }
 
     /// Lets the story change the session, and returns whether that succeeded.
@@ -299,15 +331,16 @@ impl Controller {
     ) -> bool {
         let Some(progress) = &mut self.story.progress else { return false };
         let session = self.runs.session(0);
-        let run = session.run_id();
+        let before = (session.run_id(), session.inputs().len());
         let result = go(progress, session);
 
-        if run != session.run_id() {
+        let after = (session.run_id(), session.inputs().len());
+        if before.0 != after.0 {
             self.note_new_run();
+        } else if before != after {
+            self.note_edit();
         }
         self.notifier.toast = None;
-        self.story.forget_moments();
-        self.note_edit();
 
         if let Err(why) = &result {
             self.notifier.show_error(why);
@@ -321,8 +354,8 @@ impl Controller {
         (self.runs.has_single_side() && self.guidance().is_none()).then_some(progress)
     }
 
-    pub(crate) fn story_point(&self) -> Option<Time> {
-        self.story_progress()?.point(self.session(0))
+    fn story_stop_time(&self) -> Option<Time> {
+        self.story_progress()?.stop_time(self.session(0))
     }
 
     fn next_story_move(&self) -> Option<NextMove> {

@@ -13,6 +13,9 @@ use crate::{Controller, Redraw};
 const STEP_DURATION: Span = Span::from_secs(1);
 const MOVE_DURATION: Span = Span::from_ms(4_500);
 
+/// The longest real time from one stop of a story to the next.
+const STORY_DURATION_MAX: Span = Span::from_ms(2_500);
+
 /// The simulated time beyond a step for which the timeline shows the moments.
 const TICKS_AHEAD: Span = Span::from_ms(500);
 
@@ -37,8 +40,11 @@ impl Direction {
 pub enum Purpose {
     /// *Step* or *Back*.
     Step(Direction),
-    /// The next moment of a story's part.
-    Story,
+    /// A stop of the story.
+    Story {
+        /// Whether the story continues by itself once the stop has been read.
+        plays_on: bool,
+    },
     /// A caption, or the end of an excerpt. Headlines are shown on the way.
     Passage,
 }
@@ -66,7 +72,9 @@ impl Controller {
         if self.plays_by_move() || self.playback.steps_by_message {
             return self.apply_move(direction.pick(Move::NextMessage, Move::LastMessage));
         }
-        if self.skip_travel(Purpose::Step(direction)) {
+        if self.skip_travel(Purpose::Step(direction))
+            || self.steps_through_story() && self.turn_story(direction)
+        {
             return;
         }
 
@@ -76,7 +84,6 @@ impl Controller {
             return self.notifier.announce(tr!("The run ends here."));
         }
 
-        let point = self.story_point().filter(|it| direction.pick(*it > now, *it < now));
         let runs = self.displays.iter_mut().zip(self.runs.sides());
         let mut arrivals: Vec<_> = runs
             .map(|(display, side)| match direction {
@@ -85,10 +92,10 @@ impl Controller {
             })
             .collect();
 
-        let times = arrivals.iter().flatten().map(|it| it.time).chain(point).chain(end);
+        let times = arrivals.iter().flatten().map(|it| it.time).chain(end);
         let time = times.min_by_key(|it| it.0.abs_diff(now.0)).unwrap_or(Time::ZERO);
         for arrival in &mut arrivals {
-            arrival.take_if(|it| it.time != time || point == Some(time));
+            arrival.take_if(|it| it.time != time);
         }
 
         self.playback.ticks = self.moment_times(time + TICKS_AHEAD).map(|it| (time, it));
@@ -194,10 +201,10 @@ impl Controller {
         arrivals: Vec<Option<Moment>>,
     ) {
         let legs = stops.len() as u64 - 1;
-        let leg_duration = if purpose == Purpose::Passage {
-            Span(MOVE_DURATION.us() / legs.max(2))
-        } else {
-            STEP_DURATION
+        let leg_duration = match purpose {
+            Purpose::Step(_) => STEP_DURATION,
+            Purpose::Story { .. } => Span(self.story_duration(&stops).us() / legs.max(1)),
+            Purpose::Passage => Span(MOVE_DURATION.us() / legs.max(2)),
         };
         let travel = Travel { stops, leg_duration, elapsed: Span::ZERO, purpose, arrivals };
 
@@ -208,12 +215,23 @@ impl Controller {
         }
     }
 
-    fn arrive(&mut self, travel: Travel) {
+    /// Returns the real time of a move in a story, which is as near to the lab's tempo as its limits allow.
+    fn story_duration(&self, stops: &[Time]) -> Span {
+        let simulated = stops[stops.len() - 1].since(stops[0]);
+        let at_tempo = Span(simulated.us() * 1_000_000 / self.playback.pace.tempo().us().max(1));
+        at_tempo.clamp(STEP_DURATION, STORY_DURATION_MAX)
+    }
+
+    fn arrive(&mut self, mut travel: Travel) {
         self.playback.pause();
         self.selection.hovered_step = None;
         self.move_clock(travel.stops[travel.stops.len() - 1]);
         // The move may have passed the end of a link's recording.
         self.report_halt(Halt::Stop);
+
+        if let Purpose::Story { .. } = travel.purpose {
+            travel.arrivals = vec![self.story_moment()];
+        }
 
         let mut arrivals = travel.arrivals.into_iter();
         let mut sentences = Vec::new();
@@ -226,9 +244,9 @@ impl Controller {
         }
 
         let text = self.merge_descriptions(sentences);
-        self.notifier.announce_in_full(text);
-        if travel.purpose == Purpose::Story {
-            self.hold_moment();
+        match travel.purpose {
+            Purpose::Story { plays_on } => self.tell_story_stop(text, plays_on),
+            Purpose::Step(_) | Purpose::Passage => self.notifier.announce_in_full(text),
         }
     }
 

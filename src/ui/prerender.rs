@@ -15,6 +15,7 @@ use faultline_play_core::explain::story::Story;
 use faultline_sim::Scene;
 
 use crate::home::{self, HomeProps};
+use crate::player::longest_caption;
 use crate::route::{course_hash, find_listing};
 use crate::settings::Settings;
 use crate::state::Layout;
@@ -72,7 +73,7 @@ pub fn lab_page(lab: &'static Lab) -> Result<String, String> {
     };
 
     Ok(render_to_string(html! {
-        <div class="lab">
+        <div class="lab in-story">
             <header class="bar">
                 { render_logo_link(format!("#{}", course_hash(lab.id))) }
                 <div class="menu-anchor picker">
@@ -82,7 +83,7 @@ pub fn lab_page(lab: &'static Lab) -> Result<String, String> {
             <main class="work">
                 <h1 class="unseen">{ lab.title }</h1>
                 <section class="stage-region" data-shown="default">
-                    <div class="headline">{ headline_view(&CheckedHeadline::of(lab, session.run(), &scene)) }{ crate::widgets::render_count(&session.run().user_count(), &scene.service) }</div>
+                    <div class="headline" data-longest={longest_caption(&Story::of(&session)).map(String::from)}>{ headline_view(&CheckedHeadline::of(lab, session.run(), &scene)) }{ crate::widgets::render_count(&session.run().user_count(), &scene.service) }</div>
                     { render_static_stage(&scene, sizes) }
                     <div class="dock" data-room="phone" />
                 </section>

@@ -1,39 +1,35 @@
-//! The story's bar, which replaces the dock: the position, one figure for each press, and the orange button.
+//! The story's bar, which replaces the dock: the position, the figures, and the buttons that move between the stops.
 
 use yew::prelude::{Callback, Html, MouseEvent, classes, html};
 
-use faultline_controller::PartProgress;
+use faultline_controller::Direction;
 use faultline_play_core::Session;
-use faultline_play_core::explain::story::{NextMove, StoryProgress, StoryStep};
+use faultline_play_core::explain::story::{Figure, NextMove, Part};
 use faultline_sim::language::translate;
 use faultline_sim::{tr, trn};
 
 use crate::sequence::StoryEnd;
-use crate::state::{Layout, Msg, StoryMsg};
-use crate::widgets::Icon;
+use crate::state::{Layout, Msg, PlaybackMsg, StoryMsg};
+use crate::widgets::{Icon, render_prose};
 
 pub struct StoryBar<'a> {
-    pub progress: &'a StoryProgress,
-    pub next: NextMove,
-    pub part: Option<PartProgress>,
+    pub state: faultline_controller::StoryBar<'a>,
     pub session: &'a Session,
+    pub is_playing: bool,
     pub dispatch: Callback<Msg>,
 }
 
 impl StoryBar<'_> {
-    /// Renders the bar for the width of the stage, with or without its button.
-    pub fn render(&self, room: Layout, has_button: bool) -> Html {
-        let story = self.progress.story();
-        let is_opening = self.progress.position() == 0 && !story.problem.is_empty();
+    /// Renders the bar for the width of the stage, with or without the buttons that move.
+    pub fn render(&self, room: Layout, has_buttons: bool) -> Html {
         html! {
             <div class="dock idle story-bar" data-room={room.id()} data-dock="" data-stage="" role="group" aria-label={tr!("Story")}>
                 { self.render_position() }
-                if is_opening {
-                    <p class="figures opening"><b>{ translate(story.problem) }</b>{ " " }<span>{ translate(story.mechanism) }</span></p>
-                } else {
-                    <div class="figures"><ol>{ for (1..).zip(&story.steps).map(|(number, step)| self.render_part(number, step)) }</ol></div>
+                { self.render_stops() }
+                { self.render_middle() }
+                if has_buttons {
+                    <div class="moves">{ self.render_play() }{ self.render_back() }{ self.render_button() }</div>
                 }
-                if has_button { { self.render_button() } }
                 <button type="button" class="button quiet explore" onclick={self.on_click(StoryMsg::Explore(true))}>
                     { Icon::Sliders.html() }{ tr!("Explore") }
                 </button>
@@ -42,27 +38,107 @@ impl StoryBar<'_> {
     }
 
     fn render_position(&self) -> Html {
-        let story = self.progress.story();
-        let total = story.steps.len();
-        let title = match self.progress.position() {
-            0 => tr!("Story").into(),
-            number => tr!("Part {number} of {total}"),
-        };
+        let story = self.state.progress.story();
+        let total = story.parts.len();
+        let number = self.state.progress.stop().part;
+        let title = if number == 0 { tr!("Story").into() } else { tr!("Part {number} of {total}") };
 
-        let detail = match self.part {
+        let detail = match number {
             // A story without an opening relies on the name of its measure.
-            _ if story.problem.is_empty() => translate(story.measure.title).into(),
-            Some(PartProgress { reached, total, .. }) => {
-                tr!("Moment {number} of {total}", number = reached.max(1))
+            _ if story.problem.is_empty() => Some(translate(story.measure.title).into()),
+            0 => Some(trn!(total, "{total} part", "{total} parts")),
+            _ => None::<String>,
+        };
+        html! { <p class="position"><b>{ title }</b>if let Some(detail) = detail { { " " }<span>{ detail }</span> }</p> }
+    }
+
+    /// Renders one segment for each stop. That of a stop which is being held fills in the same time.
+    fn render_stops(&self) -> Html {
+        let progress = self.state.progress;
+        let segment = |stop: Option<usize>| match (stop, self.state.hold_ms) {
+            (Some(stop), Some(ms)) if stop == progress.position() => {
+                html! { <i class="held" ~style={format!("--hold:{ms}ms")} /> }
             }
-            None => trn!(total, "{total} part", "{total} parts"),
+            _ => {
+                html! { <i class={classes!(stop.is_some_and(|it| it <= progress.position()).then_some("told"))} /> }
+            }
         };
 
-        html! { <p class="position"><b>{ title }</b>{ " " }<span>{ detail }</span></p> }
+        let part = |(number, part): (usize, &Part)| {
+            let mut stops = progress.stops_of(number);
+            let count = stops.len().max(part.captions().len()).max(1);
+            html! { <span>{ for (0..count).map(|_| segment(stops.next())) }</span> }
+        };
+        html! { <div class="stops" aria-hidden="true">{ for (1..).zip(&progress.story().parts).map(part) }</div> }
+    }
+
+    /// Renders the opening, or the figures so far, or else the name of the part and the hint.
+    fn render_middle(&self) -> Html {
+        let progress = self.state.progress;
+        let story = progress.story();
+        let parts = (1..).zip(&story.parts);
+        let figures: Vec<_> = parts
+            .filter_map(|(number, part)| {
+                Some(self.render_figure(number, part, progress.figure(number)?))
+            })
+            .collect();
+
+        match progress.part() {
+            None if !story.problem.is_empty() => html! {
+                <p class="middle opening"><b>{ render_prose(translate(story.problem)) }</b>{ " " }<span>{ render_prose(translate(story.mechanism)) }</span></p>
+            },
+            _ if !figures.is_empty() => {
+                html! { <div class="middle figures"><ol>{ for figures }</ol></div> }
+            }
+            part => html! {
+                <p class="middle">
+                    <span class="part-name">{ part.map(Part::title) }</span>
+                    if self.state.shows_hint {
+                        { " " }<span class="invitation">{ tr!("Select any node or link in the picture to break it.") }</span>
+                    }
+                </p>
+            },
+        }
+    }
+
+    fn render_figure(&self, number: usize, part: &Part, figure: &Figure) -> Html {
+        let progress = self.state.progress;
+        let is_current = number == progress.stop().part;
+        let last_stop = progress.stops_of(number).end - 1;
+        html! {
+            <li>
+                <button type="button" aria-current={is_current.then_some("step")} title={part.name()} onclick={self.on_click(StoryMsg::ReturnTo(last_stop))}>
+                    <span class="label">{ part.name() }</span>{ " " }<b>{ figure.number() }</b>{ " " }
+                    <span class="unit">{ figure.unit() }</span>
+                </button>
+            </li>
+        }
+    }
+
+    /// Renders *Play*, which the style sheet shows only while it hides the timeline.
+    fn render_play(&self) -> Html {
+        let icon = if self.is_playing { Icon::Pause } else { Icon::Play };
+        let label = if self.is_playing { tr!("Pause") } else { tr!("Play") };
+        html! {
+            <button type="button" class="button quiet story-play" aria-label={label} title={label} onclick={self.on_click(PlaybackMsg::Toggle)}>
+                { icon.html() }
+            </button>
+        }
+    }
+
+    fn render_back(&self) -> Html {
+        let is_at_start = self.state.progress.position() == 0;
+        let onclick = (!is_at_start).then(|| self.on_click(PlaybackMsg::TurnPage(Direction::Back)));
+        html! {
+            // A disabled button would lose the focus.
+            <button type="button" class="button quiet story-back" aria-disabled={is_at_start.then_some("true")} {onclick}>
+                { Icon::Back.html() }{ tr!("playback button" => "Back") }
+            </button>
+        }
     }
 
     pub fn render_button(&self) -> Html {
-        let label = match &self.next {
+        let label = match &self.state.next {
             NextMove::Press(button) => button.label.as_str(),
             NextMove::Continue => tr!("Next"),
             _ => return html! { <StoryEnd lab={self.session.lab().id} /> },
@@ -70,40 +146,7 @@ impl StoryBar<'_> {
         html! { <button type="button" class="button break story-button" onclick={self.on_click(StoryMsg::Advance)}>{ label }</button> }
     }
 
-    fn render_part(&self, number: usize, step: &StoryStep) -> Html {
-        let is_current = number == self.progress.position();
-        if !is_current && number > self.progress.reached() {
-            return html! { <li class="to-come" aria-hidden="true" /> };
-        }
-
-        let under_way = self.part.filter(|it| is_current && it.reached < it.total);
-        html! {
-            <li>
-                <button type="button" aria-current={is_current.then_some("step")} title={step.result_label()} onclick={self.on_click(StoryMsg::ReturnTo(number))}>
-                    <span class="label">{ step.result_label() }</span>
-                    if let Some(part) = under_way {
-                        { render_segments(part) }
-                    } else if let Some(figure) = self.progress.figure(number) {
-                        { " " }<b>{ figure.number() }</b>{ " " }
-                        <span class="unit">{ figure.unit() }</span>
-                    }
-                </button>
-            </li>
-        }
+    fn on_click(&self, msg: impl Into<Msg> + Clone + 'static) -> Callback<MouseEvent> {
+        self.dispatch.reform(move |_| msg.clone().into())
     }
-
-    fn on_click(&self, msg: StoryMsg) -> Callback<MouseEvent> {
-        self.dispatch.reform(move |_| Msg::from(msg))
-    }
-}
-
-/// Renders one segment for each moment. That of a moment which is being held fills in the same time.
-fn render_segments(PartProgress { reached, total, hold_ms }: PartProgress) -> Html {
-    let segment = |number: usize| match hold_ms {
-        Some(ms) if number == reached => {
-            html! { <i class="held" ~style={format!("--hold:{ms}ms")} /> }
-        }
-        _ => html! { <i class={classes!((number <= reached).then_some("told"))} /> },
-    };
-    html! { <span class="part-moments" aria-hidden="true">{ for (1..=total).map(segment) }</span> }
 }

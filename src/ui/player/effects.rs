@@ -21,6 +21,8 @@ use super::{Player, Redraw, RunView};
 const EXPLORES_KEY: &str = "explores";
 const HINT_KEY: &str = "selection-hint";
 
+const STORY_BUTTON: &str = ".story-button";
+
 pub fn stored_preferences() -> Preferences {
     Preferences {
         explores: browser::storage_get(EXPLORES_KEY).is_some_and(|it| it == "on"),
@@ -108,6 +110,10 @@ impl Player {
     fn selector_of(&self, target: FocusTarget) -> Option<String> {
         match target {
             FocusTarget::FirstAction => Some(FIRST_ACTION_SELECTOR.into()),
+            FocusTarget::StoryButton => Some(STORY_BUTTON.into()),
+            FocusTarget::StoryEnd => {
+                browser::focus_is_in(STORY_BUTTON).then(|| STORY_BUTTON.into())
+            }
             FocusTarget::Stage => selection_selector(self.controller.selection().selection)
                 .or(Some("#region-stage".into())),
             FocusTarget::StageInsteadOfMessage(side) => keyboard_nav::is_message_focused()

@@ -65,6 +65,7 @@ use super::{browser, crash_report, keyboard_nav};
 use panels::Panels;
 use render::{Redraw, RenderThrottle};
 use screen::WindowState;
+pub use story::longest_caption;
 use url_sync::UrlState;
 pub use view::{RunView, ViewOptions};
 

@@ -107,9 +107,6 @@ pub fn render_lab(
     let query = at.query;
     let mut request = LabRequest::read(lab, &query);
     request.notices.extend(at.notices);
-    if host.is_some() {
-        request.story = StoryRequest::None;
-    }
 
     let (settings, request) = apply_display_options(settings, request, &query);
     let mut key = lab.id.to_string();
@@ -198,7 +195,8 @@ impl Player {
         for effect in effects {
             player.perform(effect, environment.now_ms);
         }
-        if matches!(request, OpenRequest::Lab(request) if request.story == StoryRequest::Begin) {
+        let is_bare = matches!(request, OpenRequest::Lab(it) if it.story == StoryRequest::Begin(0));
+        if is_bare && player.host.is_none() {
             player.reopen_last_text();
         }
         player.update_view_data(Redraw::All);

@@ -23,14 +23,14 @@ use crate::state::{Layout, Msg, PanelMsg};
 use crate::widgets::{Toasts, render_count, render_prose};
 use crate::{browser, highlight, program};
 
-use super::Player;
+use super::{Player, longest_caption};
 
 /// The headline's font size, and its share of the stage's width. A headline that does not fit gets two smaller lines.
 const HEADLINE_SIZE: f64 = 28.0;
 const HEADLINE_SHARE: f64 = 0.78;
 
 /// The least width of the stage at which the story's bar has one row.
-const STORY_ROW_WIDTH_MIN: f64 = 700.0;
+const STORY_ROW_WIDTH_MIN: f64 = 900.0;
 
 /// Renders a text so that no line ends inside "88 %" or "service A".
 fn render_unbroken(text: &str) -> Html {
@@ -50,7 +50,7 @@ impl Player {
         let is_printed = self.saved_screen_layout.is_some();
 
         html! {
-            <div key={ctx.props().settings.language_changes} class={classes!("lab", (self.window_state.layout == Layout::Phone).then_some("is-phone"))} data-side="0" {onpointerover} {onfocusin} data-layout={self.window_state.layout.id()}
+            <div key={ctx.props().settings.language_changes} class={classes!("lab", (self.window_state.layout == Layout::Phone).then_some("is-phone"), self.controller.followed_story().map(|_| "in-story"))} data-side="0" {onpointerover} {onfocusin} data-layout={self.window_state.layout.id()}
                 data-playing={self.controller.playback().is_moving().to_string()}>
                 { self.render_top_bar(ctx, self.lab_bar_content()) }
                 { self.render_workbench() }
@@ -112,7 +112,6 @@ impl Player {
                 { self.render_subtitle() }
                 { self.render_stage(0) }
                 <>{ for self.design_findings() }</>
-                { self.render_invitation() }
                 { self.render_dock() }
             </section>
         }
@@ -162,14 +161,17 @@ impl Player {
 
         let is_long = text_metrics::width(text, HEADLINE_SIZE * browser::drawing_scale(), true)
             > view.stage_size.0 * HEADLINE_SHARE;
+        let longest = self.controller.followed_story().and_then(|it| longest_caption(it.story()));
         html! {
-            <div class="headline">
+            <div class="headline" data-longest={longest.map(String::from)}>
                 <p class={classes!("say", is_long.then_some("long"), self.controller.playback().is_between_moments().then_some("passing"))} title={text.to_string()}>
                     { render_unbroken(&text[..phrase.start]) }
                     <span class={tone}>{ render_unbroken(&text[phrase.clone()]) }</span>
                     { render_unbroken(&text[phrase.end..]) }
                 </p>
-                { render_count(&view.count, &view.scene.service) }
+                if self.controller.story_caption().is_none() {
+                    { render_count(&view.count, &view.scene.service) }
+                }
             </div>
         }
     }
@@ -227,10 +229,12 @@ impl Player {
 
     pub fn render_stage(&self, side: usize) -> Html {
         let view = &self.views[side];
-        let spotlight =
-            self.host.as_ref().map(|host| host.0.spotlight(self.session(side))).unwrap_or_default();
-        let moment = self.controller.display(side).moment();
+        let of_story = self.story_spotlight();
+        let moment = self.controller.display(side).moment().filter(|_| of_story.is_none());
         let named = moment.map(|it| it.headline.nodes().to_vec()).unwrap_or_default();
+        let of_host = || self.host.as_ref().map(|host| host.0.spotlight(self.session(side)));
+        let spotlight = of_story.or_else(of_host).unwrap_or_default();
+
         if let Some(picture) = view.picture.as_ref()
             && !self.shows_nodes(side)
         {

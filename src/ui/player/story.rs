@@ -1,43 +1,48 @@
-//! The bar of the lab's story.
+//! The parts of the page that belong to the lab's story.
 
 use yew::prelude::{Html, html};
 
-use faultline_play_core::explain::story::NextMove;
-use faultline_sim::tr;
+use faultline_course::lesson::Spotlight;
+use faultline_draw::stage::text_metrics;
+use faultline_play_core::explain::story::{NextMove, Part, Story};
+use faultline_sim::language::translate;
 
 use crate::dock::StoryBar;
 use crate::state::Layout;
 
 use super::Player;
 
+/// Returns the story's longest sentence, for which the headline keeps room.
+pub fn longest_caption(story: &Story) -> Option<&str> {
+    let captions = story.parts.iter().flat_map(Part::captions).map(|it| translate(&it.text));
+    captions.max_by_key(|text| text_metrics::width(text, 100.0, true) as u64)
+}
+
 impl Player {
     /// Returns the story's bar, unless the learner is exploring.
     pub fn story_bar(&self) -> Option<StoryBar<'_>> {
-        let bar = self.controller.story_bar()?;
         Some(StoryBar {
-            progress: bar.progress,
-            next: bar.next,
+            state: self.controller.story_bar()?,
             session: self.session(0),
-            part: bar.part,
+            is_playing: self.controller.playback().offers_pause(),
             dispatch: self.dispatch(0),
         })
     }
 
     /// Returns whether the story's bar is shown, and the story has begun but not ended. The picture then gets all the room.
     pub fn is_within_story(&self) -> bool {
-        self.story_bar().is_some_and(|bar| {
+        self.controller.story_bar().is_some_and(|bar| {
             bar.progress.position() > 0
                 && matches!(bar.next, NextMove::Press(_) | NextMove::Continue)
         })
     }
 
-    /// Renders the invitation to select something, until the learner has done so once.
-    pub fn render_invitation(&self) -> Html {
-        html! {
-            if self.controller.story_bar().is_some_and(|bar| bar.shows_hint) {
-                <div class="invitation"><p>{ tr!("Select any node or link in the picture to break it.") }</p></div>
-            }
-        }
+    /// Returns what a written stop points at. Nothing is highlighted on the way to it.
+    pub fn story_spotlight(&self) -> Option<Spotlight> {
+        let caption = self.controller.story_caption()?;
+        let has_arrived = !self.controller.playback().is_moving();
+        let targets = if has_arrived { caption.spotlight.as_slice() } else { &[] };
+        Some(Spotlight::new(targets, self.session(0).run()))
     }
 
     /// Renders the story's button for a phone, where it takes the place of the speed.

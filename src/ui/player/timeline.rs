@@ -47,7 +47,7 @@ impl Player {
                 </section>
                 <section class="playback" id="region-transport" tabindex="-1" aria-label={tr!("Timeline")}>
                     <Transport
-                        is_playing={self.controller.playback().is_playing() && !self.controller.playback().is_in_step()}
+                        is_playing={self.controller.playback().offers_pause()}
                         is_over={self.controller.options().excerpt.is_some_and(|[.., end]| self.controller.runs().clock() >= end)}
                         is_preparing={self.controller.is_preparing()}
                         is_at_start={self.clock.position_and_step_count.is_some_and(|(position, _)| position == 0)}

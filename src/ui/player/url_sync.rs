@@ -5,14 +5,15 @@
 use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 
-use faultline_controller::STORY_PARAM;
 use faultline_play_core::Session;
 use faultline_play_core::analysis::compare::Side;
+use faultline_play_core::explain::story::StoryAddress;
 use faultline_play_core::share::link::{Link, Look, opened_at};
-use faultline_sim::StepIndex;
+use faultline_sim::{Span, StepIndex};
 
 use crate::browser;
 use crate::chunk::AnyChunk;
+use crate::route::lab_hash;
 use crate::settings::Theme;
 use crate::share::SHARE;
 use crate::state::{BrowserEvent, Msg};
@@ -166,6 +167,10 @@ impl Player {
 
         let session = side.session();
         let story = self.controller.story_with_bar();
+        if let (Some(story), Some(_)) = (story, self.controller.story_caption()) {
+            return Some(self.stop_hash(story.address()));
+        }
+
         if let Some(opened) = &self.url_state.initial_hash
             && session.is_untouched()
         {
@@ -186,9 +191,17 @@ impl Player {
             return None;
         }
 
-        let progress =
-            story.map(|it| format!("&{STORY_PARAM}={}", it.address())).unwrap_or_default();
+        let progress = story.map(|it| format!("&{}", it.address())).unwrap_or_default();
         Some((SHARE.get().route)(&self.current_link(session)) + &progress)
+    }
+
+    /// Returns the hash of a written stop. Its run is fixed, so it needs none of the actions.
+    fn stop_hash(&self, address: StoryAddress) -> String {
+        let Look { theme, speed, view } = self.url_state.display_options.clone();
+        let options = [("theme", theme), ("speed", speed.map(Span::to_script)), ("view", view)];
+        let options =
+            options.into_iter().filter_map(|(name, value)| Some(format!("&{name}={}", value?)));
+        format!("{}?{address}{}", lab_hash(self.session(0).lab().id), options.collect::<String>())
     }
 
     /// Returns a link to a run, with all its actions and its current position.
