@@ -13,6 +13,7 @@
 //! let status: std::process::ExitCode = faultline_cli::run(&[]);
 //! ```
 
+mod address;
 mod assignment;
 mod causes;
 mod check;
@@ -34,6 +35,7 @@ pub mod serve;
 mod shift;
 mod slides;
 mod stage;
+mod story;
 mod submit;
 mod vocabulary;
 mod walk;
@@ -49,6 +51,8 @@ use faultline_kit::catalogue;
 use faultline_play_core::analysis::search::RUNS;
 use faultline_play_core::script::{TEXT_MAX, condition_errors};
 use faultline_play_core::{Limits, Script, ScriptError};
+
+use address::BuiltIn;
 
 pub use faultline_server as server;
 
@@ -111,7 +115,7 @@ enum Command {
 
 #[derive(Args)]
 struct RunArgs {
-    /// A script file or a lab; `-` reads standard input. With --program, also an assignment's id or file
+    /// A script file, a lab, a scenario such as `raft/leader-crash`, or a story such as `raft/story`; `-` reads standard input. With --program, also an assignment's id or file
     #[arg(value_name = "SCRIPT|LAB")]
     script: String,
     /// Run this scenario of the lab
@@ -296,10 +300,10 @@ struct WorksheetArgs {
 
 #[derive(Args)]
 struct SlidesArgs {
-    /// A scenario such as `raft/leader-crash`, or a file with a script; `-` reads standard input
+    /// A story such as `raft/story`, a scenario such as `raft/leader-crash`, or a file with a script; `-` reads standard input
     script: String,
-    /// The file to write, such as `pictures.zip`
-    file: String,
+    /// The file to write, such as `pictures.zip`. The default for `raft/story` is `raft-story.zip`
+    file: Option<String>,
     /// Draw only this time, such as `2.5s`; may be repeated
     #[arg(long, value_name = "TIME", conflicts_with = "sentences")]
     at: Vec<String>,
@@ -512,9 +516,13 @@ fn read_text(file: &str) -> Result<String, String> {
 
 /// Loads the script of a scenario such as `raft/leader-crash`, or of a file.
 fn load_script(name: &str) -> Result<Script, String> {
-    let scenario = name.split_once('/').and_then(|(lab, id)| catalogue::find(lab)?.scenario(id));
-    match scenario {
-        Some(scenario) => scenario.script.parse().map_err(|error: ScriptError| error.to_string()),
+    match BuiltIn::at(name)? {
+        Some(BuiltIn::Scenario(text)) => {
+            text.parse().map_err(|error: ScriptError| error.to_string())
+        }
+        Some(BuiltIn::Story(_)) => Err(format!(
+            "{name} may have several runs, so only `run` and `slides` take it: name a scenario or a file"
+        )),
         None => {
             let script =
                 read_text(name)?.parse().map_err(|error| format_located_error(name, &error))?;

@@ -18,12 +18,23 @@ use faultline_play_core::{
 };
 use faultline_sim::{Firing, Scene, Step, StepIndex, Time, Violation};
 
+use super::address::BuiltIn;
 use super::history::History;
 use super::{ExitStatus, RunArgs, display_name, format_located_error, read_text, reject_errors};
 
 pub(super) fn run(args: &RunArgs, out: &mut impl Write) -> io::Result<ExitStatus> {
-    let built_in = if args.program.is_some() { lesson::text_of(&args.script) } else { None };
-    let text = built_in.map_or_else(|| script_text(args), |text| Ok(text.to_string()));
+    let named = match &args.scenario {
+        Some(id) => BuiltIn::of(&args.script, id).map(Some),
+        None => BuiltIn::at(&args.script),
+    };
+    let assignment = if args.program.is_some() { lesson::text_of(&args.script) } else { None };
+    let text = match (assignment, named) {
+        (Some(text), _) | (None, Ok(Some(BuiltIn::Scenario(text)))) => Ok(text.to_string()),
+        (None, Ok(Some(BuiltIn::Story(lab)))) => return super::story::print_stops(lab, args, out),
+        (None, Ok(None)) => script_text(args),
+        (None, Err(why)) => Err(why),
+    };
+
     if let (Some(name), Some(file)) = (&args.submit, &args.program) {
         let text = text.map_err(|why| with_assignment_hint(why, args));
         return super::submit::submit(text, file, name, args, out);
@@ -58,15 +69,10 @@ pub(super) fn run(args: &RunArgs, out: &mut impl Write) -> io::Result<ExitStatus
     }
 }
 
-/// Returns the text of a scenario, of a file, or else of a lab's default run.
+/// Returns the text of a file, or else of a lab's default run.
 fn script_text(args: &RunArgs) -> Result<String, String> {
-    let listing = script::lab_named(&args.script);
-    let Some(id) = &args.scenario else {
-        let lab = if args.program.is_none() { listing.ok() } else { None };
-        return read_text(&args.script).or_else(|why| Ok(format!("lab {}", lab.ok_or(why)?.id)));
-    };
-    let lab = catalogue::find(listing?.id).expect("every listed lab is loaded");
-    lab.scenario(id).map(|it| it.script.into()).ok_or_else(|| script::no_scenario(lab, id))
+    let lab = if args.program.is_none() { script::lab_named(&args.script).ok() } else { None };
+    read_text(&args.script).or_else(|why| Ok(format!("lab {}", lab.ok_or(why)?.id)))
 }
 
 /// Plays a script, and prints or exports its run. `warned` has the lines for which a warning was already printed.

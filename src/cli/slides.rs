@@ -6,12 +6,14 @@ use std::path::Path;
 
 use faultline_draw::slides::{
     Moments, PICTURES_MAX, Picture, Slide, caption_series, captions, moment_series, pictures,
-    series,
+    series, story_series,
 };
+use faultline_kit::Lab;
 use faultline_play_core::share::export::zip;
 use faultline_play_core::{Script, Session};
 use faultline_sim::{Span, Time};
 
+use super::address::BuiltIn;
 use super::{ExitStatus, SlidesArgs, load_script};
 
 pub(super) fn write_slides(args: &SlidesArgs, out: &mut impl Write) -> io::Result<ExitStatus> {
@@ -29,7 +31,11 @@ pub(super) fn write_slides(args: &SlidesArgs, out: &mut impl Write) -> io::Resul
 
 /// Writes the file and returns a summary of its contents.
 fn write_file(args: &SlidesArgs) -> Result<String, String> {
-    let file = &args.file;
+    let built_in = BuiltIn::at(&args.script)?;
+    let default = built_in.as_ref().map(|_| format!("{}.zip", args.script.replace('/', "-")));
+    let file = args.file.clone().or(default);
+    let file = &file.ok_or("name the file to write, such as pictures.zip")?;
+
     let ending = Path::new(file).extension().map(|ending| ending.to_ascii_lowercase());
     let is_single_svg = match ending.as_deref().and_then(|ending| ending.to_str()) {
         Some("zip") => false,
@@ -42,29 +48,14 @@ fn write_file(args: &SlidesArgs) -> Result<String, String> {
         _ => return Err(format!("the output file must be a .zip or an .svg, not {file}")),
     };
 
-    let script = load_script(&args.script)?;
-    let (slides, all) = if !args.at.is_empty() {
-        let slides = slides_at(&script, &args.at)?;
-        let count = slides.len();
-        (slides, count)
-    } else if args.moments {
-        match moment_series(&script).map_err(|error| error.to_string())? {
-            (_, 0) => return Err("the run has no moments: add an action to the script".into()),
-            found => found,
-        }
-    } else if args.captions {
-        match caption_series(&script).map_err(|error| error.to_string())? {
-            (_, 0) => {
-                return Err("the script reaches no `say` line: add one, or omit --captions".into());
-            }
-            found => found,
-        }
+    let (lab, (slides, all)) = if let Some(BuiltIn::Story(lab)) = built_in {
+        (lab, story_slides(lab, args)?)
     } else {
-        let moments = if args.sentences { Moments::Sentences } else { Moments::Changes };
-        series(&script, moments).map_err(|error| error.to_string())?
+        let script = load_script(&args.script)?;
+        (script.setup.lab(), script_slides(&script, args)?)
     };
 
-    let pictures = pictures(script.setup.lab().id, &slides);
+    let pictures = pictures(lab.id, &slides);
     let bytes = match &pictures[..] {
         [only] if is_single_svg => only.svg.clone().into_bytes(),
         _ => zip_pictures(&pictures),
@@ -82,6 +73,44 @@ fn write_file(args: &SlidesArgs) -> Result<String, String> {
                 "{file}: the first {count} of {all} pictures; {fewer}--at selects specific ones"
             )
         }
+    })
+}
+
+/// Returns one slide for each stop of a story, and their number.
+fn story_slides(lab: &'static Lab, args: &SlidesArgs) -> Result<(Vec<Slide>, usize), String> {
+    if !args.at.is_empty() || args.sentences {
+        return Err(
+            "a story has one picture for each stop: omit --at and --sentences, and write a .zip"
+                .into(),
+        );
+    }
+
+    let slides = story_series(lab)?;
+    let count = slides.len();
+    Ok((slides, count))
+}
+
+/// Returns the first slides that the options select, and the number of all.
+fn script_slides(script: &Script, args: &SlidesArgs) -> Result<(Vec<Slide>, usize), String> {
+    Ok(if !args.at.is_empty() {
+        let slides = slides_at(script, &args.at)?;
+        let count = slides.len();
+        (slides, count)
+    } else if args.moments {
+        match moment_series(script).map_err(|error| error.to_string())? {
+            (_, 0) => return Err("the run has no moments: add an action to the script".into()),
+            found => found,
+        }
+    } else if args.captions {
+        match caption_series(script).map_err(|error| error.to_string())? {
+            (_, 0) => {
+                return Err("the script reaches no `say` line: add one, or omit --captions".into());
+            }
+            found => found,
+        }
+    } else {
+        let moments = if args.sentences { Moments::Sentences } else { Moments::Changes };
+        series(script, moments).map_err(|error| error.to_string())?
     })
 }
 

@@ -22,6 +22,9 @@ struct JsonMoment<'a> {
     ids: Vec<&'static str>,
     nodes: &'a [NodeId],
     text: &'a str,
+    /// The number of the story's part.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    part: Option<usize>,
 }
 
 pub(super) fn print_walk(
@@ -41,7 +44,7 @@ pub(super) fn print_walk(
     };
 
     for moment in walk(&session, outcome.time) {
-        print_moment(&moment, args.json, out)?;
+        print_moment(&moment, None, args.json, out)?;
     }
     for problem in &outcome.problems {
         eprintln!("{}", format_problem(problem));
@@ -49,7 +52,12 @@ pub(super) fn print_walk(
     Ok(exit_status(&outcome, script.setup.lab()))
 }
 
-fn print_moment(moment: &Moment, is_json: bool, out: &mut impl Write) -> io::Result<()> {
+pub(super) fn print_moment(
+    moment: &Moment,
+    part: Option<usize>,
+    is_json: bool,
+    out: &mut impl Write,
+) -> io::Result<()> {
     let Moment { time, source, headline, topics, .. } = moment;
     let text = headline.claim();
     let ids: Vec<&str> = topics.iter().map(|it| it.id).collect();
@@ -65,6 +73,7 @@ fn print_moment(moment: &Moment, is_json: bool, out: &mut impl Write) -> io::Res
         ids,
         nodes: headline.nodes(),
         text,
+        part,
     };
     serde_json::to_writer(&mut *out, &line)?;
     writeln!(out)

@@ -15,8 +15,9 @@ use super::stage::{Anchor, picture_with_names, text_metrics};
 use super::{Detail, Point, Ring};
 use faultline_kit::Lab;
 use faultline_play_core::explain::headline::CheckedHeadline;
-use faultline_play_core::explain::moments::walk;
+use faultline_play_core::explain::moments::{self, Moment, walk};
 use faultline_play_core::explain::narrate::Narrator;
+use faultline_play_core::explain::story::Story;
 use faultline_play_core::explain::words::format_clock;
 use faultline_play_core::script::Action;
 use faultline_play_core::{Limits, REPLAY_MAX, Script, ScriptError, Session, watch_script};
@@ -93,6 +94,16 @@ impl Slide {
 
     fn naming_lab(&self) -> Lab {
         Lab { labels: self.labels, ..Lab::EMPTY }
+    }
+
+    /// Captures a session that is at a moment, with only that moment's sentence.
+    fn of_moment(moment: Moment, session: &mut Session) -> Slide {
+        Slide {
+            headline: moment.headline.into(),
+            event_sentence: String::new(),
+            script_caption: String::new(),
+            ..Slide::now(session)
+        }
     }
 
     /// Captures a session's current position.
@@ -195,14 +206,20 @@ pub fn moment_series(script: &Script) -> Result<(Vec<Slide>, usize), ScriptError
 
     let slides = moments.into_iter().take(PICTURES_MAX).map(|moment| {
         session.play_through(moment.time);
-        Slide {
-            headline: moment.headline.into(),
-            event_sentence: String::new(),
-            script_caption: String::new(),
-            ..Slide::now(&mut session)
-        }
+        Slide::of_moment(moment, &mut session)
     });
     Ok((slides.collect(), count))
+}
+
+/// Plays a lab's story, and captures a slide at each stop.
+#[doc(hidden)]
+pub fn story_series(lab: &'static Lab) -> Result<Vec<Slide>, String> {
+    let mut slides = Vec::new();
+    Story::visit_stops(lab, |progress, session| {
+        let moment = progress.moment(session, &mut moments::Moments::default());
+        slides.extend(moment.map(|it| Slide::of_moment(it, session)));
+    })?;
+    Ok(slides)
 }
 
 /// Returns whether a script has a `say` line.
