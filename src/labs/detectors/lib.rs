@@ -20,6 +20,10 @@
 //! The setting can be changed during a run. All settings are evaluated all the time, so the table immediately shows how
 //! the new setting would have performed.
 //!
+//! With `compare=none`, the picture and its sentences have only the selected detector, and `compare=timeout` adds the
+//! fixed timeout. The run and the panels stay the same. A row's time is the length of the silence at its alarm, whereas
+//! a *detection time* counts from the fault.
+//!
 //! # Example
 //!
 //! On a network that loses 40 % of its messages, the detectors still find a crash, but they also raise false alarms:
@@ -148,6 +152,9 @@ pub static LAB: Lab = Lab {
         ("detector=loop", "counting loop"),
         ("detector=timeout", "fixed timeout"),
         ("detector=probe", "ping and ask others"),
+        ("compare=all", "all other detectors"),
+        ("compare=none", "no other detector"),
+        ("compare=timeout", "the fixed timeout"),
         ("node=m1", "Monitor | the monitor"),
         ("node=n", "Node {0} | node {0}"),
     ],

@@ -4,12 +4,21 @@ use std::ops::Range;
 
 use faultline_kit::Param;
 use faultline_kit::detection::network::Network;
-use faultline_kit::params;
-use faultline_kit::seeded_bug;
-use faultline_sim::{Span, tr};
+use faultline_kit::{choices, params, seeded_bug};
+use faultline_sim::language::translate;
+use faultline_sim::{Span, msg, tr};
 
 use super::ensemble::{DETECTOR_NAMES, DetectorKind, first_heartbeat_timeout};
 use super::variants::Flaw;
+
+choices! {
+    /// The detectors that are compared with the selected one.
+    pub enum Comparison {
+        All,
+        None,
+        Timeout,
+    }
+}
 
 params! {
     /// Settings shared by all nodes of a run.
@@ -34,6 +43,8 @@ params! {
             Param { live: false, ..Network::LOSS },
             Network::LATENCY_MIN,
             Param { default: 10, ..Network::LATENCY_MAX };
+        /// The detectors that the picture shows beside the selected one.
+        comparison: Comparison = Param::words("compare", "Compare with", Comparison::WORDS, 0);
     }
 }
 
@@ -41,6 +52,34 @@ impl Config {
     /// Returns the selected detector's setting as a zero-based index.
     pub fn setting_index(&self) -> usize {
         self.nth_setting - 1
+    }
+
+    /// Returns the selected detector and those that it is compared with, in the order of the picture's rows.
+    pub fn compared_detectors(&self) -> impl Iterator<Item = DetectorKind> {
+        DetectorKind::ALL.into_iter().filter(|kind| match self.comparison {
+            Comparison::All => true,
+            Comparison::None => *kind == self.kind,
+            Comparison::Timeout => [self.kind, DetectorKind::Timeout].contains(kind),
+        })
+    }
+
+    /// Returns a detector's name. Phi needs the name of its distribution only beside the other kinds of phi.
+    pub fn english_name(&self, kind: DetectorKind) -> &'static str {
+        match kind {
+            DetectorKind::CountingLoop => msg!("Counting loop"),
+            DetectorKind::Timeout => msg!("Fixed timeout"),
+            DetectorKind::ExpectedArrival => msg!("Expected arrival"),
+            DetectorKind::Probe => msg!("Ping and ask others"),
+            _ if self.comparison != Comparison::All => msg!("Phi"),
+            DetectorKind::PhiLogistic => msg!("Phi, logistic"),
+            DetectorKind::PhiNormal => msg!("Phi, normal"),
+            DetectorKind::PhiExponential => msg!("Phi, exponential"),
+        }
+    }
+
+    /// Returns a detector's name in the learner's language.
+    pub fn name(&self, kind: DetectorKind) -> &'static str {
+        translate(self.english_name(kind))
     }
 
     /// Returns a warning if the probe detector is selected and would suspect healthy nodes, because an answer may take

@@ -7,8 +7,7 @@ use faultline_kit::Setup;
 use faultline_kit::config::ParamValue;
 use faultline_kit::detection::phi::{Settings, Shape};
 use faultline_kit::detection::watch::{Detector, Thresholds, Watch};
-use faultline_sim::language::translate;
-use faultline_sim::{Span, Time, msg, tr};
+use faultline_sim::{Span, Time, tr};
 
 use super::config::Config;
 
@@ -78,23 +77,6 @@ impl DetectorKind {
 
     pub fn script_name(self) -> &'static str {
         DETECTOR_NAMES[self as usize]
-    }
-
-    pub fn english_name(self) -> &'static str {
-        match self {
-            DetectorKind::CountingLoop => msg!("Counting loop"),
-            DetectorKind::Timeout => msg!("Fixed timeout"),
-            DetectorKind::ExpectedArrival => msg!("Expected arrival"),
-            DetectorKind::PhiLogistic => msg!("Phi, logistic"),
-            DetectorKind::PhiNormal => msg!("Phi, normal"),
-            DetectorKind::PhiExponential => msg!("Phi, exponential"),
-            DetectorKind::Probe => msg!("Ping and ask others"),
-        }
-    }
-
-    /// Returns the name that the picture shows.
-    pub fn name(self) -> &'static str {
-        translate(self.english_name())
     }
 
     /// Returns a sentence that says what the detector waits for.

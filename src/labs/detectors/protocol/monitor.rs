@@ -21,6 +21,8 @@ pub struct Monitor {
     period_started_at: Time,
     /// Suspicions that started in this step, for the spec: the node, and the detector instances that suspect it.
     pub new_suspicions: Vec<(NodeId, InstanceSet)>,
+    /// The node that a sentence about this step would name, for the picture.
+    pub reported_node: Option<NodeId>,
     /// Index of the selected detector's setting, as last read from the configuration.
     setting_index: usize,
     /// Whether the setting changed in this step.
@@ -42,25 +44,30 @@ pub struct MonitoredNode {
     probe_answered: bool,
 }
 
-/// A detector that is the first or the last of the seven to suspect a node.
+/// A detector that is the first or the last of the compared ones to suspect a node.
 #[derive(Clone, Copy)]
 enum Rank {
+    /// It is compared with no other.
+    Only,
     First(DetectorKind),
     Last(DetectorKind),
 }
 
 impl MonitoredNode {
-    /// Returns whether the `new` suspicions include the first or the last one at this setting.
-    fn rank_of(&self, new: InstanceSet, setting: usize) -> Option<Rank> {
+    /// Returns whether the `new` suspicions include the first or the last one at the selected setting.
+    fn rank_of(&self, new: InstanceSet, config: &Config) -> Option<Rank> {
         let kinds = |set: InstanceSet| {
-            DetectorKind::ALL.into_iter().filter(move |kind| set.contains(*kind, setting))
+            config.compared_detectors().filter(move |it| set.contains(*it, config.setting_index()))
         };
         let detector = kinds(new).next()?;
 
         let suspecting = kinds(self.ensemble.suspecting_instances()).count();
-        if suspecting == kinds(new).count() {
+        let compared = config.compared_detectors().count();
+        if compared == 1 {
+            Some(Rank::Only)
+        } else if suspecting == kinds(new).count() {
             Some(Rank::First(detector))
-        } else if suspecting == DetectorKind::ALL.len() {
+        } else if suspecting == compared {
             Some(Rank::Last(detector))
         } else {
             None
@@ -121,6 +128,7 @@ impl Monitor {
             probe_period: now.0,
             period_started_at: now,
             new_suspicions: Vec::new(),
+            reported_node: None,
             setting_index: cx.config().setting_index(),
             setting_changed: false,
             stopped_watching: false,
@@ -140,6 +148,8 @@ impl Monitor {
     /// always had the new setting.
     fn refresh_setting(&mut self, cx: &mut Cx<'_, Node>) {
         self.new_suspicions.clear();
+        self.reported_node = None;
+
         let kind = cx.config().kind;
         let new = cx.config().setting_index();
         let old = std::mem::replace(&mut self.setting_index, new);
@@ -179,6 +189,7 @@ impl Monitor {
         let is_old = beat.classify(watched.newest_heartbeat) == BeatStatus::Old;
         seeded_bug!(cx.config(), Flaw::TakesOldBeats, is_old = false);
         if is_old {
+            self.reported_node = Some(from);
             return fire!(cx, RefuseOldBeat, beat, from);
         }
 
@@ -354,46 +365,61 @@ impl Monitor {
             let others = new.count() - u32::from(own);
 
             // The rule that fires last names the first or the last detector.
-            let rank = self.monitored[index].rank_of(new, setting);
+            let rank = self.monitored[index].rank_of(new, cx.config());
             let silence = self.monitored[index].ensemble.silence(cx.now());
+            if rank.is_some() {
+                self.reported_node.get_or_insert(node);
+            }
+
             if own {
                 cx.suspect(node);
-                let sole_rank = if others == 0 { rank } else { None };
-                match sole_rank {
-                    Some(Rank::First(it)) => {
-                        fire!(cx, Suspect::First, node, silence, detector = it.name())
+                match rank {
+                    Some(Rank::Only) => {
+                        fire!(cx, Suspect::Only, node, silence, detector = cx.config().name(kind))
                     }
-                    Some(Rank::Last(it)) => fire!(
+                    Some(Rank::First(it)) if others == 0 => {
+                        fire!(cx, Suspect::First, node, silence, detector = cx.config().name(it))
+                    }
+                    Some(Rank::Last(it)) if others == 0 => fire!(
                         cx,
                         Suspect::Last,
                         node,
                         silence,
-                        detector = it.name(),
+                        detector = cx.config().name(it),
                         explanation = it.why_patient()
                     ),
-                    None => fire!(cx, Suspect::Timeout, node, detector = kind.script_name()),
+                    Some(_) | None => {
+                        fire!(cx, Suspect::Timeout, node, detector = kind.script_name())
+                    }
                 }
             }
             if others > 0 {
                 match rank {
                     Some(Rank::First(it)) => {
-                        fire!(cx, OthersSuspect::First, node, silence, detector = it.name())
+                        fire!(
+                            cx,
+                            OthersSuspect::First,
+                            node,
+                            silence,
+                            detector = cx.config().name(it)
+                        )
                     }
                     Some(Rank::Last(it)) => fire!(
                         cx,
                         OthersSuspect::Last,
                         node,
                         silence,
-                        detector = it.name(),
+                        detector = cx.config().name(it),
                         explanation = it.why_patient()
                     ),
-                    None => fire!(cx, OthersSuspect, others, node),
+                    Some(Rank::Only) | None => fire!(cx, OthersSuspect, others, node),
                 }
             }
         }
 
         if trust.contains(kind, setting) {
             cx.trust(node);
+            self.reported_node.get_or_insert(node);
             seeded_bug!(cx.config(), Flaw::WatchesOnce, self.stopped_watching = true);
             fire!(cx, TrustAgain, node);
         }

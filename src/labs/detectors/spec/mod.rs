@@ -66,6 +66,8 @@ pub struct DetectorsSpec {
     pub long_outages_ended: u64,
     /// Each node's latest heartbeats and silences, for the stage.
     traces: Vec<Rc<Trace>>,
+    /// The latest decision that has a sentence: its time, and the node that it is about.
+    last_report: Option<(Time, NodeId)>,
     /// The selected detector's setting, and its guaranteed detection time.
     detection_bound: (usize, Span),
 }
@@ -136,6 +138,7 @@ impl Spec<Node> for DetectorsSpec {
                 .iter()
                 .map(|node| Rc::new(Trace::new(*node, world.now())))
                 .collect(),
+            last_report: None,
             detection_bound: (world.config().setting_index(), detection_bound(world.config())),
         }
     }
@@ -144,6 +147,7 @@ impl Spec<Node> for DetectorsSpec {
         self.observe_ground_truth(world);
         self.score_new_suspicions(world);
         self.count_messages(world);
+        self.observe_report(world);
         self.traces.iter_mut().for_each(|trace| Trace::observe(trace, world));
 
         let config = world.config();
@@ -175,7 +179,7 @@ impl Spec<Node> for DetectorsSpec {
 
     fn current_error(&self, world: &World<Node>) -> Option<Phrase> {
         // The other detectors may disagree with the selected one.
-        let detector = Phrase::key(world.config().kind.english_name());
+        let detector = Phrase::key(world.config().english_name(world.config().kind));
         let Some(opinion) = self.opinions.first_wrong_opinion(world) else {
             return has_backlog(world, MONITOR, world.config().interval)
                 .then(|| phrase!("{node} has fallen behind", node = MONITOR));
@@ -265,21 +269,32 @@ impl Spec<Node> for DetectorsSpec {
     }
 
     fn drawing(&self, world: &World<Node>, requests: &RequestLog) -> Option<Drawing> {
-        let facts = view::Facts::new(world, self.results(world), &self.traces, requests.service());
+        let reported = self.last_report.filter(|(at, _)| *at == world.now()).map(|(_, node)| node);
+        let facts = view::Facts::new(
+            world,
+            self.results(world),
+            &self.traces,
+            reported,
+            requests.service(),
+        );
         Some(faultline_picture::drawing(facts))
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
-        headlines::claims(world, requests, &self.results(world))
+        headlines::claims(world, requests, self.results(world))
     }
 
     fn fact(&self, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
-        let instances =
-            DetectorKind::ALL.map(|it| instance_index(it, world.config().setting_index()));
+        let config = world.config();
+        let instances: Vec<usize> = config
+            .compared_detectors()
+            .map(|it| instance_index(it, config.setting_index()))
+            .collect();
         let scores = || instances.iter().map(|instance| &self.scores[*instance]);
         let speed = |score: &&DetectorScore| score.mean_detection_time();
 
         Some(match (name, arguments) {
+            ("detectors", []) => instances.len().into(),
             ("suspicions", [nodes]) => {
                 let Node::Monitor(monitor) = world.node(MONITOR)? else { return None };
                 let watched =
@@ -323,7 +338,7 @@ impl Spec<Node> for DetectorsSpec {
 }
 
 impl DetectorsSpec {
-    /// Returns the results at the selected setting, fastest first. Detectors without a detection come last.
+    /// Returns the results of the compared detectors at the selected setting.
     fn results(&self, world: &World<Node>) -> Vec<view::DetectorResult> {
         let setting = world.config().setting_index();
         let silent = silent_nodes(world);
@@ -337,6 +352,7 @@ impl DetectorsSpec {
             let mean_detection_time = score.mean_detection_time();
             view::DetectorResult {
                 kind,
+                name: world.config().english_name(kind),
                 false_alarms,
                 last_false_alarm_at: score.last_false_alarm_at,
                 has_suspected_slow_node: score.has_suspected_slow_node,
@@ -349,9 +365,7 @@ impl DetectorsSpec {
             }
         };
 
-        let mut results = DetectorKind::ALL.map(record);
-        results.sort_by_key(|it| (it.mean_detection_time.is_none(), it.mean_detection_time));
-        results.into()
+        world.config().compared_detectors().map(record).collect()
     }
 
     fn observe_ground_truth(&mut self, world: &World<Node>) {
@@ -457,6 +471,27 @@ impl DetectorsSpec {
         }
     }
 
+    fn observe_report(&mut self, world: &World<Node>) {
+        let is_decision = |rule| {
+            matches!(
+                rule,
+                Rule::Suspect | Rule::OthersSuspect | Rule::TrustAgain | Rule::RefuseOldBeat
+            )
+        };
+        if world.fired().any(is_decision)
+            && let Some(Node::Monitor(monitor)) = world.node(MONITOR)
+            && let Some(node) = monitor.reported_node
+        {
+            self.last_report = Some((world.now(), node));
+        }
+
+        if world.fired().any(|rule| rule == Rule::PassAckOn)
+            && let Some((_, Msg::Ack { of, .. })) = world.last_sent().next()
+        {
+            self.last_report = Some((world.now(), *of));
+        }
+    }
+
     fn count_messages(&mut self, world: &World<Node>) {
         for (_, msg) in world.last_sent() {
             match msg {
@@ -493,10 +528,14 @@ pub fn detector_suspects(
     }
 }
 
-/// Returns how many of the seven detectors suspect `node` at the selected setting.
+/// Returns how many of the compared detectors suspect `node` at the selected setting.
 pub fn suspecting_detector_count(world: &World<Node>, node: NodeId) -> usize {
     let setting = world.config().setting_index();
-    DetectorKind::ALL.iter().filter(|kind| detector_suspects(world, **kind, setting, node)).count()
+    world
+        .config()
+        .compared_detectors()
+        .filter(|kind| detector_suspects(world, *kind, setting, node))
+        .count()
 }
 
 /// Returns the nodes that are stopped, or whose link to the monitor is cut.

@@ -21,7 +21,8 @@ const BEATS_KEPT: usize = 24;
 pub struct Trace {
     pub node: NodeId,
     pub current: Silence,
-    /// The latest finished silence that was long or raised an alarm, other than a crash.
+    /// The latest finished silence that was long or raised an alarm, other than a crash. A gap that fooled
+    /// nobody does not replace one that did.
     pub earlier: Option<Silence>,
     /// The latest finished silence in which the node was down.
     pub crash: Option<Silence>,
@@ -92,17 +93,9 @@ impl Silence {
         self.first_late_alarm.is_some_and(|it| it <= time)
     }
 
-    /// Returns the time from which detections are measured, once there is one.
-    pub fn unreachable_since(&self) -> Option<Time> {
-        self.alarms.iter().rev().find_map(|(at, _, kind)| match kind {
-            AlarmKind::Detection(took) => Some(Time(at.0 - took.0)),
-            _ => None,
-        })
-    }
-
     /// Returns how long the silence had lasted when the node became faulty, if it was long by then.
     pub fn head_start(&self, interval: Span) -> Option<Span> {
-        let onset = self.unreachable_since().or(self.fault.map(|it| it.1))?;
+        let (_, onset) = self.fault?;
         let lead = onset.max(self.start).since(self.start);
         is_long(lead, interval).then_some(lead)
     }
@@ -227,9 +220,12 @@ impl Trace {
         // A heartbeat from the backlog postpones the detection of a node that has failed meanwhile.
         self.current.is_monitor_late = ended.is_monitor_late && !world.reaches(self.node, MONITOR);
         // The probe detector ignores heartbeats, so no gap between them can fool it.
-        let has_alarm = |kind| {
-            kind != DetectorKind::Probe && ended.alarm(kind, config.setting_index()).is_some()
+        let has_alarm = |silence: &Silence| {
+            let mut kinds = config.compared_detectors().filter(|it| *it != DetectorKind::Probe);
+            kinds.any(|kind| silence.alarm(kind, config.setting_index()).is_some())
         };
+        let hides_false_alarm = ended.fault.is_none()
+            && self.earlier.as_ref().is_some_and(|it| it.fault.is_none() && has_alarm(it));
         let is_long = is_long(now.since(ended.start), config.interval);
 
         // A lag spans many silences, so a harmless one says nothing about whether it fooled a detector.
@@ -244,9 +240,7 @@ impl Trace {
             if world.node(self.node).is_some() && !is_unjudged {
                 self.crash = Some(Silence { end: Some(now), ..ended });
             }
-        } else if !is_ongoing
-            && (is_long && !is_lag || DetectorKind::ALL.into_iter().any(has_alarm))
-        {
+        } else if !is_ongoing && (is_long && !is_lag && !hides_false_alarm || has_alarm(&ended)) {
             self.earlier = Some(Silence { end: Some(now), ..ended });
         }
 

@@ -1,13 +1,32 @@
 //! Tests that the picture stays true when nodes are crashed, paused or cut off.
 
 use faultline_picture::MarkShape;
+use faultline_play_core::explain::moments::Moments;
+use faultline_play_core::{STEPS_PER_MOVE_MAX, Session};
+use faultline_sim::Time;
 use faultline_testkit::drawn::Drawn;
+use faultline_testkit::pictures::picture_problems_with_names;
 
 use crate::protocol::ensemble::DetectorKind;
 use crate::view::{Facts, Verdict};
 
 fn after(lines: &str) -> Drawn {
     Drawn::after(&format!("lab detectors seed=1 jitter_ms=5 latency_ms_max=3 setting=4; {lines}"))
+}
+
+fn play(lines: &str) -> Session {
+    let script = lines.replace("; ", "\n").parse().unwrap();
+    let mut session = Session::play_script(&script).unwrap();
+    session.follow_script(STEPS_PER_MOVE_MAX);
+    session
+}
+
+/// Returns the time and the sentence of each moment since the script's last action.
+fn walk(lines: &str) -> Vec<(Time, String)> {
+    let session = play(lines);
+    let mut moments = Moments::default();
+    let walk = moments.up_to(&session, session.clock());
+    walk.iter().map(|it| (it.time, it.headline.sentence.text.clone())).collect()
 }
 
 #[test]
@@ -59,12 +78,64 @@ fn a_crash_during_a_pause_of_the_monitor_is_shown_once() {
 }
 
 #[test]
-fn detection_times_count_from_the_first_of_two_faults() {
-    for lines in ["2s cut n1 m1; 3s crash n1", "2s pause n1; 3s crash m1; 4s restart m1"] {
-        let drawn = after(&format!("{lines}; 5s stop"));
-        let since = drawn.subject::<Facts>().nodes[0].trace.current.unreachable_since();
-        assert_eq!(since.map(|it| it.0), Some(2_000_000), "{lines}");
+fn a_row_and_its_sentence_give_the_same_time() {
+    let script = "lab detectors seed=1; 1s crash n3; 3s stop";
+    let drawn = Drawn::after(script);
+    let timed: Vec<_> = walk(script).into_iter().filter(|(_, text)| text.contains(" ms")).collect();
+    assert_eq!(timed.len(), 2);
+
+    for (_, text) in timed {
+        assert!(
+            drawn.texts().any(|it| it.ends_with(" ms") && text.contains(&format!("after {it}"))),
+            "{text}"
+        );
     }
+}
+
+#[test]
+fn the_picture_shows_the_node_that_a_sentence_names() {
+    let start = "lab detectors seed=1; 1s crash n3; 3s set setting 1; 3s link n1 m1 loss=30%";
+    let moments = walk(&format!("{start}; 6s stop"));
+    let featured = |time: u64| {
+        Drawn::after(&format!("{start}; {time}us stop")).subject::<Facts>().featured.number()
+    };
+
+    for (words, node) in [("suspect node 2", 2), ("hears from node 2", 2), ("reaches node 1", 1)] {
+        let (time, _) = moments.iter().find(|(_, text)| text.contains(words)).expect(words);
+        // A running picture stays with the crashed node, instead of jumping to each false alarm.
+        assert_eq!([time.0, time.0 + 1].map(featured), [node, 3], "{words}");
+    }
+}
+
+#[test]
+fn a_picture_with_few_rows_stays_readable_under_faults() {
+    let setups = [
+        "compare=none detector=probe nodes=9 loss_percent=20",
+        "compare=timeout detector=loop setting=1",
+        "compare=timeout detector=phi-exponential setting=8 nodes=1",
+    ];
+    let faults = [
+        "1s crash n1; 2s restart n1; 3s pause n1",
+        "1s cut n1 m1; 2s crash n1; 3s slow m1 200ms",
+        "1s slow n1 200ms; 2s crash m1; 3s restart m1",
+        "1s crash n1; 3s pause m1",
+    ];
+
+    for (setup, faults) in setups.into_iter().flat_map(|setup| faults.map(|it| (setup, it))) {
+        for end in ["3100ms", "5s"] {
+            let script = format!("lab detectors seed=1 {setup}; {faults}; {end} stop");
+            let problems = picture_problems_with_names(&crate::LAB, &play(&script).scene(), true);
+            assert!(problems.is_empty(), "{script}: {problems:#?}");
+        }
+    }
+}
+
+#[test]
+fn the_compared_detectors_do_not_change_the_run() {
+    let digests = ["all", "none", "timeout"].map(|choice| {
+        play(&format!("lab detectors seed=1 compare={choice}; 1s crash n3; 3s stop")).run().digest()
+    });
+    assert!(digests.iter().all(|it| *it == digests[0]));
 }
 
 #[test]

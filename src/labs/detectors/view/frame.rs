@@ -3,6 +3,7 @@
 use faultline_picture::boxes::{self, Place};
 use faultline_picture::heartbeats::{BASELINE, NodeState, draw_numbered_node};
 use faultline_picture::{Paint, Point, Rect, Sheet, Sign, Tone, fill, palette, stroke, xy};
+use faultline_sim::language::translate;
 use faultline_sim::{tr, trn};
 
 use super::areas::Areas;
@@ -53,12 +54,12 @@ pub fn draw_nodes(sheet: &mut Sheet, facts: &Facts, shown: &Watched, areas: &Are
         );
     }
 
-    if sheet.is_wide() {
-        draw_caption(sheet, facts, shown, areas);
+    if let Some(area) = areas.caption {
+        draw_caption(sheet, facts, shown, area);
     }
 }
 
-fn draw_caption(sheet: &mut Sheet, facts: &Facts, shown: &Watched, areas: &Areas) {
+fn draw_caption(sheet: &mut Sheet, facts: &Facts, shown: &Watched, area: Rect) {
     let count = facts.nodes.len();
     let title = boxes::title(trn!(count, "One node", "{count} nodes"), Tone::Plain);
     let traces = || facts.nodes.iter().map(|it| &it.trace);
@@ -76,11 +77,7 @@ fn draw_caption(sheet: &mut Sheet, facts: &Facts, shown: &Watched, areas: &Areas
     ];
 
     let [beats, loss] = notes.map(|it| boxes::note(it.unwrap_or_default(), Tone::Quiet));
-    sheet.write(
-        sheet.area().inset(2.0).over(areas.others, 0.0),
-        Place::TopLeft,
-        &[title, beats, loss],
-    );
+    sheet.write(area, Place::TopLeft, &[title, beats, loss]);
 }
 
 pub fn draw_monitor(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
@@ -118,15 +115,18 @@ pub fn draw_stopped_monitor(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
         sheet.write(
             line,
             Place::Left,
-            &[boxes::note(tr!("Mean time to detect: {time}"), Tone::Quiet)],
+            &[boxes::note(tr!("Mean time from fault to alarm: {time}"), Tone::Quiet)],
         );
     }
 }
 
 pub fn draw_detectors(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     let left = sheet.pick(1_108.0, 540.0, 258.0);
-    let heading =
-        sheet.pick(tr!("False alarms, all nodes"), tr!("False alarms"), tr!("False alarms"));
+    let heading = if sheet.is_wide() && facts.nodes.len() > 1 {
+        tr!("False alarms, all nodes")
+    } else {
+        tr!("False alarms")
+    };
     sheet.write(
         Rect { left, ..areas.headings() },
         Place::Left,
@@ -136,7 +136,7 @@ pub fn draw_detectors(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     for (index, result) in facts.results.iter().enumerate() {
         let [line, _] = areas.lines(sheet, index);
         let count = result.false_alarms;
-        sheet.write(line, Place::Left, &[boxes::label(result.kind.name(), Tone::Plain)]);
+        sheet.write(line, Place::Left, &[boxes::label(translate(result.name), Tone::Plain)]);
 
         let tone = if count > 0 { Tone::Bad } else { Tone::Good };
         let number = Rect { right: left + sheet.pick(24.0, 54.0, 64.0), ..line };

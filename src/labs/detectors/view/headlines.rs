@@ -14,11 +14,11 @@ const FALSE_ALARM_DISPLAY_TIME: Span = Span::from_secs(10);
 /// Number of false alarms that matter more than a node that is really silent.
 const NOTABLE_FALSE_ALARMS: u64 = 5;
 
-/// Returns the candidates. `results` lists the detectors, fastest first.
+/// Returns the candidates, given the results of the compared detectors.
 pub fn claims(
     world: &World<Node>,
     requests: &RequestLog,
-    results: &[DetectorResult],
+    mut results: Vec<DetectorResult>,
 ) -> Vec<Claim> {
     let is_up = |node| world.condition(node) == Some(Condition::Up);
     if !is_up(MONITOR) {
@@ -30,6 +30,9 @@ pub fn claims(
     if has_backlog(world, MONITOR, world.config().interval) {
         return vec![claim!(monitor_behind)];
     }
+
+    // The fastest detector comes first, and those without a detection come last.
+    results.sort_by_key(|it| (it.mean_detection_time.is_none(), it.mean_detection_time));
 
     let nodes = world.roster().all('n');
     let silent = silent_nodes(world);
@@ -57,11 +60,13 @@ pub fn claims(
         Some((count, node)) if count + 1 == results.len() && is_reached_indirectly(node) => {
             vec![claim!(only_probe_trusts, node)]
         }
-        Some((count, node)) if count < results.len() => vec![claim!(partly_detected, node, count)],
+        Some((count, node)) if count < results.len() => {
+            vec![claim!(partly_detected, node, count, total = results.len())]
+        }
         Some((_, node))
             if silent.len() == 1
                 && world.condition(node) == Some(Condition::Down)
-                && tradeoff(results).is_some() =>
+                && tradeoff(&results).is_some() =>
         {
             let fast = results[0].false_alarms;
             let slow = results[results.len() - 1].false_alarms;
@@ -75,8 +80,8 @@ pub fn claims(
         }
         Some(_) => {
             // The detector that was fastest by chance may have raised no false alarm, although others have.
-            let mistakes =
-                tradeoff(results).or_else(|| has_recent_alarm.then(|| claim!(false_alarm, alarms)));
+            let mistakes = tradeoff(&results)
+                .or_else(|| has_recent_alarm.then(|| claim!(false_alarm, alarms)));
             [claim!(detected, nodes = silent)]
                 .into_iter()
                 .chain(mistakes.filter(|_| are_notable))
@@ -84,7 +89,7 @@ pub fn claims(
         }
         // The picture would show a slow node, and suspecting that is no false alarm.
         None if has_recent_alarm && nodes.iter().all(|it| world.is_prompt(*it)) => {
-            [claim!(false_alarm, alarms)].into_iter().chain(tradeoff(results)).collect()
+            [claim!(false_alarm, alarms)].into_iter().chain(tradeoff(&results)).collect()
         }
         None => {
             let is_calm = nodes.iter().all(|node| suspecting(*node) == 0)

@@ -1,4 +1,4 @@
-//! The picture: one node's heartbeats, and what seven detectors make of each silence.
+//! The picture: one node's heartbeats, and what the compared detectors make of each silence.
 
 mod actions;
 mod areas;
@@ -12,6 +12,7 @@ use std::rc::Rc;
 
 use faultline_picture::heartbeats::{NodeState, draw_users};
 use faultline_picture::{Sheet, Subject};
+use faultline_sim::language::translate;
 use faultline_sim::{NodeId, Service, Span, Time, World, tr};
 
 use crate::LAB;
@@ -29,6 +30,8 @@ const RECENT: Span = Span::from_secs(10);
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct DetectorResult {
     pub kind: DetectorKind,
+    /// The name in English.
+    pub name: &'static str,
     pub false_alarms: u64,
     pub last_false_alarm_at: Option<Time>,
     /// Whether it has suspected a node that was too slow to respond, which is not a false alarm.
@@ -43,7 +46,7 @@ pub struct DetectorResult {
 
 #[derive(PartialEq)]
 pub struct Facts {
-    /// The detectors, fastest first.
+    /// The compared detectors, in a fixed order.
     pub results: Vec<DetectorResult>,
     pub nodes: Vec<Watched>,
     /// The node whose trace is shown unless another is selected.
@@ -81,10 +84,12 @@ pub enum Verdict {
 }
 
 impl Facts {
+    /// Collects the facts. `reported` is the node that a decision of this instant is about.
     pub fn new(
         world: &World<Node>,
         results: Vec<DetectorResult>,
         traces: &[Rc<Trace>],
+        reported: Option<NodeId>,
         service: Service,
     ) -> Facts {
         let config = world.config();
@@ -111,13 +116,17 @@ impl Facts {
         Facts {
             results,
             nodes: traces.iter().map(watched).collect(),
-            featured: featured_node(world, traces),
+            featured: reported.unwrap_or_else(|| featured_node(world, traces)),
             monitor,
             setting: config.setting_index(),
             interval: config.interval,
             ordinary_gap: config.interval + config.jitter + config.network.latency.1,
             service,
         }
+    }
+
+    fn kinds(&self) -> impl Iterator<Item = DetectorKind> {
+        self.results.iter().map(|it| it.kind)
     }
 
     pub fn verdict(&self, node: &Watched, silence: &Silence, kind: DetectorKind) -> Verdict {
@@ -128,24 +137,13 @@ impl Facts {
 
         match silence.alarm(kind, self.setting) {
             Some((at, alarm)) if suspects || has_ended => match alarm {
-                // The time since the fault says nothing about a detector that was already waiting, was not running,
-                // lagged, or still reached the node.
+                // The length of the silence says nothing about a detector that had heard no heartbeat, lagged, or still
+                // reached the node.
                 AlarmKind::Detection(_)
-                    if silence.follows_restart
+                    if !silence.beats.iter().any(|(_, has_arrived)| *has_arrived)
                         || silence.is_late(at)
                         || silence.alarms.iter().any(|it| it.2 == AlarmKind::Stall)
-                        || silence.was_relayed(kind, at)
-                        || silence.head_start(self.interval).is_some() =>
-                {
-                    Verdict::Alarm(at, AlarmKind::Stall)
-                }
-                // A heartbeat was missing before the fault, and the alarm followed within one interval.
-                AlarmKind::Detection(took)
-                    if took < self.interval
-                        && silence
-                            .beats
-                            .iter()
-                            .any(|(sent, _)| silence.start < *sent && *sent + took < at) =>
+                        || silence.was_relayed(kind, at) =>
                 {
                     Verdict::Alarm(at, AlarmKind::Stall)
                 }
@@ -186,7 +184,7 @@ fn has_recent_silence(trace: &Trace, now: Time) -> bool {
 
 impl Subject for Facts {
     fn draw(&self, sheet: &mut Sheet) {
-        let areas = sheet.pick(&areas::WIDE, &areas::COMPACT, &areas::UPRIGHT);
+        let areas = &areas::Areas::new(sheet, self.results.len());
         let find = |node| self.nodes.iter().find(|it| it.trace.node == node);
         let Some(shown) = sheet.selected_node().and_then(find).or(find(self.featured)) else {
             return;
@@ -202,6 +200,7 @@ impl Subject for Facts {
         });
 
         sheet.part(&["detectors"], areas.rows, |sheet| frame::draw_detectors(sheet, self, areas));
+        sheet.part(&["bars"], areas.bars(), |_| {});
         frame::draw_nodes(sheet, self, shown, areas);
 
         // That a crashed node serves nobody is obvious, but the harm of a suspicion is not.
@@ -221,10 +220,10 @@ impl Subject for Facts {
         let detector = |it: &DetectorResult| {
             let count = it.false_alarms;
             let text = match it.mean_detection_time.map(milliseconds) {
-                Some(time) => tr!("False alarms: {count}. Mean time to detect: {time}"),
+                Some(time) => tr!("False alarms: {count}. Mean time from fault to alarm: {time}"),
                 None => tr!("False alarms: {count}"),
             };
-            (it.kind.name().into(), text)
+            (translate(it.name).into(), text)
         };
 
         self.nodes.iter().map(node).chain(self.results.iter().map(detector)).collect()
@@ -234,10 +233,11 @@ impl Subject for Facts {
 /// Returns the silent node that the fewest detectors suspect, as in the headline. If no node is silent, it is a slow
 /// node, or else one that has had a long silence, preferably the one that crashed last.
 fn featured_node(world: &World<Node>, traces: &[Rc<Trace>]) -> NodeId {
+    let compared = world.config().compared_detectors().count();
     let silent = silent_nodes(world).into_iter().min_by_key(|node| {
         // Of the nodes that all suspect, the fault chain usually shows the one that fell silent first.
         let count = suspecting_detector_count(world, *node);
-        let trace = traces.iter().find(|it| it.node == *node && count == DetectorKind::ALL.len());
+        let trace = traces.iter().find(|it| it.node == *node && count == compared);
         (count, trace.map(|it| it.current.start))
     });
 

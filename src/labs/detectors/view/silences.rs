@@ -11,7 +11,7 @@ use faultline_sim::{Span, Time, tr, trn};
 use super::areas::Areas;
 use super::{Facts, Verdict, Watched, frame, milliseconds};
 use crate::LAB;
-use crate::protocol::ensemble::DetectorKind;
+use crate::protocol::ensemble::{DetectorKind, SETTING_COUNT};
 use crate::spec::trace::{AlarmKind, Silence};
 
 /// The longest ordinary gap between two heartbeats, in intervals. The trace scrolls during this part of a silence.
@@ -96,9 +96,11 @@ impl<'a> Window<'a> {
             _ => Span::ZERO,
         };
 
-        let longest = DetectorKind::ALL.map(needed).into_iter().max().unwrap_or_default();
+        let longest = facts.kinds().map(needed).max().unwrap_or_default();
+        // A row without others to compare with needs the same axis at every setting.
+        let least = if areas.has_high_rows() { SETTING_COUNT } else { facts.setting + 3 };
         // The axis grows in whole intervals, so that it does not change with every heartbeat.
-        let intervals = (longest.us() as f64 / interval).ceil().max(facts.setting as f64 + 3.0);
+        let intervals = (longest.us() as f64 / interval).ceil().max(least as f64);
 
         // After a fault, the trace no longer needs room to scroll.
         let margin = if silence.fault.is_some() { 0.6 } else { USUAL_GAP };
@@ -131,8 +133,12 @@ impl<'a> Window<'a> {
     }
 
     fn draw(&self, sheet: &mut Sheet) {
+        let is_alone = self.facts.results.len() == 1;
         let (question, paint) = match (self.silence.fault, self.silence.end) {
             _ if self.blames_monitor() => ("", Paint::Seen),
+            (Some(_), None) if is_alone => (tr!("When does it notice?"), Paint::Seen),
+            (Some(_), Some(_)) if is_alone => (tr!("When did it notice?"), Paint::Seen),
+            (None, Some(_)) if is_alone => (tr!("Is it fooled?"), Paint::Doubt),
             (Some(_), None) if !self.silence.is_race() => (tr!("Who suspects it?"), Paint::Seen),
             (Some(_), _) if !self.silence.is_race() => (tr!("Who suspected it?"), Paint::Seen),
             (Some(_), None) => (tr!("Who notices first?"), Paint::Seen),
@@ -147,7 +153,7 @@ impl<'a> Window<'a> {
             if self.silence.end.is_some() && sheet.is_wide() { band } else { self.band }.centre().x;
         let (title, tone) = self.title(sheet.is_wide());
 
-        let head = self.band.above(sheet.pick(52.0, 22.0, 22.0));
+        let head = self.band.above(self.areas.title_height);
         let head = Rect::from_centre_size(
             xy(centre, head.centre().y),
             sheet.pick(340.0, 176.0, 150.0),
@@ -156,18 +162,12 @@ impl<'a> Window<'a> {
 
         let name = LAB.node_name(self.node.trace.node);
         let time = brief(self.end.since(self.silence.start));
-        let onset = self.silence.fault.zip(self.silence.unreachable_since());
-        let lead = onset.map_or(Span::ZERO, |((_, at), since)| at.max(since).since(since));
-
         let head_start = self.silence.head_start(self.facts.interval);
         let note = match paint {
-            _ if !sheet.is_wide() || self.blames_monitor() => String::new(),
+            _ if self.areas.caption.is_none() || self.blames_monitor() => String::new(),
             Paint::Doubt => tr!("{name} was healthy"),
             _ if self.silence.follows_restart => tr!("The monitor has restarted").into(),
             Paint::Seen if self.silence.is_detection_late() => tr!("The monitor lagged").into(),
-            _ if lead > self.facts.interval => {
-                tr!("Timed from a fault {lead} earlier", lead = brief(lead))
-            }
             _ if head_start.is_some() => {
                 tr!("Already silent {lead} earlier", lead = brief(head_start.unwrap_or(Span::ZERO)))
             }
@@ -191,8 +191,7 @@ impl<'a> Window<'a> {
         }
 
         for (index, result) in self.facts.results.iter().enumerate() {
-            let middle = self.areas.row(index).at(0.0, sheet.pick(0.5, 0.5, 0.72));
-            self.draw_bar(sheet, result.kind, Rect::around(middle, sheet.pick(11.0, 8.0, 8.0)));
+            self.draw_bar(sheet, result.kind, self.areas.lane(sheet, index));
         }
     }
 
@@ -210,7 +209,7 @@ impl<'a> Window<'a> {
             matches!(self.silence.alarm(kind, self.facts.setting), Some((_, AlarmKind::False)))
         };
         self.silence.fault.is_some_and(|it| it.0 != NodeState::Crashed)
-            && !DetectorKind::ALL.into_iter().any(is_false)
+            && !self.facts.kinds().any(is_false)
     }
 
     /// Returns whether the node is only slow, so that its heartbeats may be waiting at a lagging monitor.
@@ -295,7 +294,7 @@ impl<'a> Window<'a> {
         draw_silence(sheet, Rect { left: right, ..area });
 
         if let Some((state, x)) = fault {
-            let radius = area.height() * 0.58;
+            let radius = (area.height() * 0.58).min(sheet.pick(32.0, 19.0, 18.0));
             let at = xy((x + radius * 0.85).min(self.band.right - radius), area.at(0.0, 0.56).y);
             match state {
                 NodeState::Crashed if self.silence.end.is_none() && self.node.state == state => {
@@ -319,8 +318,8 @@ impl<'a> Window<'a> {
                 let label = if is_earlier { earlier } else { tr!("False alarm") };
                 (at, Sign::Wrong, Tone::Bad, label.into())
             }
-            Verdict::Alarm(at, AlarmKind::Detection(took)) => {
-                (at, Sign::Seen, Tone::Plain, milliseconds(took))
+            Verdict::Alarm(at, AlarmKind::Detection(_)) => {
+                (at, Sign::Seen, Tone::Plain, milliseconds(at.since(self.silence.start)))
             }
             Verdict::Alarm(at, AlarmKind::Stall) => {
                 let label = match self.silence.fault {
@@ -382,7 +381,14 @@ impl<'a> Window<'a> {
                 && column + width < self.band.right + spare;
             let left = gap + if is_aligned { column } else { bar.right };
             sheet.write(Rect { left, right: left + width, ..bar }, Place::Left, &[text]);
+        } else if self.areas.has_high_rows() {
+            self.write_below(sheet, bar, text);
         }
+    }
+
+    fn write_below(&self, sheet: &mut Sheet, bar: Rect, text: boxes::Text) {
+        let line = Rect { left: self.band.left + 4.0, right: self.band.right, ..bar };
+        sheet.write(line.below(bar.height() + sheet.gap()), Place::Left, &[text]);
     }
 
     /// Draws the growing bar of a detector that still trusts the node, within the outline of its patience.
@@ -401,9 +407,14 @@ impl<'a> Window<'a> {
 
         let outline = self.until(self.silence.start + patience[kind as usize], lane);
         sheet.rect(outline, 3.0, Brush::RESERVED);
-        if sheet.is_wide() && self.node.shown_silences(self.end).0.is_none() {
-            let time = milliseconds(patience[kind as usize]);
-            let label = if kind.deadline_detector().is_some() {
+
+        let time = milliseconds(patience[kind as usize]);
+        let is_exact = kind.deadline_detector().is_some();
+        if self.areas.has_high_rows() {
+            let label = if is_exact { tr!("Waits {time}") } else { tr!("Waits up to {time}") };
+            self.write_below(sheet, lane, boxes::note(label, Tone::Plain));
+        } else if sheet.is_wide() && self.node.shown_silences(self.end).0.is_none() {
+            let label = if is_exact {
                 time
             } else {
                 faultline_sim::language::format(tr!("at most" => "Up to {time}"), &[&time])
