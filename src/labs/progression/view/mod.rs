@@ -169,7 +169,11 @@ impl Subject for Shop {
             sheet.card(areas.service, Tone::Plain);
             sheet.part(&["tank"], areas.tank, |sheet| tank::draw(sheet, areas, &self.service));
             pipe::draw(sheet, areas, &self.service);
-            tank::draw_rates(sheet, areas, &self.service);
+
+            // The rates begin with a baseline, so their first line lies above their area.
+            let rates =
+                areas.rates.union(&areas.rates.above(sheet.pick(18.0, 13.0, 10.0))).inset(-4.0);
+            sheet.part(&["rates"], rates, |sheet| tank::draw_rates(sheet, areas, &self.service));
         });
         visitors::draw(sheet, areas, self);
         terms::draw(sheet, areas, &self.service);

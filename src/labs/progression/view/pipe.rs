@@ -45,7 +45,9 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, service: &ServiceView) {
     sheet.path(&[xy(areas.leak.x + hole, pipe.bottom), pipe.at(1.0, 1.0)], wall);
 
     if service.hangs {
-        draw_jam(sheet, areas, service.stuck_threads);
+        sheet.part(&["jam"], Rect { right: areas.valve + 16.0 * scale, ..pipe }, |sheet| {
+            draw_jam(sheet, areas, service.stuck_threads)
+        });
     } else {
         draw_orders(sheet, areas, service, tone);
     }

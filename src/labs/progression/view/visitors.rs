@@ -29,7 +29,8 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, shop: &Shop) {
     sheet.lane((WEBSITE, SPARE_SERVICE), &[from, to].map(|y| xy(spare.centre().x, y)), brush);
     sheet.node(SPARE_SERVICE, spare, |sheet| draw_spare(sheet, spare, shop));
     sheet.node(PEOPLE, groups[0].union(&groups[1]), |sheet| {
-        (0..GROUPS.len()).for_each(|group| draw_group(sheet, areas, shop, group));
+        sheet.part(&["ordering"], groups[0], |sheet| draw_group(sheet, areas, shop, 0));
+        sheet.part(&["browsing"], groups[1], |sheet| draw_group(sheet, areas, shop, 1));
     });
 }
 
