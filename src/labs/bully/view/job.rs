@@ -2,7 +2,9 @@
 
 use faultline_kit::jobs::{Job, JobClient, JobMonitor, Storage};
 use faultline_picture::boxes::{self, Place};
-use faultline_picture::{Paint, Rect, Sheet, Sign, Tone, bezier_points, s_curve, stroke, xywh};
+use faultline_picture::{
+    Key, Paint, Rect, Sheet, Sign, Tone, bezier_points, point_along, s_curve, stroke, xywh,
+};
 use faultline_sim::{Condition, NodeId, RequestLog, UserState, Value, World, tr, trn};
 
 use super::Layout;
@@ -153,18 +155,19 @@ impl JobFacts {
             Job::Config => tr!("Reads that went back: {count}"),
         };
 
+        let text = boxes::heading(text, if count > 0 { Tone::Bad } else { Tone::Quiet });
         let head = sheet.area().inset(8.0);
+        let width = (sheet.width_of(&text) + sheet.gap()).min(head.width());
+        let line = Rect { bottom: head.top + sheet.pick(36.0, 22.0, 22.0), ..head };
         let (area, place) = if sheet.is_upright() {
-            (head.moved(0.0, 30.0), Place::TopLeft)
+            (line.column_at(head.left, width).moved(0.0, 30.0), Place::TopLeft)
         } else {
-            (head, Place::TopRight)
+            (line.column_at(head.right, width), Place::TopRight)
         };
 
-        sheet.write(
-            area,
-            place,
-            &[boxes::heading(text, if count > 0 { Tone::Bad } else { Tone::Quiet })],
-        );
+        sheet.part(&["damage"], area.inset(-4.0), |sheet| {
+            sheet.write(area, place, &[text]);
+        });
     }
 }
 
@@ -236,7 +239,14 @@ impl User {
 
             if has_message || self.asks == Some(member) {
                 let path = s_curve(start, layout.port(member), !sheet.is_upright(), 24);
-                sheet.link(ends[0], &path, stroke(Paint::Line, 2.0));
+                let brush = stroke(Paint::Line, 2.0);
+                sheet.link(ends[0], &path, brush);
+
+                if self.asks == Some(member) {
+                    let (tip, direction) = point_along(&path, 1.0);
+                    let key = Key("clients-of", member.number().into());
+                    sheet.keyed(key, |sheet| sheet.chevron(tip, direction, brush));
+                }
             }
         }
     }

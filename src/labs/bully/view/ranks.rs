@@ -16,6 +16,7 @@ const MAX_MEMBERS_WITH_ALL_ARCS: usize = 6;
 
 pub fn draw(sheet: &mut Sheet, layout: &Layout, facts: &Facts) {
     sheet.keyed(Key("leaders", 0), |sheet| draw_leader_count(sheet, facts));
+    sheet.keyed(Key("legend", 0), |sheet| draw_legend(sheet, facts));
     sheet.keyed(Key("camps", 0), |sheet| draw_camps(sheet, layout, facts));
     sheet.keyed(Key("messages", 0), |sheet| draw_message_paths(sheet, layout));
     if facts.job.is_none() {
@@ -51,6 +52,28 @@ fn draw_leader_count(sheet: &mut Sheet, facts: &Facts) {
     }
 }
 
+/// Explains the cross on a member, which would otherwise read as a crash.
+fn draw_legend(sheet: &mut Sheet, facts: &Facts) {
+    if !facts.members.iter().any(|it| it.is_failing) {
+        return;
+    }
+
+    let text = match facts.members.iter().rfind(|it| it.state == State::Leader) {
+        Some(leader) => tr!("Running, but not led by {leader}", leader = leader.id),
+        None => tr!("Running, but without a leader").into(),
+    };
+    let area = sheet.pick(
+        xywh(1_000.0, 14.0, 368.0, 36.0),
+        xywh(410.0, 10.0, 224.0, 20.0),
+        xywh(28.0, 32.0, 324.0, 16.0),
+    );
+    let place = sheet.pick(Place::Right, Place::Right, Place::Left);
+
+    let words = sheet.write(area, place, &[boxes::note(text, Tone::Bad)]);
+    let size = sheet.pick(24.0, 14.0, 14.0);
+    sheet.sign(words.at(0.0, 0.5).moved(-0.85 * size, 0.0), size, Sign::Wrong);
+}
+
 /// Returns the tone of a leader and its followers: blue for the highest acting leader, and orange for a rival.
 fn camp_tone(facts: &Facts, leader: NodeId) -> Tone {
     let acting = facts.members.iter().rev().filter(|it| it.state == State::Leader);
@@ -83,8 +106,13 @@ fn draw_camps(sheet: &mut Sheet, layout: &Layout, facts: &Facts) {
 
             let width = sheet.pick(7.0, 3.0, 3.0);
             let rift = zigzag(layout.across(ends[0], -3.0 * width), ends[1], width);
-            sheet.path(&rift, stroke(Paint::Ground, width * 3.0));
-            sheet.path(&rift, stroke(Paint::Bad, width * 0.7));
+            let area =
+                Rect::around(rift[0], 2.0 * width).union(&Rect::around(ends[1], 2.0 * width));
+            sheet.part(&["partition"], area, |sheet| {
+                sheet.path(&rift, stroke(Paint::Ground, width * 3.0));
+                sheet.path(&rift, stroke(Paint::Bad, width * 0.7));
+            });
+
             if sheet.is_wide() {
                 write_above(sheet, rift[0], boxes::label(tr!("Network split"), Tone::Bad));
             }
@@ -231,24 +259,43 @@ pub fn caption(member: &MemberFacts, facts: &Facts) -> (&'static str, String, To
     }
 }
 
+/// Returns what a member's messages in an election say while they travel. Crowded messages have no labels of their own.
+fn speech(sheet: &Sheet, member: &MemberFacts) -> Option<&'static str> {
+    let sends = |kind| {
+        sheet
+            .scene()
+            .messages
+            .iter()
+            .any(|it| it.message.from == member.id && it.message.kind == kind)
+    };
+
+    match member.state {
+        State::Candidate if sends("OK") => Some(tr!("“I am higher”")),
+        State::Candidate if sends("ELECTION") => Some(tr!("“Anyone higher?”")),
+        State::Leader if sends("COORDINATOR") => Some(tr!("“I lead now”")),
+        _ => None,
+    }
+}
+
 fn draw_member(sheet: &mut Sheet, layout: &Layout, member: &MemberFacts, facts: &Facts) {
     let id = member.id;
     let (title, note, tone) = caption(member, facts);
+    let note = speech(sheet, member).map_or(note, String::from);
     let (centre, radius) = layout.disc(id);
     let area = layout.caption(id);
 
     let is_leader = member.state == State::Leader;
     sheet.node(id, Rect::around(centre, radius), |sheet| {
-        let has_crown = is_leader && radius > 21.0;
+        let holds_crown = is_leader && radius > 21.0;
         let name = id.to_string();
         sheet.process(
             centre,
             radius,
             if is_leader || tone == Tone::Doubt { tone } else { Tone::Plain },
-            if has_crown { "" } else { &name },
+            if holds_crown { "" } else { &name },
         );
 
-        if has_crown {
+        if holds_crown {
             sheet.glyph(
                 centre.moved(0.0, -0.38 * radius),
                 radius * 0.62,
@@ -257,6 +304,9 @@ fn draw_member(sheet: &mut Sheet, layout: &Layout, member: &MemberFacts, facts: 
             );
             let [_, lower] = Rect::around(centre, 0.6 * radius).rows([1, 1], 0.0);
             sheet.write(lower, Place::Centre, &[boxes::figure(&name, tone).paint(Paint::OnBlue)]);
+        } else if is_leader {
+            let at = centre.moved(0.0, -radius - 5.0);
+            sheet.glyph(at, 17.0, Glyph::Emblem(Emblem::Crown), palette(tone).line);
         }
 
         let title = if member.state == State::Down { tr!("{id} down") } else { title.into() };
