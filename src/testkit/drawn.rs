@@ -2,6 +2,7 @@
 
 use std::any::Any;
 
+use faultline_course::lesson::Spotlight;
 use faultline_draw::stage::{Key, Mark, MarkShape, Picture, Sign, fit_to_area_with_names};
 use faultline_kit::Lab;
 use faultline_picture::{Subject, subject_of};
@@ -33,6 +34,18 @@ impl Drawn {
     pub(crate) fn of_scene(lab: &Lab, scene: Scene) -> Drawn {
         let picture = fit_to_area_with_names(lab, &scene, None, (1_376.0, 536.0));
         Drawn { scene, picture }
+    }
+
+    /// Draws a session's scene on a stage of this size.
+    pub(crate) fn in_area(session: &Session, size: (f64, f64)) -> Drawn {
+        let scene = session.scene();
+        let picture = fit_to_area_with_names(session.lab(), &scene, None, size);
+        Drawn { scene, picture }
+    }
+
+    /// Returns whether the page has something to highlight for a spotlight with this one target.
+    pub(crate) fn can_point_at(&self, target: &Spotlight) -> bool {
+        self.picture.areas.iter().any(|(key, _)| target.is_highlighted(*key))
     }
 
     /// Returns the facts that the lab draws. Panics if they have another type.
