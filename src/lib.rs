@@ -52,6 +52,8 @@ pub mod docs {
     pub mod adding_a_lab {}
     #[doc = include_str!("../docs/stage.md")]
     pub mod stage {}
+    #[doc = include_str!("../docs/stories.md")]
+    pub mod stories {}
     #[doc = include_str!("../docs/embedding.md")]
     pub mod embedding {}
     #[doc = include_str!("../docs/course_pages.md")]

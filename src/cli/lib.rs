@@ -47,7 +47,6 @@ use std::process::ExitCode;
 
 use clap::{Args, Parser, Subcommand};
 
-use faultline_kit::catalogue;
 use faultline_play_core::analysis::search::RUNS;
 use faultline_play_core::script::{TEXT_MAX, condition_errors};
 use faultline_play_core::{Limits, Script, ScriptError};

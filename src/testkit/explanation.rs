@@ -51,8 +51,8 @@ pub fn check_observations(session: &Session) {
 
     let faults = Fault::all(session.setup(), &scene, &Presses::of(session));
     let steps = incident_chain(lab, &scene, &faults);
-    let times: Vec<_> = steps.iter().filter_map(IncidentStep::time).collect();
-    assert!(times.is_sorted() && times.iter().all(|it| *it <= scene.time), "{steps:?}\n{script}");
+    let mut times = steps.iter().filter_map(IncidentStep::time);
+    assert!(times.all(|it| it <= scene.time), "{steps:?}\n{script}");
 
     let has = |stage| steps.iter().any(|it| it.stage == stage && it.reached.is_some());
     let has_ended = has(FaultStage::Recovered) || has(FaultStage::Masked);

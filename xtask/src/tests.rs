@@ -69,17 +69,19 @@ pub fn matching(filters: &[String], stages: &Stages) -> Result<()> {
     browser.with_args(filters).run_in_browser(&site, stages)
 }
 
-/// Runs the cases of one lab or of all labs, and compares their stories' pictures. `update` rewrites what is recorded.
+/// Runs the cases of one lab or of all labs, and checks their stories. `update` rewrites what is recorded.
 pub fn cases(lab: Option<&str>, update: bool, stages: &Stages) -> Result<()> {
     setup::ensure_lint_tools()?;
     let labs = lab.map_or_else(sources::lab_ids, |lab| Ok(vec![lab_page::resolve_lab_id(lab)?]))?;
     let packages: Vec<_> = labs.iter().map(|lab| format!("faultline-{lab}")).collect();
     let build = stages.run("compile and lint", || TestBuild::of(&packages, &["--lib"]))?;
-    let runs = build
-        .tests
-        .iter()
-        .filter(|it| it.lab().is_some())
-        .map(|it| it.with_args(&["conformance::cases_", "conformance::story_pictures_"]));
+    let runs = build.tests.iter().filter(|it| it.lab().is_some()).map(|it| {
+        it.with_args(&[
+            "conformance::cases_",
+            "conformance::story_pictures_",
+            "conformance::each_press_",
+        ])
+    });
 
     let runs = runs.map(|run| if update { run.env("FAULTLINE_UPDATE", "1") } else { run });
     stages.run("cases", || run_all(runs, stages))

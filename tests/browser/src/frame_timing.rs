@@ -139,6 +139,39 @@ pub fn measure_slowest_step() -> Vec<(String, f64)> {
     crashes.map(measure).to_vec()
 }
 
+/// Presses through each story of the first hour, with motion. Returns the longest times from a press to the next paint,
+/// and to its stop.
+pub fn measure_stories() -> Vec<(String, f64)> {
+    let measure = |lab| {
+        let page = Page::open_with_motion(&format!("#/lab/{lab}"));
+        page.set_viewport_size(1440, 900);
+        page.wait_for_control("Explore");
+
+        let mut slowest = [0.0_f64; 2];
+        while page.eval("!!document.querySelector('button.story-button')") == true {
+            let times = page.eval_async(
+                "const begin = performance.now();
+                 document.querySelector('.story-button').click();
+                 requestAnimationFrame(() => setTimeout(() => {
+                   const painted = performance.now() - begin;
+                   const wait = () => document.querySelector('[data-playing=false]')
+                     ? done([painted, performance.now() - begin]) : requestAnimationFrame(wait);
+                   wait();
+                 }));",
+            );
+            for (slowest, time) in slowest.iter_mut().zip(to_f64_vec(&times)) {
+                *slowest = slowest.max(time);
+            }
+        }
+
+        let named = ["paint", "stop"].into_iter().zip(slowest);
+        named.map(move |(name, ms)| (format!("page/slowest-story-{name}/{lab}"), ms * 1e6))
+    };
+
+    let labs = ["progression", "bully", "raft", "breaker", "retry", "shed", "detectors"];
+    labs.into_iter().flat_map(measure).collect()
+}
+
 /// Measures the core labs after their first suggested fault, a comparison and a chapter.
 pub fn measure_main_pages() -> Vec<(String, f64)> {
     let mut results = Vec::new();

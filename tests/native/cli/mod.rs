@@ -2,6 +2,7 @@
 
 pub mod authoring;
 mod markdown;
+mod stories;
 
 use std::io::Write;
 use std::process::{Command, Output, Stdio};

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use faultline::labs::{ALL, find};
 use faultline_controller::{
     ComparisonMsg, Controller, Direction, Edit, Effect, Environment, FrameHost, Host, HostMsg,
-    LabRequest, LessonHost, Message, PlaybackMsg, Preferences, StoryRequest, Toast,
+    LabRequest, LessonHost, Message, PlaybackMsg, Preferences, Toast,
 };
 use faultline_course::lesson::{self, LessonPlayer};
 use faultline_play_core::Session;
@@ -39,6 +39,8 @@ pub struct Player {
     queue: Rc<RefCell<VecDeque<Message>>>,
     pub has_frame_request: bool,
     pub announcement: String,
+    /// Every announcement so far.
+    pub heard: Vec<String>,
     /// The effects that only a page can perform.
     pub effects: Vec<Effect>,
 }
@@ -82,10 +84,7 @@ impl Player {
             Controller::open_comparison(&request, host.clone(), environment).unwrap()
         } else {
             let lab = find(path.strip_prefix("/lab/").unwrap()).unwrap();
-            let mut request = LabRequest::read(lab, query);
-            if host.is_some() {
-                request.story = StoryRequest::None;
-            }
+            let request = LabRequest::read(lab, query);
             Controller::open_lab(&request, host.clone(), Preferences::default(), environment)
         };
 
@@ -95,6 +94,7 @@ impl Player {
             queue: Rc::default(),
             has_frame_request: false,
             announcement: String::new(),
+            heard: Vec::new(),
             effects: Vec::new(),
         };
         player.perform(effects);
@@ -142,7 +142,10 @@ impl Player {
                 Effect::RequestTimeSlice => {
                     self.queue.borrow_mut().push_back(ComparisonMsg::RunTimeSlice.into());
                 }
-                Effect::Announce(text) => self.announcement = text,
+                Effect::Announce(text) => {
+                    self.heard.push(text.clone());
+                    self.announcement = text;
+                }
                 other => self.effects.push(other),
             }
         }

@@ -169,7 +169,7 @@ impl Monkey {
         let story = [
             StoryMsg::Advance,
             StoryMsg::Advance,
-            StoryMsg::ReturnTo(self.below(4) as usize),
+            StoryMsg::ReturnTo(self.below(12) as usize),
             StoryMsg::Restart,
             StoryMsg::Explore(self.below(2) == 0),
         ];

@@ -1,99 +1,187 @@
-//! The story: its presses, and the pace at which it tells its moments.
+//! The story: the moves between its stops, what it says, and taking over.
 
 use faultline_controller::{
     Direction, Edit, Environment, PlaybackMsg, Selection, SelectionMsg, StoryMsg,
 };
 use faultline_course::course::{Item, PATHS};
-use faultline_play_core::explain::story::NextMove;
-use faultline_sim::{Input, NodeId};
+use faultline_play_core::explain::story::{NextMove, Part};
+use faultline_sim::{Input, NodeId, Time};
 
-use super::player::{MOVING, Player, STILL};
+use super::player::{FRAME_MS, MOVING, Player, STILL};
 
-/// The moments of the first part of Raft's story, and then its point.
-const ONE_WRITE: [&str; 6] =
-    ["client_ask", "accept_command", "append_entries", "commit", "client_answered", "leader"];
+fn sentence(player: &Player) -> String {
+    player.controller.display(0).headline.get().claim().into()
+}
 
-#[test]
-fn a_part_shows_only_its_moments_and_each_for_long_enough_to_read_it() {
-    let mut player = Player::open("/lab/raft", MOVING);
+fn position(player: &Player) -> usize {
+    player.controller.story_bar().unwrap().progress.position()
+}
+
+/// Returns the story's written sentences, as the page shows them.
+fn captions(player: &Player) -> Vec<String> {
+    let story = player.controller.story_with_bar().unwrap().story();
+    story.parts.iter().flat_map(Part::captions).map(|it| it.text.replace('*', "")).collect()
+}
+
+/// Presses the orange button, and returns the milliseconds until the story waits again.
+fn advance(player: &mut Player) -> f64 {
+    let start = player.environment.now_ms;
     player.send(StoryMsg::Advance);
-
-    // The id of each headline, its words, and how long the picture has stood still under it.
-    let mut shown: Vec<(&str, usize, f64)> = Vec::new();
-    loop {
-        let headline = player.controller.display(0).headline.get();
-        if shown.last().is_none_or(|(id, ..)| *id != headline.id) {
-            shown.push((headline.id, headline.claim().split(' ').count(), 0.0));
-        }
-        if !player.has_frame_request {
-            break;
-        }
-
-        if !player.controller.playback().is_moving() {
-            shown.last_mut().unwrap().2 += 50.0;
-        }
-        player.frame_after(50.0);
-    }
-
-    assert_eq!(shown.iter().map(|it| it.0).collect::<Vec<_>>(), ONE_WRITE);
-    for (id, words, held_ms) in &shown[..5] {
-        assert_eq!(*held_ms, 1_000.0 + 250.0 * *words as f64, "{id}");
-    }
-    assert!(matches!(player.controller.story_bar().unwrap().next, NextMove::Press(_)));
+    player.play_to_end();
+    player.environment.now_ms - start
 }
 
 #[test]
-fn with_reduced_motion_and_in_a_talk_each_moment_waits_for_a_press() {
+fn each_press_plays_to_one_written_stop_and_waits() {
+    for lab in PATHS[0].labs() {
+        let mut player = Player::open(&format!("/lab/{}", lab.id), MOVING);
+        for caption in captions(&player) {
+            let start = player.environment.now_ms;
+            player.send(StoryMsg::Advance);
+            while player.has_frame_request {
+                assert_eq!(sentence(&player), "", "{caption}");
+                player.frame_after(250.0);
+            }
+
+            assert_eq!(sentence(&player), lab.with_node_names(&caption));
+            assert!(
+                (1_000.0..=3_000.0).contains(&(player.environment.now_ms - start)),
+                "{caption}"
+            );
+        }
+        assert_eq!(player.controller.story_bar().unwrap().next, NextMove::End);
+    }
+}
+
+#[test]
+fn step_back_and_a_clicker_go_through_the_stops_across_runs() {
     for environment in [STILL, Environment { is_presenting: true, ..MOVING }] {
-        let mut player = Player::open("/lab/raft", environment);
-        for (number, id) in (1..).zip(ONE_WRITE) {
-            player.send(PlaybackMsg::TurnPage(Direction::Forward));
+        let mut player = Player::open("/lab/bully", environment);
+        let captions = captions(&player);
+        let turn = |player: &mut Player, number: usize, direction| {
+            let messages = [PlaybackMsg::TurnPage(direction), PlaybackMsg::Step(direction)];
+            player.send(messages[number % 2].clone());
             player.play_to_end();
+            assert_eq!(sentence(player), captions[number]);
+        };
 
-            let part = player.controller.story_bar().unwrap().part.unwrap();
-            assert_eq!((player.headline(), part.reached, part.total), (id, number, 6));
-        }
-
-        player.send(PlaybackMsg::TurnPage(Direction::Back));
-        assert_eq!(player.headline(), "client_answered");
+        (0..captions.len()).for_each(|it| turn(&mut player, it, Direction::Forward));
+        (0..captions.len() - 1).rev().for_each(|it| turn(&mut player, it, Direction::Back));
+        player.send(PlaybackMsg::Step(Direction::Back));
+        assert_eq!((position(&player), player.session().inputs().len()), (0, 0));
     }
 }
 
 #[test]
-fn the_stories_of_the_first_hour_play_within_their_stated_time() {
+fn a_listener_hears_each_stop_once_and_what_the_button_does_next() {
+    let mut player = Player::open("/lab/breaker", MOVING);
+    let captions = captions(&player);
+    player.heard.clear();
+    for _ in &captions {
+        advance(&mut player);
+    }
+
+    assert_eq!(player.heard.len(), captions.len());
+    let heard = player.heard.iter().zip(&captions);
+    let added: Vec<_> = heard.map(|(text, it)| text.strip_prefix(it).unwrap().trim()).collect();
+    assert_eq!(
+        added[..4],
+        [
+            "Next: “Make the service hang”.",
+            "",
+            "",
+            "Without a breaker: 10 threads wait. Next: “Start again with a breaker”."
+        ]
+    );
+    assert_eq!(added.last(), Some(&"The story ends here."));
+}
+
+#[test]
+fn play_goes_through_the_first_hour_within_its_stated_time() {
     let mut stated_minutes = 0;
     let mut played_ms = 0.0;
     for lab in PATHS[0].labs() {
         let mut player = Player::open(&format!("/lab/{}", lab.id), MOVING);
-        while player.controller.story_bar().unwrap().next != NextMove::End {
-            player.send(StoryMsg::Advance);
-            while player.is_playing() {
-                player.frame_after(250.0);
-            }
+        player.send(StoryMsg::Advance);
+        player.send(PlaybackMsg::Toggle);
+        while player.is_playing() {
+            player.frame_after(250.0);
         }
+
+        assert_eq!(position(&player), captions(&player).len(), "{}", lab.id);
         stated_minutes += Item::Story(lab.id).minutes().unwrap();
         played_ms += player.environment.now_ms;
     }
 
     let played_minutes = played_ms / 60_000.0;
-    println!("{played_minutes} of {stated_minutes} min");
     assert!((0.7..=1.2).contains(&(played_minutes / stated_minutes as f64)), "{played_minutes}");
 }
 
 #[test]
-fn next_goes_on_at_once_and_play_resumes_a_paused_part() {
+fn a_second_press_skips_to_the_stop_and_pause_waits_at_one() {
     let mut player = Player::open("/lab/raft", MOVING);
-    for _ in 0..3 {
-        player.send(StoryMsg::Advance);
-    }
-    assert_eq!(player.headline(), "accept_command");
+    let captions = captions(&player);
+    player.send(StoryMsg::Advance);
+    player.send(StoryMsg::Advance);
+    assert_eq!((sentence(&player), player.is_playing()), (captions[0].clone(), false));
 
     player.send(PlaybackMsg::Toggle);
-    assert!(!player.has_frame_request);
-
+    player.frame_after(FRAME_MS);
     player.send(PlaybackMsg::Toggle);
     player.play_to_end();
-    assert_eq!(player.controller.story_bar().unwrap().progress.reached(), 1);
+    assert_eq!(sentence(&player), captions[1]);
+}
+
+#[test]
+fn an_action_takes_over_without_the_later_actions_of_the_story() {
+    let mut player = Player::open("/lab/raft?stop=12", STILL);
+    while player.session().inputs().last().unwrap().input.to_string() != "command c2 put x 2" {
+        player.send(PlaybackMsg::Step(Direction::Back));
+    }
+    let stop = (position(&player), sentence(&player), player.session().digest());
+
+    player.act("crash leader");
+    assert!(player.controller.story_bar().is_none());
+    player.step(Direction::Forward);
+    assert_eq!(player.headline(), "start_election");
+    player.send(PlaybackMsg::Seek(Time(9_000_000)));
+    assert_eq!(player.session().inputs().last().unwrap().input.to_string(), "crash n2");
+
+    player.send(StoryMsg::Explore(false));
+    assert_eq!((position(&player), sentence(&player), player.session().digest()), stop);
+}
+
+#[test]
+fn after_explore_step_tells_the_walk() {
+    let mut player = Player::open("/lab/raft?stop=1", STILL);
+    player.send(StoryMsg::Explore(true));
+    player.step(Direction::Forward);
+    assert_eq!(player.headline(), "append_entries");
+
+    player.send(StoryMsg::Explore(false));
+    assert_eq!(sentence(&player), captions(&player)[0]);
+}
+
+#[test]
+fn a_link_opens_at_its_stop_and_waits() {
+    let mut player = Player::open("/lab/bully?stop=10", MOVING);
+    assert_eq!((sentence(&player), player.is_playing()), (captions(&player)[9].clone(), false));
+
+    advance(&mut player);
+    assert_eq!(sentence(&player), captions(&player)[10]);
+    assert!(Player::open("/lab/bully?stop=x", STILL).controller.toast().is_some());
+}
+
+#[test]
+fn a_link_into_a_story_of_a_release_keeps_its_run_and_offers_the_new_story() {
+    let link = "/lab/raft?seed=1&reads_percent=0&f=k4@2000&at=600&presses=2@1414000";
+    let mut player = Player::open(link, STILL);
+    assert_eq!(player.session().find("down"), Some(NodeId::server(4)));
+    assert!(player.controller.toast().is_none());
+
+    player.send(StoryMsg::Explore(false));
+    advance(&mut player);
+    assert_eq!(sentence(&player), captions(&player)[0]);
 }
 
 #[test]
@@ -109,14 +197,24 @@ fn the_invitation_stays_until_something_is_selected() {
 
 #[test]
 fn without_its_bar_the_story_is_the_first_action_of_the_dock() {
-    let mut player = Player::open("/lab/raft?seed=1", STILL);
-    player.send(StoryMsg::Advance);
+    for (route, headline) in [("/embed/lab/raft", "say"), ("/lab/paxos?seed=1", "action")] {
+        let mut player = Player::open(route, STILL);
+        player.send(StoryMsg::Advance);
 
-    let (actions, continues_story) = player.controller.offered_actions(0);
-    assert_eq!(
-        (player.headline(), actions[0].label.as_str(), continues_story),
-        ("client_ask", "Next", true)
-    );
+        let (actions, continues_story) = player.controller.offered_actions(0);
+        assert_eq!(
+            (player.headline(), actions[0].label.as_str(), continues_story),
+            (headline, "Next", true)
+        );
+    }
+}
+
+#[test]
+fn a_written_story_does_not_replace_a_chosen_or_locked_run() {
+    for route in ["/lab/raft?seed=5", "/embed/lab/raft?seed=5", "/embed/lab/raft?lock=1"] {
+        let (actions, continues_story) = Player::open(route, STILL).controller.offered_actions(0);
+        assert!(!actions.is_empty() && !continues_story, "{route}");
+    }
 }
 
 #[test]

@@ -3,9 +3,11 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use faultline::labs::ALL;
+use faultline::labs::{ALL, breaker};
 use faultline::sim::rng::{Purpose, Rng};
+use faultline_play_core::explain::story::Story;
 use faultline_testkit::cases::{Vocabulary, read_runs, with_actual_results};
+use faultline_testkit::story::written_story_problems;
 
 const HEAD: &str = "# Why.\nlab request variant=forgets-numbers\n1s cut s1 c1\n2s stop\n";
 
@@ -48,25 +50,67 @@ fn every_run_of_a_built_in_case_has_an_assertion_and_records_no_picture() {
 }
 
 #[test]
-fn every_built_in_lab_records_the_pictures_of_its_story() {
+fn a_built_in_story_has_either_evidence_or_recorded_pictures() {
     for lab in ALL {
         let file = lab_folder(lab.id).join("tests/story_pictures.txt");
-        assert!(file.exists(), "create {}, and run `cargo xtask cases --update`", file.display());
+        let story = Story::of(&Story::opening(lab, 1).unwrap());
+        assert_ne!(file.exists(), story.is_written(), "{}", file.display());
     }
 }
 
 #[test]
-fn released_cases_still_run_and_keep_their_sections() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released/5994bf03/labs/request");
-    let cases = cases_in(&folder);
-    assert_eq!(cases.len(), 15);
-
-    let headings = |text: &str| {
-        text.lines().filter(|it| it.starts_with("--- ")).map(String::from).collect::<Vec<_>>()
+fn a_stop_needs_evidence_in_every_layout() {
+    let problems = |lines: &str| {
+        let text = format!("lab breaker\npress: Kill it\n1s crash s1\n4s say It *opens*.\n{lines}");
+        let story = Story::parse(text.leak(), &breaker::LAB).unwrap();
+        let vocabulary = Vocabulary::of(&lab_folder("breaker"));
+        let problems = written_story_problems(&breaker::LAB, story, &vocabulary);
+        problems.iter().map(|it| it.lines().nth(1).unwrap_or(it).to_string()).collect::<Vec<_>>()
     };
-    for (file, released) in cases {
-        let today = with_actual_results(&released, &Vocabulary::of(&folder));
-        assert_eq!(today.map(|it| headings(&it)), Ok(headings(&released)), "{}", file.display());
+    let assert_problems = |lines: &str, expected: &[&str]| {
+        let problems = problems(lines);
+        assert_eq!(problems.len(), expected.len(), "{lines}: {problems:?}");
+        assert!(
+            problems.iter().zip(expected).all(|(it, start)| it.starts_with(start)),
+            "{problems:?}"
+        );
+    };
+
+    let everywhere = ["In the wide", "In the compact", "In the upright"];
+    assert_problems("spotlight breaker\nshows open lever", &[]);
+    assert_problems("", &["The stop has no evidence"]);
+    assert_problems("never closed lever", &["The stop has no evidence"]);
+    assert_problems("shows closed lever", &everywhere);
+    assert_problems("shows open lever\nspotlight fuse", &everywhere);
+    assert_problems("shows \"Calls arrive\"", &everywhere[1..]);
+    assert_problems(
+        "shows open lever\n+1s expect closed\n+1s say *B*.",
+        &["story.txt, line 6: expected"],
+    );
+}
+
+#[test]
+fn released_cases_still_run_and_keep_their_sections() {
+    for (release, count) in [("5994bf03", 15), ("5b1c6d75", 17)] {
+        let folder =
+            format!("{}/tests/released/{release}/labs/request", env!("CARGO_MANIFEST_DIR"));
+        let folder = Path::new(&folder);
+        let cases = cases_in(folder);
+        assert_eq!(cases.len(), count);
+
+        let headings = |text: &str| {
+            text.lines().filter(|it| it.starts_with("--- ")).map(String::from).collect::<Vec<_>>()
+        };
+        let vocabulary = Vocabulary::of(folder);
+        for (file, released) in cases {
+            let today = with_actual_results(&released, &vocabulary);
+            assert_eq!(
+                today.map(|it| headings(&it)),
+                Ok(headings(&released)),
+                "{}",
+                file.display()
+            );
+        }
     }
 }
 

@@ -9,7 +9,7 @@ use faultline_play_core::explain::faults::Fault;
 use faultline_play_core::explain::headline::suggested_actions;
 use faultline_play_core::explain::moments::{Moment, Moments, Source, WORDS_MAX, walk};
 use faultline_play_core::explain::press::Presses;
-use faultline_play_core::explain::story::{Story, StoryProgress};
+use faultline_play_core::explain::story::{NextMove, Story, StoryProgress};
 use faultline_play_core::script::read_with;
 use faultline_play_core::{Script, Session};
 use faultline_testkit::cases::describe_moment;
@@ -300,63 +300,45 @@ fn an_untouched_core_lab_has_no_incident() {
 }
 
 #[test]
-fn a_story_has_an_opening_units_short_parts_and_an_ending() {
+fn a_walked_story_has_whole_sentences_units_and_an_ending() {
     let mut wrong = Vec::new();
     for lab in labs::ALL {
-        let mut session = Story::opening(lab, 1).unwrap();
-        let story = Story::of(&session);
-        let opening = story.problem.chars().count() + 1 + story.mechanism.chars().count();
-        assert!(!story.problem.is_empty() && opening <= 130, "{}: {opening}", lab.id);
+        if Story::of(&Story::opening(lab, 1).unwrap()).is_written() {
+            continue;
+        }
 
-        let mut progress = StoryProgress::begin(story.clone(), &session).unwrap();
-        for (number, step) in (1..).zip(&story.steps) {
-            let point = progress.advance(&mut session).unwrap();
-            let moments = progress.moments(&session, &mut Moments::default());
-            wrong.extend(ill_formed(&moments).map(|moment| format!("{}: {moment}", lab.id)));
-            if !(1..=11).contains(&moments.len()) {
-                wrong.push(format!("{}: “{}” has {} moments", lab.id, step.label, moments.len()));
+        let mut moments = Moments::default();
+        let check = |progress: &StoryProgress, session: &mut Session| {
+            if progress.is_at_end_of_part() {
+                assert_ne!(progress.figure(progress.stop().part).unwrap().unit(), "", "{}", lab.id);
+            } else {
+                let moment = [progress.moment(session, &mut moments).unwrap()];
+                wrong.extend(ill_formed(&moment).map(|moment| format!("{}: {moment}", lab.id)));
             }
 
-            session.play_through(point);
-            progress.follow(&session);
-            assert_ne!(progress.figure(number).unwrap().unit(), "", "{}", lab.id);
-        }
-
-        let [.., ending] = chain_of(&session, &Presses::of(&session));
-        if ending.reached.is_none() {
-            wrong.push(format!("{}: the chain has no ending", lab.id));
-        }
+            if progress.next_move(session) == Some(NextMove::End) {
+                let [.., ending] = chain_of(session, &Presses::of(session));
+                assert!(ending.reached.is_some(), "{}: the chain has no ending", lab.id);
+            }
+        };
+        Story::visit_stops(lab, check).unwrap();
     }
 
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-/// Returns the ids of the moments in one part of a lab's story.
-fn ids_of_part(lab: &str, label: &str) -> Vec<&'static str> {
-    let mut session = Story::opening(labs::find(lab).unwrap(), 1).unwrap();
-    let story = Story::of(&session);
-    let mut progress = StoryProgress::begin(story.clone(), &session).unwrap();
-    for step in &story.steps {
-        let point = progress.advance(&mut session).unwrap();
-        if step.label == label {
-            let moments = progress.moments(&session, &mut Moments::default());
-            return moments.iter().map(|it| it.headline.id).collect();
-        }
-        session.play_through(point);
-        progress.follow(&session);
-    }
-
-    panic!("{lab} has no press “{label}”");
-}
-
 #[test]
-fn a_change_of_settings_tells_only_what_is_new() {
-    assert_eq!(ids_of_part("retry", "Give retries a budget")[..2], ["action", "give_up_budget"]);
-    // The previous part told the same rule, of another node.
+fn the_chain_keeps_its_order_when_a_fault_is_detected_before_its_failure() {
+    let mut session =
+        open("lab breaker threads=5 work_ms=80 work=constant slow_ms=500; 1s fault s1 slow 5s");
+    session.play_through(Time(5_000_000));
+
+    let [fault, error, failure, detection, _] = chain_of(&session, &Presses::of(&session));
     assert_eq!(
-        ids_of_part("detectors", "Make every detector faster"),
-        ["action", "suspect", "trust_again"]
+        [fault.title(), error.title(), failure.title(), detection.title()],
+        ["Fault", "Error", "Failure", "Detected"]
     );
+    assert!(detection.time().unwrap() < failure.time().unwrap());
 }
 
 #[test]

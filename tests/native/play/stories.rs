@@ -1,78 +1,108 @@
-//! The progress of a story. Each lab's own tests check its points and figures.
+//! The progress of a story. Each lab's own tests check its stops and figures.
+
+use std::collections::BTreeMap;
 
 use faultline::labs::{self, ALL, Setup};
 use faultline::sim::rng::{Purpose, Rng};
 use faultline::sim::{Span, Time};
+use faultline_course::course::PATHS;
 use faultline_play_core::Session;
-use faultline_play_core::explain::story::{NextMove, Story, StoryProgress};
+use faultline_play_core::explain::story::{Part, Plot, Story, StoryProgress};
 
 fn begin(lab: &str) -> (StoryProgress, Session) {
     let session = Story::opening(labs::find(lab).unwrap(), 1).unwrap();
     (StoryProgress::begin(Story::of(&session), &session).unwrap(), session)
 }
 
-/// Plays to the next point, and returns the run's digest there.
-fn press(progress: &mut StoryProgress, session: &mut Session) -> String {
-    let point = progress.advance(session).unwrap();
-    session.play_through(point);
-    progress.follow(session);
-    session.digest()
+/// Goes to the next stop, and returns the run's time and digest there.
+fn next(progress: &mut StoryProgress, session: &mut Session) -> Option<(Time, String)> {
+    progress.go_to_next(session).unwrap().then(|| (session.clock(), session.digest()))
 }
 
 #[test]
-fn every_press_of_every_lab_has_a_checked_figure() {
+fn every_story_has_an_opening_and_checks_its_figures() {
     for lab in ALL {
-        let Story { steps, .. } = Story::of(&Session::new(Setup::new(lab, 1)).unwrap());
-        assert!(
-            steps.len() >= 3 && steps.iter().all(|it| it.result.and(it.expectation).is_some()),
-            "{}",
-            lab.id
-        );
+        let story = Story::of(&Session::new(Setup::new(lab, 1)).unwrap());
+        let opening = story.problem.chars().count() + story.mechanism.chars().count();
+        assert!(!story.problem.is_empty() && opening <= 160, "{}: {opening}", lab.id);
+        assert!(story.parts.len() >= 3, "{}", lab.id);
+
+        let figures = story.parts.iter().filter(|it| it.result.is_some()).count();
+        assert!(story.parts.iter().all(|it| it.result.is_some() == it.expectation.is_some()));
+        assert_eq!(figures >= 2, !story.measure.title.is_empty(), "{}", lab.id);
     }
 }
 
 #[test]
-fn the_points_survive_any_exploring_and_a_reload() {
-    let (mut progress, mut session) = begin("bully");
-    let expected: Vec<_> = (0..5).map(|_| press(&mut progress, &mut session)).collect();
+fn the_stories_of_the_first_hour_are_written() {
+    for lab in PATHS[0].labs() {
+        let story = Story::of(&Session::new(Setup::new(lab, 1)).unwrap());
+        assert!(story.parts.iter().flat_map(Part::captions).count() >= 8, "{}", lab.id);
+    }
+}
 
-    for seed in 0..6 {
-        let (mut progress, mut session) = begin("bully");
-        let mut rng = Rng::new(seed, Purpose::Outside(0), 0);
-        for (number, digest) in (1..).zip(&expected) {
-            assert_eq!(&press(&mut progress, &mut session), digest, "{seed}");
-            for _ in 0..8 {
-                match rng.below(5) {
-                    0 => drop(session.seek_time(Time(rng.below(6_000_000)))),
-                    1 => drop(session.act_from_text(&format!("crash n{}", 1 + rng.below(5)))),
-                    2 => drop(session.undo()),
-                    3 => progress.return_to(rng.below(5) as usize, &mut session).unwrap(),
-                    _ => {
-                        progress = StoryProgress::resume(&progress.address(), &mut session).unwrap()
-                    }
-                }
+#[test]
+fn a_written_stop_shows_the_run_of_its_script_whenever_the_story_begins() {
+    for lab in PATHS[0].labs() {
+        let (mut progress, mut session) = begin(lab.id);
+        session.play_for(Span::from_ms(3_333), u64::MAX);
 
-                progress.follow(&session);
-            }
+        while let Some((time, digest)) = next(&mut progress, &mut session) {
+            let Plot::Written(part) = &progress.part().unwrap().plot else { panic!("{}", lab.id) };
+            let mut scripted =
+                Session::play_script(&progress.story().scripts[part.script]).unwrap();
+            scripted.play_through(time);
 
-            progress.return_to(number, &mut session).unwrap();
-            assert_eq!(&session.digest(), digest, "{seed}");
+            assert_eq!(scripted.digest(), digest, "{} {}", lab.id, progress.position());
+            assert_eq!(scripted.captions().last().unwrap().0.1, time);
         }
     }
 }
 
 #[test]
-fn an_interrupted_press_continues_and_keeps_its_figure_until_the_point() {
-    let (mut progress, mut session) = begin("bully");
-    progress.advance(&mut session).unwrap();
-    session.play_for(Span::from_secs(1), u64::MAX);
-    progress.follow(&session);
-    assert_eq!(
-        (progress.next_move(&session), progress.figure(1)),
-        (Some(NextMove::Continue), None)
-    );
-    press(&mut progress, &mut session);
-    assert_eq!((session.inputs().len(), progress.figure(1).unwrap().value.number()), (1, Some(1)));
+fn the_stops_survive_any_exploring_and_a_reload() {
+    for (lab, letter) in [("bully", 'n'), ("paxos", 'a')] {
+        let (mut progress, mut session) = begin(lab);
+        let expected: Vec<_> = std::iter::from_fn(|| next(&mut progress, &mut session)).collect();
+
+        for seed in 0..3 {
+            let (mut progress, mut session) = begin(lab);
+            let mut rng = Rng::new(seed, Purpose::Outside(0), 0);
+            for (number, stop) in (1..).zip(&expected) {
+                assert_eq!(next(&mut progress, &mut session).as_ref(), Some(stop), "{lab} {seed}");
+                if rng.below(2) == 0 {
+                    progress = StoryProgress::resume(progress.address(), &mut session).unwrap();
+                    assert_eq!(progress.position(), number, "{lab} {seed}");
+                }
+
+                for _ in 0..6 {
+                    let crash = format!("crash {letter}{}", 1 + rng.below(3));
+                    match rng.below(4) {
+                        0 => drop(session.seek_time(Time(rng.below(6_000_000)))),
+                        1 => drop(session.act_from_text(&crash)),
+                        2 => drop(session.undo()),
+                        _ => progress.return_to(rng.below(16) as usize, &mut session).unwrap(),
+                    }
+                    progress.follow(&session);
+                }
+
+                progress.return_to(number, &mut session).unwrap();
+                assert_eq!(&(session.clock(), session.digest()), stop, "{lab} {seed}");
+            }
+        }
+    }
+}
+
+#[test]
+fn only_competing_parts_have_a_figure_and_only_from_their_last_stop() {
+    let (mut progress, mut session) = begin("breaker");
+    let mut first_shown = BTreeMap::new();
+    while next(&mut progress, &mut session).is_some() {
+        for (part, figure) in (1..=6).filter_map(|it| Some((it, progress.figure(it)?))) {
+            first_shown.entry(part).or_insert((progress.position(), figure.value.number()));
+        }
+    }
+    assert_eq!(first_shown, [(2, (4, Some(10))), (4, (8, Some(0)))].into());
 }
 
 #[test]
@@ -83,7 +113,8 @@ fn a_story_is_not_offered_with_other_settings() {
 
 #[test]
 fn a_press_during_an_election_waits_for_the_leader() {
-    let story = Story::parse("press: Kill it\ndo: crash {leader}\npoint: new_leader").unwrap();
+    let story = "press: Kill it\ndo: crash {leader}\npoint: new_leader";
+    let story = Story::parse(story, &labs::raft::LAB).unwrap();
     let mut session = Session::new(Setup::new(labs::find("raft").unwrap(), 1)).unwrap();
     let mut progress = StoryProgress::begin(story, &session).unwrap();
 

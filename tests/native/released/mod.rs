@@ -9,6 +9,7 @@ mod release_4bf1cb8;
 mod release_523e26e;
 mod saved_data;
 mod stored_work;
+mod stories;
 
 use faultline::play::{Limits, Script, run_script};
 

@@ -43,13 +43,12 @@ fn scenes(lab: &'static Lab) -> Vec<Scene> {
         scenes.extend(scenes_after(&mut at_rest(lab), action.inputs));
     }
 
-    let mut session = Story::opening(lab, 1).unwrap();
-    let mut progress = StoryProgress::begin(Story::of(&session), &session).unwrap();
-    for _ in Story::of(&session).steps {
-        let point = progress.advance(&mut session).unwrap();
-        session.play_through(point);
-        scenes.push(session.scene());
-    }
+    let add_stop = |progress: &StoryProgress, session: &mut Session| {
+        if progress.stop().caption.is_some() || progress.is_at_end_of_part() {
+            scenes.push(session.scene());
+        }
+    };
+    Story::visit_stops(lab, add_stop).unwrap();
 
     for scenario in effort(&[][..], lab.scenarios) {
         let mut session = Session::play_script(&scenario.script.parse().unwrap()).unwrap();

@@ -5,7 +5,7 @@ use browser::Page;
 const MAIN_BUTTON: &str = "document.querySelector('.dock .break')";
 const AT_REST: &str = "document.querySelector('[data-playing=false]')";
 
-/// Presses *Next* until the story's part has reached its point. Each move is played to its end.
+/// Presses *Next* until the story's part is over. Each move is played to its end.
 fn finish_part(page: &Page) {
     loop {
         page.wait_for_next_frame();
@@ -24,37 +24,97 @@ fn a_story_keeps_its_figures_through_exploring_and_a_reload() {
     let figures = || {
         page.eval("[...document.querySelectorAll('.figures b')].map(it => parseInt(it.textContent)).join()")
     };
+    page.click("Start without a breaker");
     page.wait_until("the hint", "document.querySelector('.invitation')");
-    page.click("Make the service hang");
-    page.wait_for_text("Moment 1 of");
-    finish_part(&page);
-    page.press_key("PageDown");
-    finish_part(&page);
-    page.wait_for_control("Repair the service");
-    assert_eq!(figures(), "4,504");
+    for part in
+        ["Make the service hang", "Start again with a breaker", "Make the service hang again"]
+    {
+        page.click(part);
+        finish_part(&page);
+    }
+    assert_eq!(figures(), "10,0");
+    page.wait_until("the stop's address", "location.hash === '#/lab/breaker?stop=8'");
+    let sentence = page.text_of(".say");
 
     let wire = page.centre_of("document.querySelector('[data-link=g1-s1]')");
     for event in ["mousePressed", "mouseReleased"] {
         page.send_mouse_event(event, (wire.0, wire.1 - 18.0));
     }
     page.click("Cut link…");
-    assert_eq!(page.eval("!!document.querySelector('.parts-picture')"), true);
-    assert_eq!(page.timeline_actions(), ["fault s1 slow 5s", "partition g1 | s1"]);
-    page.wait_until("the address", "/g1.*presses=2/.test(location.hash)");
+    assert_eq!(page.timeline_actions(), ["pause s1", "partition g1 | s1"]);
+    page.wait_until("the address", "/g1.*stop=8/.test(location.hash)");
     page.reload();
     page.click("Back to the story");
-    assert_eq!((figures(), page.timeline_actions().len()), ("4,504".into(), 1));
+    assert_eq!((figures(), page.timeline_actions().len()), ("10,0".into(), 1));
+    assert_eq!(page.text_of(".say"), sentence);
 
-    for part in ["Repair the service", "Go back, and repair it with the breaker"] {
-        page.click(part);
-        finish_part(&page);
+    // The focus stays on the orange button, and moves to the link that replaces it.
+    for _ in 9..=13 {
+        page.press_key("Enter");
     }
-    page.wait_for_control("Take the lesson…");
+    page.wait_until("the link", "document.activeElement.textContent.startsWith('Take the lesson')");
     assert!(page.has_control("Play") && page.has_control("Recovered…"));
     page.click("Explore");
     page.goto("#/lab/raft");
     page.click("Back to the story");
+    page.click("Write x = 1");
     assert_eq!(page.eval("!!document.querySelector('.invitation')"), false);
+}
+
+/// Returns the stage's box, and each text of the story that overlaps another or the stage, or is cut off.
+const STORY_LAYOUT: &str = "(() => {
+    const box = it => it.getBoundingClientRect();
+    const items = [...document.querySelectorAll(`.say, .stage, .story-button, .story-back, .explore, .invitation,
+        .story-bar :is(.position, .part-name, .opening, li)`)];
+    const row = document.querySelector('.figures');
+    const shown = items.filter(it => !row?.contains(it) || box(it).right > box(row).left + 1);
+    const overlap = (a, b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1
+        && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1;
+    const isWrong = it => shown.some(other => other !== it && overlap(box(it), box(other)))
+        || box(it).bottom > innerHeight || box(it).right > innerWidth
+        || [...it.querySelectorAll('li > button')].some(it => it.scrollWidth > it.clientWidth);
+    return [JSON.stringify(box(document.querySelector('.stage'))), shown.filter(isWrong).map(it => it.textContent)];
+})()";
+
+#[test]
+fn nothing_overlaps_and_the_picture_stays_in_place_during_a_story() {
+    let page = Page::blank();
+    let labs = ["progression", "bully", "raft", "breaker", "retry", "shed", "detectors"];
+    let sizes = [(390, 844), (820, 1180), (1366, 650), (1440, 900)];
+    let is_full = std::env::var_os("FAULTLINE_FULL").is_some();
+
+    for (index, (width, height)) in sizes.into_iter().enumerate() {
+        page.set_viewport_size(width, height);
+        for lab in if is_full { &labs[..] } else { &labs[5 - index..6 - index] } {
+            page.goto(&format!("#/lab/{lab}"));
+            page.wait_until("the opening", "document.querySelector('.opening')");
+            page.wait_for_next_frame();
+            let stage = page.eval(STORY_LAYOUT)[0].clone();
+
+            loop {
+                let expected = serde_json::json!([stage, []]);
+                assert_eq!(page.eval(STORY_LAYOUT), expected, "{width}: {}", page.text_of(".say"));
+                if page.eval("!!document.querySelector('a.story-button')") == true {
+                    break;
+                }
+                page.press_key("PageDown");
+                page.wait_for_next_frame();
+                assert_eq!(page.eval("!!document.querySelector('.headline .status')"), false);
+            }
+        }
+    }
+}
+
+#[test]
+fn a_short_window_hides_the_timeline_until_explore() {
+    let page = Page::blank();
+    page.set_viewport_size(1366, 650);
+    page.goto("#/lab/breaker?stop=6");
+    page.wait_until("the spotlight", "document.querySelector('.spotlight')");
+    assert!(page.has_control("Play") && page.has_control("Back") && !page.has_control("Step"));
+
+    page.click("Explore");
+    page.wait_for_control("Step");
 }
 
 #[test]
@@ -83,7 +143,7 @@ fn tabbing_through_the_stage_keeps_the_main_button() {
     page.tab_to("Node 1…");
     page.press_key("Tab");
     page.press_key("Enter");
-    assert_eq!(page.timeline_actions(), ["command c1 put x 1"]);
+    assert_eq!(page.timeline_actions(), ["crash n4"]);
 }
 
 #[test]
@@ -159,8 +219,7 @@ fn a_picture_that_has_played_equals_one_that_is_drawn_at_once() {
         .map(it => [it.textContent, it.getBoundingClientRect().x, it.getBoundingClientRect().y])";
 
     let [played, direct] = [Page::open_with_motion, Page::open].map(|open| {
-        // The page opens paused, so that both presses happen at the same simulated time.
-        let page = open("#/lab/shed?seed=1&at=1000");
+        let page = open("#/lab/shed?stop=1");
         page.wait_until("the main button", MAIN_BUTTON);
         page.eval(&format!("{MAIN_BUTTON}.click()"));
         finish_part(&page);
