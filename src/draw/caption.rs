@@ -6,7 +6,7 @@ use faultline_play_core::explain::narrate::capitalized;
 use faultline_play_core::explain::words::{SceneExt, cropped, describe_field};
 use faultline_sim::language::translate;
 use faultline_sim::view::{DeliveryOutcome, SceneNode};
-use faultline_sim::{Condition, Look, Scene, Value, language, tr};
+use faultline_sim::{Condition, Look, NodeCaption, Scene, Value, language, tr};
 
 use crate::card::{DataMiniature, NodeCard};
 use crate::ring::{Detail, Point, Ring, Seat, Side};
@@ -71,13 +71,30 @@ pub fn caption_with_names(
         detail.0.insert(0, note_with_names(lab, longest));
     }
 
+    // English texts have short forms instead of smaller letters, but a role and a term should both fit on one line.
+    let has_one_line = sizes.len() == 1;
+    let may_shrink = language::current().is_some() || has_one_line && term_label(node).is_some();
+    if let Some(term) = term_label(node) {
+        if !has_one_line && detail.0.first().is_some_and(|it| it.contains(&term)) {
+            detail.0.push(term);
+        } else {
+            let both = tr!("{items}, {item}", items = title.0[0], item = term);
+            title.0 = vec![both, term];
+        }
+    } else if has_one_line
+        && !has_name(lab, node.id)
+        && let Some(caption) = &node.caption
+    {
+        title = only_line_alternatives(node, caption);
+    }
+
     let lines = [title, detail].into_iter().zip(sizes).enumerate();
     lines
         .filter_map(|(index, ((forms, paint), (size, base)))| {
             let size = size * ring.unit;
             let is_title = index == 0;
-            let size =
-                fitting_size(&forms, (size, FONT_SIZE_MIN * ring.unit), is_title, room.width);
+            let least = if may_shrink { FONT_SIZE_MIN * ring.unit } else { size };
+            let size = fitting_size(&forms, (size, least), is_title, room.width);
             let text = first_that_fits(&forms, size, is_title, room.width)?;
             let at = Point { x, y: room.top + base * ring.unit };
             Some(CaptionLine { text, at, anchor, size, is_title, paint })
@@ -85,16 +102,32 @@ pub fn caption_with_names(
         .collect()
 }
 
-/// Returns the font size for the first translated alternative that can be shrunk to fit.
+/// Returns the term of a leader or a candidate, which the ring shows at every size.
+pub(crate) fn term_label(node: &SceneNode) -> Option<String> {
+    let has_term = node.view.badge == "term"
+        && node.condition != Condition::Down
+        && matches!(node.view.look, Look::Leader | Look::Candidate);
+    if has_term { badge_text(node) } else { None }
+}
+
+/// Returns the texts for a caption of one line. The node's shape shows its role, so the line is for the lab's caption.
+fn only_line_alternatives(node: &SceneNode, caption: &NodeCaption) -> (Vec<String>, Paint) {
+    let paint = if caption.is_trouble { Paint::BadInk } else { Paint::Ink };
+    if node.view.look != Look::Client {
+        return (vec![caption.text.clone(), caption.short.clone()], paint);
+    }
+
+    let named = tr!("{label}: {value}", label = node.id, value = caption.short);
+    (vec![named, node.id.to_string()], paint)
+}
+
+/// Returns the font size for the first alternative that can be shrunk to fit.
 fn fitting_size(
     alternatives: &[String],
     (size, least): (f64, f64),
     is_bold: bool,
     max_width: f64,
 ) -> f64 {
-    if language::current().is_none() {
-        return size;
-    }
     let largest = |text: &String| (max_width / text_metrics::width(text, 1.001, is_bold)).floor();
     alternatives.iter().map(largest).find(|it| *it >= least).unwrap_or(least).min(size)
 }

@@ -35,6 +35,8 @@ mod chart;
 mod cursor;
 mod density;
 mod diagram;
+#[doc(hidden)]
+pub mod disc;
 mod legend;
 mod link_labels;
 #[doc(hidden)]

@@ -8,6 +8,7 @@ use faultline_sim::trace::{Cause, Loss};
 use faultline_sim::view::{DeliveryOutcome, Envelope, Flight};
 use faultline_sim::{MessageLabel, MsgId, NodeId, Scene, Span, Step, Time, Topic, tr};
 
+use super::disc::fixed_label_areas;
 use super::link_labels::link_notes;
 use super::pills::{Pill, place_pills_with_backlogs};
 use super::ring::{Point, Rect, Ring, Seat, message_path};
@@ -194,6 +195,7 @@ pub fn traffic(
     flows.retain(|flow| !scene.is_cut(flow.from, flow.to));
     let pills = place_pills_with_backlogs(&flows, &backlogs, ring);
     let mut taken: Vec<Rect> = link_notes(scene, ring).into_iter().map(|note| note.rect).collect();
+    taken.extend(fixed_label_areas(scene, ring));
     taken.extend(pills.iter().map(|pill| pill.rect(ring.unit)));
     let losses = recent.iter().filter_map(|step| loss_position(&step.cause, ring));
     taken.extend(losses.map(|at| Rect::around(at, 10.0 * ring.unit)));

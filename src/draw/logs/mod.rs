@@ -13,7 +13,10 @@ use faultline_sim::view::SceneNode;
 use faultline_sim::{Condition, Look, Scene, tr, trn};
 
 pub use faultline_picture::logs::{COLUMNS_MAX, Cell, LogTable, Row};
-pub use shapes::{Shape, column_label, shapes, shapes_by_row};
+pub use shapes::{Shape, column_label, entries_area, shapes, shapes_by_row};
+
+/// The name by which a spotlight points at the logs.
+pub const PART_NAME: &str = "logs";
 
 /// The table of a scene, with what the ring knows about each of its servers.
 #[derive(Clone, Debug, PartialEq)]

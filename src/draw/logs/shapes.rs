@@ -7,13 +7,20 @@ use faultline_picture::xywh;
 use faultline_play_core::explain::words::cropped;
 use faultline_sim::{NodeId, tr};
 
-use super::{COLUMNS_MAX, Cell, Logs, Row, ServerState, shortfall_label};
+use super::{COLUMNS_MAX, Cell, LogTable, Logs, Row, ServerState, shortfall_label};
 use crate::stage::{Anchor, Paint, text_metrics};
 use crate::{Point, Rect};
 
-/// The least width of an area whose cells show their writes, and the least height of such a cell.
-const WIDTH_FOR_WRITES: f64 = 470.0;
-const CELL_HEIGHT_FOR_WRITES: f64 = 33.0;
+/// The least width of an area with large cells.
+const LARGE_TABLE_WIDTH: f64 = 470.0;
+/// The least height of a cell that shows its term above its write. A lower one shows the term only by its tint.
+const CELL_HEIGHT_FOR_TERMS: f64 = 28.0;
+
+const COLUMN_PITCH_MAX: f64 = 58.0;
+/// The pitch of a column that has given its room to the writes in later ones.
+const NARROW_COLUMN_PITCH: f64 = 10.0;
+const WRITE_CHARS_MAX: usize = 7;
+const WRITE_PADDING: f64 = 5.0;
 
 const SMALL_TEXT: f64 = 12.0;
 /// The distance from the middle of a line to its baseline, as a share of the text's size.
@@ -69,10 +76,45 @@ pub fn shapes_by_row(
     rows
 }
 
+/// Returns the area that the entries cover in a table of this size.
+pub fn entries_area(logs: &Logs, (width, height): (f64, f64)) -> Rect {
+    let painter = Painter::new(logs, width, height);
+    let discards = logs.table.rows.iter().filter(|row| row.discarded.is_some()).count();
+    let last_row = (logs.table.rows.len() + discards).saturating_sub(1);
+    let last_top = painter.rows_top + painter.row_pitch * last_row as f64;
+
+    let last = painter.cell_area(logs.table.columns.len().saturating_sub(1), last_top);
+    painter.cell_area(0, painter.rows_top).union(&last)
+}
+
 /// Returns the index of a column, or the range of a fold.
 pub fn column_label(indices: &RangeInclusive<u64>) -> String {
     let (first, last) = indices.clone().into_inner();
     if first == last { first.to_string() } else { format!("{first}–{last}") }
+}
+
+/// Returns the pitch of each column. Every write must fit, so if `width` is too small, the oldest columns become narrow.
+/// The first difference and the newest column never do.
+fn column_pitches(table: &LogTable, width: f64, gap: f64, write_size: f64) -> Vec<f64> {
+    let discarded = table.rows.iter().flat_map(|row| &row.discarded).flat_map(|it| &it.cells);
+    let cells = table.rows.iter().flat_map(|row| &row.cells).chain(discarded);
+    let widths =
+        cells.filter_map(write_label).map(|it| text_metrics::width(&it, write_size, false));
+    let needed = widths.fold(0.0, f64::max) + WRITE_PADDING + gap;
+    let usual = (width / COLUMNS_MAX as f64).min(COLUMN_PITCH_MAX);
+
+    let mut pitches = vec![usual.max(needed); table.columns.len()];
+    for column in 0..pitches.len().saturating_sub(1) {
+        let is_too_wide = pitches.iter().sum::<f64>() > width + gap;
+        if is_too_wide && table.first_difference != Some(column) {
+            pitches[column] = NARROW_COLUMN_PITCH;
+        }
+    }
+    pitches
+}
+
+fn write_label(cell: &Cell) -> Option<String> {
+    cell.text.as_ref().map(|text| cropped(text, WRITE_CHARS_MAX))
 }
 
 struct Painter<'a> {
@@ -84,7 +126,9 @@ struct Painter<'a> {
     top: f64,
     rows_top: f64,
     name_width: f64,
-    column_pitch: f64,
+    column_pitches: Vec<f64>,
+    column_gap: f64,
+    write_size: f64,
     row_pitch: f64,
     /// The terms in the table, in order. Their tints alternate.
     terms: Vec<u64>,
@@ -92,9 +136,9 @@ struct Painter<'a> {
 
 impl Painter<'_> {
     fn new(logs: &Logs, width: f64, height: f64) -> Painter<'_> {
-        let is_large = width >= WIDTH_FOR_WRITES;
+        let is_large = width >= LARGE_TABLE_WIDTH;
         let (heading, name_width, row_pitch_max) =
-            if is_large { (62.0, 58.0, 60.0) } else { (36.0, 42.0, 34.0) };
+            if is_large { (62.0, 58.0, 60.0) } else { (36.0, 42.0, 38.0) };
 
         // If there is room, a spare row keeps the others in place when entries are discarded.
         let rows = &logs.table.rows;
@@ -109,7 +153,10 @@ impl Painter<'_> {
         terms.sort_unstable();
         terms.dedup();
 
-        let column_pitch = ((width - name_width) / COLUMNS_MAX as f64).min(58.0);
+        let column_gap = if is_large { 6.0 } else { 3.0 };
+        let write_size = if is_large { 15.0 } else { SMALL_TEXT };
+        let column_pitches =
+            column_pitches(&logs.table, width - name_width, column_gap, write_size);
         let rows_top = top + heading;
         Painter {
             logs,
@@ -119,7 +166,9 @@ impl Painter<'_> {
             top,
             rows_top,
             name_width,
-            column_pitch,
+            column_pitches,
+            column_gap,
+            write_size,
             row_pitch,
             terms,
         }
@@ -130,9 +179,17 @@ impl Painter<'_> {
     }
 
     fn cell_area(&self, column: usize, top: f64) -> Rect {
-        let left = self.name_width + self.column_pitch * column as f64;
-        let width = self.column_pitch - self.pick(6.0, 3.0);
+        let left = self.name_width + self.column_pitches.iter().take(column).sum::<f64>();
+        let width = self.column_pitches.get(column).map_or(0.0, |pitch| pitch - self.column_gap);
         xywh(left, top, width, self.row_pitch * self.pick(0.8, 0.86))
+    }
+
+    fn is_narrow(&self, column: usize) -> bool {
+        self.column_pitches[column] <= NARROW_COLUMN_PITCH
+    }
+
+    fn shows_terms(&self) -> bool {
+        self.cell_area(0, 0.0).height() >= CELL_HEIGHT_FOR_TERMS
     }
 
     /// Adds a text whose middle is at the height of `at`.
@@ -156,13 +213,19 @@ impl Painter<'_> {
 
         let size = self.pick(14.0, SMALL_TEXT);
         let x = self.name_width.max(text_metrics::width(title, title_size, true) + 8.0);
-        let legends = [
-            tr!("Large number: the term. Dashed: not known to be committed."),
-            tr!("Number: term. Dashed: not known to be committed."),
-            tr!("Number: term. Dashed: uncommitted."),
-        ];
+        let legends = if self.shows_terms() {
+            [
+                tr!("Top number: the term. Dashed: not known to be committed."),
+                tr!("Top: term. Dashed: uncommitted."),
+            ]
+        } else {
+            [
+                tr!("Shade: term. Dashed: not known to be committed."),
+                tr!("Shade: term. Dashed: uncommitted."),
+            ]
+        };
         let fits = |text: &&str| text_metrics::width(text, size, false) <= self.width - x;
-        if let Some(legend) = legends.into_iter().skip(usize::from(!self.is_large)).find(fits) {
+        if let Some(legend) = legends.into_iter().find(fits) {
             self.write(Point { x, y }, (size, false), Anchor::Start, Paint::Soft, legend);
         }
 
@@ -176,9 +239,14 @@ impl Painter<'_> {
             tr!("position in a log" => "Index"),
         );
         for (column, indices) in self.logs.table.columns.iter().enumerate() {
+            if self.is_narrow(column) {
+                continue;
+            }
+
             let label = column_label(indices);
             let is_fold = indices.start() < indices.end();
-            let fits = text_metrics::width(&label, size, false) <= self.column_pitch + 4.0;
+            let fits =
+                text_metrics::width(&label, size, false) <= self.column_pitches[column] + 4.0;
             let label = if is_fold && !fits { FOLD.into() } else { label };
 
             let differs = self.logs.table.first_difference == Some(column);
@@ -215,7 +283,7 @@ impl Painter<'_> {
             } else {
                 Shape::Cell { area, fill: Paint::Surface, edge: Some(ink) }
             });
-            self.write_cell(cell, area, ink);
+            self.write_cell(cell, column, top, ink);
         }
     }
 
@@ -225,21 +293,27 @@ impl Painter<'_> {
         Some((self.terms[0] + rank as u64).is_multiple_of(2))
     }
 
-    fn write_cell(&mut self, cell: &Cell, area: Rect, ink: Paint) {
-        let centre = area.centre();
-        let style = (self.pick(16.0, 13.0), true);
-        let (Some(term), Some(text)) = (cell.term, &cell.text) else {
-            return self.write(centre.moved(0.0, -3.0), style, Anchor::Middle, ink, FOLD);
-        };
-        if !self.is_large || area.height() < CELL_HEIGHT_FOR_WRITES {
-            return self.write(centre, style, Anchor::Middle, ink, term.to_string());
+    fn write_cell(&mut self, cell: &Cell, column: usize, top: f64, ink: Paint) {
+        if self.is_narrow(column) {
+            return;
         }
 
-        let offset = area.height() * 0.2;
-        self.write(centre.moved(0.0, -offset), style, Anchor::Middle, ink, term.to_string());
-        let text = cropped(text, (area.width() / 7.0) as usize);
-        let at = centre.moved(0.0, offset + 1.0 + SMALL_TEXT * BASELINE_DROP);
-        self.shapes.push(Shape::Command { at, size: SMALL_TEXT, paint: ink, text });
+        let area = self.cell_area(column, top);
+        let centre = area.centre();
+        let style = (self.pick(13.0, SMALL_TEXT), true);
+        let (Some(term), Some(text)) = (cell.term, write_label(cell)) else {
+            return self.write(centre.moved(0.0, -3.0), style, Anchor::Middle, ink, FOLD);
+        };
+
+        let mut at = centre.moved(0.0, self.write_size * BASELINE_DROP);
+        if self.shows_terms() {
+            let offset = area.height() * 0.2;
+            self.write(centre.moved(0.0, -offset), style, Anchor::Middle, ink, term.to_string());
+            at.y += offset + 1.0;
+        }
+        if !text.is_empty() {
+            self.shapes.push(Shape::Command { at, size: self.write_size, paint: ink, text });
+        }
     }
 
     /// Marks the columns that a log lacks, if the label fits.
@@ -281,7 +355,7 @@ impl Painter<'_> {
             let from = Point { x: area.left + 3.0, y: area.bottom - 3.0 };
             let to = Point { x: area.right - 3.0, y: area.top + 3.0 };
             self.shapes.push(Shape::Line { from, to, paint: Paint::Bad });
-            self.write_cell(cell, area, Paint::Ink);
+            self.write_cell(cell, column, top, Paint::Ink);
         }
 
         let label = tr!("Discarded by {node}", node = row.node);
@@ -311,7 +385,7 @@ impl Painter<'_> {
 
     fn draw_first_difference(&mut self, bottom: f64) {
         let Some(column) = self.logs.table.first_difference else { return };
-        let x = self.cell_area(column, 0.0).left - self.pick(3.0, 1.5);
+        let x = self.cell_area(column, 0.0).left - self.column_gap / 2.0;
         let from = Point { x, y: self.rows_top - self.pick(26.0, 16.0) };
         let to = Point { x, y: bottom - self.row_pitch * 0.14 };
         self.shapes.push(Shape::Line { from, to, paint: Paint::Soft });

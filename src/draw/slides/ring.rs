@@ -3,12 +3,13 @@
 use std::rc::Rc;
 
 use super::shapes::{Stroke, SvgWriter, TextStyle, literal_colour};
+use crate::disc::Disc;
 use crate::logs::{self, Logs, Shape};
 use crate::stage::{Anchor, Paint};
 use crate::{
-    Detail, FlightPath, LABEL_FONT_SIZE, Point, Rect, Ring, Seat, SingleMessage,
-    caption_with_names, label_at, label_of_node, label_rect, line, link_notes,
-    loss_label_and_fraction, loss_position, message_path, stage_label, traffic, zigzag,
+    Detail, FlightPath, LABEL_FONT_SIZE, Point, Rect, Ring, Seat, SingleMessage, label_at,
+    label_rect, line, link_notes, loss_label_and_fraction, loss_position, message_path,
+    stage_label, traffic, zigzag,
 };
 use faultline_kit::Lab;
 use faultline_picture::xywh;
@@ -268,20 +269,18 @@ fn draw_caption(
     taken: &mut Vec<Rect>,
     out: &mut SvgWriter,
 ) {
-    for line in caption_with_names(lab, scene, ring, node, seat) {
+    let disc = Disc::new(lab, scene, ring, node, seat, taken);
+    for line in disc.caption_lines {
         let look =
             TextStyle { anchor: line.anchor, ..text_style(line.size, line.is_title, line.paint) };
         out.draw_text_with_halo(line.at, look, &line.text);
     }
 
-    let needs_condition_label = ring.detail == Detail::Dots && node.condition != Condition::Up;
-    if let Some(label) = needs_condition_label
-        .then(|| label_of_node(ring, seat, node.condition.word(), taken))
-        .flatten()
-    {
+    if let Some(label) = disc.label {
+        let paint = if node.condition == Condition::Up { Paint::Ink } else { Paint::BadInk };
         out.draw_text_with_halo(
             Point { y: seat.at.y + label.below, ..seat.at },
-            text_style(12.0, false, Paint::BadInk),
+            text_style(12.0, false, paint),
             &label.text,
         );
     }

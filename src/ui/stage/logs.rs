@@ -3,7 +3,7 @@
 use yew::prelude::{Html, Properties, component, html};
 
 use faultline_draw::Rect;
-use faultline_draw::logs::{Logs, Shape, describe_row, shapes_by_row};
+use faultline_draw::logs::{Logs, Shape, describe_row, entries_area, shapes_by_row};
 use faultline_draw::stage::{Anchor, Paint};
 use faultline_sim::{NodeId, Scene, tr};
 
@@ -18,15 +18,25 @@ pub struct LogPictureProps {
     pub unit: f64,
     /// The servers that the headline is about.
     pub named: Vec<NodeId>,
+    /// Whether a spotlight points at the logs.
+    pub is_highlighted: bool,
 }
 
 /// The replicated logs, by index and term.
 #[component]
-pub fn LogPicture(LogPictureProps { logs, area, unit, named }: &LogPictureProps) -> Html {
-    let rows = shapes_by_row(logs, (area.width() / unit, area.height() / unit), named);
+pub fn LogPicture(props: &LogPictureProps) -> Html {
+    let LogPictureProps { logs, area, unit, named, is_highlighted } = props;
+    let size = (area.width() / unit, area.height() / unit);
+    let rows = shapes_by_row(logs, size, named);
+    let glow = is_highlighted.then(|| {
+        let it = entries_area(logs, size).inset(-3.0);
+        html! { <rect class="glow" x={px(it.left)} y={px(it.top)} width={px(it.width())} height={px(it.height())} rx="9" /> }
+    });
+
     html! {
         <g class="logs" transform={format!("translate({} {}) scale({unit})", px(area.left), px(area.top))}>
-            { for rows.into_iter().map(|shapes| html! { <LogRow {shapes} /> }) }
+            { glow }
+            <>{ for rows.into_iter().map(|shapes| html! { <LogRow {shapes} /> }) }</>
         </g>
     }
 }

@@ -19,14 +19,13 @@ use crate::browser;
 
 use faultline_controller::Shared;
 use faultline_course::lesson::Spotlight;
-use faultline_draw::logs::Logs;
-use faultline_draw::{
-    Detail, Flow, NodeCard, Ring, Traffic, caption_with_names, label_of_node, traffic,
-};
+use faultline_draw::disc::Disc;
+use faultline_draw::logs::{Logs, PART_NAME};
+use faultline_draw::{Detail, Flow, NodeCard, Ring, Traffic, traffic};
 use faultline_kit::Lab;
-use faultline_play_core::explain::words::{SceneExt, describe_node, partition_groups};
+use faultline_play_core::explain::words::{describe_node, partition_groups};
 use faultline_sim::view::SceneNode;
-use faultline_sim::{Condition, Look, NodeId, Scene, Step, tr};
+use faultline_sim::{Condition, NodeId, Scene, Step, tr};
 
 use super::number::{decimal, px};
 use super::state::{Msg, PartitionDraft, Selection, SelectionMsg, with_run_name};
@@ -98,7 +97,8 @@ pub fn RingStage(props: &RingStageProps) -> Html {
     };
 
     let logs = logs.map(|(area, logs)| {
-        html! { <logs::LogPicture {logs} {area} unit={ring.unit} named={props.named.clone()} /> }
+        let is_highlighted = props.spotlight.element_names.iter().any(|name| name == PART_NAME);
+        html! { <logs::LogPicture {logs} {area} unit={ring.unit} named={props.named.clone()} {is_highlighted} /> }
     });
     let selected_message = match *selection {
         Selection::Message(id) => Some(id),
@@ -203,14 +203,6 @@ fn node_views(props: &RingStageProps) -> Vec<NodeViewData> {
     let mut taken = Vec::new();
     let node_view = |node: &SceneNode| {
         let seat = ring.seat_of(node.id)?;
-        let card = NodeCard::new(scene, node);
-        // Even in the layout without captions, label nodes that are in an abnormal state.
-        // A suspicion has its icon, and a label for it would cover the messages.
-        let impairment = card.states.get(usize::from(!scene.suspected_by(node.id).is_empty()));
-        let trouble = if node.condition == Condition::Up { impairment } else { Some(&card.role) };
-        let trouble = if ring.detail == Detail::Dots { trouble } else { None };
-
-        let own = node.caption.as_ref();
         Some(NodeViewData {
             id: node.id,
             position: seat.at,
@@ -219,14 +211,9 @@ fn node_views(props: &RingStageProps) -> Vec<NodeViewData> {
             look: node.view.look,
             condition: node.condition,
             standing: node.standing,
-            voter_set: card.half,
-            caption_lines: caption_with_names(props.lab, scene, ring, node, seat),
-            label: trouble.and_then(|words| label_of_node(ring, seat, words, &mut taken)),
-            votes: own.and_then(|it| it.progress),
+            voter_set: NodeCard::new(scene, node).half,
+            disc: Disc::new(props.lab, scene, ring, node, seat, &mut taken),
             status_icons: nodes::status_icons_for(scene, node),
-            has_timer: !node.timers.is_empty()
-                && node.condition == Condition::Up
-                && node.view.look != Look::Client,
             is_selected: props.selection == Selection::Node(node.id),
             is_highlighted: props.highlighted_node == Some(node.id) && props.is_step_hovered
                 || props.spotlight.nodes.contains(&node.id)

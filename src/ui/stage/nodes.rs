@@ -2,6 +2,7 @@
 
 use yew::prelude::{Html, Properties, classes, component, html};
 
+use faultline_draw::disc::{Content, Disc};
 use faultline_draw::stage::Anchor;
 use faultline_draw::{CaptionLine, Label, Point, shows_suspicion};
 use faultline_sim::view::SceneNode;
@@ -16,10 +17,6 @@ const CRACKED_SQUARE: [&str; 2] = [
     "M2.9 -10.6L-1.9 -2.2L2.1 1.8L-2.9 10.6H5a5.6 5.6 0 0 0 5.6-5.6V-5a5.6 5.6 0 0 0-5.6-5.6z",
 ];
 
-/// Minimum radius at which the crown or the vote icons fit inside a node, next to the node's name, at the default text
-/// size.
-const MIN_RADIUS_FOR_INNER_ICONS: f64 = 21.0;
-
 /// A node's view data. The node re-renders only when this changes.
 #[derive(Clone, PartialEq)]
 pub struct NodeViewData {
@@ -33,14 +30,9 @@ pub struct NodeViewData {
     /// The node's membership label. During a membership change, `old`, `new` or `both` names the configurations in
     /// which the node votes. `out` means that the node is not a member.
     pub voter_set: Option<&'static str>,
-    pub caption_lines: Vec<CaptionLine>,
-    /// A label that names the node's abnormal state. Used only in the layout without captions.
-    pub label: Option<Label>,
-    /// Number of votes received, and number needed.
-    pub votes: Option<(u32, u32)>,
+    pub disc: Disc,
     /// The status icons on the node's rim, each with its CSS class.
     pub status_icons: Vec<(&'static str, Icon)>,
-    pub has_timer: bool,
     pub is_selected: bool,
     pub is_highlighted: bool,
     /// The letter of the node's partition group, if shown.
@@ -109,14 +101,14 @@ pub fn NodePicture(props: &NodePictureProps) -> Html {
                     <circle class="halo" r={px(ring + 3.0 * u)} />
                 }
                 { render_outline(view, "body", r) }
-                if view.has_timer && view.is_peer() && view.look != Look::Leader {
+                if view.disc.has_timer_arc {
                     <circle class="arc-track" r={px(ring)} />
                     <circle class="arc" r={px(ring)} pathLength="1" transform="rotate(-90)" data-arc={view.id.to_string()} />
                 }
             }
             { node_content(view) }
-            <>{ for view.caption_lines.iter().map(|line| caption_line(view, line)) }</>
-            if let Some(Label { below, text }) = &view.label {
+            <>{ for view.disc.caption_lines.iter().map(|line| caption_line(view, line)) }</>
+            if let Some(Label { below, text }) = &view.disc.label {
                 <text class="note" y={px(*below)}>{ text }</text>
             }
             { status_icons(view) }
@@ -153,18 +145,17 @@ fn node_content(view: &NodeViewData) -> Html {
         html! { <text class="node-id" y={px(y + size * 0.36)} font-size={px(size)}>{ view.id.to_string() }</text> }
     };
 
-    let has_caption = !view.caption_lines.is_empty();
-    match (view.condition, view.look, view.votes) {
-        (Condition::Down, ..) if has_caption => html! {},
-        (Condition::Down, ..) => name(0.0),
-        (_, Look::Client, _) if has_caption => Icon::Person.svg_at(0.0, 0.0, r * 1.05),
-        (_, Look::Leader, _) if r >= MIN_RADIUS_FOR_INNER_ICONS * u => {
+    match view.disc.content {
+        Content::Empty => html! {},
+        Content::Name => name(0.0),
+        Content::Person => Icon::Person.svg_at(0.0, 0.0, r * 1.05),
+        Content::Crown => {
             html! { <>{ Icon::Crown.svg_at(0.0, -r * 0.34, r * 0.56) }{ name(r * 0.28) }</> }
         }
-        (_, Look::Leader, _) => {
+        Content::CrownOnRim => {
             html! { <>{ name(0.0) }{ icon_badge("is-work", Icon::Crown, (0.0, -r - u), 7.0 * u) }</> }
         }
-        (_, _, Some((has, needs))) if r >= MIN_RADIUS_FOR_INNER_ICONS * u && needs <= 5 => {
+        Content::Votes { has, needs } => {
             let pitch = r * (1.4 / f64::from(needs)).min(0.32);
             let vote = |index: u32| {
                 let x = pitch * (f64::from(index) - f64::from(needs - 1) / 2.0);
@@ -172,7 +163,6 @@ fn node_content(view: &NodeViewData) -> Html {
             };
             html! { <>{ name(-r * 0.14) }<g>{ for (0..needs).map(vote) }</g></> }
         }
-        _ => name(0.0),
     }
 }
 

@@ -377,7 +377,10 @@ fn the_command_line_prints_a_walk_as_json() {
 
     let commit = moments.iter().find(|it| it["id"] == "commit").unwrap();
     assert_eq!([&commit["source"], &commit["nodes"]], [&json!("decision"), &json!(["n4"])]);
-    assert_eq!(commit["text"], "3 of 5 servers have entry 2, so n4 commits it.");
+    assert_eq!(
+        commit["text"],
+        "n4 knows that 3 of 5 servers have entry 2, so it commits the entry."
+    );
 
     let [.., answer, outcome] = &moments[..] else { panic!("{output}") };
     assert_eq!(outcome["source"], "outcome");

@@ -9,6 +9,7 @@ mod figure2;
 mod figures;
 mod manual;
 mod paper;
+mod ring;
 
 faultline_testkit::lab_tests!(
     crate::LAB,

@@ -30,18 +30,17 @@ fn server_caption(world: &World<Node>, server: &Server, node: &SceneNode) -> Nod
         Role::Candidate { votes, .. } | Role::PreCandidate { votes } => {
             let has = votes.len();
             let needs = server.members.majority_size();
-            // Translators: both are numbers of votes.
-            let short = tr!("has {has}, needs {needs}");
+            let text = trn!(
+                has,
+                "term {term}: {has} vote, needs {needs}",
+                "term {term}: {has} votes, needs {needs}"
+            );
+            let short = trn!(has, "term {term}: {has} vote", "term {term}: {has} votes");
 
             // A candidate in a joint configuration needs two majorities, so it can reach `needs` votes without winning.
             // Show the progress only while the count is below `needs`.
             let progress = (has < needs).then_some((has, needs));
-            NodeCaption {
-                text: trn!(has, "{has} vote, needs {needs}", "{has} votes, needs {needs}"),
-                short,
-                progress,
-                ..NodeCaption::default()
-            }
+            NodeCaption { text, short, progress, ..NodeCaption::default() }
         }
         Role::Follower => {
             let is_misled = node.beliefs.first().is_some_and(|belief| !belief.right);
@@ -53,7 +52,8 @@ fn server_caption(world: &World<Node>, server: &Server, node: &SceneNode) -> Nod
                     NodeCaption::new(tr!("voted for {vote}"))
                 }
                 (Some(leader), ..) if world.condition(leader) == Some(Condition::Up) => {
-                    NodeCaption::new(tr!("still follows {leader}"))
+                    let short = tr!("follows {leader}");
+                    NodeCaption { short, ..NodeCaption::new(tr!("still follows {leader}")) }
                 }
                 (.., Some(timer)) => {
                     let left = timer.due.since(world.now()).us().div_ceil(1_000);

@@ -53,7 +53,7 @@ impl Entries for Log {
     }
 }
 
-/// Abbreviates an entry to what distinguishes it from its neighbours.
+/// Abbreviates an entry to what distinguishes it from its neighbours. A new leader's empty entry stays empty.
 fn abbreviate(payload: Payload) -> String {
     match payload {
         Payload::Command { command: Command::Put { key, value }, .. } => format!("{key}={value}"),
@@ -64,6 +64,7 @@ fn abbreviate(payload: Payload) -> String {
         Payload::Record(Record::Assigned { worker, .. }) => format!("to {worker}"),
         Payload::Record(Record::Done { .. }) => "done".into(),
         Payload::Record(Record::Published { version, .. }) => format!("v{version}"),
-        Payload::Command { .. } | Payload::NoOp => payload.to_string(),
+        Payload::NoOp => String::new(),
+        Payload::Command { .. } => payload.to_string(),
     }
 }
