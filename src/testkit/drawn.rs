@@ -5,16 +5,20 @@ use std::any::Any;
 use faultline_course::lesson::Spotlight;
 use faultline_draw::stage::{Key, Mark, MarkShape, Picture, Sign, fit_to_area_with_names};
 use faultline_kit::Lab;
-use faultline_picture::{Subject, subject_of};
+use faultline_picture::{Rect, Subject, subject_of};
 use faultline_play_core::{STEPS_PER_MOVE_MAX, Script, Session};
 use faultline_sim::{NodeId, Scene};
+
+use crate::ring_marks;
 
 /// The last scene of a script, and its picture on a desktop screen.
 #[non_exhaustive]
 pub struct Drawn {
     /// The last scene.
     pub scene: Scene,
-    picture: Picture,
+    marks: Vec<Mark>,
+    /// The parts that a spotlight can point at.
+    areas: Vec<(Key, Rect)>,
 }
 
 impl Drawn {
@@ -32,20 +36,28 @@ impl Drawn {
     }
 
     pub(crate) fn of_scene(lab: &Lab, scene: Scene) -> Drawn {
-        let picture = fit_to_area_with_names(lab, &scene, None, (1_376.0, 536.0));
-        Drawn { scene, picture }
+        Drawn::new(lab, scene, (1_376.0, 536.0))
     }
 
     /// Draws a session's scene on a stage of this size.
     pub(crate) fn in_area(session: &Session, size: (f64, f64)) -> Drawn {
-        let scene = session.scene();
-        let picture = fit_to_area_with_names(session.lab(), &scene, None, size);
-        Drawn { scene, picture }
+        Drawn::new(session.lab(), session.scene(), size)
+    }
+
+    fn new(lab: &Lab, scene: Scene, size: (f64, f64)) -> Drawn {
+        if scene.has_picture() {
+            let Picture { marks, areas, .. } = fit_to_area_with_names(lab, &scene, None, size);
+            return Drawn { scene, marks, areas };
+        }
+
+        let ring = ring_marks::ring(&scene, size);
+        let marks = ring_marks::marks(lab, &scene, &ring);
+        Drawn { scene, marks, areas: ring_marks::areas(&ring) }
     }
 
     /// Returns whether the page has something to highlight for a spotlight with this one target.
     pub(crate) fn can_point_at(&self, target: &Spotlight) -> bool {
-        self.picture.areas.iter().any(|(key, _)| target.is_highlighted(*key))
+        self.areas.iter().any(|(key, _)| target.is_highlighted(*key))
     }
 
     /// Returns the facts that the lab draws. Panics if they have another type.
@@ -57,7 +69,7 @@ impl Drawn {
 
     /// Returns the marks of the wide layout.
     pub fn marks(&self) -> &[Mark] {
-        &self.picture.marks
+        &self.marks
     }
 
     /// Returns the texts of the wide layout.
@@ -71,14 +83,14 @@ impl Drawn {
     /// Returns whether a stream of requests is drawn to the right of a node. Panics if the node is not in the picture.
     #[track_caller]
     pub fn has_traffic_beyond(&self, node: NodeId) -> bool {
-        let area = self.picture.areas.iter().find(|(key, _)| *key == Key::node(node));
+        let area = self.areas.iter().find(|(key, _)| *key == Key::node(node));
         let right = area.unwrap_or_else(|| panic!("{node} is not in the picture")).1.right;
-        self.picture.marks.iter().any(|mark| mark.key.0.0 == "stream" && mark.at.x > right)
+        self.marks.iter().any(|mark| mark.key.0.0 == "stream" && mark.at.x > right)
     }
 
     /// Returns whether a node has this badge.
     pub fn has_badge(&self, node: NodeId, badge: Sign) -> bool {
-        let mut own = self.picture.marks.iter().filter(|mark| mark.key.0 == Key::node(node));
+        let mut own = self.marks.iter().filter(|mark| mark.key.0 == Key::node(node));
         own.any(|mark| matches!(mark.ink, MarkShape::Sign { sign, .. } if sign == badge))
     }
 }

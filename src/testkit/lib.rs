@@ -37,6 +37,7 @@ pub mod played_script;
 #[doc(hidden)]
 pub mod random_runs;
 pub mod ranges;
+mod ring_marks;
 pub mod setups;
 pub mod story;
 pub mod verdicts;
