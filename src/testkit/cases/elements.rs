@@ -16,23 +16,13 @@ pub enum Kind {
     Icon,
     Sign,
     Dot,
-    /// The symbol for all users together.
-    Crowd,
     /// The arm of a switch.
     Lever,
 }
 
 impl Kind {
-    pub const ALL: [Kind; 8] = [
-        Kind::Text,
-        Kind::Box,
-        Kind::Line,
-        Kind::Icon,
-        Kind::Sign,
-        Kind::Dot,
-        Kind::Crowd,
-        Kind::Lever,
-    ];
+    pub const ALL: [Kind; 7] =
+        [Kind::Text, Kind::Box, Kind::Line, Kind::Icon, Kind::Sign, Kind::Dot, Kind::Lever];
 
     pub fn noun(self) -> &'static str {
         match self {
@@ -42,7 +32,6 @@ impl Kind {
             Kind::Icon => "icon",
             Kind::Sign => "sign",
             Kind::Dot => "dot",
-            Kind::Crowd => "crowd",
             Kind::Lever => "lever",
         }
     }
@@ -56,7 +45,6 @@ impl Kind {
             Kind::Icon => [COLOURS, &GLYPHS.map(|(_, word)| word)].concat(),
             Kind::Sign => SIGNS.map(|(_, word)| word).into(),
             Kind::Dot => LOOKS.map(|(_, word)| word).into(),
-            Kind::Crowd => Vec::new(),
             Kind::Lever => [COLOURS, &["closed", "half-open", "open"]].concat(),
         }
     }
@@ -144,7 +132,7 @@ impl Element {
             }
             MarkShape::Sign { sign, .. } => vec![element(Kind::Sign, &[word_for(&SIGNS, *sign)])],
             MarkShape::Dot { look, .. } => vec![element(Kind::Dot, &[word_for(&LOOKS, *look)])],
-            MarkShape::Users { .. } => vec![element(Kind::Crowd, &[])],
+            MarkShape::Users { .. } => Vec::new(),
             MarkShape::Arm { degrees, knob, .. } => {
                 vec![element(Kind::Lever, &[Some(lever_position(*degrees)), colour(*knob)])]
             }

@@ -124,8 +124,10 @@ impl Player {
 
         let shows_nodes: Vec<bool> =
             (0..self.views.len()).map(|side| self.shows_nodes(side)).collect();
-        let keeps_logs =
-            self.has_lab_page() && (self.host.is_none() || self.controller.options().is_exercise);
+        let keeps_logs = self.has_lab_page()
+            && (self.host.is_none()
+                || self.controller.options().is_exercise
+                || self.controller.story_caption().is_some());
 
         let reached_from = anchor_node(self.controller.selection().selection);
         for ((side, view), differs) in self.views.iter_mut().enumerate().zip(moments) {

@@ -210,9 +210,18 @@ fn render_offer(ctx: &Context<FigurePage>, offer: &Button) -> Html {
 fn render_logs(logs: &Logs) -> Html {
     let render_cell = |cell: &Cell| {
         let state = if cell.is_committed { msg!("committed") } else { msg!("uncommitted") };
-        let term =
-            cell.term.filter(|_| cell.text.is_some()).map_or("…".into(), |it| it.to_string());
-        html! { <td class={state}>{ term }<span class="unseen">{ format!(", {}", translate(state)) }</span></td> }
+        let term = cell.term.map(|term| tr!("term {term}"));
+        let spoken: String = term
+            .as_deref()
+            .into_iter()
+            .chain([translate(state)])
+            .flat_map(|it| [", ", it])
+            .collect();
+        html! {
+            <td class={state} data-odd-term={cell.term.is_some_and(|it| it % 2 == 1).then_some("")} title={term}>
+                { cell.text.as_deref().unwrap_or("…") }<span class="unseen">{ spoken }</span>
+            </td>
+        }
     };
 
     let render_row = |(row, state): (&Row, &ServerState)| {
@@ -230,7 +239,7 @@ fn render_logs(logs: &Logs) -> Html {
     };
     html! {
         <table class="figure-logs">
-            <caption>{ tr!("Number: term. Dashed: not known to be committed.") }</caption>
+            <caption>{ tr!("Shade: term. Dashed: not known to be committed.") }</caption>
             <thead><tr><th scope="col">{ tr!("position in a log" => "Index") }</th><>{ for (0..COLUMNS_MAX).map(render_heading) }</></tr></thead>
             <tbody>{ for logs.table.rows.iter().zip(&logs.states).map(render_row) }</tbody>
         </table>
