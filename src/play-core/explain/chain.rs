@@ -83,8 +83,16 @@ impl<'a> Chain<'a> {
             return Chain { lab, scene, incident, press: latest_press, fault: latest_press };
         };
 
-        let press = presses().rfind(|it| it.start() <= *start);
-        let press = press.filter(|it| Some(it.start()) > *previous_end);
+        // A change of a setting may only have activated a fault that was already there.
+        let recent =
+            || presses().filter(|it| it.start() <= *start && Some(it.start()) > *previous_end);
+        let is_activated =
+            |it: &&Fault| !it.is_change() && it.ended.is_none_or(|end| end > start.0);
+        let press = match recent().next_back() {
+            Some(change) if change.is_change() => recent().rfind(is_activated).or(Some(change)),
+            latest => latest,
+        };
+
         let mut earlier = faults.iter().filter(|it| it.start() <= *start);
         let present = earlier.clone().rfind(|it| it.ended.is_none_or(|end| end > start.0));
         let fault = press.or(present).or(earlier.next_back());

@@ -86,7 +86,7 @@ pub fn CustomStage(props: &CustomStageProps) -> Html {
                         <i class="named" ~style={position_style(&area.inset(-2.0))} />
                     }
                     for (_, area) in props.picture.areas.iter().filter(|(key, _)| props.spotlight.is_highlighted(*key)) {
-                        <i class="spotlight" ~style={position_style(&area.inset(-2.0))} />
+                        <i class="spotlight" ~style={position_style(&area.inset(-7.0))} />
                     }
                 <>{ for touches.iter().enumerate().map(|(number, target)| props.target_button(number, target)) }</>
                 <>{ for props.link_buttons() }</>

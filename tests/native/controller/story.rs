@@ -43,7 +43,7 @@ fn each_press_plays_to_one_written_stop_and_waits() {
                 player.frame_after(250.0);
             }
 
-            assert_eq!(sentence(&player), lab.with_node_names(&caption));
+            assert_eq!(sentence(&player), caption);
             assert!(
                 (1_000.0..=3_000.0).contains(&(player.environment.now_ms - start)),
                 "{caption}"

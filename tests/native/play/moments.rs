@@ -328,6 +328,15 @@ fn a_walked_story_has_whole_sentences_units_and_an_ending() {
 }
 
 #[test]
+fn the_chain_names_a_dormant_fault_and_not_the_change_that_activates_it() {
+    let mut session = open("lab progression; 6s fault s1 memory-leak; 13s set rate 40");
+    session.play_through(Time(20_000_000));
+
+    let [fault, error, ..] = chain_of(&session, &Presses::of(&session));
+    assert_eq!((fault.time(), error.reached.is_some()), (Some(Time(6_000_000)), true));
+}
+
+#[test]
 fn the_chain_keeps_its_order_when_a_fault_is_detected_before_its_failure() {
     let mut session =
         open("lab breaker threads=5 work_ms=80 work=constant slow_ms=500; 1s fault s1 slow 5s");

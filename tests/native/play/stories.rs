@@ -36,8 +36,8 @@ fn every_story_has_an_opening_and_checks_its_figures() {
 #[test]
 fn the_stories_of_the_first_hour_are_written() {
     for lab in PATHS[0].labs() {
-        let story = Story::of(&Session::new(Setup::new(lab, 1)).unwrap());
-        assert!(story.parts.iter().flat_map(Part::captions).count() >= 8, "{}", lab.id);
+        let (progress, _) = begin(lab.id);
+        assert!(progress.story().parts.iter().flat_map(Part::captions).count() >= 8, "{}", lab.id);
     }
 }
 
