@@ -19,7 +19,7 @@ use crate::playback::DIGEST_MISMATCH_MESSAGE;
 use crate::story::StoryState;
 use crate::{
     Controller, Effect, Environment, Host, HostOptions, LabRequest, Pace, Playback, Preferences,
-    RunDisplay, StoryRequest, Toast,
+    RunDisplay, Toast,
 };
 
 /// Notice shown when a link points to a position beyond the part of the run that is simulated when the lab opens.
@@ -34,7 +34,7 @@ impl Controller {
         environment: Environment,
     ) -> (Controller, Vec<Effect>) {
         let is_mismatch = request.script.as_deref().is_some_and(has_digest_mismatch);
-        let has_opening = matches!(request.story, StoryRequest::Begin(_)) && host.is_none();
+        let has_opening = request.story.is_bare() && host.is_none();
         let mut session = start_session(request, has_opening, is_mismatch);
         let story = StoryState::new(request.story, &mut session, host.as_deref(), preferences);
         let notices = notices_for(request, &session, is_mismatch);

@@ -14,10 +14,19 @@ use crate::Shared;
 pub enum StoryRequest {
     /// The address describes a run of its own.
     None,
-    /// The address names only the lab, and perhaps display options and the number of a stop. Zero is the opening.
-    Begin(usize),
+    /// The address names only the lab, and perhaps display options.
+    Begin,
+    /// The address names the lab and the number of a stop. Zero is the opening.
+    BeginAt(usize),
     /// The address has a run, and the story's position.
     Resume(StoryAddress),
+}
+
+impl StoryRequest {
+    /// Returns whether the address has no run of its own.
+    pub(crate) fn is_bare(self) -> bool {
+        matches!(self, StoryRequest::Begin | StoryRequest::BeginAt(_))
+    }
 }
 
 /// The valid parts of a lab's URL, and a notice for each invalid part.
@@ -65,9 +74,9 @@ impl LabRequest {
 
         LabRequest {
             story: match address {
-                Some(StoryAddress::Stop(number)) if is_bare => StoryRequest::Begin(number),
+                Some(StoryAddress::Stop(number)) if is_bare => StoryRequest::BeginAt(number),
                 Some(address) => StoryRequest::Resume(address),
-                None if is_bare => StoryRequest::Begin(0),
+                None if is_bare => StoryRequest::Begin,
                 None => StoryRequest::None,
             },
             script: script.map(Shared::new),

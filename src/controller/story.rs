@@ -42,14 +42,15 @@ impl StoryState {
         host: Option<&dyn Host>,
         mut preferences: Preferences,
     ) -> StoryState {
-        // In a frame that forbids new runs, the story ends before the first one.
-        let may_restart = host.is_none_or(|host| host.options().offers_setup);
+        // In a frame with a fixed setup, the story ends before its first new run, unless the URL asks for a stop.
+        let may_restart = matches!(request, StoryRequest::BeginAt(_))
+            || host.is_none_or(|host| host.options().offers_setup);
         let mut story = Story::of(session);
         let offered = story.parts.iter().take_while(|part| may_restart || !part.may_begin_run());
         story.parts.truncate(offered.count());
 
         let progress = match request {
-            StoryRequest::Begin(stop @ 1..) if may_restart => {
+            StoryRequest::BeginAt(stop @ 1..) => {
                 preferences.explores = false;
                 open_at(stop, session)
             }
@@ -63,7 +64,7 @@ impl StoryState {
         StoryState {
             has_bar: progress.is_some() && request != StoryRequest::None && host.is_none(),
             progress,
-            shows_hint: matches!(request, StoryRequest::Begin(_)) && !preferences.has_seen_hint,
+            shows_hint: request.is_bare() && !preferences.has_seen_hint,
             preferences,
         }
     }
@@ -298,13 +299,13 @@ impl Controller {
         true
     }
 
-    /// Returns whether *Step* and *Back* go through the story's stops, instead of the generated walk.
-    pub(crate) fn steps_through_story(&self) -> bool {
-        !self.story.is_explored() && self.story_stop_time().is_some()
+    /// Returns the time of the current stop, unless the learner has left the story or has chosen *Explore*.
+    pub(crate) fn followed_stop_time(&self) -> Option<Time> {
+        self.story_stop_time().filter(|_| !self.story.is_explored())
     }
 
     pub(crate) fn is_at_story_stop(&self) -> bool {
-        self.steps_through_story()
+        !self.story.is_explored()
             && self.story_progress().is_some_and(|it| it.is_at_stop(self.session(0)))
     }
 

@@ -72,13 +72,17 @@ impl Controller {
         if self.plays_by_move() || self.playback.steps_by_message {
             return self.apply_move(direction.pick(Move::NextMessage, Move::LastMessage));
         }
-        if self.skip_travel(Purpose::Step(direction))
-            || self.steps_through_story() && self.turn_story(direction)
-        {
+        if self.skip_travel(Purpose::Step(direction)) {
             return;
         }
 
+        // Up to the story's current stop, the moves go from stop to stop. Beyond it, they follow the walk.
         let now = self.runs.clock();
+        let stop = self.followed_stop_time();
+        if stop >= Some(now) && self.turn_story(direction) {
+            return;
+        }
+
         let end = if direction == Direction::Forward { self.end_of_talk() } else { None };
         if end == Some(now) {
             return self.notifier.announce(tr!("The run ends here."));
@@ -94,6 +98,10 @@ impl Controller {
 
         let times = arrivals.iter().flatten().map(|it| it.time).chain(end);
         let time = times.min_by_key(|it| it.0.abs_diff(now.0)).unwrap_or(Time::ZERO);
+        if direction == Direction::Back && stop >= Some(time) && self.turn_story(direction) {
+            return;
+        }
+
         for arrival in &mut arrivals {
             arrival.take_if(|it| it.time != time);
         }

@@ -4,8 +4,8 @@ use std::env;
 use std::path::Path;
 
 use faultline_course::lesson::Spotlight;
-use faultline_kit::Lab;
 use faultline_kit::headline::Facts;
+use faultline_kit::{Lab, Setup};
 use faultline_picture::Layout;
 use faultline_play_core::explain::headline::CheckedHeadline;
 use faultline_play_core::explain::moments::Moments;
@@ -55,7 +55,7 @@ pub fn written_story_problems(
         problems.push(format!("The story has over {STOPS_MAX} stops."));
     }
 
-    let mut session = Story::opening(lab, 1).expect("the story opens");
+    let mut session = Session::new(Setup::new(lab, 1)).expect("the lab starts");
     let mut progress = StoryProgress::begin(story, &session).expect("the story has a part");
     while progress.go_to_next(&mut session).unwrap_or_else(|why| {
         problems.push(format!("story.txt, {why}"));

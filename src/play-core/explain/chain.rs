@@ -4,7 +4,7 @@ use faultline_kit::Lab;
 use faultline_kit::words::without_full_stop;
 use faultline_sim::faults::incident::{Incident, Instant, Milestone};
 use faultline_sim::faults::{FaultStage, NOT_SERVED};
-use faultline_sim::{Scene, StepIndex, Time, tr};
+use faultline_sim::{FaultId, Scene, StepIndex, Time, tr};
 
 use crate::explain::faults::Fault;
 use crate::explain::labels::{keyword_in_words, note_with_names};
@@ -83,15 +83,9 @@ impl<'a> Chain<'a> {
             return Chain { lab, scene, incident, press: latest_press, fault: latest_press };
         };
 
-        // A change of a setting may only have activated a fault that was already there.
-        let recent =
-            || presses().filter(|it| it.start() <= *start && Some(it.start()) > *previous_end);
-        let is_activated =
-            |it: &&Fault| !it.is_change() && it.ended.is_none_or(|end| end > start.0);
-        let press = match recent().next_back() {
-            Some(change) if change.is_change() => recent().rfind(is_activated).or(Some(change)),
-            latest => latest,
-        };
+        let press = presses().rfind(|it| it.start() <= *start);
+        let press = press.filter(|it| Some(it.start()) > *previous_end);
+        let press = press.map(|it| activated_by(it, scene, faults).unwrap_or(it));
 
         let mut earlier = faults.iter().filter(|it| it.start() <= *start);
         let present = earlier.clone().rfind(|it| it.ended.is_none_or(|end| end > start.0));
@@ -181,6 +175,18 @@ impl<'a> Chain<'a> {
             None => tr!("at {time}", time = format_clock(time)),
         }
     }
+}
+
+/// Returns the fault that was dormant until this change of a setting, if there is one.
+fn activated_by<'a>(change: &Fault, scene: &Scene, faults: &'a [Fault]) -> Option<&'a Fault> {
+    let is_activated = |id: &FaultId| {
+        let record = scene.faults.iter().find(|it| it.id == *id);
+        let activation = record.and_then(|it| it.reached(FaultStage::Activated));
+        activation.is_some_and(|it| it.time >= change.time)
+    };
+
+    let mut earlier = faults.iter().filter(|it| !it.is_change() && it.start() < change.start());
+    if change.is_change() { earlier.rfind(|it| it.records.iter().any(is_activated)) } else { None }
 }
 
 pub(crate) fn stage_title(stage: FaultStage) -> &'static str {

@@ -195,7 +195,7 @@ impl Player {
         for effect in effects {
             player.perform(effect, environment.now_ms);
         }
-        let is_bare = matches!(request, OpenRequest::Lab(it) if it.story == StoryRequest::Begin(0));
+        let is_bare = matches!(request, OpenRequest::Lab(it) if it.story == StoryRequest::Begin);
         if is_bare && player.host.is_none() {
             player.reopen_last_text();
         }

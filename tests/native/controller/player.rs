@@ -172,7 +172,7 @@ impl Player {
     pub fn step(&mut self, direction: Direction) {
         self.send(PlaybackMsg::Step(direction));
         self.frame_after(0.0);
-        self.frame_after(1_000.0);
+        self.frame_after(2_500.0);
     }
 
     /// Performs an action in script syntax, such as `crash leader`.

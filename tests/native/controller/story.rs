@@ -44,10 +44,8 @@ fn each_press_plays_to_one_written_stop_and_waits() {
             }
 
             assert_eq!(sentence(&player), caption);
-            assert!(
-                (1_000.0..=3_000.0).contains(&(player.environment.now_ms - start)),
-                "{caption}"
-            );
+            let took = player.environment.now_ms - start;
+            assert!((1_000.0..=3_000.0).contains(&took), "{took} ms: {caption}");
         }
         assert_eq!(player.controller.story_bar().unwrap().next, NextMove::End);
     }
@@ -134,16 +132,15 @@ fn a_second_press_skips_to_the_stop_and_pause_waits_at_one() {
 
 #[test]
 fn an_action_takes_over_without_the_later_actions_of_the_story() {
-    let mut player = Player::open("/lab/raft?stop=12", STILL);
-    while player.session().inputs().last().unwrap().input.to_string() != "command c2 put x 2" {
-        player.send(PlaybackMsg::Step(Direction::Back));
-    }
+    // The story restarts n1 after this stop, which it has already passed once.
+    let mut player = Player::open("/lab/raft?stop=9", STILL);
+    player.send(PlaybackMsg::Step(Direction::Back));
     let stop = (position(&player), sentence(&player), player.session().digest());
 
     player.act("crash leader");
     assert!(player.controller.story_bar().is_none());
     player.step(Direction::Forward);
-    assert_eq!(player.headline(), "start_election");
+    assert_eq!(player.headline(), "leader_down_unnoticed");
     player.send(PlaybackMsg::Seek(Time(9_000_000)));
     assert_eq!(player.session().inputs().last().unwrap().input.to_string(), "crash n2");
 
@@ -197,7 +194,11 @@ fn the_invitation_stays_until_something_is_selected() {
 
 #[test]
 fn without_its_bar_the_story_is_the_first_action_of_the_dock() {
-    for (route, headline) in [("/embed/lab/raft", "say"), ("/lab/paxos?seed=1", "action")] {
+    for (route, headline) in [
+        ("/embed/lab/raft?stop=0", "say"),
+        ("/embed/lab/raft?ui=full", "say"),
+        ("/lab/paxos?seed=1", "action"),
+    ] {
         let mut player = Player::open(route, STILL);
         player.send(StoryMsg::Advance);
 
@@ -210,8 +211,8 @@ fn without_its_bar_the_story_is_the_first_action_of_the_dock() {
 }
 
 #[test]
-fn a_written_story_does_not_replace_a_chosen_or_locked_run() {
-    for route in ["/lab/raft?seed=5", "/embed/lab/raft?seed=5", "/embed/lab/raft?lock=1"] {
+fn a_written_story_does_not_replace_a_chosen_or_fixed_run() {
+    for route in ["/lab/raft?seed=5", "/embed/lab/raft?seed=5&ui=full", "/embed/lab/raft"] {
         let (actions, continues_story) = Player::open(route, STILL).controller.offered_actions(0);
         assert!(!actions.is_empty() && !continues_story, "{route}");
     }

@@ -71,7 +71,7 @@ fn stages(run: &str, ms: u64) -> Vec<FaultStage> {
 fn a_fault_after_a_recovery_begins_a_new_incident() {
     assert_eq!(
         stages("raft; 1s crash n4", 4_000),
-        [Introduced, Error, Detected, Failure, Recovered]
+        [Introduced, Error, Failure, Detected, Recovered]
     );
     assert_eq!(
         reached("raft; 1s crash n4; 5s crash follower", 5_001),

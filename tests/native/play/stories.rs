@@ -24,7 +24,7 @@ fn every_story_has_an_opening_and_checks_its_figures() {
     for lab in ALL {
         let story = Story::of(&Session::new(Setup::new(lab, 1)).unwrap());
         let opening = story.problem.chars().count() + story.mechanism.chars().count();
-        assert!(!story.problem.is_empty() && opening <= 160, "{}: {opening}", lab.id);
+        assert!(!story.problem.is_empty() && opening <= 150, "{}: {opening}", lab.id);
         assert!(story.parts.len() >= 3, "{}", lab.id);
 
         let figures = story.parts.iter().filter(|it| it.result.is_some()).count();

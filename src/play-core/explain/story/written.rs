@@ -18,6 +18,9 @@ use crate::explain::placeholders::check_placeholders;
 use crate::script::{Action, Line, any_input, read_with};
 use crate::{Recorded, Session};
 
+/// How long before its first stop a new run begins, if no action comes earlier.
+const LEAD: Span = Span::from_ms(500);
+
 /// The lines of a script from one press to the next.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
@@ -211,12 +214,11 @@ impl WrittenPart {
                 return Err(format!("line {}: leave a gap after the previous stop", caption.line));
             }
 
-            // A press acts at once. Without an action, a new run begins a second on the screen before its first stop.
+            // A press acts at once.
             let inputs = inputs_until(time, session);
             let action = inputs.iter().map(|it| it.time).find(|it| Some(*it) > before);
-            let lead = session.tempo().unwrap_or(Span::ZERO);
             let start = if stops.is_empty() { action.or(before) } else { before };
-            let start = start.unwrap_or(Time(time.0.saturating_sub(lead.us())));
+            let start = start.unwrap_or(Time(time.0.saturating_sub(LEAD.us())));
 
             let caption = Some(caption.clone());
             let setup = script.setup.clone();
