@@ -139,6 +139,8 @@ impl Controller {
         // In a manual network, every move is a step.
         let is_silent =
             self.host.as_ref().is_some_and(|host| host.is_narrating()) && !self.plays_by_move();
+        let is_between_captions =
+            self.playback.story_travel().is_some() && self.story_caption().is_some();
         let session = self.runs.sides()[side].session();
         let display = &mut self.displays[side];
         display.update_scene(session, self.selection.selection_in(side), hides_answer);
@@ -150,7 +152,7 @@ impl Controller {
         if hides_answer {
             let prompt = tr!("The run is paused, so make your prediction.");
             display.headline.shown.update(CheckedHeadline::notice("predict", prompt));
-        } else if self.playback.story_travel().is_some() {
+        } else if is_between_captions {
             // The previous stop's sentence would contradict the picture.
             display.headline.shown.update(CheckedHeadline::notice("story", ""));
         } else if self.playback.is_between_moments() {

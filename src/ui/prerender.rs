@@ -26,11 +26,11 @@ use crate::widgets::{Icon, render_logo_link};
 type SizesPerLayout = [(f64, f64); 3];
 
 const LAYOUTS: [Layout; 3] = [Layout::Wide, Layout::Medium, Layout::Phone];
-const STAGE_SIZES: SizesPerLayout = [(1376.0, 549.0), (976.0, 422.0), (358.0, 465.0)];
+const STAGE_SIZES: SizesPerLayout = [(1376.0, 542.0), (976.0, 417.0), (358.0, 475.0)];
 const STAGE_SIZES_WITH_DESIGN_PANEL: SizesPerLayout =
-    [(1002.0, 470.0), (602.0, 354.0), (358.0, 465.0)];
+    [(1002.0, 470.0), (602.0, 354.0), (358.0, 475.0)];
 const STAGE_SIZES_WITH_CODE_EDITOR: SizesPerLayout =
-    [(656.0, 554.0), (464.0, 438.0), (358.0, 465.0)];
+    [(656.0, 554.0), (464.0, 438.0), (358.0, 475.0)];
 const DEMO_STAGE_SIZES: SizesPerLayout = [(687.0, 448.0), (494.0, 376.0), (350.0, 328.0)];
 
 /// The colours that a picture of a ring may contain.

@@ -73,6 +73,9 @@ pub fn CustomStage(props: &CustomStageProps) -> Html {
         }
     });
 
+    // A spotlight clears the text inside it, and in a narrow picture also the text beside it.
+    let spotlight_margin = (props.picture.width / 180.0).clamp(3.0, 7.0);
+
     html! {
         <div class={classes!("stage", "parts-stage", is_whole.then_some("is-whole"), faultline_picture::subject_of(&props.scene).map(|_| "has-drawing"))} data-stage="" ref={props.node_ref.clone()} role="group"
             aria-label={with_run_name(&props.run_name, tr!("Stage"))} ~style={high} {onclick}>
@@ -86,7 +89,7 @@ pub fn CustomStage(props: &CustomStageProps) -> Html {
                         <i class="named" ~style={position_style(&area.inset(-2.0))} />
                     }
                     for (_, area) in props.picture.areas.iter().filter(|(key, _)| props.spotlight.is_highlighted(*key)) {
-                        <i class="spotlight" ~style={position_style(&area.inset(-7.0))} />
+                        <i class="spotlight" ~style={position_style(&area.inset(-spotlight_margin))} />
                     }
                 <>{ for touches.iter().enumerate().map(|(number, target)| props.target_button(number, target)) }</>
                 <>{ for props.link_buttons() }</>
