@@ -117,6 +117,12 @@ impl Controller {
         })
     }
 
+    /// Returns whether the learner was following the story until an action of their own.
+    pub fn has_left_story(&self) -> bool {
+        let has_begun = self.story_with_bar().is_some_and(|it| it.position() > 0);
+        has_begun && !self.story.is_explored() && self.followed_story().is_none()
+    }
+
     /// Returns the story's progress, if the story has a bar of its own, even one that is hidden.
     pub fn story_with_bar(&self) -> Option<&StoryProgress> {
         if self.story.has_bar && self.runs.has_single_side() {

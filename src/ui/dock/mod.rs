@@ -48,6 +48,8 @@ pub struct DockProps {
     pub is_story: bool,
     /// Whether the dock replaces the story's bar, and has a button that returns to it.
     pub has_story_bar: bool,
+    /// Whether an action has taken over from that story. A selection then has the button too.
+    pub has_left_story: bool,
     /// Whether the actions belong to a lesson's task. If so, all actions are shown and none is emphasized.
     pub is_task: bool,
     pub allowed: AllowedActions,
@@ -104,6 +106,7 @@ pub fn Dock(props: &DockProps) -> Html {
         <div class={classes!("dock", mode)} data-room={props.layout.id()} data-dock="" data-stage="" role="group" aria-label={tr!("Actions")}
             {onpointerover}>
             { content }
+            if mode == "busy" && props.has_left_story && props.groups.is_none() { { props.story_button() } }
         </div>
     }
 }
@@ -204,12 +207,16 @@ impl DockProps {
                         <MenuSettings settings={self.settings.clone()} {in_dock} />
                     </Menu>
                 }
-                if self.has_story_bar {
-                    <button type="button" class="button quiet to-story" onclick={self.on_click(|| Msg::from(StoryMsg::Explore(false)))}>
-                        { tr!("Back to the story") }
-                    </button>
-                }
+                if self.has_story_bar { { self.story_button() } }
             </>
+        }
+    }
+
+    fn story_button(&self) -> Html {
+        html! {
+            <button type="button" class="button quiet to-story" onclick={self.on_click(|| Msg::from(StoryMsg::Explore(false)))}>
+                { tr!("Back to the story") }
+            </button>
         }
     }
 

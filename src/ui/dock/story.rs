@@ -87,7 +87,7 @@ impl StoryBar<'_> {
             None if !story.problem.is_empty() => html! {
                 <p class="middle opening"><b>{ render_prose(translate(story.problem)) }</b>{ " " }<span>{ render_prose(translate(story.mechanism)) }</span></p>
             },
-            _ if !figures.is_empty() => {
+            _ if !figures.is_empty() && !progress.is_past_figures() => {
                 html! { <div class="middle figures"><ol>{ for figures }</ol></div> }
             }
             part => html! {

@@ -351,6 +351,7 @@ impl Player {
                 suggested_actions={actions}
                 {is_story}
                 has_story_bar={self.controller.story_with_bar().is_some()}
+                has_left_story={self.controller.has_left_story()}
                 past_actions={self.controller.past_actions()}
                 is_task={guidance.is_some()}
                 allowed={self.allowed_actions()}

@@ -7,7 +7,7 @@ use faultline::sim::rng::{Purpose, Rng};
 use faultline::sim::{Span, Time};
 use faultline_course::course::PATHS;
 use faultline_play_core::Session;
-use faultline_play_core::explain::story::{Part, Plot, Story, StoryProgress};
+use faultline_play_core::explain::story::{Part, Story, StoryProgress};
 
 fn begin(lab: &str) -> (StoryProgress, Session) {
     let session = Story::opening(labs::find(lab).unwrap(), 1).unwrap();
@@ -48,9 +48,8 @@ fn a_written_stop_shows_the_run_of_its_script_whenever_the_story_begins() {
         session.play_for(Span::from_ms(3_333), u64::MAX);
 
         while let Some((time, digest)) = next(&mut progress, &mut session) {
-            let Plot::Written(part) = &progress.part().unwrap().plot else { panic!("{}", lab.id) };
-            let mut scripted =
-                Session::play_script(&progress.story().scripts[part.script]).unwrap();
+            let script = progress.part().and_then(Part::script).unwrap();
+            let mut scripted = Session::play_script(&progress.story().scripts[script]).unwrap();
             scripted.play_through(time);
 
             assert_eq!(scripted.digest(), digest, "{} {}", lab.id, progress.position());
@@ -103,6 +102,14 @@ fn only_competing_parts_have_a_figure_and_only_from_their_last_stop() {
         }
     }
     assert_eq!(first_shown, [(2, (4, Some(10))), (4, (8, Some(0)))].into());
+}
+
+#[test]
+fn figures_do_not_follow_the_story_into_another_experiment() {
+    let (mut progress, mut session) = begin("retry");
+    while next(&mut progress, &mut session).is_some() {
+        assert_eq!(progress.is_past_figures(), progress.stop().part > 3);
+    }
 }
 
 #[test]

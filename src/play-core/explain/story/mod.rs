@@ -183,6 +183,14 @@ impl Part {
         }
     }
 
+    /// Returns the index of a written part's run in [`Story::scripts`].
+    pub fn script(&self) -> Option<usize> {
+        match &self.plot {
+            Plot::Written(part) => Some(part.script),
+            Plot::Walked(_) => None,
+        }
+    }
+
     /// Returns the written stops.
     pub fn captions(&self) -> &[Caption] {
         match &self.plot {

@@ -206,6 +206,12 @@ impl StoryProgress {
         self.stops[..=self.reached].get(self.stops_of(part).last()?)?.figure.as_ref()
     }
 
+    /// Returns whether the story has moved on to a later run than those whose figures it compares.
+    pub fn is_past_figures(&self) -> bool {
+        let compared = self.story.parts.iter().rfind(|it| it.result.is_some());
+        self.part().and_then(Part::script) > compared.and_then(Part::script)
+    }
+
     /// Returns the sentence of the current stop, at which the session must be. The opening has none.
     pub fn moment(&self, session: &Session, moments: &mut Moments) -> Option<Moment> {
         match &self.stop().caption {

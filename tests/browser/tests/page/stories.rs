@@ -42,6 +42,7 @@ fn a_story_keeps_its_figures_through_exploring_and_a_reload() {
     }
     page.click("Cut link…");
     assert_eq!(page.timeline_actions(), ["pause s1", "partition g1 | s1"]);
+    page.wait_for_control("Back to the story");
     page.wait_until("the address", "/g1.*stop=8/.test(location.hash)");
     page.reload();
     page.click("Back to the story");
@@ -57,7 +58,7 @@ fn a_story_keeps_its_figures_through_exploring_and_a_reload() {
     page.click("Explore");
     page.goto("#/lab/raft");
     page.click("Back to the story");
-    page.click("Write x = 1");
+    page.click("Start again, and write x = 6");
     assert_eq!(page.eval("!!document.querySelector('.invitation')"), false);
 }
 
