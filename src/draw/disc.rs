@@ -15,6 +15,8 @@ const MIN_RADIUS_FOR_INNER_ICONS: f64 = 21.0;
 const VOTES_SHOWN_MAX: u32 = 5;
 /// The distance from a node's rim to the baseline of a label that is right below it.
 const LABEL_OFFSET: f64 = 16.0;
+/// The same at the stage's lower edge, where the label is above the node and its crown.
+const LABEL_OFFSET_ABOVE: f64 = 12.0;
 
 /// The symbols and texts of one node.
 #[derive(Clone, Debug, PartialEq)]
@@ -125,7 +127,12 @@ fn fixed_label(ring: &Ring, node: &SceneNode) -> Option<Label> {
     }
 
     let text = term_label(node).or_else(|| request_label(ring, node))?;
-    Some(Label { below: ring.radius_of(node.id) + LABEL_OFFSET * ring.unit, text })
+    let radius = ring.radius_of(node.id);
+    let below = radius + LABEL_OFFSET * ring.unit;
+    let bottom = ring.at(node.id).y + below + LABEL_FONT_SIZE * ring.unit / 3.0;
+
+    let above = -radius - LABEL_OFFSET_ABOVE * ring.unit;
+    Some(Label { below: if bottom <= ring.height { below } else { above }, text })
 }
 
 /// Returns the state of a client on one side of a partition, which shows whether that side can serve it.
