@@ -24,7 +24,7 @@ impl Player {
             ComparisonMsg::Close if !self.controller.has_suspended_lab() => {}
             msg if COMPARE.is_loaded() => self.send(0, (COMPARE.get().message)(msg)),
             msg => {
-                self.panels.dialog = None;
+                // An open dialog stays until the comparison replaces the lab, so nobody begins to use a page that is about to go.
                 let dispatch = self.dispatch(0);
                 spawn_local(async move {
                     dispatch.emit(if COMPARE.fetch().await {

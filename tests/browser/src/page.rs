@@ -57,7 +57,7 @@ impl Page {
     /// Like [`Page::blank`], with a choice of browser and storage policy.
     pub fn blank_in(browser: Browser, storage: StoragePolicy) -> Self {
         let instance = BrowserInstance::acquire(browser, storage);
-        Self {
+        let page = Self {
             client: instance.client.clone(),
             instance,
             timeout: Cell::new(DEFAULT_TIMEOUT),
@@ -65,7 +65,10 @@ impl Page {
             errors_were_checked: Cell::new(false),
             browser,
             is_mouse_down: Cell::new(false),
-        }
+        };
+
+        page.set_timeout(DEFAULT_TIMEOUT);
+        page
     }
 
     /// Navigates to a route and waits until it has loaded. Unlike with [`Page::goto_url`], the page saves no offline
@@ -419,7 +422,7 @@ impl Page {
         found.and_then(|metric| metric["value"].as_f64()).expect("a metric of this name")
     }
 
-    /// Sets the timeout of this page's waits. The default is 20 s.
+    /// Sets the timeout of this page's waits. The driver waits longer, so that a wait can say what it has waited for.
     pub fn set_timeout(&self, timeout: Duration) {
         self.timeout.set(timeout);
         let timeouts = json!({ "script": timeout.as_millis() as u64 + 20_000 });

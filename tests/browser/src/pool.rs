@@ -111,8 +111,6 @@ impl BrowserInstance {
         }
 
         client.switch_to_window(fresh).await?;
-        let usual = json!({ "script": 30_000, "pageLoad": 300_000, "implicit": 0 });
-        client.issue_cmd(SessionCommand::new("timeouts", usual)).await?;
         self.send_cdp_command("Page.bringToFront", json!({})).await?;
 
         let all = json!({ "origin": "*", "storageTypes": "all" });

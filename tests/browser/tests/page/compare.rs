@@ -101,6 +101,27 @@ fn playback_controls_apply_to_all_runs() {
 }
 
 #[test]
+fn the_dialog_stays_open_while_a_comparison_is_downloaded() {
+    let page = Page::open("#/lab/raft?seed=5&at=20");
+    page.choose_menu_item("Experiments", "Compare The same…");
+    page.wait_for_control("Compare with as-printed");
+    page.eval(
+        "void (window.fetch = (fetch => (url, ...rest) => String(url).endsWith('/compare.wasm')
+            ? new Promise(resolve => { window.release = resolve; }).then(() => fetch(url, ...rest))
+            : fetch(url, ...rest))(window.fetch.bind(window)))",
+    );
+
+    page.click("Compare with as-printed");
+    page.wait_until("the download to begin", "window.release");
+    page.wait_for_next_frame();
+    assert_eq!(page.eval("!!document.querySelector('dialog[open]')"), true);
+
+    page.eval("release()");
+    page.wait_until("the comparison", "document.activeElement.id === 'region-head'");
+    assert_eq!(page.eval("!!document.querySelector('dialog[open]')"), false);
+}
+
+#[test]
 fn actions_in_a_comparison_carry_over_to_the_lab() {
     let page = Page::open("#/lab/raft?seed=5&at=20");
     page.kill(5);

@@ -55,7 +55,7 @@ fn locked_frame_rejects_all_edits_to_the_run() {
     page.eval("document.querySelector('[data-node]').focus()");
     page.press_key("v");
     page.click("Compare with as-printed");
-    page.wait_until("the runs", "document.querySelector('.play')?.disabled === false");
+    page.wait_until("the runs", "document.querySelector('.compare .play:enabled')");
     page.eval("document.querySelector('[data-node]').focus()");
     page.press_key("k");
     page.wait_for_text(LOCKED_NOTICE);
