@@ -71,6 +71,7 @@ pub fn DebriefPage(props: &DebriefProps) -> Html {
     html! {
         <div class={classes!(layout, "in-debrief", is_framed().then_some("framed"))}>
             <section class="lesson-card debrief" aria-label={tr!("Debrief")}>
+                { task_page::render_learner(page) }
                 <h2 id="lesson-heading" tabindex="-1">{ tr!("Debrief") }</h2>
                 { render_cause_verdict(lesson, props.chosen_cause) }
                 { props.review.clone() }
