@@ -22,19 +22,22 @@ pub(super) fn print_round(
         }
     };
 
-    for (question, card) in round.questions.iter().zip(Lesson::from_round(&round).cards) {
+    let cards = Lesson::from_round(&round).cards;
+    for index in round.asking_order() {
+        let question = &round.questions[index];
         let wording = question.wording();
         if args.json {
             let line = json!({
                 "mistake": question.mistake.id, "facts": question.facts, "choices": wording.choices, "answer": question.answer,
                 "tempting": question.trap.map(|it| it.choice), "script": question.script.to_string(), "step": question.step,
+                "number": index + 1,
             });
             writeln!(out, "{line}")?;
         } else {
             writeln!(
                 out,
                 "{}\n→ {}: {}.\n",
-                card.texts.join("\n"),
+                cards[index].texts.join("\n"),
                 wording.choices[question.answer],
                 wording.because
             )?;

@@ -87,6 +87,13 @@ pub fn paper_cards(lesson: &Lesson) -> Result<Vec<PaperCard>, (usize, String)> {
         return Err((1, "an outage has no worksheet: it can only be played on screen".into()));
     }
 
+    let steps: Vec<_> = lesson.cards.iter().map(|card| card.step).collect();
+    let order = if lesson.is_round() {
+        crate::practice::asking_order(&steps)
+    } else {
+        (0..steps.len()).collect()
+    };
+
     let mut step = None;
     let mut paper_card = |card: &Card| {
         let begins = step.replace(card.step) != Some(card.step) && lesson.steps.len() > 1;
@@ -108,9 +115,9 @@ pub fn paper_cards(lesson: &Lesson) -> Result<Vec<PaperCard>, (usize, String)> {
         .with_node_names(run.lab()))
     };
 
-    lesson
-        .cards
-        .iter()
+    order
+        .into_iter()
+        .map(|index| &lesson.cards[index])
         .map(|card| paper_card(card).map_err(|why: String| (card.line, why)))
         .collect()
 }

@@ -150,7 +150,7 @@ pub(super) fn start(script: &Script, is_recorded: bool) -> ScriptPlayer {
 }
 
 /// Returns the harm that only the run with the bug has.
-fn harm(measure: &str, good: &dyn Run, bad: &dyn Run) -> Option<Harm> {
+pub(super) fn harm(measure: &str, good: &dyn Run, bad: &dyn Run) -> Option<Harm> {
     let figure = |run: &dyn Run| Some(run.metrics().iter().find(|it| it.name == measure)?.value);
     if let Some((with, without)) = figure(bad).zip(figure(good)) {
         return (with >= without + without.div_ceil(10).max(3))

@@ -4,6 +4,8 @@
 
 mod book;
 mod derive;
+mod harm;
+mod order;
 mod request;
 mod situation;
 
@@ -18,6 +20,10 @@ use faultline_sim::{NodeId, StepIndex, Time, msg};
 
 use crate::shuffle::shuffled;
 pub use book::{Book, Decision, Mistake};
+#[doc(hidden)]
+pub use harm::VisibleHarm;
+#[doc(hidden)]
+pub use order::asking_order;
 use request::error_at;
 pub use request::{Request, is_request, line_of};
 
@@ -39,6 +45,7 @@ pub const MISTAKES_MAX: usize = 5;
 pub struct Round {
     pub request: Request,
     pub mistakes: Vec<Mistake>,
+    /// The questions in the order in which a submission numbers them. They are asked in another order.
     pub questions: Vec<Question>,
 }
 
@@ -136,6 +143,13 @@ impl Round {
             mistakes,
             questions: shuffled(pairs.into_iter().flatten(), &mut stream(2)),
         })
+    }
+
+    /// Returns the indexes of the questions in the order in which they are asked.
+    #[doc(hidden)]
+    pub fn asking_order(&self) -> Vec<usize> {
+        let mistakes: Vec<_> = self.questions.iter().map(|it| it.mistake.id).collect();
+        asking_order(&mistakes)
     }
 }
 

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use faultline_controller::{Environment, Host, HostOptions, Sender};
 use faultline_course::lesson::{Listed, Spotlight};
-use faultline_course::practice::{Harm, Question, Trap};
+use faultline_course::practice::{Harm, Question, VisibleHarm};
 use faultline_kit::words::capitalized;
 use faultline_play_core::Session;
 use faultline_play_core::analysis::compare::{Kind, Request};
@@ -26,19 +26,31 @@ pub struct ConsequenceProps {
     pub page: LessonProps,
     pub question: Question,
     pub end: Time,
-    /// The mistake, if its run plays too.
-    pub trap: Option<Trap>,
+    /// Whether the run with the mistake plays too.
+    pub shows_mistake: bool,
     /// Whether the learner has made that mistake.
     pub is_own: bool,
     pub menu: Html,
 }
 
+/// The host of the runs.
+struct Replay {
+    props: ConsequenceProps,
+    /// The mistake's harm, if its run plays too.
+    harm: Option<VisibleHarm>,
+}
+
 #[component]
 pub fn Consequence(props: &ConsequenceProps) -> Html {
-    let host = Some(HostRef(use_memo((), |()| props.clone())));
+    let replay = use_memo((), |()| Replay {
+        props: props.clone(),
+        harm: if props.shows_mistake { props.question.visible_harm() } else { None },
+    });
+
+    let host = Some(HostRef(replay.clone()));
     let LessonProps { lab, settings, set_settings, .. } = props.page.clone();
     let Question { script, mistake, step, time, .. } = &props.question;
-    if props.trap.is_none() {
+    if replay.harm.is_none() {
         let query = vec![("script".into(), script.to_string()), ("at".into(), step.to_string())];
         return player::render_lab(
             PlayerUrl { id: lab.id.into(), query, labs: vec![lab], notices: Vec::new() },
@@ -72,22 +84,18 @@ impl ConsequenceProps {
             tr!("Deciding correctly"),
         ]
     }
+}
 
-    /// Returns the time of the harm, if it has one before the end.
-    fn harm_time(&self) -> Option<Time> {
-        let Harm::At(time) = self.trap?.harm else { return None };
-        (time < self.end).then_some(time)
-    }
-
+impl Replay {
     /// Returns when the runs stop: at the harm, of which a later picture may show nothing.
     fn stop_time(&self) -> Time {
-        self.harm_time().unwrap_or(self.end)
+        self.harm.map_or(self.props.end, |it| it.time.min(self.props.end))
     }
 }
 
-impl Host for ConsequenceProps {
+impl Host for Replay {
     fn options(&self) -> HostOptions {
-        let start = self.question.time;
+        let start = self.props.question.time;
         let end = self.stop_time();
         let soon = Time((3 * start.0 + end.0) / 4);
         HostOptions { excerpt: Some([start, soon, end]), ..HostOptions::for_replay() }
@@ -98,7 +106,7 @@ impl Host for ConsequenceProps {
     }
 }
 
-impl PageHost for ConsequenceProps {
+impl PageHost for Replay {
     fn behaviour(self: Rc<Self>) -> Rc<dyn Host> {
         self
     }
@@ -108,37 +116,42 @@ impl PageHost for ConsequenceProps {
     }
 
     fn spotlight(&self, _: &Session) -> Spotlight {
-        Spotlight { nodes: vec![self.question.facts.me], ..Spotlight::default() }
+        Spotlight { nodes: vec![self.props.question.facts.me], ..Spotlight::default() }
     }
 
     fn lesson(&self) -> Option<(&'static Listed, Html)> {
-        Some((self.page.exercise, self.menu.clone()))
+        Some((self.props.page.exercise, self.props.menu.clone()))
     }
 
     fn marks(&self) -> Vec<(Time, String)> {
-        let harm = self.harm_time().map(|it| (it, tr!("The harm").into()));
-        [(self.question.time, tr!("Your decision").into())].into_iter().chain(harm).collect()
+        let harm = self.harm.map(|_| (self.stop_time(), tr!("The harm").into()));
+        [(self.props.question.time, tr!("Your decision").into())].into_iter().chain(harm).collect()
     }
 
     fn render_stages(&self, stage: &dyn Fn(usize) -> Html, now: Time) -> Option<Html> {
-        let mistake = self.question.mistake;
-        let node = self.page.lab.node_in_sentence(self.question.facts.me);
-        let Some(trap) = self.trap else {
+        let mistake = self.props.question.mistake;
+        let node = self.props.page.lab.node_in_sentence(self.props.question.facts.me);
+        let Some(visible) = self.harm else {
             return Some(
                 html! { <><p class="say">{ tr!("This is how the run goes on if {node} decides correctly.") }</p>{ stage(0) }</> },
             );
         };
 
         let (condition, harm) = translate(mistake.harm).trim_end_matches('*').split_once('*')?;
-        let verdicts = match trap.harm {
+        let verdicts = match visible.harm {
             Harm::Worse { with, without } => [with, without].map(|value| {
                 tr!("{label}: {value}", label = capitalized(translate(mistake.measure)))
             }),
             _ => [capitalized(harm), translate(mistake.otherwise).into()],
         };
 
-        let sides =
-            self.names().into_iter().zip(verdicts).zip([Icon::Cross, Icon::Check]).enumerate();
+        let sides = self
+            .props
+            .names()
+            .into_iter()
+            .zip(verdicts)
+            .zip([Icon::Cross, Icon::Check])
+            .enumerate();
         let sides = sides.map(|(side, ((name, verdict), icon))| (name, html! {
             <><p class={classes!("fate", (now < self.stop_time()).then_some("pending"))}>{ icon.html() }{ verdict }</p>{ stage(side) }</>
         }));

@@ -93,9 +93,11 @@ struct PracticeProps {
 struct Practice {
     round: Shared<Round>,
     store: Rc<WorkStore>,
-    /// The first answer to each question.
+    /// The first answer to each question, by its index in the round.
     work: Work,
-    /// The index of the question, or the number of questions at the end.
+    /// The indexes of the questions, in the order in which they are asked.
+    order: Vec<usize>,
+    /// The question's position in `order`, or the number of questions at the end.
     position: usize,
     /// The words of the question, or `None` at the end.
     wording: Option<Shared<Wording>>,
@@ -139,10 +141,12 @@ impl Component for Practice {
         let classroom = classroom::is_enabled().then(Classroom::default);
 
         let work = if classroom.is_some() { Work::new() } else { store.load() };
+        let order = round.asking_order();
         let position = match classroom {
             Some(_) => classroom::stored_position(round.questions.len()).0,
             None => {
-                store.task.position().and_then(|it| it.parse().ok()).unwrap_or(0).min(work.len())
+                let answered = order.iter().take_while(|index| work.contains_key(index)).count();
+                store.task.position().and_then(|it| it.parse().ok()).unwrap_or(0).min(answered)
             }
         };
 
@@ -151,6 +155,7 @@ impl Component for Practice {
             round: round.clone(),
             store,
             work,
+            order,
             position,
             wording: None,
             stage: Stage::Question,
@@ -229,17 +234,13 @@ impl Component for Practice {
                 menu,
             ),
             Some((question, wording)) => {
-                let trap = if self.stage == Stage::BothRuns { question.trap } else { None };
+                let shows_mistake = self.stage == Stage::BothRuns;
                 let is_own = self.classroom.is_none()
-                    && trap.map(|it| it.choice) == self.chosen(self.position);
-                let key = format!(
-                    "{} {} {}",
-                    self.position,
-                    trap.is_some(),
-                    page.settings.language_changes
-                );
+                    && question.trap.map(|it| it.choice) == self.chosen(self.position);
+                let key =
+                    format!("{} {shows_mistake} {}", self.position, page.settings.language_changes);
 
-                html! { <Consequence {key} page={page.clone()} question={question.clone()} end={wording.end} {trap} {is_own} {menu} /> }
+                html! { <Consequence {key} page={page.clone()} question={question.clone()} end={wording.end} {shows_mistake} {is_own} {menu} /> }
             }
         };
 
@@ -266,18 +267,20 @@ impl Component for Practice {
 
 impl Practice {
     fn question(&self) -> Option<&Question> {
-        self.round.questions.get(self.position)
+        self.round.questions.get(*self.order.get(self.position)?)
     }
 
     fn chosen(&self, position: usize) -> Option<usize> {
-        let CardWork::Answered(choice) = self.work.get(&position)? else { return None };
+        let CardWork::Answered(choice) = self.work.get(self.order.get(position)?)? else {
+            return None;
+        };
         Some(*choice)
     }
 
     /// Returns whether each answer so far about a mistake was right.
     fn results(&self, mistake: &Mistake) -> Vec<bool> {
-        let asked =
-            self.round.questions.iter().enumerate().filter(|(_, it)| it.mistake == *mistake);
+        let questions = self.order.iter().map(|index| &self.round.questions[*index]);
+        let asked = questions.enumerate().filter(|(_, it)| it.mistake == *mistake);
         asked.filter_map(|(position, it)| Some(self.chosen(position)? == it.answer)).collect()
     }
 
@@ -309,7 +312,7 @@ impl Practice {
         };
         let Some(mistake) = self.question().filter(is_open).map(|it| it.mistake) else { return };
 
-        self.work.insert(self.position, CardWork::Answered(choice));
+        self.work.insert(self.order[self.position], CardWork::Answered(choice));
         if let [first, second] = self.results(&mistake)[..]
             && self.classroom.is_none()
             && !is_framed()

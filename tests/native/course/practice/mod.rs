@@ -8,9 +8,9 @@ use std::rc::Rc;
 use faultline::labs::{ALL, find};
 use faultline_course::lesson;
 use faultline_course::lesson::submission::{self, CardWork, Grading, Key, LessonRef, Replay, Work};
-use faultline_course::practice::{Book, Harm, LABS, Question, Request, Round};
-use faultline_play_core::{Limits, run_script};
-use faultline_sim::NodeId;
+use faultline_course::practice::{Book, Harm, LABS, Question, Request, Round, asking_order};
+use faultline_play_core::{Limits, Session, run_script};
+use faultline_sim::{NodeId, Time};
 use faultline_testkit::effort;
 use proptest::prelude::*;
 
@@ -74,7 +74,13 @@ fn assert_fair(lab: &str) {
     let mut blind_points = [0; 4];
     let mut possible = 0;
     for number in 0..effort(40, 200) {
-        let Round { mistakes, questions, .. } = round(&format!("practice {lab}"), number);
+        let round = round(&format!("practice {lab}"), number);
+        let questions: Vec<_> =
+            round.asking_order().into_iter().map(|index| round.questions[index].clone()).collect();
+        for pair in questions.windows(2) {
+            assert!(pair[0].mistake != pair[1].mistake, "{lab}, {number}");
+        }
+
         for question in &questions {
             let facts = question.wording().facts;
             assert_eq!((&facts, solve(lab, &facts, "")), (&question.facts, question.answer));
@@ -85,7 +91,7 @@ fn assert_fair(lab: &str) {
             shapes.get_mut(question.mistake.id).unwrap().insert(shape(question));
         }
 
-        for mistake in mistakes {
+        for mistake in round.mistakes {
             let asked = || questions.iter().enumerate().filter(|(_, it)| it.mistake == mistake);
             let cautious = asked()
                 .find(|(_, it)| it.trap.is_some_and(|trap| trap.choice != it.answer))
@@ -120,6 +126,58 @@ macro_rules! fair {
 }
 
 fair!(raft breaker bully retry shed heartbeat);
+
+/// Returns the number of failing users with and without the question's mistake.
+fn failing_users(question: &Question, time: Time) -> [u32; 2] {
+    [question.mistake.seeded_into(&question.script), question.script.clone()].map(|script| {
+        let mut session = Session::play_script(&script).unwrap();
+        session.follow_script(faultline_play_core::REPLAY_MAX);
+        session.seek_time_fully(time).unwrap();
+        session.service().failing + session.run().user_count().failed
+    })
+}
+
+#[test]
+fn both_runs_stop_while_more_users_fail_with_the_mistake() {
+    let mut hidden = Vec::new();
+    for lab in LABS {
+        for number in 0..effort(8, 60) {
+            for question in round(&format!("practice {lab}"), number).questions {
+                let Some(visible) = question.visible_harm() else { continue };
+                let Harm::Worse { with, without } = visible.harm else { continue };
+                assert!(with >= without + 3 && visible.time >= question.time);
+
+                let [with, without] = failing_users(&question, visible.time);
+                if with <= without {
+                    hidden.push((question.mistake.id, number, with, without));
+                }
+            }
+        }
+    }
+
+    assert_eq!(hidden, []);
+}
+
+#[test]
+fn clients_that_ignore_pushback_are_shown_before_they_recover() {
+    for question in round("practice retry ignores-pushback", 7).questions {
+        let Some(visible) = question.visible_harm() else { continue };
+        assert_eq!(failing_users(&question, question.wording().end)[0], 0);
+        assert!(failing_users(&question, visible.time)[0] > 0);
+    }
+}
+
+#[test]
+fn neighbouring_questions_about_one_mistake_are_asked_apart() {
+    let line = "practice breaker probes-unbounded late-failure-restarts callers-errors-count";
+    let round = round(line, 97_845);
+    assert!(round.questions[1].mistake == round.questions[2].mistake);
+    assert_eq!(round.asking_order(), [0, 1, 3, 2, 4, 5]);
+
+    assert_eq!(asking_order(b"abab"), [0, 1, 2, 3]);
+    assert_eq!(asking_order(b"ababcc"), [0, 1, 2, 4, 3, 5]);
+    assert_eq!(asking_order(b"aa"), [0, 1]);
+}
 
 #[test]
 fn exactly_the_listed_labs_have_practice() {
