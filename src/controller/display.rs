@@ -9,6 +9,9 @@ use faultline_sim::{Condition, Scene, StepIndex, tr};
 
 use crate::{Controller, Selection, Shared, window_start};
 
+/// The id of the headline of a solved assignment.
+pub const SOLVED_HEADLINE: &str = "solved";
+
 /// The sentence above a picture. During playback, it stays long enough to be read.
 pub struct PacedHeadline {
     shown: Shared<CheckedHeadline>,
@@ -141,6 +144,7 @@ impl Controller {
             self.host.as_ref().is_some_and(|host| host.is_narrating()) && !self.plays_by_move();
         let is_between_captions =
             self.playback.story_travel().is_some() && self.story_caption().is_some();
+        let solved = self.host.as_ref().and_then(|host| host.solved_headline());
         let session = self.runs.sides()[side].session();
         let display = &mut self.displays[side];
         display.update_scene(session, self.selection.selection_in(side), hides_answer);
@@ -159,6 +163,12 @@ impl Controller {
             // The headline waits for the end of the move.
         } else if let Some((.., moment)) = &display.moment {
             display.headline.shown.update(moment.headline.clone());
+        } else if let Some(text) = solved
+            && !self.playback.is_playing()
+        {
+            let mut headline = CheckedHeadline::notice(SOLVED_HEADLINE, text);
+            headline.sentence.emphasis = 0..text.len();
+            display.headline.shown.update(headline);
         } else if is_silent {
             display.headline.shown.update(CheckedHeadline::notice("lesson", ""));
         } else {

@@ -47,7 +47,7 @@ use faultline_play_core::explain::announce::Level;
 
 pub use comparison::ComparisonState;
 pub use descriptions::{join_phrases, to_sentence};
-pub use display::{PacedHeadline, RunDisplay};
+pub use display::{PacedHeadline, RunDisplay, SOLVED_HEADLINE};
 pub use host::{FrameHost, Host, HostOptions, LessonHost, Sender, Tab, TryStage};
 pub use markers::Markers;
 pub use messages::*;

@@ -209,11 +209,15 @@ impl Host for LessonHost {
         }
 
         let card = lesson.card_view(session);
-        if card.is_done
-            && self.card().as_ref().is_some_and(|reported| !reported.is_done)
-            && let Some(time) = lesson.design_recovery(session)
-        {
-            self.send(PlaybackMsg::Seek(time));
+        let was_open = self.card().as_ref().is_some_and(|reported| !reported.is_done);
+        if was_open && lesson.solved_headline().is_some() {
+            // The checks often finish while the run shows its faults, during which even a right solution fails users.
+            self.send(PlaybackMsg::SetPlaying(false));
+            if session.lab().designer.is_none() {
+                self.send(LessonCommand::SkipToAnswer);
+            } else if let Some(time) = lesson.design_recovery(session) {
+                self.send(PlaybackMsg::Seek(time));
+            }
         }
 
         let stage = self.stage_of(session);
@@ -281,5 +285,9 @@ impl Host for LessonHost {
 
     fn is_narrating(&self) -> bool {
         self.lesson().is_narrating()
+    }
+
+    fn solved_headline(&self) -> Option<&'static str> {
+        self.lesson().solved_headline()
     }
 }

@@ -81,6 +81,11 @@ pub trait Host {
     fn is_narrating(&self) -> bool {
         false
     }
+
+    /// Returns the headline of a paused run, if the learner has solved an assignment.
+    fn solved_headline(&self) -> Option<&'static str> {
+        None
+    }
 }
 
 /// The simulated time after which any try in a manual network is overdue.

@@ -1,6 +1,6 @@
 //! The lab page: lays out the views and builds their properties.
 
-use faultline_controller::Shared;
+use faultline_controller::{SOLVED_HEADLINE, Shared};
 use faultline_sim::language::markup::AuthorText;
 use yew::prelude::{Context, Html, MouseEvent, NodeRef, Properties, classes, component, html};
 
@@ -153,6 +153,7 @@ impl Player {
 
         let is_good_news = || Story::of(self.session(0)).is_good_news(headline.id);
         let tone = match headline.priority {
+            _ if headline.id == SOLVED_HEADLINE => "is-good",
             Priority::Point if !view.scene.service.failed && is_good_news() => "is-good",
             priority if priority < Priority::Point && view.scene.service.failed => "is-fault",
             Priority::Calm => "is-work",

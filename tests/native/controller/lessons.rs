@@ -1,9 +1,9 @@
 //! A player that a lesson directs.
 
-use faultline_controller::{MarkerMsg, PlaybackMsg, TryStage};
+use faultline_controller::{Edit, LessonCommand, MarkerMsg, PlaybackMsg, TryStage};
 use faultline_sim::Time;
 
-use super::player::{Player, STILL};
+use super::player::{MOVING, Player, STILL};
 
 #[test]
 fn the_run_cannot_be_changed_before_its_task_begins() {
@@ -21,4 +21,27 @@ fn the_run_cannot_be_changed_before_its_task_begins() {
     player.send(PlaybackMsg::ToStep(start));
     player.act("cut n1 n2");
     assert_eq!(lesson.try_stage(), TryStage::Acted(1));
+}
+
+#[test]
+fn a_solved_assignment_stops_its_run_and_says_so() {
+    let (mut player, lesson) = Player::open_lesson("two-phase-commit", 0, MOVING);
+    player.send(Edit::SetProgram(include_str!("commit-right.py").into()));
+    // Even a right program fails requests while the script's faults last.
+    while player.session().run().user_count().failed == 0 {
+        assert!(player.is_playing());
+        player.frame_after(200.0);
+    }
+
+    while lesson.lesson_mut().examine() {}
+    player.send(LessonCommand::Poll);
+    assert_eq!((player.is_playing(), player.headline()), (false, "solved"));
+    assert!(!player.session().service().failed);
+    assert_eq!(player.session().run().user_count().failed, 0);
+
+    player.send(PlaybackMsg::ToStep(0));
+    player.send(PlaybackMsg::SetPlaying(true));
+    player.frame_after(200.0);
+    assert!(player.is_playing());
+    assert_ne!(player.headline(), "solved");
 }

@@ -69,6 +69,23 @@ impl LessonPlayer {
         self.task().is_none()
     }
 
+    /// Returns the headline that says that the current assignment is solved, if it is.
+    #[doc(hidden)]
+    pub fn solved_headline(&self) -> Option<&'static str> {
+        let is_assignment = self.task()?.assignment.is_some();
+        if !is_assignment || !matches!(self.phase, Phase::GoalsReached(_)) {
+            return None;
+        }
+
+        Some(if self.is_showing_solution {
+            tr!("The solution passes all checks.")
+        } else if self.card.script.setup.lab().designer.is_some() {
+            tr!("Your design passes all checks.")
+        } else {
+            tr!("Your program passes all checks.")
+        })
+    }
+
     /// Returns the line number of the current task's goal with this index, or else of the goal that its view reports as
     /// missed.
     pub fn goal_line(&self, index: Option<usize>) -> Option<usize> {
