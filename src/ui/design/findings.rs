@@ -168,6 +168,8 @@ impl Findings {
             SearchState::Done(report, advice) => {
                 let replay =
                     replay_callback(editor, report).map(|it| it.reform(|_: MouseEvent| ()));
+                // Advice would give away the solution of a lesson's task.
+                let advice = if editor.is_lesson_task { None } else { advice.as_ref() };
                 html! {
                     <>
                         <p class="eyebrow">{ trn!(report.runs, "Break it for me: the result of {count} runs", "Break it for me: the result of {count} runs", count = report.runs) }</p>
@@ -176,15 +178,17 @@ impl Findings {
                             { &report.description }{ " " }
                             if let Some(onclick) = replay { <button type="button" class="link" {onclick}>{ tr!("Replay") }{ Icon::Arrow.html() }</button> }
                         </p>
-                        // Advice would give away the solution of a lesson's task.
-                        if let Some(advice) = advice.as_ref().filter(|_| !editor.is_lesson_task) {
+                        if let Some(advice) = advice {
                             <p class="advice">
-                                <span class="soft">{ &advice.explanation }</span>
                                 <button type="button" class="button small" onclick={advice_callback(editor, report, advice)}>{ Icon::Columns.html() }{ &advice.label }</button>
                             </p>
                         }
-                        <details open={report.script.is_none()}>
-                            <summary>{ report.single_points_sentence() }{ " " }{ tr!("What was tried") }</summary>
+                        <details open={report.script.is_none() && advice.is_none()}>
+                            <summary>{ tr!("What was tried") }</summary>
+                            <p>{ report.single_points_sentence() }</p>
+                            if let Some(advice) = advice {
+                                <p><b>{ tr!("{clause}.", clause = advice.label) }</b>{ " " }{ &advice.explanation }</p>
+                            }
                             <p class="soft">{ &report.search_scope }</p>
                         </details>
                     </>

@@ -137,3 +137,19 @@ fn a_comparison_leads_with_damage_that_only_one_design_has() {
         format!("Before, {dropped}. Now nothing is lost for good.")
     );
 }
+
+#[test]
+fn a_search_describes_only_the_fault_of_its_verdict() {
+    let mut setup = faultline::labs::kit::Setup::new(&LAB, 1);
+    setup.set_program(include_str!("rides-design.txt")).unwrap();
+    let mut search = (LAB.designer.unwrap().search)(&setup).unwrap();
+    while search.advance(1_000_000) {}
+
+    let report = search.report();
+    assert_eq!(report.verdict, "stays-down");
+    assert!(report.description.ends_with("none of the requests are served in time."));
+    for detail in ["jobs are dropped", "If one of several replicas stays down"] {
+        assert!(report.search_scope.contains(detail), "{}", report.search_scope);
+    }
+    assert!(!report.search_scope.contains("worst case"), "{}", report.search_scope);
+}

@@ -35,6 +35,8 @@ pub fn build_report(search: &Search) -> SearchReport {
     };
 
     let mut title = title;
+    // The findings that neither the verdict nor the advice is about.
+    let mut details = Vec::new();
     // Goals do not count dropped jobs unless the queue has a goal of its own, so the verdict stays as it is.
     if let Some((timed, count)) = search.most_dropped_jobs() {
         let fault = timed.describe(&search.candidates);
@@ -54,7 +56,7 @@ pub fn build_report(search: &Search) -> SearchReport {
             };
             script = Some(replay_script(search, timed));
         } else {
-            description = join_sentences(&[description, damage]);
+            details.push(damage);
         }
     }
 
@@ -62,11 +64,19 @@ pub fn build_report(search: &Search) -> SearchReport {
         && search.weakness.is_none()
     {
         let (share, requests) = search.describe_served(&[*run]);
-        let loss = tr!(
-            "If one of several replicas stays down, the worst case is {node}: {share} of {requests} are served in time."
-        );
-        description = join_sentences(&[description, loss]);
+        let (goal, tally) = search.served(&[*run]);
+        if search.design.goals[goal].is_met_by(tally.served_in_time, tally.total) {
+            details.push(tr!(
+                "If one of several replicas stays down, at least {share} of {requests} are still served in time."
+            ));
+        } else {
+            let loss = tr!(
+                "If one of several replicas stays down, the worst case is {node}: {share} of {requests} are served in time."
+            );
+            description = join_sentences(&[description, loss]);
+        }
     }
+    details.push(describe_scope(search));
 
     let name = |part: &usize| match &search.design.parts[*part] {
         part if part.replicas() == 1 => part.name.clone(),
@@ -82,7 +92,7 @@ pub fn build_report(search: &Search) -> SearchReport {
         title: title.into(),
         description,
         advice: general_hint(verdict),
-        search_scope: describe_scope(search),
+        search_scope: join_sentences(&details),
         single_points_of_failure: search
             .single_points_of_failure
             .iter()
