@@ -269,7 +269,7 @@ fn released_rounds_keep_their_questions_and_answers() {
 }
 
 #[test]
-fn released_incident_links_generate_the_same_task() {
+fn released_incident_links_generate_the_same_task_below_level_3() {
     let tables = ["5994bf03", "5b1c6d75"].map(|release| read_file(release, "incidents.tsv"));
     let rows: Vec<_> = tables.iter().flat_map(|table| table.lines().skip(1)).collect();
     assert_eq!(rows.len(), 2 + 2);
@@ -280,8 +280,10 @@ fn released_incident_links_generate_the_same_task() {
         let level = query["level"].parse().unwrap();
 
         let incident = generate(&design, level, query["number"].parse().unwrap()).finish().unwrap();
-        assert_eq!(LessonRef::new(None, &incident.text).sum, released, "{link}");
-        // The page warns about a `v=2` link to a corrected incident.
+        // The page says that the answers of level 3 were corrected.
+        let is_same = LessonRef::new(None, &incident.text).sum == released;
+        assert_eq!(is_same, query["level"] != "3", "{link}");
+        // It also warns about a `v=2` link to a corrected incident.
         assert!(query["v"] != "2" || !incident.is_corrected, "{link}");
     }
 }

@@ -79,7 +79,7 @@ pub struct Incident {
     pub cause: String,
     /// The strategies that restore the service without a diagnosis.
     pub winning_strategies: Vec<Strategy>,
-    /// Whether the generator of 0.4.0 may have given another file for this design, level and number.
+    /// Whether the generator of 0.4.0 may have drawn another fault for this design, level and number.
     #[doc(hidden)]
     pub is_corrected: bool,
 }
@@ -159,17 +159,16 @@ async fn try_stories(
             let shift = OnCallShift::new(draft.trial_outage()?.into())?;
             let why = match fairness::prove(shift, &cause, &draft, rng).await {
                 Ok(proof) => {
-                    let blames_retries =
-                        explanation::retrying_callers(&draft, &proof).any(|caller| {
-                            Some(caller) != cause.eager_caller
-                                && !(story == Story::BadSetting && cause.parts.contains(&caller))
-                        });
+                    let retrying = match proof.bottleneck {
+                        Some(part) => explanation::retrying_callers(&draft, &cause, part).await?,
+                        None => Vec::new(),
+                    };
 
                     return Ok(Ok(Incident {
-                        text: draft.finish(&cause, &proof),
+                        text: draft.finish(&cause, &proof, &retrying),
                         cause: story.choice(cause.parts[0]),
                         winning_strategies: proof.winning_strategies,
-                        is_corrected: has_skipped_lasting || blames_retries,
+                        is_corrected: has_skipped_lasting,
                     }));
                 }
                 Err(why) => why,

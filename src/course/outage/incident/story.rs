@@ -24,7 +24,7 @@ pub(super) enum Story {
 use Story::*;
 
 impl Story {
-    /// Every story. Those that can keep an incident going come last, so the first right answer is what started it.
+    /// Every story, in the order of the answers.
     pub const ALL: [Story; 10] = [
         BadRelease,
         SickHost,

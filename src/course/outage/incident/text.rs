@@ -1,12 +1,12 @@
 //! Writes an incident as an outage file.
 
 use faultline_kit::Setup;
-use faultline_sim::msg;
+use faultline_sim::{NodeId, msg};
 
 use super::actions::{Operation, operations};
 use super::cause::Cause;
 use super::changes::Event;
-use super::explanation::{explain_relief, retrying_callers};
+use super::explanation::explain_relief;
 use super::fairness::Proof;
 use super::story::Story;
 use super::wording::{self, CHECKS_LOG, ERRORS_LOG, QUEUE_LOG, RUNBOOK, english};
@@ -18,7 +18,11 @@ use crate::outage::{Outage, PlanStep, SystemMap, format_time_of_day, read};
 /// The lines that complete a file for the trials, which determine the real budget and need no question.
 const TRIAL_ENDING: &str = "budget 120s\nask Why?\nright Yes\nwrong No\nanswer Yes";
 
+/// The question of an incident that ends with its cause, so that one part does both.
 const QUESTION: &str = msg!("Which part started the incident, or kept it going?");
+
+/// The question of an incident that outlasts its cause.
+const LASTING_QUESTION: &str = msg!("Which part started the incident?");
 
 /// An incident that is not yet known to be fair.
 pub(super) struct Draft {
@@ -59,8 +63,8 @@ impl Draft {
         Ok(read(&text, &[self.design.lab()]).map_err(|error| error.message)?.outage.unmonitored())
     }
 
-    /// Returns the complete file.
-    pub fn finish(&self, cause: &Cause, proof: &Proof) -> String {
+    /// Returns the complete file. `retrying` has the parts whose retries keep an overload going.
+    pub fn finish(&self, cause: &Cause, proof: &Proof, retrying: &[NodeId]) -> String {
         let step = |step: &PlanStep| match *step {
             PlanStep::Wait(seconds) => format!("wait {seconds}s"),
             PlanStep::Action(action) => self.operations[action].label(),
@@ -77,6 +81,7 @@ impl Draft {
             .max(1);
 
         let onset = format_time_of_day(self.start_minute, cause.onset);
+        let question = if self.level == Level::Lasting { LASTING_QUESTION } else { QUESTION };
         let mut lines = vec![
             format!("hint {}", english(wording::HINT, &[&cause.parts[0], &onset])),
             format!("solution {}", steps.join(" > ")),
@@ -87,20 +92,25 @@ impl Draft {
                 actions,
                 if actions == 1 { "" } else { "s" }
             ),
-            format!("\nask {QUESTION}"),
+            format!("\nask {question}"),
         ];
 
-        let mut right: Vec<_> = cause.parts.iter().map(|part| (cause.story, *part)).collect();
-        right.extend(cause.eager_caller.map(|part| (Story::BadSetting, part)));
-        right.extend(retrying_callers(self, proof).map(|part| (Story::BadSetting, part)));
-        right.extend(proof.bottleneck.map(|part| (Story::Overload, part)));
+        let reply = |story: Story, part: NodeId| match story {
+            Story::BadSetting if retrying.contains(&part) => {
+                Some(english(wording::ONLY_RETRIES, &[&part]))
+            }
+            Story::Overload if proof.bottleneck == Some(part) => {
+                Some(english(wording::ONLY_OVERLOAD, &[&part]))
+            }
+            _ => story.rebuttal(part),
+        };
         for story in Story::ALL {
             for part in self.map.parts.iter().filter(|it| story.fits(it)).map(|it| it.id) {
-                if right.contains(&(story, part)) {
+                if story == cause.story && cause.parts.contains(&part) {
                     lines.push(format!("right {}", story.choice(part)));
                 } else {
                     lines.push(format!("wrong {}", story.choice(part)));
-                    lines.extend(story.rebuttal(part).map(|text| format!("but {text}")));
+                    lines.extend(reply(story, part).map(|text| format!("but {text}")));
                 }
             }
         }
@@ -111,7 +121,7 @@ impl Draft {
             cause.explanation.join(" ")
         ));
 
-        lines.extend(explain_relief(self, proof).map(|text| format!("answer {text}")));
+        lines.extend(explain_relief(self, proof, retrying).map(|text| format!("answer {text}")));
         self.write(lines)
     }
 

@@ -64,6 +64,8 @@ templates! {
     NO_SICK_HOST = msg!("No host of {part} was faulty.");
     NO_STUCK_PROCESS = msg!("No process of {part} was stuck.");
     NO_SURGE = msg!("New requests from {part} arrived at their usual rate.");
+    ONLY_RETRIES = msg!("The retries of {part} kept the incident going, but did not start it.");
+    ONLY_OVERLOAD = msg!("The overload of {part} kept the incident going, but did not start it.");
     BACKLOG = msg!("If nobody acts, requests pile up at {part}. A long queue makes new requests late too, and work for a caller that has timed out is wasted.");
     MORE_MISSES = msg!("A miss that fails does not refill {part}, so more misses follow.");
     MORE_LOAD = msg!("The retries of {part} turn failed calls into more load.");

@@ -161,14 +161,12 @@ impl Component for OnCallPage {
         about.seed = learner.as_ref().and_then(|it| it.seed);
 
         let query = pairs(browser::hash().split_once('?').unwrap_or_default().1);
-        let is_outdated = page_me::is_link_outdated();
+        let change = page_me::link_change();
+        let is_outdated = change == Some(page_me::LinkChange::Incident);
         let link =
             ShiftLink::read(&query).filter(|_| learner.is_none() && !is_outdated).transpose();
         let notice = link.clone().err().map(|why| tr!("The shift starts over: {why}."));
-        let notice = notice.or(is_outdated.then(|| {
-            tr!("This link may have opened another incident in another version of Faultline.")
-                .into()
-        }));
+        let notice = notice.or(change.map(|it| it.notice().into()));
         let link = link.unwrap_or_default();
         if let Some(seed) = link.as_ref().map(|link| link.seed).or(about.seed) {
             lesson = lesson.with_seed(seed);

@@ -6,6 +6,7 @@ use yew::prelude::*;
 use faultline_course::lesson::{self, Listed};
 use faultline_course::outage::Sliced;
 use faultline_course::outage::incident::{DESIGNS, Incident, Level, built_in_design, generate};
+use faultline_course::store::Key;
 use faultline_kit::{Lab, Setup};
 use faultline_play_core::explain::narrate::capital;
 use faultline_sim::language::translate;
@@ -16,15 +17,34 @@ use crate::lesson::task_page::TaskPage;
 use crate::lesson::{LessonProps, custom};
 use crate::route::{PAGE_ME_HASH, Route, custom_lesson_hash, lab_hash, page_me_hash, query_param};
 use crate::settings::Settings;
-use crate::store::StoredTextArea;
+use crate::store::{self, StoredTextArea};
 use crate::widgets::{Icon, render_logo_link};
 use crate::{browser, files};
 
-/// It changes whenever a number comes to mean another incident. Links of the first generator have no version.
-const GENERATOR_VERSION: &str = "3";
+/// It changes whenever a number comes to mean another task. Links of the first generator have no version.
+const GENERATOR_VERSION: &str = "4";
 
-/// The version whose incidents are today's, except for [corrected](Incident::is_corrected) ones.
-const PREVIOUS_VERSION: &str = "2";
+/// How the incident of a link has changed since the link was made.
+#[derive(Clone, Copy, PartialEq)]
+pub enum LinkChange {
+    /// The run is the same, but answers that did not start the incident used to count as right.
+    Answers,
+    /// The link may have meant another run.
+    Incident,
+}
+
+impl LinkChange {
+    pub fn notice(self) -> &'static str {
+        match self {
+            LinkChange::Answers => tr!(
+                "This incident was corrected after the link was made: only what started it counts as the cause."
+            ),
+            LinkChange::Incident => {
+                tr!("This link may have opened another incident in another version of Faultline.")
+            }
+        }
+    }
+}
 
 const LEVELS: [(&str, &str); 3] = [
     ("1", msg!("Level 1: one part is at fault, and one action cures it")),
@@ -57,17 +77,28 @@ pub fn incident_route(offset: u32) -> Option<String> {
     Some(route(&design, &level, &number.parse::<u32>().ok()?.wrapping_add(offset).to_string()))
 }
 
-/// Returns whether the URL names an incident that another generator may have made.
-pub fn is_link_outdated() -> bool {
-    incident_route(0).is_some() && query_param("v").as_deref() != Some(GENERATOR_VERSION)
+/// Returns how the URL's incident differs from the one that an earlier generator made, if it may differ.
+pub fn link_change() -> Option<LinkChange> {
+    incident_route(0)?;
+    match query_param("v").as_deref() {
+        Some(GENERATOR_VERSION) => None,
+        Some("2" | "3") if is_lasting() => Some(LinkChange::Answers),
+        _ => Some(LinkChange::Incident),
+    }
 }
 
-/// Gives a link of the previous generator today's version, if it means the same incident.
+/// Gives a link of an earlier generator today's version, if it means the same task.
 fn upgrade_link(incident: &Incident) {
-    if !incident.is_corrected && query_param("v").as_deref() == Some(PREVIOUS_VERSION) {
-        let [old, new] = [PREVIOUS_VERSION, GENERATOR_VERSION].map(|it| format!("&v={it}"));
+    let Some(version) = query_param("v") else { return };
+    let is_same_run = version == "3" || (version == "2" && !incident.is_corrected);
+    if is_same_run && !is_lasting() {
+        let [old, new] = [&version, GENERATOR_VERSION].map(|it| format!("&v={it}"));
         browser::replace_hash(&browser::hash().replacen(&old, &new, 1));
     }
+}
+
+fn is_lasting() -> bool {
+    design_and_level().1.parse() == Ok(Level::Lasting)
 }
 
 /// Returns whether a trace is open before the learner selects one. It often points at the cause.
@@ -187,6 +218,21 @@ fn open_outage(text: &str, lab: &'static Lab) -> Result<&'static Listed, String>
     custom::catalogue_entry(text).ok_or_else(|| tr!("the outage names no lab").into())
 }
 
+/// The key of the route of the outage that was edited last. Its edits are a draft of the text that the route generates.
+fn last_outage_key() -> Key {
+    Key::last_setup("outage")
+}
+
+/// Remembers the open outage while it has edits.
+fn note_last_outage(is_edited: bool) {
+    let route = browser::hash();
+    if is_edited {
+        store::note(&last_outage_key(), &route);
+    } else if store::get(&last_outage_key()) == Some(route) {
+        store::note(&last_outage_key(), "");
+    }
+}
+
 fn render_error(why: Option<&str>) -> Html {
     html! { if let Some(why) = why { <p class="notice" role="alert">{ tr!("{clause}.", clause = capital(why)) }</p> } }
 }
@@ -221,8 +267,12 @@ fn IncidentForm(IncidentFormProps { lab, .. }: &IncidentFormProps) -> Html {
     };
 
     let set_number = number.setter();
+    let last_outage = if is_writing { store::get(&last_outage_key()) } else { None };
     html! {
         <form class="lesson-ask" {onsubmit}>
+            if let Some(route) = last_outage.filter(|route| !route.is_empty()) {
+                <p><a class="button" href={format!("#{route}")}>{ tr!("Continue your last outage") }</a></p>
+            }
             <p>{ if is_writing { tr!("Start from a generated incident, and then edit its file.") } else { tr!("Something will break. Find it with the map, the charts and the traces, restore the service, and name the cause.") } }</p>
             if query_param("text").is_some() {
                 <p>{ tr!("The incident happens in your own design.") }</p>
@@ -252,12 +302,18 @@ struct OutageEditorProps {
 fn OutageEditor(OutageEditorProps { lab, text: given, .. }: &OutageEditorProps) -> Html {
     let text = use_state(|| given.clone());
     let error = lesson::read(&text, &[lab]).err().map(|why| why.to_string());
-    let edit = text.setter();
+    let set_text = text.setter();
+    let generated = given.clone();
+    let on_change = move |text: String| {
+        note_last_outage(text.trim_end() != generated.trim_end());
+        set_text.set(text);
+    };
+
     let file = text.clone();
     html! {
         <>
             <p>{ tr!("Edit the fault, the messages and the actions.") }</p>
-            <StoredTextArea label={tr!("Outage file")} rows=22 given={given.clone()} on_change={move |text| edit.set(text)} />
+            <StoredTextArea label={tr!("Outage file")} rows=22 given={given.clone()} {on_change} />
             { render_error(error.as_deref()) }
             <p class="row">
                 <button type="button" class="button" onclick={move |_| files::download_text("outage.txt", "text/plain", &file)}>{ tr!("Download the file") }</button>

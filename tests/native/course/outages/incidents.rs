@@ -32,11 +32,9 @@ fn incidents_are_valid_outages_whose_page_does_not_depend_on_the_cause() {
             }
             let count = |word| incident.text.lines().filter(|it| it.starts_with(word)).count();
 
-            assert!(level != Level::Lasting || count("answer ") == 2 && count("right ") >= 2);
-            let shown = [
-                "alert", "runbook", "chart", "log", "action", "about", "takes", "ask", "right",
-                "wrong",
-            ];
+            assert!(level != Level::Lasting || count("answer ") == 2);
+            let shown =
+                ["alert", "runbook", "chart", "log", "action", "about", "takes", "right", "wrong"];
             let lines = incident.text.lines().filter_map(|line| line.split_once(' '));
             pages.push(
                 lines
@@ -242,10 +240,68 @@ fn one_action_ends_an_incident_of_level_2() {
     }
 }
 
+/// Returns the parts whose retries the debrief blames.
+fn blamed_callers(text: &str) -> Vec<&str> {
+    let sentences = lines_of(text, "answer ").into_iter().flat_map(|line| line.split(". "));
+    sentences.filter_map(|it| it.strip_prefix("The retries of ")?.split(' ').next()).collect()
+}
+
 #[test]
-fn a_part_whose_retries_the_debrief_blames_is_a_right_answer() {
-    let incident = generate(&design("tickets"), Level::Lasting, 613).finish().unwrap();
-    assert_eq!(lines_of(&incident.text, "solution "), ["Turn off the retries of orders"]);
-    assert_eq!(lines_of(&incident.text, "right orders: ").len(), 1);
-    assert!(incident.is_corrected);
+fn only_what_started_an_incident_is_a_right_answer() {
+    for (id, _) in DESIGNS {
+        for number in effort(7201..=7202, 7201..=7220) {
+            let incident = generate(&design(id), Level::Lasting, number).finish().unwrap();
+            assert_eq!(lines_of(&incident.text, "ask "), ["Which part started the incident?"]);
+
+            // Either end of a lossy link is right.
+            let right = lines_of(&incident.text, "right ");
+            let (_, story) = incident.cause.split_once(": ").unwrap();
+            let count = if story.contains("network") { 2 } else { 1 };
+            assert!(right.contains(&incident.cause.as_str()), "{id}, {number}: {right:?}");
+            assert_eq!(right.len(), count, "{id}, {number}: {right:?}");
+
+            // The designs give these parts no retries, except for the calls of `app` to `login` and `menu`.
+            let blamed = blamed_callers(&incident.text);
+            let is_innocent = |part: &str| {
+                let is_changed = incident.text.contains(&format!("made {part} try each call"));
+                let reaches_login = incident.text.contains("pile up at login");
+                let reaches_menu = incident.text.contains("pile up at recipes");
+                ["app", "gate", "api"].contains(&part)
+                    && !(is_changed || reaches_login || reaches_menu)
+            };
+            assert!(!blamed.iter().any(|it| is_innocent(it)), "{id}, {number}: {blamed:?}");
+        }
+    }
+}
+
+#[test]
+fn a_debrief_blames_only_retries_that_lead_to_the_overloaded_part() {
+    // `app` retries its calls to `login` and `menu`, but not its call to `orders`.
+    let incident = generate(&design("meals"), Level::Lasting, 7146).finish().unwrap();
+    assert_eq!(blamed_callers(&incident.text), ["orders"]);
+    assert_eq!(lines_of(&incident.text, "right "), ["ledger: A backup slowed it down for a while"]);
+
+    let replies = lines_of(&incident.text, "but ");
+    let replies: Vec<_> = replies.into_iter().filter(|it| it.contains("did not start")).collect();
+    assert_eq!(
+        replies,
+        [
+            "The retries of orders kept the incident going, but did not start it.",
+            "The overload of ledger kept the incident going, but did not start it."
+        ]
+    );
+}
+
+#[test]
+fn a_corrected_incident_keeps_the_run_and_the_choices_of_its_released_file() {
+    let released = include_str!("../../../released/5b1c6d75/own/incident.txt");
+    let today = generate(&design("meals"), Level::Lasting, 1).finish().unwrap().text;
+    let without_key = |text: &str| -> Vec<String> {
+        let is_key =
+            |line: &&str| ["ask ", "but ", "answer "].iter().any(|it| line.starts_with(it));
+        let lines = text.lines().filter(|line| !is_key(line));
+        lines.map(|line| line.replacen("right ", "wrong ", 1)).collect()
+    };
+
+    assert_eq!(without_key(&today), without_key(released));
 }
