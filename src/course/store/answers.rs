@@ -1,76 +1,80 @@
-//! Merges two copies of a task's [saved work](crate::lesson::submission::saved_work).
-//!
-//! It works on their lines, because work also arrives for lessons that the page does not have.
+//! Stores a task's [saved work](crate::lesson::submission::saved_work), which several tabs may change.
 
-/// The lines about one question or task.
-#[derive(Clone)]
-struct Card<'a> {
-    /// `question 2` or `task 1`.
-    id: &'a str,
-    lines: Vec<&'a str>,
-}
+use std::rc::Rc;
 
-impl<'a> Card<'a> {
-    /// Returns what the learner did. Merely watching a run changes only its end.
-    fn deeds(&self) -> Vec<&'a str> {
-        self.lines.iter().copied().filter(|it| !it.starts_with("[until ")).collect()
-    }
-
-    /// A first answer stands. A success stands too, unless it had the solution's help and the later one had not.
-    fn stands_against(&self, later: &Card) -> bool {
-        let is_reached = |card: &Card| card.lines[0].contains("reached");
-        let is_shown = |card: &Card| card.lines[0].contains("shown how");
-        let is_bettered = is_shown(self) && is_reached(later) && !is_shown(later);
-        self.id.starts_with("question") || is_reached(self) && !is_bettered
-    }
-}
-
-/// Returns the header's lines and the cards.
-fn split(text: &str) -> (Vec<&str>, Vec<Card<'_>>) {
-    let mut header = Vec::new();
-    let mut cards: Vec<Card> = Vec::new();
-    for line in text.lines().filter(|it| it.starts_with('[') && !it.starts_with("[digest")) {
-        if line.starts_with("[question ") || line.starts_with("[task ") {
-            let id = line[1..].split([':', ',', ']']).next().unwrap_or_default();
-            cards.push(Card { id, lines: Vec::new() });
-        }
-        cards.last_mut().map_or(&mut header, |it| &mut it.lines).push(line);
-    }
-    (header, cards)
-}
+use super::{Desk, Entry, Key, Store};
+use crate::lesson::submission::{self, Restored, Submission, restore};
 
 /// Returns whether both copies have the same answers and actions.
 pub(super) fn are_same(one: Option<&str>, other: Option<&str>) -> bool {
-    let (_, one) = split(one.unwrap_or_default());
-    let (_, other) = split(other.unwrap_or_default());
-    one.len() == other.len() && one.iter().all(|card| has(&other, card))
+    parse(one).unwrap_or_default().has_same_work(&parse(other).unwrap_or_default())
 }
 
-fn has(cards: &[Card], card: &Card) -> bool {
-    cards.iter().any(|it| it.deeds() == card.deeds())
+fn parse(text: Option<&str>) -> Option<Submission> {
+    Submission::from_saved(text?)
 }
 
-/// Adds to `stored` what a tab has done since its copy was `base`. Its copy is now `own`.
-pub(super) fn merge(base: Option<&str>, stored: &str, own: &str) -> String {
-    let (_, base) = split(base.unwrap_or_default());
-    let (stored_header, mut cards) = split(stored);
-    let (header, own) = split(own);
+impl Store {
+    /// Reads answers, and returns the work that counts in today's task. A copy with other work is kept as a version.
+    #[doc(hidden)]
+    pub fn read_work(
+        &mut self,
+        desk: Desk,
+        key: Key,
+        task: &Rc<submission::Key>,
+    ) -> (Entry, Restored) {
+        let latest = self.get(desk, &key);
+        let restored = restore(task, latest.as_deref(), &self.versions(desk, &key));
 
-    for card in own {
-        match cards.iter_mut().find(|it| it.id == card.id) {
-            Some(first) if has(&base, &card) || first.stands_against(&card) => {}
-            Some(first) => *first = card,
-            None => cards.push(card),
+        // A frame's host may have very little room for its state.
+        if let Some(stale) = &latest
+            && restored.is_latest_stale
+            && self.is_shared
+        {
+            self.keep_version(desk, &key, stale);
         }
+        (self.read(desk, key), restored)
     }
 
-    let mut lines = if header.is_empty() { stored_header } else { header };
-    lines.extend(cards.into_iter().flat_map(|it| it.lines));
-    lines.push("[digest]\n");
-    lines.join("\n")
-}
+    /// Adds what the entry's tab has done to the stored answers. Returns false if the storage has refused them.
+    pub(super) fn write_answers(&mut self, entry: &mut Entry, text: &str) -> bool {
+        let own = Submission::from_saved(text);
+        // Another tab's writes arrive with a delay, so a task that is merely open must not write over them.
+        if self.is_shared && own.as_ref().is_some_and(Submission::is_empty) {
+            return true;
+        }
 
-/// Returns the learner's name in a copy.
-pub(super) fn name(text: &str) -> Option<&str> {
-    text.lines().find_map(|line| line.strip_prefix("[name: ")?.strip_suffix(']'))
+        let base = entry.known.replace(text.into());
+        let unread = self.get(entry.desk, &entry.key).filter(|it| Some(it) != base.as_ref());
+        let mut merged = text.to_string();
+        if let Some(unread) = unread {
+            match (Submission::from_saved(&unread), own) {
+                (Some(stored), _) if stored.is_empty() => {}
+                (Some(mut stored), Some(own)) if stored.can_merge_with(&own) => {
+                    // The success that stands may turn out not to replay.
+                    if !stored.merge(&parse(base.as_deref()).unwrap_or_default(), &own) {
+                        self.keep_version(entry.desk, &entry.key, text);
+                    }
+                    merged = stored.to_saved();
+                }
+                // Only the lesson can tell which of these copies counts, so both are kept.
+                _ if base.is_none() => {
+                    self.keep_version(entry.desk, &entry.key, text);
+                    merged = unread;
+                }
+                _ => self.keep_version(entry.desk, &entry.key, &unread),
+            }
+        }
+
+        // Opening the store sorts the first desk's answers by their name, so that name must follow a correction.
+        if let Some(name) = self.name_of(entry.desk)
+            && let Some(mut answers) = Submission::from_saved(&merged)
+            && answers.has_name()
+            && answers.name != name
+        {
+            answers.name = name;
+            merged = answers.to_saved();
+        }
+        self.memory.set(&self.place(entry.desk, &entry.key), &merged)
+    }
 }

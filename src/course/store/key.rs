@@ -4,8 +4,8 @@ use std::hash::Hasher;
 
 use faultline_sim::Digest;
 
-/// The beginnings of the keys that are not about one task.
-const NOTES: [&str; 4] = ["done-", "mastered-", "practice-", "last setup "];
+/// The beginnings of the keys of each kind.
+const NOTES: [&str; 5] = ["lesson-", "done-", "mastered-", "practice-", "last setup "];
 const TEXTS: [&str; 2] = ["draft ", "last text "];
 const VERSIONS: &str = "versions of ";
 
@@ -126,12 +126,11 @@ impl Key {
     pub(super) fn parse(name: &str) -> Option<Key> {
         let starts_with_any = |prefixes: &[&str]| prefixes.iter().any(|it| name.starts_with(it));
         let kind = if let Some(text) = name.strip_prefix(VERSIONS) {
-            is_text(text).then_some(Kind::Versions)?
+            (is_text(text) || is_answers(text)).then_some(Kind::Versions)?
         } else if is_text(name) {
             Kind::Text
-        } else if name.starts_with("lesson-") {
-            let is_answers = Assignment::ALL.iter().any(|it| name.ends_with(it.suffix()));
-            if is_answers { Kind::Answers } else { Kind::Note }
+        } else if is_answers(name) {
+            Kind::Answers
         } else if starts_with_any(&NOTES) || ["path", "latest"].contains(&name) {
             Kind::Note
         } else {
@@ -149,6 +148,15 @@ impl Key {
         self.kind
     }
 
+    /// Returns the key of the same program under another name, if this key has a name and `owner` returns one.
+    pub(super) fn with_owner(&self, owner: impl FnOnce() -> Option<String>) -> Option<Key> {
+        let program = self.name.strip_prefix(VERSIONS).unwrap_or(&self.name);
+        let (_, name) = before_program(program)?.split_once('@')?;
+        let name =
+            self.name.replacen(&format!("@{name}"), &format!("@{}", owner()?.to_lowercase()), 1);
+        Some(Key::new(self.kind, name))
+    }
+
     pub(super) fn versions(&self) -> Key {
         Key::new(Kind::Versions, format!("{VERSIONS}{}", self.name))
     }
@@ -156,6 +164,10 @@ impl Key {
     pub(super) fn text_of_versions(&self) -> Key {
         Key::new(Kind::Text, self.name[VERSIONS.len()..].into())
     }
+}
+
+fn is_answers(name: &str) -> bool {
+    name.starts_with("lesson-") && Assignment::ALL.iter().any(|it| name.ends_with(it.suffix()))
 }
 
 fn is_text(name: &str) -> bool {

@@ -4,6 +4,8 @@ use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
+use unicode_normalization::UnicodeNormalization;
+
 use crate::lesson::SavedState;
 
 /// The key and the size of a trial value. It is larger than the answers and the program of any built-in task.
@@ -20,6 +22,11 @@ pub trait Storage {
     fn remove(&self, key: &str);
     /// Returns all keys.
     fn keys(&self) -> Vec<String>;
+    /// Returns a name in Unicode NFC. A browser has this built in, which spares the page from downloading the tables.
+    #[doc(hidden)]
+    fn compose(&self, name: &str) -> String {
+        name.nfc().collect()
+    }
 }
 
 impl Storage for Rc<RefCell<SavedState>> {
@@ -88,6 +95,11 @@ impl Memory {
         places.sort();
         places.dedup();
         places
+    }
+
+    /// Returns what all spellings of one learner's name share.
+    pub fn identity(&self, name: &str) -> String {
+        self.storage.compose(name).to_lowercase()
     }
 
     pub fn has_unsaved(&self) -> bool {

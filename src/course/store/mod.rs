@@ -10,7 +10,7 @@
 //! | `transfer` | writes a desk as text, and reads it on another computer |
 //!
 //! A tab changes work through the [`Entry`] with which it read that work. If the stored value has changed since, the
-//! first answers stand, and the other text is kept as a version.
+//! first answers stand, and the other text is kept as a version. So are answers that cannot be merged or replayed.
 
 mod answers;
 mod key;
@@ -33,6 +33,8 @@ const VERSION_SEPARATOR: &str = "\u{1e}";
 /// One tab's access to the stored work.
 pub struct Store {
     memory: Memory,
+    /// Whether other tabs may use the storage.
+    is_shared: bool,
 }
 
 /// A piece of work, as one tab last read or wrote it.
@@ -41,12 +43,14 @@ pub struct Entry {
     desk: Desk,
     key: Key,
     known: Option<String>,
+    /// The number of other versions when the value was read.
+    version_count: usize,
 }
 
 impl Entry {
     /// Returns an entry for a page that got its value from elsewhere, such as a link.
     pub fn assumed(desk: Desk, key: Key, value: Option<&str>) -> Entry {
-        Entry { desk, key, known: value.map(String::from) }
+        Entry { desk, key, known: value.map(String::from), version_count: 0 }
     }
 
     /// Returns the value, if there is one.
@@ -63,14 +67,15 @@ impl Entry {
 impl Store {
     /// Opens a browser's storage, and moves any work of an earlier release to its learner's desk.
     pub fn open(storage: Box<dyn Storage>) -> Store {
-        let mut store = Store::for_one_learner(storage);
+        let mut store = Store { memory: Memory::new(storage), is_shared: true };
         store.move_released_work();
+        store.join_desks_of_one_name();
         store
     }
 
     /// Opens a storage that has only the first desk, such as the state of a frame.
     pub fn for_one_learner(storage: Box<dyn Storage>) -> Store {
-        Store { memory: Memory::new(storage) }
+        Store { memory: Memory::new(storage), is_shared: false }
     }
 
     /// Returns whether new work would outlast the page.
@@ -85,25 +90,28 @@ impl Store {
 
     /// Returns a stored value.
     pub fn get(&self, desk: Desk, key: &Key) -> Option<String> {
-        self.memory.get(&desk.place(key))
+        self.memory.get(&self.place(desk, key))
     }
 
     /// Stores a mark or a position, of which the latest counts. Returns false if the storage has refused it.
     pub fn note(&mut self, desk: Desk, key: &Key, value: &str) -> bool {
         debug_assert_eq!(key.kind(), Kind::Note);
-        self.memory.set(&desk.place(key), value)
+        self.memory.set(&self.place(desk, key), value)
     }
 
     /// Reads answers or a text, in order to change them.
     pub fn read(&self, desk: Desk, key: Key) -> Entry {
-        Entry { desk, known: self.get(desk, &key), key }
+        let version_count = self.versions(desk, &key).len();
+        Entry { desk, known: self.get(desk, &key), key, version_count }
     }
 
     /// Returns whether another tab has changed the entry's work or the browser's learner.
     pub fn is_outdated(&self, entry: &Entry) -> bool {
         let stored = self.get(entry.desk, &entry.key);
         let is_same = if entry.key.kind() == Kind::Answers {
+            // Other versions of answers count too, where they fill a gap.
             answers::are_same(stored.as_deref(), entry.value())
+                && self.versions(entry.desk, &entry.key).len() == entry.version_count
         } else {
             stored == entry.known
         };
@@ -112,24 +120,24 @@ impl Store {
 
     /// Stores answers or a text. Returns false if the storage has refused them.
     pub fn write(&mut self, entry: &mut Entry, value: &str) -> bool {
-        let unread = self.get(entry.desk, &entry.key).filter(|it| Some(&**it) != entry.value());
-        let merged = match (unread, entry.key.kind()) {
-            (Some(stored), Kind::Answers) => answers::merge(entry.value(), &stored, value),
-            (Some(stored), _) if stored != value => {
-                self.keep_version(entry.desk, &entry.key, &stored);
-                value.into()
-            }
-            _ => value.into(),
-        };
+        if entry.key.kind() == Kind::Answers {
+            return self.write_answers(entry, value);
+        }
 
-        entry.known = Some(value.into());
-        self.memory.set(&entry.desk.place(&entry.key), &merged)
+        let known = entry.known.replace(value.into());
+        if let Some(stored) = self.get(entry.desk, &entry.key)
+            && known.as_ref() != Some(&stored)
+            && stored != value
+        {
+            self.keep_version(entry.desk, &entry.key, &stored);
+        }
+        self.memory.set(&self.place(entry.desk, &entry.key), value)
     }
 
     /// Removes a text, unless another tab has changed it.
     pub fn clear(&mut self, entry: &mut Entry) {
         if self.get(entry.desk, &entry.key) == entry.known.take() {
-            self.memory.remove(&entry.desk.place(&entry.key));
+            self.memory.remove(&self.place(entry.desk, &entry.key));
         }
     }
 
@@ -139,8 +147,8 @@ impl Store {
             return;
         }
         for key in keys {
-            self.memory.remove(&desk.place(key));
-            self.memory.remove(&desk.place(&key.versions()));
+            self.memory.remove(&self.place(desk, key));
+            self.memory.remove(&self.place(desk, &key.versions()));
         }
     }
 
@@ -156,7 +164,7 @@ impl Store {
         let text = text.replace(VERSION_SEPARATOR, "");
         if !text.trim().is_empty() && !versions.contains(&text) {
             versions.push(text);
-            self.memory.set(&desk.place(&key.versions()), &versions.join(VERSION_SEPARATOR));
+            self.memory.set(&self.place(desk, &key.versions()), &versions.join(VERSION_SEPARATOR));
         }
     }
 
@@ -165,7 +173,7 @@ impl Store {
         let mut versions = self.versions(desk, key);
         versions.retain(|it| it != text);
 
-        let place = desk.place(&key.versions());
+        let place = self.place(desk, &key.versions());
         if versions.is_empty() {
             self.memory.remove(&place);
         } else {
@@ -189,10 +197,16 @@ impl Store {
         }
     }
 
+    /// Returns the storage's key for a value. A program is stored under its desk's name, however the caller spells it.
+    fn place(&self, desk: Desk, key: &Key) -> String {
+        let owned = key.with_owner(|| self.name_of(desk));
+        desk.place(owned.as_ref().unwrap_or(key))
+    }
+
     /// Returns everything on a desk.
     fn contents(&self, desk: Desk) -> Vec<(Key, String)> {
         let places = self.memory.places();
         let keys = places.iter().filter_map(|place| desk.key_at(place));
-        keys.filter_map(|key| self.get(desk, &key).map(|value| (key, value))).collect()
+        keys.filter_map(|key| self.memory.get(&desk.place(&key)).map(|it| (key, it))).collect()
     }
 }

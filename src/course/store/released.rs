@@ -5,7 +5,11 @@
 
 use super::key::{Kind, before_program};
 use super::learners::LEARNERS;
-use super::{Desk, Key, Store, answers};
+use super::{Desk, Key, Store};
+use crate::lesson::submission::Submission;
+
+/// The releases that stored the last submission's name under a key of its own.
+const RELEASES_WITH_NAME_KEY: [&str; 4] = ["0.1.", "0.2.", "0.3.", "0.4."];
 
 /// A value that is in the wrong place, or may be.
 struct Move {
@@ -33,11 +37,11 @@ impl Store {
         let mut spellings: Vec<&Move> = moves.iter().collect();
         spellings.sort_by_key(|it| it.key.kind() != Kind::Answers);
         for Move { name, .. } in spellings {
-            learners.find_or_add(name);
+            self.find_or_add_desk(&mut learners, name);
         }
         if is_first_time {
-            if let Some(name) = self.get(Desk(0), &Key::submitted_name()) {
-                learners.find_or_add(&name);
+            if let Some(name) = self.released_name() {
+                self.find_or_add_desk(&mut learners, &name);
             }
             if learners.names.len() == 2 {
                 learners.names.remove(0);
@@ -46,15 +50,29 @@ impl Store {
         self.set_learners(&learners);
 
         for work in &moves {
-            self.carry_out(work, learners.find_or_add(&work.name));
+            let desk = self.find_or_add_desk(&mut learners, &work.name);
+            self.carry_out(work, desk);
         }
         if is_first_time {
             self.share_nameless_work(learners.names.len());
         }
     }
 
+    /// Returns the name of the last submission. Other applications of the same origin may use its key, so it counts
+    /// only beside the answers of a release that wrote it.
+    fn released_name(&self) -> Option<String> {
+        let name = self.get(Desk(0), &Key::submitted_name())?;
+        let is_released = |(key, value): &(Key, String)| {
+            key.kind() == Kind::Answers
+                && Submission::from_saved(value).is_some_and(|answers| {
+                    RELEASES_WITH_NAME_KEY.iter().any(|it| answers.version.starts_with(it))
+                })
+        };
+        self.contents(Desk(0)).iter().any(is_released).then_some(name)
+    }
+
     fn carry_out(&mut self, Move { from, key, value, .. }: &Move, desk: Desk) {
-        if *from != desk.place(key) && self.add(desk, key, value) {
+        if *from != self.place(desk, key) && self.add(desk, key, value) {
             self.memory.remove(from);
         }
     }
@@ -102,7 +120,7 @@ impl Store {
         let (key, name) = if is_assigned {
             let suffix = suffix.map(|name| format!("@{name}")).unwrap_or_default();
             let saved = self.memory.get(&format!("{answers_place}{suffix}"))?;
-            (head, answers::name(&saved)?.to_string())
+            (head, Submission::from_saved(&saved)?.name)
         } else if head.starts_with("draft ") {
             (head, suffix?.into())
         } else {

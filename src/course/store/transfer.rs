@@ -12,6 +12,7 @@ use faultline_sim::tr;
 
 use super::key::checksum;
 use super::{Key, Store};
+use crate::course::{Path, Record};
 use crate::lesson::SavedState;
 
 /// Email clients do not wrap lines of this length.
@@ -96,18 +97,35 @@ fn too_large() -> String {
 impl Store {
     /// Returns the current learner's work.
     pub fn export(&self) -> Transfer {
-        Transfer { name: self.name(), contents: self.contents(self.desk()) }
+        let mut contents = self.contents(self.desk());
+        contents.retain(|(key, value)| !is_foreign(key, value));
+        Transfer { name: self.name(), contents }
     }
 
-    /// Changes to the work's name, if it has one, and adds the work. Returns false if the storage has refused any.
+    /// Adds the work, and changes to its name if it has one. Returns false if the storage has refused any.
     pub fn import(&mut self, work: &Transfer) -> bool {
+        let mut learners = self.learners();
         let desk = match &work.name {
-            Some(name) => self.set_name(name),
-            None => self.desk(),
+            Some(name) => self.claim_desk(&mut learners, name),
+            None => learners.current,
         };
+        // Other tabs open their task when the browser's name changes, so that comes last. Another desk is labelled at
+        // once, or the next new name would get its work if the storage filled up.
+        if desk != learners.current {
+            self.set_learners(&learners);
+        }
+
         for (key, value) in &work.contents {
             self.add(desk, key, value);
         }
+        learners.current = desk;
+        self.set_learners(&learners);
         !self.has_unsaved_work()
     }
+}
+
+/// Returns whether another application of the same origin may have written one of the two keys without a prefix.
+fn is_foreign(key: &Key, value: &str) -> bool {
+    *key == Key::path() && Path::find(value).is_none()
+        || *key == Key::latest() && Record::items().all(|it| it.id() != value)
 }

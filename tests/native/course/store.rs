@@ -1,13 +1,13 @@
 //! Tests of the store of work: several tabs and names over one storage, the storage of each release, and moving work.
 
 use std::cell::{Cell, RefCell};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::sync::LazyLock;
 
 use faultline::labs::ALL;
 use faultline_course::lesson::submission::{
-    CardWork, LessonRef, TaskWork, Work, find_in_plain, saved_work,
+    self, CardWork, Change, LessonRef, TaskWork, Work, find_in_plain, saved_work,
 };
 use faultline_course::lesson::{self, Lesson, Prompt, SavedState};
 use faultline_course::store::{Assignment, Entry, Key, Storage, Store, Transfer};
@@ -20,6 +20,8 @@ const TASK: &str = "leader-in-the-minority";
 thread_local! {
     static LESSON: LazyLock<Lesson> =
         LazyLock::new(|| lesson::read(lesson::text_of(TASK).unwrap(), ALL).unwrap());
+    static ANSWER_KEY: Rc<submission::Key> =
+        Rc::new(submission::Key::new(about(), LESSON.with(|it| Lesson::clone(it))));
 }
 
 /// A browser's local storage.
@@ -72,15 +74,17 @@ struct Tab {
     store: Store,
     answers: Entry,
     work: Work,
+    change: Option<Change>,
     draft: Entry,
 }
 
 impl Tab {
     fn open(browser: &Browser) -> Tab {
-        let store = browser.store();
-        let answers = store.read(store.desk(), answers());
+        let mut store = browser.store();
+        let (answers, restored) =
+            ANSWER_KEY.with(|it| store.read_work(store.desk(), answers(), it));
         let draft = store.read(store.desk(), draft());
-        Tab { work: parse(answers.value()), store, answers, draft }
+        Tab { work: restored.work, change: restored.change, store, answers, draft }
     }
 
     fn is_outdated(&self) -> bool {
@@ -89,6 +93,16 @@ impl Tab {
 
     fn answer(&mut self, question: usize, choice: usize) -> bool {
         self.work.entry(questions()[question]).or_insert(CardWork::Answered(choice));
+        self.save()
+    }
+
+    /// Solves the first task, unless the page shows it as solved.
+    fn solve(&mut self) {
+        self.work.entry(first_task()).or_insert(success());
+        self.save();
+    }
+
+    fn save(&mut self) -> bool {
         self.store.write(&mut self.answers, &format_work("", &self.work))
     }
 
@@ -123,6 +137,27 @@ fn questions() -> Vec<usize> {
     cards_with(|it| matches!(it, Prompt::Ask(_)))
 }
 
+fn first_task() -> usize {
+    cards_with(|it| matches!(it, Prompt::Try(_)))[0]
+}
+
+fn success() -> CardWork {
+    CardWork::Tried(TaskWork { was_reached: true, ..TaskWork::default() })
+}
+
+fn about() -> LessonRef {
+    LessonRef { id: TASK.into(), sum: "01234567".into(), seed: None }
+}
+
+/// Changes the first task, so that it refuses every stored success. The stored work is that of the release `version`.
+fn change_task(browser: &Browser, version: &str) {
+    for value in browser.values.borrow_mut().0.values_mut() {
+        *value = value
+            .replace("[task 1, reached]\n", "[task 1, reached]\n[9s set loss 50]\n")
+            .replace(env!("CARGO_PKG_VERSION"), version);
+    }
+}
+
 fn answered(choices: &[(usize, usize)]) -> Work {
     choices
         .iter()
@@ -131,8 +166,7 @@ fn answered(choices: &[(usize, usize)]) -> Work {
 }
 
 fn format_work(name: &str, work: &Work) -> String {
-    let about = LessonRef { id: TASK.into(), sum: "01234567".into(), seed: None };
-    LESSON.with(|lesson| saved_work(name, &about, lesson, work))
+    LESSON.with(|lesson| saved_work(name, &about(), lesson, work))
 }
 
 fn parse(stored: Option<&str>) -> Work {
@@ -147,14 +181,22 @@ enum Deed {
         question: usize,
         choice: usize,
     },
+    Solve,
     Type,
     Reload,
     /// The tab gains the focus.
     TakeUp,
     EnterName(&'static str),
+    CorrectName(&'static str),
+    /// Work arrives from another browser, under this name.
+    Import(&'static str),
+    /// A new release changes the task. The stored work has this version.
+    Release(&'static str),
     /// An attempt to delete work that has a name.
     StartOver,
 }
+
+const NAMES: &[&str] = &["", "Zoë", "Zoe\u{308}", "Ben", "ben", "Ada"];
 
 fn arbitrary_deed() -> impl Strategy<Value = Deed> {
     prop_oneof![
@@ -162,23 +204,47 @@ fn arbitrary_deed() -> impl Strategy<Value = Deed> {
         3 => Just(Deed::Type),
         1 => Just(Deed::Reload),
         1 => Just(Deed::TakeUp),
-        2 => select(["", "Zoë", "Ben", "ben", "Ada"].as_slice()).prop_map(Deed::EnterName),
+        2 => Just(Deed::Solve),
+        2 => select(NAMES).prop_map(Deed::EnterName),
+        1 => select(&NAMES[1..]).prop_map(Deed::CorrectName),
+        1 => select(NAMES).prop_map(Deed::Import),
+        1 => select(["0.4.0", env!("CARGO_PKG_VERSION")].as_slice()).prop_map(Deed::Release),
         1 => Just(Deed::StartOver),
     ]
 }
 
 /// The expected work of one person.
-#[derive(Default)]
+#[derive(Clone, Default)]
 struct Person {
     /// In lower case. It is empty until they enter one.
     name: String,
     first_answers: BTreeMap<usize, usize>,
-    lines: Vec<String>,
+    has_solved: bool,
+    lines: BTreeSet<String>,
+}
+
+fn identity(name: &str) -> String {
+    name.to_lowercase().replace("e\u{308}", "ë")
+}
+
+/// Returns the index of the person whose work it is after a correction of the name.
+fn correct_name(people: &mut [Person], current: usize, name: &str) -> usize {
+    let source = people[current].clone();
+    let index = people.iter().position(|it| it.name == identity(name)).unwrap_or(current);
+
+    let target = &mut people[index];
+    target.name = identity(name);
+    target.has_solved |= source.has_solved;
+    target.lines.extend(source.lines);
+    for (question, choice) in source.first_answers {
+        target.first_answers.entry(question).or_insert(choice);
+    }
+    index
 }
 
 /// Returns the index of the person who has entered a name.
 fn person_named(people: &mut Vec<Person>, name: &str) -> usize {
-    let name = name.to_lowercase();
+    let name = identity(name);
     let find = |name: &str| people.iter().position(|it| it.name == name);
     let index = find(&name).or(find("")).unwrap_or(people.len());
     people.resize_with(people.len().max(index + 1), Person::default);
@@ -187,7 +253,7 @@ fn person_named(people: &mut Vec<Person>, name: &str) -> usize {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 150, rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: 300, rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn tabs_lose_no_first_answer_or_text_and_no_name_sees_another(
@@ -206,8 +272,41 @@ proptest! {
                     people[*person].first_answers.entry(question).or_insert(choice);
                     tab.answer(question, choice);
                 }
+                Deed::Solve => {
+                    people[*person].has_solved = true;
+                    tab.solve();
+                }
+                Deed::CorrectName(_) if people[current].name.is_empty() => {}
+                Deed::CorrectName(name) => {
+                    let before = current;
+                    current = correct_name(&mut people, current, name);
+                    prop_assert!(tab.store.correct_name(name));
+                    if current != before {
+                        Tab::open(&browser).save();
+                    }
+                    reopens = true;
+                }
+                Deed::Import(name) => {
+                    let mut other = Browser::default().tab_of(name);
+                    other.answer(2, 1);
+                    other.solve();
+                    other.type_line(&format!("line {number}"));
+                    prop_assert!(tab.store.import(&other.store.export()));
+
+                    if !name.is_empty() {
+                        current = person_named(&mut people, name);
+                    }
+                    people[current].first_answers.insert(2, 1);
+                    people[current].has_solved = true;
+                    people[current].lines.insert(format!("line {number}"));
+                }
+                Deed::Release(version) => {
+                    change_task(&browser, version);
+                    people.iter_mut().for_each(|it| it.has_solved = false);
+                    tabs = [current; 3].map(|person| (Tab::open(&browser), person, browser.store().desk()));
+                }
                 Deed::Type => {
-                    people[*person].lines.push(format!("line {number}"));
+                    people[*person].lines.insert(format!("line {number}"));
                     tab.type_line(&format!("line {number}"));
                 }
                 Deed::Reload => reopens = true,
@@ -230,13 +329,12 @@ proptest! {
 
         for person in &people {
             let tab = browser.tab_of(&person.name);
-            prop_assert_eq!(&tab.work, &answered(&person.first_answers.clone().into_iter().collect::<Vec<_>>()));
+            let mut expected = answered(&person.first_answers.clone().into_iter().collect::<Vec<_>>());
+            expected.extend(person.has_solved.then(|| (first_task(), success())));
+            prop_assert_eq!(&tab.work, &expected);
 
-            let texts = tab.texts().concat();
-            let mut lines: Vec<_> = texts.lines().collect();
-            lines.sort_by_key(|it| it[5..].parse::<usize>().unwrap());
-            lines.dedup();
-            prop_assert_eq!(lines, person.lines.clone());
+            let lines: BTreeSet<_> = tab.texts().concat().lines().map(String::from).collect();
+            prop_assert_eq!(&lines, &person.lines);
         }
     }
 
@@ -273,6 +371,105 @@ fn an_older_tab_cannot_replace_finished_work() {
     expected.insert(task, attempt(true));
     assert_eq!(Tab::open(&browser).work, expected);
     assert!(older.is_outdated() && newer.is_outdated());
+}
+
+#[test]
+fn a_success_that_no_longer_replays_is_kept_and_gives_way() {
+    let browser = Browser::default();
+    let mut tab = browser.tab_of("Ada");
+    tab.answer(0, 1);
+    tab.solve();
+    change_task(&browser, env!("CARGO_PKG_VERSION"));
+
+    let mut tab = Tab::open(&browser);
+    assert_eq!((&tab.work, tab.change), (&answered(&[(0, 1)]), Some(Change::Task)));
+    tab.save();
+    assert_eq!(Tab::open(&browser).change, Some(Change::Task));
+
+    tab.solve();
+    let tab = Tab::open(&browser);
+    assert_eq!((tab.work.get(&first_task()), tab.change), (Some(&success()), None));
+    assert!(tab.store.versions(tab.store.desk(), &answers())[0].contains("set loss 50"));
+}
+
+#[test]
+fn a_released_success_that_misses_the_goals_is_unfinished() {
+    let text = format_work("", &Work::from([(first_task(), success())]));
+    let text = text.replace(env!("CARGO_PKG_VERSION"), "0.4.0");
+    let tab = Tab::open(&Browser::with(&[("lesson-leader-in-the-minority-work", &text)]));
+
+    let unfinished = Work::from([(first_task(), CardWork::Tried(TaskWork::default()))]);
+    assert_eq!((tab.work, tab.change), (unfinished, Some(Change::Task)));
+}
+
+#[test]
+fn work_with_the_seed_of_another_name_starts_again() {
+    let seeded = LessonRef { seed: Some(7), ..about() };
+    let text = LESSON.with(|lesson| saved_work("", &seeded, lesson, &answered(&[(0, 1)])));
+    let tab = Tab::open(&Browser::with(&[("lesson-leader-in-the-minority-work", &text)]));
+
+    assert_eq!((tab.work, tab.change), (Work::new(), Some(Change::Name)));
+    assert_eq!(tab.store.versions(tab.store.desk(), &answers()), [text]);
+}
+
+/// A browser passes one tab's writes to the others with a delay, so any write of the open tab could replace an import.
+#[test]
+fn a_task_that_is_merely_open_writes_nothing() {
+    let browser = Browser::default();
+    let mut tab = browser.tab_of("Zoë");
+    let before = browser.values.borrow().clone();
+    assert!(tab.save());
+    assert_eq!(*browser.values.borrow(), before);
+}
+
+#[test]
+fn a_corrected_name_keeps_homework_and_programs() {
+    let browser = Browser::default();
+    let mut store = browser.tab_of("Ada").store;
+    let homework = Key::answers(TASK, Assignment::Homework);
+    let program = |name| Key::program("two-phase-commit", Some(name), 0);
+    store.add(store.desk(), &homework, &format_work("Ada", &answered(&[(0, 2)])));
+    store.add(store.desk(), &program("Ada"), "x = 1");
+    assert!(store.correct_name("Ada & Ben"));
+
+    let work_of = |name| {
+        let store = browser.tab_of(name).store;
+        let get = |key: &Key| store.get(store.desk(), key);
+        (parse(get(&homework).as_deref()), get(&program(name)))
+    };
+    assert_eq!(work_of("Ada"), (Work::new(), None));
+    assert_eq!(work_of("Ada & Ben"), (answered(&[(0, 2)]), Some("x = 1".into())));
+}
+
+#[test]
+fn the_desks_of_two_spellings_are_joined() {
+    let browser = Browser::with(&[
+        ("learners", "1\nMüller\nMu\u{308}ller"),
+        ("lesson-leader-in-the-minority-work", &format_work("", &answered(&[(0, 2)]))),
+        ("desk 1 lesson-leader-in-the-minority-work", &format_work("", &answered(&[(1, 0)]))),
+    ]);
+    assert_eq!(Tab::open(&browser).work, answered(&[(0, 2), (1, 0)]));
+}
+
+#[test]
+fn the_keys_of_another_application_are_not_adopted() {
+    let foreign =
+        [("name", "Todo list 3"), ("learners", "Ann\nBob"), ("path", "/a"), ("latest", "token")];
+    for value in foreign {
+        let browser = Browser::with(&[value]);
+        Tab::open(&browser).answer(0, 1);
+
+        let store = browser.store();
+        assert!(!store.has_names(), "{value:?}");
+        assert!(!format!("{:?}", store.export()).contains(value.1), "{value:?}");
+    }
+}
+
+#[test]
+fn the_name_of_a_released_submission_is_adopted() {
+    let text = format_work("", &answered(&[(0, 2)])).replace(env!("CARGO_PKG_VERSION"), "0.4.0");
+    let browser = Browser::with(&[("name", "Ada"), ("lesson-leader-in-the-minority-work", &text)]);
+    assert_eq!(browser.store().name().as_deref(), Some("Ada"));
 }
 
 #[test]

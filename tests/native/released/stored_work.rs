@@ -2,14 +2,19 @@
 //!
 //! `storage.json` is a browser's local storage, with the desks of Zoë and Ben. `progress.txt` is Zoë's text from *Move
 //! my progress*. `shop.txt` is that release's default design, which Zoë has edited.
+//!
+//! The `storage.json` of 5994bf03 has a success in *Four of five* that the challenge no longer allows.
 
 use std::cell::RefCell;
 use std::rc::Rc;
 
 use faultline::labs::ALL;
+use faultline::sim::Span;
 use faultline_course::course::{Item, Record};
-use faultline_course::lesson::submission::{LessonRef, find_in_plain};
-use faultline_course::lesson::{self, SavedState};
+use faultline_course::lesson::submission::{
+    self, Change, LessonRef, Replay, find_in_plain, saved_work, write,
+};
+use faultline_course::lesson::{self, LessonPlayer, Move, Prompt, SavedState};
 use faultline_course::store::{Assignment, Key, Store, Transfer};
 
 const STORAGE: &str = include_str!("../../released/5b1c6d75/storage.json");
@@ -97,5 +102,77 @@ fn released_progress_text_keeps_its_marks_and_finished_stories() {
 
     for lab in ["progression", "bully", "raft", "breaker", "retry", "shed", "detectors"] {
         assert!(record.is_finished(Item::Story(lab)), "{lab}");
+    }
+}
+
+/// Opens a task as the page does, and finishes it with the first choices and the solutions. Returns why its stored
+/// work had changed, and the submission after a reload.
+fn finish(store: &mut Store, id: &str, assignment: Assignment) -> (Option<Change>, String) {
+    let text = lesson::text_of(id).unwrap();
+    let lesson = lesson::read(text, ALL).unwrap();
+    let task = Rc::new(submission::Key::new(LessonRef::new(Some(id), text), lesson.clone()));
+    let (mut entry, restored) = store.read_work(store.desk(), Key::answers(id, assignment), &task);
+
+    let (mut player, mut session) = LessonPlayer::begin(lesson.clone(), 0).unwrap();
+    player.restore(restored.work);
+    for card in &lesson.cards {
+        match &card.then {
+            Prompt::Read => {}
+            Prompt::Ask(_) => {
+                player.choose(0, &mut session);
+                session.play_for(Span::from_secs(40), u64::MAX);
+                player.follow(&session);
+            }
+            Prompt::Try(_) => {
+                session = player.go(Move::ShowHow).unwrap().unwrap();
+                // The learner makes the same moves without help.
+                player.record().begin(false);
+                session.play_for(Span::from_secs(40), u64::MAX);
+                player.follow(&session);
+                while player.examine() {}
+            }
+        }
+        if let Some(next) = player.go(Move::Next).unwrap() {
+            session = next;
+        }
+    }
+    let name = store.name().unwrap();
+    assert!(
+        store.write(&mut entry, &saved_work(&name, &task.about, &lesson, &player.record().work))
+    );
+
+    let (_, reloaded) = store.read_work(store.desk(), Key::answers(id, assignment), &task);
+    assert_eq!(reloaded.change, None);
+    let score = Replay::new(task.clone(), reloaded.work.clone()).finish().unwrap();
+    assert_eq!((score.goals.got, score.seeds.got), (score.goals.of, score.seeds.of), "{id}");
+    (restored.change, write(&name, &task, &reloaded.work, &score))
+}
+
+#[test]
+fn a_released_success_that_no_longer_replays_does_not_block_its_homework() {
+    let storage = include_str!("../../released/5994bf03/storage.json");
+    let mut store = open(SavedState(serde_json::from_str(storage).unwrap()));
+    let (change, text) = finish(&mut store, "four-of-five", Assignment::Homework);
+
+    assert_eq!(change, Some(Change::Task));
+    assert!(text.contains("[name: O'Brien, Jr.]") && text.contains("[task 1, reached]"), "{text}");
+    let kept = store.versions(store.desk(), &Key::answers("four-of-five", Assignment::Homework));
+    assert!(kept[0].contains("set size 1"));
+}
+
+#[test]
+fn released_desks_can_finish_and_submit_their_tasks() {
+    let mut store = open(released_storage());
+    for name in ["Zoë Müller", "Ben Okafor"] {
+        store.set_name(name);
+        for (id, assignment) in [
+            (LESSON, Assignment::Free),
+            (LESSON, Assignment::Homework),
+            ("hang-up-early", Assignment::Free),
+            ("four-of-five", Assignment::Free),
+            ("retry-without-harm", Assignment::Homework),
+        ] {
+            assert_eq!(finish(&mut store, id, assignment).0, None, "{name}: {id}");
+        }
     }
 }

@@ -34,6 +34,7 @@ mod names;
 mod program;
 mod replay;
 mod revision;
+mod stored;
 mod tables;
 mod text;
 mod work;
@@ -47,16 +48,21 @@ use serde::{Deserialize, Serialize};
 use super::{Lesson, Prompt, outline};
 use crate::practice::{Request, Round};
 
-pub use class_list::{ClassList, ClassListError};
+pub use class_list::{ClassList, ClassListError, ClassListRefusal};
 pub use gradebook::{
     AttemptPolicy, Gradebook, GradebookError, GradebookOptions, GradebookReport, gradebook,
     gradebook_with,
 };
 pub use grading::{Grading, GradingOutput, GradingTask};
 pub use intake::{FILE_MAX, FILE_TOO_LARGE, decode_text, is_hidden_path};
+#[doc(hidden)]
+pub use names::is_seed_of_spelling;
 pub use names::{SEEDS_TRIED, for_name, name_seed_error, name_seed_error_with};
 pub use program::submit_program;
 pub use replay::{Answer, Fraction, Key, Replay, Score};
+pub(crate) use stored::restore;
+#[doc(hidden)]
+pub use stored::{Change, Restored};
 pub use tables::{QuestionRow, Row, csv, questions, questions_csv};
 #[doc(hidden)]
 pub use tables::{csv_with_times, time_of_row};

@@ -54,6 +54,30 @@ pub fn loose_name_key(name: &str) -> String {
     words.concat()
 }
 
+/// Returns a listed name without what teachers write beside it: text in brackets, email addresses, and words with
+/// digits. `3. Li, Yang (s1234)` becomes `Li, Yang`.
+pub fn bare_name(listed: &str) -> String {
+    let mut depth = 0_usize;
+    let mut outside = String::new();
+    for c in listed.chars() {
+        match c {
+            '(' | '[' | '<' => depth += 1,
+            ')' | ']' | '>' => depth = depth.saturating_sub(1),
+            _ if depth > 0 => {}
+            ';' | '|' | '"' => outside.push(' '),
+            ',' => outside.push_str(", "),
+            _ => outside.push(c),
+        }
+    }
+
+    let words = outside.split_whitespace().filter(|word| !word.contains('@'));
+    let words = words.flat_map(|word| word.split(['-', '_']));
+    let words: Vec<&str> = words
+        .filter(|word| word.contains(char::is_alphabetic) && !word.contains(char::is_numeric))
+        .collect();
+    words.join(" ").trim_end_matches(',').into()
+}
+
 /// Returns the authors in a submission's name: `Ada & Ben`, `Ada and Ben`, `Ada + Ben` or `Ada; Ben`. A comma does not
 /// separate authors, because it occurs in `Lovelace, Ada`.
 pub fn authors(name: &str) -> Vec<&str> {
@@ -99,7 +123,12 @@ fn candidate_seeds(name: &str) -> impl Iterator<Item = u64> {
 pub fn is_seed_of_name(name: &str, seed: u64) -> bool {
     // The name may have been converted between composed and decomposed accents in transit.
     let spellings = [name.to_string(), to_nfc(name), name.nfd().collect()];
-    spellings.iter().any(|name| candidate_seeds(name).any(|given| given == seed))
+    spellings.iter().any(|name| is_seed_of_spelling(name, seed))
+}
+
+/// Returns whether `seed` is a candidate seed of exactly these code points. It needs no Unicode tables.
+pub fn is_seed_of_spelling(name: &str, seed: u64) -> bool {
+    candidate_seeds(name).any(|given| given == seed)
 }
 
 /// Derives a seed from a name, and returns it with the reseeded lesson. Fails if no candidate seed works.

@@ -351,6 +351,22 @@ impl Replay {
     }
 }
 
+/// Returns whether a task still takes an attempt's program, or else each of its actions. It judges no goals.
+pub(super) fn accepts(card: &Card, tried: &TaskWork) -> bool {
+    // Starting a program would run the learner's code before the page can guard against it.
+    if let Some(program) = &tried.program {
+        return card.with_program(program).is_ok();
+    }
+
+    let Ok(mut replay) = TaskReplay::begin(card, tried.clone()) else { return false };
+    while !replay.pending_actions.is_empty() {
+        if replay.advance().is_err() {
+            return false;
+        }
+    }
+    true
+}
+
 /// The replay of one task.
 struct TaskReplay {
     /// The task's card, with the learner's program if there is one.

@@ -2,6 +2,7 @@
 //! altered it.
 
 use std::collections::BTreeMap;
+use std::fmt;
 
 use chrono::{DateTime, SecondsFormat};
 use faultline_play_core::script::{clean, read_line, values};
@@ -30,6 +31,12 @@ const DUPLICATE_LOOKBACK: usize = 16;
 /// Line length of a packed program, in characters. The lines are short enough that email clients do not wrap them.
 const PACKED_LINE_LENGTH: usize = 60;
 
+/// The version that this build writes.
+pub(super) const VERSION: &str = env!("CARGO_PKG_VERSION");
+
+/// Stands for the name in saved work that has none.
+pub(super) const NO_NAME: &str = "?";
+
 /// The text before and after the version in a submission's header.
 const VERSION_DELIMITERS: (&str, &str) = ("faultline ", " hand-in");
 
@@ -44,7 +51,7 @@ pub struct Submission {
     pub about: LessonRef,
     /// The score stated in the submission, which grading verifies by replay.
     pub claims: Score,
-    done: Vec<WorkEntry>,
+    pub(super) done: Vec<WorkEntry>,
     /// When it was made, in seconds since 1970, by the learner's clock.
     pub(super) time: Option<i64>,
     /// The text after each answer, which begins with the words of the choice.
@@ -62,7 +69,7 @@ pub struct InvalidSubmission {
 
 /// One bracketed statement about the learner's work. Questions and tasks are numbered from 1.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-enum WorkEntry {
+pub(super) enum WorkEntry {
     Answer {
         question: usize,
         choice: usize,
@@ -85,6 +92,36 @@ enum WorkEntry {
 
 // ---- writing ----
 
+impl fmt::Display for WorkEntry {
+    fn fmt(&self, out: &mut fmt::Formatter) -> fmt::Result {
+        match self {
+            WorkEntry::Answer { question, choice } => {
+                write!(out, "[question {question}: answer {choice}]")
+            }
+            WorkEntry::Task { number, was_reached, was_shown } => {
+                let reached = if *was_reached { ", reached" } else { "" };
+                let shown = if *was_shown { ", shown how" } else { "" };
+                write!(out, "[task {number}{reached}{shown}]")
+            }
+            WorkEntry::Act { words, joined } => {
+                write!(out, "[{}{words}]", if *joined { "and " } else { "" })
+            }
+            WorkEntry::Program(packed) => {
+                // Avoid `-` and `_`, which editors turn into dashes and italics.
+                let packed = packed.replace('-', "+").replace('_', "/");
+                let line = |bytes| format!("[program {}]", String::from_utf8_lossy(bytes));
+                let lines: Vec<_> =
+                    packed.as_bytes().chunks(PACKED_LINE_LENGTH).map(line).collect();
+                out.write_str(&lines.join("\n"))
+            }
+            WorkEntry::Order(IssuedAction { action, at }) => {
+                write!(out, "[action {} at {at}s]", action + 1)
+            }
+            WorkEntry::Until(time) => write!(out, "[until {}]", time.to_script()),
+        }
+    }
+}
+
 /// Normalizes a name for a submission: one line, without square brackets.
 pub fn normalize_name(name: &str) -> String {
     let cleaned: Vec<String> = clean::lines(name).map(|line| line.text.into_owned()).collect();
@@ -104,8 +141,9 @@ pub fn write(name: &str, key: &Key, work: &Work, score: &Score) -> String {
         let (words, right) = key.choice(card_index, choice).unwrap_or_default();
         format!(" {}: {}", if right { "Right" } else { "Wrong" }, without_brackets(words))
     };
-    let mut text =
-        format_header(name, about, lesson) + &format_work(lesson, work, &feedback) + "\n";
+    let mut text = format_header(VERSION, name, about, &lesson.title)
+        + &format_work(lesson, work, &feedback)
+        + "\n";
 
     let Score { answers, goals, seeds, digest } = score;
     for (what, Fraction { got, of }) in
@@ -138,17 +176,16 @@ pub fn with_time(text: &str, seconds: i64) -> String {
 
 /// Serializes unfinished work for the browser's storage. [`find_in_plain`] parses the result.
 pub fn saved_work(name: &str, about: &LessonRef, lesson: &Lesson, work: &Work) -> String {
-    let name = if name.is_empty() { "?" } else { name };
-    format_header(name, about, lesson)
+    let name = if name.is_empty() { NO_NAME } else { name };
+    format_header(VERSION, name, about, &lesson.title)
         + &format_work(lesson, work, &|_, _| String::new())
         + "[digest]\n"
 }
 
-fn format_header(name: &str, about: &LessonRef, lesson: &Lesson) -> String {
-    let version = env!("CARGO_PKG_VERSION");
+pub(super) fn format_header(version: &str, name: &str, about: &LessonRef, title: &str) -> String {
     let name = normalize_name(name);
     let LessonRef { id, sum, seed } = about;
-    let title = without_brackets(&lesson.title);
+    let title = without_brackets(title);
     let mut text =
         format!("[Faultline {version} hand-in]\n[name: {name}]\n[lesson: {id} {sum}] {title}\n");
     if let Some(seed) = seed {
@@ -178,9 +215,8 @@ fn format_work(lesson: &Lesson, work: &Work, feedback: &dyn Fn(usize, usize) -> 
 
         match done {
             CardWork::Answered(choice) => {
-                let feedback_text = feedback(card_index, *choice);
-                let choice = choice + 1;
-                text.push_str(&format!("[question {questions}: answer {choice}]{feedback_text}\n"));
+                let answer = WorkEntry::Answer { question: questions, choice: choice + 1 };
+                text.push_str(&format!("{answer}{}\n", feedback(card_index, *choice)));
             }
             CardWork::Tried(tried) => text.push_str(&format_task_work(tasks, tried, lesson)),
         }
@@ -189,29 +225,25 @@ fn format_work(lesson: &Lesson, work: &Work, feedback: &dyn Fn(usize, usize) -> 
 }
 
 fn format_task_work(number: usize, tried: &TaskWork, lesson: &Lesson) -> String {
-    let reached = if tried.was_reached { ", reached" } else { "" };
-    let shown = if tried.was_shown { ", shown how" } else { "" };
-    let mut text = format!("[task {number}{reached}{shown}]\n");
+    let TaskWork { was_reached, was_shown, .. } = *tried;
+    let mut text = format!("{}\n", WorkEntry::Task { number, was_reached, was_shown });
     if let Some(program) = &tried.program {
-        // Pack the program, because email loses indentation. Avoid `-` and `_`, which editors turn into dashes and
-        // italics.
-        let packed = pack(program).replace('-', "+").replace('_', "/");
-        for line in packed.as_bytes().chunks(PACKED_LINE_LENGTH) {
-            text.push_str(&format!("[program {}]\n", String::from_utf8_lossy(line)));
-        }
+        // Pack the program, because email loses indentation.
+        text.push_str(&format!("{}\n", WorkEntry::Program(pack(program))));
     }
 
     for TimedAction { line, joined } in &tried.acts {
-        text.push_str(&format!("[{}{line}]\n", if *joined { "and " } else { "" }));
+        let act = WorkEntry::Act { words: line.to_string(), joined: *joined };
+        text.push_str(&format!("{act}\n"));
     }
 
-    for IssuedAction { action, at } in &tried.orders {
-        let label = lesson.outage.as_ref().and_then(|outage| outage.actions.get(*action));
+    for order in &tried.orders {
+        let label = lesson.outage.as_ref().and_then(|outage| outage.actions.get(order.action));
         let label = label.map(|it| without_brackets(&it.label)).unwrap_or_default();
-        text.push_str(&format!("[action {} at {at}s] {label}\n", action + 1));
+        text.push_str(&format!("{} {label}\n", WorkEntry::Order(*order)));
     }
 
-    text.push_str(&format!("[until {}]\n", tried.until.to_script()));
+    text.push_str(&format!("{}\n", WorkEntry::Until(tried.until)));
     text
 }
 

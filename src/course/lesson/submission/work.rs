@@ -74,19 +74,61 @@ impl WorkRecorder {
         self.store_latest_attempt(card_index);
     }
 
-    /// Stores the latest attempt. If the stored attempt succeeded, it is kept instead, with one exception: an attempt
-    /// that relied on the displayed solution is replaced by an attempt that succeeded without that help.
+    /// Stores the latest attempt, unless the stored one stands against it.
     fn store_latest_attempt(&mut self, card_index: usize) {
         let Some(newest) = &self.latest_attempt else { return };
-        let keeps_stored_attempt = match self.work.get(&card_index) {
-            Some(CardWork::Tried(old)) if old.was_reached => {
-                !newest.was_reached || newest.was_shown || !old.was_shown
-            }
-            Some(_) | None => false,
-        };
+        let newest = CardWork::Tried(newest.clone());
+        let stored = self.work.get(&card_index).map(CardWork::standing);
 
-        if !keeps_stored_attempt {
-            self.work.insert(card_index, CardWork::Tried(newest.clone()));
+        if !stored.is_some_and(|it| it.stands_against(newest.standing())) {
+            self.work.insert(card_index, newest);
+        }
+    }
+}
+
+/// The facts that decide which of two pieces of work on one card counts.
+#[derive(Clone, Copy)]
+pub(super) enum Standing<'a> {
+    Answer,
+    /// An attempt that has not reached all goals.
+    Unfinished,
+    Success {
+        was_shown: bool,
+        program: Option<&'a str>,
+    },
+}
+
+impl<'a> Standing<'a> {
+    pub fn of_attempt(was_reached: bool, was_shown: bool, program: Option<&'a str>) -> Self {
+        if was_reached { Standing::Success { was_shown, program } } else { Standing::Unfinished }
+    }
+
+    /// Returns whether this work counts instead of later work. A first answer does. A success gives way only to a
+    /// success without the solution's help, and only if it had that help or the later one has another program.
+    pub fn stands_against(self, later: Standing) -> bool {
+        match (self, later) {
+            (Standing::Unfinished, _) => false,
+            (
+                Standing::Success { was_shown, program },
+                Standing::Success { was_shown: false, program: later_program },
+            ) => !was_shown && program == later_program,
+            (Standing::Answer | Standing::Success { .. }, _) => true,
+        }
+    }
+
+    /// Returns whether the learner has nothing left to do on the card.
+    pub fn is_settled(self) -> bool {
+        matches!(self, Standing::Answer | Standing::Success { was_shown: false, .. })
+    }
+}
+
+impl CardWork {
+    pub(super) fn standing(&self) -> Standing<'_> {
+        match self {
+            CardWork::Answered(_) => Standing::Answer,
+            CardWork::Tried(it) => {
+                Standing::of_attempt(it.was_reached, it.was_shown, it.program.as_deref())
+            }
         }
     }
 }

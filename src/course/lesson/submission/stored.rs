@@ -1,0 +1,230 @@
+//! Unfinished submissions in a learner's store: merging two copies, and opening them with a task that may have changed.
+
+use std::rc::Rc;
+
+use super::replay::accepts;
+use super::text::{NO_NAME, VERSION, WorkEntry, format_header};
+use super::work::Standing;
+use super::{CardWork, Key, Replay, Submission, Work, find_in_plain};
+use crate::lesson::Prompt;
+
+/// The entries about one question or task. There is at least one.
+#[derive(Clone, Copy)]
+struct CardEntries<'a>(&'a [WorkEntry]);
+
+impl<'a> CardEntries<'a> {
+    fn is_same_card(self, other: CardEntries) -> bool {
+        match (&self.0[0], &other.0[0]) {
+            (
+                WorkEntry::Answer { question: one, .. },
+                WorkEntry::Answer { question: other, .. },
+            )
+            | (WorkEntry::Task { number: one, .. }, WorkEntry::Task { number: other, .. }) => {
+                one == other
+            }
+            _ => false,
+        }
+    }
+
+    /// Returns the learner's answer or actions. Merely watching a run changes only its end.
+    fn actions(self) -> impl Iterator<Item = &'a WorkEntry> {
+        self.0.iter().filter(|it| !matches!(it, WorkEntry::Until(_)))
+    }
+
+    fn standing(self) -> Standing<'a> {
+        let WorkEntry::Task { was_reached, was_shown, .. } = self.0[0] else {
+            return Standing::Answer;
+        };
+        let program = match self.0.get(1) {
+            Some(WorkEntry::Program(packed)) => Some(packed.as_str()),
+            _ => None,
+        };
+        Standing::of_attempt(was_reached, was_shown, program)
+    }
+}
+
+impl Submission {
+    /// Parses [saved work](super::saved_work).
+    #[doc(hidden)]
+    pub fn from_saved(text: &str) -> Option<Submission> {
+        find_in_plain(text).pop()?.ok()
+    }
+
+    /// Returns the text to store. The store also gets work for lessons that the page lacks, so this needs no lesson.
+    pub(crate) fn to_saved(&self) -> String {
+        let entries: String = self.done.iter().map(|it| format!("{it}\n")).collect();
+        format_header(&self.version, &self.name, &self.about, "") + &entries + "[digest]\n"
+    }
+
+    pub(crate) fn has_name(&self) -> bool {
+        self.name != NO_NAME
+    }
+
+    pub(crate) fn is_empty(&self) -> bool {
+        self.done.is_empty()
+    }
+
+    /// Returns whether both have the same answers and actions.
+    pub(crate) fn has_same_work(&self, other: &Submission) -> bool {
+        self.cards().count() == other.cards().count() && self.cards().all(|it| other.has(it))
+    }
+
+    /// Returns whether one release made both for the same text and seed, so that their cards can be mixed.
+    pub(crate) fn can_merge_with(&self, other: &Submission) -> bool {
+        self.version == other.version && self.about == other.about
+    }
+
+    /// Adds what has changed between the copies `base` and `later`. Returns false if a success was left out.
+    pub(crate) fn merge(&mut self, base: &Submission, later: &Submission) -> bool {
+        let mut cards: Vec<CardEntries> = self.cards().collect();
+        let mut has_all_successes = true;
+        for card in later.cards() {
+            match cards.iter_mut().find(|it| it.is_same_card(card)) {
+                Some(_) if base.has(card) || self.has(card) => {}
+                Some(first) if first.standing().stands_against(card.standing()) => {
+                    has_all_successes &= !matches!(card.standing(), Standing::Success { .. });
+                }
+                Some(first) => *first = card,
+                None => cards.push(card),
+            }
+        }
+
+        self.done = cards.into_iter().flat_map(|it| it.0).cloned().collect();
+        has_all_successes
+    }
+
+    fn cards(&self) -> impl Iterator<Item = CardEntries<'_>> {
+        let continues_card = |_: &WorkEntry, next: &WorkEntry| {
+            !matches!(next, WorkEntry::Answer { .. } | WorkEntry::Task { .. })
+        };
+        self.done.chunk_by(continues_card).map(CardEntries)
+    }
+
+    fn has(&self, card: CardEntries) -> bool {
+        self.cards().any(|it| it.actions().eq(card.actions()))
+    }
+}
+
+/// Why stored work no longer counts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Change {
+    /// A release has changed the task.
+    Task,
+    /// The seed came from a name that has been corrected since.
+    Name,
+}
+
+/// The stored work that counts in today's task.
+#[derive(Debug, Default)]
+pub struct Restored {
+    /// Work that replays.
+    pub work: Work,
+    /// Why the learner has to repeat something, until they have.
+    pub change: Option<Change>,
+    /// Whether the latest copy has work that no longer counts. That copy must be kept before it is replaced.
+    pub is_latest_stale: bool,
+}
+
+/// Returns the work of the `latest` copy that still counts. The `kept` copies fill its gaps.
+pub fn restore(key: &Rc<Key>, latest: Option<&str>, kept: &[String]) -> Restored {
+    let mut restored = Restored::default();
+    let mut stale_cards = Vec::new();
+    let mut stale_copy = None;
+
+    let latest = latest.map(|text| (text, true));
+    for (text, is_latest) in latest.into_iter().chain(kept.iter().map(|it| (it.as_str(), false))) {
+        let is_stale = match add_copy(key, text, &mut restored.work) {
+            Ok(cards) => {
+                stale_cards.extend_from_slice(&cards);
+                !cards.is_empty()
+            }
+            Err(change) => {
+                stale_copy.get_or_insert(change);
+                true
+            }
+        };
+        restored.is_latest_stale |= is_latest && is_stale;
+    }
+
+    let has_stale_card = stale_cards.into_iter().any(|card| match card {
+        Some(index) => !is_settled(&restored.work, index),
+        None => restored.is_latest_stale,
+    });
+    if has_stale_card {
+        restored.change = Some(Change::Task);
+    } else if restored.work.is_empty() {
+        restored.change = stale_copy;
+    }
+    restored
+}
+
+/// Adds a copy's work on the cards that are not settled. Returns the indexes of the cards whose work is stale, with
+/// `None` for a card that the lesson no longer has. Fails if nothing in the copy counts.
+fn add_copy(key: &Rc<Key>, text: &str, work: &mut Work) -> Result<Vec<Option<usize>>, Change> {
+    let copy = Submission::from_saved(text).ok_or(Change::Task)?;
+    if !copy.is_empty() && !copy.about.is_compatible_with(&key.about) {
+        return Err(if copy.about.seed == key.about.seed { Change::Task } else { Change::Name });
+    }
+
+    let is_revised = copy.version != VERSION || copy.about.sum != key.about.sum;
+    let read = |entries: &[WorkEntry]| {
+        let card = Submission { done: entries.to_vec(), ..Submission::default() };
+        card.work(&key.lesson).ok()?.pop_first()
+    };
+
+    let mut valid = Work::new();
+    let mut stale_cards = Vec::new();
+    for CardEntries(entries) in copy.cards() {
+        let Some((index, done)) = read(entries) else {
+            stale_cards.push(read(&entries[..1]).map(|(index, _)| index));
+            continue;
+        };
+        if is_settled(work, index) {
+            continue;
+        }
+
+        let checked = check(key, index, done.clone(), is_revised);
+        if checked.as_ref() != Some(&done) {
+            stale_cards.push(Some(index));
+        }
+        valid.extend(checked.map(|it| (index, it)));
+    }
+
+    // A named cause would make the next shift count as one that knew the solution.
+    if key.lesson.outage.is_some() && !stale_cards.is_empty() {
+        return Err(Change::Task);
+    }
+
+    for (index, done) in valid {
+        if !work.contains_key(&index) || done.standing().is_settled() {
+            work.insert(index, done);
+        }
+    }
+    Ok(stale_cards)
+}
+
+fn is_settled(work: &Work, index: usize) -> bool {
+    work.get(&index).is_some_and(|it| it.standing().is_settled())
+}
+
+/// Returns a card's work if it replays. A success that now misses a goal becomes an unfinished attempt.
+///
+/// Judging takes long, so only work from another release or text is judged. Programs never are, because the page checks
+/// them when it opens, and another one that passes replaces them.
+fn check(key: &Rc<Key>, index: usize, mut done: CardWork, is_revised: bool) -> Option<CardWork> {
+    let card = &key.lesson.cards[index];
+    let is_outage = key.lesson.outage.is_some();
+    let replay = Replay::new(key.clone(), Work::from([(index, done.clone())]));
+
+    let is_valid = match (&mut done, &card.then) {
+        (CardWork::Answered(choice), _) => !is_revised || key.choice(index, *choice).is_some(),
+        (CardWork::Tried(tried), Prompt::Try(task)) if is_revised && tried.program.is_none() => {
+            let score = replay.finish().ok()?;
+            tried.was_reached &=
+                if is_outage { score.goals.got > 0 } else { score.seeds.got > task.seeds };
+            true
+        }
+        (CardWork::Tried(tried), _) => is_outage || accepts(card, tried),
+    };
+    is_valid.then_some(done)
+}
