@@ -34,7 +34,7 @@ struct JsonSummary {
 pub(super) fn grade(args: &GradeArgs, out: &mut impl Write) -> io::Result<ExitStatus> {
     let class = args.class.as_ref().map(|file| {
         read_start(Path::new(file), ClassList::BYTES_MAX)
-            .and_then(|bytes| Ok(ClassList::read(&bytes)?))
+            .and_then(|bytes| ClassList::parse(&bytes).map_err(|why| why.to_string()))
             .map_err(|why| format!("{file}: {why}"))
     });
 
@@ -48,7 +48,7 @@ pub(super) fn grade(args: &GradeArgs, out: &mut impl Write) -> io::Result<ExitSt
 
     class.iter_mut().for_each(|class| class.allow_teams(args.teams));
     let mut grading = Grading::default();
-    let errors = read_files(args, &mut grading);
+    let mut errors = read_files(args, &mut grading);
     errors.iter().for_each(|why| eprintln!("{why}"));
 
     let bar = progress::new_progress_bar(grading.progress().1, "submissions");
@@ -59,6 +59,16 @@ pub(super) fn grade(args: &GradeArgs, out: &mut impl Write) -> io::Result<ExitSt
     let times = grading.times();
     let received = rows.len();
     class.iter().for_each(|class| class.note_unlisted_students(&mut rows));
+
+    if let Some((file, class)) = args.class.as_ref().zip(class.as_ref())
+        && let Some(why) = class.mismatch(&rows)
+    {
+        eprintln!("{file}: {why}");
+        if args.gradebook.is_some() {
+            return Ok(ExitStatus::InvalidInput);
+        }
+        errors.push(why);
+    }
 
     let as_claimed = rows.iter().filter(|row| row.is_as_claimed).count();
     let mut is_complete = as_claimed == rows.len();

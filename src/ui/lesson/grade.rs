@@ -111,7 +111,8 @@ impl Component for GradingView {
                 self.update_rows();
             }
             GradeMsg::SetClassList(bytes) => {
-                self.class_list = Some(bytes.and_then(|bytes| Ok(ClassList::read(&bytes)?)));
+                let parse = |bytes: Vec<u8>| ClassList::parse(&bytes).map_err(|it| it.to_string());
+                self.class_list = Some(bytes.and_then(parse));
                 self.update_rows();
             }
             GradeMsg::Clear => {
@@ -269,6 +270,8 @@ impl GradingView {
         let save = ctx.link().callback(|_: MouseEvent| GradeMsg::SaveMarks);
         let clear = ctx.link().callback(|_: MouseEvent| GradeMsg::Clear);
         let matching = self.rows.iter().filter(|row| row.is_as_claimed).count();
+        let class = if done == of { self.class_list() } else { None };
+        let mismatch = class.and_then(|class| class.mismatch(&self.rows));
         let state = if done < of {
             format!("Replaying: {done} of {of}")
         } else {
@@ -283,8 +286,11 @@ impl GradingView {
                     <button type="button" class="button main" disabled={done < of} onclick={save}>{ "Save as a table (.csv)" }</button>
                     <button type="button" class="button quiet" onclick={clear}>{ "Clear" }</button>
                 </div>
+                if let Some(why) = &mismatch {
+                    <p class="notice" role="alert">{ format!("The gradebook cannot be written, because {why}.") }</p>
+                }
                 { grades_table(&self.rows, &self.grading.times()) }
-                if done == of { <GradebookForm times={self.grading.times()} graded={Shared::new((self.rows.clone(), self.class_list().cloned()))} /> }
+                if done == of && mismatch.is_none() { <GradebookForm times={self.grading.times()} graded={Shared::new((self.rows.clone(), class.cloned()))} /> }
                 { missed_questions(&self.rows) }
                 <p class="soft small">{ "This checks work, not identity. The same actions at the same times suggest copying, but in a short task two people may honestly do the same." }</p>
             </>

@@ -2,6 +2,7 @@
 
 mod attribution;
 mod blocks;
+mod class_lists;
 mod grade;
 mod gradebook;
 mod guidance;

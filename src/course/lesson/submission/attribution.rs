@@ -6,7 +6,7 @@
 
 use super::class_list::{ClassList, group_key};
 use super::intake::uploader::{Platform, Uploader};
-use super::names::{authors, is_name_in_file_name, name_key, squash};
+use super::names::{authors, bare_name, is_name_in_file_name, name_key, squash};
 use super::tables::{Row, add_note};
 
 /// The [squashed](squash) name that Moodle gives every folder of an anonymous assignment.
@@ -44,8 +44,13 @@ impl ClassList {
     pub fn note_unlisted_students(&self, rows: &mut Vec<Row>) {
         let mut has_row = vec![false; self.students.len()];
         let mut is_disputed = has_row.clone();
-        for row in rows.iter_mut() {
+        let mut unlisted = Vec::new();
+        for (row_index, row) in rows.iter_mut().enumerate() {
             let Attribution { credited, disputed, notes, .. } = self.attribute(row);
+            if credited.is_empty() && disputed.is_empty() {
+                unlisted.push(row_index);
+            }
+
             credited.iter().for_each(|index| has_row[*index] = true);
             disputed.iter().for_each(|index| is_disputed[*index] = true);
             notes.iter().for_each(|note| add_note(row, note));
@@ -53,6 +58,16 @@ impl ClassList {
                 && row.name.is_empty()
             {
                 row.name = self.students[*index].name.clone();
+            }
+        }
+
+        let lookalikes = self.lookalikes((0..has_row.len()).filter(|index| !has_row[*index]));
+        for row_index in unlisted {
+            let row = &mut rows[row_index];
+            if let Some(index) = lookalikes.find(&row.name) {
+                is_disputed[index] = true;
+                let reading = self.describe_reading(index);
+                add_note(row, &format!("if this is the same student, correct the list: {reading}"));
             }
         }
 
@@ -146,7 +161,8 @@ impl ClassList {
                 [index] => {
                     found.credited.push(*index);
                     let listed = &self.students[*index].name;
-                    if name_key(listed) != name_key(name) {
+                    let spellings = [name_key(listed), name_key(&bare_name(listed))];
+                    if !spellings.contains(&name_key(name)) {
                         found.notes.push(format!("“{name}” was taken to be {listed}, the only similar name on the class list"));
                     }
                     continue;

@@ -1,36 +1,22 @@
 //! The class roster: a plain list of names, or a spreadsheet exported by a learning platform.
 
+mod columns;
+mod mismatch;
+
 use std::collections::BTreeMap;
 use std::fmt;
 
 use super::intake::decode_text;
 use super::intake::table::{Table, is_email_address};
 use super::intake::uploader::Platform;
-use super::names::{loose_name_key, name_key, squash, squashed_spellings, to_nfc};
+use super::names::{bare_name, loose_name_key, name_key, squash, squashed_spellings, to_nfc};
+use columns::{Columns, find_header, find_unknown_header, is_personal, platform_of};
 
-/// Recognized column headers, in lower case and with all characters other than letters removed.
-const NAME_HEADERS: [&str; 4] = ["student", "fullname", "name", "studentname"];
-const FIRST_NAME_HEADERS: [&str; 2] = ["firstname", "givenname"];
-const LAST_NAME_HEADERS: [&str; 3] = ["lastname", "surname", "familyname"];
-const ID_HEADERS: [&str; 4] = ["identifier", "id", "idnumber", "studentid"];
-
-/// The headers of other columns that describe a student, and so cannot take grades.
-const PERSONAL_HEADERS: [&str; 8] = [
-    "email",
-    "emailaddress",
-    "group",
-    "section",
-    "sisuserid",
-    "sisloginid",
-    "integrationid",
-    "rootaccount",
-];
+pub(super) use columns::{find_column, is_points_row};
 
 /// The [`name_key`] of the account that Canvas adds to a course for the teacher's *Student View*.
 const CANVAS_TEST_STUDENT: &str = "test student";
 
-/// Number of rows at the top that are searched for the header.
-const HEADER_SEARCH_ROWS: usize = 10;
 const LINES_MAX: usize = 100_000;
 /// The most cells in a sheet, once its rows are padded to the same length.
 const CELLS_MAX: usize = 2_000_000;
@@ -41,6 +27,9 @@ pub struct ClassList {
     pub(super) sheet: Table,
     /// The index of the header row.
     pub(super) header_row: usize,
+    columns: Columns,
+    /// Whether the file is a plain list of names, to which the header was added.
+    is_plain: bool,
     pub(super) students: Vec<Student>,
     /// The platform whose numbers the id column holds, if any.
     pub(super) platform: Option<Platform>,
@@ -49,6 +38,8 @@ pub struct ClassList {
     pub(super) by_id: StudentIndex,
     /// Students by [`name_key`].
     by_name: StudentIndex,
+    /// Students by the [`name_key`] of their [`bare_name`], and of the name in their GitHub profile.
+    by_other_name: StudentIndex,
     by_loose_name: StudentIndex,
     /// Students by the [squashed](squash) names that a platform may give their files.
     pub(super) by_file_name: StudentIndex,
@@ -100,10 +91,10 @@ impl fmt::Display for ClassListError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
             ClassListError::TooLarge => "a class list may have at most 4 MiB, 100,000 lines and two million cells: remove the columns and students that you do not need",
-ClassListError::Archive => "this is a workbook or an archive: save the class list as CSV",
-ClassListError::NoNameColumn => "no column has names: in line 1, call it Name, Full name or Student, or have First name and Last name",
-ClassListError::Empty => "the class list has no students",
-})
+            ClassListError::Archive => "this is a workbook or an archive: save the class list as CSV",
+            ClassListError::NoNameColumn => "no column has names: call one Name, Full name or Student, or have First name and Last name",
+            ClassListError::Empty => "the class list has no students",
+        })
     }
 }
 
@@ -115,58 +106,93 @@ impl From<ClassListError> for String {
     }
 }
 
+/// A [`ClassListError`], with the line of the table's header if that is the cause.
+#[doc(hidden)]
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ClassListRefusal {
+    error: ClassListError,
+    header: Option<(usize, Vec<String>)>,
+}
+
+impl fmt::Display for ClassListRefusal {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if let Some((line, titles)) = &self.header {
+            write!(f, "line {line} was read as the column titles {}, but ", quoted_cells(titles))?;
+        }
+        self.error.fmt(f)
+    }
+}
+
+impl From<ClassListError> for ClassListRefusal {
+    fn from(error: ClassListError) -> ClassListRefusal {
+        ClassListRefusal { error, header: None }
+    }
+}
+
 impl ClassList {
     /// The size of the largest class list.
     pub const BYTES_MAX: u64 = 4 << 20;
 
     /// Parses a table with a name column, an anonymous Moodle worksheet, or a text with one name per line.
     pub fn read(bytes: &[u8]) -> Result<ClassList, ClassListError> {
+        ClassList::parse(bytes).map_err(|refusal| refusal.error)
+    }
+
+    /// Like [`ClassList::read`], with an error that names the line.
+    #[doc(hidden)]
+    pub fn parse(bytes: &[u8]) -> Result<ClassList, ClassListRefusal> {
         let has_too_many = |end: u8| bytes.iter().filter(|it| **it == end).count() > LINES_MAX;
         if bytes.len() as u64 > Self::BYTES_MAX || has_too_many(b'\n') || has_too_many(b'\r') {
-            return Err(ClassListError::TooLarge);
+            return Err(ClassListError::TooLarge.into());
         }
         if bytes.starts_with(b"PK\x03\x04") {
-            return Err(ClassListError::Archive);
+            return Err(ClassListError::Archive.into());
         }
 
         let text = decode_text(bytes);
         let mut sheet = Table::read(&text);
         if sheet.rows.iter().any(|row| row.len() > CELLS_MAX / sheet.rows.len()) {
-            return Err(ClassListError::TooLarge);
+            return Err(ClassListError::TooLarge.into());
         }
 
-        let has_names = |row: &Vec<String>| {
-            find_column(row, &NAME_HEADERS).or(find_column(row, &LAST_NAME_HEADERS)).is_some()
-                || platform_of(row, &[]) == Some(Platform::Moodle)
+        let refuse = |error: ClassListError, sheet: &Table, row: usize| ClassListRefusal {
+            error,
+            header: Some((sheet.lines[row], sheet.rows[row].clone())),
         };
-        let header = match sheet.rows.iter().take(HEADER_SEARCH_ROWS).position(has_names) {
-            Some(header) => header,
-            None if !has_columns(&sheet) => {
-                let names = text.split(['\r', '\n']).map(|line| line.trim().trim_matches('"'));
-                let names = names.filter(|it| !it.is_empty()).map(|it| vec![it.to_string()]);
-                sheet = Table {
-                    separator: b',',
-                    rows: std::iter::once(vec!["name".to_string()]).chain(names).collect(),
-                };
-                0
+        let header = find_header(&sheet.rows);
+        if header.is_none() {
+            if let Some(row) = find_unknown_header(&sheet) {
+                return Err(refuse(ClassListError::NoNameColumn, &sheet, row));
             }
-            None => return Err(ClassListError::NoNameColumn),
-        };
+            sheet = Table::of_lines("name", &text);
+        }
+
+        // In a table with one column, the comma of `Li, Yang` separates nothing.
+        let header_row = header.unwrap_or(0);
+        if sheet.rows[header_row].len() == 1 {
+            let separator = char::from(sheet.separator).to_string();
+            for row in &mut sheet.rows[header_row..] {
+                *row = vec![row.join(&separator)];
+            }
+        }
 
         let mut class = ClassList {
-            platform: platform_of(&sheet.rows[header], &sheet.rows),
+            platform: platform_of(&sheet.rows[header_row], &sheet.rows),
+            columns: Columns::of(&sheet.rows[header_row], &sheet.rows[header_row + 1..]),
+            is_plain: header.is_none(),
             sheet,
-            header_row: header,
+            header_row,
             students: Vec::new(),
             allows_teams: false,
             by_id: StudentIndex::default(),
             by_name: StudentIndex::default(),
+            by_other_name: StudentIndex::default(),
             by_loose_name: StudentIndex::default(),
             by_file_name: StudentIndex::default(),
             by_group: StudentIndex::default(),
         };
-        (header + 1..class.sheet.rows.len()).for_each(|row| class.add_student(row));
-        if class.students.is_empty() { Err(ClassListError::Empty) } else { Ok(class) }
+        (header_row + 1..class.sheet.rows.len()).for_each(|row| class.add_student(row));
+        if class.students.is_empty() { Err(ClassListError::Empty.into()) } else { Ok(class) }
     }
 
     /// Sets whether a submission whose name lists several students, such as `Ada Lovelace & Ben Okafor`, counts for all
@@ -177,10 +203,13 @@ impl ClassList {
 
     /// Returns the students with exactly this name, or else those with a similar one.
     pub(super) fn students_named(&self, name: &str) -> &[usize] {
-        match self.by_name.get(&name_key(name)) {
-            [] => self.by_loose_name.get(&loose_name_key(name)),
-            exact => exact,
-        }
+        let key = name_key(name);
+        let found = [
+            self.by_name.get(&key),
+            self.by_other_name.get(&key),
+            self.by_loose_name.get(&loose_name_key(name)),
+        ];
+        found.into_iter().find(|students| !students.is_empty()).unwrap_or_default()
     }
 
     /// Returns the headers of the columns that can take grades.
@@ -192,32 +221,18 @@ impl ClassList {
     pub(super) fn grade_column_indexes(&self) -> impl Iterator<Item = usize> {
         let headers = &self.sheet.rows[self.header_row];
         let maximums = self.sheet.rows.iter().find(|row| is_points_row(row));
-        let personal = [
-            &NAME_HEADERS[..],
-            &FIRST_NAME_HEADERS,
-            &LAST_NAME_HEADERS,
-            &ID_HEADERS,
-            &PERSONAL_HEADERS,
-        ]
-        .concat();
 
         (0..headers.len()).filter(move |&column| {
-            // An assignment may be called "Section 3".
-            let is = |names: &[&str]| {
-                find_column(&headers[column..=column], names).is_some()
-                    && !headers[column].contains(|c: char| c.is_ascii_digit())
-            };
+            let header = &headers[column];
 
             // Canvas marks the totals that it computes as "(read only)".
             let is_computed =
                 maximums.and_then(|row| row.get(column)).is_some_and(|cell| cell.starts_with('('));
             match self.platform {
                 Some(Platform::Moodle) if find_column(headers, &["grade"]).is_some() => {
-                    is(&["grade"])
+                    header.trim().eq_ignore_ascii_case("grade")
                 }
-                Some(_) | None => {
-                    !is(&personal) && !is_computed && !headers[column].trim().is_empty()
-                }
+                Some(_) | None => !is_personal(header) && !is_computed && !header.trim().is_empty(),
             }
         })
     }
@@ -226,22 +241,13 @@ impl ClassList {
     fn add_student(&mut self, row_index: usize) {
         let titles = &self.sheet.rows[self.header_row];
         let row = &self.sheet.rows[row_index];
-        let cell = |headers: &[&str]| {
-            find_column(titles, headers).and_then(|at| row.get(at)).map_or("", |it| it.trim())
-        };
+        let cell = |column: Option<usize>| columns::cell(row, column);
+        let name = self.columns.name_in(row);
 
-        let name = match find_column(titles, &LAST_NAME_HEADERS) {
-            Some(_) if !cell(&FIRST_NAME_HEADERS).is_empty() || cell(&NAME_HEADERS).is_empty() => {
-                format!("{} {}", cell(&FIRST_NAME_HEADERS), cell(&LAST_NAME_HEADERS))
-            }
-            Some(_) => format!("{} {}", cell(&NAME_HEADERS), cell(&LAST_NAME_HEADERS)),
-            None => cell(&NAME_HEADERS).to_string(),
-        };
-
-        // Moodle writes "Participant 4711", and a spreadsheet may write "4711.0".
-        let identifier = cell(&ID_HEADERS);
+        // Moodle writes "Participant 4711", Brightspace "#4711", and a spreadsheet may write "4711.0".
+        let identifier = cell(self.columns.id);
         let (prefix, id) = identifier.rsplit_once(char::is_whitespace).unwrap_or(("", identifier));
-        let id = id.strip_suffix(".0").unwrap_or(id);
+        let id = id.strip_suffix(".0").unwrap_or(id).trim_start_matches('#');
         let key = name_key(&name);
         if is_points_row(row)
             || key.is_empty() && !id.contains(char::is_alphanumeric)
@@ -252,38 +258,30 @@ impl ClassList {
         }
 
         let index = self.students.len();
-        let addresses = row.iter().filter(|it| is_email_address(it));
-        let ids =
-            std::iter::once(id.to_string()).chain(addresses.map(|it| it.trim().to_lowercase()));
+        let is_boundary = |c: char| c.is_whitespace() || "<>()[],;".contains(c);
+        let words = name.split(is_boundary).chain(row.iter().map(|cell| cell.trim()));
+        let addresses = words.filter(|it| is_email_address(it) && !it.contains(is_boundary));
+        let ids = std::iter::once(id.to_string()).chain(addresses.map(str::to_lowercase));
         let id = ids.clone().find(|id| !id.is_empty()).unwrap_or_default();
         self.by_id.add(ids, index);
-        self.by_file_name.add(squashed_spellings(&name), index);
+
+        let other_names = [bare_name(&name), cell(self.columns.profile_name).into()];
+        for name in other_names.iter().chain([&name]) {
+            self.by_file_name.add(squashed_spellings(name), index);
+            self.by_loose_name.add([loose_name_key(name)], index);
+        }
+        self.by_other_name.add(other_names.iter().map(|name| name_key(name)), index);
 
         if self.platform == Some(Platform::Moodle) {
             // In an anonymous assignment, every folder is called "Participant".
             self.by_file_name.add([squash(prefix)], index);
-            self.by_group.add([group_key(cell(&["group"]))], index);
+            self.by_group.add([group_key(cell(self.columns.group))], index);
         }
 
         let name = to_nfc(if key.is_empty() { identifier } else { name.trim() });
-        self.by_loose_name.add([loose_name_key(&key)], index);
         self.by_name.add([key], index);
         self.students.push(Student { name, id, row_index });
     }
-}
-
-/// Recognizes Moodle's grading worksheet and Canvas's gradebook export. Moodle's gradebook export is neither: its
-/// *ID number* is not the number in a file name.
-fn platform_of(headers: &[String], rows: &[Vec<String>]) -> Option<Platform> {
-    let has = |header: &str| find_column(headers, &[header]).is_some();
-    if has("identifier") && (has("grade") || has("fullname")) {
-        return Some(Platform::Moodle);
-    }
-    let is_canvas = has("id")
-        && (has("sisloginid")
-            || has("student") && has("section")
-            || rows.iter().any(|row| is_points_row(row)));
-    is_canvas.then_some(Platform::Canvas)
 }
 
 /// Returns a group's name without the characters that Moodle removes from file names.
@@ -292,29 +290,19 @@ pub(super) fn group_key(name: &str) -> String {
     name.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
-/// Returns the column index of the first of `headers` that occurs in `row`.
-pub(super) fn find_column(row: &[String], headers: &[&str]) -> Option<usize> {
-    let letters = |cell: &String| {
-        cell.chars().filter(|it| it.is_alphabetic()).collect::<String>().to_lowercase()
+/// Quotes the first cells of a row for a message, and shortens long ones.
+fn quoted_cells(cells: &[String]) -> String {
+    const CELLS_SHOWN: usize = 6;
+    const CHARS_SHOWN: usize = 60;
+
+    let quote = |cell: &String| {
+        let shown: String = cell.trim().chars().take(CHARS_SHOWN).collect();
+        let more = if shown.len() < cell.trim().len() { "…" } else { "" };
+        format!("“{}{more}”", shown.replace(char::is_control, " "))
     };
-    headers.iter().find_map(|header| row.iter().position(|cell| letters(cell) == *header))
-}
-
-/// Returns whether this is Canvas's row with the maximum points of each assignment.
-pub(super) fn is_points_row(row: &[String]) -> bool {
-    row.first().is_some_and(|cell| cell.trim() == "Points Possible")
-}
-
-/// Returns whether every line has the same several columns. Two may be `Müller, Zoë`, unless every student has a number
-/// or an email address.
-fn has_columns(sheet: &Table) -> bool {
-    let rows: Vec<_> =
-        sheet.rows.iter().filter(|row| row.iter().any(|it| !it.trim().is_empty())).collect();
-    let Some((header, students)) = rows.split_first() else { return false };
-    let has_id =
-        |row: &&Vec<String>| row.concat().contains(|it: char| it.is_ascii_digit() || it == '@');
-
-    let is_even = students.iter().all(|row| row.len() == header.len());
-    let have_ids = !students.is_empty() && students.iter().all(has_id);
-    is_even && (header.len() > 2 || header.len() == 2 && have_ids)
+    let mut quoted: Vec<String> = cells.iter().take(CELLS_SHOWN).map(quote).collect();
+    if cells.len() > CELLS_SHOWN {
+        quoted.push("…".into());
+    }
+    quoted.join(", ")
 }

@@ -1,6 +1,7 @@
 //! Exports grades with one row per student, for import into a gradebook.
 
 mod conflicts;
+mod header;
 mod maximum;
 mod sheet;
 mod table;
@@ -154,7 +155,9 @@ pub fn gradebook_with(
 
     let mut marks = Marks { tasks: named_tasks(rows, options)?, rows, options, out_of };
     let noted = rows.iter().filter(|row| !row.note.is_empty());
-    let mut remarks: Vec<String> = noted.map(|row| remark(row, &row.note)).collect();
+    let mismatch = class.and_then(|class| class.mismatch(rows));
+    let mut remarks: Vec<String> =
+        mismatch.into_iter().chain(noted.map(|row| remark(row, &row.note))).collect();
     let (csv, is_complete) = match class {
         Some(class) => sheet::fill_in(class, &mut marks, &mut remarks)?,
         None if options.column.is_some() => return Err(GradebookError::NoClassList),

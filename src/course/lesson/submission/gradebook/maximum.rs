@@ -14,6 +14,10 @@ impl Maximum {
         format!("{:.2}", self.number * share).replace('.', self.decimal_mark)
     }
 
+    pub fn with_decimal_comma(self) -> Maximum {
+        Maximum { decimal_mark: ",", ..self }
+    }
+
     /// Parses a maximum such as `100.00`, `12,5` or `1,000.00`. An empty cell or 0 means that there is none.
     pub fn parse(cell: &str) -> Result<Option<Maximum>, GradebookError> {
         let (decimal_mark, group_mark) =

@@ -4,6 +4,7 @@ use super::super::class_list::{ClassList, find_column, is_points_row};
 use super::super::intake::uploader::Platform;
 use super::super::tables::{escape_formula, write_csv};
 use super::super::{Fraction, Row};
+use super::header::HeaderFormat;
 use super::{GradebookError, Marks, Maximum, conflicts, share};
 
 /// Returns the sheet as CSV, and whether it is [complete](super::GradebookReport::is_complete).
@@ -13,7 +14,6 @@ use super::{GradebookError, Marks, Maximum, conflicts, share};
 pub(super) fn fill_in(
     class: &ClassList,
     marks: &mut Marks<'_>,
-
     remarks: &mut Vec<String>,
 ) -> Result<(String, bool), GradebookError> {
     let attributions: Vec<_> = marks.rows.iter().map(|row| class.attribute(row)).collect();
@@ -69,7 +69,7 @@ pub(super) fn fill_in(
         let header = &sheet.headers[column];
         format!("{header}: the sheet gives no maximum above 0, so the points are not scaled; set one with --out-of, or “Out of” on the page")
     }));
-    Ok((write_csv(class.sheet.separator, sheet.rows), is_complete))
+    Ok((write_csv(class.sheet.separator, sheet.into_rows()), is_complete))
 }
 
 /// A copy of the class list's sheet.
@@ -77,6 +77,7 @@ struct Sheet<'a> {
     class: &'a ClassList,
     /// The original headers.
     headers: &'a [String],
+    format: HeaderFormat,
     rows: Vec<Vec<String>>,
     /// The index of Canvas's row of maximum points.
     points_row: Option<usize>,
@@ -92,9 +93,26 @@ impl<'a> Sheet<'a> {
         let moodle_columns =
             find_column(headers, &["grade"]).zip(find_column(headers, &["maximumgrade"]));
         let points_row = (class.header_row..rows.len()).find(|row| is_points_row(&rows[*row]));
-        let mut sheet = Sheet { class, headers, rows, points_row, moodle_columns, out_of };
+        let format = HeaderFormat::of(headers);
+        let mut sheet = Sheet { class, headers, format, rows, points_row, moodle_columns, out_of };
+
+        // An added column must not overwrite cells that have no header.
+        let filled = |row: &Vec<String>| row.iter().rposition(|cell| !cell.is_empty());
+        let last = sheet.rows[class.header_row..].iter().filter_map(filled).max().unwrap_or(0);
+        sheet.rows[class.header_row].resize(headers.len().max(last + 1), String::new());
         sheet.pad_rows();
         sheet
+    }
+
+    /// Returns the rows, with Brightspace's *End-of-Line Indicator* behind any added columns.
+    fn into_rows(mut self) -> Vec<Vec<String>> {
+        let width = self.rows[self.class.header_row].len();
+        if let Some(column) = find_column(self.headers, &["endoflineindicator"]) {
+            for row in &mut self.rows[self.class.header_row..] {
+                row[column..width].rotate_left(1);
+            }
+        }
+        self.rows
     }
 
     fn pad_rows(&mut self) {
@@ -113,43 +131,70 @@ impl<'a> Sheet<'a> {
         }
         let Some(name) = name else { return Ok(self.moodle_columns.map(|(grade, _)| grade)) };
 
-        match self.columns_called(name)[..] {
+        let mut columns = self.columns_called(name);
+        if columns.is_empty() {
+            let start = format!("{} ", name.trim().to_lowercase());
+            columns = self.columns_where(|header| header.to_lowercase().starts_with(&start));
+        }
+
+        match columns[..] {
             [column] => Ok(Some(column)),
             _ => Err(GradebookError::UnknownColumn(name.into(), self.class.grade_columns())),
         }
     }
 
-    /// Returns the grade columns with this header, or else those in which Canvas has appended an id: `Title (123)`.
+    /// Returns the grade columns with this header, or else those with this title in their header.
     fn columns_called(&self, name: &str) -> Vec<usize> {
         let name = name.trim().to_lowercase();
-        let matching = |title: fn(&str) -> &str| -> Vec<usize> {
-            let columns = self.class.grade_column_indexes();
-            columns.filter(|at| title(self.headers[*at].trim()).to_lowercase() == name).collect()
-        };
-
-        let exact = matching(|header| header);
+        let exact = self.columns_where(|header| header.to_lowercase() == name);
         if exact.is_empty() {
-            matching(|header| header.rsplit_once(" (").map_or(header, |(title, _)| title))
+            self.columns_where(|header| self.format.title(header).to_lowercase() == name)
         } else {
             exact
         }
     }
 
+    fn columns_where(&self, has_header: impl Fn(&str) -> bool) -> Vec<usize> {
+        let columns = self.class.grade_column_indexes();
+        columns.filter(|column| has_header(self.headers[*column].trim())).collect()
+    }
+
     /// Returns the column with a task's title, and adds it if necessary. `of` is the task's maximum points.
     fn task_column(&mut self, task: &str, of: u64) -> usize {
-        let title = super::column_title(task);
+        let title = self.format.permitted_title(&super::column_title(task));
         let existing = [task, &title].map(|name| self.columns_called(name).first().copied());
         if let Some(column) = existing.into_iter().flatten().next() {
             return column;
         }
 
         let column = self.rows[self.class.header_row].len();
-        self.rows[self.class.header_row].push(escape_formula(&title));
+        let maximum = self.out_of.map_or(of.to_string(), |it| self.localized(it).grade(1.0));
+        let header = self.format.write(&title, &maximum);
+        self.rows[self.class.header_row].push(escape_formula(&header));
         self.pad_rows();
         if let Some(row) = self.points_row {
-            self.rows[row][column] = self.out_of.map_or(of.to_string(), |it| it.grade(1.0));
+            self.rows[row][column] = maximum;
         }
         column
+    }
+
+    /// Sakai separates cells with `;` exactly if it expects a decimal comma.
+    fn localized(&self, maximum: Maximum) -> Maximum {
+        if self.format == HeaderFormat::Sakai && self.class.sheet.separator == b';' {
+            maximum.with_decimal_comma()
+        } else {
+            maximum
+        }
+    }
+
+    /// Returns the maximum that the sheet gives for a cell, as it is written there.
+    fn written_maximum(&self, row: usize, column: usize) -> &str {
+        let header = &self.rows[self.class.header_row][column];
+        match (self.moodle_columns, self.points_row) {
+            (Some((grade, maximum)), _) if grade == column => self.rows[row][maximum].trim(),
+            (_, Some(points_row)) => self.rows[points_row][column].trim(),
+            (_, None) => self.format.maximum(header).unwrap_or_default(),
+        }
     }
 
     /// Writes the grade for some tasks, and returns whether it was scaled to a maximum that the teacher set.
@@ -162,20 +207,18 @@ impl<'a> Sheet<'a> {
         column: usize,
         points: &[Option<Fraction>],
     ) -> Result<bool, GradebookError> {
-        // An added column has the maximum of the task's largest version.
-        let is_other_version =
-            |maximum: &str| points.iter().flatten().any(|it| it.of.to_string() != maximum);
-        let maximum = match (self.moodle_columns, self.points_row) {
-            (Some((grade, maximum)), _) if grade == column => self.rows[row][maximum].trim(),
-            (_, Some(row))
-                if column < self.headers.len() || is_other_version(&self.rows[row][column]) =>
-            {
-                self.rows[row][column].trim()
-            }
-            _ => "",
+        // An added column has the maximum of the task's largest version, whose points need no scaling.
+        let written = self.written_maximum(row, column);
+        let is_added = column >= self.headers.len();
+        let maximum = if self.out_of.is_some() {
+            self.out_of
+        } else if is_added && points.iter().flatten().all(|it| it.of.to_string() == written) {
+            None
+        } else {
+            Maximum::parse(written)?
         };
 
-        let maximum = if self.out_of.is_some() { self.out_of } else { Maximum::parse(maximum)? };
+        let maximum = maximum.map(|it| self.localized(it));
         let earned = points.iter().flatten();
         self.rows[row][column] = match maximum {
             Some(maximum) => {

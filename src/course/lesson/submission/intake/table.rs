@@ -15,16 +15,18 @@ const OUTPUT_TABLE_HEADERS: [&str; 3] =
 pub struct Table {
     pub separator: u8,
     pub rows: Vec<Vec<String>>,
+    /// The number of the line on which each row begins, counted from 1.
+    pub lines: Vec<usize>,
 }
 
 impl Table {
     /// Parses a table, choosing the separator that splits its first rows most consistently.
     pub fn read(text: &str) -> Table {
-        let text = text.trim_start_matches('\u{feff}');
-        let text = text
+        let file = text.trim_start_matches('\u{feff}');
+        let text = file
             .strip_prefix("sep=")
             .and_then(|rest| rest.split_once('\n'))
-            .map_or(text, |(_, rest)| rest);
+            .map_or(file, |(_, rest)| rest);
 
         let rows = |separator: u8| {
             let reader = ReaderBuilder::new()
@@ -32,10 +34,7 @@ impl Table {
                 .has_headers(false)
                 .flexible(true)
                 .from_reader(text.as_bytes());
-            reader
-                .into_records()
-                .flatten()
-                .map(|row| row.iter().map(str::to_string).collect::<Vec<_>>())
+            reader.into_records().flatten()
         };
 
         let fit = |separator: &u8| {
@@ -47,8 +46,48 @@ impl Table {
         };
 
         let separator = [b'\t', b';', b','].into_iter().max_by_key(fit).unwrap_or(b',');
-        Table { separator, rows: rows(separator).collect() }
+        let mut table = Table { separator, rows: Vec::new(), lines: Vec::new() };
+        let line_starts: Vec<(usize, usize)> = line_starts(file).collect();
+        for row in rows(separator) {
+            // A row's position lies before any empty lines above it.
+            let offset = row.position().map_or(0, |it| it.byte() as usize);
+            let offset = offset + file.len() - text.len();
+            let index = line_starts.partition_point(|(start, _)| *start < offset);
+
+            table.lines.push(line_starts.get(index).map_or(1, |(_, line)| *line));
+            table.rows.push(row.iter().map(str::to_string).collect());
+        }
+        table
     }
+
+    /// Returns a table with one column, which has this header and then each line of a text that is not blank.
+    pub fn of_lines(header: &str, text: &str) -> Table {
+        let mut table = Table { separator: b',', rows: vec![vec![header.into()]], lines: vec![1] };
+        for (start, line) in line_starts(text) {
+            let cell = text[start..].split(['\r', '\n']).next().unwrap_or_default();
+            let cell = cell.trim().trim_matches('"');
+            if !cell.is_empty() {
+                table.rows.push(vec![cell.into()]);
+                table.lines.push(line);
+            }
+        }
+        table
+    }
+}
+
+/// Returns the byte offset and the number of each line that is not empty. Lines may end with LF, CR or both.
+fn line_starts(text: &str) -> impl Iterator<Item = (usize, usize)> {
+    let mut line = 1;
+    let mut previous = b'\n';
+    text.bytes().enumerate().filter_map(move |(offset, byte)| {
+        let before = std::mem::replace(&mut previous, byte);
+        if byte == b'\r' || byte == b'\n' && before != b'\r' {
+            line += 1;
+        }
+
+        let is_start = b"\r\n".contains(&before) && !b"\r\n".contains(&byte);
+        is_start.then_some((offset, line))
+    })
 }
 
 pub fn is_email_address(cell: &str) -> bool {
