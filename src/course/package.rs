@@ -290,7 +290,7 @@ mod tests {
         let mut zip = zip::ZipArchive::new(Cursor::new(sample_package().zip_with(&task))).unwrap();
         let mut page = String::new();
         zip.by_name("index.html").unwrap().read_to_string(&mut page).unwrap();
-        assert!(page.contains("<p>Kill {goals} &amp; &lt;b></p>"), "{page}");
+        assert!(page.contains("<p>Kill {goals} &amp; &lt;b&gt;</p>"), "{page}");
         assert!(page.contains("<li><b></b> a &lt; b</li>"), "{page}");
     }
 

@@ -94,7 +94,7 @@ mod tests {
         let chapter = Chapter::parse("1-a-b.md", markdown).unwrap();
         let render = |template: &str| render_page(template, &chapter, &[]).unwrap();
         assert_eq!(render("{{name}}/{{title}}"), "a-b/Two words");
-        assert!(render("{{source}}").contains("&lt;b>{{title}}&lt;/b>"));
+        assert!(render("{{source}}").contains("&lt;b&gt;{{title}}&lt;/b&gt;"));
         for part in ["<h1 id=\"two-words\">", "<b>{{title}}</b>", "class=\"language-faultline\""] {
             assert!(render("{{article}}").contains(part), "{part}");
         }

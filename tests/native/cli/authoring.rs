@@ -14,7 +14,7 @@ use crate::cli::{exit_code, run_faultline, stdout_of};
 pub fn rendered(markdown: &str) -> String {
     let mut html = String::new();
     pulldown_cmark::html::push_html(&mut html, pulldown_cmark::Parser::new(markdown));
-    html.replace("&gt;", ">")
+    html
 }
 
 #[test]

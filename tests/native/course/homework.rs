@@ -109,7 +109,7 @@ fn lms_package_has_one_item_per_task_and_a_shared_app() {
 
     let page = file("item-2.html");
     assert!(
-        page.contains("faultline.html#/embed/learn/b\"") && page.contains("&lt;b> &amp; co"),
+        page.contains("faultline.html#/embed/learn/b\"") && page.contains("&lt;b&gt; &amp; co"),
         "{page}"
     );
 }

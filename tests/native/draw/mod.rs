@@ -4,6 +4,7 @@ mod chain;
 mod consistency;
 mod cursor;
 mod density;
+mod escaping;
 mod flow_labels;
 mod lab_page;
 mod legend;

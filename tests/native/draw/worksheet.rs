@@ -32,8 +32,8 @@ fn lesson_text_is_escaped() {
         when agreed: ask Is 1 < 2?\nif agreed: <script>yes</script>\nif not agreed: No\n\
         +1s answer {leader} & all\n";
     for html in worksheet_and_key(text) {
-        assert!(html.contains("A &lt;b>bold&lt;/b> &amp; new one"), "{html}");
-        assert!(html.contains("&lt;script>yes") && !html.contains("<script"), "{html}");
+        assert!(html.contains("A &lt;b&gt;bold&lt;/b&gt; &amp; new one"), "{html}");
+        assert!(html.contains("&lt;script&gt;yes") && !html.contains("<script"), "{html}");
     }
 }
 

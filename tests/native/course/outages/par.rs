@@ -98,7 +98,7 @@ fn the_post_mortem_keeps_an_authors_text_as_text() {
     let shift = play_shift(&parse_outage(include_str!("../../../authoring/outage-text.txt")), "3");
     let reviews = review_actions(&shift).finish().unwrap();
     let html = crate::cli::authoring::rendered(&post_mortem("List<Photo>", &[], &shift, &reviews));
-    for text in ["List&lt;Photo>", "[x](y) and __init__ | &lt;u>", "a|b to 2*3*4"] {
+    for text in ["List&lt;Photo&gt;", "[x](y) and __init__ | &lt;u&gt;", "a|b to 2*3*4"] {
         assert!(html.contains(text), "{html}");
     }
 }
