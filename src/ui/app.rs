@@ -410,8 +410,8 @@ fn lesson_page(id: &str, settings: Settings, set_settings: Callback<Settings>) -
 
 /// Renders a user-written lesson, or the error that prevents it from starting.
 fn custom_lesson_page(text: &str, settings: Settings, set_settings: Callback<Settings>) -> Html {
-    let id = lesson::outline(text).labs.first().copied();
-    let Some(lab) = id.and_then(labs::find) else {
+    let labs = labs::of_lesson(text);
+    let Some(&lab) = labs.first() else {
         let what = match practice::Request::read(text) {
             Err(why) if practice::is_request(text) => tr!("This lesson cannot begin yet: {why}."),
             _ => tr!("This lesson names no lab: a line such as “lab raft” is missing.").into(),
@@ -420,7 +420,8 @@ fn custom_lesson_page(text: &str, settings: Settings, set_settings: Callback<Set
     };
 
     let text = text.to_string();
-    lazy_view(vec![lab, &LESSON], move || match (LESSON.get().load_custom)(&text, lab.get()) {
+    let needs = labs.into_iter().map(|lab| lab as &dyn AnyChunk).chain([&LESSON as _]).collect();
+    lazy_view(needs, move || match (LESSON.get().load_custom)(&text) {
         Ok(listed) => {
             (LESSON.get().page)(listed, lab.get(), settings.clone(), set_settings.clone())
         }

@@ -2,6 +2,7 @@
 
 use std::sync::OnceLock;
 
+use faultline_course::lesson::outline;
 use faultline_kit::{Lab, catalogue};
 
 use super::chunk::{AnyChunk, Chunk};
@@ -28,6 +29,11 @@ pub fn by_index(index: usize) -> &'static LabChunk {
 /// Returns the lab with this id.
 pub fn find(id: &str) -> Option<&'static LabChunk> {
     catalogue::listing().iter().position(|lab| lab.id == id).map(by_index)
+}
+
+/// Returns the labs that a lesson's text names, in order of appearance.
+pub fn of_lesson(text: &str) -> Vec<&'static LabChunk> {
+    outline(text).labs.into_iter().filter_map(find).collect()
 }
 
 /// Returns all labs, to be downloaded together.

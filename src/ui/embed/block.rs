@@ -39,6 +39,7 @@ fn render(query: Vec<(String, String)>) -> Html {
     let mut chunks: Vec<&'static dyn AnyChunk> = vec![lab];
     if block.kind == Kind::Lesson {
         chunks.push(&LESSON);
+        chunks.extend(labs::of_lesson(&block.text).into_iter().map(|lab| lab as &dyn AnyChunk));
     }
     lazy_view(chunks, move || open(&block, lab.get()).unwrap_or_else(|why| render_error(&why)))
 }
@@ -52,7 +53,7 @@ fn open(block: &Rc<Block>, lab: &'static Lab) -> Result<Html, String> {
     }
 
     if block.kind == Kind::Lesson {
-        (LESSON.get().load_custom)(&block.text, lab)?;
+        (LESSON.get().load_custom)(&block.text)?;
     } else if block.has_script() {
         block.script(lab).map_err(describe)?;
     }

@@ -110,12 +110,15 @@ impl Component for AssignForm {
                 self.name_seeds = NameSeedState::Checking(0);
                 self.seed_check = None;
                 let link = ctx.link().clone();
-                let lab = self.lab_id().and_then(labs::find);
+                let labs = match &self.custom_text {
+                    Some(text) => labs::of_lesson(text),
+                    None => labs::find(self.task.lab).into_iter().collect(),
+                };
                 spawn_local(async move {
-                    let is_loaded = match lab {
-                        Some(lab) => lab.is_loaded() || lab.fetch().await,
-                        None => false,
-                    };
+                    let mut is_loaded = !labs.is_empty();
+                    for lab in labs {
+                        is_loaded &= lab.is_loaded() || lab.fetch().await;
+                    }
                     link.send_message(AssignMsg::LabFetched(is_loaded));
                 });
             }

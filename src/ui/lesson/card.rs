@@ -42,12 +42,13 @@ pub fn player_classes(view: &CardView) -> String {
 }
 
 pub fn render_card(
-    page @ LessonProps { exercise, lab, .. }: &LessonProps,
+    page @ LessonProps { exercise, .. }: &LessonProps,
     lesson: &Lesson,
     link: &Link,
 ) -> Html {
     let view = &lesson.card;
     let class = lesson.classroom.as_ref();
+    let lab = lesson.guide.lab();
     let is_program = |task: &&TaskView| task.is_assignment && lab.designer.is_none();
 
     // The summary of a single task, or beside an editor, shares the task's card.

@@ -10,6 +10,7 @@ use faultline_course::lesson::submission::{CardWork, Work};
 use faultline_course::lesson::{
     CardView, LessonCheck, LessonPlayer, LessonSource, Listed, SolutionCheckJob, Spotlight,
 };
+use faultline_kit::Lab;
 use faultline_play_core::Session;
 
 use super::task_store::TaskStore;
@@ -65,9 +66,14 @@ impl Guide {
         self.host.retranslate();
     }
 
+    /// Returns the lab of the current card. A lesson may use several.
+    pub fn lab(&self) -> &'static Lab {
+        self.host.lesson().lab()
+    }
+
     /// Returns whether the present task is to edit a Python program.
     pub fn offers_editor(&self) -> bool {
-        self.is_assignment() && self.lesson.lab == program::LAB
+        self.is_assignment() && self.lab().id == program::LAB
     }
 
     /// Continues checking the learner's solution. Returns `true` if work remains for the page's own thread. Otherwise,

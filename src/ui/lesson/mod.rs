@@ -50,6 +50,7 @@ use super::browser;
 use super::chunk::{chunk, lazy_render};
 use super::host::HostRef;
 use super::jobs::{JobRunner, TaskFn, TaskKind};
+use super::labs;
 use super::player::{self, PlayerUrl};
 use super::program;
 use super::progress;
@@ -76,18 +77,19 @@ chunk! {
 
 #[derive(Clone, Copy)]
 pub struct LessonChunk {
-    /// Renders a lesson, given its lab, the settings and a callback that changes them.
+    /// Renders a lesson, given its first lab, the settings and a callback that changes them.
     pub page: fn(&'static Listed, &'static Lab, Settings, Callback<Settings>) -> Html,
-    /// Returns the catalogue entry for a user-written lesson, or the error that prevents it from starting.
-    pub load_custom: fn(&str, &'static Lab) -> Result<&'static Listed, String>,
+    /// Returns the catalogue entry for a user-written lesson, or the error that prevents it from starting. The
+    /// [lesson's labs](labs::of_lesson) must have been downloaded.
+    pub load_custom: fn(&str) -> Result<&'static Listed, String>,
     pub run_task: TaskFn,
 }
 
 /// Parses and starts a user-written lesson before it is shown, so that its author sees any error.
-fn load_custom(text: &str, lab: &'static Lab) -> Result<&'static Listed, String> {
+fn load_custom(text: &str) -> Result<&'static Listed, String> {
     // The page of a round reports its own errors, so that the round is generated only once.
     if !is_request(text) {
-        let lesson = lesson::read(text, &[lab]).map_err(|why| why.to_string())?;
+        let lesson = lesson::read(text, &labs::loaded_labs()).map_err(|why| why.to_string())?;
         if lesson.outage.is_none() {
             LessonPlayer::begin(lesson, 0)?;
         }
@@ -130,8 +132,8 @@ pub struct LessonProps {
     store: Shared<TaskStore>,
     /// Whether the work outlasts the page.
     can_store: bool,
-    /// Called when the user switches to another learner.
-    on_leave: Callback<()>,
+    /// Called when the user wants to change the name.
+    on_not_you: Callback<()>,
 }
 
 pub struct Lesson {
@@ -150,7 +152,6 @@ pub struct Lesson {
     /// Whether the next card is the current one in another language.
     awaits_translation: bool,
     explanations: GoalExplanations,
-    lab: &'static faultline_kit::Lab,
     /// The reason of the failure that the learner watched last, and the clients' history in that run.
     failure_figure: Option<(String, Html)>,
     /// The selected answer, before the learner commits to it.
@@ -204,7 +205,7 @@ impl Lesson {
     /// Returns the lesson's explanation of the goal with this index, or else of the missed goal.
     fn explanation(&self, goal: Option<usize>) -> Option<String> {
         let text = self.explanations.get(&self.guide.host.lesson().goal_line(goal)?)?;
-        Some(self.lab.with_node_names(faultline_sim::language::translate(text)))
+        Some(self.guide.lab().with_node_names(faultline_sim::language::translate(text)))
     }
 }
 
@@ -213,9 +214,9 @@ impl Component for Lesson {
     type Properties = LessonProps;
 
     fn create(ctx: &Context<Lesson>) -> Lesson {
-        let LessonProps { exercise, lab, learner, store, .. } = ctx.props();
+        let LessonProps { exercise, learner, store, .. } = ctx.props();
         let text = lesson_text(exercise);
-        let lesson = lesson::read_with_explanations(text, &[lab]);
+        let lesson = lesson::read_with_explanations(text, &labs::loaded_labs());
         let (mut lesson, explanations) =
             lesson.unwrap_or_else(|why| panic!("{}: {why}", exercise.id));
         let id = (!custom::is_custom(exercise)).then_some(exercise.id);
@@ -233,13 +234,14 @@ impl Component for Lesson {
 
         let source = LessonSource { text: text.into(), seed: about.seed };
         let work_store = WorkStore::new(ctx.props(), about, lesson.clone());
-        let programs = load_programs(ctx.props(), lesson.cards.len());
+        let work = work_store.load();
+        let programs = load_programs(ctx.props(), &lesson.cards);
         let in_class = classroom::is_enabled()
             .then(|| classroom::stored_position(lesson.cards.last().map_or(0, |it| it.step)));
         let step = in_class.map(|(step, _)| step).or_else(|| stored_step(ctx.props(), &lesson));
         let (mut playing, mut session) = LessonPlayer::resume(lesson, step.unwrap_or(0), programs)
             .unwrap_or_else(|why| panic!("{}: {why}", exercise.id));
-        playing.restore(work_store.load());
+        playing.restore(work);
         if (step.is_some() || learner.is_some()) && !classroom::is_enabled() {
             playing.show_restored_answers(&mut session);
         }
@@ -266,7 +268,6 @@ impl Component for Lesson {
             shows_ending: in_class.is_some_and(|(_, is_at_end)| is_at_end),
             awaits_translation: false,
             explanations,
-            lab,
             recap,
             invalid_condition,
             failure_figure: None,
@@ -329,7 +330,7 @@ impl Component for Lesson {
                 self.pending_focus = Some(HINT_BUTTON_SELECTOR);
             }
             LessonMsg::SetParam(name, typed) => {
-                self.guide.send(set_param_message(ctx.props().lab, name, &typed))
+                self.guide.send(set_param_message(self.guide.lab(), name, &typed))
             }
             LessonMsg::SeekToStep(step) => self.guide.host.send(PlaybackMsg::ToStep(step + 1)),
             LessonMsg::ClearStoredWork => {
@@ -504,10 +505,13 @@ fn has_failed(view: &CardView) -> bool {
 }
 
 /// Returns the learner's stored programs that are safe to start, by card index.
-fn load_programs(props: &LessonProps, card_count: usize) -> BTreeMap<usize, String> {
-    let LessonProps { exercise, lab, store, .. } = props;
-    let mut programs = store.read_programs(card_count, !task_page::is_homework(exercise));
-    programs.retain(|_, text| lab.id != program::LAB || program::watchdog::try_start_program(text));
+fn load_programs(props: &LessonProps, cards: &[lesson::Card]) -> BTreeMap<usize, String> {
+    let LessonProps { exercise, store, .. } = props;
+    let mut programs = store.read_programs(cards.len(), !task_page::is_homework(exercise));
+    programs.retain(|card, text| {
+        cards[*card].script.setup.lab().id != program::LAB
+            || program::watchdog::try_start_program(text)
+    });
     programs
 }
 

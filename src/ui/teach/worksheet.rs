@@ -3,7 +3,7 @@
 
 use yew::prelude::{AttrValue, Component, Context, Html, MouseEvent, Properties, html};
 
-use faultline_course::lesson::{Listed, check, outline, paper, read, text_of};
+use faultline_course::lesson::{Listed, check, paper, read, text_of};
 use faultline_draw::worksheet::{Edition, worksheet};
 
 use crate::chunk::{AnyChunk, LOAD_ERROR_MESSAGE};
@@ -58,8 +58,7 @@ impl Component for Worksheet {
                 return false;
             }
             WorksheetMsg::Generate(edition) => {
-                let mut needed = outline(&self.text).labs.into_iter().filter_map(labs::find);
-                match needed.find(|lab| !lab.is_loaded()) {
+                match labs::of_lesson(&self.text).into_iter().find(|lab| !lab.is_loaded()) {
                     Some(lab) => ctx.link().send_future(async move {
                         if lab.fetch().await {
                             WorksheetMsg::Generate(edition)

@@ -29,6 +29,12 @@ impl LessonPlayer {
         self.card_index
     }
 
+    /// Returns the lab of the current card.
+    #[doc(hidden)]
+    pub fn lab(&self) -> &'static faultline_kit::Lab {
+        self.lesson.cards[self.card_index].script.setup.lab()
+    }
+
     /// Returns the learner's work with `text` as the program of the current assignment, whether or not it has been run.
     /// The starting program and the solution do not replace the recorded work.
     pub fn work_with_program(&self, text: &str) -> Work {

@@ -111,3 +111,24 @@ fn single_file_build_can_save_a_copy_of_itself() {
     page.goto_url(&format!("{}#/lab/raft?seed=1", browser::file_url(&copied)));
     page.click("Step");
 }
+
+#[test]
+fn a_lesson_with_two_labs_opens_in_the_site_and_the_single_file() {
+    let lesson = include_str!("../../../authoring/two-labs.txt");
+    for url in [browser::base_url(), browser::file_url(&single_file_path())] {
+        let page = Page::blank();
+        page.goto_url(&format!("{url}#/about"));
+        page.wait_for_control("All labs");
+        page.eval(&format!(
+            "(() => {{ const data = new DataTransfer(); data.setData('text/plain', {lesson:?}); \
+             document.body.dispatchEvent(new ClipboardEvent('paste', {{ clipboardData: data, bubbles: true, cancelable: true }})) }})()"
+        ));
+        page.wait_for_text("won a majority of the votes");
+
+        // The link opens without any lab that was downloaded before.
+        page.reload();
+        page.click("Next");
+        page.wait_for_text("In Bully, the highest node leads.");
+        assert_eq!(page.console_errors(), Vec::<String>::new());
+    }
+}
