@@ -216,6 +216,12 @@ fn the_builder_writes_an_outage_for_its_design() {
         "document.querySelector('textarea')?.value.includes('| cache items')",
     );
     page.wait_for_control("Play it in a new tab");
+
+    page.set_value("Outage file", "outage My own");
+    page.goto("#/lab/system?seed=1");
+    page.click("Make this an outage");
+    page.click("Continue your last outage");
+    page.wait_until("the edits", "document.querySelector('textarea')?.value === 'outage My own'");
 }
 
 #[test]
