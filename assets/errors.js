@@ -3,7 +3,7 @@
 import { route } from "./stills.js";
 
 /** The oldest browsers that the page supports. */
-const BROWSERS = "Safari 16.4, Chrome 117, Edge 117, Firefox 131";
+const BROWSERS = "Safari 16.4, Chrome 117, Edge 117, Firefox 133";
 
 /**
  * Creates an element with this content.
@@ -55,10 +55,11 @@ export function showLoadError(error) {
   );
 }
 
-/** Warns if the browser lacks features of CSS that the page needs. The page still starts, because much of it may work. */
+/** Warns if the browser lacks features that the page needs. The page still starts, because much of it may work. */
 export function warnIfBrowserIsOld() {
   const needed = ["selector(:has(a))", "color: color-mix(in srgb, red, blue)", "grid-template-rows: subgrid", "zoom: 2"];
-  if (needed.every((feature) => CSS.supports(feature))) return;
+  // A course package needs `keepalive` to send its result while the window closes.
+  if (needed.every((feature) => CSS.supports(feature)) && "keepalive" in Request.prototype) return;
   const close = element("button", "Close");
   const notice = element("p", `This browser is too old to show Faultline correctly. Use ${BROWSERS} or later. `, close);
   notice.className = "old-browser";
