@@ -424,6 +424,16 @@ pub fn has_mouse() -> bool {
     window().match_media("(pointer: fine)").ok().flatten().is_some_and(|list| list.matches())
 }
 
+/// Returns whether the page was opened as an app, for example from the Home Screen.
+pub fn is_standalone() -> bool {
+    window().match_media("(display-mode: standalone)").ok().flatten().is_some_and(|it| it.matches())
+}
+
+/// Returns a text in a Unicode normalization form, such as `NFC`.
+pub fn normalize(text: &str, form: &str) -> String {
+    js_sys::JsString::from(text).normalize(form).into()
+}
+
 /// Returns an attribute of the root element.
 pub fn root_attribute(name: &str) -> Option<String> {
     document().document_element()?.get_attribute(name)

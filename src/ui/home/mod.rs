@@ -117,7 +117,7 @@ fn Home(HomeProps { settings, set_settings, target }: &HomeProps) -> Html {
             <main>
                 <div class="top night"><Hero /></div>
                 { render_entry_points(path, &progress) }
-                { learner::render_learner() }
+                { learner::render_learner(&progress) }
                 <Course {path} progress={(*progress).clone()} />
                 { outages::render_outage_row(&progress) }
             </main>

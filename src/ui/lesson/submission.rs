@@ -10,7 +10,7 @@ use yew::prelude::{
 use faultline_controller::Shared;
 use faultline_course::lesson::Lesson;
 use faultline_course::lesson::submission::{
-    Key, LessonRef, Replay, Submission, Work, normalize_name, saved_work, with_time, write,
+    Key, LessonRef, Replay, Work, normalize_name, saved_work, with_time, write,
 };
 use faultline_course::store;
 use faultline_sim::tr;
@@ -31,6 +31,7 @@ pub struct WorkStore {
     pub task: Shared<TaskStore>,
     /// The learner's name, if the lesson requires one.
     learner_name: Option<String>,
+    on_not_you: Callback<()>,
 }
 
 impl WorkStore {
@@ -39,13 +40,13 @@ impl WorkStore {
             grading_key: Rc::new(Key::new(about, lesson)),
             task: page.store.clone(),
             learner_name: page.learner.as_ref().map(|it| it.name.clone()),
+            on_not_you: page.on_not_you.clone(),
         }
     }
 
-    /// Loads the stored work. Returns an empty `Work` if the stored work does not match the current version of the
-    /// lesson.
+    /// Loads the stored work that counts in the current version of the lesson.
     pub fn load(&self) -> Work {
-        self.parse(self.task.read_answers()).unwrap_or_default()
+        self.task.read_work(&self.grading_key)
     }
 
     pub fn save(&self, work: &Work, position: &str) {
@@ -79,17 +80,12 @@ impl WorkStore {
     fn claim(&self, name: &str, work: &Work) -> Work {
         if is_framed() {
             with_store(|store| store.note(store.desk(), &store::Key::submitted_name(), name));
-        } else if self.name().is_none() {
-            return self
-                .parse(self.task.claim(name, &self.format(work)))
-                .unwrap_or_else(|| work.clone());
+        } else if self.name().is_none()
+            && let Some(joined) = self.task.claim(name, &self.format(work), &self.grading_key)
+        {
+            return joined;
         }
         work.clone()
-    }
-
-    fn parse(&self, stored: Option<Submission>) -> Option<Work> {
-        let stored = stored.filter(|it| it.about.is_compatible_with(&self.grading_key.about))?;
-        stored.work(&self.grading_key.lesson).ok()
     }
 
     fn format(&self, work: &Work) -> String {
@@ -154,6 +150,7 @@ enum SubmitMsg {
     Copied(bool),
     Save,
     Close,
+    ChangeName,
     ClearStoredWork,
 }
 
@@ -239,6 +236,10 @@ impl Component for SubmitDialog {
                 }
             }
             SubmitMsg::Close => ctx.props().on_message.emit(LessonMsg::SetSubmitDialogOpen(false)),
+            SubmitMsg::ChangeName => {
+                ctx.link().send_message(SubmitMsg::Close);
+                work_store.on_not_you.emit(());
+            }
             SubmitMsg::ClearStoredWork => ctx.props().on_message.emit(LessonMsg::ClearStoredWork),
         }
         true
@@ -270,6 +271,9 @@ impl Component for SubmitDialog {
                         <input type="text" name="name" autocomplete="name" autofocus=true readonly={work_store.learner_name.is_some()} ~defaultValue={self.name.as_str()} />
                     </label>
                     <button type="submit" class="button main">{ tr!("Create submission") }</button>
+                    if work_store.learner_name.is_some() && !is_framed() {
+                        <button type="button" class="button quiet" onclick={ctx.link().callback(|_: MouseEvent| SubmitMsg::ChangeName)}>{ tr!("Change the name") }</button>
+                    }
                 </form>
                 if self.replay.is_some() { <p role="status">{ tr!("Checking what you did…") }</p> }
                 { self.render_result(ctx) }

@@ -1,11 +1,15 @@
 //! Opens a task with the current learner's stored work, and again when that changes. It asks for a name if one is needed.
 
 use gloo_events::EventListener;
+use wasm_bindgen::JsCast;
+use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
 use faultline_controller::Shared;
-use faultline_course::lesson::submission::{Submission, for_name, normalize_name};
-use faultline_course::lesson::{Listed, outline, read};
+use faultline_course::lesson::submission::{
+    CardWork, Change, Submission, for_name, is_seed_of_spelling, normalize_name,
+};
+use faultline_course::lesson::{Listed, Prompt, outline, read};
 use faultline_course::store::{Assignment, Key};
 use faultline_kit::Lab;
 use faultline_sim::language::translate;
@@ -13,8 +17,11 @@ use faultline_sim::{msg, tr};
 
 use crate::route::{is_framed, query_param};
 use crate::settings::Settings;
+use crate::state::Msg;
+use crate::store::name::{self, NameChoice};
 use crate::text::with_markup;
-use crate::{browser, store};
+use crate::widgets::render_dialog;
+use crate::{browser, progress, store};
 
 use super::custom::lesson_text;
 use super::task_store::{self, TaskStore, with_store};
@@ -63,8 +70,11 @@ pub struct TaskPageProps {
 }
 
 pub struct TaskPage {
-    /// The open task, or `None` while the page asks for a name.
-    task: Option<OpenTask>,
+    screen: Screen,
+    /// Whether the dialog of *Not you?* is open.
+    is_changing_name: bool,
+    /// The name that the user has just left, and may return to.
+    left_name: Option<String>,
     /// The browser's name.
     name: Option<String>,
     /// How often the task has been opened.
@@ -75,15 +85,24 @@ pub struct TaskPage {
     _listeners: [EventListener; 4],
 }
 
-struct OpenTask {
-    learner: Option<Learner>,
-    store: Shared<TaskStore>,
+enum Screen {
+    AskName,
+    /// Asks whether the user is the learner who has finished the task.
+    AskIdentity(Learner),
+    Task {
+        learner: Option<Learner>,
+        store: Shared<TaskStore>,
+    },
 }
 
 pub enum TaskPageMsg {
     /// Opens the task under this name. An empty one stands for none.
     Begin(String),
-    NotYou,
+    SetNameDialogOpen(bool),
+    /// The user is the learner who has finished the task.
+    Confirm,
+    /// The user is somebody else.
+    Leave,
     StoreChanged,
 }
 
@@ -94,7 +113,9 @@ impl Component for TaskPage {
     fn create(ctx: &Context<TaskPage>) -> TaskPage {
         let link = ctx.link().clone();
         let mut page = TaskPage {
-            task: None,
+            screen: Screen::AskName,
+            is_changing_name: false,
+            left_name: None,
             name: None,
             opening_count: 0,
             can_store: task_store::can_store(),
@@ -108,12 +129,20 @@ impl Component for TaskPage {
     fn update(&mut self, ctx: &Context<TaskPage>, msg: TaskPageMsg) -> bool {
         match msg {
             TaskPageMsg::Begin(name) => self.begin(ctx.props(), &normalize_name(&name)),
-            TaskPageMsg::NotYou if store::may_close_work() => {
-                with_store(|store| store.set_name(""));
-                self.task = None;
-                self.name = None;
+            TaskPageMsg::SetNameDialogOpen(is_open) => self.is_changing_name = is_open,
+            TaskPageMsg::Confirm => {
+                name::confirm();
+                if let Screen::AskIdentity(learner) = &self.screen {
+                    self.open_for(ctx.props(), Some(learner.clone()));
+                }
             }
-            TaskPageMsg::NotYou => return false,
+            TaskPageMsg::Leave if store::may_close_work() => {
+                name::enter("");
+                self.screen = Screen::AskName;
+                self.is_changing_name = false;
+                self.left_name = self.name.take();
+            }
+            TaskPageMsg::Leave => return false,
             TaskPageMsg::StoreChanged => return self.take_up(ctx.props()),
         }
         true
@@ -121,7 +150,11 @@ impl Component for TaskPage {
 
     fn view(&self, ctx: &Context<TaskPage>) -> Html {
         let TaskPageProps { exercise, lab, settings, set_settings, render } = ctx.props();
-        let Some(OpenTask { learner, store }) = &self.task else { return self.render_prompt(ctx) };
+        let (learner, store) = match &self.screen {
+            Screen::AskName => return self.render_prompt(ctx),
+            Screen::AskIdentity(learner) => return render_identity_question(ctx, &learner.name),
+            Screen::Task { learner, store } => (learner, store),
+        };
 
         let props = LessonProps {
             exercise,
@@ -132,9 +165,20 @@ impl Component for TaskPage {
             learner: learner.clone(),
             store: store.clone(),
             can_store: self.can_store,
-            on_leave: ctx.link().callback(|()| TaskPageMsg::NotYou),
+            on_not_you: ctx.link().callback(|()| TaskPageMsg::SetNameDialogOpen(true)),
         };
-        render.emit((self.opening_count.to_string(), props))
+        html! {
+            <>
+                <>{ render.emit((self.opening_count.to_string(), props)) }</>
+                if self.is_changing_name { { render_name_dialog(ctx, self.name.as_deref().unwrap_or_default()) } }
+            </>
+        }
+    }
+
+    fn rendered(&mut self, _ctx: &Context<TaskPage>, _first: bool) {
+        if let Some(dialog) = browser::query_selector(".name-dialog dialog") {
+            browser::open_dialog(&dialog);
+        }
     }
 }
 
@@ -152,9 +196,12 @@ impl TaskPage {
             None => Err(None),
         };
         match learner {
+            Ok(Some(learner)) if must_ask_identity(props, &learner) => {
+                self.screen = Screen::AskIdentity(learner);
+            }
             Ok(learner) => self.open_for(props, learner),
             Err(why) => {
-                self.task = None;
+                self.screen = Screen::AskName;
                 self.error = why;
             }
         }
@@ -169,7 +216,10 @@ impl TaskPage {
         let store =
             TaskStore::new(exercise.id, assignment_of(exercise), owner.map(|it| it.name.clone()));
 
-        self.task = Some(OpenTask { learner, store: Shared::new(store) });
+        if learner.is_some() && !is_framed() {
+            name::confirm_for(exercise.id);
+        }
+        self.screen = Screen::Task { learner, store: Shared::new(store) };
         self.opening_count += 1;
         self.error = None;
     }
@@ -185,7 +235,7 @@ impl TaskPage {
                 Err(why) => self.error = Some(why),
             }
         } else {
-            with_store(|store| store.set_name(name));
+            name::enter(name);
             self.open(props);
         }
     }
@@ -196,7 +246,12 @@ impl TaskPage {
         let has_new_name = name != self.name;
         self.name = name;
 
-        let is_outdated = self.task.as_ref().map_or(has_new_name, |it| it.store.is_outdated());
+        let is_outdated = match &self.screen {
+            Screen::AskName | Screen::AskIdentity(_) => has_new_name,
+            Screen::Task { learner, store } => {
+                has_new_name && learner.is_some() || store.is_outdated()
+            }
+        };
         // A class's votes belong to no learner.
         if is_outdated && !classroom::is_enabled() {
             self.open(props);
@@ -229,6 +284,9 @@ impl TaskPage {
                         <input type="text" name="name" autocomplete="name" autofocus=true />
                     </label>
                     <button type="submit" class="button main">{ tr!("Begin") }</button>
+                    if let Some(name) = self.left_name.clone() {
+                        <button type="button" class="button quiet" onclick={ctx.link().callback(move |_: MouseEvent| TaskPageMsg::Begin(name.clone()))}>{ tr!("Cancel") }</button>
+                    }
                 </form>
                 if let Some(why) = &self.error { <p class="notice" role="alert">{ tr!("Cannot start the task: {why}.") }</p> }
                 <p class="soft small">{ tr!("The name stays in this browser and in your submission.") }</p>
@@ -237,29 +295,82 @@ impl TaskPage {
     }
 }
 
-fn stored_answers(TaskPageProps { exercise, .. }: &TaskPageProps) -> Option<Submission> {
-    let key = Key::answers(exercise.id, assignment_of(exercise));
-    task_store::parse_answers(&with_store(|store| store.get(store.desk(), &key))?)
+fn render_name_dialog(ctx: &Context<TaskPage>, name: &str) -> Html {
+    // Closing the element returns the focus to the button that opened it.
+    let on_close = |()| {
+        let dialog = browser::query_selector(".name-dialog dialog");
+        dialog.and_then(|it| it.dyn_into::<HtmlDialogElement>().ok()).inspect(|it| it.close());
+    };
+    let closed = ctx.link().callback(|_: Msg| TaskPageMsg::SetNameDialogOpen(false));
+    let on_leave = ctx.link().callback(|()| TaskPageMsg::Leave);
+
+    let body = html! { <NameChoice name={name.to_string()} {on_close} {on_leave} /> };
+    html! { <div class="name-dialog">{ render_dialog(tr!("Whose work is this?"), &closed, body) }</div> }
 }
 
-/// Returns the learner with this name. Work that has begun keeps its seed.
+fn render_identity_question(ctx: &Context<TaskPage>, name: &str) -> Html {
+    let confirm = ctx.link().callback(|_: MouseEvent| TaskPageMsg::Confirm);
+    let leave = ctx.link().callback(|_: MouseEvent| TaskPageMsg::Leave);
+    html! {
+        <main class="page lost">
+            <h1>{ tr!("Are you {name}?") }</h1>
+            <p>{ tr!("The task “{title}” has been finished under this name in this browser.", title = translate(ctx.props().exercise.title)) }</p>
+            <p class="row">
+                <button type="button" class="button main" onclick={confirm}>{ tr!("Yes, show my work") }</button>
+                <button type="button" class="button" onclick={leave}>{ tr!("I am someone else") }</button>
+            </p>
+        </main>
+    }
+}
+
+/// Returns whether the task is finished, and the user of this tab may be the next student at a shared computer.
+fn must_ask_identity(props: &TaskPageProps, learner: &Learner) -> bool {
+    let exercise = props.exercise;
+    if is_framed() || name::is_confirmed_for(exercise.id) {
+        return false;
+    }
+
+    // An outage and a round end with a question, and their positions do not say whether they are finished.
+    let has_last_answer = || {
+        let answers = stored_answers(props)?;
+        let mut lesson = read(lesson_text(exercise), &crate::labs::loaded_labs()).ok()?;
+        if let Some(seed) = learner.seed {
+            lesson = lesson.with_seed(seed);
+        }
+        let last = lesson.cards.iter().rposition(|it| !matches!(it.then, Prompt::Read))?;
+        Some(matches!(answers.work(&lesson).ok()?.get(&last)?, CardWork::Answered(_)))
+    };
+    let position = store::get(&Key::position(exercise.id, assignment_of(exercise)));
+    position.as_deref() == Some(progress::DONE) || has_last_answer() == Some(true)
+}
+
+fn stored_answers(TaskPageProps { exercise, .. }: &TaskPageProps) -> Option<Submission> {
+    let key = Key::answers(exercise.id, assignment_of(exercise));
+    Submission::from_saved(&with_store(|store| store.get(store.desk(), &key))?)
+}
+
+/// Returns the learner with this name. Work that has begun keeps its seed, if the grader accepts that for the name.
 fn learner_of(props: &TaskPageProps, name: String) -> Result<Learner, String> {
     let seed = if assignment_of(props.exercise) != Assignment::Seeded {
         None
-    } else if let Some(seed) = stored_answers(props).and_then(|it| it.about.seed) {
+    } else if let Some(seed) = stored_answers(props).and_then(|it| it.about.seed)
+        && [name.clone(), browser::normalize(&name, "NFC"), browser::normalize(&name, "NFD")]
+            .iter()
+            .any(|spelling| is_seed_of_spelling(spelling, seed))
+    {
         Some(seed)
     } else {
-        let lesson =
-            read(lesson_text(props.exercise), &[props.lab]).map_err(|why| why.to_string())?;
+        let lesson = read(lesson_text(props.exercise), &crate::labs::loaded_labs())
+            .map_err(|why| why.to_string())?;
         Some(for_name(&lesson, &name)?.0)
     };
 
     Ok(Learner { name, seed })
 }
 
-/// Renders whose work this is, and a warning if it cannot be stored.
+/// Renders whose work this is, why some of it no longer counts, and a warning if it cannot be stored.
 pub fn render_learner(
-    LessonProps { name, learner, can_store, on_leave, .. }: &LessonProps,
+    LessonProps { name, learner, can_store, on_not_you, store, .. }: &LessonProps,
 ) -> Html {
     let is_class = classroom::is_enabled();
     html! {
@@ -268,13 +379,26 @@ pub fn render_learner(
                 <p class="learner soft small">
                     { with_markup(msg!("Working as {name}"), &[("name", html! { <b>{ name }</b> })]) }{ " " }
                     if !is_framed() {
-                        <button type="button" class="button small quiet" onclick={on_leave.reform(|_: MouseEvent| ())}>{ tr!("Not you?") }</button>
+                        <button type="button" class="button small quiet" onclick={on_not_you.reform(|_: MouseEvent| ())}>{ tr!("Not you?") }</button>
                     }
                 </p>
             }
+            if !is_class { { store.change().map(render_change_notice).unwrap_or_default() } }
             if !can_store && !is_class { { render_storage_notice() } }
         </>
     }
+}
+
+fn render_change_notice(change: Change) -> Html {
+    let text = match change {
+        Change::Task => tr!(
+            "This task has changed, so the work that you did before the change no longer counts. New work replaces it."
+        ),
+        Change::Name => tr!(
+            "The random seed of this task came from your old name, so the task starts again. Your earlier work returns if you change the name back."
+        ),
+    };
+    html! { <p class="notice plain small task-changed" role="status">{ text }</p> }
 }
 
 fn render_storage_notice() -> Html {

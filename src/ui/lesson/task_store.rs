@@ -1,11 +1,11 @@
 //! The stored work of the open task: in the browser's store or, in a frame, in the state that the host page keeps.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use faultline_course::lesson::SavedState;
-use faultline_course::lesson::submission::{Submission, find_in_plain};
+use faultline_course::lesson::submission::{self, Change, Work};
 use faultline_course::store::{Assignment, Desk, Entry, Key, Store};
 
 use crate::route::{is_framed, query_param};
@@ -41,10 +41,8 @@ pub fn frame_state() -> String {
     FRAME_STATE.with(|state| state.borrow().encode())
 }
 
-/// Parses stored answers.
-pub fn parse_answers(text: &str) -> Option<Submission> {
-    find_in_plain(text).pop()?.ok()
-}
+/// The position of a task that has not begun.
+const START: &str = "0";
 
 /// One learner's answers, position and programs in one task.
 pub struct TaskStore {
@@ -56,6 +54,9 @@ pub struct TaskStore {
     /// The answers as last read or written. A shift from a shared link has none.
     answers: RefCell<Option<Entry>>,
     programs: RefCell<BTreeMap<usize, Entry>>,
+    change: Cell<Option<Change>>,
+    /// Whether the stored position belongs to work that no longer counts.
+    is_position_stale: Cell<bool>,
 }
 
 impl TaskStore {
@@ -72,6 +73,8 @@ impl TaskStore {
             desk: with_store(|store| store.desk()),
             answers: RefCell::default(),
             programs: RefCell::default(),
+            change: Cell::default(),
+            is_position_stale: Cell::default(),
         }
     }
 
@@ -85,12 +88,26 @@ impl TaskStore {
         })
     }
 
-    pub fn read_answers(&self) -> Option<Submission> {
-        let entry = with_store(|store| store.read(self.desk, self.answers_key()));
-        parse_answers(self.answers.borrow_mut().insert(entry).value()?)
+    /// Returns the stored work that counts in the task.
+    pub fn read_work(&self, task: &Rc<submission::Key>) -> Work {
+        let (entry, restored) =
+            with_store(|store| store.read_work(self.desk, self.answers_key(), task));
+
+        self.answers.replace(Some(entry));
+        self.change.set(restored.change);
+        self.is_position_stale.set(restored.is_latest_stale);
+        restored.work
+    }
+
+    /// Returns why some of the work that was read no longer counts.
+    pub fn change(&self) -> Option<Change> {
+        self.change.get()
     }
 
     pub fn position(&self) -> Option<String> {
+        if self.is_position_stale.get() {
+            return None;
+        }
         with_store(|store| store.get(self.desk, &self.position_key()))
     }
 
@@ -101,7 +118,11 @@ impl TaskStore {
             entry.get_or_insert_with(|| Entry::assumed(self.desk, self.answers_key(), None));
         let is_saved = with_store(|store| {
             let is_saved = store.write(entry, answers);
-            if store.is_outdated(entry) {
+            // A task that is merely open stores no position, so that it cannot hide an imported one.
+            let is_unopened = position == START
+                && !is_framed()
+                && store.get(self.desk, &self.position_key()).is_none();
+            if is_unopened || store.is_outdated(entry) {
                 is_saved
             } else {
                 store.note(self.desk, &self.position_key(), position)
@@ -140,21 +161,22 @@ impl TaskStore {
         store::warn_unless(is_saved);
     }
 
-    /// Gives the browser a name, and returns that name's answers once these have been added to them.
-    pub fn claim(&self, name: &str, answers: &str) -> Option<Submission> {
-        with_store(|store| {
-            let desk = store.set_name(name);
-            if desk == self.desk {
-                return parse_answers(answers);
-            }
+    /// Gives the browser a name. If that name has a desk already, adds these answers to it and returns its work.
+    pub fn claim(&self, name: &str, answers: &str, task: &Rc<submission::Key>) -> Option<Work> {
+        store::name::enter(name);
+        let desk = with_store(|store| store.desk());
+        if desk == self.desk {
+            return None;
+        }
 
+        with_store(|store| {
             for entry in self.programs.borrow().values() {
                 if let Some(text) = entry.value() {
                     store.add(desk, entry.key(), text);
                 }
             }
             store.add(desk, &self.answers_key(), answers);
-            parse_answers(&store.get(desk, &self.answers_key())?)
+            Some(store.read_work(desk, self.answers_key(), task).1.work)
         })
     }
 

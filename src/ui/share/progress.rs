@@ -115,6 +115,7 @@ fn import(text: &str) -> Result<(), String> {
 
     if let Some(work) = work {
         store::with(|store| store.import(&work));
+        store::name::confirm();
     }
     progress::merge(&marks);
     Ok(())

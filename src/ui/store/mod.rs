@@ -1,6 +1,7 @@
 //! The page's [`Store`] of work, over the browser's local storage. Preferences do not go through it.
 
 mod draft;
+pub mod name;
 mod text_area;
 mod versions;
 
@@ -42,6 +43,10 @@ impl Storage for LocalStorage {
 
     fn keys(&self) -> Vec<String> {
         browser::storage_keys()
+    }
+
+    fn compose(&self, name: &str) -> String {
+        browser::normalize(name, "NFC")
     }
 }
 

@@ -60,6 +60,7 @@ fn homework_survives_an_older_tab_another_name_and_a_move() {
 
     page.goto("#/learn/what-goes-first");
     page.click("Not you?");
+    page.click("I am someone else");
     page.set_value("Your name", "Ben");
     page.click("Begin");
     page.switch_to_tab(newer);
@@ -107,6 +108,7 @@ fn a_program_is_shared_by_two_tabs_and_opens_again_with_its_lab() {
     page.goto(&format!("#{}", lesson_route()));
     begin_homework(&page, "Zoë");
     page.click("Not you?");
+    page.click("I am someone else");
     page.switch_to_tab(lab);
     page.wait_until(
         "the next learner's lab",
@@ -171,4 +173,44 @@ fn a_teachers_lesson_outlasts_the_page() {
         "its link",
         "[...document.querySelectorAll('input')].some((it) => it.value.includes('questions'))",
     );
+}
+
+#[test]
+fn a_corrected_name_keeps_the_answers_and_a_new_tab_asks_who_is_there() {
+    let page = Page::open(&format!("#{}", lesson_route()));
+    begin_homework(&page, "Zoe Mülelr");
+    answer(&page, "The highest");
+    page.click("Next");
+    answer(&page, "The others");
+
+    page.click("Not you?");
+    page.click("Cancel");
+    page.wait_until("the dialog's end", "!document.querySelector('.name-dialog')");
+    page.click("Not you?");
+    page.set_value("Your name", "Zoë Müller");
+    page.click("Correct my name");
+    page.wait_for_text("Working as Zoë Müller");
+    page.reload();
+    assert_eq!(right_answers(&page, "Zoë Müller"), "2 of 2");
+
+    page.open_second_tab();
+    page.goto(&format!("#{}", lesson_route()));
+    page.wait_for_text("Are you Zoë Müller?");
+    assert!(!page.text().contains("The others"));
+    page.click("I am someone else");
+    begin_homework(&page, "Zoe\u{308} Mu\u{308}ller");
+    assert_eq!(right_answers(&page, "Zoë Müller"), "2 of 2");
+}
+
+#[test]
+fn a_task_says_that_it_has_changed_since_the_stored_attempt() {
+    let page = Page::open("#/about");
+    let storage = include_str!("../../../released/5994bf03/storage.json");
+    page.eval(&format!("void Object.assign(localStorage, {storage})"));
+    page.goto("#/learn/four-of-five?homework=1");
+    page.reload();
+
+    page.click("Yes, show my work");
+    page.wait_for_text("This task has changed");
+    assert!(submission_text(&page, "O'Brien, Jr.").contains("[goals: 0 of 2]"));
 }

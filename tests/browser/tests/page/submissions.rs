@@ -245,11 +245,13 @@ fn homework_mode_hides_solutions_and_saves_progress_per_learner() {
     page.wait_for_control("Create submission");
     page.press_key("Escape");
     page.click("Not you?");
+    page.click("I am someone else");
     begin("Bob");
     assert!(submission_text(&page, "Bob").contains("[goals: 0 of 2]"));
 
     page.press_key("Escape");
     page.click("Not you?");
+    page.click("I am someone else");
     begin("Ada");
     assert!(submission_text(&page, "Ada").contains("[goals: 2 of 2]"));
 }

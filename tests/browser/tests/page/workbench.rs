@@ -186,6 +186,7 @@ fn each_learner_at_a_shared_computer_has_their_own_draft() {
         assert_ne!(editor_text(&page), "# Ada");
         replace_editor_text(&page, &format!("# {name}"));
         page.click("Not you?");
+        page.click("I am someone else");
     }
     begin_homework(&page, "Ada");
     assert_eq!(editor_text(&page), "# Ada");
@@ -194,6 +195,7 @@ fn each_learner_at_a_shared_computer_has_their_own_draft() {
     page.eval("void (window.confirm = () => !(window.wasAsked = true))");
     replace_editor_text(&page, "# not stored");
     page.click("Not you?");
+    page.click("I am someone else");
     page.wait_until("the question", "window.wasAsked");
     assert_eq!(editor_text(&page), "# not stored");
 }
