@@ -75,4 +75,10 @@ pub const EARLIER: &[(&str, &str)] = faultline_kit::earlier! {
     "one-leader-per-term" from "5994bf03";
     "reliable-broadcast" from "5994bf03";
     "retry-without-harm" from "5994bf03";
+    "linearizable-store" from "5b1c6d75";
+    "one-leader-per-term" from "5b1c6d75";
+    "one-recovery-per-crash" from "5b1c6d75";
+    "open-at-eighty-percent" from "5b1c6d75";
+    "retry-without-harm" from "5b1c6d75";
+    "survive-a-lost-coordinator" from "5b1c6d75";
 };

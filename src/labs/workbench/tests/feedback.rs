@@ -59,7 +59,9 @@ fn a_second_recovery_names_the_restart_that_caused_it() {
 
 #[test]
 fn an_unserved_user_is_named_with_its_answer() {
-    let events = feedback("retry-without-harm", "(OSError, TimeoutError)", "TimeoutError");
+    let mut events = feedback("retry-without-harm", "(OSError, TimeoutError)", "TimeoutError");
+    // The script refuses another call after the outage, which has a goal of its own.
+    assert_one_reason(events.split_off(1), "75.088 s", "c1 n1");
     assert!(assert_one_reason(events, "6.674 s", "c3 n3").contains("service unavailable"));
 }
 

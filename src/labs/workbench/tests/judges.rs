@@ -69,6 +69,7 @@ fn mistakes_that_need_a_rare_situation_fail() {
         ("survive-a-lost-coordinator", include_str!("programs/bully-announces-once.py")),
         ("one-recovery-per-crash", include_str!("programs/monitor-sends-before-saving.py")),
         ("open-at-eighty-percent", include_str!("programs/breaker-counts-invalid.py")),
+        ("two-phase-commit", include_str!("programs/commit-saves-only-last.py")),
     ] {
         let failure = checks(text_of(id).unwrap(), program).fail_fast(0..=0).first_failure();
         assert!(failure.is_some_and(|it| it.error.is_none()), "{id}: {program}");
@@ -80,6 +81,7 @@ fn a_program_fails_the_goal_that_measures_its_harm() {
     for (id, program, goal) in [
         ("retry-without-harm", include_str!("programs/retry-no-pause-on-timeout.py"), 4),
         ("retry-without-harm", include_str!("programs/retry-hammers.py"), 5),
+        ("retry-without-harm", include_str!("programs/retry-stops-retrying.py"), 7),
         ("reliable-broadcast", include_str!("programs/broadcast-latest-twenty.py"), 1),
     ] {
         let failed: Vec<usize> = reasons(&report(id, program)).iter().map(|it| it.0).collect();
@@ -247,7 +249,7 @@ fn a_skipped_fault_is_reported_once_and_blames_no_goal() {
 #[test]
 fn a_minority_leader_is_not_reported_as_a_program_error() {
     let report = report("one-leader-per-term", include_str!("programs/raft-two-votes.py"));
-    let [majority, _, runs_on] = &report.goals[4..7] else { unreachable!() };
+    let [majority, _, runs_on] = &report.goals[5..8] else { unreachable!() };
     assert!(majority.first_failure.as_ref().unwrap().is_violation);
     assert_eq!(runs_on.failed_runs, 0);
 }
@@ -348,7 +350,7 @@ fn a_goal_earns_points_only_if_it_holds_in_every_run_unless_the_submission_is_ol
             .1
     });
 
-    assert_eq!(points.map(|it| (it.got, it.of)), [(24, 24), (14, 24)]);
+    assert_eq!(points.map(|it| (it.got, it.of)), [(27, 27), (16, 27)]);
     grading.add("old.txt", include_str!("programs/submission.2a7ccc9b.txt"));
     while grading.advance(&[&LAB]) {}
     let row = grading.rows().remove(0);
