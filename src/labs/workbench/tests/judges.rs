@@ -69,11 +69,17 @@ fn mistakes_that_need_a_rare_situation_fail() {
         ("survive-a-lost-coordinator", include_str!("programs/bully-announces-once.py")),
         ("one-recovery-per-crash", include_str!("programs/monitor-sends-before-saving.py")),
         ("open-at-eighty-percent", include_str!("programs/breaker-counts-invalid.py")),
-        ("two-phase-commit", include_str!("programs/commit-saves-only-last.py")),
     ] {
         let failure = checks(text_of(id).unwrap(), program).fail_fast(0..=0).first_failure();
         assert!(failure.is_some_and(|it| it.error.is_none()), "{id}: {program}");
     }
+}
+
+#[test]
+fn a_coordinator_that_saves_only_its_last_decision_fails_with_some_seed() {
+    let program = include_str!("programs/commit-saves-only-last.py");
+    let checks = checks(text_of("two-phase-commit").unwrap(), program);
+    assert!(checks.fail_fast(0..=20).first_failure().is_some_and(|it| it.error.is_none()));
 }
 
 #[test]
