@@ -133,7 +133,7 @@ fn the_page_reports_edits_and_progress_that_it_could_not_save() {
         "the editor's warning",
         "!!document.querySelector('.editor-notice.is-unsaved')",
     );
-    page.click("Give me a hint");
+    page.click("Run my code");
     page.wait_until(
         "the page's warning",
         "!!document.querySelector('.toasts[role=alert] .notice')",
