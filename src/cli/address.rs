@@ -7,7 +7,7 @@ use faultline_play_core::script::{lab_named, no_scenario};
 
 const STORY: &str = "story";
 
-/// What an address names.
+/// A built-in scenario or story.
 pub(super) enum BuiltIn {
     /// The script of a scenario.
     Scenario(&'static str),

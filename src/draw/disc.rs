@@ -1,4 +1,4 @@
-//! What the ring shows of one node. The page renders it, and the tests of a lab's picture read it.
+//! The appearance of one node in the ring. The page renders it, and the tests of a lab's picture read it.
 
 use faultline_kit::Lab;
 use faultline_play_core::explain::words::SceneExt;
@@ -21,7 +21,7 @@ const LABEL_OFFSET_ABOVE: f64 = 12.0;
 /// The symbols and texts of one node.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Disc {
-    /// What is inside the node.
+    /// The symbol or name inside the node.
     pub content: Content,
     /// Whether an arc around the node shows the time left on its next timer.
     pub has_timer_arc: bool,

@@ -101,7 +101,7 @@ pub enum TaskPageMsg {
     SetNameDialogOpen(bool),
     /// The user is the learner who has finished the task.
     Confirm,
-    /// The user is somebody else.
+    /// Switches to another learner.
     Leave,
     StoreChanged,
 }

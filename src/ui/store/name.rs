@@ -53,7 +53,7 @@ pub struct NameChoiceProps {
     pub name: AttrValue,
     /// Called once the name is corrected, and when the user cancels.
     pub on_close: Callback<()>,
-    /// Called when the user is somebody else.
+    /// Called to switch to another learner.
     pub on_leave: Callback<()>,
 }
 

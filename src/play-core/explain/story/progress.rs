@@ -190,11 +190,6 @@ impl StoryProgress {
         self.stops_of(self.stop().part).end == self.current + 1
     }
 
-    /// Returns the number of the furthest stop that has been reached.
-    pub fn reached(&self) -> usize {
-        self.reached
-    }
-
     /// Returns the numbers of the stops of the part with this number. There are none until it has begun.
     pub fn stops_of(&self, part: usize) -> std::ops::Range<usize> {
         self.stops.partition_point(|it| it.part < part)

@@ -2,7 +2,7 @@
 
 use super::super::class_list::find_column;
 
-/// What follows the title of a Brightspace item that takes points.
+/// The suffix of the title of a Brightspace item that is graded in points.
 const BRIGHTSPACE_POINTS: &str = " Points Grade";
 
 /// The format of the headers in one sheet.
