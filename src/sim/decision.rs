@@ -10,6 +10,18 @@ pub struct Decision {
     pub reason: &'static str,
     /// The arguments that the rule's sentences show. It is empty unless the step was recorded with its text.
     pub arguments: Vec<(&'static str, String)>,
+    /// The requests that the rule has handled.
+    #[doc(hidden)]
+    pub requests: Vec<HandledRequest>,
+}
+
+/// A report of [`Cx::handle_request`](crate::Cx::handle_request) or [`Cx::finish_request`](crate::Cx::finish_request).
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct HandledRequest {
+    /// The hash of the lab's own identifier.
+    pub id: u64,
+    pub is_finished: bool,
 }
 
 /// The reason and the arguments of a firing whose rule has a sentence.

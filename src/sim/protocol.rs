@@ -9,12 +9,13 @@ use std::ops::Range;
 use std::panic::Location;
 use std::str::FromStr;
 
-use super::decision::{Detail, Explanation};
+use super::decision::{Detail, Explanation, HandledRequest};
 use super::id::{NodeId, StepIndex};
 use super::network::LinkSettings;
 use super::panel::Panel;
 use super::rng::{Purpose, Rng};
 use super::time::{Span, Time};
+use super::trace::Digest;
 use super::view::NodeView;
 use super::world::LinkOverride;
 
@@ -435,6 +436,25 @@ impl<P: Protocol> Cx<'_, P> {
         self.effects.reasons.push(text);
     }
 
+    /// Reports that the rule which has just fired handles a request. `id` must be the same on every node, and differ
+    /// between requests. If the step of a learner's command reports it too, the walk tells the rule's `routine` line.
+    pub fn handle_request(&mut self, id: impl Hash) {
+        self.record_request(id, false);
+    }
+
+    /// Like [`Cx::handle_request`], for the rule that answers or abandons the request. The walk then stops following it.
+    pub fn finish_request(&mut self, id: impl Hash) {
+        self.record_request(id, true);
+    }
+
+    fn record_request(&mut self, id: impl Hash, is_finished: bool) {
+        let Some(firing) = self.effects.fired_rules.len().checked_sub(1) else { return };
+
+        let mut digest = Digest::default();
+        id.hash(&mut digest);
+        self.effects.requests.push((firing, HandledRequest { id: digest.value(), is_finished }));
+    }
+
     /// Attributes the rule that has just fired to another line. Use it to report the decision of a state machine that
     /// has no access to this context.
     pub fn decided_at(&mut self, line: &'static Location<'static>) {
@@ -548,6 +568,8 @@ pub(super) struct Effects<P: Protocol> {
     /// The explanations of the first rules in `fired_rules`. Empty unless the step is being recorded.
     pub reasons: Vec<String>,
     pub details: Vec<Detail>,
+    /// The handled requests, each with the position of its rule in `fired_rules`.
+    pub requests: Vec<(usize, HandledRequest)>,
     /// The line of source code that decided each rule. Empty unless the step is being recorded.
     pub deciding_lines: Vec<&'static Location<'static>>,
     /// The line that fired each rule. It differs from the deciding line after [`Cx::decided_at`].
@@ -567,6 +589,7 @@ impl<P: Protocol> Effects<P> {
             fired_rules: Vec::new(),
             reasons: Vec::new(),
             details: Vec::new(),
+            requests: Vec::new(),
             deciding_lines: Vec::new(),
             firing_lines: Vec::new(),
             random_picks: Vec::new(),
@@ -583,6 +606,7 @@ impl<P: Protocol> Effects<P> {
         self.fired_rules.clear();
         self.reasons.clear();
         self.details.clear();
+        self.requests.clear();
         self.deciding_lines.clear();
         self.firing_lines.clear();
         self.random_picks.clear();

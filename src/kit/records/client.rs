@@ -196,6 +196,7 @@ impl Client {
         self.last_read_record = record;
         cx.save(self.durable.into());
         fire!(cx, ReadRecord, record);
+        cx.handle_request(number);
         cx.send(P::pace(cx.config()).keeper, Request::Read { record, number }.into());
     }
 
@@ -205,6 +206,7 @@ impl Client {
         self.last_written_record = record;
         cx.save(self.durable.into());
         fire!(cx, WriteRecord, record, value);
+        cx.handle_request(number);
         self.send_write(cx);
     }
 

@@ -238,12 +238,19 @@ impl<P: Protocol> World<P> {
     /// Like [`fired`](Self::fired), with the reasons and their arguments.
     #[doc(hidden)]
     pub fn decisions(&self) -> Vec<Decision> {
-        let decision =
-            |rule: P::Rule| Decision { rule: rule.into(), reason: "", arguments: Vec::new() };
+        let decision = |rule: P::Rule| Decision {
+            rule: rule.into(),
+            reason: "",
+            arguments: Vec::new(),
+            requests: Vec::new(),
+        };
         let mut decisions: Vec<Decision> = self.fired().map(decision).collect();
         for detail in &self.nodes.effects.details {
             decisions[detail.firing].reason = detail.reason;
             decisions[detail.firing].arguments.clone_from(&detail.arguments);
+        }
+        for &(firing, request) in &self.nodes.effects.requests {
+            decisions[firing].requests.push(request);
         }
         decisions
     }

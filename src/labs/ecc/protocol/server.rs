@@ -69,10 +69,14 @@ impl NodeRole<Node> for Server {
         let Msg::Ask(request) = msg else { panic!("the server receives only requests") };
         self.events.clear();
         let answer = match request {
-            Request::Read { record, number } => match self.read_record(record, cx).value() {
-                Some(value) => Answer::Value { record, number, value },
-                None => Answer::Lost { record, number },
-            },
+            Request::Read { record, number } => {
+                let reading = self.read_record(record, cx);
+                cx.finish_request(number);
+                match reading.value() {
+                    Some(value) => Answer::Value { record, number, value },
+                    None => Answer::Lost { record, number },
+                }
+            }
             Request::Write { record, number, value } => {
                 let newest = self.record_mut(record).write_number;
                 if number > newest {
@@ -206,6 +210,7 @@ impl Server {
         let bits =
             cx.config().encode(value, RecordLabel { record_number: record, write_number: number });
         fire!(cx, StoreRecord, record, value, bits);
+        cx.finish_request(number);
         self.events.push(RecordEvent::Written(record, value));
 
         let target = match self.next_write_fault.take() {

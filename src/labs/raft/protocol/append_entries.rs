@@ -4,6 +4,7 @@ use faultline_kit::detection::watch::Watch;
 use faultline_kit::{fire, seeded_bug};
 use faultline_sim::{Cx, NodeId};
 
+use super::following::report_appended;
 use super::log::{Index, Payload, Position};
 use super::message::{
     AppendEntries, AppendEntriesReply, AppendOutcome, Conflict, ConflictHint, Msg,
@@ -200,6 +201,7 @@ impl Server {
         } else {
             fire!(cx, AppendEntries::Several, first, last);
         }
+        report_appended(&self.disk.log, first, cx);
         self.save(cx);
     }
 

@@ -9,6 +9,7 @@ use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, exactly};
 
 use super::config::Config;
+use super::following::CommandId;
 use super::kv::{Answer, Command, Key, RequestNumber};
 use super::message::{ClientReply, ClientRequest, Msg, Outcome};
 use super::node::{Durable, Node, ServerSet, Timer};
@@ -126,6 +127,11 @@ impl NodeRole<Node> for Client {
                 1 => fire!(cx, ClientWait::BehindOne, command),
                 _ => fire!(cx, ClientWait::BehindSeveral, ahead, command),
             }
+
+            // Queued commands get the next numbers, in order.
+            let last = self.disk.last_request;
+            let number = RequestNumber { count: last.count + ahead as u32, ..last };
+            cx.handle_request(CommandId::own(number, command, cx));
         } else {
             fire!(cx, ClientWait::QueueFull, limit = MAX_QUEUED_COMMANDS, command);
         }
@@ -194,6 +200,7 @@ impl Client {
     ) {
         let PendingRequest { number, command, .. } = request;
         fire!(cx, ClientAnswered, from, number, command, answer);
+        cx.finish_request(CommandId::own(number, command, cx));
         cx.cancel_timer(Timer::Reply);
         self.pending = None;
         self.leader = from;
@@ -219,6 +226,7 @@ impl Client {
         let server = self.leader;
         cx.save(self.disk.clone());
         fire!(cx, ClientAsk, number, command, server);
+        cx.handle_request(CommandId::own(number, command, cx));
 
         let fresh =
             PendingRequest { number, command, server, attempts: 0, redirects: 0, got_reply: false };

@@ -5,6 +5,7 @@ pub mod client;
 pub mod config;
 pub mod election;
 pub mod fields;
+mod following;
 pub mod kv;
 pub mod labels;
 pub mod leader_job;

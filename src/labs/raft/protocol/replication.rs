@@ -4,6 +4,7 @@
 use faultline_kit::{fire, seeded_bug};
 use faultline_sim::{Cx, NodeId, exactly};
 
+use super::following::report_committed;
 use super::log::{Entry, Index, Position};
 use super::message::{AppendEntries, AppendEntriesReply, AppendOutcome, Conflict, Msg};
 use super::mutations;
@@ -255,6 +256,7 @@ impl Server {
         // "… set commitIndex = N."
         let all = self.members.all_voters().len();
         fire!(cx, Commit, replicated, entry_term, holders = self.count_replicas(replicated), all);
+        report_committed(&self.disk.log, self.commit_index, replicated, cx);
         self.commit_to(replicated, cx);
 
         self.begin_deferred_reads(cx);

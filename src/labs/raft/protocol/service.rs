@@ -4,8 +4,9 @@ use faultline_kit::{fire, seeded_bug};
 use faultline_sim::{Cx, NodeId};
 
 use super::config::Reads;
+use super::following::CommandId;
 use super::kv::{Command, RequestId, RequestStatus};
-use super::log::{Entry, Index, Payload};
+use super::log::{Entry, Index, Payload, Position};
 use super::message::{ClientReply, ClientRequest, Msg, Outcome};
 use super::mutations;
 use super::node::{Node, Server};
@@ -61,6 +62,7 @@ impl Server {
     ) -> Admission {
         if !self.is_leader() {
             self.refuse_not_leader(cx);
+            cx.handle_request(CommandId::Request(request, command));
             return Admission::ReplyNow(Outcome::NotLeader(self.leader));
         }
         if self.rejects_during_transfer(cx) {
@@ -121,6 +123,7 @@ impl Server {
         } else {
             fire!(cx, AcceptCommand, command, index, term);
         }
+        cx.handle_request(CommandId::of(command, request, Position { index, term }));
 
         self.replicate(Entry { term, payload: Payload::Command { command, request } }, cx);
     }

@@ -342,6 +342,7 @@ impl Client {
         });
 
         fire!(cx, ReadSome, needs);
+        cx.handle_request(request);
         asked.into_iter().for_each(|replica| cx.send(replica, Msg::Read(request)));
         cx.set_timer(Timer::ReadAgain, exactly(cx.config().retry));
     }
@@ -452,6 +453,7 @@ impl Client {
         cx.save(Durable::Client(self.durable));
         cx.cancel_timer(Timer::ReadAgain);
         fire!(cx, TakeNewest, answers = read.answers.len(), newest);
+        cx.finish_request(read.request);
     }
 }
 

@@ -101,6 +101,7 @@ impl Replica {
     fn on_read(&mut self, client: NodeId, request: RequestId, cx: &mut Cx<'_, Node>) {
         let version = self.durable.log.newest_version();
         fire!(cx, AnswerRead, version);
+        cx.handle_request(request);
         cx.send(client, Msg::Value { request, version });
     }
 

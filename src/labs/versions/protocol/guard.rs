@@ -100,10 +100,12 @@ impl Guard {
         match method {
             ToleranceMethod::Vote => {
                 fire!(cx, AskAll, numbers = self.checkpoint);
+                cx.handle_request(self.request_id);
                 (0..VERSIONS.len()).for_each(|version| self.start_version(version, cx));
             }
             ToleranceMethod::RecoveryBlock => {
                 fire!(cx, SaveNumbers, checkpoint = self.checkpoint);
+                cx.handle_request(self.request_id);
                 self.start_version(0, cx);
             }
         }
@@ -181,6 +183,7 @@ impl Guard {
         match best.filter(|_| enough) {
             Some(answer) => {
                 fire!(cx, Majority, votes, voters, answer);
+                cx.handle_request(self.request_id);
                 self.reply(answer, cx);
             }
             None => {
@@ -220,10 +223,12 @@ impl Guard {
         let is_last = version + 1 == VERSIONS.len();
         if cx.config().is_printed() || is_last && cx.config().has(Flaw::TrustsLast) {
             fire!(cx, NoTest, node);
+            cx.handle_request(self.request_id);
             return self.reply(answer, cx);
         }
         let Some(defect) = test.rejection_reason(&self.checkpoint, &answer) else {
             fire!(cx, Accept, answer, criterion = test.description());
+            cx.handle_request(self.request_id);
             return self.reply(answer, cx);
         };
 

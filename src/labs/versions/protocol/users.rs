@@ -72,6 +72,7 @@ impl Users {
     fn send_request(&mut self, numbers: Numbers, cx: &mut Cx<'_, Node>) {
         let number = cx.unique();
         fire!(cx, Ask, numbers);
+        cx.handle_request(number);
         cx.send(GUARD, Msg::Request(number, numbers.clone()));
         self.pending = Some((number, numbers));
         cx.cancel_timer(Timer::Ask);
@@ -95,6 +96,9 @@ impl Users {
     }
 
     fn finish_request(&mut self, answer: Option<Numbers>, cx: &mut Cx<'_, Node>) {
+        if let Some((number, _)) = self.pending {
+            cx.finish_request(number);
+        }
         self.last_finished =
             self.pending.take().map(|(_, input)| FinishedRequest { input, answer });
         cx.cancel_timer(Timer::GiveUp);

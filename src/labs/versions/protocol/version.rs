@@ -93,6 +93,7 @@ impl Version {
 
         let answer = if middle { self.program.median(&sorted) } else { sorted };
         fire!(cx, Answer, numbers, answer);
+        cx.handle_request(request);
         cx.send(GUARD, Msg::Result(request, answer));
     }
 

@@ -6,6 +6,7 @@ use faultline_sim::{Cx, Field, NodeId, NodeView, Span, Time, exactly};
 use super::calls::{ElectionThread, HeartbeatThread};
 use super::message::{Rpc, RpcBody};
 use super::rules::reasons;
+use crate::protocol::following::{report_appended, report_committed};
 use crate::protocol::kv::{Answer, Command, RequestId};
 use crate::protocol::log::{Entry, Index, Payload, Position, Term};
 use crate::protocol::message::{
@@ -245,6 +246,7 @@ impl PrintedServer {
         let log = &mut self.server.disk.log;
         log.push(Entry { term, payload: Payload::Command { command, request } });
         fire!(cx, AppendCommand, command, index = log.last_index(), term);
+        report_appended(log, log.last_index(), cx);
     }
 
     /// Commits the entries that a majority has acknowledged (the course's "commits when majority acknowledges"). The
@@ -267,6 +269,7 @@ impl PrintedServer {
         let term = self.server.log().term(index).unwrap_or_default();
         let holders = held.iter().filter(|&&other| other >= index).count();
         fire!(cx, Commit, holders, index);
+        report_committed(self.server.log(), self.server.commit_index, index, cx);
         if term < own {
             fire!(cx, CommitOldTerm, index, term);
         }
