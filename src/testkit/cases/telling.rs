@@ -2,6 +2,7 @@
 //!
 //! ```text
 //! tells NAME…
+//! tells once NAME…
 //! never tells NAME…
 //! ```
 //!
@@ -16,7 +17,7 @@ use faultline_rulebook::sentences;
 use super::played::PlayedCase;
 
 /// The names that belong to no rule and no claim.
-const GENERAL_NAMES: [&str; 10] = [
+const GENERAL_NAMES: [&str; 12] = [
     "action",
     "caption",
     "decision",
@@ -27,11 +28,21 @@ const GENERAL_NAMES: [&str; 10] = [
     "say",
     "harmed",
     "served_again",
+    "keeps_happening",
+    "nothing_new",
 ];
+
+/// How often a walk must have each name.
+#[derive(Clone, Copy)]
+enum Frequency {
+    InOrder,
+    Once,
+    Never,
+}
 
 pub struct Telling {
     line: String,
-    is_forbidden: bool,
+    frequency: Frequency,
     names: Vec<String>,
 }
 
@@ -39,16 +50,17 @@ impl Telling {
     /// Returns `None` for a line of another kind.
     pub fn read(line: &str) -> Option<Telling> {
         let words: Vec<&str> = line.split_whitespace().collect();
-        let (is_forbidden, names) = match words.as_slice() {
-            ["tells", names @ ..] => (false, names),
-            ["never", "tells", names @ ..] => (true, names),
+        let (frequency, names) = match words.as_slice() {
+            ["tells", "once", names @ ..] => (Frequency::Once, names),
+            ["tells", names @ ..] => (Frequency::InOrder, names),
+            ["never", "tells", names @ ..] => (Frequency::Never, names),
             _ => return None,
         };
 
         let names = names.iter().flat_map(|it| it.split(',')).filter(|it| !it.is_empty());
         Some(Telling {
             line: line.trim().into(),
-            is_forbidden,
+            frequency,
             names: names.map(String::from).collect(),
         })
     }
@@ -68,11 +80,14 @@ impl Telling {
 
         let walk = played.walk();
         let mut topics = walk.iter().flat_map(|moment| &moment.topics);
-        let wrong = if self.is_forbidden {
-            self.names.iter().find(|name| topics.clone().any(|topic| has_name(topic, name)))
-        } else {
-            self.names.iter().find(|name| !topics.any(|topic| has_name(topic, name)))
-        };
+        let all = topics.clone();
+        let count = |name: &str| all.clone().filter(|topic| has_name(topic, name)).count();
+        let wrong = self.names.iter().find(|name| match self.frequency {
+            Frequency::InOrder => !topics.any(|topic| has_name(topic, name)),
+            Frequency::Once => count(name) != 1,
+            Frequency::Never => count(name) > 0,
+        });
+
         match wrong {
             None => Ok(()),
             Some(name) => {

@@ -21,4 +21,5 @@ mod parallel;
 mod scripts;
 mod stories;
 mod tracing;
+mod truthful_walks;
 mod typed_scripts;

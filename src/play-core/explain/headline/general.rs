@@ -4,7 +4,9 @@ use faultline_kit::Lab;
 use faultline_kit::words::without_full_stop;
 use faultline_sim::faults::NOT_SERVED;
 use faultline_sim::language::translate;
-use faultline_sim::{Claim, Condition, Input, NodeId, Scene, Span, Time, UserCount, claim};
+use faultline_sim::{
+    Claim, Condition, Input, NodeId, Scene, Span, Time, UserCount, Violation, claim,
+};
 
 use super::user_noun;
 use crate::explain::faults::describe;
@@ -94,9 +96,13 @@ fn cut_links(scene: &Scene) -> Option<Claim> {
 
 fn violation(lab: &Lab, scene: &Scene) -> Option<Claim> {
     let violation = scene.violations.last()?;
+    broken_promise(lab, violation)
+        .filter(|_| scene.time.since(violation.time) <= VIOLATION_DISPLAY_TIME)
+}
+
+pub(super) fn broken_promise(lab: &Lab, violation: &Violation) -> Option<Claim> {
     let invariant = violation.invariant;
     let definition = lab.invariants.iter().find(|it| it.name == invariant)?;
     let promise = without_full_stop(translate(definition.means)).replace('`', "");
-    (scene.time.since(violation.time) <= VIOLATION_DISPLAY_TIME)
-        .then(|| claim!(violation, invariant, promise, why = without_full_stop(&violation.why)))
+    Some(claim!(violation, invariant, promise, why = without_full_stop(&violation.why)))
 }

@@ -18,7 +18,7 @@ use faultline_kit::headline::{Entry, Facts, Harm, HeadlineFile, Sentence};
 use faultline_kit::{Lab, Run};
 use faultline_sim::language::join_sentences;
 use faultline_sim::stage::{Headline, Priority};
-use faultline_sim::{Claim, NodeId, Scene, UserCount, tr};
+use faultline_sim::{Claim, NodeId, Scene, UserCount, Violation, tr};
 
 use crate::explain::narrate::capitalized;
 
@@ -70,12 +70,28 @@ impl CheckedHeadline {
         candidates(lab, Some(run), scene)
     }
 
-    /// Like [`of`](Self::of), but without any words, which take most of the time.
+    /// Returns the headline that tells a violation, unless the lab does not define its invariant.
+    pub(crate) fn violation(
+        lab: &Lab,
+        scene: &Scene,
+        violation: &Violation,
+    ) -> Option<CheckedHeadline> {
+        let claim = general::broken_promise(lab, violation)?;
+        let general = HeadlineFile::cached(GENERAL_HEADLINES);
+        Some(in_words(lab, scene, general.entry(claim.id)?, &claim))
+    }
+
+    /// Like [`of`](Self::of), but never a violation, which the walk tells once, when it happens.
+    pub(crate) fn state(lab: &Lab, run: &dyn Run, scene: &Scene) -> CheckedHeadline {
+        present_state(&CheckedHeadline::candidates(lab, run, scene)).clone()
+    }
+
+    /// Like [`state`](Self::state), but without any words, which take most of the time.
     pub(crate) fn wordless(lab: &Lab, run: &dyn Run, scene: &Scene) -> CheckedHeadline {
         let without_words = |entry: &Entry, _: &Claim| {
             CheckedHeadline::new(entry.id, entry.priority, Sentence::plain(""), String::new())
         };
-        most_important(&true_claims(lab, Some(run), scene, &without_words)).clone()
+        present_state(&true_claims(lab, Some(run), scene, &without_words)).clone()
     }
 
     /// Returns the claim without the service sentence that may follow it.
@@ -119,7 +135,7 @@ impl CheckedHeadline {
     /// Returns the ordinary headline. A general one gains the service sentence, so that it says whether the system works.
     pub(crate) fn outcome(lab: &Lab, run: &dyn Run) -> CheckedHeadline {
         let all = CheckedHeadline::candidates(lab, run, &run.scene());
-        let headline = most_important(&all);
+        let headline = present_state(&all);
         if headline.is_labs_own() || headline.is_service_sentence {
             return headline.clone();
         }
@@ -163,7 +179,7 @@ impl CheckedHeadline {
         CheckedHeadline::new(self.id, self.priority, sentence, self.more.clone()).about(nodes)
     }
 
-    /// Returns whether the claim is about the lab's own mechanism, which includes its promises.
+    /// Returns whether the claim is about the lab's own mechanism.
     pub(crate) fn is_labs_own(&self) -> bool {
         self.is_from_lab || self.priority == Priority::Point
     }
@@ -207,6 +223,11 @@ pub fn false_claims(lab: &Lab, run: &dyn Run, scene: &Scene) -> Vec<(&'static st
 /// Returns the headline with the highest priority. On a tie the later one wins, because it is more specific.
 fn most_important(candidates: &[CheckedHeadline]) -> &CheckedHeadline {
     candidates.iter().max_by_key(|it| it.rank()).expect("there is always a service sentence")
+}
+
+fn present_state(candidates: &[CheckedHeadline]) -> &CheckedHeadline {
+    let states = candidates.iter().filter(|it| it.id != "violation");
+    states.max_by_key(|it| it.rank()).expect("there is always a service sentence")
 }
 
 fn candidates(lab: &Lab, run: Option<&dyn Run>, scene: &Scene) -> Vec<CheckedHeadline> {

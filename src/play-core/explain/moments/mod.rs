@@ -1,16 +1,23 @@
 //! The walk of a run: the moments at which *Step*, *Back* and a clicker stop, each with its sentence.
 //!
-//! | module | job |
-//! |---|---|
-//! | `scanner` | plays a copy of the run, and collects the news after each action |
-//! | `decisions` | chooses the rules to tell, adds their causes, and merges like ones |
-//! | `news` | makes one moment of the news of each instant |
-//! | `sentences` | words actions, captions and the facts about users |
+//! Take a Raft leader that the learner kills:
 //!
-//! Moments depend only on the run, so both directions visit the same ones. `docs/stage.md` has the rules.
+//! 1. `scanner` plays a copy of the run from that action, one instant at a time. It collects *news*: the action, claims
+//!    that begin to hold, violations, and the harm and recovery of users, which `sentences` words.
+//! 2. `decisions` records each *firing* of a rule that has a sentence. n1 and n3 both time out, but only n1's
+//!    `start_election` is *new*, because it is the first with that sentence. `requests` adds those for the learner's write.
+//! 3. After ten quiet seconds, `firings` chooses the new ones and their causes. n3 wins, so its own timeout is chosen too.
+//!    The votes of n2 and n5 are alike, so they form a *group* with one sentence.
+//! 4. `news` joins the sentences of each instant into one *moment*, and `outcome` adds the last: "n3 is the new leader".
+//!
+//! Moments depend only on the run, so both directions visit the same ones. A comment beside each rule that leaves
+//! something out names the sentence that it prevents, and the case in the lab's `tests/cases` that fails without it.
 
 mod decisions;
+mod firings;
 mod news;
+mod outcome;
+mod requests;
 mod scanner;
 mod sentences;
 
@@ -44,7 +51,7 @@ pub enum Source {
     Decision,
     /// The first harm to users, or their recovery.
     Users,
-    /// A claim of the lab that has begun to hold.
+    /// A claim of the lab that has begun to hold, or a violation.
     Claim,
     /// A notable change, in a lab whose rules have no sentences.
     Trace,
@@ -73,7 +80,8 @@ impl Source {
 pub struct Topic {
     /// Why the sentence is told.
     pub source: Source,
-    /// The name of the rule or the claim, or `say`, `action`, `harmed` or `served_again`.
+    /// The name of the rule or the claim, or `say`, `action`, `harmed`, `served_again`, `keeps_happening` or
+    /// `nothing_new`.
     pub id: &'static str,
     /// The rule's reason, if the sentence belongs only to some reasons.
     pub reason: Option<&'static str>,
@@ -101,7 +109,7 @@ pub struct Moments {
 }
 
 impl Moments {
-    /// Returns the next moment. If there is none within [`CHANGE_MAX`], returns the state at that time as an outcome.
+    /// Returns the next moment. If there is none within [`CHANGE_MAX`], returns an outcome that says so.
     pub fn next(&mut self, session: &Session) -> Moment {
         let now = session.clock();
         let limit = now + CHANGE_MAX;
@@ -109,7 +117,7 @@ impl Moments {
         scanner.scan(limit, |latest| latest.time > now);
 
         let next = scanner.found.iter().find(|it| now < it.time && it.time <= limit);
-        next.cloned().unwrap_or_else(|| scanner.outcome_at(limit.min(scanner.clock()).max(now)))
+        next.cloned().unwrap_or_else(|| scanner.moment_without_news(now, limit))
     }
 
     /// Returns the latest moment before the playhead.

@@ -1,12 +1,12 @@
 //! Makes one moment of everything that there is to tell about an instant.
 
-use faultline_sim::Time;
 use faultline_sim::language::is_ideographic;
+use faultline_sim::{StepIndex, Time};
 
 use super::{Moment, Source, Topic};
 use crate::explain::headline::CheckedHeadline;
 
-/// Maximum number of words up to which the sentences of one instant are joined.
+/// Maximum number of words in a generated sentence.
 pub const WORDS_MAX: usize = 20;
 
 /// One sentence about an instant.
@@ -14,8 +14,8 @@ pub(super) struct News {
     pub time: Time,
     pub topic: Topic,
     pub headline: CheckedHeadline,
-    /// The number of words in English, so that every language joins the same sentences.
-    pub words: usize,
+    /// The steps of a decision, one for each node.
+    pub steps: Vec<StepIndex>,
     /// Whether this happened just before an action of the same instant.
     pub precedes_action: bool,
 }
@@ -23,13 +23,7 @@ pub(super) struct News {
 impl News {
     pub fn new(time: Time, source: Source, headline: CheckedHeadline) -> News {
         let topic = Topic { source, id: headline.id, reason: None };
-        News { time, topic, words: word_count(headline.claim()), headline, precedes_action: false }
-    }
-
-    /// Like [`News::new`], for a sentence that may be joined with others.
-    pub fn joinable(time: Time, source: Source, say: impl Fn() -> CheckedHeadline) -> News {
-        let words = faultline_sim::language::in_english(|| word_count(say().claim()));
-        News { words, ..News::new(time, source, say()) }
+        News { time, topic, headline, steps: Vec::new(), precedes_action: false }
     }
 }
 
@@ -51,39 +45,24 @@ pub(super) fn into_moments(mut news: Vec<News>) -> Vec<Moment> {
     news.chunk_by(|one, next| one.time == next.time).map(compose).collect()
 }
 
-/// Tells an instant's action, decisions and facts about users, as far as they fit. Anything else is told only alone.
+/// Joins all sentences of an instant. The main one, which keeps its emphasis, is the action or else the last decision.
 fn compose(instant: &[News]) -> Moment {
-    let last_decision = instant.iter().rposition(|it| it.topic.source == Source::Decision);
-    let preference = |index: &usize| match instant[*index].topic.source {
-        Source::Caption => 0,
-        Source::Action => 1,
-        Source::Decision if Some(*index) == last_decision => 2,
-        Source::Users => 3,
-        Source::Decision => 4,
-        Source::Claim | Source::Trace | Source::Outcome => 5,
+    let last_decision = instant.iter().rfind(|it| it.topic.source == Source::Decision);
+    let first = instant.iter().min_by_key(|it| it.topic.source).expect("an instant has news");
+    let main = last_decision.filter(|_| first.topic.source == Source::Decision).unwrap_or(first);
+
+    // A caption is the author's account of its instant, and a trace is only a substitute for written sentences.
+    let is_told = |it: &&News| {
+        std::ptr::eq(*it, main)
+            || main.topic.source != Source::Caption && it.topic.source != Source::Trace
     };
-    let mut candidates: Vec<usize> = (0..instant.len()).collect();
-    candidates.sort_by_key(preference);
+    let told: Vec<&News> = instant.iter().filter(is_told).collect();
 
-    let is_joinable =
-        |it: &News| matches!(it.topic.source, Source::Action | Source::Decision | Source::Users);
-    let main = &instant[candidates[0]];
-    let mut told = vec![candidates[0]];
-    let mut words = main.words;
-    for &index in &candidates[1..] {
-        let other = &instant[index];
-        if is_joinable(main) && is_joinable(other) && words + other.words <= WORDS_MAX {
-            told.push(index);
-            words += other.words;
-        }
-    }
-    told.sort_unstable();
-
-    let parts: Vec<&CheckedHeadline> = told.iter().map(|it| &instant[*it].headline).collect();
+    let parts: Vec<&CheckedHeadline> = told.iter().map(|it| &it.headline).collect();
     Moment {
         time: main.time,
         source: main.topic.source,
         headline: main.headline.among(&parts),
-        topics: told.iter().map(|it| instant[*it].topic).collect(),
+        topics: told.iter().map(|it| it.topic).collect(),
     }
 }

@@ -4,15 +4,15 @@
 
 use std::collections::BTreeSet;
 
-use faultline_sim::decision::Decision;
 use faultline_sim::faults::FaultStage;
-use faultline_sim::{Input, NodeId, Scene, StepIndex, Time};
+use faultline_sim::stage::Priority;
+use faultline_sim::{Input, Scene, StepIndex, Time};
 
-use super::decisions::Decisions;
+use super::decisions::{Decisions, Event, OUTAGE_MEMORY};
 use super::news::{News, into_moments};
-use super::{INTERVAL, Moment, OUTCOME_DELAY, Source, sentences};
+use super::{INTERVAL, Moment, OUTCOME_DELAY, Source, Topic, outcome, sentences};
 use crate::explain::headline::CheckedHeadline;
-use crate::{CHANGE_MAX, Mark, MarkKind, Recorded, STEPS_PER_MOVE_MAX, Session};
+use crate::{CHANGE_MAX, MarkKind, Recorded, STEPS_PER_MOVE_MAX, Session};
 
 pub(super) struct Scanner {
     copy: Session,
@@ -27,6 +27,8 @@ pub(super) struct Scanner {
     /// The time and the position of the latest news, until that is final.
     latest_news: Option<(Time, StepIndex)>,
     decisions: Decisions,
+    /// The time since which the harmed users have been served, until that is certain to be their recovery.
+    recovering_since: Option<Time>,
     since_action: SinceAction,
 }
 
@@ -34,8 +36,8 @@ pub(super) struct Scanner {
 #[derive(Default)]
 struct SinceAction {
     time: Time,
-    /// The node that the action has restarted or given a command, if it did nothing else.
-    addressee: Option<NodeId>,
+    /// The inputs of the action, until it is told.
+    inputs: Vec<Recorded>,
     /// The id of the headline at the latest check.
     headline: &'static str,
     /// The ids of the claims and of the facts about users.
@@ -44,30 +46,50 @@ struct SinceAction {
     traced: BTreeSet<Vec<&'static str>>,
 }
 
-/// A step that has just been played.
-struct Event {
-    step: StepIndex,
-    mark: Mark,
-    decisions: Vec<Decision>,
-}
-
 impl Scanner {
     pub fn new(session: &Session, start: Time, end: Option<Time>) -> Scanner {
-        let mut copy = session.copy();
-        copy.seek_step(copy.marks().between(start, start).start);
-
         let mut scanner = Scanner {
-            copy,
+            copy: session.copy(),
             start,
             end,
             found: Vec::new(),
             news: Vec::new(),
             latest_news: None,
             decisions: Decisions::new(session.lab()),
+            recovering_since: None,
             since_action: SinceAction { time: start, ..SinceAction::default() },
         };
+        scanner.recall();
         scanner.examine(start);
         scanner
+    }
+
+    /// Replays the steps before the start that affect the walk after it: those of the learner's requests, and the last
+    /// ones before the action. A scan then finds the same moments, wherever it starts.
+    fn recall(&mut self) {
+        let first_step = |time| self.copy.marks().between(time, time).start;
+        let start = first_step(self.start);
+        let recent = first_step(Time(self.start.0.saturating_sub(OUTAGE_MEMORY.us())));
+        let commands = self.copy.inputs().filter(|it| matches!(it.input, Input::Command(..)));
+        let commands: Vec<StepIndex> =
+            commands.map(|it| it.step).filter(|it| *it < recent).collect();
+
+        let mut next = 0;
+        while next < start {
+            if !self.decisions.is_following_request() {
+                next = commands.iter().copied().find(|it| *it >= next).unwrap_or(recent.max(next));
+            }
+            if self.copy.position() != next {
+                self.copy.seek_step(next);
+            }
+            if next == start || !self.copy.step_if_due(self.start) {
+                break;
+            }
+
+            self.decisions.observe(&self.last_event());
+            next += 1;
+        }
+        self.copy.seek_step(start);
     }
 
     pub fn clock(&self) -> Time {
@@ -94,20 +116,27 @@ impl Scanner {
 
     /// Returns whether no moment up to `time` can be added any more.
     fn is_final(&self, time: Time) -> bool {
-        let is_quiet =
-            self.latest_news.is_none() && self.clock() >= time + OUTCOME_DELAY + INTERVAL;
+        // A recovery is dated back to when it happened, once it is certain.
+        let may_recover =
+            self.recovering_since.is_some_and(|it| it <= time && self.clock() < it + CHANGE_MAX);
+        let is_quiet = self.latest_news.is_none()
+            && !may_recover
+            && self.clock() >= time + OUTCOME_DELAY + INTERVAL;
         is_quiet || self.since_action.time > time
     }
 
-    /// Returns the state at a time that has been scanned.
-    pub fn outcome_at(&self, time: Time) -> Moment {
-        let run = self.copy.run_at_time(time);
-        Moment::new(time, Source::Outcome, CheckedHeadline::outcome(self.copy.lab(), &*run))
+    /// Returns the moment for a scanned period that has none.
+    pub fn moment_without_news(&self, start: Time, limit: Time) -> Moment {
+        outcome::without_news(&self.copy, start, limit.min(self.clock()).max(start))
     }
 
     /// Plays the next instant, and records its news.
     fn examine(&mut self, time: Time) {
-        let events = self.play(time);
+        let violations = self.copy.run().violations().len();
+        let mut events = Vec::new();
+        while self.copy.step_if_due(time) {
+            events.push(self.last_event());
+        }
         if self.clock() != time {
             return;
         }
@@ -120,12 +149,13 @@ impl Scanner {
 
         let mut has_decision = false;
         for event in &events {
-            has_decision |= self.decisions.observe(event.step, &event.mark, &event.decisions);
+            has_decision |= self.decisions.observe(event);
             self.trace(event);
         }
         if has_decision {
             self.note_news(time);
         }
+        self.tell_violations(violations);
         if let Some(caption) = sentences::caption(&self.copy) {
             self.add(News::new(time, Source::Caption, caption));
         }
@@ -141,19 +171,17 @@ impl Scanner {
         }
     }
 
-    fn play(&mut self, time: Time) -> Vec<Event> {
-        let mut events = Vec::new();
-        while self.copy.step_if_due(time) {
-            let step = self.copy.position() - 1;
-            let mark = *self.copy.marks().get(step).expect("the step has just been played");
-            let decisions = if self.decisions.has_sentences() {
-                self.copy.run().decisions()
-            } else {
-                Vec::new()
-            };
-            events.push(Event { step, mark, decisions });
-        }
-        events
+    fn last_event(&self) -> Event {
+        let step = self.copy.position() - 1;
+        let mark = *self.copy.marks().get(step).expect("the step has just been played");
+        let command = match self.copy.input_at(step) {
+            Some(Recorded { input: Input::Command(_, words), .. }) => Some(words.as_str().into()),
+            _ => None,
+        };
+
+        let decisions =
+            if self.decisions.has_sentences() { self.copy.run().decisions() } else { Vec::new() };
+        Event { step, mark, command, decisions }
     }
 
     /// Ends the walk of the previous action, and begins that of these simultaneous inputs.
@@ -165,16 +193,24 @@ impl Scanner {
         self.finish(Some(time));
 
         let headline = CheckedHeadline::wordless(self.copy.lab(), &*before, &scene).id;
-        let addressee = match inputs {
-            [Recorded { input: Input::Restart(node) | Input::Command(node, _), .. }] => Some(*node),
-            _ => None,
-        };
-        self.since_action = SinceAction { time, addressee, headline, ..SinceAction::default() };
-        self.decisions.begin_action(inputs.iter().map(|it| (it.step, &it.input)));
+        self.since_action =
+            SinceAction { time, inputs: inputs.to_vec(), headline, ..SinceAction::default() };
 
-        let steps: Vec<_> = inputs.iter().filter_map(|it| self.copy.step_at(it.step)).collect();
-        let news = News::joinable(time, Source::Action, || sentences::action(&self.copy, &steps));
-        self.add(news);
+        let present = |scene: &Scene| scene.faults.iter().filter(|it| it.present).count();
+        let is_repair = present(&self.copy.run().outline()) < present(&scene);
+        self.decisions.begin_action(time, is_repair);
+        self.note_news(time);
+    }
+
+    /// Tells the violations from this index on. A run records only the first one of each invariant.
+    fn tell_violations(&mut self, first: usize) {
+        for index in first..self.copy.run().violations().len() {
+            let scene = self.copy.run().outline();
+            let violation = &self.copy.run().violations()[index];
+            if let Some(headline) = CheckedHeadline::violation(self.copy.lab(), &scene, violation) {
+                self.add(News::new(scene.time, Source::Claim, headline));
+            }
+        }
     }
 
     /// Tells the first notable change of each kind, in a lab without sentences.
@@ -195,34 +231,54 @@ impl Scanner {
         let Some(incident) = scene.incident() else { return };
         let lab = self.copy.lab();
         let start = self.since_action.time;
-        let is_due = |time: Time| start <= time && limit.is_none_or(|limit| time < limit);
+        let told_until = self.found.last().map(|it| it.time);
+        let is_due = |time: Time| {
+            start <= time && told_until < Some(time) && limit.is_none_or(|limit| time < limit)
+        };
+
+        let is_recovering =
+            incident.failure.is_some() && incident.ending.is_none() && !scene.service.failed;
+        let last_failure = self.copy.run().failures().last();
+        self.recovering_since = last_failure.map(|(_, end)| *end).filter(|_| is_recovering);
 
         if let Some((milestone, harm)) = &incident.failure
             && is_due(milestone.time)
             && self.since_action.ids.insert("harmed")
         {
-            let say = || sentences::harm_sentence(lab, scene, harm);
-            self.add(News::joinable(milestone.time, Source::Users, say));
+            self.add(News::new(
+                milestone.time,
+                Source::Users,
+                sentences::harm_sentence(lab, scene, harm),
+            ));
         }
         if let Some(ending) = incident.ending.filter(|it| it.stage == FaultStage::Recovered)
-            && is_due(ending.confirmed.0)
+            && is_due(ending.time)
+            && ending.confirmed.0 < ending.time + CHANGE_MAX
             && self.since_action.ids.insert("served_again")
         {
-            let say = || sentences::served_again(lab, scene);
-            self.add(News::joinable(ending.confirmed.0, Source::Users, say));
+            self.add(News::new(ending.time, Source::Users, sentences::served_again(lab, scene)));
         }
     }
 
-    /// Tells a claim of the lab when it first holds, unless a decision has just brought it about.
+    /// Tells a claim of the lab when it first holds.
     fn check_claim(&mut self, scene: &Scene, has_decision: bool) {
         let headline = CheckedHeadline::wordless(self.copy.lab(), self.copy.run(), scene);
-        let previous = std::mem::replace(&mut self.since_action.headline, headline.id);
+        let is_point = headline.priority == Priority::Point;
+        if has_decision && is_point {
+            // The lab's main point, such as two leaders, gets a moment of its own at the next check.
+            // Case: raft `two-leaders-are-named-during-the-split`.
+            return;
+        }
 
+        let previous = std::mem::replace(&mut self.since_action.headline, headline.id);
         let is_new = previous != headline.id
             && headline.is_labs_own()
             && self.since_action.ids.insert(headline.id);
+
+        // Prevents "n3 wins the election. n3 is the new leader.", because the decision has brought the claim about.
+        // Case: raft `a-claim-does-not-repeat-its-decision`.
         if is_new && !has_decision {
-            let headline = CheckedHeadline::of(self.copy.lab(), self.copy.run(), scene);
+            let headline = CheckedHeadline::state(self.copy.lab(), self.copy.run(), scene);
             self.add(News::new(scene.time, Source::Claim, headline));
         }
     }
@@ -240,6 +296,7 @@ impl Scanner {
     fn finish_if_quiet(&mut self) {
         let now = self.clock();
         let Some((time, position)) = self.latest_news else {
+            // A cause must not appear at a time that is already final.
             return self.decisions.forget_before(now - OUTCOME_DELAY);
         };
 
@@ -256,35 +313,55 @@ impl Scanner {
         }
         let mut news = std::mem::take(&mut self.news);
         news.extend(self.decisions.take_news(&self.copy));
-        self.replace_action_by_decision(&mut news);
+        self.tell_action(&mut news);
         let mut moments = into_moments(news);
         let Some(last) = moments.last().map(|it| it.time) else { return };
 
+        let until = next_action.map_or(self.clock(), |action| Time(action.0.saturating_sub(1)));
         let time = self.clock().min(last + OUTCOME_DELAY);
-        if last < time && next_action.is_none_or(|action| time < action) {
-            let outcome = self.outcome_at(time);
-            moments
-                .pop_if(|it| it.source == Source::Claim && it.headline.id == outcome.headline.id);
+        if last < time && time <= until {
+            let outcome = outcome::after_news(&self.copy, time, until);
+
+            // Prevents "n4 is the new leader" as the last claim, and again as the outcome.
+            // Case: raft `the-outcome-does-not-repeat-a-claim`.
+            let previous = moments.iter().rposition(|it| it.source == Source::Claim);
+            let is_repeated = |it: &usize| {
+                moments[*it].topics == [Topic { source: Source::Claim, ..outcome.topics[0] }]
+            };
+            if let Some(index) = previous.filter(is_repeated) {
+                moments.remove(index);
+            }
             moments.push(outcome);
         }
         self.found.append(&mut moments);
     }
 
-    /// A node's reaction to a restart or a command describes that action better than its own words do.
-    fn replace_action_by_decision(&self, news: &mut Vec<News>) {
-        let SinceAction { time, addressee, .. } = self.since_action;
-        let is_reaction = |it: &&mut News| {
-            (it.time, it.topic.source) == (time, Source::Decision)
-                && !it.precedes_action
-                && it.headline.nodes().first().copied() == addressee
-        };
+    /// Adds the action to the news that follows it, unless it has been told.
+    fn tell_action(&mut self, news: &mut Vec<News>) {
+        let mut inputs = std::mem::take(&mut self.since_action.inputs);
+        let Some(first_step) = inputs.first().map(|it| it.step) else { return };
+        for it in news.iter_mut() {
+            it.precedes_action = it.steps.last().is_some_and(|step| *step < first_step);
+        }
 
-        let has_action = news.first().is_some_and(|it| it.topic.source == Source::Action);
-        if let Some(reaction) = news.iter_mut().find(is_reaction)
-            && has_action
-        {
-            reaction.topic.source = Source::Action;
-            news.remove(0);
+        // A node's reaction to a restart or a command describes that input. This prevents "n1 restarts. n1 restarts as a
+        // follower." Case: raft `a-command-is-told-by-its-effect`.
+        let reaction = |input: &Recorded| {
+            let has_addressee = matches!(input.input, Input::Restart(_) | Input::Command(..));
+            news.iter().position(|it| has_addressee && it.steps.contains(&input.step))
+        };
+        let first_reaction = inputs.iter().find_map(reaction);
+        inputs.retain(|it| reaction(it).is_none());
+
+        if let Some(index) = first_reaction.filter(|_| inputs.is_empty()) {
+            news[index].topic.source = Source::Action;
+        } else {
+            let steps: Vec<_> = inputs.iter().filter_map(|it| self.copy.step_at(it.step)).collect();
+            news.push(News::new(
+                self.since_action.time,
+                Source::Action,
+                sentences::action(&self.copy, &steps),
+            ));
         }
     }
 }

@@ -1,0 +1,158 @@
+//! What a walk says is true, and it leaves out nothing that matters, whatever the learner does.
+
+use faultline::labs;
+use faultline::sim::rng::{Purpose, Rng};
+use faultline::sim::{Span, Time};
+use faultline_play_core::Session;
+use faultline_play_core::explain::moments::{Moment, Moments, Source, walk};
+use faultline_play_core::explain::story::Story;
+use faultline_testkit::cases::describe_moment;
+use faultline_testkit::effort;
+
+const CORE_LABS: [&str; 6] = ["bully", "raft", "breaker", "retry", "shed", "detectors"];
+
+/// The end of each run. All actions come before 6 s.
+const END: Time = Time(14_000_000);
+
+/// A random script, played to its end, and its walk.
+struct Played {
+    script: String,
+    session: Session,
+    moments: Vec<Moment>,
+}
+
+impl Played {
+    /// Plays random faults, some of them with a repair, and one more action if there is one.
+    fn new(lab: &str, settings: &str, seed: u64, action: Option<&str>) -> Played {
+        let mut rng = Rng::new(seed, Purpose::Outside(0), 0);
+        let mut lines = Vec::new();
+        for _ in 0..=rng.below(3) {
+            let (fault, repair) = random_fault(lab, &mut rng);
+            let start = 1_000 + rng.below(2_000);
+            lines.push((start, fault));
+            if rng.below(2) == 0 {
+                lines.push((start + 1 + rng.below(3_000), repair));
+            }
+        }
+        lines.extend(action.map(|it| (1_000 + rng.below(3_000), it.into())));
+        lines.sort();
+
+        let lines: String = lines.iter().map(|(ms, action)| format!("{ms}ms {action}\n")).collect();
+        let script = format!("lab {lab} seed={seed} {settings}\n{lines}14s stop\n");
+        let mut session = Session::play_script(&script.parse().unwrap()).unwrap();
+        let moments = walk(&session, END);
+        session.play_through(END);
+        Played { script, session, moments }
+    }
+
+    fn count(&self, id: &str) -> usize {
+        self.moments.iter().flat_map(|it| &it.topics).filter(|it| it.id == id).count()
+    }
+
+    fn context(&self) -> String {
+        let moments: Vec<_> = self.moments.iter().map(describe_moment).collect();
+        format!("{}\n{}", self.script, moments.join("\n"))
+    }
+}
+
+/// Returns a fault of a server or of its links, and its repair.
+fn random_fault(lab: &str, rng: &mut Rng) -> (String, String) {
+    let scene = Story::opening(labs::find(lab).unwrap(), 1).unwrap().scene();
+    let mut nodes: Vec<_> = scene.nodes.iter().map(|it| it.id).collect();
+    let servers: Vec<_> = nodes.iter().copied().filter(|it| it.letter() != 'c').collect();
+    let node = servers[rng.below(servers.len() as u64) as usize];
+    nodes.retain(|it| *it != node);
+    let other = nodes.remove(rng.below(nodes.len() as u64) as usize);
+    let rest = nodes.iter().map(|it| it.to_string()).collect::<Vec<_>>().join(" ");
+
+    match (rng.below(8), lab) {
+        (0, _) => (format!("crash {node}"), format!("restart {node}")),
+        (1, _) => (format!("crash {node}\n+0ms wipe {node}"), format!("restart {node}")),
+        (2, _) => (format!("pause {node}"), format!("resume {node}")),
+        (3, _) => (format!("link {node} {other} loss=50%"), "heal all".into()),
+        (4, _) => (format!("link {node} {other} latency=600ms"), "heal all".into()),
+        (5, "breaker" | "retry" | "shed") => ("set rate 150".into(), "set rate 10".into()),
+        (5 | 6, "raft" | "bully") => {
+            (format!("partition {node} {other} | {rest}"), "heal all".into())
+        }
+        _ => (format!("slow {node} 400ms"), format!("slow {node} 0s")),
+    }
+}
+
+#[test]
+fn a_learners_write_is_told_as_committed_exactly_if_it_is() {
+    let mut outcomes = [0, 0];
+    for seed in 1..=effort(40, 400) {
+        let target = ["c1", "c2", "n4", "n1"][seed as usize % 4];
+        let load = format!("load={}", seed / 4 % 2);
+        let mut played = Played::new("raft", &load, seed, None);
+        if played.script.contains(&format!(" {target}")) {
+            // A stopped server takes no command.
+            continue;
+        }
+        played = Played::new("raft", &load, seed, Some(&format!("command {target} put w 7")));
+
+        // A server applies an entry only once it is committed.
+        let is_applied = (0..played.session.position()).any(|step| {
+            let step = played.session.step_at(step).unwrap();
+            step.fired.iter().any(|it| it.rule == "apply" && it.because.contains("put w 7"))
+        });
+        assert_eq!(played.count("commit") > 0, is_applied, "{}", played.context());
+        outcomes[usize::from(is_applied)] += 1;
+    }
+    assert!(outcomes.iter().all(|it| *it > 0), "{outcomes:?}");
+}
+
+#[test]
+fn every_violation_is_told_when_it_happens() {
+    let mut total = 0;
+    for lab in CORE_LABS {
+        for (index, variant) in
+            labs::find(lab).unwrap().variants.iter().enumerate().step_by(effort(3, 1) as usize)
+        {
+            let played = Played::new(lab, &format!("variant={}", variant.name), index as u64, None);
+            let times = played.session.run().violations().iter().map(|it| it.time);
+            let told = played.moments.iter().flat_map(|moment| {
+                moment.topics.iter().filter(|it| it.id == "violation").map(|_| moment.time)
+            });
+
+            assert!(told.eq(times), "{}", played.context());
+            total += played.count("violation");
+        }
+    }
+    assert!(total > 0);
+}
+
+#[test]
+fn a_walk_does_not_end_calmly_while_users_go_on_failing() {
+    let mut returning = 0;
+    for (lab, seed) in
+        CORE_LABS.into_iter().flat_map(|lab| (1..=effort(6, 60)).map(move |seed| (lab, seed)))
+    {
+        let mut played = Played::new(lab, "", seed, None);
+        let outcome = played.moments.last().unwrap().clone();
+        let failures = played.session.run().failures().to_vec();
+        let is_soon = |time: Time| outcome.time < time && time < outcome.time + Span::from_secs(5);
+        if outcome.source != Source::Outcome || !failures.iter().any(|(start, _)| is_soon(*start)) {
+            continue;
+        }
+
+        played.session.play_through(outcome.time);
+        assert!(played.session.run().service().failed, "{}", played.context());
+        assert!(outcome.topics.iter().any(|it| it.id == "keeps_happening"), "{}", played.context());
+        returning += 1;
+    }
+    assert!(returning > 0);
+}
+
+#[test]
+fn stepping_back_finds_the_moments_of_the_whole_walk() {
+    for seed in 1..=effort(8, 80) {
+        let mut played = Played::new("raft", "", seed, Some("command c1 put w 7"));
+        for moment in played.moments.iter().rev() {
+            played.session.play_through(Time(moment.time.0 + 1));
+            let found = Moments::default().previous(&played.session);
+            assert_eq!(found.as_ref(), Some(moment), "{}", played.context());
+        }
+    }
+}
