@@ -71,6 +71,8 @@ pub use text::{
     write,
 };
 pub use work::{CardWork, TaskWork, TimedAction, Work, WorkRecorder};
+#[doc(hidden)]
+pub use work::{is_settled, record_attempt};
 
 /// Identifies the lesson or challenge that a submission belongs to.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

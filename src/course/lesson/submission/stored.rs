@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::replay::accepts;
 use super::text::{NO_NAME, VERSION, WorkEntry, format_header};
-use super::work::Standing;
+use super::work::{Standing, is_settled};
 use super::{CardWork, Key, Replay, Submission, Work, find_in_plain};
 use crate::lesson::Prompt;
 
@@ -201,10 +201,6 @@ fn add_copy(key: &Rc<Key>, text: &str, work: &mut Work) -> Result<Vec<Option<usi
         }
     }
     Ok(stale_cards)
-}
-
-fn is_settled(work: &Work, index: usize) -> bool {
-    work.get(&index).is_some_and(|it| it.standing().is_settled())
 }
 
 /// Returns a card's work if it replays. A success that now misses a goal becomes an unfinished attempt.

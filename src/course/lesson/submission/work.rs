@@ -77,13 +77,25 @@ impl WorkRecorder {
     /// Stores the latest attempt, unless the stored one stands against it.
     fn store_latest_attempt(&mut self, card_index: usize) {
         let Some(newest) = &self.latest_attempt else { return };
-        let newest = CardWork::Tried(newest.clone());
-        let stored = self.work.get(&card_index).map(CardWork::standing);
-
-        if !stored.is_some_and(|it| it.stands_against(newest.standing())) {
-            self.work.insert(card_index, newest);
-        }
+        record_attempt(&mut self.work, card_index, newest.clone());
     }
+}
+
+/// Records an attempt at a card, unless the earlier work on that card stands against it.
+#[doc(hidden)]
+pub fn record_attempt(work: &mut Work, card_index: usize, attempt: TaskWork) {
+    let attempt = CardWork::Tried(attempt);
+    let earlier = work.get(&card_index).map(CardWork::standing);
+
+    if !earlier.is_some_and(|it| it.stands_against(attempt.standing())) {
+        work.insert(card_index, attempt);
+    }
+}
+
+/// Returns whether the learner has nothing left to do on a card.
+#[doc(hidden)]
+pub fn is_settled(work: &Work, card_index: usize) -> bool {
+    work.get(&card_index).is_some_and(|it| it.standing().is_settled())
 }
 
 /// The facts that decide which of two pieces of work on one card counts.

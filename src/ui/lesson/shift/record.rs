@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use faultline_course::lesson::submission::{CardWork, TaskWork, Work};
+use faultline_course::lesson::submission::{CardWork, TaskWork, Work, is_settled, record_attempt};
 use faultline_course::outage::{IssuedAction, OnCallShift, ShiftEnd, ShiftLink};
 use faultline_play_core::share::link::pairs;
 
@@ -90,14 +90,11 @@ impl ShiftRecord {
         Some((self.store.as_ref()?, self.work.clone()))
     }
 
-    /// Saves the current shift. It also becomes the graded shift, except in two cases: the learner has already restored
-    /// the service without seeing the solution, or the learner is in the debrief.
+    /// Saves the current shift, and records it as an attempt until its debrief begins.
     pub fn save(&mut self, shift: &OnCallShift) {
-        if !self.has_solved() && !self.is_in_debrief {
-            self.work.insert(
-                TASK_CARD,
-                CardWork::Tried(TaskWork::from_shift(shift, self.knows_solution)),
-            );
+        if !self.is_in_debrief {
+            let attempt = TaskWork::from_shift(shift, self.knows_solution);
+            record_attempt(&mut self.work, TASK_CARD, attempt);
         }
 
         let Some(work_store) = &self.store else { return };
@@ -134,7 +131,7 @@ impl ShiftRecord {
         if self.store.is_some()
             && !is_framed()
             && shift.end() == Some(ShiftEnd::Restored)
-            && self.has_solved()
+            && is_settled(&self.work, TASK_CARD)
         {
             progress::mark_done(self.outage_id);
         }
@@ -160,9 +157,5 @@ impl ShiftRecord {
     ) -> Option<Rc<RefCell<ScoreReport>>> {
         let store = self.store.as_ref()?;
         ScoreReport::start(|| store.replay(self.work.clone()), is_finished, has_missed)
-    }
-
-    fn has_solved(&self) -> bool {
-        matches!(self.work.get(&TASK_CARD), Some(CardWork::Tried(it)) if it.was_reached && !it.was_shown)
     }
 }

@@ -166,6 +166,25 @@ fn seeing_the_causes_ends_the_shift_even_after_a_reload() {
 }
 
 #[test]
+fn a_shift_restored_with_the_solution_stands_against_an_unfinished_one() {
+    let page = Page::open(&format!("#/learn?outage={}", pack_text(example_outage())));
+    for name in ["Hint", "Give me a hint", "Show me where to look", "Show me how"] {
+        page.click(name);
+    }
+    page.press_key("Escape");
+    restore_the_service(&page, Page::click);
+
+    page.choose_menu_item("Menu", "Start the shift again");
+    for name in ["Name the cause", "End the shift…", CORRECT_CAUSE, "Answer, and go to the debrief"]
+    {
+        page.click(name);
+    }
+
+    let submission = crate::submissions::submission_text(&page, "Ada");
+    assert!(submission.contains("[action "), "{submission}");
+}
+
+#[test]
 fn a_generated_incident_is_played_by_touch_and_hides_its_cause_until_the_debrief() {
     let page = Page::blank();
     page.set_viewport_size(1280, 800);
