@@ -47,6 +47,17 @@ pub struct Round {
     pub mistakes: Vec<Mistake>,
     /// The questions in the order in which a submission numbers them. They are asked in another order.
     pub questions: Vec<Question>,
+    /// A question about another mistake, which separates the questions of a round that has only one.
+    spacer: Option<Question>,
+}
+
+/// A question as the learner meets it.
+#[doc(hidden)]
+#[derive(Clone, Debug, PartialEq)]
+pub struct Turn {
+    pub question: Question,
+    /// Its index in [`Round::questions`], or `None` if it is neither submitted nor graded.
+    pub index: Option<usize>,
 }
 
 /// One step of a correct run, at which the learner decides.
@@ -131,21 +142,43 @@ impl Round {
                 .extend(shuffled(&book.mistakes, &mut stream(1)).into_iter().take(MISTAKES_MAX));
         }
 
-        let pairs = in_english(|| {
+        let derived = in_english(|| {
             let mut deriver = derive::Deriver::new(lab, &book, stream(0));
-            mistakes.iter().map(|it| deriver.pair(*it)).collect::<Option<Vec<_>>>()
+            let pairs = mistakes.iter().map(|it| deriver.pair(*it)).collect::<Option<Vec<_>>>()?;
+            let [only] = mistakes[..] else { return Some((pairs, None)) };
+
+            // Another kind of decision separates the two questions best.
+            let mut others =
+                shuffled(book.mistakes.iter().filter(|it| **it != only), &mut stream(1));
+            others.sort_by_key(|it| it.decision == only.decision);
+            let spacer = others.into_iter().find_map(|it| deriver.pair(*it));
+            Some((pairs, spacer.map(|[trap, _]| trap)))
         });
 
-        let pairs = pairs
+        let (pairs, spacer) = derived
             .ok_or_else(|| error_at((1, 1), "this number gives no round: choose another".into()))?;
         Ok(Round {
             request,
             mistakes,
             questions: shuffled(pairs.into_iter().flatten(), &mut stream(2)),
+            spacer,
         })
     }
 
-    /// Returns the indexes of the questions in the order in which they are asked.
+    /// Returns what the learner is asked, in order. No two neighbours are about the same mistake.
+    #[doc(hidden)]
+    pub fn turns(&self) -> Vec<Turn> {
+        let graded =
+            |index: usize| Turn { question: self.questions[index].clone(), index: Some(index) };
+        let mut turns: Vec<Turn> = self.asking_order().into_iter().map(graded).collect();
+
+        if let Some(spacer) = &self.spacer {
+            turns.insert(1, Turn { question: spacer.clone(), index: None });
+        }
+        turns
+    }
+
+    /// Returns the indexes of the graded questions in the order in which they are asked.
     #[doc(hidden)]
     pub fn asking_order(&self) -> Vec<usize> {
         let mistakes: Vec<_> = self.questions.iter().map(|it| it.mistake.id).collect();

@@ -21,7 +21,7 @@ type Link = Scope<Practice>;
 
 pub fn render(state: &Practice, page: &LessonProps, link: &Link) -> Html {
     let position = state.position;
-    let total = state.round.questions.len();
+    let total = state.turns.len();
     html! {
         <section class="lesson-card" role={state.wording.is_none().then_some("main")} aria-label={tr!("Be the node")}>
             if state.classroom.is_some() {
@@ -90,6 +90,9 @@ fn render_choices(state: &Practice, question: &Question, link: &Link) -> Html {
         <>
             <h2 id="lesson-heading" tabindex="-1" aria-describedby="knowledge">{ tr!("What do you do?") }</h2>
             <p>{ translate(question.decision.policy) }</p>
+            if state.classroom.is_none() && state.turns[state.position].index.is_none() {
+                <p class="soft">{ tr!("This question is about another rule, and does not count towards your score.") }</p>
+            }
             if let Some(votes) = render_votes(state, link) { { votes } } else {
                 <div class="decisions">
                     for (index, label) in state.wording.iter().flat_map(|it| &it.choices).enumerate() {

@@ -15,7 +15,7 @@ use faultline_controller::Shared;
 use faultline_course::course::Item;
 use faultline_course::lesson::Lesson;
 use faultline_course::lesson::submission::{CardWork, LessonRef, Work};
-use faultline_course::practice::{Book, MISTAKES_MAX, Mistake, Question, Round, Wording};
+use faultline_course::practice::{Book, MISTAKES_MAX, Mistake, Question, Round, Turn, Wording};
 use faultline_sim::tr;
 
 use super::classroom::{self, Classroom, ClassroomMsg};
@@ -95,9 +95,10 @@ struct Practice {
     store: Rc<WorkStore>,
     /// The first answer to each question, by its index in the round.
     work: Work,
-    /// The indexes of the questions, in the order in which they are asked.
-    order: Vec<usize>,
-    /// The question's position in `order`, or the number of questions at the end.
+    /// The answer to the question that is not graded, if the round has one. It is not stored.
+    ungraded_answer: Option<usize>,
+    turns: Vec<Turn>,
+    /// The question's position in `turns`, or the number of questions at the end.
     position: usize,
     /// The words of the question, or `None` at the end.
     wording: Option<Shared<Wording>>,
@@ -141,12 +142,16 @@ impl Component for Practice {
         let classroom = classroom::is_enabled().then(Classroom::default);
 
         let work = if classroom.is_some() { Work::new() } else { store.load() };
-        let order = round.asking_order();
+        let turns = round.turns();
         let position = match classroom {
-            Some(_) => classroom::stored_position(round.questions.len()).0,
+            Some(_) => classroom::stored_position(turns.len()).0,
             None => {
+                let order = round.asking_order();
                 let answered = order.iter().take_while(|index| work.contains_key(index)).count();
-                store.task.position().and_then(|it| it.parse().ok()).unwrap_or(0).min(answered)
+                let stored = store.task.position().and_then(|it| it.parse().ok()).unwrap_or(0);
+
+                let mut graded = (0..turns.len()).filter(|it| turns[*it].index.is_some());
+                graded.nth(answered.min(stored)).unwrap_or(turns.len())
             }
         };
 
@@ -155,7 +160,8 @@ impl Component for Practice {
             round: round.clone(),
             store,
             work,
-            order,
+            ungraded_answer: None,
+            turns,
             position,
             wording: None,
             stage: Stage::Question,
@@ -267,19 +273,18 @@ impl Component for Practice {
 
 impl Practice {
     fn question(&self) -> Option<&Question> {
-        self.round.questions.get(*self.order.get(self.position)?)
+        self.turns.get(self.position).map(|it| &it.question)
     }
 
     fn chosen(&self, position: usize) -> Option<usize> {
-        let CardWork::Answered(choice) = self.work.get(self.order.get(position)?)? else {
-            return None;
-        };
+        let Some(index) = self.turns.get(position)?.index else { return self.ungraded_answer };
+        let CardWork::Answered(choice) = self.work.get(&index)? else { return None };
         Some(*choice)
     }
 
     /// Returns whether each answer so far about a mistake was right.
     fn results(&self, mistake: &Mistake) -> Vec<bool> {
-        let questions = self.order.iter().map(|index| &self.round.questions[*index]);
+        let questions = self.turns.iter().map(|it| &it.question);
         let asked = questions.enumerate().filter(|(_, it)| it.mistake == *mistake);
         asked.filter_map(|(position, it)| Some(self.chosen(position)? == it.answer)).collect()
     }
@@ -312,7 +317,12 @@ impl Practice {
         };
         let Some(mistake) = self.question().filter(is_open).map(|it| it.mistake) else { return };
 
-        self.work.insert(self.order[self.position], CardWork::Answered(choice));
+        if let Some(index) = self.turns[self.position].index {
+            self.work.insert(index, CardWork::Answered(choice));
+        } else {
+            self.ungraded_answer = Some(choice);
+        }
+
         if let [first, second] = self.results(&mistake)[..]
             && self.classroom.is_none()
             && !is_framed()
@@ -334,7 +344,7 @@ impl Practice {
     }
 
     fn go_to(&mut self, position: usize) {
-        self.position = position.min(self.round.questions.len());
+        self.position = position.min(self.turns.len());
         self.wording = self.question().map(|it| Shared::new(it.wording()));
         self.classroom = self.classroom.as_ref().map(|_| Classroom::default());
         self.show_and_save();
@@ -348,7 +358,9 @@ impl Practice {
             return classroom::store_position(Some(self.position + 1));
         }
 
-        self.store.save(&self.work, &self.position.to_string());
+        // The stored position, like the stored work, counts only graded questions.
+        let passed = self.turns[..self.position].iter().filter(|it| it.index.is_some()).count();
+        self.store.save(&self.work, &passed.to_string());
         let is_finished = self.work.len() == self.round.questions.len();
         self._report =
             ScoreReport::start(|| self.store.replay(self.work.clone()), is_finished, false);

@@ -18,6 +18,9 @@ fn a_round_is_played_on_a_phone_survives_a_reload_and_is_graded_natively() {
 
     page.reload();
     page.click("Next");
+    page.wait_for_text("does not count towards your score");
+    page.press_key("1");
+    page.click("Next");
     page.wait_for_control("Refuse the vote");
     page.press_key("2");
     page.tab_to("Next");

@@ -75,8 +75,7 @@ fn assert_fair(lab: &str) {
     let mut possible = 0;
     for number in 0..effort(40, 200) {
         let round = round(&format!("practice {lab}"), number);
-        let questions: Vec<_> =
-            round.asking_order().into_iter().map(|index| round.questions[index].clone()).collect();
+        let questions: Vec<_> = round.turns().into_iter().map(|it| it.question).collect();
         for pair in questions.windows(2) {
             assert!(pair[0].mistake != pair[1].mistake, "{lab}, {number}");
         }
@@ -177,6 +176,25 @@ fn neighbouring_questions_about_one_mistake_are_asked_apart() {
     assert_eq!(asking_order(b"abab"), [0, 1, 2, 3]);
     assert_eq!(asking_order(b"ababcc"), [0, 1, 2, 4, 3, 5]);
     assert_eq!(asking_order(b"aa"), [0, 1]);
+}
+
+#[test]
+fn a_round_with_one_mistake_has_an_ungraded_question_between_its_two() {
+    for lab in LABS {
+        for mistake in Book::of(find(lab).unwrap()).mistakes {
+            for number in 0..effort(1, 20) {
+                let turns = round(&format!("practice {lab} {}", mistake.id), number).turns();
+                let asked: Vec<_> =
+                    turns.iter().map(|it| (it.index, it.question.mistake == mistake)).collect();
+                assert_eq!(
+                    asked,
+                    [(Some(0), true), (None, false), (Some(1), true)],
+                    "{}",
+                    mistake.id
+                );
+            }
+        }
+    }
 }
 
 #[test]
