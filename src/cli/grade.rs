@@ -58,7 +58,10 @@ pub(super) fn grade(args: &GradeArgs, out: &mut impl Write) -> io::Result<ExitSt
     let mut rows = grading.rows();
     let times = grading.times();
     let received = rows.len();
-    class.iter().for_each(|class| class.note_unlisted_students(&mut rows));
+    if let Some(class) = &class {
+        class.skipped_lines(&rows).iter().for_each(|note| eprintln!("{note}"));
+        class.note_unlisted_students(&mut rows);
+    }
 
     if let Some((file, class)) = args.class.as_ref().zip(class.as_ref())
         && let Some(why) = class.mismatch(&rows)

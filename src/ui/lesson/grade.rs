@@ -272,6 +272,7 @@ impl GradingView {
         let matching = self.rows.iter().filter(|row| row.is_as_claimed).count();
         let class = if done == of { self.class_list() } else { None };
         let mismatch = class.and_then(|class| class.mismatch(&self.rows));
+        let skipped = class.map(|class| class.skipped_lines(&self.rows)).unwrap_or_default();
         let state = if done < of {
             format!("Replaying: {done} of {of}")
         } else {
@@ -289,6 +290,7 @@ impl GradingView {
                 if let Some(why) = &mismatch {
                     <p class="notice" role="alert">{ format!("The gradebook cannot be written, because {why}.") }</p>
                 }
+                for note in skipped { <p class="soft small">{ note }</p> }
                 { grades_table(&self.rows, &self.grading.times()) }
                 if done == of && mismatch.is_none() { <GradebookForm times={self.grading.times()} graded={Shared::new((self.rows.clone(), class.cloned()))} /> }
                 { missed_questions(&self.rows) }

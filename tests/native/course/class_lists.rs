@@ -102,6 +102,41 @@ fn an_unlisted_author_is_shown_the_line_that_may_be_theirs() {
 }
 
 #[test]
+fn a_total_is_skipped_with_its_line() {
+    for (list, line) in [
+        ("Name,ID,HW1\nZoë Müller,1,7\nTotal,,7", 3),
+        ("Name,Email,HW1\nZoë Müller,z@example.org,7\n\nClass average,,7", 4),
+        ("Name,ID,HW1\npoints possible,,10\nZoë Müller,1,7", 2),
+        ("ID,Name,HW1\n1,Zoë Müller,7\nSumme,,7", 3),
+        ("First name,Last name,HW1\nZoë,Müller,7\nAverage,,7", 3),
+        ("Name,HW1\nZoë Müller,7\nTotal,7", 3),
+    ] {
+        for arguments in [&[][..], &["--gradebook", "best"]] {
+            let output = grade(list, arguments);
+            let notes = String::from_utf8(output.stderr).unwrap();
+            assert_eq!(output.status.code(), Some(0), "{list}\n{notes}");
+            assert!(notes.contains(&format!("Line {line} ")), "{list}\n{notes}");
+        }
+    }
+}
+
+#[test]
+fn a_student_without_an_id_is_not_lost() {
+    let last = "Name,ID\nDee Roy,1\nZoë Müller,";
+    assert_eq!(sheet(last, &[])[2], "Zoë Müller,,6");
+
+    for list in [
+        "Name,ID\nDee Roy,1\nSukarno,\nZoë Müller,2",
+        "Dee Roy\nZoë Müller\nSukarno",
+        "identifier,github_username,name\nDee Roy,dr,\nZoë Müller,zm,\nSukarno,,",
+    ] {
+        let mut rows = vec![row_by("Dee Roy"), row_by("Zoë Müller")];
+        ClassList::read(list.as_bytes()).unwrap().note_unlisted_students(&mut rows);
+        assert_eq!(rows.get(2).map(|it| &*it.name), Some("Sukarno"), "{list}");
+    }
+}
+
+#[test]
 fn namesakes_with_different_numbers_get_no_mark_by_name() {
     let lines = sheet("Zoë Müller (s1)\nZoë Müller (s2)", &[]);
     assert_eq!(lines[1..], ["Zoë Müller (s1),", "Zoë Müller (s2),"]);

@@ -71,7 +71,8 @@ impl ClassList {
             }
         }
 
-        let missing = self.students.iter().enumerate().filter(|(index, _)| !has_row[*index]);
+        let students = self.students.iter().enumerate();
+        let missing = students.filter(|(index, it)| !has_row[*index] && !it.is_doubtful);
         rows.extend(missing.map(|(index, student)| Row {
             name: student.name.clone(),
             id: student.id.clone(),

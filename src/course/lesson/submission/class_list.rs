@@ -72,6 +72,8 @@ pub(super) struct Student {
     pub id: String,
     /// The index of the student's row in the sheet.
     pub row_index: usize,
+    /// Whether the row may be a total instead. It can still get a mark, but no submission is expected for it.
+    pub is_doubtful: bool,
 }
 
 /// The reason why a file is not a [`ClassList`].
@@ -192,6 +194,7 @@ impl ClassList {
             by_group: StudentIndex::default(),
         };
         (header_row + 1..class.sheet.rows.len()).for_each(|row| class.add_student(row));
+        class.doubt_totals();
         if class.students.is_empty() { Err(ClassListError::Empty.into()) } else { Ok(class) }
     }
 
@@ -237,6 +240,21 @@ impl ClassList {
         })
     }
 
+    /// Marks the rows above and below the people as doubtful. A single column has nothing to total.
+    fn doubt_totals(&mut self) {
+        let headers = &self.sheet.rows[self.header_row];
+        if headers.len() == 1 {
+            return;
+        }
+
+        let rows: Vec<&[String]> =
+            self.students.iter().map(|it| &self.sheet.rows[it.row_index][..]).collect();
+        let people = self.columns.span_of_people(headers, &rows);
+        for (index, student) in self.students.iter_mut().enumerate() {
+            student.is_doubtful = !people.contains(&index);
+        }
+    }
+
     /// Adds the student in a row of the sheet, if the row has one.
     fn add_student(&mut self, row_index: usize) {
         let titles = &self.sheet.rows[self.header_row];
@@ -280,7 +298,7 @@ impl ClassList {
 
         let name = to_nfc(if key.is_empty() { identifier } else { name.trim() });
         self.by_name.add([key], index);
-        self.students.push(Student { name, id, row_index });
+        self.students.push(Student { name, id, row_index, is_doubtful: false });
     }
 }
 

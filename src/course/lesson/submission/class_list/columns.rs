@@ -2,8 +2,9 @@
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
+use std::ops::Range;
 
-use super::super::intake::table::Table;
+use super::super::intake::table::{Table, is_email_address};
 use super::super::intake::uploader::Platform;
 use super::super::names::{bare_name, name_key, squash};
 
@@ -97,6 +98,36 @@ impl Columns {
             (Some(first), Some(last)) => vec![first, last],
             (first, last) => [first, self.name, last].into_iter().flatten().collect(),
         }
+    }
+
+    /// Returns the indexes from the first to the last of these rows that identifies a person as most of them do. Totals
+    /// stand above or below those rows.
+    ///
+    /// A person has a name and an id, as far as most rows have them. Without ids, a name has several words if most do.
+    pub fn span_of_people(&self, headers: &[String], rows: &[&[String]]) -> Range<usize> {
+        let id_columns: Vec<usize> =
+            ID_HEADERS.iter().filter_map(|header| find_column(headers, &[header])).collect();
+        let has_id = |row: &[String]| {
+            id_columns.iter().any(|column| !cell(row, Some(*column)).is_empty())
+                || row.iter().any(|cell| is_email_address(cell.trim()))
+        };
+        let has_name = |row: &[String]| !self.name_in(row).is_empty();
+        let has_full_name = |row: &[String]| name_key(&self.name_in(row)).contains(' ');
+
+        let is_usual = |has: &dyn Fn(&[String]) -> bool| {
+            2 * rows.iter().filter(|row| has(row)).count() >= rows.len()
+        };
+        let needs_name = is_usual(&has_name);
+        let needs_id = is_usual(&has_id);
+        let needs_full_name = !needs_id && is_usual(&has_full_name);
+        let is_person = |row: &&[String]| {
+            (!needs_name || has_name(row))
+                && (!needs_id || has_id(row))
+                && (!needs_full_name || has_full_name(row))
+        };
+
+        let first = rows.iter().position(is_person).unwrap_or(0);
+        first..rows.iter().rposition(is_person).map_or(rows.len(), |last| last + 1)
     }
 
     /// Returns the name of the student in a row.

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::super::names::{bare_name, squash};
 use super::super::tables::Row;
-use super::{ClassList, StudentIndex, quoted_cells};
+use super::{ClassList, Student, StudentIndex, quoted_cells};
 
 /// Finds the students whose row has all the words of a name, in any of its cells.
 pub struct Lookalikes(StudentIndex);
@@ -47,6 +47,24 @@ impl ClassList {
             self.describe_reading(student),
             row.name
         ))
+    }
+
+    /// Returns a sentence for each doubtful row to which no submission belongs.
+    #[doc(hidden)]
+    pub fn skipped_lines(&self, rows: &[Row]) -> Vec<String> {
+        let attributions = rows.iter().map(|row| self.attribute(row));
+        let credited: BTreeSet<usize> = attributions.flat_map(|it| it.credited).collect();
+
+        let students = self.students.iter().enumerate();
+        let skipped = students.filter(|(index, it)| it.is_doubtful && !credited.contains(index));
+        let describe = |(_, student): (usize, &Student)| {
+            format!(
+                "Line {} of the class list, {}, was not counted as a student: it lacks the full name or the id that the students have.",
+                self.sheet.lines[student.row_index],
+                quoted_cells(std::slice::from_ref(&student.name))
+            )
+        };
+        skipped.map(describe).collect()
     }
 
     /// Indexes the rows of these students, who must be in ascending order.

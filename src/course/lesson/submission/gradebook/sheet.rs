@@ -52,7 +52,7 @@ pub(super) fn fill_in(
         let mut notes = Vec::new();
         let points = marks.of_student(rows, &mut notes);
         remarks.extend(notes.iter().map(|note| format!("{}: {note}", student.name)));
-        is_complete &= points.iter().any(Option::is_some);
+        is_complete &= student.is_doubtful && rows.is_empty() || points.iter().any(Option::is_some);
         for (column, tasks) in &columns {
             let points = &points[tasks.clone()];
             if points.iter().any(Option::is_some)
