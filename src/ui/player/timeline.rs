@@ -1,7 +1,8 @@
 //! Builds the properties of the timeline.
 
-use yew::prelude::{Html, html};
+use yew::prelude::{Html, classes, html};
 
+use faultline_controller::SOLVED_HEADLINE;
 use faultline_draw::timeline::TimeScale;
 use faultline_play_core::Rhythm;
 use faultline_sim::{Time, tr};
@@ -39,8 +40,10 @@ impl Player {
         let is_phone = self.window_state.layout == Layout::Phone;
         let has_undo = self.story_bar().is_none() && (self.clock.can_undo || !is_phone);
         let undo = has_undo.then(|| undo_button(self.clock.can_undo, &self.dispatch(0)));
+        let is_solved = self.views.len() == 1
+            && self.controller.display(0).headline.get().id == SOLVED_HEADLINE;
         html! {
-            <footer class="timeline">
+            <footer class={classes!("timeline", is_solved.then_some("solved"))}>
                 <section class="stories" id="region-strip" tabindex="-1" aria-label={tr!("From fault to recovery")}>
                     <div>{ for chains }</div>
                     if !is_phone { { undo.clone() } }

@@ -302,6 +302,21 @@ fn an_assignment_is_checked_solved_saved_and_submitted() {
 }
 
 #[test]
+fn a_solved_assignment_shows_no_failure_until_its_run_plays_again() {
+    let page = Page::open("#/learn/two-phase-commit");
+    focus_editor(&page);
+    let program = include_str!("../../../../src/labs/workbench/tests/programs/commit-right.py");
+    drop_program_file(&page, program);
+    page.wait_for_text("Your program passes all checks");
+
+    let is_shown = "getComputedStyle(document.querySelector('.chain [data-stage-name=failure]')).visibility === 'visible'";
+    assert_eq!(page.eval(is_shown), false);
+
+    page.click("Play");
+    page.wait_until("the chain", is_shown);
+}
+
+#[test]
 fn non_workbench_worksheet_does_not_fetch_the_interpreter() {
     let page = Page::open("#/worksheet");
     page.set_value(
