@@ -213,9 +213,17 @@ impl Host for LessonHost {
         if was_open && lesson.solved_headline().is_some() {
             // The checks often finish while the run shows its faults, during which even a right solution fails users.
             self.send(PlaybackMsg::SetPlaying(false));
-            if session.lab().designer.is_none() {
+            let is_program = session.lab().designer.is_none();
+            if is_program {
                 self.send(LessonCommand::SkipToAnswer);
-            } else if let Some(time) = lesson.design_recovery(session) {
+            }
+
+            let recovery = if is_program {
+                lesson.program_recovery()
+            } else {
+                lesson.design_recovery(session)
+            };
+            if let Some(time) = recovery {
                 self.send(PlaybackMsg::Seek(time));
             }
         }

@@ -38,6 +38,8 @@ fn a_solved_assignment_stops_its_run_and_says_so() {
     assert_eq!((player.is_playing(), player.headline()), (false, "solved"));
     assert!(!player.session().service().failed);
     assert_eq!(player.session().run().user_count().failed, 0);
+    // The last goals of recovery end at 107 s, when the script begins to lose messages again.
+    assert_eq!(player.session().clock(), Time(106_999_000));
 
     player.send(PlaybackMsg::ToStep(0));
     player.send(PlaybackMsg::SetPlaying(true));

@@ -6,6 +6,7 @@ use faultline_sim::{Span, StepIndex, Time};
 use super::{LessonPlayer, Phase};
 use crate::lesson::judging::judge::Attempt;
 use crate::lesson::judging::trial::TaskTrial;
+use crate::lesson::programs::random_faults::RECOVERY_GOALS;
 use crate::lesson::{SolutionStep, Task};
 
 /// Maximum real microseconds of playback from the last action of a try to its verdict. The verdict is due within 5 s,
@@ -70,6 +71,17 @@ impl LessonPlayer {
         let recovery =
             times.find(|time| ahead.seek_time_fully(*time).is_ok() && !ahead.service().failed);
         recovery.filter(|time| *time > session.clock())
+    }
+
+    /// Returns the last moment at which the task's goals require a program to have recovered. The script may inject more
+    /// faults from the goals' deadline on, so this is one millisecond earlier.
+    #[doc(hidden)]
+    pub fn program_recovery(&self) -> Option<Time> {
+        let criteria = self.task()?.goals.iter().map(|goal| &goal.proof);
+        let recoveries =
+            criteria.filter(|it| it.lab_goal().is_some_and(|name| RECOVERY_GOALS.contains(&name)));
+        let deadline = recoveries.filter_map(|it| it.deadline()).max()?;
+        Some(Time(deadline.0.saturating_sub(1_000)))
     }
 
     /// Returns whether the try will succeed, and the pacing that shortens the wait for that verdict.

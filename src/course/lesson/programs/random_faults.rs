@@ -14,7 +14,7 @@ use crate::lesson::judging::judge::latest_goal_deadline;
 use crate::lesson::{Criterion, Task, Variation};
 
 /// The lab's goals that must hold once the faults are over.
-const RECOVERY_GOALS: [&str; 7] =
+pub(crate) const RECOVERY_GOALS: [&str; 7] =
     ["agreed", "available", "covered", "delivered", "served", "settled", "working"];
 /// How long they must then hold.
 const RECOVERED_FOR: Span = Span::from_secs(2);
