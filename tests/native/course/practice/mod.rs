@@ -9,7 +9,7 @@ use faultline::labs::{ALL, find};
 use faultline_course::lesson;
 use faultline_course::lesson::submission::{self, CardWork, Grading, Key, LessonRef, Replay, Work};
 use faultline_course::practice::{Book, Harm, LABS, Question, Request, Round, asking_order};
-use faultline_play_core::{Limits, Session, run_script};
+use faultline_play_core::{Limits, Script, Session, run_script};
 use faultline_sim::{NodeId, Time};
 use faultline_testkit::effort;
 use proptest::prelude::*;
@@ -126,12 +126,17 @@ macro_rules! fair {
 
 fair!(raft breaker bully retry shed heartbeat);
 
+fn played_until(script: &Script, time: Time) -> Session {
+    let mut session = Session::play_script(script).unwrap();
+    session.follow_script(faultline_play_core::REPLAY_MAX);
+    session.seek_time_fully(time).unwrap();
+    session
+}
+
 /// Returns the number of failing users with and without the question's mistake.
 fn failing_users(question: &Question, time: Time) -> [u32; 2] {
     [question.mistake.seeded_into(&question.script), question.script.clone()].map(|script| {
-        let mut session = Session::play_script(&script).unwrap();
-        session.follow_script(faultline_play_core::REPLAY_MAX);
-        session.seek_time_fully(time).unwrap();
+        let session = played_until(&script, time);
         session.service().failing + session.run().user_count().failed
     })
 }
@@ -155,6 +160,43 @@ fn both_runs_stop_while_more_users_fail_with_the_mistake() {
     }
 
     assert_eq!(hidden, []);
+}
+
+/// The conditions that are judged, each with the most that a verdict may say if it is broken.
+const VERDICTS: &[(&str, &str, &str)] = &[
+    ("raft", "one-leader-a-term", "one term has two leaders."),
+    ("raft", "applied-stays", "a server loses a committed entry."),
+    ("raft", "leader-completeness", "a new leader lacks a committed entry."),
+    ("raft", "log-matching", "two logs share an entry, but differ before it."),
+    ("raft", "agreed", "the dead leader is not replaced."),
+    ("bully", "agreed", "the highest node does not lead all the others."),
+    ("bully", "one-leader", "two leaders remain after the network heals."),
+    ("retry", "done-once", "a write is executed twice."),
+    ("heartbeat", "all-served", "a shard is left unserved."),
+    ("heartbeat", "no-needless-recovery", "a healthy node loses its shard."),
+    ("heartbeat", "one-writer", "two nodes write to one shard."),
+];
+
+#[test]
+fn a_verdict_names_the_condition_that_is_broken_when_the_runs_stop() {
+    for lab in LABS {
+        for mistake in Book::of(find(lab).unwrap()).mistakes {
+            for question in round(&format!("practice {lab} {}", mistake.id), 64_809).questions {
+                let Some(Harm::At(time)) = question.trap.map(|it| it.harm) else { continue };
+                let verdict = mistake.harm.split('*').nth(1).unwrap();
+                assert!(VERDICTS.contains(&(lab, mistake.measure, verdict)), "{}", mistake.harm);
+
+                let scripts = [mistake.seeded_into(&question.script), question.script.clone()];
+                let is_broken = scripts.map(|script| {
+                    let session = played_until(&script, time);
+                    let run = session.run();
+                    run.holds(mistake.measure) == Some(false)
+                        || run.violations().iter().any(|it| it.invariant == mistake.measure)
+                });
+                assert_eq!(is_broken, [true, false], "{}", mistake.id);
+            }
+        }
+    }
 }
 
 #[test]
