@@ -118,7 +118,10 @@ pub(super) fn grade(args: &GradeArgs, out: &mut impl Write) -> io::Result<ExitSt
     // Print the summary to standard error, because the table on standard output may be redirected into a file.
     eprintln!("{as_claimed} of {received} submissions match their replay");
     if rows.len() > received {
-        eprintln!("students on the class list without a submission: {}", rows.len() - received);
+        eprintln!(
+            "students on the class list who were assigned no submission: {}",
+            rows.len() - received
+        );
     }
 
     Ok(match () {

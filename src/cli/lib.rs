@@ -250,7 +250,8 @@ struct GradeArgs {
     /// A lesson or challenge that you wrote yourself; may be repeated
     #[arg(long, value_name = "FILE")]
     lesson: Vec<String>,
-    /// The class list: names, or the sheet that Moodle or Canvas exports. Students without a submission are listed
+    /// The class list: one name per line, or a CSV table from Moodle, Canvas, Brightspace, Sakai or GitHub Classroom,
+    /// or your own with a column of names. Students without a submission are listed
     #[arg(long, value_name = "FILE")]
     class: Option<String>,
     /// Write one line per student, with the points of their best or last attempt; with --class, fill in that sheet

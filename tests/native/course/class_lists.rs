@@ -70,6 +70,25 @@ fn ordinary_lists_give_the_student_her_mark() {
 }
 
 #[test]
+fn the_members_of_a_team_are_not_said_to_have_submitted_nothing() {
+    let team = list("zoe.txt").replace("Zoë Müller", "Zoë Müller & Ben Okafor");
+    let file = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("team-submission.txt");
+    std::fs::write(&file, team).unwrap();
+
+    let class = "Zoë Müller\nBen Okafor\nDee Roy";
+    let summary = |output: &Output| {
+        String::from_utf8_lossy(&output.stderr).lines().last().unwrap().to_string()
+    };
+
+    let output = grade(class, &[file.to_str().unwrap()]);
+    assert_eq!(summary(&output), "students on the class list who were assigned no submission: 2");
+    assert!(String::from_utf8_lossy(&output.stdout).contains("--teams"));
+
+    let output = grade(class, &[file.to_str().unwrap(), "--teams"]);
+    assert_eq!(summary(&output), "students on the class list who were assigned no submission: 1");
+}
+
+#[test]
 fn a_table_with_unknown_headers_is_refused_with_their_line() {
     let table = list("title-row.csv");
     assert!(refusal(&table).contains("line 2 was read as the column titles “Nachname”, “Vorname”"));

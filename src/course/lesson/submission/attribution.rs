@@ -157,7 +157,7 @@ impl ClassList {
             let note = match students {
                 _ if sender.is_some_and(|it| !is_joint || students.contains(&it)) => continue,
                 _ if is_joint && !self.allows_teams => format!(
-                    "{name} gets no mark: the submission has several authors, but teams are not allowed"
+                    "{name} gets no mark: the submission has several authors, but teams are not allowed without “Allow teams” or --teams"
                 ),
                 [index] => {
                     found.credited.push(*index);
