@@ -46,6 +46,7 @@ use faultline_sim::Digest;
 use serde::{Deserialize, Serialize};
 
 use super::{Lesson, Prompt, outline};
+use crate::outage::incident::wording::{QUESTION, RELEASED_QUESTION};
 use crate::practice::{Request, Round};
 
 pub use class_list::{ClassList, ClassListError, ClassListRefusal};
@@ -118,8 +119,11 @@ fn slug(title: &str) -> String {
 /// Computes a lesson's checksum. The checksum ignores what a word processor may change, such as spacing, case and
 /// bullets. It also ignores hints and other help, so adding them keeps earlier submissions valid.
 fn lesson_checksum(text: &str) -> String {
+    // Work on a generated incident is stored and submitted under the checksum of its released wording.
+    let text = text.replace(&format!("\nask {QUESTION}"), &format!("\nask {RELEASED_QUESTION}"));
+
     let mut digest = Digest::default();
-    for line in clean::lines(text) {
+    for line in clean::lines(&text) {
         let first = crate::bullet::strip_bullet(&line.words())
             .first()
             .map(|word| word.text.trim_end_matches(':').to_lowercase());

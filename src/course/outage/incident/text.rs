@@ -9,7 +9,7 @@ use super::changes::Event;
 use super::explanation::explain_relief;
 use super::fairness::Proof;
 use super::story::Story;
-use super::wording::{self, CHECKS_LOG, ERRORS_LOG, QUEUE_LOG, RUNBOOK, english};
+use super::wording::{self, CHECKS_LOG, ERRORS_LOG, QUESTION, QUEUE_LOG, RUNBOOK, english};
 use super::{DESIGNS, LAB_ID, Level, built_in_design};
 use crate::outage::read::LOG_RULES_MAX;
 use crate::outage::shift::MILLION;
@@ -17,12 +17,6 @@ use crate::outage::{Outage, PlanStep, SystemMap, format_time_of_day, read};
 
 /// The lines that complete a file for the trials, which determine the real budget and need no question.
 const TRIAL_ENDING: &str = "budget 120s\nask Why?\nright Yes\nwrong No\nanswer Yes";
-
-/// The question of an incident that ends with its cause, so that one part does both.
-const QUESTION: &str = msg!("Which part started the incident, or kept it going?");
-
-/// The question of an incident that outlasts its cause.
-const LASTING_QUESTION: &str = msg!("Which part started the incident?");
 
 /// An incident that is not yet known to be fair.
 pub(super) struct Draft {
@@ -81,7 +75,6 @@ impl Draft {
             .max(1);
 
         let onset = format_time_of_day(self.start_minute, cause.onset);
-        let question = if self.level == Level::Lasting { LASTING_QUESTION } else { QUESTION };
         let mut lines = vec![
             format!("hint {}", english(wording::HINT, &[&cause.parts[0], &onset])),
             format!("solution {}", steps.join(" > ")),
@@ -92,7 +85,7 @@ impl Draft {
                 actions,
                 if actions == 1 { "" } else { "s" }
             ),
-            format!("\nask {question}"),
+            format!("\nask {QUESTION}"),
         ];
 
         let reply = |story: Story, part: NodeId| match story {

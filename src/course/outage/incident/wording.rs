@@ -79,6 +79,13 @@ templates! {
     CHOICE = msg!("{part}: {cause}");
 }
 
+/// The question of every incident.
+pub(crate) const QUESTION: &str = msg!("Which part started the incident?");
+
+/// The question in the incident files of 0.4.0 and 0.5.0.
+pub(crate) const RELEASED_QUESTION: &str =
+    msg!("Which part started the incident, or kept it going?");
+
 /// The texts that only the incident files of 2a7ccc9b contain.
 const RELEASED: &[&str] = &[
     msg!(

@@ -293,6 +293,18 @@ fn a_debrief_blames_only_retries_that_lead_to_the_overloaded_part() {
 }
 
 #[test]
+fn an_incident_asks_what_started_it_and_keeps_its_released_checksum() {
+    use faultline_course::lesson::submission::LessonRef;
+
+    let today = generate(&design("photos"), Level::Plain, 2).finish().unwrap().text;
+    assert_eq!(lines_of(&today, "ask "), ["Which part started the incident?"]);
+
+    let released =
+        today.replace("started the incident?", "started the incident, or kept it going?");
+    assert_eq!(LessonRef::new(None, &today), LessonRef::new(None, &released));
+}
+
+#[test]
 fn a_corrected_incident_keeps_the_run_and_the_choices_of_its_released_file() {
     let released = include_str!("../../../released/5b1c6d75/own/incident.txt");
     let today = generate(&design("meals"), Level::Lasting, 1).finish().unwrap().text;
