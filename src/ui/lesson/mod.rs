@@ -246,6 +246,10 @@ impl Component for Lesson {
             playing.show_restored_answers(&mut session);
         }
         let view = playing.card_view(&session);
+        let shows_ending = match in_class {
+            Some((_, is_at_end)) => is_at_end,
+            None => store.shows_ending.get() && view.ending.is_some(),
+        };
         let link = ctx.link().clone();
         let on_change =
             Callback::from(move |view| link.send_message(LessonMsg::CardChanged(Box::new(view))));
@@ -265,7 +269,7 @@ impl Component for Lesson {
             work_store: Rc::new(work_store),
             is_submitting: false,
             card: view,
-            shows_ending: in_class.is_some_and(|(_, is_at_end)| is_at_end),
+            shows_ending,
             awaits_translation: false,
             explanations,
             recap,
@@ -377,6 +381,7 @@ impl Component for Lesson {
     }
 
     fn rendered(&mut self, ctx: &Context<Lesson>, _first: bool) {
+        ctx.props().store.shows_ending.set(self.shows_ending);
         if self.slice_timer.is_none() && self.card.task.as_ref().is_some_and(is_being_checked) {
             self.slice_timer = Some(schedule_slice(ctx));
         }

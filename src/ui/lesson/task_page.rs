@@ -215,6 +215,9 @@ impl TaskPage {
         let owner = if is_homework(exercise) || !is_framed() { learner.as_ref() } else { None };
         let store =
             TaskStore::new(exercise.id, assignment_of(exercise), owner.map(|it| it.name.clone()));
+        if let Screen::Task { store: earlier, .. } = &self.screen {
+            store.continue_from(earlier);
+        }
 
         if learner.is_some() && !is_framed() {
             name::confirm_for(exercise.id);

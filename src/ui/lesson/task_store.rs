@@ -57,6 +57,8 @@ pub struct TaskStore {
     change: Cell<Option<Change>>,
     /// Whether the stored position belongs to work that no longer counts.
     is_position_stale: Cell<bool>,
+    /// Whether the page shows the lesson's summary. This is not stored.
+    pub shows_ending: Cell<bool>,
 }
 
 impl TaskStore {
@@ -75,7 +77,13 @@ impl TaskStore {
             programs: RefCell::default(),
             change: Cell::default(),
             is_position_stale: Cell::default(),
+            shows_ending: Cell::default(),
         }
+    }
+
+    /// Stays on the summary if the same learner's task opens again, for example under a corrected name.
+    pub fn continue_from(&self, earlier: &TaskStore) {
+        self.shows_ending.set(earlier.desk == self.desk && earlier.shows_ending.get());
     }
 
     /// Returns whether the browser has another learner now, or another tab has changed what this page has read.
