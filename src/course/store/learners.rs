@@ -136,7 +136,7 @@ impl Store {
         })
     }
 
-    fn find_desk(&self, learners: &Learners, name: &str) -> Option<Desk> {
+    pub(super) fn find_desk(&self, learners: &Learners, name: &str) -> Option<Desk> {
         let identity = self.memory.identity(name);
         learners.names.iter().position(|it| self.memory.identity(it) == identity).map(Desk)
     }

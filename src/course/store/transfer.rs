@@ -14,6 +14,7 @@ use super::key::checksum;
 use super::{Key, Store};
 use crate::course::{Path, Record};
 use crate::lesson::SavedState;
+use crate::lesson::submission::normalize_name;
 
 /// Email clients do not wrap lines of this length.
 const LINE_LENGTH: usize = 60;
@@ -102,8 +103,10 @@ impl Store {
         Transfer { name: self.name(), contents }
     }
 
-    /// Adds the work, and changes to its name if it has one. Returns false if the storage has refused any.
+    /// Adds the work under its own name, or else to the current learner's. Only a browser without a name changes to
+    /// that name. Returns false if the storage has refused any.
     pub fn import(&mut self, work: &Transfer) -> bool {
+        let had_name = self.name().is_some();
         let mut learners = self.learners();
         let desk = match &work.name {
             Some(name) => self.claim_desk(&mut learners, name),
@@ -118,9 +121,20 @@ impl Store {
         for (key, value) in &work.contents {
             self.add(desk, key, value);
         }
-        learners.current = desk;
+        if !had_name {
+            learners.current = desk;
+        }
         self.set_learners(&learners);
         !self.has_unsaved_work()
+    }
+
+    /// Returns the name under which the work has been imported, in this browser's spelling.
+    #[doc(hidden)]
+    pub fn owner_of(&self, work: &Transfer) -> Option<String> {
+        match &work.name {
+            Some(name) => self.name_of(self.find_desk(&self.learners(), &normalize_name(name))?),
+            None => self.name(),
+        }
     }
 }
 

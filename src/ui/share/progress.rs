@@ -20,6 +20,8 @@ pub struct ProgressTransfer {
     edited_text: Option<String>,
     /// Status message for the last action.
     status: String,
+    /// The name of the imported work, if it is not the current learner's.
+    other_name: Option<String>,
 }
 
 pub enum ProgressTransferMsg {
@@ -27,6 +29,7 @@ pub enum ProgressTransferMsg {
     Copy,
     Copied(bool),
     Import,
+    SwitchTo(String),
 }
 
 impl Component for ProgressTransfer {
@@ -52,17 +55,18 @@ impl Component for ProgressTransfer {
             }
             ProgressTransferMsg::Import => {
                 match import(self.edited_text.as_deref().unwrap_or_default()) {
-                    Ok(()) if store::with(|store| store.has_unsaved_work()) => {
+                    Ok(_) if store::with(|store| store.has_unsaved_work()) => {
                         self.status = tr!("This browser could not save the progress.").into();
                     }
-                    Ok(()) => {
-                        *self = ProgressTransfer::with_status(tr!(
-                            "Added. If a question was answered in both browsers, the answer in this one counts."
-                        ))
-                    }
+                    Ok(owner) => *self = ProgressTransfer::after_import(owner),
                     Err(why) => self.status = as_sentence(&why),
                 }
 
+                store::announce_change();
+            }
+            ProgressTransferMsg::SwitchTo(name) => {
+                store::name::enter(&name);
+                *self = ProgressTransfer::with_status(&tr!("You are now working as {name}."));
                 store::announce_change();
             }
         }
@@ -77,6 +81,14 @@ impl Component for ProgressTransfer {
         let copy = ctx.link().callback(|_: MouseEvent| ProgressTransferMsg::Copy);
 
         let add = ctx.link().callback(|_: MouseEvent| ProgressTransferMsg::Import);
+        let switch = self.other_name.clone().map(|name| {
+            let label = tr!("Switch to {name}");
+            let onclick = ctx
+                .link()
+                .callback(move |_: MouseEvent| ProgressTransferMsg::SwitchTo(name.clone()));
+            html! { <button type="button" class="button" {onclick}>{ label }</button> }
+        });
+
         html! {
                 <div class="stack along">
                     <p class="soft">{ tr!("Your progress, answers, programs and designs are stored only in this browser. Copy this text, and paste it here on the other computer.") }</p>
@@ -88,6 +100,7 @@ impl Component for ProgressTransfer {
                         <button type="button" class="button" onclick={copy}>{ Icon::Copy.html() }{ tr!("Copy") }</button>
                         <button type="button" class="button" onclick={add} disabled={self.edited_text.is_none()}>{ Icon::Plus.html() }{ tr!("Add this progress") }</button>
                         <span role="status">{ &self.status }</span>
+                        { switch }
                     </div>
                 </div>
         }
@@ -103,22 +116,50 @@ impl ProgressTransfer {
             }
             Err(why) => (marks, as_sentence(&why)),
         };
-        ProgressTransfer { own_text, edited_text: None, status }
+        ProgressTransfer { own_text, edited_text: None, status, other_name: None }
+    }
+
+    /// Returns the form that says under which name the work was added.
+    fn after_import(owner: Option<String>) -> ProgressTransfer {
+        match (owner, store::with(|store| store.name())) {
+            (Some(name), Some(current)) if name != current => {
+                let status =
+                    tr!("Added under the name {name}. You are still working as {current}.");
+                ProgressTransfer {
+                    other_name: Some(name),
+                    ..ProgressTransfer::with_status(&status)
+                }
+            }
+            (Some(name), _) => ProgressTransfer::with_status(&tr!(
+                "Added under the name {name}. If a question was answered in both browsers, the answer in this one counts."
+            )),
+            (None, _) => ProgressTransfer::with_status(tr!(
+                "Added. If a question was answered in both browsers, the answer in this one counts."
+            )),
+        }
     }
 }
 
-/// Adds a text's work and marks. The text of a release up to 0.4.0 has only marks.
-fn import(text: &str) -> Result<(), String> {
+/// Adds a text's work and marks, and returns the name that they are under. The text of a release up to 0.4.0 has only
+/// marks.
+fn import(text: &str) -> Result<Option<String>, String> {
     let work = Transfer::read(text)?;
     let marks =
         if work.is_some() { Record::read(text).unwrap_or_default() } else { Record::read(text)? };
 
     if let Some(work) = work {
         store::with(|store| store.import(&work));
+
+        // Another learner's work brings its own marks, which must not go to the current learner.
+        let owner = store::with(|store| store.owner_of(&work));
+        if owner != store::with(|store| store.name()) {
+            return Ok(owner);
+        }
         store::name::confirm();
     }
+
     progress::merge(&marks);
-    Ok(())
+    Ok(store::with(|store| store.name()))
 }
 
 /// Makes a pasted text replace the learner's own, wherever the cursor is.

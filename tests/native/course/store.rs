@@ -293,12 +293,16 @@ proptest! {
                     other.type_line(&format!("line {number}"));
                     prop_assert!(tab.store.import(&other.store.export()));
 
-                    if !name.is_empty() {
-                        current = person_named(&mut people, name);
+                    let had_name = !people[current].name.is_empty();
+                    let owner = if name.is_empty() { current } else { person_named(&mut people, name) };
+                    if !had_name {
+                        current = owner;
                     }
-                    people[current].first_answers.insert(2, 1);
-                    people[current].has_solved = true;
-                    people[current].lines.insert(format!("line {number}"));
+                    prop_assert_eq!(&identity(&tab.store.name().unwrap_or_default()), &people[current].name);
+
+                    people[owner].first_answers.insert(2, 1);
+                    people[owner].has_solved = true;
+                    people[owner].lines.insert(format!("line {number}"));
                 }
                 Deed::Release(version) => {
                     change_task(&browser, version);
@@ -636,10 +640,27 @@ fn moved_work_joins_that_of_its_name_and_has_nobody_elses() {
         format!("Hello [Zoë],\r\n> {}", text.replace('\n', "\r\n> ").replace(": ", ":\r\n> "));
     assert!(home.store().import(&Transfer::read(&mailed).unwrap().unwrap()));
 
-    let tab = Tab::open(&home);
-    assert_eq!((tab.store.name(), &tab.work), (Some("Zoë".into()), &answered(&[(0, 0), (1, 1)])));
+    let tab = home.tab_of("Zoë");
+    assert_eq!(tab.work, answered(&[(0, 0), (1, 1)]));
     assert_eq!(tab.texts(), ["at school\n", "at home\n"]);
     assert_eq!((home.get("theme"), home.tab_of("Ada").texts()), (None, Vec::new()));
+}
+
+#[test]
+fn an_import_under_another_name_does_not_change_the_learner() {
+    let mut team = Browser::default().tab_of("María García & Ben Okafor");
+    team.answer(1, 1);
+
+    let browser = Browser::default();
+    let mut own = browser.tab_of("María García");
+    own.answer(0, 2);
+    assert!(browser.store().import(&team.store.export()));
+
+    assert_eq!(own.store.name().as_deref(), Some("María García"));
+    assert_eq!(own.store.owner_of(&team.store.export()), team.store.name());
+    assert!(!own.is_outdated());
+    assert_eq!(Tab::open(&browser).work, answered(&[(0, 2)]));
+    assert_eq!(browser.tab_of("María García & Ben Okafor").work, answered(&[(1, 1)]));
 }
 
 #[test]

@@ -69,6 +69,9 @@ fn homework_survives_an_older_tab_another_name_and_a_move() {
 
     page.goto("#/");
     page.eval("localStorage.clear()");
+    page.goto(&format!("#{}", lesson_route()));
+    begin_homework(&page, "Ada");
+    page.goto("#/");
     page.click("Move my progress");
     page.wait_for_control("Your progress");
     page.eval(&format!(
@@ -76,6 +79,8 @@ fn homework_survives_an_older_tab_another_name_and_a_move() {
          document.execCommand('insertText', false, {moved})))(document.querySelector('.menu textarea'))"
     ));
     page.click("Add this progress");
+    page.wait_for_text("Added under the name Zoë. You are still working as Ada.");
+    page.click("Switch to Zoë");
     page.wait_for_text("Working as Zoë");
     page.goto(&format!("#{}", lesson_route()));
     assert_eq!(right_answers(&page, "Zoë"), "2 of 2");
@@ -182,6 +187,7 @@ fn a_corrected_name_keeps_the_answers_and_a_new_tab_asks_who_is_there() {
     answer(&page, "The highest");
     page.click("Next");
     answer(&page, "The others");
+    page.click("Next");
 
     page.click("Not you?");
     page.click("Cancel");
@@ -190,6 +196,7 @@ fn a_corrected_name_keeps_the_answers_and_a_new_tab_asks_who_is_there() {
     page.set_value("Your name", "Zoë Müller");
     page.click("Correct my name");
     page.wait_for_text("Working as Zoë Müller");
+    assert!(page.has_control("Submit your work"));
     page.reload();
     assert_eq!(right_answers(&page, "Zoë Müller"), "2 of 2");
 
