@@ -36,7 +36,7 @@ impl Trouble {
             Trouble::Crashed => tr!("Crashed").into(),
             Trouble::Paused => tr!("Paused").into(),
             Trouble::Hangs => tr!("Hangs").into(),
-            Trouble::Fails => tr!("Returns errors").into(),
+            Trouble::Fails => tr!("Fails calls").into(),
             Trouble::Slower(delay) => tr!("{delay} slower", delay = brief(delay)),
             Trouble::Sluggish => tr!("Slow").into(),
             Trouble::Shrunk => tr!("Lost threads").into(),

@@ -128,7 +128,7 @@ impl Dependency {
             Some((Look::Failed, count)) => (
                 count,
                 Look::Failed,
-                trn!(count, "1 error in 1 s", "{count} errors in 1 s", count = grouped(count)),
+                trn!(count, "1 failed in 1 s", "{count} failed in 1 s", count = grouped(count)),
             ),
             // Their number includes calls that the gateway has given up, so it would not match the threads.
             _ if self.unfinished > 0 => {

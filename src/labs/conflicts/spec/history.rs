@@ -148,7 +148,7 @@ impl History {
                 (Some(Outcome::Degraded), Some(answer)) => {
                     (tr!("stale read: {answer}"), Tone::Doubt)
                 }
-                (Some(Outcome::Refused), _) => (tr!("{command}: error"), Tone::Bad),
+                (Some(Outcome::Refused), _) => (tr!("{command}: failed"), Tone::Bad),
                 // The client may have crashed before the reply was due.
                 (Some(Outcome::Unanswered), _)
                     if entry.is_some_and(|it| it.ended >= bar.begun + TIMEOUT) =>

@@ -27,11 +27,11 @@ impl Facts {
         ) {
             _ if self.clients[side] == Some(Condition::Down) => tr!("{name} has crashed"),
             _ if self.clients[side] == Some(Condition::Paused) => tr!("{name} is paused"),
-            (Some(Outcome::Refused), ..) if self.are_connected => tr!("{name} got an error"),
-            (Some(Outcome::Refused), ..) => tr!("{name} gets errors"),
+            (Some(Outcome::Refused), ..) if self.are_connected => tr!("{name}'s call failed"),
+            (Some(Outcome::Refused), ..) => tr!("{name}'s calls fail"),
             (Some(Outcome::Unanswered), ..) => tr!("{name} timed out earlier"),
             _ if self.is_request_lost[side] => tr!("{name}: request lost"),
-            _ if self.is_change_refused[side] => tr!("{name} got an error"),
+            _ if self.is_change_refused[side] => tr!("{name}'s call failed"),
             (_, Some(Command::Add(item)), _) => tr!("{name} added {item}", item = item.label()),
             (_, Some(Command::Remove(item)), _) => {
                 tr!("{name} removed {item}", item = item.label())

@@ -17,7 +17,7 @@ pub fn status(facts: &Facts) -> (&'static str, Tone) {
         Reading::NotYet => (tr!("Has not read it yet"), Tone::Quiet),
         Reading::Blocked(reason) => (reason, Tone::Bad),
         Reading::WrongEarlier => (tr!("Got a wrong value earlier"), Tone::Bad),
-        Reading::Error => (tr!("Got an error"), Tone::Bad),
+        Reading::Error => (tr!("The read failed"), Tone::Bad),
         Reading::Value(value) if value == facts.value => (tr!("Got the right value"), Tone::Good),
         Reading::Value(_) => (tr!("Believes a wrong value"), Tone::Bad),
     }
@@ -30,7 +30,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
         Reading::NotYet | Reading::WrongEarlier | Reading::Blocked(_) => {
             (("?".into(), None), Tone::Pending)
         }
-        Reading::Error => ((tr!("Error").into(), None), Tone::Seen),
+        Reading::Error => ((tr!("Failed").into(), None), Tone::Seen),
         Reading::Value(value) => (value_label(value), tone),
     };
 

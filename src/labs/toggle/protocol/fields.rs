@@ -100,7 +100,7 @@ pub fn page_block(gateway: &Gateway, feature: Feature, service_answers: bool) ->
     let (shows, worth) = match form {
         Form::Full => (whole, full),
         Form::Simple => (less, simple),
-        Form::Gone => (msg!("an error"), 0),
+        Form::Gone => (msg!("no page"), 0),
     };
 
     let name = feature.name();

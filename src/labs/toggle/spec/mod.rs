@@ -38,10 +38,7 @@ pub static INVARIANTS: &[Definition] = &[
         name: "one-trial-at-a-time",
         means: "While a feature is being tested, only one request at a time calls its service.",
     },
-    Definition {
-        name: "fallback-used",
-        means: "No page ends with an error because a feature fails.",
-    },
+    Definition { name: "fallback-used", means: "No page fails because a feature fails." },
     Definition {
         name: "charged-once",
         means: "No purchase is charged twice, unless the bank has forgotten it.",
@@ -459,8 +456,8 @@ fn check_toggles(world: &ToggleWorld, node: &PathNode<Shop>) -> Result<(), Broke
             "fallback-used",
             trn!(
                 shop.page_errors,
-                "{count} pages ended with an error",
-                "{count} pages ended with an error",
+                "{count} pages failed",
+                "{count} pages failed",
                 count = shop.page_errors
             ),
         );
