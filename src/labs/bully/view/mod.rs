@@ -28,7 +28,7 @@ pub struct MemberFacts {
     pub state: State,
     /// The running leader that it follows and hears, which may be itself.
     pub camp: Option<NodeId>,
-    /// Whether it counts among the nodes that are not served.
+    /// Whether it is running, but does not follow the highest leader.
     pub is_failing: bool,
     /// The number of nodes that acknowledge it as leader, if it needs a majority.
     pub support: Option<usize>,

@@ -52,7 +52,7 @@ fn draw_leader_count(sheet: &mut Sheet, facts: &Facts) {
     }
 }
 
-/// Explains the cross on a member, which would otherwise read as a crash.
+/// Explains the warning sign on a member.
 fn draw_legend(sheet: &mut Sheet, facts: &Facts) {
     if !facts.members.iter().any(|it| it.is_failing) {
         return;
@@ -71,7 +71,7 @@ fn draw_legend(sheet: &mut Sheet, facts: &Facts) {
 
     let words = sheet.write(area, place, &[boxes::note(text, Tone::Bad)]);
     let size = sheet.pick(24.0, 14.0, 14.0);
-    sheet.sign(words.at(0.0, 0.5).moved(-0.85 * size, 0.0), size, Sign::Wrong);
+    sheet.sign(words.at(0.0, 0.5).moved(-0.85 * size, 0.0), size, Sign::Alert);
 }
 
 /// Returns the tone of a leader and its followers: blue for the highest acting leader, and orange for a rival.
@@ -324,7 +324,7 @@ fn draw_member(sheet: &mut Sheet, layout: &Layout, member: &MemberFacts, facts: 
 
         let is_suspected = facts.job.is_some() && !sheet.scene().suspected_by(id).is_empty();
         if member.is_failing || is_suspected {
-            let sign = if member.is_failing { Sign::Wrong } else { Sign::Seen };
+            let sign = if member.is_failing { Sign::Alert } else { Sign::Seen };
             sheet.sign(
                 centre.moved(radius * 0.8, -radius * 0.75),
                 sheet.pick(28.0, 16.0, 16.0),
