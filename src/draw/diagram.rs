@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use faultline_play_core::explain::headline::has_requests;
 use faultline_sim::faults::FaultRecord;
 use faultline_sim::language::translate;
 use faultline_sim::trace::{Cause, Held, Loss, Step};
@@ -424,8 +425,12 @@ fn failure_intervals(from: Time, to: Time, scene: &Scene) -> Vec<Stretch> {
     let stretch = |(index, &(start, end)): (usize, &(Time, Time))| {
         let lasts = scene.service.failed && index == last;
         let end = if lasts { scene.time } else { end };
-        // Translators: {users} is a plural noun, such as "requests".
-        let text = tr!("{users} fail", users = translate(scene.service.users));
+        let text = if has_requests(&scene.service) {
+            // Translators: {users} is a plural noun, such as "requests".
+            tr!("{users} fail", users = translate(scene.service.users))
+        } else {
+            tr!("Failure").into()
+        };
         let here = end >= from && start <= to;
         here.then_some(Stretch { from: start.max(from), to: end, text, apart: false, lasts })
     };

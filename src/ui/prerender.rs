@@ -8,7 +8,7 @@ use yew::LocalServerRenderer;
 use yew::prelude::{Callback, Html, Properties, component, html};
 
 use faultline_draw::slides;
-use faultline_draw::stage::{Paint, Priority, fit_to_area, svg};
+use faultline_draw::stage::{Paint, fit_to_area, svg};
 use faultline_kit::{Lab, catalogue};
 use faultline_play_core::explain::headline::CheckedHeadline;
 use faultline_play_core::explain::story::Story;
@@ -105,7 +105,7 @@ fn headline_view(headline: &CheckedHeadline) -> Html {
     let text = headline.claim();
     let mut phrase = headline.sentence.emphasis.clone();
     phrase.end += usize::from(text[phrase.end..].starts_with(['.', ',', ':']));
-    let tone = if headline.priority == Priority::Calm { "is-work" } else { "is-doubt" };
+    let tone = crate::widgets::emphasis_class(headline);
     html! {
         <p class="say">{ &text[..phrase.start] }<span class={tone}>{ &text[phrase.clone()] }</span>{ &text[phrase.end..] }</p>
     }

@@ -100,6 +100,8 @@ pub static LAB: Lab = Lab {
         ("refuse", "{0} votes no"),
         ("crash-after-votes", "Kill the service after the votes"),
         ("done=crash-after-votes", "the service crashes after the votes"),
+        ("done=transfer", "{0} is told to start a transfer"),
+        ("done=refuse", "{0} now votes no on every transfer"),
     ],
     notes: include_str!("content/notes.md"),
     start: |setup| Ok(Box::new(start(setup)) as Box<dyn Run>),

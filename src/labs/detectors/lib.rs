@@ -157,6 +157,7 @@ pub static LAB: Lab = Lab {
         ("compare=timeout", "the fixed timeout"),
         ("node=m1", "Monitor | the monitor"),
         ("node=n", "Node {0} | node {0}"),
+        ("done=set setting", "the detectors' patience is now {1}, on a scale from 1 to 8"),
     ],
     notes: include_str!("content/notes.md"),
     studies: STUDIES,

@@ -74,7 +74,7 @@ pub static LAB: Lab = Lab {
     challenges: content::CHALLENGES,
     labels: &[
         ("poison", "Send a poison order"),
-        ("done=poison", "poison order sent"),
+        ("done=poison", "the next order is poison: it cannot be packed"),
         ("crash-after-write", "Kill the shop after its next write"),
         ("done=crash-after-write", "the shop crashes after a write"),
         ("publish=outbox", "Outbox"),
@@ -84,6 +84,8 @@ pub static LAB: Lab = Lab {
         ("node=q1", "Queue | the queue"),
         ("node=w", "Worker {0} | worker {0}"),
         ("node=d1", "Warehouse | the warehouse"),
+        ("done=set publish", "the way of publishing orders changes to “{1}”"),
+        ("done=set ack", "the time of the acknowledgement changes to “{1}”"),
     ],
     notes: include_str!("content/notes.md"),
     start,

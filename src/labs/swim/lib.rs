@@ -124,6 +124,8 @@ pub static LAB: Lab = Lab {
         ("probe", "{0} probes a member"),
         ("detector=swim", "SWIM"),
         ("node=n", "Member {0} | member {0}"),
+        ("done=set helpers", "the number of helpers is now {1}"),
+        ("done=set missed", "with all-to-all heartbeats, a member now counts as failed after {1}"),
     ],
     notes: include_str!("content/notes.md"),
     start,

@@ -115,8 +115,11 @@ pub static LAB: Lab = Lab {
     labels: &[
         ("refusing", "{0} refuses all calls"),
         ("flush", "Flush {0}"),
-        ("done=flush", "{0} flushed"),
+        ("done=flush", "{0} loses all of its entries"),
         ("surge", "Load of {0} at {1}"),
+        ("done=surge", "the load from {0} is now {1} of the usual"),
+        ("done=admit", "{1} of the requests from {0} are now admitted"),
+        ("done=change", "the configuration of {0} changes: “{text}”"),
     ],
     scenarios: content::SCENARIOS,
     outages: content::OUTAGES,

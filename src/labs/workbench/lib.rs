@@ -88,6 +88,10 @@ pub static LAB: Lab = Lab {
     program: Some(variants::program_source),
     ring_only: true,
     start,
+    labels: &[
+        ("done=ask", "the program of {0} receives the request “{text}”"),
+        ("done=order", "{0} sends an order that can never be paid"),
+    ],
     ..Lab::EMPTY
 };
 

@@ -7,9 +7,9 @@ use faultline_sim::faults::{FaultStage, NOT_SERVED};
 use faultline_sim::{FaultId, Scene, StepIndex, Time, tr};
 
 use crate::explain::faults::Fault;
+use crate::explain::headline::has_requests;
 use crate::explain::labels::{keyword_in_words, note_with_names};
 use crate::explain::moments::harm_sentence;
-use crate::explain::narrate::capitalized;
 use crate::explain::words::{format_clock, format_span, violated_invariant};
 
 pub use crate::compat::{BlameReview, ChainStep, ShownFault, chain, service_status};
@@ -98,7 +98,7 @@ impl<'a> Chain<'a> {
             time: fault.time,
             step: fault.steps.clone().next_back(),
             when: tr!("at {time}", time = format_clock(fault.time)),
-            text: tr!("{clause}.", clause = capitalized(&fault.description(self.lab))),
+            text: fault.sentences(self.lab),
         });
         IncidentStep { stage: FaultStage::Introduced, reached }
     }
@@ -109,7 +109,7 @@ impl<'a> Chain<'a> {
             let text = match violated_invariant(self.scene, &it.note).map(keyword_in_words) {
                 Some(invariant) => tr!("The promise “{invariant}” was broken."),
                 None if it.note == NOT_SERVED => {
-                    tr!("The first sign of an error was that users were not served.").into()
+                    tr!("The first sign of an error was the failure itself.").into()
                 }
                 None => tr!("The first error was: {note}.", note = self.note(it)),
             };
@@ -149,9 +149,11 @@ impl<'a> Chain<'a> {
         };
 
         let text = if ending.stage == FaultStage::Masked {
-            tr!("No user was harmed.")
-        } else {
+            tr!("No failure followed.")
+        } else if has_requests(&self.scene.service) {
             tr!("The harmed users were served again.")
+        } else {
+            tr!("The system worked again.")
         };
         let time = ending.time;
         let reached = Occurrence { time, step: None, when: self.when(time), text: text.into() };

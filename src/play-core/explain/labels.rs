@@ -208,7 +208,7 @@ fn action_label_with_ids(lab: &Lab, words: &str) -> String {
             "Change the link from {node} to {to}",
             to = more.split(' ').next().unwrap_or_default()
         ),
-        "command" | "fault" => lab_action_label(lab, node, more, None),
+        "command" | "fault" => lab_action_label(lab, node, more),
         "set" => match lab.param(node).and_then(|param| Some((param, param.read(more).ok()?))) {
             Some((param, value)) if !param.choices.is_empty() => {
                 labelled(param.label, &choice_label(lab, param, &param.text(value)))
@@ -220,7 +220,7 @@ fn action_label_with_ids(lab: &Lab, words: &str) -> String {
     }
 }
 
-/// Labels of the commands and faults that many labs have.
+/// Labels of the commands, faults and settings that many labs have.
 const COMMON_LABELS: &[(LabelKey, &str)] = &[
     (LabelKey::Metric("reads that went back"), msg!("non-monotonic reads")),
     (LabelKey::Metric("done twice or not at all"), msg!("duplicated or lost tasks")),
@@ -232,67 +232,89 @@ const COMMON_LABELS: &[(LabelKey, &str)] = &[
     (LabelKey::Done("mend"), msg!("{0} is repaired")),
     (LabelKey::Done("request"), msg!("a user sends a request")),
     (LabelKey::Done("batch"), msg!("{1} users send a request at once")),
+    (LabelKey::Done("batch 1"), msg!("a user sends a request")),
+    (LabelKey::Done("request invalid"), msg!("a user sends an invalid request")),
     (LabelKey::Action("slow"), msg!("Slow {0} by {1}")),
-    (LabelKey::Done("slow"), msg!("{0} slowed by {1}")),
-    (LabelKey::Done("clock-back"), msg!("clock of {0} set back")),
+    (LabelKey::Done("slow"), msg!("{0} takes {1} longer for each request")),
+    (LabelKey::Done("clock-back"), msg!("the clock of {0} is set back by {1}")),
+    (LabelKey::Done("capacity"), msg!("{0} keeps {1} of its threads")),
+    (LabelKey::Done("drop"), msg!("{0} loses request {1}")),
+    (LabelKey::Done("delay"), msg!("{0} takes {2} longer for request {1}")),
+    (LabelKey::Done("set patience_ms"), msg!("users now wait {1} for an answer")),
+    (LabelKey::Done("set gateway_threads"), msg!("the number of the gateway's threads is now {1}")),
+    (LabelKey::Done("set loss_percent"), msg!("the network now loses {1} of all messages")),
+    (LabelKey::Done("set network"), msg!("the delivery of messages is now {1}")),
     (LabelKey::Action("failing"), msg!("{0} fails {1} of calls")),
     (LabelKey::Action("capacity"), msg!("{0} at {1} capacity")),
     (LabelKey::Action("batch"), msg!("{1} requests at once")),
     (LabelKey::Action("clock-back"), msg!("Set the clock of {0} back")),
 ];
 
-fn find_label(lab: &Lab, key: LabelKey) -> Option<&'static str> {
+pub(super) fn find_label(lab: &Lab, key: LabelKey) -> Option<&'static str> {
     lab.label(key).or_else(|| Some(COMMON_LABELS.iter().find(|it| it.0 == key)?.1))
 }
 
-/// Describes a lab-specific fault that has been injected. If its label is a command, the lab has a second one for this.
-pub(crate) fn lab_fault_description(lab: &Lab, node: NodeId, words: &str) -> String {
-    let keyword = words.split(' ').next().unwrap_or_default();
-    lab_action_label(lab, &node.to_string(), words, find_label(lab, LabelKey::Done(keyword)))
+/// Describes a lab-specific command or fault as a clause. `words` are its keyword and its arguments.
+///
+/// The clause is the `done` label for the keyword with its first argument, or for the keyword alone. The button's label
+/// will do if its subject is the node.
+pub(crate) fn lab_action_clause(lab: &Lab, node: NodeId, words: &str) -> String {
+    let node = node.to_string();
+    let first_words = |count| words.split(' ').take(count).collect::<Vec<_>>().join(" ");
+    let done = |count| find_label(lab, LabelKey::Done(&first_words(count)));
+    let button = find_label(lab, LabelKey::Action(&first_words(1)));
+
+    let label = done(2).or(done(1)).or(button.filter(|it| it.starts_with("{0} ")));
+    fill_label(label, &node, words)
+        .unwrap_or_else(|| tr!("{node} is given the input “{input}”", input = words))
 }
 
-/// Describes a command that a node has been given, as a clause.
-pub(crate) fn command_description(lab: &Lab, node: NodeId, words: &str) -> String {
-    let keyword = words.split(' ').next().unwrap_or_default();
-    match find_label(lab, LabelKey::Done(keyword)) {
-        Some(label) => lab_action_label(lab, &node.to_string(), words, Some(label)),
-        None => tr!("{node} gets the command “{command}”", command = words),
-    }
-}
-
-/// Returns the label of a lab-specific command or fault. `words` are its keyword and its arguments.
-fn lab_action_label(lab: &Lab, node: &str, words: &str, preferred: Option<&str>) -> String {
+/// Returns the button's label for a lab-specific command or fault.
+fn lab_action_label(lab: &Lab, node: &str, words: &str) -> String {
     let (keyword, arguments) = words.split_once(' ').unwrap_or((words, ""));
-    let label = preferred.or_else(|| find_label(lab, LabelKey::Action(keyword))).map(|label| {
-        // Arguments are the lab's own words, such as `retreat`, unless they are a user's keys and values.
-        let is_data = matches!(keyword, "put" | "get" | "write");
-        let shown =
-            arguments.split_whitespace().map(|word| if is_data { word } else { translate(word) });
-        let values = [node].into_iter().chain(shown);
-        let fill = |label: String, (placeholder, value)| {
-            label.replace(placeholder, &language::number(quantity_label(value)))
-        };
-        ["{0}", "{1}", "{2}"].into_iter().zip(values).fold(translate(label).to_string(), fill)
-    });
+    fill_label(find_label(lab, LabelKey::Action(keyword)), node, words).unwrap_or_else(|| {
+        let words = format!("{} {}", keyword_in_words(keyword), keyword_in_words(arguments));
+        tr!("{label}: {value}", label = node, value = words.trim_end())
+    })
+}
 
-    match label {
-        // A placeholder remains if the action has too few arguments.
-        Some(label) if !label.contains('{') => label,
-        _ if keyword == "pattern" => {
-            let failures = arguments.bytes().filter(|it| it.eq_ignore_ascii_case(&b'F')).count();
-            match arguments.len() {
-                all if all == failures => tr!("{node} fails every call"),
-                all => trn!(
-                    all,
-                    "{node} fails {failures} of {all} calls",
-                    "{node} fails {failures} of {all} calls"
-                ),
-            }
+/// Puts the node and the arguments into a label. Returns `None` if there is no label, or there are too few arguments.
+fn fill_label(label: Option<&str>, node: &str, words: &str) -> Option<String> {
+    let (keyword, arguments) = words.split_once(' ').unwrap_or((words, ""));
+    let Some(label) = label else {
+        return (keyword == "pattern").then(|| pattern_label(node, arguments));
+    };
+
+    // Arguments are the lab's own words, such as `retreat`, unless they are a user's keys and values.
+    let is_data = matches!(keyword, "put" | "get" | "write");
+    let shown =
+        arguments.split_whitespace().map(|word| if is_data { word } else { translate(word) });
+    let shown: Vec<String> = shown.map(|word| language::number(quantity_label(word))).collect();
+
+    let mut text = String::new();
+    for piece in language::pieces(translate(label)) {
+        text += piece.text;
+        match piece.placeholder {
+            None => {}
+            Some("0") => text += node,
+            Some("list") => text += &format_list(&shown),
+            Some("text") => text += arguments,
+            Some(number) => text += shown.get(number.parse::<usize>().ok()?.checked_sub(1)?)?,
         }
-        _ => {
-            let words = format!("{} {}", keyword_in_words(keyword), keyword_in_words(arguments));
-            tr!("{label}: {value}", label = node, value = words.trim_end())
-        }
+    }
+    Some(text)
+}
+
+/// Describes a repeating pattern of failures and successes, such as `FFFFS`.
+fn pattern_label(node: &str, pattern: &str) -> String {
+    let failures = pattern.bytes().filter(|it| it.eq_ignore_ascii_case(&b'F')).count();
+    match pattern.len() {
+        all if all == failures => tr!("{node} fails every call"),
+        all => trn!(
+            all,
+            "{node} fails {failures} of {all} calls",
+            "{node} fails {failures} of {all} calls"
+        ),
     }
 }
 

@@ -118,7 +118,7 @@ impl List {
                     "name of a node, as `Label | form within a sentence`; {0} is its number".into()
                 }
                 LabelKey::Done(_) => {
-                    "description of a fault or a command; {0} is the node, and {1} and {2} are values".into()
+                    "clause that tells an action; {0} is the node, and the others are values".into()
                 }
                 LabelKey::Metric(_) => "name of a metric".into(),
                 LabelKey::Choice(setting, _) => format!("choice of the setting {setting}"),

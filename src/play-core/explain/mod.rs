@@ -6,6 +6,7 @@
 //! | the walk: the stops of *Step*, and their sentences | `moments` |
 //! | the presses, stops and figures of a lab's story | `story` |
 //! | one sentence for each event, in the log and in *Why* | [`narrate`] |
+//! | actions and changed settings, as sentences | `actions` |
 //! | what a screen reader says, and when | [`announce`] |
 //! | the steps from fault to recovery in the current incident | [`chain`] |
 //! | the stages of each fault | `faults`, [`strip`] |
@@ -16,6 +17,8 @@
 //! | definitions of terms | [`glossary`] |
 //! | the list of texts for translators | [`messages`] |
 
+#[doc(hidden)]
+pub mod actions;
 pub mod announce;
 pub mod chain;
 #[doc(hidden)]

@@ -19,7 +19,9 @@ use faultline_sim::{
     tr, trn,
 };
 
-use crate::explain::labels::{choice_label, keyword_label, setting_label};
+use crate::explain::actions::setting_clause;
+use crate::explain::headline::without_service_count;
+use crate::explain::labels::keyword_label;
 use crate::explain::words::{describe_field, field_name, kind_name, timer_name};
 
 /// Maximum number of words for a node's reaction. Further rules are omitted.
@@ -35,7 +37,7 @@ pub struct Narrator {
     rule_texts: BTreeMap<&'static str, &'static str>,
     /// The lab's parameters, which provide the label and the unit of each setting.
     params: &'static [Param],
-    /// The lab's [`labels`](Lab::labels), which name the choices of its settings.
+    /// The lab's [`labels`](Lab::labels), which have the words for its settings.
     labels: &'static [(&'static str, &'static str)],
 }
 
@@ -96,25 +98,6 @@ impl Narrator {
         };
 
         capitalized(&tr!("{clause}."))
-    }
-
-    /// Describes a changed setting with the label and the unit that the page shows. The label is quoted because many
-    /// labels, such as "Eject after", are not noun phrases.
-    fn describe_setting(&self, name: &str, value: u64) -> String {
-        let Some(param) = self.params.iter().find(|param| param.name == name) else {
-            return tr!("{name} is now {value}");
-        };
-        let label = translate(param.label);
-        if param.choices.is_empty() {
-            return tr!(
-                "the setting “{label}” is now {shown}",
-                shown = setting_label(param, value)
-            );
-        }
-
-        let lab = Lab { labels: self.labels, ..Lab::EMPTY };
-        let choice = choice_label(&lab, param, &param.text(value));
-        tr!("the setting “{label}” is now “{choice}”")
     }
 
     /// Adds the node's reaction to the clause about an event.
@@ -183,11 +166,8 @@ fn describe_cause(step: &Step, narrator: &Narrator) -> String {
             tr!("{node}'s {timer} timer fires", timer = timer_name(timer), node = node())
         }
         Cause::Input { input, message, .. } => {
-            let message = message.as_ref();
-            let words = message.map(|Envelope { kind, from, to, .. }| {
-                tr!("{kind} from {from} to {to}", kind = kind_name(kind))
-            });
-            describe_input(input, words.as_deref().unwrap_or(tr!("a message")), narrator)
+            let lab = Lab { params: narrator.params, labels: narrator.labels, ..Lab::EMPTY };
+            describe_input(&lab, input, message.as_ref())
         }
         Cause::Undelivered { message, why } => describe_loss(message, *why),
         Cause::Held(Held::Message(Envelope { kind, from, to, .. })) => {
@@ -219,8 +199,15 @@ fn describe_loss(Envelope { kind, from, to, .. }: &Envelope, why: Loss) -> Strin
     }
 }
 
-/// Describes an input. `message` describes the message that the input targets, if any.
-fn describe_input(input: &Input, message: &str, narrator: &Narrator) -> String {
+/// Describes an input. `message` is the message that the input targets, if that is known.
+pub(super) fn describe_input(lab: &Lab, input: &Input, message: Option<&Envelope>) -> String {
+    let message = match message {
+        Some(Envelope { kind, from, to, .. }) => {
+            tr!("{kind} from {from} to {to}", kind = kind_name(kind))
+        }
+        None => tr!("a message").into(),
+    };
+
     match input {
         Input::Crash(node) => tr!("{node} crashes"),
         Input::Restart(node) => tr!("{node} restarts"),
@@ -266,7 +253,10 @@ fn describe_input(input: &Input, message: &str, narrator: &Narrator) -> String {
         }
         Input::Command(node, command) => tr!("{node} gets command `{command}`"),
         Input::Fault(node, fault) => tr!("{node} gets fault `{fault}`"),
-        Input::Set(param, value) => narrator.describe_setting(param, *value),
+        Input::Set(name, value) => match lab.param(name) {
+            Some(param) => setting_clause(lab, param, *value),
+            None => tr!("{name} is now {value}"),
+        },
     }
 }
 
@@ -337,7 +327,7 @@ fn describe_stage_change(change: &StageChange) -> String {
     let StageChange { fault, stage, note, .. } = change;
     let note = match (fault, note.as_str()) {
         (Some(fault), "") => fault.to_string(),
-        _ => translate(note).to_string(),
+        _ => without_service_count(*stage, translate(note)),
     };
     tr!("{stage}: {note}.", stage = capitalized(translate(stage.word())))
 }
@@ -420,7 +410,7 @@ when sent Hello n2 *: corrupt it
             "n1's greet timer is fired manually: it greets a neighbour.",
             "n1 gets command `add 2`.",
             "n1 gets fault `forget`. Activated: it took effect at once.",
-            "The setting “Time between greetings” is now 90 ms.",
+            "The time between greetings is now 90 ms.",
             "n1 is paused.",
             "n1 resumes.",
             "n1 crashes. Error: a node is down.",

@@ -289,7 +289,7 @@ fn partition_editor(props: &DockProps, groups: &PartitionDraft) -> Html {
                     <button type="button" class="button small" onclick={edit(PartitionEdit::ApplyPreset(preset))}>{ word }</button>
                 }
                 <button type="button" class="button small" aria-pressed={groups.one_way.to_string()} onclick={edit(PartitionEdit::ToggleOneWay)}>
-                    { tr!("One way: A is heard") }
+                    { tr!("One way: nothing reaches A") }
                 </button>
             </div>
         </>

@@ -20,7 +20,7 @@ use crate::fault_search::render_finding;
 use crate::pictures::CustomStage;
 use crate::stage::RingStage;
 use crate::state::{Layout, Msg, PanelMsg};
-use crate::widgets::{Toasts, render_count, render_prose};
+use crate::widgets::{Toasts, emphasis_class, render_count, render_prose};
 use crate::{browser, highlight, program};
 
 use super::{Player, longest_caption};
@@ -154,10 +154,8 @@ impl Player {
         let is_good_news = || Story::of(self.session(0)).is_good_news(headline.id);
         let tone = match headline.priority {
             _ if headline.id == SOLVED_HEADLINE => "is-good",
-            Priority::Point if !view.scene.service.failed && is_good_news() => "is-good",
-            priority if priority < Priority::Point && view.scene.service.failed => "is-fault",
-            Priority::Calm => "is-work",
-            Priority::Notable | Priority::Wrong | Priority::Failing | Priority::Point => "is-doubt",
+            Priority::Point if is_good_news() => "is-good",
+            _ => emphasis_class(headline),
         };
 
         let is_long = text_metrics::width(text, HEADLINE_SIZE * browser::drawing_scale(), true)

@@ -1,10 +1,19 @@
-//! The count of users.
+//! The count of users, and the colour of the headline beside it.
 
 use yew::prelude::{Html, html};
 
 use faultline_kit::words::comma_list;
-use faultline_play_core::explain::headline::CountText;
+use faultline_play_core::explain::headline::{CheckedHeadline, CountText, Emphasis};
 use faultline_sim::{Service, UserCount, UserState, tr};
+
+/// Returns the class that colours a headline's emphasis.
+pub fn emphasis_class(headline: &CheckedHeadline) -> &'static str {
+    match headline.emphasis() {
+        Emphasis::Calm => "is-work",
+        Emphasis::Notable => "is-doubt",
+        Emphasis::Failure => "is-fault",
+    }
+}
 
 /// Renders the count. Without users, its place stays empty, so that the headline does not move.
 pub fn render_count(count: &UserCount, service: &Service) -> Html {

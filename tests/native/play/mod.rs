@@ -23,3 +23,4 @@ mod stories;
 mod tracing;
 mod truthful_walks;
 mod typed_scripts;
+mod wording;

@@ -92,7 +92,7 @@ fn the_error_lasts_until_the_spare_has_taken_over() {
 
 #[test]
 fn the_store_counts_the_same_shards_as_the_page() {
-    let forms = ["Shards served: {served} of {total}"];
+    let forms = ["Shards active: {served} of {total}"];
     faultline_testkit::moments::assert_counts_agree(&crate::LAB, &forms);
 }
 

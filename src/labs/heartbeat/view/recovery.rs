@@ -52,7 +52,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
         let total = facts.rows.len();
         let served = facts.rows.iter().filter(|it| it.writer.is_some()).count();
         let note = sheet.pick(
-            tr!("Shards served: {served} of {total}"),
+            tr!("Shards active: {served} of {total}"),
             String::new(),
             tr!("{served} of {total}"),
         );

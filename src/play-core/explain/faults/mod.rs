@@ -9,10 +9,12 @@ use faultline_sim::faults::FaultRecord;
 use faultline_sim::faults::incident::Instant;
 use faultline_sim::{FaultId, Input, Scene, StepIndex, Time, tr};
 
+use crate::explain::actions::tell_inputs;
 use crate::explain::labels::note_with_names;
+use crate::explain::narrate::capitalized;
 use crate::explain::press::Presses;
 
-pub(crate) use description::describe;
+use description::describe;
 
 /// A press that has a ledger record or moves a setting away from the setup, or a record that no press has caused.
 #[derive(Clone, Debug, PartialEq)]
@@ -104,6 +106,14 @@ impl Fault {
         match &self.source {
             Source::Press(inputs) => describe(lab, &inputs.iter().collect::<Vec<_>>()),
             Source::Setup(text) => note_with_names(lab, text),
+        }
+    }
+
+    /// Says the same in whole sentences: "n4 crashes."
+    pub(crate) fn sentences(&self, lab: &Lab) -> String {
+        match &self.source {
+            Source::Press(inputs) => tell_inputs(lab, inputs),
+            Source::Setup(_) => tr!("{clause}.", clause = capitalized(&self.description(lab))),
         }
     }
 

@@ -3,6 +3,7 @@
 use faultline_sim::Service;
 use faultline_sim::language::Message;
 
+use super::need::UNMET_NEEDS;
 use crate::explain::narrate::capitalized;
 
 /// The noun for a lab's users.
@@ -22,26 +23,19 @@ impl UserNoun {
     }
 }
 
-/// The singular and the plural for each value of [`Service::users`].
+/// The singular and the plural for each value of [`Service::users`] that sends requests.
 const USER_NOUNS: &[(&str, &str, &str)] = &[
-    ("branches", "branch", "branches"),
     ("clients", "client", "clients"),
     ("customers", "customer", "customers"),
-    ("loyal generals", "loyal general", "loyal generals"),
     ("nodes", "node", "nodes"),
-    ("nodes that need the leader", "running node", "running nodes"),
-    ("nodes with a leader", "running node", "running nodes"),
     ("pages of the last second", "page", "pages"),
     ("people", "person", "people"),
     ("processes that serve", "request", "requests"),
-    ("programs", "program", "programs"),
     ("records", "record", "records"),
     ("requests of the last 5 s", "request", "requests"),
     ("jobs of the last 5 s", "job", "jobs"),
     ("requests, usual failures aside", "request", "requests"),
     ("requests of the last second", "request", "requests"),
-    ("servers", "server", "servers"),
-    ("shards that need an owner", "shard", "shards"),
     ("users", "user", "users"),
     ("users of the nodes", "user", "users"),
 ];
@@ -68,10 +62,12 @@ pub(crate) fn user_noun(service: &Service) -> UserNoun {
 
 /// Returns the `headlines` for each noun, and the names of the audiences.
 pub(crate) fn audience_messages(headlines: &[Message]) -> Vec<Message> {
-    let mut messages = Vec::new();
+    let label =
+        |users| Message::new(users, "those whom a system serves, as a label before a count");
+    let mut messages: Vec<Message> = UNMET_NEEDS.iter().map(|(users, _)| label(users)).collect();
     for &(users, singular, plural) in USER_NOUNS {
         let noun = UserNoun { singular, plural };
-        messages.push(Message::new(users, "those whom a system serves, as a label before a count"));
+        messages.push(label(users));
         messages
             .extend(headlines.iter().map(|it| Message::new(&noun.put_into(&it.english), &it.note)));
     }

@@ -20,8 +20,12 @@ pub struct CountText {
 }
 
 impl CountText {
-    /// Returns `None` if there are no users to count.
+    /// Returns `None` if there are no users to count, or they send no requests.
     pub fn new(count: &UserCount, service: &Service) -> Option<CountText> {
+        if !super::has_requests(service) {
+            return None;
+        }
+
         let UserCount { served, late, waiting, failed, idle, silence, .. } = *count;
         let (label, failures) = if REQUESTERS.contains(&service.users) {
             (tr!("Latest requests").into(), tr!("{failed} failed"))

@@ -9,7 +9,7 @@ use faultline_sim::{
 };
 
 use super::user_noun;
-use crate::explain::faults::describe;
+use crate::explain::actions::tell_inputs;
 use crate::explain::words::violated_invariant;
 
 /// How long an invariant violation stays in the headline.
@@ -70,7 +70,10 @@ fn only_fault(lab: &Lab, scene: &Scene) -> Option<Claim> {
         }
         Input::Cut(..) | Input::Partition(_) => cut_links(scene),
         _ if inputs.len() > 1 => None,
-        _ => Some(claim!(fault_present, fault = first.id, label = describe(lab, &inputs))),
+        _ => {
+            let sentence = tell_inputs(lab, inputs);
+            Some(claim!(fault_present, fault = first.id, label = without_full_stop(&sentence)))
+        }
     }
 }
 

@@ -9,6 +9,7 @@ mod audience;
 mod count;
 mod general;
 mod leader;
+mod need;
 mod pacer;
 mod phrase;
 
@@ -16,7 +17,7 @@ use std::rc::Rc;
 
 use faultline_kit::headline::{Entry, Facts, Harm, HeadlineFile, Sentence};
 use faultline_kit::{Lab, Run};
-use faultline_sim::language::join_sentences;
+use faultline_sim::language::{join_sentences, translate};
 use faultline_sim::stage::{Headline, Priority};
 use faultline_sim::{Claim, NodeId, Scene, UserCount, Violation, tr};
 
@@ -27,6 +28,9 @@ pub use actions::suggested_actions;
 pub(crate) use audience::{audience_messages, user_noun};
 pub use count::CountText;
 pub use leader::leader;
+#[doc(hidden)]
+pub use need::has_requests;
+pub(crate) use need::{WORKS_AGAIN, state_without_requests, unmet_need, without_service_count};
 pub use pacer::HeadlinePacer;
 pub use phrase::key_phrase;
 
@@ -36,6 +40,21 @@ pub static GENERAL_HEADLINES: &str = include_str!("headlines.txt");
 
 /// The id of a sentence that a lab wrote itself, and that has no condition.
 const UNCHECKED: &str = "unchecked";
+
+/// The id of the sentence about the first harm of an incident.
+pub(crate) const HARMED: &str = "harmed";
+
+/// The colour of a headline's emphasis. It follows from what the sentence says, and not from the state of the run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[doc(hidden)]
+pub enum Emphasis {
+    /// The system works normally.
+    Calm,
+    /// A decision, a fault or a state of the mechanism, which may be the cure.
+    Notable,
+    /// The sentence says only that there is a failure.
+    Failure,
+}
 
 /// A headline whose claims are true.
 #[derive(Clone, Debug, PartialEq)]
@@ -124,6 +143,24 @@ impl CheckedHeadline {
             is_service_sentence,
             is_from_lab,
         }
+    }
+
+    /// Returns the colour of the emphasis.
+    #[doc(hidden)]
+    pub fn emphasis(&self) -> Emphasis {
+        match (self.id, self.priority) {
+            (HARMED | "none_served" | "some_not_served", _) => Emphasis::Failure,
+            ("fault_present", _) => Emphasis::Notable,
+            (_, Priority::Calm) => Emphasis::Calm,
+            _ => Emphasis::Notable,
+        }
+    }
+
+    /// Translates an English clause, and makes a sentence of it that is emphasized as a whole.
+    pub(crate) fn stating(id: &'static str, priority: Priority, clause: &str) -> CheckedHeadline {
+        let mut sentence = Sentence::plain(with_full_stop(&capitalized(translate(clause))));
+        sentence.emphasis = 0..sentence.text.len();
+        CheckedHeadline::new(id, priority, sentence, String::new())
     }
 
     /// Returns the nodes that the sentence is about.
@@ -249,6 +286,7 @@ fn true_claims(
     let service = general::service(scene, &count);
     let service =
         CheckedHeadline { is_service_sentence: true, ..say(entry_of(&service), &service) };
+    let service = reworded_without_requests(service, scene);
     let completed = |entry: &Entry, claim: &Claim| {
         let mut headline = say(entry, claim);
         if service.priority > Priority::Calm && entry.harm != Some(Harm::Stated) {
@@ -266,12 +304,27 @@ fn true_claims(
             let facts = Facts::new(Some(run), scene);
             all.extend(run.claims().iter().filter_map(|claim| {
                 let entry = file.entry(claim.id).filter(|it| it.may_be_shown(claim, &facts))?;
-                Some(CheckedHeadline { is_from_lab: true, ..completed(entry, claim) })
+                // Without requests, the lab's claim is already about what the service sentence would say.
+                let has_requests = has_requests(&scene.service);
+                let headline =
+                    if has_requests { completed(entry, claim) } else { say(entry, claim) };
+                Some(CheckedHeadline { is_from_lab: true, ..headline })
             }));
         }
         None => all.extend(scene.stage.sayings.iter().map(|it| unchecked(lab, it))),
     }
     all
+}
+
+/// Gives the service sentence other words if there are no requests. Its id stays the same.
+fn reworded_without_requests(service: CheckedHeadline, scene: &Scene) -> CheckedHeadline {
+    let clause = match (service.id, state_without_requests(scene)) {
+        ("starting", _) | (_, None) => return service,
+        ("waiting", _) => need::UNDECIDED,
+        (_, Some(state)) => state,
+    };
+    let reworded = CheckedHeadline::stating(service.id, service.priority, clause);
+    CheckedHeadline { is_service_sentence: true, ..reworded }
 }
 
 fn in_words(lab: &Lab, scene: &Scene, entry: &Entry, claim: &Claim) -> CheckedHeadline {

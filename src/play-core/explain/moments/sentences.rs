@@ -5,16 +5,15 @@ use std::rc::Rc;
 use faultline_kit::Lab;
 use faultline_sim::faults::incident::Harm;
 use faultline_sim::language::markup::AuthorText;
-use faultline_sim::language::{in_english, join_sentences, translate};
+use faultline_sim::language::{join_sentences, translate};
 use faultline_sim::stage::Priority;
-use faultline_sim::{Cause, Input, NodeId, Outcome, Scene, Step, claim, msg, tr};
+use faultline_sim::{Cause, Input, NodeId, Outcome, Scene, Step, claim, msg};
 
-use super::news::{WORDS_MAX, word_count};
 use crate::Session;
-use crate::explain::faults::describe;
-use crate::explain::headline::{CheckedHeadline, user_noun};
-use crate::explain::labels::command_description;
-use crate::explain::narrate::capitalized;
+use crate::explain::actions::{Action, tell};
+use crate::explain::headline::{
+    CheckedHeadline, HARMED, WORKS_AGAIN, has_requests, unmet_need, user_noun,
+};
 use crate::explain::placeholders::expand_placeholders;
 use crate::explain::story::Caption;
 
@@ -45,50 +44,28 @@ pub(super) fn trace(session: &Session, step: &Step) -> CheckedHeadline {
     CheckedHeadline::notice(id, &text).about(step.node)
 }
 
-/// Describes the inputs of one instant, in as many sentences as fit into a moment.
+/// Describes all inputs of one instant.
 pub(super) fn action(session: &Session, steps: &[Rc<Step>]) -> CheckedHeadline {
-    let lab = session.lab();
-    let mut inputs: Vec<(&Step, &Input)> = Vec::new();
+    let mut actions: Vec<Action> = Vec::new();
     for step in steps {
-        let Cause::Input { input, .. } = &step.cause else { continue };
+        let Cause::Input { input, message, .. } = &step.cause else { continue };
         // Restarting a running node begins with a crash.
-        inputs.pop_if(
-            |(_, last)| matches!((*last, input), (Input::Crash(a), Input::Restart(b)) if a == b),
+        actions.pop_if(
+            |(last, _)| matches!((*last, input), (Input::Crash(a), Input::Restart(b)) if a == b),
         );
-        inputs.push((step, input));
+        actions.push((input, message.as_ref()));
     }
 
-    let sentence = |clause: &str| tr!("{clause}.", clause = capitalized(clause));
-    let is_long = |step: &Step| {
-        in_english(|| word_count(&lab.with_node_names(&session.narrator.brief(step)))) > WORDS_MAX
-    };
-    let own_sentence = |(step, input): &(&Step, &Input)| match input {
-        Input::Command(node, words) => sentence(&command_description(lab, *node, words)),
-        Input::Fault(..) => sentence(&describe(lab, &[input])),
-        _ if is_long(step) => sentence(&describe(lab, &[input])),
-        _ => session.narrator.brief(step),
-    };
-    let (faults, others): (Vec<_>, Vec<_>) = inputs.iter().partition(|(_, input)| input.is_fault());
-    let first_sentences = |count: usize| {
-        let mut sentences: Vec<String> = match faults[..] {
-            [] => Vec::new(),
-            [only] => vec![own_sentence(only)],
-            _ => vec![sentence(&describe(lab, &faults.iter().map(|it| it.1).collect::<Vec<_>>()))],
-        };
-        sentences.extend(others.iter().copied().map(own_sentence));
-        sentences.truncate(count);
-        lab.with_node_names(&join_sentences(&sentences))
-    };
-
-    // The English text decides, so that every language tells the same inputs.
-    let fits = |count: &usize| in_english(|| word_count(&first_sentences(*count))) <= WORDS_MAX;
-    let count = (2..=inputs.len()).take_while(fits).last().unwrap_or(1);
-    let text = first_sentences(count);
-    CheckedHeadline::notice("action", &text).about(inputs.iter().filter_map(|(_, it)| it.node()))
+    let nodes = actions.iter().filter_map(|(input, _)| input.node());
+    CheckedHeadline::notice("action", &tell(session.lab(), &actions)).about(nodes)
 }
 
-/// Describes the first harm of an incident, in the past tense.
+/// Describes the first harm of an incident.
 pub(crate) fn harm_sentence(lab: &Lab, scene: &Scene, harm: &Harm) -> CheckedHeadline {
+    if let Some(clause) = unmet_need(&harm.service, harm.outcome == Some(Outcome::Wrong)) {
+        return CheckedHeadline::stating(HARMED, Priority::Failing, clause);
+    }
+
     // A client has a name only if each user is a node.
     let clients: Vec<NodeId> =
         scene.nodes.iter().map(|it| it.id).filter(|it| it.letter() == 'c').collect();
@@ -103,8 +80,8 @@ pub(crate) fn harm_sentence(lab: &Lab, scene: &Scene, harm: &Harm) -> CheckedHea
         (Some(Outcome::Unanswered | Outcome::Late), false) => {
             msg!("A user *got no answer in time*.")
         }
-        (Some(Outcome::Refused), true) => msg!("{client} *got an error* instead of an answer."),
-        (Some(Outcome::Refused), false) => msg!("A user *got an error* instead of an answer."),
+        (Some(Outcome::Refused), true) => msg!("A request of {client} *failed*."),
+        (Some(Outcome::Refused), false) => msg!("A user's request *failed*."),
         (Some(Outcome::Wrong), true) => msg!("{client} *got a wrong result*."),
         (Some(Outcome::Wrong), false) => msg!("A user *got a wrong result*."),
         (Some(Outcome::Correct | Outcome::Degraded) | None, _) => NOT_SERVED,
@@ -114,6 +91,10 @@ pub(crate) fn harm_sentence(lab: &Lab, scene: &Scene, harm: &Harm) -> CheckedHea
 }
 
 pub(super) fn served_again(lab: &Lab, scene: &Scene) -> CheckedHeadline {
+    if !has_requests(&scene.service) {
+        return CheckedHeadline::stating("served_again", Priority::Calm, WORKS_AGAIN);
+    }
+
     let template = user_noun(&scene.service).put_into(SERVED_AGAIN);
     CheckedHeadline::filled(lab, Priority::Calm, translate(&template), &claim!(served_again))
 }

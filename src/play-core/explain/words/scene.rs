@@ -6,7 +6,8 @@ use faultline_sim::{Broken, Condition, Scene, UserCount, tr, trn};
 
 use super::format::format_clock;
 use crate::explain::chain::service_status;
-use crate::explain::headline::CountText;
+use crate::explain::headline::{CountText, state_without_requests};
+use crate::explain::narrate::capitalized;
 
 /// Returns the invariant whose violation `error` reports, if it reports one of the scene's violations.
 pub(crate) fn violated_invariant(scene: &Scene, error: &str) -> Option<&'static str> {
@@ -22,7 +23,10 @@ pub(crate) fn violated_invariant(scene: &Scene, error: &str) -> Option<&'static 
 
 /// Summarizes the scene in a few sentences. Prefer [`summary_with_count`]: a scene alone does not show who is waiting.
 pub fn summary(scene: &Scene) -> String {
-    summarize(scene, &service_status(&scene.service))
+    match state_without_requests(scene) {
+        Some(state) => summarize(scene, &capitalized(translate(state))),
+        None => summarize(scene, &service_status(&scene.service)),
+    }
 }
 
 /// Summarizes the scene for the screen reader's "Where am I", with the count that is shown beside the headline.
