@@ -3,7 +3,7 @@
 use yew::prelude::{Context, Html, MouseEvent, html};
 
 use faultline_controller::ComparisonState;
-use faultline_play_core::analysis::compare::{Kind, NOT_APPLICABLE, story_for};
+use faultline_play_core::analysis::compare::{Health, Kind, NOT_APPLICABLE, story_for};
 use faultline_play_core::explain::words::format_clock;
 use faultline_sim::language::translate;
 use faultline_sim::{Time, tr};
@@ -112,7 +112,11 @@ impl Player {
         let view = &self.views[side];
         let outcome = run.outcome();
         let (onpointerover, onfocusin) = highlight::hover_listeners(&self.dispatch(side));
-        let fate = if outcome.failed || outcome.broken > 0 { "ill" } else { "well" };
+        let fate = match self.controller.runs().health(run) {
+            Health::Well => "well",
+            Health::Doubtful => "doubtful",
+            Health::Ill => "ill",
+        };
         let difference = comparison_state.differences.get(side).cloned().flatten();
 
         // An event is a detail that belongs to "Look inside".

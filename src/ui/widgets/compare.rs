@@ -39,6 +39,9 @@ pub fn CompareDialog(props: &CompareDialogProps) -> Html {
     let seed = props.setup.seed + 1;
     html! {
         <>
+            if lab.variants.iter().any(|it| it.kind == VariantKind::AsPrinted) {
+                <p class="small soft">{ tr!("“The course” is the course text that these labs accompany. The variant “as-printed” behaves like the code in that text, with its flaws.") }</p>
+            }
             <ul class="suggestions">{ for suggestions(&props.setup).into_iter().map(|it| render_suggestion(props, it)) }</ul>
             { render_lab_comparisons(lab) }
             <h3>{ tr!("Your actions with another variant") }</h3>

@@ -370,7 +370,7 @@ fn compare_reports_where_runs_diverge() {
 
     let text = stdout_of(&output);
     assert!(text.contains("First difference: step "), "{text}");
-    assert!(text.contains("as-printed: role-changes broken at"), "{text}");
+    assert!(text.contains("as-printed: broken at 0."), "{text}");
 
     let output =
         run_faultline(&["compare", "raft", "--script", "-", "--with", "seed=7"], RAFT_SCRIPT);

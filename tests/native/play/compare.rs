@@ -6,6 +6,7 @@ use faultline::play::script::read_action;
 use faultline::play::{Limits, Script, Session, run_script};
 use faultline::sim::view::Envelope;
 use faultline::sim::{Cause, Input, NodeId, Time};
+use faultline_play_core::analysis::compare::Health;
 
 const STEP_BUDGET: u64 = 5_000;
 
@@ -180,6 +181,26 @@ fn partition_causes_split_brain_in_bully_but_not_in_raft() {
         "{divergence:?}"
     );
     assert_eq!(divergence.outcomes[0].words(true), "one leader, service fails");
+}
+
+#[test]
+fn a_run_without_a_leader_is_not_said_to_work() {
+    let query = [("a", ""), ("b", "variant=as-printed"), ("script", "lab raft\n1s crash leader\n")];
+    let mut comparison = prepared_comparison(&parse_request("raft", &query));
+    comparison.seek(time_from_ms(1_010), STEP_BUDGET);
+
+    let [corrected, printed] = comparison.sides() else { panic!("there are two runs") };
+    assert_eq!(corrected.outcome().words(true), "no leader");
+    assert_eq!(
+        [corrected, printed].map(|it| comparison.health(it)),
+        [Health::Doubtful, Health::Ill]
+    );
+    assert_eq!(cell_texts(&find_metric(&comparison, "Service now"))[0], "no failure");
+
+    assert_eq!(cell_texts(&find_metric(&comparison, "Invariants")), ["all hold", "2 are broken"]);
+    let promise =
+        "At most one leader is elected in a term, over the whole history (Election Safety)";
+    assert_eq!(cell_texts(&find_metric(&comparison, promise)), ["holds", "broken at 0.306 s"]);
 }
 
 #[test]

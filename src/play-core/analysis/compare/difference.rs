@@ -53,9 +53,13 @@ impl Outcome {
             });
         }
 
-        words.push(
-            if self.failed { tr!("service fails") } else { tr!("service works") }.to_string(),
-        );
+        // A run without a failure need not work: its users may be waiting.
+        if self.failed {
+            words.push(tr!("service fails").into());
+        } else if !led && self.broken == 0 {
+            words.push(tr!("no failure now").into());
+        }
+
         match self.broken {
             0 => {}
             count => {
@@ -66,7 +70,33 @@ impl Outcome {
     }
 }
 
+/// How a run fares, for the colour of its outcome.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[doc(hidden)]
+pub enum Health {
+    /// Nothing is amiss.
+    Well,
+    /// There is no failure yet, but users wait, or there is not exactly one leader.
+    Doubtful,
+    /// There is a failure, or an invariant was violated.
+    Ill,
+}
+
 impl Comparison {
+    /// Returns how one of the runs fares at the current time.
+    #[doc(hidden)]
+    pub fn health(&self, side: &Side) -> Health {
+        let Outcome { leaders, failed, broken } = side.outcome();
+        let has_waiting_users = side.session.run().user_count().waiting > 0;
+        if failed || broken > 0 {
+            Health::Ill
+        } else if has_waiting_users || self.has_leaders() && leaders != 1 {
+            Health::Doubtful
+        } else {
+            Health::Well
+        }
+    }
+
     /// Returns the first recorded time at which the runs' outcomes differ. Runs start up at different speeds, so a
     /// divergence before the first action is reported only if the runs do not diverge after that action.
     pub fn first_divergence(&self) -> Option<Divergence> {

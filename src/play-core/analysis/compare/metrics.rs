@@ -1,13 +1,14 @@
 //! The comparison table: metrics and verdicts of all runs, side by side.
 
-use crate::explain::labels::{fault_label, keyword_label, labelled, metric_label};
-use crate::explain::words::format_span;
+use crate::explain::headline::state_without_requests;
+use crate::explain::labels::{fault_label, keyword_in_words, labelled, metric_label};
+use crate::explain::words::{format_clock, format_span};
 use faultline_kit::Lab;
 use faultline_kit::jobs::WRITES_LOST_METRIC;
 use faultline_kit::words::without_full_stop;
 use faultline_sim::faults::FaultRecord;
 use faultline_sim::language::translate;
-use faultline_sim::{Metric, Scene, Span, msg, tr};
+use faultline_sim::{Metric, Scene, Service, Span, Violation, msg, tr, trn};
 
 use super::{Comparison, Kind, Side, Tally};
 
@@ -117,7 +118,7 @@ impl Comparison {
         }
 
         figures.extend(self.lost_writes_row(&scenes).map(key));
-        let means = tr!("How long users were not served.");
+        let means = tr!("How long the system failed at its job.");
         figures.push(key(counted(tr!("Downtime"), means, MetricUnit::Time, |t| t.failing.us())));
 
         let common = matches!(self.kind, Kind::Labs(_));
@@ -142,7 +143,7 @@ impl Comparison {
         figures
     }
 
-    /// Returns the verdicts at the current time: service, invariants, last fault, script and goals.
+    /// Returns the verdicts at the current time: service, invariants, each broken one, last fault, script and goals.
     pub fn verdicts(&self) -> Vec<Figure> {
         let scenes: Vec<Scene> = self.sides().iter().map(|side| side.session.scene()).collect();
         let all = |name: &str, means: &str, describe: &dyn Fn(&Side, &Scene) -> String| {
@@ -157,13 +158,27 @@ impl Comparison {
                 tr!("Properties that always hold in the corrected variant."),
                 &|_, scene| describe_violations(scene),
             ),
+        ];
+
+        let mut listed = std::collections::BTreeSet::new();
+        for (side, scene) in self.sides().iter().zip(&scenes) {
+            for Violation { invariant, .. } in
+                scene.violations.iter().filter(|it| listed.insert(it.invariant))
+            {
+                verdicts.push(all(&promise(side.session.lab(), invariant), "", &|side, scene| {
+                    describe_invariant(side.session.lab(), scene, invariant)
+                }));
+            }
+        }
+
+        verdicts.extend([
             all(tr!("Last fault"), "", &|side, scene| {
                 describe_last_fault(side.session.lab(), &scene.faults)
             }),
             all(tr!("Script"), tr!("Whether the script ran as written."), &|side, _| {
                 describe_script_problems(side)
             }),
-        ];
+        ]);
 
         let first = self.sides()[0].session.lab();
         let goals = first
@@ -203,7 +218,7 @@ impl Comparison {
             let broken =
                 scene.violations.iter().find(|v| durability_invariants.contains(&v.invariant));
             broken.map_or("0".to_string(), |v| {
-                tr!("some: {invariant} is broken", invariant = keyword_label(v.invariant))
+                tr!("some: “{invariant}” is broken", invariant = keyword_in_words(v.invariant))
             })
         });
 
@@ -277,22 +292,36 @@ fn format_signed_difference(first: u64, value: u64, unit: MetricUnit) -> String 
 }
 
 fn describe_service(scene: &Scene) -> String {
-    let total = scene.service.total;
-    let users = translate(scene.service.users);
-    match (scene.service.failed, scene.service.failing) {
-        (true, 0) => tr!("the service" => "fails").into(),
-        (false, 0) => tr!("the service" => "works").into(),
-        (true, failing) => tr!("fails: {failing} of {total} {users} fail"),
-        (false, failing) => tr!("works: {failing} of {total} {users} fail"),
+    let Service { users, failing, total, failed } = scene.service;
+    match state_without_requests(scene) {
+        _ if !failed => tr!("no failure").into(),
+        _ if failing == 0 => tr!("the service" => "fails").into(),
+        Some(state) => translate(state).into(),
+        None => tr!("fails for {failing} of {total} {users}", users = translate(users)),
     }
 }
 
 fn describe_violations(scene: &Scene) -> String {
-    let broken = scene.violations.iter().map(|v| {
-        tr!("{invariant} broken at {time}", invariant = keyword_label(v.invariant), time = v.time)
-    });
-    let broken: Vec<String> = broken.collect();
-    if broken.is_empty() { tr!("all hold").to_string() } else { broken.join("; ") }
+    match scene.violations.len() {
+        0 => tr!("all hold").into(),
+        count => trn!(count, "{count} is broken", "{count} are broken"),
+    }
+}
+
+fn describe_invariant(lab: &Lab, scene: &Scene, invariant: &str) -> String {
+    match scene.violations.iter().find(|it| it.invariant == invariant) {
+        Some(violation) => tr!("broken at {time}", time = format_clock(violation.time)),
+        None if lab.invariants.iter().any(|it| it.name == invariant) => tr!("holds").into(),
+        None => NOT_APPLICABLE.into(),
+    }
+}
+
+/// Returns what an invariant promises, without a full stop.
+fn promise(lab: &Lab, invariant: &str) -> String {
+    match lab.invariants.iter().find(|it| it.name == invariant) {
+        Some(definition) => without_full_stop(translate(definition.means)).replace('`', ""),
+        None => keyword_in_words(invariant),
+    }
 }
 
 fn describe_last_fault(lab: &Lab, faults: &[FaultRecord]) -> String {

@@ -339,7 +339,7 @@ fn each_run_shows_its_outcome_and_the_menu_opens_another_scenario() {
     let page = Page::open("#/compare/bully-raft?story=minority-cut&at=4900");
     wait_until_ready(&page);
     page.wait_for_text("two leaders, service fails");
-    page.wait_for_text("one leader, service works");
+    page.wait_for_text("one leader");
     page.click("Side by side…");
     page.eval("document.querySelector('.menu [href$=flapping-top-node]').click()");
     page.wait_for_text("Raft keeps the leader it has");
