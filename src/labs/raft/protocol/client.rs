@@ -6,7 +6,7 @@
 use std::collections::VecDeque;
 
 use faultline_kit::{NodeRole, fire};
-use faultline_sim::{Cx, NodeId, exactly};
+use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
 use super::config::Config;
 use super::following::CommandId;
@@ -18,6 +18,10 @@ use super::user_command::UserCommand;
 
 /// Maximum number of queued commands. Further commands are dropped.
 pub const MAX_QUEUED_COMMANDS: usize = 8;
+
+/// The think time if both the latency and `think_ms` are zero. A client would otherwise send requests forever in one
+/// instant.
+const INSTANT_THINK_TIME: Span = Span::from_ms(1);
 
 /// The keys used by automatic requests.
 const WORKLOAD_KEYS: [Key; 3] =
@@ -51,6 +55,8 @@ pub struct PendingRequest {
     pub server: NodeId,
     /// Number of attempts, across all servers.
     pub attempts: u32,
+    /// Time of the first attempt, by the client's clock.
+    started_at: Time,
     /// Number of consecutive redirects to another leader.
     redirects: u32,
     /// Whether the server replied to the latest attempt that it is not the leader. If so, the next timeout is only a
@@ -151,7 +157,7 @@ impl Client {
             last_completed: None,
             completed_count: 0,
         };
-        client.schedule_next_request(cx);
+        client.schedule_next_request(false, cx);
         client
     }
 
@@ -209,7 +215,7 @@ impl Client {
 
         match self.queue.pop_front() {
             Some(next) => self.start_request(next, cx),
-            None => self.schedule_next_request(cx),
+            None => self.schedule_next_request(request.started_at == cx.now(), cx),
         }
     }
 
@@ -228,8 +234,15 @@ impl Client {
         fire!(cx, ClientAsk, number, command, server);
         cx.handle_request(CommandId::own(number, command, cx));
 
-        let fresh =
-            PendingRequest { number, command, server, attempts: 0, redirects: 0, got_reply: false };
+        let fresh = PendingRequest {
+            number,
+            command,
+            server,
+            attempts: 0,
+            started_at: cx.now(),
+            redirects: 0,
+            got_reply: false,
+        };
         self.send_attempt(fresh, cx);
     }
 
@@ -264,11 +277,17 @@ impl Client {
         cx.set_timer(Timer::Reply, exactly(cx.config().client_timeout));
     }
 
-    fn schedule_next_request(&self, cx: &mut Cx<'_, Node>) {
+    /// Starts the think time. `was_instant` is whether the previous request was answered in no time.
+    fn schedule_next_request(&self, was_instant: bool, cx: &mut Cx<'_, Node>) {
         let config: &Config = cx.config();
-        if config.load {
-            cx.set_timer(Timer::Think, config.think_time_range());
+        if !config.load {
+            return;
         }
+
+        let would_stop_time = was_instant && config.think == Span::ZERO;
+        let think_time =
+            if would_stop_time { exactly(INSTANT_THINK_TIME) } else { config.think_time_range() };
+        cx.set_timer(Timer::Think, think_time);
     }
 
     /// Returns a random automatic request. Every written value is unique, so a read's result identifies the write that
