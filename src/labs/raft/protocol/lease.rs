@@ -171,6 +171,12 @@ impl Server {
         }
     }
 
+    /// Returns the stamp of the leader's latest round of messages, or zero if this server is not the leader.
+    pub(crate) fn round_stamp(&self) -> Time {
+        let Role::Leader { extensions, .. } = &self.role else { return Time::ZERO };
+        extensions.round_stamp
+    }
+
     /// Postpones an election, and returns true, if CheckQuorum is on and the server still has evidence of a live
     /// leader. This happens if the election timer fires early, for example because the user fired it. A server that
     /// campaigned right after acknowledging a leader would invalidate that leader's lease.

@@ -57,10 +57,11 @@ pub(crate) fn overwrite_last_command(server: &mut Server, entry: &Entry) {
     }
 }
 
-/// Assumes that the logs match before the index that a conflict hint names.
+/// Assumes that the logs match before the index that a conflict hint names, and lets no rejection disprove it.
 pub(crate) fn take_hint_for_match(progress: &mut Progress, hinted_index: Option<Index>) {
-    if let Some(index) = hinted_index {
-        progress.match_index = progress.match_index.max(index.prev());
+    if let Some(index) = hinted_index.filter(|index| index.prev() > progress.match_index) {
+        progress.match_index = index.prev();
+        progress.match_stamp = Time(u64::MAX);
     }
 }
 

@@ -140,8 +140,12 @@ pub struct Progress {
     pub id: NodeId,
     /// Index of the next entry to send (`nextIndex`). Always greater than `match_index`.
     pub next_index: Index,
-    /// Highest index at which the follower's log is known to match the leader's (`matchIndex`). It only increases.
+    /// Highest index at which the follower's log is known to match the leader's (`matchIndex`). It only increases,
+    /// unless the follower loses its disk.
     pub match_index: Index,
+    /// The leader's latest round of messages when `match_index` last increased. Every request of a later round reaches
+    /// the follower after it has stored those entries.
+    pub match_stamp: Time,
     /// Index of the last entry sent to the follower. Later entries are sent when a reply or a new command arrives.
     pub last_sent: Index,
     /// Time of the follower's last reply, by the leader's clock. Initially the time of the election.
@@ -162,12 +166,23 @@ impl Progress {
             id,
             next_index: last.next(),
             match_index: Index(0),
+            match_stamp: Time::ZERO,
             last_sent: last,
             last_reply_at: now,
             acked_stamp: Time::ZERO,
             outgoing_snapshot: None,
             is_probing: true,
         }
+    }
+
+    /// Records that the follower has confirmed its log up to `index`, while the leader's latest round is `round_stamp`.
+    pub(crate) fn record_match(&mut self, index: Index, round_stamp: Time) {
+        if index > self.match_index {
+            self.match_index = index;
+            self.match_stamp = round_stamp;
+        }
+        self.next_index = self.next_index.max(self.match_index.next());
+        self.is_probing = false;
     }
 }
 

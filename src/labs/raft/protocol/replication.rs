@@ -2,7 +2,7 @@
 //! messages is in `append_entries.rs`.
 
 use faultline_kit::{fire, seeded_bug};
-use faultline_sim::{Cx, NodeId, exactly};
+use faultline_sim::{Cx, NodeId, Time, exactly};
 
 use super::following::report_committed;
 use super::log::{Entry, Index, Position};
@@ -97,6 +97,7 @@ impl Server {
             self.record_reply(from, reply.stamp, cx);
         }
         let role = self.role.name();
+        let round_stamp = self.round_stamp();
         let progress = match &mut self.role {
             Role::Leader { followers, .. } if reply.term == term => {
                 followers.iter_mut().find(|follower| follower.id == from)
@@ -110,9 +111,7 @@ impl Server {
         match (progress, reply.outcome) {
             // "If successful: update nextIndex and matchIndex for follower."
             (Some(progress), AppendOutcome::Matches(index)) if index > progress.match_index => {
-                progress.match_index = index;
-                progress.is_probing = false;
-                progress.next_index = progress.next_index.max(index.next());
+                progress.record_match(index, round_stamp);
                 if progress.next_index > self.disk.log.compacted_index() {
                     progress.outgoing_snapshot = None;
                 }
@@ -128,6 +127,14 @@ impl Server {
             (Some(progress), AppendOutcome::Matches(_)) => {
                 progress.is_probing = false;
                 fire!(cx, ConfirmMatch, from, matched = progress.match_index);
+            }
+            // Not in Figure 2, which assumes that disks are never lost.
+            (Some(progress), AppendOutcome::Conflict(conflict))
+                if has_lost_entries(progress, conflict, reply.stamp) =>
+            {
+                fire!(cx, ForgetMatch, from, prev = conflict.prev_index);
+                progress.match_index = Index(0);
+                self.decrement_next_index(from, conflict, cx);
             }
             // "If AppendEntries fails because of log inconsistency: decrement nextIndex and retry."
             (Some(progress), AppendOutcome::Conflict(conflict))
@@ -354,6 +361,15 @@ fn window_space(to: &Progress, cx: &Cx<'_, Node>) -> u64 {
 /// Returns whether new entries may be sent now. Always true without pipelining.
 fn has_window_space(to: &Progress, cx: &Cx<'_, Node>) -> bool {
     !is_pipelining(to, cx) || window_space(to, cx) > 0
+}
+
+/// Returns whether a rejection proves that the follower has lost entries that it had confirmed. `stamp` is the round of
+/// the rejected request. A request that was sent before the confirmation arrived proves nothing, because its rejection
+/// may just be late or repeated.
+fn has_lost_entries(to: &Progress, conflict: Conflict, stamp: Time) -> bool {
+    to.outgoing_snapshot.is_none()
+        && conflict.prev_index <= to.match_index
+        && stamp > to.match_stamp
 }
 
 /// Returns whether a rejection is current. A current rejection refers to the last message sent or, with pipelining, to

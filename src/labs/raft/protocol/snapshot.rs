@@ -146,7 +146,7 @@ impl Server {
         }
 
         let role = self.role.name();
-        let Role::Leader { followers, .. } = &mut self.role else {
+        let Role::Leader { followers, extensions } = &mut self.role else {
             return fire!(cx, IgnoreReply::NotLeader, role, term);
         };
 
@@ -162,9 +162,7 @@ impl Server {
             .filter(|it| it.snapshot.last_included.index == reply.last_included_index);
         match (reply.received, known.map(|it| it.acked_items)) {
             (SnapshotProgress::All, known) => {
-                follower.match_index = follower.match_index.max(reply.last_included_index);
-                follower.next_index = follower.next_index.max(follower.match_index.next());
-                follower.is_probing = false;
+                follower.record_match(reply.last_included_index, extensions.round_stamp);
                 if known.is_some() {
                     // The follower rejected the entries that were sent before the snapshot, so treat them as unsent.
                     follower.last_sent = follower.match_index;

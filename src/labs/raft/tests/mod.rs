@@ -10,6 +10,7 @@ mod figures;
 mod manual;
 mod paper;
 mod ring;
+mod wipes;
 
 faultline_testkit::lab_tests!(
     crate::LAB,
