@@ -4,11 +4,12 @@ use std::hint::black_box;
 use std::time::Instant;
 
 use faultline::labs::{Lab, Setup};
-use faultline::play::search::{Attack, attack, run_until};
+use faultline::play::search::{Attack, attack};
 use faultline::play::{Halt, Session};
-use faultline::sim::{Input, NodeId, Span, Time};
+use faultline::sim::{Input, Span, Time};
 
 use crate::counting;
+use crate::faults::{self, Fault, advance_to};
 
 /// The length of a baseline run, unless the run reaches [`BASELINE_STEPS`] earlier.
 const BASELINE_LENGTH: Span = Span::from_secs(10);
@@ -25,8 +26,8 @@ pub const PHASE_NAMES: [&str; 4] = ["run", "record", "seek", "show"];
 pub struct Workload {
     /// Name in the report.
     pub name: String,
-    setup: Setup,
-    length: Span,
+    pub setup: Setup,
+    pub length: Span,
     /// The actions with their times. Each repetition applies them again, and skips any that the simulation rejects.
     actions: Vec<(Time, Input)>,
 }
@@ -49,55 +50,62 @@ pub struct RunCost {
     pub retained_bytes: usize,
 }
 
-/// Returns a lab's workloads with its default settings: no actions, random actions, and for every kind of node a
-/// permanent crash, pause or slowdown, and repeated crashes and pauses.
+/// Returns a lab's workloads with its default settings: no actions, random actions, for every kind of node a permanent
+/// crash, pause or slowdown, and each fault that the page offers, repeated and repaired.
 pub fn workloads(lab: &'static Lab) -> Vec<Workload> {
-    let idle =
-        Workload::idle("no action".into(), Setup::new(lab, 42)).expect("the default is valid");
+    let idle = Workload::with_defaults(lab);
     let mut loads = vec![idle.clone(), idle.with_random_actions("random actions".into())];
 
-    let mut run = idle.setup.start().expect("the default is valid");
-    run_until(&mut *run, Time::ZERO);
-    let mut kinds: Vec<NodeId> = run.outline().nodes.iter().map(|node| node.id).collect();
-    kinds.dedup_by_key(|node| (node.letter(), node.is_named().then(|| node.group())));
     let at = |twentieths: u64| Time(idle.length.0 * twentieths / 20);
-    for node in kinds {
+    let mut run = idle.setup.start().expect("the default is valid");
+    advance_to(&mut *run, at(1));
+    for node in faults::targets(lab, &*run) {
         for input in [Input::Crash(node), Input::Pause(node), Input::Slow(node, Span::from_ms(300))]
         {
             let name = input.to_string();
             loads.push(Workload { name, actions: vec![(at(1), input)], ..idle.clone() });
         }
+    }
 
-        let pairs =
-            [(Input::Crash(node), Input::Restart(node)), (Input::Pause(node), Input::Resume(node))];
-        for (fault, repair) in pairs {
-            let round = |start| [(at(start), fault.clone()), (at(start + 1), repair.clone())];
-            let actions = [1, 6, 11, 16].into_iter().flat_map(round).collect();
-            loads.push(Workload { name: format!("{fault}, repeated"), actions, ..idle.clone() });
+    for Fault { name, inputs, repair } in faults::offered(&idle.setup, &*run) {
+        let mut actions = Vec::new();
+        for start in [1, 6, 11, 16] {
+            actions.extend(inputs.iter().map(|input| (at(start), input.clone())));
+            actions.extend(repair.iter().map(|input| (at(start + 1), input.clone())));
         }
+        loads.push(Workload { name: format!("{name}, repeated"), actions, ..idle.clone() });
     }
     loads
 }
 
-/// Returns two workloads for each other value of each parameter that selects a mode: without actions, and with random
-/// actions. A value that is invalid with the other defaults is skipped.
+/// Returns two workloads for each of a lab's [`modes`]: without actions, and with random actions.
 pub fn mode_workloads(lab: &'static Lab) -> Vec<Workload> {
+    let both =
+        |idle: Workload| [idle.with_random_actions(format!("{}, random actions", idle.name)), idle];
+    modes(lab).into_iter().flat_map(both).collect()
+}
+
+/// Returns a workload without actions for each other value of each parameter that selects a mode. A value that is
+/// invalid with the other defaults is skipped.
+pub fn modes(lab: &'static Lab) -> Vec<Workload> {
     let mut loads = Vec::new();
     for param in lab.params {
         let values = (param.range.0..).zip(param.choices);
         for (value, word) in values.filter(|(value, _)| *value != param.default) {
             let mut setup = Setup::new(lab, 42);
             setup.set_param(param.name, value).expect("it is one of the choices");
-            let name = format!("{}={word}", param.name);
-            let Ok(idle) = Workload::idle(name.clone(), setup) else { continue };
-            loads.push(idle.with_random_actions(format!("{name}, random actions")));
-            loads.push(idle);
+            loads.extend(Workload::idle(format!("{}={word}", param.name), setup).ok());
         }
     }
     loads
 }
 
 impl Workload {
+    /// Returns the workload with a lab's default settings and no actions.
+    pub fn with_defaults(lab: &'static Lab) -> Workload {
+        Workload::idle("no action".into(), Setup::new(lab, 42)).expect("the default is valid")
+    }
+
     /// Returns the workload without actions. Fails if the setup is invalid.
     fn idle(name: String, setup: Setup) -> Result<Workload, String> {
         let mut run = setup.start()?;
@@ -112,6 +120,7 @@ impl Workload {
     }
 
     fn with_random_actions(&self, name: String) -> Workload {
+        // A wipe may violate an invariant, which would end the attack early. Wipes have workloads of their own.
         let plan = Attack { time: self.length, pace: Span(self.length.0 / 40), wipe: false };
         let random = attack(&self.setup, 1, plan).expect("the setup is valid").acts;
         let actions = random.into_iter().map(|action| (action.at, action.input)).collect();
@@ -130,10 +139,10 @@ impl Workload {
         phases[0] = measure_cost(|| {
             let mut run = self.setup.start().expect("the setup is valid");
             for (time, input) in self.repeated_actions(repetitions) {
-                run_until(&mut *run, time);
+                advance_to(&mut *run, time);
                 run.apply(input).ok();
             }
-            run_until(&mut *run, Time(self.length.0 * repetitions));
+            advance_to(&mut *run, Time(self.length.0 * repetitions));
             steps = run.next_step();
         });
 

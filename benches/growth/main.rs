@@ -7,6 +7,7 @@
 mod cost;
 #[path = "../world/counting.rs"]
 mod counting;
+mod faults;
 
 use cost::{PHASE_NAMES, RunCost, growth_factor, mode_workloads, workloads};
 use faultline::labs;
@@ -23,14 +24,14 @@ fn main() {
     let has = |flag: &str| flags.iter().any(|given| given == flag);
     let columns = PHASE_NAMES.map(|phase| format!("{phase:>7}")).concat();
     println!("{:36}{:>28}{:>28}", "factor for ten times the run", "time", "bytes allocated");
-    println!("{:36}{columns}{columns}{:>7}", "", "kept");
+    println!("{:36}{columns}{columns}{:>7}{:>7}", "", "kept", "steps");
 
     for lab in labs::ALL {
         if !chosen.is_empty() && !chosen.iter().any(|id| id == lab.id) {
             continue;
         }
 
-        let mut largest = [0.0_f64; 9];
+        let mut largest = [0.0_f64; 10];
         for load in workloads(lab).into_iter().chain(mode_workloads(lab)) {
             let measure = |repetitions| {
                 if has("--simulate") {
@@ -68,8 +69,8 @@ fn median_factors(measure: impl Fn(u64) -> RunCost, repetitions: u64) -> Vec<f64
     (0..samples[0].len()).map(median).collect()
 }
 
-/// Returns the growth factors of a workload: for the time of each phase, for the allocations of each phase, and for the
-/// retained memory.
+/// Returns the growth factors of a workload: for the time of each phase, for the allocations of each phase, for the
+/// retained memory, and for the number of steps. Only the last shows a flood: the others are scaled to the steps.
 fn growth_factors(usual: &RunCost, long: &RunCost) -> Vec<f64> {
     let factor_of = |quantity: &dyn Fn(&RunCost) -> f64| growth_factor(usual, long, quantity);
     let phases = 0..PHASE_NAMES.len();
@@ -77,7 +78,9 @@ fn growth_factors(usual: &RunCost, long: &RunCost) -> Vec<f64> {
         .clone()
         .map(|phase| factor_of(&|run| run.phases[phase].seconds.max(MIN_PHASE_SECONDS)));
     let bytes = phases.map(|phase| factor_of(&|run| run.phases[phase].allocated_bytes as f64));
-    times.chain(bytes).chain([factor_of(&|run| run.retained_bytes as f64)]).collect()
+    let kept = factor_of(&|run| run.retained_bytes as f64);
+    let steps = long.steps as f64 / usual.steps as f64;
+    times.chain(bytes).chain([kept, steps]).collect()
 }
 
 fn print_row(name: &str, factors: &[f64]) {
