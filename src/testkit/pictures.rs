@@ -50,7 +50,7 @@ pub fn the_picture_stays_readable_and_accurate_under_random_faults(suite: &Suite
         let plan = Attack {
             time: Span::from_ms(900 + 450 * (seed % 8)),
             pace: Span::from_ms(150),
-            wipe: false,
+            wipe: true,
         };
 
         let setup = suite.setup(seed);

@@ -8,6 +8,7 @@ use faultline_sim::faults::FaultStage;
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{Scene, Span, Time};
 
+use crate::adversary::has_lost_disk;
 use crate::{Suite, seed_count};
 
 /// Returns the number of random setups for each lab.
@@ -126,15 +127,16 @@ pub fn no_alarm_is_raised_without_faults(suite: &Suite) {
     assert!(problems.is_empty(), "{} problems:\n{}", problems.len(), problems.join("\n"));
 }
 
-/// Checks that, under random faults and parameter values, no invariant breaks and the strip matches the service.
+/// Checks that, under random faults and parameter values, the strip matches the service, and that no invariant breaks
+/// unless a disk is lost.
 pub fn the_fault_strip_matches_the_service_under_random_faults(suite: &Suite) {
     let mut problems = Vec::new();
     let lab = suite.lab;
     for seed in 0..random_setup_count() {
         let setup = random_setup(lab, seed, false);
-        let plan = Attack { time: Span::from_secs(3), pace: Span::from_ms(150), wipe: false };
+        let plan = Attack { time: Span::from_secs(3), pace: Span::from_ms(150), wipe: true };
         let mut attacked = attack(&setup, seed, plan).expect("the setup is valid");
-        if let Some(failure) = &attacked.failure {
+        if let Some(failure) = attacked.failure.as_ref().filter(|_| !has_lost_disk(&attacked)) {
             problems.push(format!("{setup}: {:?}", failure.violation));
             continue;
         }

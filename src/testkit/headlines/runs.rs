@@ -25,8 +25,8 @@ pub struct FaultRun {
 
 impl FaultRun {
     /// Returns a run with two or three overlapping faults, and sometimes their repair. The faults are a mixture of the
-    /// lab's suggested actions, plain crashes, pauses and partitions, and the adversary's moves. Even seeds use the
-    /// lab's default settings.
+    /// lab's suggested actions, plain crashes, wipes, pauses and partitions, and the adversary's moves. Even seeds use
+    /// the lab's default settings.
     pub fn random(suite: &Suite, seed: u64) -> FaultRun {
         let setup =
             if seed.is_multiple_of(2) { Setup::new(suite.lab, seed) } else { suite.setup(seed) };
@@ -59,7 +59,12 @@ impl FaultRun {
                         .iter()
                         .for_each(|it| played.act(it.clone()));
                 }
-                0..4 => played.act(Input::Crash(node)),
+                0..4 => {
+                    played.act(Input::Crash(node));
+                    if seed % 4 >= 2 {
+                        played.act(Input::Wipe(node));
+                    }
+                }
                 4 => played.act(Input::Pause(node)),
                 5 if below(2) == 0 => played.act(Input::Cut(node, other)),
                 5 => {
@@ -69,7 +74,7 @@ impl FaultRun {
                 _ => {
                     let before = played.acts.len();
                     let plan =
-                        Attack { time: Span::from_ms(10), pace: Span::from_ms(5), wipe: false };
+                        Attack { time: Span::from_ms(10), pace: Span::from_ms(5), wipe: true };
                     for attempt in 0..20 {
                         if played.acts.len() == before {
                             played.again(&setup, seed * 100 + round as u64 * 20 + attempt, plan);
