@@ -36,6 +36,7 @@ pub const SCENARIOS: &[Scenario] = faultline_kit::scenarios![
     "slow-disk",
     "lost-answer",
     "forgetful-client",
+    "wiped-follower",
     "lost-disk",
     "job-one-primary",
     "job-paused-holder",

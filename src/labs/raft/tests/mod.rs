@@ -17,6 +17,7 @@ faultline_testkit::lab_tests!(
     expected_violations: &[
         // In this scenario, one clock drifts more than the leases tolerate.
         ("lease-and-clocks", &["one-lease", "lease-reads-fresh", "linearizable"]),
+        ("wiped-follower", &["never-back"]),
         ("lost-disk", &["never-back", "one-leader-a-term"]),
     ],
     vary: adversary::vary_sizes,
