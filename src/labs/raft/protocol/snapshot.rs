@@ -34,6 +34,8 @@ pub struct OutgoingSnapshot {
     pub snapshot: Rc<Snapshot>,
     /// Number of items that the follower has acknowledged.
     pub acked_items: u32,
+    /// The leader's latest round of messages when `acked_items` was set.
+    pub acked_stamp: Time,
 }
 
 /// A partially received snapshot.
@@ -107,11 +109,12 @@ impl Server {
 
         // Finish sending the current snapshot even if a newer one exists. Otherwise the follower might never receive a
         // complete snapshot.
-        let begun = || OutgoingSnapshot { snapshot: Rc::clone(newest), acked_items: 0 };
-        let OutgoingSnapshot { snapshot, acked_items } =
+        let stamp = extensions.round_stamp;
+        let begun =
+            || OutgoingSnapshot { snapshot: Rc::clone(newest), acked_items: 0, acked_stamp: stamp };
+        let OutgoingSnapshot { snapshot, acked_items, .. } =
             follower.outgoing_snapshot.get_or_insert_with(begun);
         let offset = *acked_items;
-        let stamp = extensions.round_stamp;
         let items = snapshot.items.iter().skip(offset as usize);
         let data: Vec<SnapshotItem> =
             items.take(cx.config().chunk_items as usize).copied().collect();
@@ -160,6 +163,10 @@ impl Server {
             .outgoing_snapshot
             .as_ref()
             .filter(|it| it.snapshot.last_included.index == reply.last_included_index);
+
+        // A lower count shows a loss only if the chunk was sent after the higher count arrived. Otherwise the reply is
+        // late, and answering it would multiply the chunks in flight.
+        let may_go_back = known.is_some_and(|it| reply.stamp > it.acked_stamp);
         match (reply.received, known.map(|it| it.acked_items)) {
             (SnapshotProgress::All, known) => {
                 follower.record_match(reply.last_included_index, extensions.round_stamp);
@@ -176,12 +183,15 @@ impl Server {
                 self.advance_transfer(cx);
                 self.advance_membership_change(cx);
             }
-            (SnapshotProgress::Items(count), Some(known)) if count != known => {
+            (SnapshotProgress::Items(count), Some(known))
+                if count > known || (count < known && may_go_back) =>
+            {
                 if count == 0 {
                     // The follower has no items yet, so switch to the newest snapshot.
                     follower.outgoing_snapshot = None;
                 } else if let Some(outgoing) = &mut follower.outgoing_snapshot {
                     outgoing.acked_items = count;
+                    outgoing.acked_stamp = extensions.round_stamp;
                 }
                 self.send_snapshot_chunk(from, cx);
             }

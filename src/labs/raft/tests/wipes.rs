@@ -93,7 +93,9 @@ fn the_same_leader_repairs_each_wiped_follower_without_a_flood() {
 
             // Clients may keep writing, so the logs need not be equal at any one time.
             let target = commit_index(&*played.run, leader);
-            let is_repaired = (0..200).any(|_| {
+
+            // Each entry may take one round trip to go back, and another to send it.
+            let is_repaired = (0..20 + target).any(|_| {
                 advance(&mut *played.run, 100);
                 commit_index(&*played.run, follower) >= target
             });
@@ -149,4 +151,24 @@ fn a_late_copy_of_a_rejection_does_not_undo_the_repair() {
     assert_eq!(outcome.expect("the setup is valid").problems, []);
     // The first ignored reply answers a second request that was in flight. The last one is the copy.
     assert_eq!(reactions, ["forget_match", "back_up", "ignore_reply", "back_up", "ignore_reply"]);
+}
+
+#[test]
+fn late_replies_to_snapshot_chunks_cause_no_more_chunks() {
+    let text = "lab raft seed=1 job=tasks workers=3 snapshots=on snapshot_every=1 chunk_items=1\n\
+                1s crash n1\n6s expect leader n4\n+0ms wipe n1\n+0ms restart n1\n\
+                +0ms link n4 n1 latency=20ms..200ms duplication=50%\n\
+                +0ms link n1 n4 latency=20ms..200ms duplication=50%\n10s stop\n";
+    let script = text.parse().expect("the script is valid");
+
+    let mut sent = 0;
+    let mut stored = 0;
+    let outcome = watch_script(&script, Limits::default(), &mut |step, _| {
+        sent += step.fired.iter().filter(|firing| firing.rule == "send_chunk").count();
+        stored += step.fired.iter().filter(|firing| firing.rule == "take_chunk").count();
+    });
+
+    // A chunk is sent when another is confirmed, and with each of the 200 heartbeats.
+    assert_eq!(outcome.expect("the setup is valid").problems, []);
+    assert!(stored > 10 && sent < stored + 2 * 200, "{sent} chunks sent, {stored} stored");
 }
