@@ -89,7 +89,7 @@ fn node_faults(node: NodeId) -> [Fault; 7] {
 }
 
 /// Returns the faults that affect all links of a node.
-fn link_faults(node: NodeId, run: &dyn Run) -> [Fault; 8] {
+fn link_faults(node: NodeId, run: &dyn Run) -> [Fault; 9] {
     let scene = run.outline();
     let others = || scene.nodes.iter().map(|other| other.id).filter(|other| *other != node);
     let fault = |name: &str, inputs: Vec<Input>| Fault {
@@ -104,6 +104,11 @@ fn link_faults(node: NodeId, run: &dyn Run) -> [Fault; 8] {
 
     let usual = scene.default_link;
     let latency = Latency::Uniform { min: Span::from_ms(20), max: Span::from_secs(1) };
+    let late_copies = LinkSettings {
+        latency: Latency::Uniform { min: Span::from_ms(20), max: Span::from_ms(200) },
+        duplication: Ppm::percent(50),
+        ..usual
+    };
     [
         fault("isolate", vec![Input::Partition(vec![vec![node], others().collect()])]),
         fault("cut from", others().map(|other| Input::Cut(node, other)).collect()),
@@ -112,6 +117,7 @@ fn link_faults(node: NodeId, run: &dyn Run) -> [Fault; 8] {
         with_settings("duplication at", LinkSettings { duplication: Ppm::percent(100), ..usual }),
         with_settings("corruption at", LinkSettings { corruption: Ppm::percent(30), ..usual }),
         with_settings("latency at", LinkSettings { latency, ..usual }),
+        with_settings("late copies at", late_copies),
         with_settings(
             "no latency at",
             LinkSettings { latency: Latency::Constant(Span::ZERO), ..usual },
