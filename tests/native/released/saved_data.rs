@@ -133,7 +133,7 @@ fn released_shift_links_replay_identically() {
 #[test]
 fn released_scripts_and_designs_replay_identically() {
     let files = RELEASES.map(|release| read_folders(release, &["scripts", "designs"])).concat();
-    assert_eq!(files.len(), 37 + 41 + 37 + 35);
+    assert_eq!(files.len(), 37 + 41 + 37 + 37);
     for (name, text) in files {
         let script: Script = text.parse().unwrap_or_else(|error| panic!("{name}: {error}"));
         assert_eq!(script.to_string(), text);
