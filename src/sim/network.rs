@@ -73,7 +73,8 @@ impl LinkSettings {
 }
 
 impl Latency {
-    pub(crate) fn median(self) -> Span {
+    #[doc(hidden)]
+    pub fn median(self) -> Span {
         match self {
             Latency::Constant(median) | Latency::LogNormal { median, .. } => median,
             Latency::Uniform { min, max } => Span(min.0.midpoint(max.0)),

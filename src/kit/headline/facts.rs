@@ -5,6 +5,7 @@ use faultline_sim::view::SceneNode;
 use faultline_sim::{Claim, Condition, Fact, Look, NodeId, Outcome, Scene, Span};
 
 use super::condition::Expression;
+use super::obstacle::Obstacle;
 use crate::Run;
 
 /// The state against which claims are checked: the nodes, the network, the ledger, the request log and the lab's goals.
@@ -157,6 +158,7 @@ impl<'a> Facts<'a> {
                 metric if metric.unit == "µs" => Span(metric.value).into(),
                 metric => metric.value.into(),
             },
+            "obstacle" => Obstacle::is_in_scene(text, self.scene).into(),
             "violated" => violation.is_some().into(),
             "since-violation" => {
                 violation.map_or(FOREVER, |it| self.scene.time.since(it.time)).into()

@@ -6,6 +6,7 @@
 mod condition;
 mod facts;
 mod file;
+mod obstacle;
 mod sentence;
 
 use faultline_sim::stage::Headline;
@@ -15,6 +16,8 @@ use crate::Run;
 
 pub use facts::Facts;
 pub use file::{Entry, Harm, HeadlineFile};
+#[doc(hidden)]
+pub use obstacle::Obstacle;
 pub use sentence::Sentence;
 
 /// Adds the run's claims to its scene as plain sentences, for callers that have only the scene.

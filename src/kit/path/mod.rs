@@ -64,6 +64,8 @@ pub use message::{COMMAND_KEYWORDS, FAULT_KEYWORDS};
 pub use message::{CallId, Class, Key, Msg, Outcome, Request, Timer, Validity};
 pub use node::{CLIENT, PathNode, Pool, unit};
 pub use requests::{USER_DEADLINE, USERS, record_requests};
+#[doc(hidden)]
+pub use route::obstacles;
 pub use route::{carries_answers, carries_calls};
 pub use rule::{PathRule, Rule};
 pub use sequence_map::SequenceMap;

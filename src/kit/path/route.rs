@@ -1,11 +1,12 @@
 //! Whether requests and answers can currently travel along a path. Request counts cover the last second, so they cannot
 //! tell.
 
-use faultline_sim::{NodeId, World};
+use faultline_sim::{NodeId, Ppm, Span, World};
 
 use super::mechanism::Mechanism;
 use super::node::PathNode;
 use super::stage::HANGS;
+use crate::headline::Obstacle;
 
 /// Returns whether a call can travel from the first node of `path` to the last: all nodes are up, and no link is cut in
 /// that direction.
@@ -21,4 +22,22 @@ pub fn carries_answers<M: Mechanism>(world: &World<PathNode<M>>, path: &[NodeId]
         && nodes().all(|node| node.health.slow < HANGS)
         && (carries_calls(world, path)
             || nodes().next_back().is_some_and(|last| !last.jobs.is_empty()))
+}
+
+/// Returns the faults that affect calls along `path`, the most severe first.
+#[doc(hidden)]
+pub fn obstacles<M: Mechanism>(world: &World<PathNode<M>>, path: &[NodeId]) -> Vec<Obstacle> {
+    let mut obstacles = Obstacle::on_path(world, path);
+    // These nodes keep nothing on disk.
+    obstacles.retain(|it| !matches!(it, Obstacle::SlowDisk(_)));
+
+    for &id in path {
+        let Some(PathNode { health, .. }) = world.node(id) else { continue };
+        obstacles.extend(health.is_failing().then_some(Obstacle::Failing(id)));
+        obstacles.extend((health.slow > Span::ZERO).then_some(Obstacle::SlowWork(id)));
+        obstacles.extend((health.lost != Ppm::NEVER).then_some(Obstacle::FewerThreads(id)));
+    }
+
+    obstacles.sort();
+    obstacles
 }

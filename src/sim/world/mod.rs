@@ -149,13 +149,15 @@ impl<P: Protocol> World<P> {
     /// Returns the median time on the network for a request and its reply.
     #[doc(hidden)]
     pub fn round_trip(&self, one: NodeId, other: NodeId) -> Span {
-        let trip = |from, to| {
-            let slots = self.core.roster.slot(from).zip(self.core.roster.slot(to));
-            let link =
-                slots.map_or(self.default_link(), |(from, to)| self.core.link_settings(from, to).0);
-            link.latency.median()
-        };
+        let trip = |from, to| self.link_settings(from, to).latency.median();
         trip(one, other) + trip(other, one)
+    }
+
+    /// Returns the settings of the link from `from` to `to`.
+    #[doc(hidden)]
+    pub fn link_settings(&self, from: NodeId, to: NodeId) -> LinkSettings {
+        let slots = self.core.roster.slot(from).zip(self.core.roster.slot(to));
+        slots.map_or(self.default_link(), |(from, to)| self.core.link_settings(from, to).0)
     }
 
     /// Returns the settings of each link that has been altered.
@@ -372,6 +374,12 @@ impl<P: Protocol> World<P> {
     /// Returns the time that a slowed node takes for each event, or zero.
     pub fn processing_delay(&self, id: NodeId) -> Span {
         self.core.roster.slot(id).map_or(Span::ZERO, |slot| self.core.slots[slot].processing_delay)
+    }
+
+    /// Returns the time that a node's slowed disk takes for each write, or zero.
+    #[doc(hidden)]
+    pub fn disk_delay(&self, id: NodeId) -> Span {
+        self.core.roster.slot(id).map_or(Span::ZERO, |slot| self.core.slots[slot].disk_delay)
     }
 
     /// Returns whether the world has no generic fault other than crashes: no link is cut or altered, no node is paused,
