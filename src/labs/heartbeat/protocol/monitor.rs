@@ -407,7 +407,12 @@ impl Monitor {
         let Some(index) = self.index_of(shard) else { return };
         match self.watched_nodes[index].recovery {
             RecoveryState::Fencing { new_owner: to, token } if token == answered => {
-                fire!(cx, HandOver, to);
+                if to == SPARE {
+                    fire!(cx, HandOver::ToSpare, to);
+                } else {
+                    fire!(cx, HandOver, to);
+                }
+
                 self.watched_nodes[index].recovery =
                     RecoveryState::HandingOver { new_owner: to, token };
                 self.send_recovery_step(index, cx);

@@ -179,6 +179,9 @@ impl Owner {
     fn on_take_over(&mut self, from: NodeId, new: ShardOwnership, cx: &mut Cx<'_, Node>) {
         let ShardOwnership { shard, token } = new;
         let printed = cx.config().is_printed() && !self.tokens.contains(&new);
+        let is_first_assignment = shard == self.me && token <= 1;
+        let is_new_owner = !is_first_assignment && self.tokens.iter().all(|it| it.shard != shard);
+
         if printed || store_token_if_newer(&mut self.tokens, new) {
             if printed {
                 self.tokens.push(new);
@@ -187,7 +190,11 @@ impl Owner {
                 incarnation: self.last_heartbeat.incarnation,
                 tokens: self.tokens.clone(),
             });
-            fire!(cx, TakeOver, shard, token);
+            if is_new_owner {
+                fire!(cx, TakeOver::NewOwner, shard, token);
+            } else {
+                fire!(cx, TakeOver, shard, token);
+            }
         } else {
             fire!(cx, RefuseOldToken::Takeover, token, mine = token_of(&self.tokens, shard));
         }
