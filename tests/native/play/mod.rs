@@ -16,6 +16,7 @@ mod headline;
 mod jumps;
 mod links;
 mod moments;
+mod outcomes;
 mod pacing;
 mod parallel;
 mod scripts;

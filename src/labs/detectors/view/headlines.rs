@@ -1,6 +1,7 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
 use faultline_kit::detection::stage::has_backlog;
+use faultline_kit::headline::Obstacle;
 use faultline_sim::{Claim, Condition, NodeId, RequestLog, Span, World, claim};
 
 use super::DetectorResult;
@@ -55,7 +56,9 @@ pub fn claims(
         alarms >= NOTABLE_FALSE_ALARMS && silent.iter().all(|it| world.node(*it).is_none());
     match least_suspected {
         // The slowdown would seem to be the reason why no heartbeats arrive.
-        Some((_, node)) if is_up(node) && !world.is_prompt(node) => Vec::new(),
+        Some((_, node)) if is_up(node) && !world.is_prompt(node) => {
+            suspected_running_node(world).into_iter().collect()
+        }
         Some((0, node)) => vec![claim!(undetected, node)],
         Some((count, node)) if count + 1 == results.len() && is_reached_indirectly(node) => {
             vec![claim!(only_probe_trusts, node)]
@@ -94,9 +97,24 @@ pub fn claims(
         None => {
             let is_calm = nodes.iter().all(|node| suspecting(*node) == 0)
                 && requests.serves_everybody(world.now());
-            is_calm.then(|| claim!(all_trusted)).into_iter().collect()
+            let calm = is_calm.then(|| claim!(all_trusted));
+            calm.or_else(|| suspected_running_node(world)).into_iter().collect()
         }
     }
+}
+
+/// Names the fault that makes the selected detector suspect a running node.
+fn suspected_running_node(world: &World<Node>) -> Option<Claim> {
+    let config = world.config();
+    let is_suspected = |node: &NodeId| {
+        world.condition(*node) == Some(Condition::Up)
+            && detector_suspects(world, config.kind, config.setting_index(), *node)
+    };
+
+    world.roster().all('n').iter().copied().filter(is_suspected).find_map(|node| {
+        let obstacle = Obstacle::on_path(world, &[node, MONITOR]).into_iter().min()?;
+        Some(claim!(running_node_suspected, obstacle, node))
+    })
 }
 
 /// Reports that speed has cost accuracy, if the results so far show it.

@@ -25,6 +25,11 @@ impl RaftSpec {
             ("latest-leader", []) => self.latest_leader().into(),
             ("highest-term", []) => self.servers.iter().map(|it| it.term.0).max()?.into(),
             ("highest-running-term", []) => running().map(|it| it.term.0).max()?.into(),
+            ("recent-election", []) => self.is_election_recent(world).into(),
+            ("asked-by", [id]) => {
+                let Node::Client(client) = world.node(*id)? else { return None };
+                client.pending.map(|it| it.server).into()
+            }
             ("complete-logs", []) => self.complete_log_count(world).into(),
             ("voters", [id, ..]) => {
                 Fact::Nodes(self.servers.get(node_index(*id))?.members.voters.iter().collect())

@@ -1,5 +1,6 @@
 //! Tracks the current leader, and the time that the cluster spends without a leader.
 
+use crate::protocol::log::Term;
 use crate::protocol::node::{Node, ServerSet};
 use faultline_sim::{Condition, NodeId, Service, Span, Time, World};
 
@@ -14,6 +15,8 @@ pub(super) struct Leadership {
     pub(super) leader_count: u32,
     /// Whether a majority of all servers is alive and follows `leader`, counting the leader itself.
     pub(super) has_quorum: bool,
+    /// The latest term that has had a leader, and the time of its election.
+    pub(super) latest_election: Option<(Term, Time)>,
     /// Start of the current period without an agreed leader, if any.
     pub(super) leaderless_since: Option<Time>,
     /// Total duration of earlier periods without an agreed leader.
@@ -29,12 +32,17 @@ impl RaftSpec {
             up(seen) && leader.is_some_and(|l| seen.leader == Some(l.id) && seen.term == l.term)
         };
 
+        let known = self.leadership.latest_election;
+        let elected = leader.filter(|it| known.is_none_or(|(term, _)| term < it.term));
+        let latest_election = elected.map(|it| (it.term, world.now())).or(known);
+
         let followers: ServerSet =
             self.servers.iter().filter(follows).map(|seen| seen.id).collect();
         let leadership = Leadership {
             leader: leader.map(|seen| seen.id),
             leader_count: self.servers.iter().filter(leading).count() as u32,
             has_quorum: leader.is_some_and(|leader| leader.members.is_quorum(followers)),
+            latest_election,
             ..self.leadership
         };
 
@@ -48,6 +56,14 @@ impl RaftSpec {
             (false, None) => Leadership { leaderless_since: Some(now), ..leadership },
             (true, None) | (false, Some(_)) => leadership,
         };
+    }
+
+    /// Returns whether a client may not have completed a whole request since the latest election.
+    pub(crate) fn is_election_recent(&self, world: &World<Node>) -> bool {
+        let config = world.config();
+        let aftermath =
+            config.client_timeout + config.think_time_range().end + config.client_timeout;
+        self.leadership.latest_election.is_some_and(|(_, at)| world.now().since(at) <= aftermath)
     }
 
     pub(super) fn server_availability(&self, world: &World<Node>) -> Service {

@@ -341,8 +341,8 @@ impl Spec<Node> for RaftSpec {
         self.history.client_history()
     }
 
-    fn claims(&self, world: &World<Node>, _: &RequestLog) -> Vec<Claim> {
-        headlines::claims(self, world)
+    fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
+        headlines::claims(self, world, requests)
     }
 
     fn fact(&self, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {

@@ -2,14 +2,15 @@
 
 use std::cmp::Reverse;
 
-use faultline_sim::{Claim, Condition, NodeId, Time, World, claim};
+use faultline_kit::headline::Obstacle;
+use faultline_sim::{Claim, Condition, NodeId, Outcome, RequestLog, Time, UserState, World, claim};
 
 use crate::protocol::node::{Node, Role, Server, ServerSet};
 use crate::protocol::variants::Flaw;
 use crate::spec::RaftSpec;
 use crate::spec::goals::live_servers;
 
-pub(crate) fn claims(spec: &RaftSpec, world: &World<Node>) -> Vec<Claim> {
+pub(crate) fn claims(spec: &RaftSpec, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
     if world.now() == Time::ZERO && world.nodes().count() < world.roster().ids().len() {
         return vec![claim!(no_leader_yet)];
     }
@@ -17,7 +18,7 @@ pub(crate) fn claims(spec: &RaftSpec, world: &World<Node>) -> Vec<Claim> {
     let leading: Vec<_> = live_servers(world).filter(|(_, server)| server.is_leader()).collect();
     match leading[..] {
         [] => vec![leaderless_claim(spec, world)],
-        [(leader, server)] => leader_claims(spec, world, leader, server),
+        [(leader, server)] => leader_claims(spec, world, requests, leader, server),
         _ => {
             match leading.iter().partition::<Vec<_>, _>(|(id, it)| reaches_majority(world, *id, it))
             {
@@ -33,6 +34,7 @@ pub(crate) fn claims(spec: &RaftSpec, world: &World<Node>) -> Vec<Claim> {
 fn leader_claims(
     spec: &RaftSpec,
     world: &World<Node>,
+    requests: &RequestLog,
     leader: NodeId,
     server: &Server,
 ) -> Vec<Claim> {
@@ -69,14 +71,76 @@ fn leader_claims(
         ),
         None => (claim!(leader, leader, term), claim!(leader_elected, leader, term)),
     };
+    let delay = delay_claim(spec, world, requests, leader, server);
+
     // The picture shows the crown before the followers know, so the headline has to outrank the spec's error.
     if !is_agreed {
-        return vec![settled, elected];
+        return [settled, elected].into_iter().chain(delay).collect();
     }
 
     let outcome =
         if predecessor.is_none() { outcome_claim(spec, world, leader, server) } else { None };
-    [settled].into_iter().chain(outcome).collect()
+    [settled].into_iter().chain(outcome).chain(delay).collect()
+}
+
+/// Says why users fail or get late answers, although the leader can reach a majority.
+fn delay_claim(
+    spec: &RaftSpec,
+    world: &World<Node>,
+    requests: &RequestLog,
+    leader: NodeId,
+    server: &Server,
+) -> Option<Claim> {
+    let has_failed = requests.service().failed;
+    let states = world.user_states(requests);
+    let clients = || world.roster().all('c').iter().copied().zip(states.iter().copied());
+    // A client whose answers are all late fails only now and then.
+    let delayed = || clients().filter(|(_, it)| matches!(it, UserState::Failed | UserState::Late));
+
+    // No delay explains a wrong answer.
+    if !has_failed && delayed().next().is_none() || requests.history().totals()[Outcome::Wrong] > 0
+    {
+        return None;
+    }
+
+    let obstructed = delayed().filter_map(|(client, _)| {
+        Some((Obstacle::on_path(world, &[client, leader]).into_iter().min()?, client))
+    });
+    match obstructed.min() {
+        Some((Obstacle::Cut(..), client)) => return Some(claim!(client_cut_off, leader, client)),
+        Some((obstacle, client)) => return Some(claim!(client_delayed, obstacle, leader, client)),
+        None => {}
+    }
+
+    if let Some(obstacle) = majority_obstacle(world, leader, server) {
+        return Some(claim!(majority_delayed, obstacle, leader));
+    }
+
+    let (client, _) = clients().find(|(_, it)| *it == UserState::Failed)?;
+    if spec.is_election_recent(world) {
+        return Some(claim!(delayed_by_election, leader));
+    }
+
+    let Node::Client(state) = world.node(client)? else { return None };
+    Some(if state.pending?.server == leader {
+        claim!(request_overdue, leader, client)
+    } else {
+        claim!(leader_not_found, leader, client)
+    })
+}
+
+/// Returns a fault that delays the leader's messages, if the unaffected servers are not a majority.
+fn majority_obstacle(world: &World<Node>, leader: NodeId, server: &Server) -> Option<Obstacle> {
+    let obstacle = |peer: NodeId| {
+        let path = if peer == leader { &[leader][..] } else { &[leader, peer] };
+        Obstacle::on_path(world, path).into_iter().min()
+    };
+
+    let voters = server.members.all_voters();
+    if server.members.is_quorum(voters.iter().filter(|it| obstacle(*it).is_none()).collect()) {
+        return None;
+    }
+    voters.iter().filter_map(obstacle).filter(|it| !it.is_total()).min()
 }
 
 /// Says why a leader can continue despite the present faults or, once all faults have ended, that the logs are repaired.

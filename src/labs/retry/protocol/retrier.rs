@@ -34,6 +34,8 @@ pub struct Retrier {
     pub last_request_completion: Option<Completion>,
     /// The result of the last call, kept for the invariant checks.
     pub last_call_completion: Option<Completion>,
+    /// When a request that needed more than one call last succeeded, on this node's clock.
+    pub last_retry_success: Option<Time>,
     /// Changes to the retry budget in the current step, in order, kept for the invariant checks.
     pub budget_events: Vec<BudgetEvent>,
     /// The nodes that receive the first and the second attempt of a request. Only set if there is more than one service
@@ -114,6 +116,7 @@ impl Mechanism for Retrier {
             last_decision: None,
             last_request_completion: None,
             last_call_completion: None,
+            last_retry_success: None,
             budget_events: Vec::new(),
             callees: if config.layers > 1 { callees } else { None },
         }
@@ -163,6 +166,10 @@ impl Mechanism for Retrier {
             duration: result.took,
             time_limit: result.ticket.time_limit,
         });
+        if result.outcome.is_good() && job.calls > 1 {
+            self.last_retry_success = Some(cx.now());
+        }
+
         if result.outcome.is_good() {
             self.record_budget_event(BudgetEvent::Success(result.ticket.cost_paid));
         } else if !is_permanent_failure(result.outcome) && is_safe_to_retry(result.outcome, cx) {

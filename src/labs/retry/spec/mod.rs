@@ -1,6 +1,7 @@
 //! The lab's invariants, goals, selectors and metrics, checked from outside the nodes.
 
 pub mod call_tree;
+pub mod give_ups;
 
 use faultline_kit::backoff::Jitter;
 use faultline_kit::budget::{Budget, BudgetKind};
@@ -25,6 +26,7 @@ use crate::protocol::retrier::{Completion, Retrier, RetryDecision};
 use crate::protocol::rules::Rule;
 use crate::view::{self, headlines};
 use call_tree::CallTree;
+use give_ups::{GiveUp, GiveUps};
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -103,8 +105,7 @@ pub struct RetrySpec {
     call_failed_at: Option<Time>,
     /// When a call last timed out that a fault may have lost or held up.
     timed_out_at: Option<Time>,
-    /// When a user last gave up because the retry budget was empty.
-    budget_empty_at: Option<Time>,
+    give_ups: GiveUps,
 }
 
 type RetryWorld = World<PathNode<Retrier>>;
@@ -128,7 +129,7 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
             call_tree: CallTree::default(),
             call_failed_at: None,
             timed_out_at: None,
-            budget_empty_at: None,
+            give_ups: GiveUps::default(),
         }
     }
 
@@ -145,8 +146,8 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
         }
 
         let capacity_check = self.flow.check_within_capacity(world);
-        if node.is_client() && world.fired().any(|it| it == PathRule::Own(Rule::GiveUpBudget)) {
-            self.budget_empty_at = Some(world.now());
+        if node.is_client() {
+            self.give_ups.observe(world);
         }
 
         if world.fired().any(|it| it == PathRule::Path(path::PathRule::TimeOut))
@@ -179,7 +180,7 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
         // After a repair, the error ends as soon as the retries are over.
         let is_over = |at| {
             world.config().attempts > 1
-                && !is_recent(self.budget_empty_at, world)
+                && !self.give_ups.is_recent(GiveUp::Budget, world)
                 && world.ledger().faults().all(|it| !it.present)
                 && world.living().all(|(_, it)| it.jobs.values().all(|job| job.came >= at))
         };
@@ -284,7 +285,7 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
             &self.traffic,
             &self.call_tree,
             self.flow.last_second(world.now()),
-            is_recent(self.budget_empty_at, world),
+            self.give_ups.is_recent(GiveUp::Budget, world),
         );
         Some(faultline_picture::drawing(facts))
     }
@@ -293,6 +294,7 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
         let history = headlines::History {
             traffic: &self.traffic,
             tree: &self.call_tree,
+            give_ups: &self.give_ups,
             has_open_request: self.flow.waiting() > 0,
             retries_often: !self.has_few_retries(world.now()),
         };
@@ -300,7 +302,7 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
     }
 
     fn fact(&self, name: &str, _: &[Fact], world: &RetryWorld) -> Option<Fact> {
-        headlines::fact(name, world, &self.flow, &self.traffic)
+        headlines::fact(name, world, &self.flow, &self.traffic, &self.give_ups)
     }
 
     fn panels(&self, world: &RetryWorld) -> Vec<Panel> {

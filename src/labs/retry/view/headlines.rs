@@ -1,15 +1,18 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
 use faultline_kit::budget::BudgetKind;
+use faultline_kit::detection::stage::has_backlog;
 use faultline_kit::path::flow::{self, Flow};
-use faultline_kit::path::{Job, PathNode, carries_answers, carries_calls, stage};
+use faultline_kit::path::{Job, PathNode, carries_answers, carries_calls, obstacles, stage};
 use faultline_picture::requests::Traffic;
+use faultline_sim::requests::WINDOW;
 use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, Span, World, claim};
 
 use super::past_pause;
 use crate::protocol::config::DATABASE;
 use crate::protocol::retrier::{NO_TIME_LIMIT_CLASS, Retrier};
 use crate::spec::call_tree::{CallTree, nodes_in_call_order};
+use crate::spec::give_ups::{GiveUp, GiveUps};
 
 type RetryWorld = World<PathNode<Retrier>>;
 
@@ -22,6 +25,7 @@ const DEADLINE_GRACE: Span = Span::from_ms(100);
 pub struct History<'a> {
     pub tree: &'a CallTree,
     pub traffic: &'a Traffic,
+    pub give_ups: &'a GiveUps,
     pub has_open_request: bool,
     /// Whether more than a tenth of the last second's calls were retries.
     pub retries_often: bool,
@@ -36,10 +40,15 @@ pub fn claims(world: &RetryWorld, requests: &RequestLog, history: &History) -> V
         let is_connected =
             world.config().replica || carries_calls(world, &path) && carries_answers(world, &path);
         if history.retries_often {
-            claims.extend(is_connected.then(|| claim!(retries_succeed)))
+            let is_helping = is_connected && has_recent_retry_success(world);
+            claims.extend(is_helping.then(|| claim!(retries_succeed)))
         } else {
             claims.push(claim!(quiet))
         }
+    }
+
+    if service.failed {
+        claims.extend(failure_claim(world, history));
     }
 
     let is_healthy =
@@ -56,26 +65,7 @@ pub fn claims(world: &RetryWorld, requests: &RequestLog, history: &History) -> V
                 _ if has_budget(world) && calls.flow() < capacity => claim!(backlog_shrinks),
                 _ => claim!(wasted_work),
             });
-        } else if service.failed && history.retries_often && usage.waiting == 0 {
-            claims.push(claim!(failed_despite_retries));
         }
-    }
-
-    if service.failed
-        && world.config().attempts == 1
-        && carries_calls(world, &nodes_in_call_order(world))
-        && world
-            .node(DATABASE)
-            .is_some_and(|it| it.health.is_failing() && it.health.slow == Span::ZERO)
-    {
-        claims.push(claim!(no_retries));
-    }
-
-    if service.failed
-        && !world.config().replica
-        && world.condition(DATABASE) == Some(Condition::Down)
-    {
-        claims.push(claim!(database_down));
     }
 
     if has_overdue_request(world) {
@@ -88,6 +78,51 @@ pub fn claims(world: &RetryWorld, requests: &RequestLog, history: &History) -> V
         claims.push(claim!(multiplied, calls));
     }
     claims
+}
+
+/// Says why retries do not save the requests that fail.
+fn failure_claim(world: &RetryWorld, history: &History) -> Option<Claim> {
+    let config = world.config();
+    let path = nodes_in_call_order(world);
+    if !config.replica && world.condition(DATABASE) == Some(Condition::Down) {
+        return Some(claim!(database_down));
+    }
+
+    // With a replica, a retry can avoid the database.
+    let shared_path = &path[..path.len() - usize::from(config.replica)];
+    let obstacle = obstacles(world, shared_path).first().copied();
+    let is_held_up = shared_path.iter().any(|it| has_backlog(world, *it, config.deadline));
+    if let Some(obstacle) = obstacle.filter(|it| it.is_total() || is_held_up) {
+        return Some(claim!(path_obstructed, obstacle));
+    }
+
+    // The last requests of an outage fail after its repair, which would seem to be the cause.
+    let mut ends = world.ledger().faults().filter_map(|it| it.ended);
+    if obstacle.is_none() && ends.any(|it| world.now().since(it) <= config.deadline + WINDOW) {
+        return None;
+    }
+
+    let load = history.traffic.passage(world, &path).flow();
+    let capacity = database_capacity(world);
+    if load > capacity && stage::pool_usage(world, DATABASE, 0).waiting > 0 && !config.replica {
+        return Some(claim!(overloaded, load, capacity));
+    }
+
+    match history.give_ups.recent(world) {
+        Some(_) if config.attempts <= 1 => Some(claim!(no_retries)),
+        Some(GiveUp::Unsafe) => Some(claim!(retry_unsafe)),
+        Some(GiveUp::Budget) => Some(claim!(budget_spent)),
+        Some(GiveUp::Attempts) => Some(claim!(attempts_spent, attempts = config.attempts)),
+        Some(GiveUp::Deadline) => Some(claim!(time_spent, deadline = config.deadline)),
+        None => obstacle.map(|obstacle| claim!(path_obstructed, obstacle)),
+    }
+}
+
+fn has_recent_retry_success(world: &RetryWorld) -> bool {
+    world.living().any(|(id, node)| {
+        let times = world.clock(id).zip(node.mech.last_retry_success);
+        times.is_some_and(|(now, at)| now.since(at) <= WINDOW)
+    })
 }
 
 /// Returns the number of calls that the database can serve in a second.
@@ -113,8 +148,20 @@ fn has_overdue_request(world: &RetryWorld) -> bool {
 }
 
 /// Returns a fact that a condition in `headlines.txt` asks for.
-pub fn fact(name: &str, world: &RetryWorld, flow: &Flow, traffic: &Traffic) -> Option<Fact> {
+pub fn fact(
+    name: &str,
+    world: &RetryWorld,
+    flow: &Flow,
+    traffic: &Traffic,
+    give_ups: &GiveUps,
+) -> Option<Fact> {
     Some(match name {
+        "retry-succeeded" => has_recent_retry_success(world).into(),
+        "gave-up" => give_ups.recent(world).is_some().into(),
+        "gave-up-unsafe" => give_ups.is_recent(GiveUp::Unsafe, world).into(),
+        "gave-up-for-budget" => give_ups.is_recent(GiveUp::Budget, world).into(),
+        "gave-up-for-attempts" => give_ups.is_recent(GiveUp::Attempts, world).into(),
+        "gave-up-for-deadline" => give_ups.is_recent(GiveUp::Deadline, world).into(),
         "as-printed" => world.config().is_printed().into(),
         "pause-is-over" => past_pause(world).is_some().into(),
         "attempts" => world.config().attempts.into(),

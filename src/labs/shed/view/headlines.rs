@@ -1,7 +1,8 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
-use faultline_kit::path::flow::{self, Counts};
-use faultline_kit::path::{Arrivals, PathNode, params, stage};
+use faultline_kit::headline::Obstacle;
+use faultline_kit::path::flow::Counts;
+use faultline_kit::path::{Arrivals, PathNode, obstacles, params, stage};
 use faultline_picture::requests::Traffic;
 use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, Service, Span, World, claim};
 
@@ -22,15 +23,23 @@ pub fn claims(
     last: Counts,
     traffic: &Traffic,
 ) -> Vec<Claim> {
-    // Every headline here explains the outcomes by the load, which is wrong if something else is broken.
-    if !world.is_sound() || flow::unhealthy_node(world).is_some() || world.longest_down().is_some()
-    {
-        return Vec::new();
-    }
-
     let load = load(world, last);
     let capacity = capacity(world);
     let Service { failing, total, failed, .. } = requests.service();
+
+    // The other headlines explain the outcomes by the load, which is wrong if something else is broken.
+    if let Some(obstacle) = obstacle(world) {
+        let is_shedding = load > capacity && last.refused > 0 && is_path_open(world);
+        return match (failed, is_shedding) {
+            (false, _) => Vec::new(),
+            (true, true) => vec![claim!(rejecting, load, capacity)],
+            (true, false) => vec![claim!(other_fault, obstacle)],
+        };
+    }
+    if !is_path_open(world) {
+        return Vec::new();
+    }
+
     let is_served = requests.serves_everybody(world.now());
     let works_for_nobody = || {
         let usage = stage::pool_usage(world, SERVICE, 0);
@@ -47,11 +56,22 @@ pub fn claims(
     let is_in_time = || traffic.passage(world, &[CLIENT, SERVICE]).late_answers == 0;
     let claim = match () {
         () if load <= capacity && is_served => Some(claim!(within_capacity, load, capacity)),
-        () if load <= capacity => {
-            (2 * failing > total && works_for_nobody()).then(|| claim!(backlog, load, capacity))
+        () if load <= capacity && 2 * failing > total && works_for_nobody() => {
+            Some(claim!(backlog, load, capacity))
         }
+        () if load <= capacity && (!failed || was_interrupted(world)) => None,
+        () if load <= capacity && last.refused > 0 => {
+            Some(claim!(rejected_within_capacity, load, capacity))
+        }
+        () if load <= capacity => Some(claim!(late_within_capacity, load, capacity)),
         () if is_served => is_in_time().then(|| claim!(overloaded, load, capacity)),
         () if !failed => None,
+        () if is_overloaded_by_slowdown(world, load) && last.refused > 0 => {
+            Some(claim!(slow_and_rejecting, load, capacity))
+        }
+        () if is_overloaded_by_slowdown(world, load) => {
+            Some(claim!(slow_and_overloaded, load, capacity))
+        }
         () if last.refused == 0 && failing == total && is_all_work_wasted(world) => {
             Some(claim!(serves_nobody, load, capacity))
         }
@@ -78,6 +98,34 @@ pub fn claims(
     };
 
     claim.into_iter().collect()
+}
+
+fn path(world: &ShedWorld) -> Vec<NodeId> {
+    [&[CLIENT], world.roster().all(SERVICE.letter())].concat()
+}
+
+/// Returns the most severe fault among those that the [`capacity`] does not account for.
+fn obstacle(world: &ShedWorld) -> Option<Obstacle> {
+    let mut all = obstacles(world, &path(world)).into_iter();
+    all.find(|it| !matches!(it, Obstacle::SlowWork(_) | Obstacle::FewerThreads(_)))
+}
+
+/// Returns whether no link of the path is cut, and each of its nodes handles messages without delay.
+fn is_path_open(world: &ShedWorld) -> bool {
+    let path = path(world);
+    !world.is_network_manual()
+        && path.iter().all(|it| world.is_prompt(*it))
+        && obstacles(world, &path).iter().all(|it| !it.is_total())
+}
+
+/// Returns whether the only service is slow, and could handle the load otherwise.
+fn is_overloaded_by_slowdown(world: &ShedWorld, load: u64) -> bool {
+    let config = world.config();
+    config.layers == 1
+        && world.node(SERVICE).is_some_and(|it| {
+            let threads = u64::from(it.health.threads(it.pools[0].room.threads));
+            it.health.slow > Span::ZERO && load * config.work_time.us() <= threads * 1_000_000
+        })
 }
 
 /// Returns whether no mechanism rejects calls and memory is far from full, so that any counted rejections are over.
@@ -110,12 +158,17 @@ fn is_all_work_wasted(world: &ShedWorld) -> bool {
 /// Returns a fact that a condition in `headlines.txt` asks for.
 pub fn fact(name: &str, world: &ShedWorld, last: Counts) -> Option<Fact> {
     Some(match name {
+        "unobstructed" => obstacle(world).is_none().into(),
+        "delay" => world.node(SERVICE)?.health.slow.into(),
         "rate" => world.config().rate.into(),
         "bound" => world.config().bound.into(),
         "patience-us" => world.config().user_timeout.us().into(),
         "offered" => last.offered.into(),
         "capacity" => capacity(world).into(),
-        "threads" => world.node(SERVICE)?.pools[0].room.threads.into(),
+        "threads" => {
+            let service = world.node(SERVICE)?;
+            service.health.threads(service.pools[0].room.threads).into()
+        }
         "accepts-all" => accepts_every_call(world).into(),
         "rejected" => last.refused.into(),
         "unserved" => last.bad.into(),
