@@ -26,6 +26,8 @@ pub mod coverage;
 pub mod declarations;
 pub mod drawn;
 #[doc(hidden)]
+pub mod evidence;
+#[doc(hidden)]
 pub mod explanation;
 pub mod headlines;
 pub mod languages;

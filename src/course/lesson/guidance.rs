@@ -5,9 +5,9 @@ use faultline_picture::excerpt::part_keys;
 use faultline_sim::NodeId;
 use faultline_sim::stage::Key;
 
-/// Keywords of the lines that give help. They do not affect grading, so they are excluded from a lesson's checksum.
-pub(super) const HELP_KEYWORDS: [&str; 7] =
-    ["missed", "hint", "look", "offer", "spotlight", "open", "recap"];
+/// Keywords of the lines that give help, or evidence for the tests. They do not affect grading, so they are excluded from a lesson's checksum.
+pub(super) const HELP_KEYWORDS: [&str; 9] =
+    ["missed", "hint", "look", "offer", "spotlight", "open", "recap", "shows", "never"];
 
 /// The "Look inside" panels that a card can open, in the order of their tabs.
 pub const PANELS: [&str; 7] = ["messages", "state", "rules", "events", "why", "charts", "script"];

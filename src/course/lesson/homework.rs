@@ -7,7 +7,7 @@ use super::{Lesson, Prompt};
 use crate::bullet::strip_bullet;
 use crate::practice::Request;
 
-/// Returns the text of a lesson without its solutions and failing attempts.
+/// Returns the text of a lesson without its solutions, failing attempts and evidence.
 ///
 /// An added line `homework SUM` identifies the full text by its checksum, so that submissions are graded against the
 /// full text. A round of *Be the node* instead takes its number from the learner's name.
@@ -27,7 +27,10 @@ pub fn without_solutions(text: &str) -> String {
 
         // A program line (`| …`) is removed or kept together with the keyword line that introduces the program.
         if line.program_line().is_none() && first.is_some() {
-            is_cutting = matches!(first.as_deref(), Some("solution" | "attempt" | "homework"));
+            is_cutting = matches!(
+                first.as_deref(),
+                Some("solution" | "attempt" | "homework" | "shows" | "never")
+            );
         }
 
         // Drop comment and blank lines too, because a comment may reveal a solution.

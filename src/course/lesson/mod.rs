@@ -50,6 +50,7 @@
 //! | `offer LABEL: ACT` | a button for a task |
 //! | `spotlight TARGETS`, `open PANEL` | the targets that the card highlights, and the panel that it opens |
 //! | `recap TEXT` | a line of the summary at the end |
+//! | `shows …`, `never …` | evidence: assertions about the picture beside the answer, which only the tests read |
 //!
 //! Like an action, `say`, `ask`, `answer` and `try` may be preceded by a time or a condition. Without a time or a
 //! condition, they take effect immediately. A `say` after `try` is shown once the goals are reached, and the next step

@@ -63,6 +63,8 @@ impl LessonParser<'_> {
                     );
                 }
             },
+            // Only the tests read evidence.
+            "shows" | "never" => _ = self.current_card(verb, column)?,
             _ => self.lesson_mut().recap.push(text),
         }
         Ok(())
