@@ -34,11 +34,7 @@ impl PacedHeadline {
 
     /// Chooses a headline that is true in the session's present scene.
     pub fn follow(&mut self, session: &Session, scene: &Scene, is_playing: bool, now_ms: f64) {
-        if !is_playing {
-            self.allow_next();
-        }
-        let candidates = CheckedHeadline::candidates(session.lab(), session.run(), scene);
-        self.shown.update(self.pacer.choose(&candidates, now_ms).clone());
+        self.shown.update(self.pacer.follow(session, scene, is_playing, now_ms));
     }
 
     /// Lets the next headline appear immediately, in response to an action.

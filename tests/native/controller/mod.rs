@@ -3,6 +3,7 @@
 mod comparison;
 mod editing;
 mod frames;
+mod headlines;
 mod lessons;
 mod links;
 mod markers;

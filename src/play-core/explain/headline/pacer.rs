@@ -1,11 +1,13 @@
 //! Limits how often the headline changes during playback. A headline stays long enough to be read, but never after it
-//! has become false.
+//! has become false. A fault is told when it happens, and not again after later news.
 
 use faultline_kit::Lab;
-use faultline_sim::Scene;
-use faultline_sim::stage::Headline;
+use faultline_kit::headline::HeadlineFile;
+use faultline_sim::stage::{Headline, Priority};
+use faultline_sim::{Scene, StepIndex};
 
-use super::{CheckedHeadline, candidates, most_important};
+use super::{CheckedHeadline, GENERAL_HEADLINES, candidates, most_important};
+use crate::{RunId, Session};
 
 /// Minimum time that a headline stays while it is true, in milliseconds.
 const MIN_DURATION_MS: f64 = 1_500.0;
@@ -24,6 +26,10 @@ pub struct HeadlinePacer {
     /// The id of each candidate of the last frame, and the time since which it has been a candidate.
     true_since: Vec<(&'static str, f64)>,
     unreadable_in_a_row: u32,
+    /// The ids of the headlines that became false before they could be read.
+    unreadable: Vec<&'static str>,
+    /// The run and the position at which playback last had other news than a fault.
+    latest_news: Option<(RunId, StepIndex)>,
 }
 
 impl HeadlinePacer {
@@ -34,7 +40,44 @@ impl HeadlinePacer {
 
     /// Lets the next headline appear immediately, for example in response to an action.
     pub fn reset(&mut self) {
-        *self = HeadlinePacer::default();
+        *self = HeadlinePacer { latest_news: self.latest_news, ..HeadlinePacer::default() };
+    }
+
+    /// Returns the headline for a session's present scene. Unlike [`choose`](HeadlinePacer::choose), this knows the
+    /// age of a fault.
+    #[doc(hidden)]
+    pub fn follow(
+        &mut self,
+        session: &Session,
+        scene: &Scene,
+        is_playing: bool,
+        now_ms: f64,
+    ) -> CheckedHeadline {
+        if !is_playing {
+            self.reset();
+        }
+        self.latest_news
+            .take_if(|(run, position)| *run != session.run_id() || *position > session.position());
+
+        let mut candidates = CheckedHeadline::candidates(session.lab(), session.run(), scene);
+        let fault = scene.faults_from(|it| it.is_fault()).filter(|it| it.present).last();
+        let is_new = fault.is_some_and(|it| it.introduced().time == scene.time);
+        let is_old = fault.zip(self.latest_news).is_some_and(|(it, (_, news))| it.known < news);
+        if is_new {
+            // The last candidate wins a tie. Otherwise "n4 can lead" would answer a cut that nothing has mentioned.
+            if let Some(index) = candidates.iter().position(only_names_fault) {
+                candidates[index..].rotate_left(1);
+            }
+        } else if is_old {
+            // "n4 has crashed" after "n3 is the new leader" would read as a second crash.
+            let shown = self.shown.map(|(id, _)| id);
+            candidates.retain(|it| !only_names_fault(it) || Some(it.id) == shown);
+        }
+
+        if is_playing && !only_names_fault(most_important(&candidates)) {
+            self.latest_news = Some((session.run_id(), session.position()));
+        }
+        self.choose(&candidates, now_ms).clone()
     }
 
     /// Returns one of the [candidates](CheckedHeadline::candidates) for a frame of playback at the wall-clock time
@@ -52,7 +95,13 @@ impl HeadlinePacer {
             Some(still_true) if age < MIN_DURATION_MS && id != best.id => still_true,
             None if age < UNREADABLE_DURATION_MS => {
                 self.unreadable_in_a_row += 1;
-                let is_outrun = self.unreadable_in_a_row >= UNREADABLE_IN_A_ROW_MAX;
+                if !self.unreadable.contains(&id) {
+                    self.unreadable.push(id);
+                }
+
+                // A quick series of new headlines, as in an election, may end with this one.
+                let is_outrun = self.unreadable_in_a_row >= UNREADABLE_IN_A_ROW_MAX
+                    && self.unreadable.contains(&best.id);
                 if is_outrun { self.steadiest(candidates, now_ms).unwrap_or(best) } else { best }
             }
             Some(_) | None => best,
@@ -80,6 +129,14 @@ impl HeadlinePacer {
             |it: &&CheckedHeadline| now_ms - self.since(it.id, now_ms) >= UNREADABLE_DURATION_MS;
         candidates.iter().filter(is_steady).max_by_key(|it| it.rank())
     }
+}
+
+/// Returns whether this is one of the general claims about the present fault, which rank below errors and damage.
+fn only_names_fault(headline: &CheckedHeadline) -> bool {
+    !headline.is_from_lab
+        && !headline.is_service_sentence
+        && headline.priority < Priority::Wrong
+        && HeadlineFile::cached(GENERAL_HEADLINES).entry(headline.id).is_some()
 }
 
 #[cfg(test)]
@@ -130,6 +187,15 @@ mod tests {
         let shown: Vec<&str> = (0..600).map(frame).collect();
         let steady = shown.iter().filter(|id| **id == "crashed").count();
         assert!(steady > 550, "{shown:?}");
+    }
+
+    #[test]
+    fn the_end_of_a_quick_series_is_shown_immediately() {
+        let mut pacer = HeadlinePacer::default();
+        show(&mut pacer, &["waiting"], 0.0);
+        show(&mut pacer, &["waiting", "needs_votes"], 2_000.0);
+        show(&mut pacer, &["waiting", "elected"], 2_100.0);
+        assert_eq!(show(&mut pacer, &["waiting", "leader"], 2_200.0), "leader");
     }
 
     #[test]

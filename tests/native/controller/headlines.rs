@@ -1,0 +1,88 @@
+//! The headline during playback: a fault is told when it happens, and not again after later news.
+
+use faultline_controller::{Edit, PlaybackMsg};
+use faultline_testkit::effort;
+
+use super::player::{MOVING, Player, STILL};
+
+const CORE_LABS: [&str; 6] = ["bully", "raft", "breaker", "retry", "shed", "detectors"];
+
+/// The general headlines that only name a fault.
+const FAULTS: [&str; 9] = [
+    "crashed",
+    "paused",
+    "slow",
+    "slow_disk",
+    "link_cut",
+    "cut_off",
+    "cut_off_from_all",
+    "links_cut",
+    "fault_present",
+];
+
+/// Plays for at most this many seconds on screen, and returns the id of each headline in turn.
+fn watch(player: &mut Player, seconds: u32) -> Vec<&'static str> {
+    let mut ids = vec![player.headline()];
+    for _ in 0..10 * seconds {
+        player.frame_after(100.0);
+        ids.push(player.headline());
+    }
+
+    ids.dedup();
+    ids
+}
+
+#[test]
+fn after_a_suggested_action_the_headline_never_returns_to_the_fault() {
+    let mut found = Vec::new();
+    for (lab, seed) in
+        CORE_LABS.into_iter().flat_map(|lab| (1..=effort(1, 5)).map(move |it| (lab, it)))
+    {
+        let open = || Player::open(&format!("/lab/{lab}?seed={seed}"), MOVING);
+        for action in open().controller.offered_actions(0).0 {
+            let mut player = open();
+            player.send(Edit::ApplyMainAction(action.inputs));
+
+            let ids = watch(&mut player, effort(15, 60));
+            if ids[1..].iter().any(|id| FAULTS.contains(id)) {
+                found.push(format!("{lab}, seed {seed}, {}: {ids:?}", action.label));
+            }
+        }
+    }
+
+    assert!(found.is_empty(), "{found:#?}");
+}
+
+#[test]
+fn the_new_leader_stays_the_headline() {
+    for clients in [0, 2] {
+        let mut player = Player::open(&format!("/lab/raft?seed=1&clients={clients}"), MOVING);
+        player.act("crash leader");
+
+        let ids = watch(&mut player, 20);
+        let elected = ids.iter().position(|id| id.starts_with("new_leader")).unwrap();
+        assert!(ids[elected..].iter().all(|id| id.starts_with("new_leader")), "{clients}: {ids:?}");
+    }
+}
+
+#[test]
+fn a_cut_is_told_before_the_reason_why_it_does_no_harm() {
+    let mut player = Player::open("/lab/raft?seed=1", STILL);
+    player.act("partition n3 | leader");
+    assert_eq!(player.headline(), "cut_off");
+
+    player.send(PlaybackMsg::Toggle);
+    assert_eq!(watch(&mut player, 2)[..2], ["cut_off", "leader_keeps_majority"]);
+}
+
+#[test]
+fn a_fault_is_told_again_when_it_is_repeated() {
+    let mut player = Player::open("/lab/raft?seed=1", MOVING);
+    for _ in 0..2 {
+        player.act("crash n1");
+        assert_eq!(watch(&mut player, 2), ["crashed", "leader_keeps_majority"]);
+
+        player.act("restart n1");
+        watch(&mut player, 2);
+    }
+}
