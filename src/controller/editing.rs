@@ -21,7 +21,7 @@ impl Controller {
         match edit {
             Edit::ApplyInputs(inputs) => self.apply_inputs(side, &inputs),
             Edit::ApplyMainAction(inputs) => {
-                self.act_and_show_result(|controller| controller.apply_inputs(side, &inputs));
+                self.act_and_play(|controller| controller.apply_inputs(side, &inputs));
             }
             Edit::SendCommand(node, words) => {
                 self.effects.push(Effect::CloseDialog);

@@ -172,7 +172,7 @@ pub enum SelectionMsg {
 pub enum Edit {
     /// Applies these inputs now, in order, as a single action.
     ApplyInputs(Vec<Input>),
-    /// Applies the inputs of the main button outside a story, and shows their result.
+    /// Applies the inputs of the main button outside a story, and plays what follows from them.
     ApplyMainAction(Vec<Input>),
     /// Sends one of the lab's commands to a node.
     SendCommand(NodeId, String),

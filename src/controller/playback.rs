@@ -4,7 +4,6 @@ use std::ops::Range;
 
 use faultline_play_core::analysis::compare::Move;
 use faultline_play_core::explain::announce::Level;
-use faultline_play_core::explain::headline::CheckedHeadline;
 use faultline_play_core::explain::moments::Moment;
 use faultline_play_core::explain::words::format_clock;
 use faultline_play_core::{Halt, RunId};
@@ -262,25 +261,19 @@ impl Controller {
         self.selection.hovered_step = None;
     }
 
-    /// Performs the main button's action. A paused run then plays or, with reduced motion, jumps to the result. It stays
-    /// paused for a user who is stepping through it.
-    pub(crate) fn act_and_show_result(&mut self, act: impl FnOnce(&mut Controller)) {
+    /// Performs the main button's action. A paused run then plays, unless the user is stepping through it or prefers
+    /// reduced motion.
+    pub(crate) fn act_and_play(&mut self, act: impl FnOnce(&mut Controller)) {
         let is_idle = !self.playback.is_playing() && self.displays[0].moment().is_none();
         let before = self.past_actions();
         act(self);
-        if !is_idle
-            || self.plays_by_move()
-            || !self.runs.has_single_side()
-            || self.past_actions() == before
-        {
-            return;
-        }
 
-        let session = self.runs.session(0);
-        if self.environment.reduces_motion && session.skip_to_result(self.playback.pace.tempo()) {
-            let headline = CheckedHeadline::of(session.lab(), session.run(), &session.scene());
-            self.notifier.announce(&headline.sentence.text);
-        } else if !self.playback.is_playing() {
+        let plays = is_idle
+            && !self.environment.reduces_motion
+            && !self.plays_by_move()
+            && self.runs.has_single_side()
+            && self.past_actions() != before;
+        if plays && !self.playback.is_playing() {
             self.toggle_play();
         }
     }

@@ -235,12 +235,13 @@ fn a_lesson_has_a_headline_only_while_the_learner_steps() {
 }
 
 #[test]
-fn a_main_action_outside_the_story_shows_its_result_too() {
+fn a_main_action_plays_on_except_with_reduced_motion() {
     let mut player = Player::open("/lab/raft?seed=1", STILL);
     let first_leader = player.session().find("leader").unwrap();
+    let before = player.clock();
 
     player.send(Edit::ApplyMainAction(vec![Input::Crash(first_leader)]));
-    assert_ne!(player.session().find("leader").unwrap(), first_leader);
+    assert_eq!((player.clock(), player.headline()), (before, "leader_down_unnoticed"));
     assert!(!player.is_playing());
 
     player.environment.reduces_motion = false;
