@@ -93,7 +93,8 @@ pub fn best_layout(structure: &LayoutStructure, size: (f64, f64), unit: f64) -> 
         let style = candidate_arrangements(structure, size, unit).pop().expect("there are styles");
         layout_with_radius(&whole, style, Detail::Dots, size, unit, FALLBACK_RADIUS * unit)
     });
-    Ring { structure: structure.clone(), ..ring.with_links().with_captions_moved() }
+    let ring = ring.with_links().with_captions_moved().with_walls_shortened();
+    Ring { structure: structure.clone(), ..ring }
 }
 
 fn candidate_arrangements(

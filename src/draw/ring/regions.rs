@@ -12,6 +12,8 @@ const PARTITION_SIDES_MAX: usize = 3;
 
 /// The margin on each side of the border between two regions, at the default text size.
 const BORDER_MARGIN: f64 = 14.0;
+/// The largest share of a wall that gives way to the requests of clients.
+const WALL_SHORTENING_MAX: f64 = 0.5;
 const LABEL_HEIGHT: f64 = 22.0;
 const LABEL_FONT_SIZE_MAX: f64 = 16.0;
 
@@ -87,6 +89,17 @@ fn region_label(members: usize, total: usize, width: f64) -> String {
     }
 }
 
+/// Returns the share of a wall that lies before the point at which a path crosses it, if it does.
+fn crossing_share((start, end): (Point, Point), (from, to): (Point, Point)) -> Option<f64> {
+    let side =
+        |a: Point, b: Point, at: Point| (b.x - a.x) * (at.y - a.y) - (b.y - a.y) * (at.x - a.x);
+    let before = side(from, to, start);
+    let after = side(from, to, end);
+
+    let crosses = before * after < 0.0 && side(start, end, from) * side(start, end, to) < 0.0;
+    crosses.then(|| before / (before - after))
+}
+
 impl Ring {
     /// Divides the space among the sides, adds the borders, and returns the area for each side's nodes.
     pub(super) fn divide_into_regions(&mut self, room: Rect, sides: &[Vec<NodeId>]) -> Vec<Rect> {
@@ -130,6 +143,28 @@ impl Ring {
         }
 
         self.regions.iter().map(|region| region.area).collect()
+    }
+
+    /// Ends each wall before the paths of the clients that belong to no side, whose requests would seem to cross it.
+    pub(super) fn with_walls_shortened(mut self) -> Ring {
+        let has_no_side = |id: &&NodeId| self.regions.iter().all(|it| !it.nodes.contains(id));
+        let clients = self.structure.clients.iter().filter(has_no_side);
+        let paths: Vec<(Point, Point)> = clients
+            .flat_map(|client| self.structure.members.iter().map(move |member| (*client, *member)))
+            .map(|(client, member)| message_path(&self, client, member))
+            .collect();
+
+        let margin = BORDER_MARGIN * self.unit;
+        for (start, end) in &mut self.borders {
+            // The clients are below an upright wall, and to the left of a level one.
+            let (near, far) = if start.x == end.x { (end, *start) } else { (start, *end) };
+            let crossings = paths.iter().filter_map(|path| crossing_share((*near, far), *path));
+            if let Some(share) = crossings.reduce(f64::max) {
+                let share = share + margin / near.distance(far);
+                *near = near.towards(far, share.min(WALL_SHORTENING_MAX));
+            }
+        }
+        self
     }
 
     /// Returns whether two nodes are in different regions.

@@ -1,9 +1,9 @@
 //! Raft's logs by index and term, and the place of its clients during a partition.
 
 use faultline::sim::{NodeId, Scene};
-use faultline_draw::Ring;
 use faultline_draw::logs::{COLUMNS_MAX, Logs, Shape, column_label, describe_row, shapes};
 use faultline_draw::stage::{Paint, text_metrics};
+use faultline_draw::{Point, Ring, message_path};
 
 use crate::sim::overlapping_faults::session_at;
 
@@ -110,6 +110,31 @@ fn a_client_that_reaches_both_sides_is_beyond_the_end_of_the_wall() {
     }
 
     assert_eq!(ring(&scene, STAGES[0]).borders.len(), 1);
+}
+
+#[test]
+fn no_request_of_a_client_that_reaches_both_sides_crosses_the_wall() {
+    let is_left =
+        |(a, b): (Point, Point), at: Point| (b.x - a.x) * (at.y - a.y) > (b.y - a.y) * (at.x - a.x);
+    let separates = |line, (a, b): (Point, Point)| is_left(line, a) != is_left(line, b);
+
+    for sides in ["n4 n5 | n1 n2 n3", "n1 | n2 n3 n4 n5", "n4 n5 c1 | n1 n2 n3"] {
+        let scene = session_at(&format!("raft seed=1; 1s partition {sides}"), 1_100).scene();
+        for stage in STAGES.into_iter().chain([(358.0, 900.0)]) {
+            let ring = ring(&scene, stage);
+            let is_free = |id: &NodeId| ring.regions.iter().all(|it| !it.nodes.contains(id));
+            for client in [1, 2].map(NodeId::client).into_iter().filter(is_free) {
+                for server in (1..=5).map(NodeId::server) {
+                    let path = message_path(&ring, client, server);
+                    let crosses = |wall: &_| separates(*wall, path) && separates(path, *wall);
+                    assert!(
+                        !ring.borders.iter().any(crosses),
+                        "{sides}, {stage:?}: {client} to {server}"
+                    );
+                }
+            }
+        }
+    }
 }
 
 #[test]

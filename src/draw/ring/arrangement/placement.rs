@@ -175,6 +175,18 @@ impl Ring {
             return Rect { left: gutter, ..room };
         }
 
+        // Two clients stand together, with their captions outwards, so that neither seems to be on a side.
+        let half_width = own + 1.0 + beside.right.max(own);
+        if let (Some(share), &[first, second]) = (wall, clients)
+            && 2.0 * half_width + 1.0 < room.width()
+        {
+            let x = (share * room.width()).clamp(half_width + 0.5, room.width() - half_width - 0.5);
+            let y = room.bottom - beside.bottom.max(own) - 0.5;
+            self.place_node(first, Point { x: x - own - 1.0, y }, Side::Left);
+            self.place_node(second, Point { x: x + own + 1.0, y }, Side::Right);
+            return Rect { bottom: y - own - gaps.1 * self.unit, ..room };
+        }
+
         let mut pitch = room.width() / count;
         if wall.is_some() {
             pitch = pitch.min(own + beside.right + 12.0 * self.unit);
