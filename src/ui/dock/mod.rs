@@ -19,6 +19,7 @@ use faultline_sim::{Input, Scene, msg, tr};
 
 use crate::allowed::AllowedActions;
 use crate::browser;
+use crate::number::px;
 use crate::state::{Edit, Layout, Msg, PartitionDraft, PartitionEdit, Selection, StoryMsg};
 use crate::widgets::menu::MenuItem;
 use crate::widgets::{Icon, Menu};
@@ -102,8 +103,17 @@ pub fn Dock(props: &DockProps) -> Html {
         (None | Some(_), _) => ("busy", selection::render_selection_actions(props)),
     };
 
+    // Tall settings give way to a selection's buttons, but their height stays, so that the picture does not grow.
+    let least_height = use_mut_ref(|| None);
+    if mode == "idle" {
+        *least_height.borrow_mut() = None;
+    } else if let Some(idle) = browser::query_selector(".dock.idle") {
+        *least_height.borrow_mut() = Some(idle.get_bounding_client_rect().height());
+    }
+    let style = least_height.borrow().map(|height| format!("min-height:{}px", px(height)));
+
     html! {
-        <div class={classes!("dock", mode)} data-room={props.layout.id()} data-dock="" data-stage="" role="group" aria-label={tr!("Actions")}
+        <div class={classes!("dock", mode)} ~style={style.unwrap_or_default()} data-room={props.layout.id()} data-dock="" data-stage="" role="group" aria-label={tr!("Actions")}
             {onpointerover}>
             { content }
             if mode == "busy" && props.has_left_story && props.groups.is_none() { { props.story_button() } }

@@ -111,11 +111,11 @@ fn node_actions(props: &DockProps, id: NodeId) -> Html {
                 // killing it.
                 Condition::Paused => html! { <>
                     { input_button(props, Icon::Bolt, (tr!("Kill"), &tr!("Kill {name}")), Input::Crash(id)) }
-                    { input_button(props, Icon::Play, (tr!("Resume"), &tr!("Resume {name}")), Input::Resume(id)) }
+                    { input_button(props, Icon::Restart, (tr!("Resume"), &tr!("Resume {name}")), Input::Resume(id)) }
                 </> },
                 Condition::Up => html! { <>
                     { input_button(props, Icon::Bolt, (tr!("Kill"), &tr!("Kill {name}")), Input::Crash(id)) }
-                    { input_button(props, Icon::Pause, (tr!("action on a node" => "Pause"), &tr!("Pause {name}")), Input::Pause(id)) }
+                    { input_button(props, Icon::Snowflake, (tr!("action on a node" => "Pause"), &tr!("Pause {name}")), Input::Pause(id)) }
                 </> },
             } }
             if !isolated { { inputs_button(props, Icon::Cut, (tr!("button that isolates a node" => "Cut off"), &tr!("Cut off {name}")), cut) } }
@@ -279,11 +279,10 @@ fn partition_editor(props: &DockProps, groups: &PartitionDraft) -> Html {
     });
     html! {
         <>
-            <p class="hint">{ tr!("Select nodes to move them to the next side, or choose a split.") }</p>
+            <p class="hint">{ tr!("Select nodes to change their side.") }</p>
             <button type="button" class="button break" disabled={groups.to_inputs().is_empty()} onclick={edit(PartitionEdit::Apply)}>
                 { Icon::Bolt.html() }{ tr!("Apply partition") }
             </button>
-            <button type="button" class="button quiet" onclick={edit(PartitionEdit::ToggleEditor)}>{ tr!("Cancel") }</button>
             <div class="presets">
                 for (word, preset) in presets {
                     <button type="button" class="button small" onclick={edit(PartitionEdit::ApplyPreset(preset))}>{ word }</button>
@@ -292,6 +291,9 @@ fn partition_editor(props: &DockProps, groups: &PartitionDraft) -> Html {
                     { tr!("One way: nothing reaches A") }
                 </button>
             </div>
+            <button type="button" class="button quiet done" onclick={edit(PartitionEdit::ToggleEditor)}>
+                { Icon::Cross.html() }<span class="word">{ tr!("Cancel") }</span>
+            </button>
         </>
     }
 }

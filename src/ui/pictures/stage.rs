@@ -23,7 +23,10 @@ use faultline_sim::{Input, Scene, tr};
 use crate::browser;
 use crate::link_targets::render_link_targets;
 use crate::number::decimal;
-use crate::state::{Edit, Msg, Selection, SelectionMsg, with_run_name};
+use crate::stage::name_with_group;
+use crate::state::{
+    Edit, Msg, PartitionDraft, PartitionEdit, Selection, SelectionMsg, with_run_name,
+};
 use crate::text::DELIVERY_TIP;
 
 /// A node of this size lies beneath the links that cross it. A smaller one needs all of its area.
@@ -44,6 +47,9 @@ pub struct CustomStageProps {
     #[prop_or_default]
     pub named: Vec<faultline_sim::NodeId>,
     pub selection: Selection,
+    /// The draft partition. While there is one, only nodes take clicks, and a click changes the node's group.
+    #[prop_or_default]
+    pub groups: Option<Shared<PartitionDraft>>,
     /// The stage's element, used to measure its size.
     pub node_ref: NodeRef,
     pub dispatch: Callback<Msg>,
@@ -75,6 +81,10 @@ pub fn CustomStage(props: &CustomStageProps) -> Html {
 
     // A spotlight clears the text inside it, and in a narrow picture also the text beside it.
     let spotlight_margin = (props.picture.width / 180.0).clamp(3.0, 7.0);
+    let targets = touches
+        .iter()
+        .enumerate()
+        .filter(|(_, it)| props.groups.is_none() || matches!(it.touch, ClickAction::Node(_)));
 
     html! {
         <div class={classes!("stage", "parts-stage", is_whole.then_some("is-whole"), faultline_picture::subject_of(&props.scene).map(|_| "has-drawing"))} data-stage="" ref={props.node_ref.clone()} role="group"
@@ -91,10 +101,12 @@ pub fn CustomStage(props: &CustomStageProps) -> Html {
                     for (_, area) in props.picture.areas.iter().filter(|(key, _)| props.spotlight.is_highlighted(*key)) {
                         <i class="spotlight" ~style={position_style(&area.inset(-spotlight_margin))} />
                     }
-                <>{ for touches.iter().enumerate().map(|(number, target)| props.target_button(number, target)) }</>
-                <>{ for props.link_buttons() }</>
-                <svg class="link-layer" aria-hidden="true">{ render_link_targets(props.picture.links(), props.selection, &props.dispatch) }</svg>
-                <>{ for touches.iter().filter_map(|target| props.request_marker(target)) }</>
+                <>{ for targets.map(|(number, target)| props.target_button(number, target)) }</>
+                if props.groups.is_none() {
+                    <>{ for props.link_buttons() }</>
+                    <svg class="link-layer" aria-hidden="true">{ render_link_targets(props.picture.links(), props.selection, &props.dispatch) }</svg>
+                    <>{ for touches.iter().filter_map(|target| props.request_marker(target)) }</>
+                }
             </div>
             </div>
         </div>
@@ -121,6 +133,13 @@ impl CustomStageProps {
             _ => waits.then(|| tr!("Deliver: {words}")),
         };
 
+        let letter = match touch {
+            ClickAction::Node(id) => self.groups.as_ref().and_then(|it| it.group_letter(*id)),
+            _ => None,
+        };
+        let name = name_with_group(name.as_ref().unwrap_or(words), letter);
+
+        let is_editing_partition = self.groups.is_some();
         let is_card = node.is_some() && area.width().min(area.height()) >= CARD_SIDE_MIN;
         let picture = self.picture.clone();
         let onclick = self.dispatch.reform(move |event: MouseEvent| {
@@ -128,6 +147,9 @@ impl CustomStageProps {
             let by_key = event.detail() == 0;
             let at = Point { x: event.offset_x().into(), y: event.offset_y().into() };
             match if by_key { &target.touch } else { target.at(at) } {
+                ClickAction::Node(id) if is_editing_partition => {
+                    Msg::from(Edit::Partition(PartitionEdit::MoveToNextGroup(*id)))
+                }
                 ClickAction::Message(id) if waits => {
                     click_message(&ClickAction::Do(Input::Hurry(*id)))
                 }
@@ -138,7 +160,11 @@ impl CustomStageProps {
         html! {
             <button type="button" class={classes!("part-spot", is_card.then_some("is-card"))} key={format!("{}-{}", key.0, key.1)} ~style={style} {onclick} data-node={node} data-hit={hit}
                 data-tip={waits.then_some(translate(DELIVERY_TIP))}
-                aria-label={with_run_name(&self.run_name, name.as_ref().unwrap_or(words))} aria-pressed={selected.to_string()} title={words.clone()}></button>
+                aria-label={with_run_name(&self.run_name, &name)} aria-pressed={selected.to_string()} title={words.clone()}>
+                if let Some(letter) = letter {
+                    <b class={classes!("group-letter", format!("group-{letter}"))} aria-hidden="true" data-letter={letter.to_string()} />
+                }
+            </button>
         }
     }
 

@@ -218,12 +218,9 @@ impl Player {
         }
     }
 
-    /// Returns whether to show the ring of nodes instead of the lab-specific stage. The ring is always used while a
-    /// partition is being edited.
+    /// Returns whether to show the ring of nodes instead of the lab-specific stage.
     pub fn shows_nodes(&self, side: usize) -> bool {
-        self.views[side].picture.is_none()
-            || self.panels.shows_ring
-            || self.controller.draft_partition().is_some()
+        self.views[side].picture.is_none() || self.panels.shows_ring
     }
 
     pub fn render_stage(&self, side: usize) -> Html {
@@ -247,6 +244,7 @@ impl Player {
                     {spotlight}
                     {named}
                     selection={self.controller.selection().selection_in(side)}
+                    groups={self.controller.draft_partition().cloned()}
                     node_ref={view.node_refs.0.clone()}
                     dispatch={self.dispatch(side)}
                 />

@@ -136,13 +136,9 @@ pub fn NodeButtons(props: &NodeButtonsProps) -> Html {
             return kill_or_restart_button(context, view);
         }
 
-        // The node's accessible name already mentions any cut links, so add only the node's group in the draft
-        // partition.
-        let name = match view.partition_letter.filter(|_| *is_editing_partition) {
-            Some('–') => tr!("{node}, no group: reaches both sides", node = view.accessible_name),
-            Some(group) => tr!("{node}, group {group}", node = view.accessible_name),
-            None => view.accessible_name.clone(),
-        };
+        // The node's accessible name already mentions any cut links, so add only its group in the draft partition.
+        let letter = view.partition_letter.filter(|_| *is_editing_partition);
+        let name = name_with_group(&view.accessible_name, letter);
 
         let own = context.button_props(Selection::Node(view.id), Some(view.position), &name);
         // The stage's only tab stop is the selected item, or the first node if nothing is selected.
@@ -153,6 +149,15 @@ pub fn NodeButtons(props: &NodeButtonsProps) -> Html {
     });
 
     html! { <>{ for nodes }</> }
+}
+
+/// Adds the letter of a node's group in the draft partition, if it has one, to its accessible name.
+pub fn name_with_group(node: &str, letter: Option<char>) -> String {
+    match letter {
+        Some('–') => tr!("{node}, no group: reaches both sides"),
+        Some(group) => tr!("{node}, group {group}"),
+        None => node.into(),
+    }
 }
 
 /// Returns a button that overlays a node. The button kills the node, or restarts the node if it is down.

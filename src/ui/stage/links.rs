@@ -34,7 +34,7 @@ pub fn Links(props: &LinksProps) -> Html {
     // selected link is always drawn.
     let mut pairs = drawn_node_pairs(&props.scene, &props.ring);
     pairs.retain(|&(a, b)| {
-        !props.ring.are_in_different_regions(a, b) || props.selection == Selection::Link(a, b)
+        !props.ring.are_in_different_regions(a, b) || props.selection.is_link(a, b)
     });
 
     let clients: Vec<_> =
@@ -158,18 +158,20 @@ fn LinkPicture(props: &LinkPictureProps) -> Html {
         ..
     } = props;
 
+    let is_cut = *cut != (false, false);
     let class = classes!(
         "tie",
+        is_cut.then_some("cut"),
         selected.then_some("selected"),
         is_cut_by_draft.then_some("apart"),
-        (*cut != (false, false) || props.is_dead).then_some("dead"),
+        (is_cut || props.is_dead).then_some("dead"),
         has_custom_settings.then_some("altered")
     );
 
     html! {
         <g {class}>
             { svg_line("open", *a, *b) }
-            if *cut != (false, false) {
+            if is_cut {
                 { cut_mark(*a, *b, props.cut_at) }
             }
             if *cut == (true, false) { { render_cut_direction(*a, *b, props.cut_at) } }
@@ -177,7 +179,8 @@ fn LinkPicture(props: &LinkPictureProps) -> Html {
             <>{ for notes.iter().map(|note| html! {
                 <text class="tie-words" x={px(note.at.x)} y={px(note.at.y)}>{ &note.text }</text>
             }) }</>
-            if *selected && let Some(at) = handle {
+            // The handle would hide the mark of the cut.
+            if *selected && !is_cut && let Some(at) = handle {
                 <circle class="handle" cx={px(at.x)} cy={px(at.y)} r="13" />
                 { Icon::Link.svg_at(at.x, at.y, 15.0) }
             }

@@ -1,5 +1,6 @@
 //! Tests of `faultline-draw` that need real labs.
 
+mod aiming;
 mod chain;
 mod consistency;
 mod cursor;

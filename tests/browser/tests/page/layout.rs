@@ -177,3 +177,44 @@ fn a_lab_and_a_lesson_work_in_firefox_and_webkit() {
         play_lab_and_lesson(Browser::WebKit);
     }
 }
+
+#[test]
+fn no_node_moves_while_the_learner_aims() {
+    const NODES_JS: &str = "[...document.querySelectorAll('.stage [data-node]')]
+        .map(it => it.getBoundingClientRect())
+        .map(box => [box.x, box.y + scrollY, box.width, box.height].map(Math.round))";
+
+    let page = Page::blank();
+    for (lab, size) in
+        ["raft", "bully"].into_iter().flat_map(|lab| VIEWPORT_SIZES.map(|it| (lab, it)))
+    {
+        open_lab_at_size(&page, lab, size);
+        let nodes = || {
+            (0..3).for_each(|_| page.wait_for_next_frame());
+            page.eval(NODES_JS)
+        };
+
+        let before = nodes();
+        for target in ["[data-node]", "[data-link]", ".dock .done"] {
+            page.eval(&format!("document.querySelector('{target}').click()"));
+            assert_eq!(nodes(), before, "{lab} at {size:?}, after {target}");
+        }
+
+        if !page.has_control("Split the network") {
+            page.eval("document.querySelector('.more > button').click()");
+        }
+        page.click("Split the network");
+        page.click("Node 1…");
+        assert!(!page.wait_for_control("Apply partition").disabled, "{lab} at {size:?}");
+        assert_eq!(nodes(), before, "{lab} at {size:?}, while partitioning");
+    }
+}
+
+#[test]
+fn a_selected_link_shows_its_cut() {
+    let page = Page::open("#/lab/raft?seed=1");
+    page.click("Link 1 to 2, open");
+    page.click("Cut link 1 to 2");
+    page.wait_until("the cut", "!!document.querySelector('.tie.selected.cut .fault-line')");
+    assert_eq!(page.eval("document.querySelectorAll('.tie .handle').length"), 0);
+}
