@@ -289,6 +289,7 @@ impl Server {
         let term = server.term();
         let entries = server.log().last_index();
         match server.disk.voted_for {
+            None if !has_restarted && cx.now() > Time::ZERO => fire!(cx, BeginAsFollower::Empty),
             None => fire!(cx, BeginAsFollower, term, entries),
             Some(vote) => fire!(cx, BeginAsFollower::Voted, term, vote, entries),
         }
