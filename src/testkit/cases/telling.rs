@@ -17,7 +17,7 @@ use faultline_rulebook::sentences;
 use super::played::PlayedCase;
 
 /// The names that belong to no rule and no claim.
-const GENERAL_NAMES: [&str; 12] = [
+const GENERAL_NAMES: [&str; 13] = [
     "action",
     "caption",
     "decision",
@@ -29,6 +29,7 @@ const GENERAL_NAMES: [&str; 12] = [
     "harmed",
     "served_again",
     "keeps_happening",
+    "failed_repeatedly",
     "nothing_new",
 ];
 

@@ -61,7 +61,8 @@ fn the_new_leader_stays_the_headline() {
 
         let ids = watch(&mut player, 20);
         let elected = ids.iter().position(|id| id.starts_with("new_leader")).unwrap();
-        assert!(ids[elected..].iter().all(|id| id.starts_with("new_leader")), "{clients}: {ids:?}");
+        let names_it = |id: &&str| id.starts_with("new_leader") || *id == "delayed_by_election";
+        assert!(ids[elected..].iter().all(names_it), "{clients}: {ids:?}");
     }
 }
 

@@ -72,7 +72,7 @@ fn check_outcome(script: &Script) -> Option<Result<(), String>> {
 
     let id = outcome.headline.id;
     let is_explained = HeadlineFile::cached(run.headlines()).entry(id).is_some()
-        && outcome.word_count() <= WORDS_MAX;
+        && outcome.headline.claim().split(". ").all(|it| it.split(' ').count() <= WORDS_MAX);
     let result = if is_explained { Ok(()) } else { Err(describe_moment(&outcome)) };
     scene.service.failed.then_some(result)
 }

@@ -109,7 +109,7 @@ fn every_action_of_an_instant_is_told_or_summed_up() {
     for (lines, told) in [
         (
             "lab raft load=0; 1s partition n4 n1 c1 | n2 n3 n5 c2; +0ms command c1 put x 1; +0ms command c2 put x 2",
-            "n4, n1 and c1 are cut off from n2, n3, n5 and c2. c1 asks to write x = 1. c2 asks to write x = 2.",
+            "n4, n1 and c1 are cut off from n2, n3, n5 and c2. c1 sends “put x 1” to n1. c2 sends “put x 2” to n2.",
         ),
         (
             "lab raft; 1s crash n1; +0ms wipe n1; +0ms crash n2; +0ms wipe n2; +0ms restart n1; +0ms restart n2",

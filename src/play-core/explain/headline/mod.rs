@@ -172,7 +172,15 @@ impl CheckedHeadline {
     /// Returns the ordinary headline. A general one gains the service sentence, so that it says whether the system works.
     pub(crate) fn outcome(lab: &Lab, run: &dyn Run) -> CheckedHeadline {
         let all = CheckedHeadline::candidates(lab, run, &run.scene());
-        let headline = present_state(&all);
+        let mut headline = present_state(&all);
+
+        // Prevents "n5 has crashed" as the last word on a later election. A fault is told again only while it does harm.
+        // Case: bully `the-outcome-is-not-an-older-fault`.
+        if all[0].priority == Priority::Calm && headline.priority <= Priority::Notable {
+            let own = all.iter().filter(|it| it.is_from_lab).max_by_key(|it| it.rank());
+            headline = own.unwrap_or(headline);
+        }
+
         if headline.is_labs_own() || headline.is_service_sentence {
             return headline.clone();
         }

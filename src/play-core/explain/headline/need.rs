@@ -15,7 +15,7 @@ const DAMAGED: &str = msg!("the system fails at its job");
 const NO_COMMON_LEADER: &str = msg!("the running nodes do not share a working leader");
 
 /// Each value of [`Service::users`] that sends no requests, and what its failure is.
-pub(super) const UNMET_NEEDS: [(&str, &str); 7] = [
+pub(super) const UNMET_NEEDS: [(&str, &str); 8] = [
     ("nodes that need the leader", NO_COMMON_LEADER),
     ("nodes with a leader", NO_COMMON_LEADER),
     ("servers", msg!("servers lack a working leader")),
@@ -23,6 +23,7 @@ pub(super) const UNMET_NEEDS: [(&str, &str); 7] = [
     ("loyal generals", msg!("not every loyal general decided correctly")),
     ("programs", msg!("not every program is running")),
     ("shards that need an owner", msg!("not every shard has a working owner")),
+    ("users of the nodes", msg!("not every node is both running and trusted")),
 ];
 
 /// Returns whether the service's users send requests, and so can be served and counted.

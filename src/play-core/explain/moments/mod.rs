@@ -80,8 +80,8 @@ impl Source {
 pub struct Topic {
     /// Why the sentence is told.
     pub source: Source,
-    /// The name of the rule or the claim, or `say`, `action`, `harmed`, `served_again`, `keeps_happening` or
-    /// `nothing_new`.
+    /// The name of the rule or the claim, or `say`, `action`, `harmed`, `served_again`, `keeps_happening`,
+    /// `failed_repeatedly` or `nothing_new`.
     pub id: &'static str,
     /// The rule's reason, if the sentence belongs only to some reasons.
     pub reason: Option<&'static str>,

@@ -253,6 +253,9 @@ impl Scanner {
         }
         if let Some(ending) = incident.ending.filter(|it| it.stage == FaultStage::Recovered)
             && is_due(ending.time)
+            // Prevents "The system fails. The system works again." in one moment.
+            // Case: detectors `a-failure-without-duration-has-no-recovery`.
+            && incident.failure.as_ref().is_some_and(|(it, _)| it.time < ending.time)
             && ending.confirmed.0 < ending.time + CHANGE_MAX
             && self.since_action.ids.insert("served_again")
         {
@@ -320,7 +323,7 @@ impl Scanner {
         let until = next_action.map_or(self.clock(), |action| Time(action.0.saturating_sub(1)));
         let time = self.clock().min(last + OUTCOME_DELAY);
         if last < time && time <= until {
-            let outcome = outcome::after_news(&self.copy, time, until);
+            let outcome = outcome::after_news(&self.copy, self.since_action.time, time, until);
 
             // Prevents "n4 is the new leader" as the last claim, and again as the outcome.
             // Case: raft `the-outcome-does-not-repeat-a-claim`.
