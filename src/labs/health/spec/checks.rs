@@ -58,6 +58,16 @@ impl HealthSpec {
         (changed, broken)
     }
 
+    /// Counts the restart orders that each server carries out. An order may be lost or repeated on its way.
+    pub(super) fn count_restarts(&mut self, world: &World<Node>) {
+        let server = self.servers.iter_mut().find(|it| Some(it.node) == world.last().node);
+        if let Some(server) = server
+            && world.fired().any(|rule| rule == Rule::Restart)
+        {
+            server.restarts += 1;
+        }
+    }
+
     /// Tracks which servers have announced a start, and which have answered since.
     pub(super) fn observe_server_startups(&mut self, world: &World<Node>) {
         let StepKind::Deliver { from, .. } = world.last().happening else { return };

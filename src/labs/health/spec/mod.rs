@@ -134,6 +134,8 @@ struct ServerHistory {
     recent_results: [view::RecentChecks; 2],
     /// Whether the server has restarted since the checker last considered it live.
     has_restarted: bool,
+    /// Number of restart orders that the server has carried out.
+    restarts: u64,
     /// The checker's two verdicts after the last step: whether the server is live, and whether the server is ready.
     verdicts: [bool; 2],
     /// Time of the last result.
@@ -172,6 +174,7 @@ impl Spec<Node> for HealthSpec {
             result_streaks: [(true, 0); 2],
             recent_results: Default::default(),
             has_restarted: false,
+            restarts: 0,
             verdicts: [true; 2],
             last_result_at: Time::ZERO,
             last_unhealthy_at: Time::ZERO,
@@ -206,6 +209,7 @@ impl Spec<Node> for HealthSpec {
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
         self.observe_ground_truth(world);
         self.observe_client(world);
+        self.count_restarts(world);
         self.delivered_alert_count += u64::from(world.fired().any(|it| it == Rule::GetAlert));
 
         let asked = self.check_no_cascade(world).and(check_no_probes_after_failure(world));
@@ -446,6 +450,7 @@ impl HealthSpec {
             }),
             verdicts: history.verdicts,
             has_restarted: history.has_restarted,
+            restarts: history.restarts,
             recent_checks: match world.condition(BALANCER) {
                 Some(Condition::Up) => history.recent_results[history.deciding_probe() as usize],
                 Some(Condition::Paused | Condition::Down) | None => view::RecentChecks::default(),

@@ -11,7 +11,7 @@ use faultline_kit::words::capitalized;
 use faultline_picture::requests::Users;
 use faultline_picture::{Look, Paint, Rect, Sheet, Subject, Tone, bold};
 use faultline_sim::language::translate;
-use faultline_sim::{Condition, NodeId, RequestLog, Service, Span, Time, World, tr};
+use faultline_sim::{Condition, NodeId, RequestLog, Service, Span, Time, World, tr, trn};
 
 use crate::LAB;
 use crate::protocol::node::{BALANCER, CLIENT, DATABASE, Node};
@@ -39,6 +39,8 @@ pub struct ServerView {
     pub verdicts: [bool; 2],
     /// Whether the server has restarted since the balancer last considered it live.
     pub has_restarted: bool,
+    /// Number of times that the balancer has restarted the server.
+    pub restarts: u64,
     pub recent_checks: RecentChecks,
 }
 
@@ -111,8 +113,16 @@ impl Traffic {
 
 impl ServerView {
     fn state(&self) -> (String, Tone) {
+        let count = self.restarts;
         match self.problem {
+            None if self.has_restarted && count > 1 => {
+                (trn!(count, "Restarted {count} time", "Restarted {count} times"), Tone::Doubt)
+            }
             None if self.has_restarted => (tr!("Restarted").into(), Tone::Doubt),
+            None if count > 0 => (
+                trn!(count, "Works after {count} restart", "Works after {count} restarts"),
+                Tone::Good,
+            ),
             None => (tr!("Works").into(), Tone::Good),
             Some(problem) => (capitalized(translate(problem.label())), Tone::Bad),
         }
