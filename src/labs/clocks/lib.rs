@@ -66,6 +66,7 @@ pub static LAB: Lab = Lab {
     scenarios: content::SCENARIOS,
     lessons: content::LESSONS,
     challenges: content::CHALLENGES,
+    earlier: content::EARLIER,
     labels: &[
         ("ask", "Ask a question on {0}"),
         ("done=ask", "a question is posted on {0}"),

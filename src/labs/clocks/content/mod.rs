@@ -20,3 +20,7 @@ pub const CHALLENGES: &[Exercise] = faultline_kit::challenges! {
     "right-and-the-same": "Right and the same", 3 minutes;
     "received-but-unread": "Received, but unread", 5 minutes;
 };
+
+pub const EARLIER: &[(&str, &str)] = faultline_kit::earlier! {
+    "who-said-it-first" from "5b1c6d75";
+};

@@ -340,4 +340,17 @@ mod tests {
         let rows = &drawn.subject::<Chat>().screens[1].rows;
         assert!(matches!(rows[..], [Row::Gap(_), Row::Shown(_), Row::Shown(_)]));
     }
+
+    #[test]
+    fn only_posts_on_both_screens_can_be_in_another_order() {
+        let differences = |end| {
+            let drawn = Drawn::after(&format!(
+                "lab clocks seed=1 talk_ms=0; 1s command n1 say; 1100ms command n3 say; {end} stop"
+            ));
+            let screens = &drawn.subject::<Chat>().screens;
+            screens.each_ref().map(|it| it.has_other_order(&screens[0]))
+        };
+        assert_eq!(differences("1200ms"), [false; 3]);
+        assert_eq!(differences("2s"), [false, false, true]);
+    }
 }

@@ -45,7 +45,16 @@ impl Chat {
             let troubled = (0..PHONES)
                 .max_by_key(|it| (self.screens[*it].is_failing, self.screens[*it].held.is_some()));
             let phone = selected_phone(sheet).or(troubled).unwrap_or(0);
-            return self.screens[phone].draw(sheet, area, phone);
+            let screen = &self.screens[phone];
+            screen.draw(sheet, area, phone);
+
+            // The other screens are hidden, so the learner cannot compare them.
+            if let Some(other) = self.screens.iter().position(|it| it.has_other_order(screen)) {
+                let note = tr!("Differs from {name}'s screen", name = NAMES[other]);
+                let style = sheet.note_style(Tone::Quiet).right();
+                sheet.text_if_free(xy(area.right - 36.0, area.top + 21.0), &note, style);
+            }
+            return;
         }
         for (phone, screen) in self.screens.iter().enumerate() {
             screen.draw(sheet, area.cell(phone, (1, PHONES), sheet.pick(14.0, 6.0, 6.0)), phone);
@@ -54,6 +63,15 @@ impl Chat {
 }
 
 impl Screen {
+    /// Returns whether the posts that both screens show are in a different order.
+    pub(super) fn has_other_order(&self, other: &Screen) -> bool {
+        let shared = |own: &Screen, other: &Screen| -> Vec<Row> {
+            let is_shared = |row: &Row| matches!(row, Row::Shown(_)) && other.rows.contains(row);
+            own.rows.iter().copied().filter(is_shared).collect()
+        };
+        shared(self, other) != shared(other, self)
+    }
+
     fn draw(&self, sheet: &mut Sheet, card: Rect, phone: usize) {
         let condition = sheet.condition(phone_id(phone));
         let name = NAMES[phone];
