@@ -29,4 +29,5 @@ pub const EARLIER: &[(&str, &str)] = faultline_kit::earlier! {
     "half-a-file" from "523e26e";
     "how-often-to-save" from "523e26e";
     "how-often-to-save" from "f98ab79d";
+    "how-often-to-save" from "5b1c6d75";
 };

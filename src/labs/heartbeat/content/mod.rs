@@ -25,4 +25,5 @@ pub const EARLIER: &[(&str, &str)] = faultline_kit::earlier! {
     "a-second-opinion" from "f98ab79d";
     "slow-or-wrong" from "523e26e";
     "slow-or-wrong" from "f98ab79d";
+    "slow-or-wrong" from "5b1c6d75";
 };

@@ -27,4 +27,5 @@ pub const CHALLENGES: &[Exercise] = faultline_kit::challenges! {
 pub const EARLIER: &[(&str, &str)] = faultline_kit::earlier! {
     "two-histories" from "523e26e";
     "who-lies" from "523e26e";
+    "who-lies" from "5b1c6d75";
 };

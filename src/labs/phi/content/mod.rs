@@ -26,4 +26,5 @@ pub const CHALLENGES: &[Exercise] = faultline_kit::challenges! {
 pub const EARLIER: &[(&str, &str)] = faultline_kit::earlier! {
     "a-number-for-suspicion" from "523e26e";
     "a-number-for-suspicion" from "f98ab79d";
+    "a-number-for-suspicion" from "5b1c6d75";
 };
