@@ -32,4 +32,5 @@ pub const EARLIER: &[(&str, &str)] = faultline_kit::earlier! {
     "the-wrong-two" from "523e26e";
     "any-two-of-four" from "523e26e";
     "any-two-of-four" from "f98ab79d";
+    "any-two-of-four" from "5b1c6d75";
 };
