@@ -63,5 +63,6 @@ pub const EARLIER: &[(&str, &str)] = faultline_kit::earlier! {
     "outage-7" from "f98ab79d";
     "outage-8" from "f98ab79d";
     "the-fault-is-gone" from "f98ab79d";
+    "the-fault-is-gone" from "5b1c6d75";
     "twenty-seven-calls" from "f98ab79d";
 };
