@@ -30,4 +30,5 @@ pub const EARLIER: &[(&str, &str)] = faultline_kit::earlier! {
     "the-right-test" from "523e26e";
     "outvoted" from "523e26e";
     "three-programs-one-mistake" from "523e26e";
+    "three-programs-one-mistake" from "5b1c6d75";
 };
