@@ -167,10 +167,13 @@ impl Pipeline {
         let unpublished = unpublished(world);
         let mut rows = rows(&spec.orders.all, victim);
 
-        // Without its row, an old order in a worker's hands would seem not to have been shipped.
-        let held = WORKERS.iter().filter_map(|it| Some(job(world, *it)?.letter.order)).min();
+        // Without its row, an old order would seem not to have been shipped while a worker holds it, or just after the
+        // warehouse has ignored its repeat.
+        let held = WORKERS.iter().filter_map(|it| Some(job(world, *it)?.letter.order));
+        let repeated = spec.orders.latest(&|it| it.is_deduplicated && it.is_recent(now));
+        let oldest = held.chain(repeated.map(|it| it.number)).min();
         if let Some(first) = rows.first_mut().filter(|it| it.status == Status::Shipped) {
-            *first = *held.and_then(|it| spec.orders.get(it.min(first.number))).unwrap_or(first);
+            *first = *oldest.and_then(|it| spec.orders.get(it.min(first.number))).unwrap_or(first);
         }
 
         Pipeline {
