@@ -11,6 +11,8 @@ use crate::protocol::rules::Rule;
 
 /// Number of periods for which an indirect probe is shown.
 const INDIRECT_PROBE_PERIODS: u64 = 8;
+/// Number of periods for which a refutation is shown.
+const REFUTATION_PERIODS: u64 = 8;
 /// How long the restart of a member is shown.
 const RESTART_DISPLAY_TIME: Span = Span::from_secs(10);
 
@@ -21,6 +23,8 @@ pub struct GossipTrace {
     /// Members in the order in which they learned of the event.
     pub informed: Rc<Vec<InformedMember>>,
     indirect_probe: Option<Rc<IndirectProbe>>,
+    /// The member that last refuted a claim about itself, and when it did.
+    refutation: Option<(NodeId, Time)>,
     /// For each roster slot, the members that this one doubts, and how it came to doubt them.
     doubts: Rc<Vec<Vec<(NodeId, InformedMember)>>>,
     /// For each roster slot, the target and the result of the member's latest probe.
@@ -118,6 +122,9 @@ impl GossipTrace {
         self.observe_probes(world, id);
         self.observe_ping(world, slot, from);
         self.observe_doubts(world, slot, from);
+        if world.fired().any(|it| it == Rule::Refute) {
+            self.refutation = Some((id, world.now()));
+        }
 
         let condition = world.condition(id);
         let gone = condition != Some(Condition::Up);
@@ -221,6 +228,14 @@ impl GossipTrace {
     /// Returns the member that has just restarted, if any.
     pub fn restarted_member(&self, world: &World<Node>) -> Option<NodeId> {
         self.subject.filter(|it| it.is_current(world) && it.has_restarted).map(|it| it.node)
+    }
+
+    /// Returns the member that has just refuted a claim about itself, if it is running.
+    pub fn refuting_member(&self, world: &World<Node>) -> Option<NodeId> {
+        let (member, at) = self.refutation?;
+        let is_recent =
+            world.now().since(at).us() < world.config().period.us() * REFUTATION_PERIODS;
+        (is_recent && world.condition(member) == Some(Condition::Up)).then_some(member)
     }
 
     /// Returns the prober, the target and the successful helper of the indirect probe that the stage shows.

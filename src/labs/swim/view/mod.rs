@@ -50,6 +50,8 @@ pub struct Member {
     declared_by: usize,
     /// One of those members, or else one that suspects it.
     accuser: Option<NodeId>,
+    /// Whether it has just refuted a claim about itself.
+    has_refuted: bool,
 }
 
 impl Facts {
@@ -80,6 +82,7 @@ impl Facts {
                 suspected_by: 0,
                 declared_by: 0,
                 accuser: None,
+                has_refuted: trace.refuting_member(world) == Some(node),
             }
         };
 

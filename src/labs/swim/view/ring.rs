@@ -178,6 +178,7 @@ impl Ring {
         let (text, tone) =
             match (sheet.condition(member.node), member.declared_by, member.suspected_by) {
                 (Condition::Down, ..) => (tr!("{name} crashed"), Tone::Bad),
+                (_, 0, 0) if member.has_refuted => (tr!("Said “I am alive”").into(), Tone::Good),
                 (_, 0, 0) => (String::new(), Tone::Plain),
                 (_, 0, 1) if sheet.is_wide() => (tr!("{accuser} suspects it"), Tone::Doubt),
                 (_, 0, _) => (tr!("Suspected").into(), Tone::Doubt),
