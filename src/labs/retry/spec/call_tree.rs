@@ -2,12 +2,13 @@
 
 use std::rc::Rc;
 
-use faultline_kit::path::{Arrivals, CallId, Msg, PathNode};
+use faultline_kit::path::{Arrivals, CallId, Msg, PathNode, Rule as PathRule};
 use faultline_sim::stage::{Call, Look};
 use faultline_sim::{NodeId, Span, Time, World};
 
 use crate::protocol::config::DATABASE;
 use crate::protocol::retrier::Retrier;
+use crate::protocol::rules::Rule;
 
 type RetryWorld = World<PathNode<Retrier>>;
 
@@ -21,6 +22,8 @@ pub struct CallTree {
     layers: Rc<Vec<Vec<(CallId, Call)>>>,
     /// The start and the length of the client's wait after each of its calls, up to the latest wait.
     waits: Vec<(Time, Span)>,
+    /// How often the database has executed the request.
+    executions: u32,
     /// The number of requests so far.
     request_count: u64,
     /// Whether the tree is unavailable, because requests have overlapped or there are too many calls.
@@ -54,6 +57,7 @@ impl CallTree {
         let nodes = nodes_in_call_order(world);
         if std::mem::replace(&mut self.request_count, offered) < offered {
             self.waits.clear();
+            self.executions = 0;
             let request = (CallId(0), Call { parent: 0, is_retry: false, look: Look::Waits });
             self.layers = Rc::new(
                 [vec![request]].into_iter().chain(vec![Vec::new(); nodes.len() - 1]).collect(),
@@ -66,6 +70,8 @@ impl CallTree {
             return;
         };
 
+        let executes =
+            world.fired().any(|it| matches!(it, PathRule::Own(Rule::DoIt | Rule::DoTwice)));
         let layers = Rc::make_mut(&mut self.layers);
         for (_, msg) in world.last_sent() {
             match msg {
@@ -80,10 +86,10 @@ impl CallTree {
                 }
                 Msg::Reply(reply) => {
                     let look = if reply.outcome.is_good() { Look::Served } else { Look::Failed };
-                    layers[layer]
-                        .iter_mut()
-                        .filter(|(id, _)| *id == reply.call)
-                        .for_each(|(_, call)| call.look = look);
+                    for (_, call) in layers[layer].iter_mut().filter(|(id, _)| *id == reply.call) {
+                        call.look = look;
+                        self.executions += u32::from(executes);
+                    }
                 }
             }
         }
@@ -134,6 +140,16 @@ impl CallTree {
             Attempt { reply: calls[index].1.look, wait, waited: world.now().since(start).min(wait) }
         };
         (0..replied).map(attempt).collect()
+    }
+
+    /// Returns how often the database has executed the request.
+    pub fn executions(&self) -> u32 {
+        self.executions
+    }
+
+    /// Returns whether requests have overlapped, or one has caused too many calls to draw.
+    pub fn is_unavailable(&self) -> bool {
+        self.is_unavailable
     }
 
     /// Returns the number of calls to the database, if the client and a service have both retried.

@@ -84,7 +84,7 @@ pub static SELECTORS: &[Definition] = &[
 ];
 
 /// Width of a bucket in the arrival histogram.
-const ARRIVAL_BUCKET_WIDTH: Span = Span::from_ms(250);
+pub const ARRIVAL_BUCKET_WIDTH: Span = Span::from_ms(250);
 const ARRIVAL_BUCKET_COUNT: usize = 80;
 
 #[derive(Clone)]
@@ -284,6 +284,7 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
             requests,
             &self.traffic,
             &self.call_tree,
+            &self.arrival_counts(world.now()),
             self.flow.last_second(world.now()),
             self.give_ups.is_recent(GiveUp::Budget, world),
         );

@@ -3,7 +3,7 @@
 use faultline_kit::detection::stage::brief;
 use faultline_picture::boxes::{self, Place};
 use faultline_picture::{Paint, Rect, Sheet, Tone, xy, xywh};
-use faultline_sim::{Span, tr};
+use faultline_sim::{Span, tr, trn};
 
 use crate::spec::call_tree::Attempt;
 
@@ -15,11 +15,19 @@ const RESERVED_REPLIES: usize = 4;
 /// The sum of the waits between those replies, as a multiple of the first, if each doubles the one before.
 const RESERVED_FIRST_WAITS: u64 = 1 + 2 + 4;
 
-pub fn draw_attempts(sheet: &mut Sheet, area: Rect, attempts: &[Attempt]) {
+pub fn draw_attempts(sheet: &mut Sheet, area: Rect, attempts: &[Attempt], executions: u32) {
     let area = area.inset(sheet.gap() / 2.0);
     let caption = boxes::note(tr!("Replies to one request, and its waits"), Tone::Quiet);
     let caption = sheet.write(area, Place::TopLeft, &[caption]);
     let room = area.under(caption, sheet.gap());
+
+    // A good reply does not show whether the database did the work or only recognized the request.
+    let executed = match executions {
+        0 => tr!("Not executed").into(),
+        count => trn!(count, "Executed once", "Executed {count} times"),
+    };
+    let tone = if executions > 1 { Tone::Bad } else { Tone::Plain };
+    sheet.write(room, Place::BottomLeft, &[boxes::title(executed, tone)]);
 
     let size = sheet.pick(56.0, 26.0, 26.0);
     let count = attempts.len().max(RESERVED_REPLIES);

@@ -7,12 +7,15 @@ use faultline_picture::{Brush, Paint, Rect, Sheet, Tone, fill, stroke, xy, xywh}
 use faultline_sim::language::grouped;
 use faultline_sim::{Condition, tr, trn};
 
+use super::arrivals::draw_arrivals;
 use super::attempts::{ATTEMPTS_MAX, draw_attempts};
 use super::callers::draw_try;
 use super::{DOTS_MAX, Facts, Hop};
 
 /// The most replies that take the place of an empty queue.
 const REPLIES_MAX: u64 = 50;
+/// The most places of a queue that is drawn as a single row.
+const ROW_MAX: usize = 6;
 
 fn draw_call(sheet: &mut Sheet, place: Rect, call: Call, facts: &Facts) {
     if call.is_abandoned {
@@ -181,7 +184,7 @@ impl Facts {
     fn draw_queue(&self, sheet: &mut Sheet, tray: Rect) {
         if self.pool.waiting() == 0 && (1..=ATTEMPTS_MAX).contains(&self.single_request.len()) {
             return sheet.part(&["attempts"], tray, |sheet| {
-                draw_attempts(sheet, tray, &self.single_request)
+                draw_attempts(sheet, tray, &self.single_request, self.executions)
             });
         }
 
@@ -193,17 +196,26 @@ impl Facts {
             return self.draw_replies(sheet, tray);
         }
 
-        sheet.rect(tray, sheet.pick(16.0, 10.0, 10.0), fill(Paint::Sunken));
         let count = self
             .pool
             .bound
             .filter(|bound| (self.pool.waiting()..DOTS_MAX).contains(bound))
             .unwrap_or(DOTS_MAX) as usize;
 
+        // A single row leaves room for the chart.
+        let tray = if count <= ROW_MAX && !self.arrivals.is_empty() {
+            let [chart, row] = tray.rows([5, 2], sheet.gap() / 2.0);
+            sheet.part(&["arrivals"], chart, |sheet| draw_arrivals(sheet, chart, &self.arrivals));
+            row
+        } else {
+            tray
+        };
+        sheet.rect(tray, sheet.pick(16.0, 10.0, 10.0), fill(Paint::Sunken));
+
         let room = tray.inset(sheet.pick(6.0, 3.0, 3.0));
         let is_upright = sheet.is_upright();
         let (columns, rows) = match room.grid_for(count) {
-            _ if count <= 6 => (count.max(1), 1),
+            _ if count <= ROW_MAX => (count.max(1), 1),
             (columns, _) if count.is_multiple_of(columns + 1) => {
                 (columns + 1, count / (columns + 1))
             }

@@ -3,6 +3,7 @@
 
 mod actions;
 mod areas;
+mod arrivals;
 mod attempts;
 mod callers;
 mod database;
@@ -74,6 +75,10 @@ pub struct Facts {
     pub tree: Option<Vec<Vec<Call>>>,
     /// The replies to a single request that goes straight to the database.
     single_request: Vec<Attempt>,
+    /// How often the database has executed that request.
+    executions: u32,
+    /// The calls that reached the database in each interval, from the first to the last. Only for bursts sent by hand.
+    arrivals: Vec<u64>,
     /// The database's replies of the last second, newest first.
     replies: Vec<Look>,
 }
@@ -84,6 +89,7 @@ impl Facts {
         requests: &RequestLog,
         traffic: &Traffic,
         tree: &CallTree,
+        arrivals: &[u64],
         last: Counts,
         is_budget_empty: bool,
     ) -> Facts {
@@ -103,10 +109,12 @@ impl Facts {
             && (config.backoff_policy().backoff != Backoff::None || config.pushback > Span::ZERO);
         let users = Users::of(world, requests, get_answers);
 
+        let has_burst = config.arrivals == Arrivals::ByHand && tree.is_unavailable();
         let last_fault = world.ledger().faults().last().map(|it| it.introduced().time);
         Facts {
             users,
             were_all_answered: last.bad == 0
+                && requests.damage().is_none()
                 && last.good >= users.served + users.failed
                 && world.is_prompt(CLIENT)
                 && world.node(CLIENT).is_some_and(|client| client.jobs.is_empty()),
@@ -135,6 +143,8 @@ impl Facts {
                 && !world.is_cut(DATABASE, CLIENT),
             tree: tree.calls_by_layer(world),
             single_request: tree.attempts(world),
+            executions: tree.executions(),
+            arrivals: if has_burst { arrivals::trimmed(arrivals) } else { Vec::new() },
             replies: traffic.replies(DATABASE, path[path.len() - 2], world.now()).collect(),
         }
     }
