@@ -32,4 +32,5 @@ pub const EARLIER: &[(&str, &str)] = faultline_kit::earlier! {
     "a-pause-without-end" from "523e26e";
     "time-for-a-second-try" from "f98ab79d";
     "a-pause-without-end" from "5994bf03";
+    "a-pause-without-end" from "5b1c6d75";
 };

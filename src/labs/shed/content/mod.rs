@@ -30,4 +30,5 @@ pub const EARLIER: &[(&str, &str)] = faultline_kit::earlier! {
     "the-queue-that-serves-nobody" from "523e26e";
     "the-queue-that-serves-nobody" from "f98ab79d";
     "the-queue-that-serves-nobody" from "5994bf03";
+    "the-queue-that-serves-nobody" from "5b1c6d75";
 };
