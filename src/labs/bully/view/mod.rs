@@ -18,6 +18,8 @@ pub struct Facts {
     pub members: Vec<MemberFacts>,
     /// Sender and receiver of each ELECTION message of the last election, and whether the receiver was reachable.
     pub asked: Vec<(NodeId, NodeId, bool)>,
+    /// Number of messages of that election, if it followed a fault.
+    pub message_count: Option<u64>,
     pub is_electing: bool,
     pub job: Option<JobFacts>,
 }
@@ -111,7 +113,8 @@ impl Facts {
 
         // A slow node can join an election long after the others have left it.
         asked.retain(|pair| !is_electing || members.iter().any(|it| it.id == pair.0 && asks(it)));
-        Facts { members, asked, is_electing, job }
+        let message_count = shown.filter(|_| last_fault.is_some()).map(|it| it.message_count());
+        Facts { members, asked, message_count, is_electing, job }
     }
 
     fn leader_count(&self) -> usize {

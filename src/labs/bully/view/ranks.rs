@@ -52,16 +52,8 @@ fn draw_leader_count(sheet: &mut Sheet, facts: &Facts) {
     }
 }
 
-/// Explains the warning sign on a member.
+/// Explains the warning sign on a member. If no member has one, gives the cost of the election that is shown.
 fn draw_legend(sheet: &mut Sheet, facts: &Facts) {
-    if !facts.members.iter().any(|it| it.is_failing) {
-        return;
-    }
-
-    let text = match facts.members.iter().rfind(|it| it.state == State::Leader) {
-        Some(leader) => tr!("Running, but not led by {leader}", leader = leader.id),
-        None => tr!("Running, but without a leader").into(),
-    };
     let area = sheet.pick(
         xywh(1_000.0, 14.0, 368.0, 36.0),
         xywh(410.0, 10.0, 224.0, 20.0),
@@ -69,9 +61,23 @@ fn draw_legend(sheet: &mut Sheet, facts: &Facts) {
     );
     let place = sheet.pick(Place::Right, Place::Right, Place::Left);
 
-    let words = sheet.write(area, place, &[boxes::note(text, Tone::Bad)]);
-    let size = sheet.pick(24.0, 14.0, 14.0);
-    sheet.sign(words.at(0.0, 0.5).moved(-0.85 * size, 0.0), size, Sign::Alert);
+    if facts.members.iter().any(|it| it.is_failing) {
+        let text = match facts.members.iter().rfind(|it| it.state == State::Leader) {
+            Some(leader) => tr!("Running, but not led by {leader}", leader = leader.id),
+            None => tr!("Running, but without a leader").into(),
+        };
+        let words = sheet.write(area, place, &[boxes::note(text, Tone::Bad)]);
+        let size = sheet.pick(24.0, 14.0, 14.0);
+        sheet.sign(words.at(0.0, 0.5).moved(-0.85 * size, 0.0), size, Sign::Alert);
+    } else if let Some(count) = facts.message_count
+        && !facts.is_electing
+        && !facts.asked.is_empty()
+        && facts.job.is_none()
+    {
+        let text =
+            trn!(count, "The election took {count} message", "The election took {count} messages");
+        sheet.write(area, place, &[boxes::note(text, Tone::Plain)]);
+    }
 }
 
 /// Returns the tone of a leader and its followers: blue for the highest acting leader, and orange for a rival.
@@ -225,10 +231,16 @@ fn draw_leader_arrows(sheet: &mut Sheet, layout: &Layout, facts: &Facts) {
         if !sheet.is_upright()
             && facts.members.iter().find(|it| it.camp == member.camp) == Some(member)
         {
+            let may_lead = !facts
+                .members
+                .iter()
+                .any(|it| it.id == leader && it.state == State::WithoutMajority);
+            let claim =
+                if may_lead { tr!("{leader}: “I lead”") } else { tr!("{leader}: “I won”") };
             write_above(
                 sheet,
                 point_along(&path, 0.5).0,
-                boxes::label(tr!("{leader}: “I lead”"), camp_tone(facts, leader)),
+                boxes::label(claim, camp_tone(facts, leader)),
             );
         }
     }
