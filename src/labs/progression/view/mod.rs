@@ -21,7 +21,7 @@ use crate::protocol::node::{Node, ORDER_SERVICE, PEOPLE, SPARE_SERVICE, WEBSITE}
 use crate::protocol::service::Defect;
 use crate::protocol::website::THREAD_COUNT;
 use crate::spec::history::ServiceHistory;
-use crate::spec::{blocked_thread_count, service};
+use crate::spec::{blocked_thread_count, people, service};
 
 /// How far the most advanced fault has progressed through the stages: present, activated, error, failure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -42,6 +42,8 @@ pub struct Shop {
     spare_defect: Option<Defect>,
     busy_threads: usize,
     pub visitors: [Visitor; PERSON_COUNT],
+    /// Whether a double sale is the only reason why somebody counts as unserved.
+    is_only_oversold: bool,
     /// What keeps pages from people, if the order service's defect does not.
     pub outage: Option<Outage>,
     /// Whether the outage would let a new visit through, for those who order and those who browse.
@@ -111,7 +113,16 @@ impl Shop {
             && is_connected(SPARE_SERVICE)
             && is_connected(PEOPLE)
             && !requests.service().failed;
-        let visitors = visitor_states(world, requests);
+
+        // The log assigns a double sale to the first person, who only browses. It belongs to somebody who orders.
+        let mut visitors = visitor_states(world, requests);
+        let is_only_oversold = requests.damage().is_some()
+            && requests.service().failing == 1
+            && visitors[0] == Visitor::Unserved
+            && people(world).is_some_and(|it| it.unserved_count() == 0);
+        if is_only_oversold {
+            visitors.swap(0, 1);
+        }
 
         let is_total = requests.service().failed && !visitors.contains(&Visitor::Served);
         let outage = match first.progress {
@@ -154,6 +165,7 @@ impl Shop {
                 .copied(),
             busy_threads: blocked_thread_count(world),
             visitors,
+            is_only_oversold,
         }
     }
 

@@ -25,7 +25,7 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, service: &ServiceView) {
     }
 
     sheet.part(&["failure"], failure, |sheet| {
-        draw_term(sheet, failure, tr!("Failure"), tr!("What people notice"));
+        draw_term(sheet, failure, tr!("Failure"), tr!("A wrong answer, or none"));
     });
 }
 

@@ -161,6 +161,11 @@ fn draw_group(sheet: &mut Sheet, areas: &Areas, shop: &Shop, group: usize) {
         note = tr!("get no page either").into();
     }
 
+    if group == 0 && shop.is_only_oversold {
+        // Translators: follows "People who order".
+        note = tr!("got a wrong answer").into();
+    }
+
     // The latest orders were served, but no further one will be.
     if group == 0 && tone == Tone::Good && shop.service.hangs && shop.spare != Spare::TakesOver {
         note.clear();
