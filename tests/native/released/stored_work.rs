@@ -31,12 +31,14 @@ fn open(storage: SavedState) -> Store {
     Store::open(Box::new(Rc::new(RefCell::new(storage))))
 }
 
-/// Returns the number of questions and tasks that the current learner has done in [`LESSON`].
+/// Returns the number of questions and tasks that the current learner has done in the released [`LESSON`].
 fn done_card_count(store: &Store, assignment: Assignment) -> usize {
     let Some(saved) = store.get(store.desk(), &Key::answers(LESSON, assignment)) else { return 0 };
     let submission = find_in_plain(&saved).pop().unwrap().unwrap();
-    let text = lesson::text_of(LESSON).unwrap();
-    assert!(submission.about.is_compatible_with(&LessonRef::new(Some(LESSON), text)));
+    let current = LessonRef::new(Some(LESSON), lesson::text_of(LESSON).unwrap());
+    assert!(submission.about.is_compatible_with(&current));
+
+    let text = submission.about.earlier_text().unwrap();
     submission.work(&lesson::read(text, ALL).unwrap()).unwrap().len()
 }
 
@@ -172,7 +174,10 @@ fn released_desks_can_finish_and_submit_their_tasks() {
             ("four-of-five", Assignment::Free),
             ("retry-without-harm", Assignment::Homework),
         ] {
-            assert_eq!(finish(&mut store, id, assignment).0, None, "{name}: {id}");
+            // The lesson has other questions now, so its stored answers do not carry over.
+            let is_outdated = id == LESSON && done_card_count(&store, assignment) > 0;
+            let change = is_outdated.then_some(Change::Task);
+            assert_eq!(finish(&mut store, id, assignment).0, change, "{name}: {id}");
         }
     }
 }

@@ -40,4 +40,5 @@ pub const EARLIER: &[(&str, &str)] = faultline_kit::earlier! {
     "find-the-bug-in-bully" from "f98ab79d";
     "two-bosses" from "523e26e";
     "find-the-bug-in-bully" from "5994bf03";
+    "the-highest-node-leads" from "5b1c6d75";
 };

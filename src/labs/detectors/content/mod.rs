@@ -26,4 +26,5 @@ pub const EARLIER: &[(&str, &str)] = faultline_kit::earlier! {
     "seven-opinions" from "523e26e";
     "seven-opinions" from "f98ab79d";
     "seven-opinions" from "5994bf03";
+    "seven-opinions" from "5b1c6d75";
 };

@@ -28,4 +28,5 @@ pub const EARLIER: &[(&str, &str)] = faultline_kit::earlier! {
     "night-watch" from "523e26e";
     "a-quiet-night-and-a-sale" from "523e26e";
     "a-quiet-night-and-a-sale" from "5994bf03";
+    "a-quiet-night-and-a-sale" from "5b1c6d75";
 };
