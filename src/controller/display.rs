@@ -2,7 +2,7 @@
 
 use faultline_play_core::analysis::compare::{Comparison, Request};
 use faultline_play_core::explain::headline::{CheckedHeadline, HeadlinePacer};
-use faultline_play_core::explain::moments::{Moment, Moments};
+use faultline_play_core::explain::moments::{Moment, Moments, Source};
 use faultline_play_core::explain::press::Presses;
 use faultline_play_core::{RunId, Session};
 use faultline_sim::{Condition, Scene, StepIndex, tr};
@@ -80,6 +80,30 @@ impl RunDisplay {
     /// Returns the moment whose sentence is the headline, if a move has stopped at one.
     pub fn moment(&self) -> Option<&Moment> {
         self.moment.as_ref().map(|(.., moment)| moment)
+    }
+
+    /// Returns the moment for *Step*, which neither passes over a decision nor repeats the headline.
+    pub(crate) fn next_moment(&mut self, session: &Session) -> Moment {
+        if self.moment.is_some() {
+            return self.moments.next(session);
+        }
+
+        // A node may have reacted in the very instant of the learner's action.
+        let now = session.clock();
+        let has_acted =
+            session.inputs().last().is_some_and(|it| it.time == now && !it.is_scripted());
+        if has_acted
+            && let Some(moment) = self.moments.up_to(session, now).last()
+            && moment.time == now
+            && moment.has_decision()
+        {
+            return moment.clone();
+        }
+
+        let next = self.moments.next(session);
+        let is_repeated =
+            next.source == Source::Claim && next.headline.claim() == self.headline.shown.claim();
+        if is_repeated { self.moments.after(session, next.time) } else { next }
     }
 
     pub(crate) fn update_presses(&mut self, session: &Session) {

@@ -91,7 +91,7 @@ impl Controller {
         let runs = self.displays.iter_mut().zip(self.runs.sides());
         let mut arrivals: Vec<_> = runs
             .map(|(display, side)| match direction {
-                Direction::Forward => Some(display.moments.next(side.session())),
+                Direction::Forward => Some(display.next_moment(side.session())),
                 Direction::Back => display.moments.previous(side.session()),
             })
             .collect();
@@ -107,7 +107,12 @@ impl Controller {
         }
 
         self.playback.ticks = self.moment_times(time + TICKS_AHEAD).map(|it| (time, it));
-        self.travel(vec![now, time], Purpose::Step(direction), arrivals);
+        let stops = if time == now && direction == Direction::Forward {
+            vec![now]
+        } else {
+            vec![now, time]
+        };
+        self.travel(stops, Purpose::Step(direction), arrivals);
     }
 
     pub(crate) fn turn_page(&mut self, direction: Direction) {

@@ -1,6 +1,7 @@
 //! The headline during playback: a fault is told when it happens, and not again after later news.
 
-use faultline_controller::{Edit, PlaybackMsg};
+use faultline::sim::Time;
+use faultline_controller::{Direction, Edit, PlaybackMsg};
 use faultline_testkit::effort;
 
 use super::player::{MOVING, Player, STILL};
@@ -86,4 +87,32 @@ fn a_fault_is_told_again_when_it_is_repeated() {
         player.act("restart n1");
         watch(&mut player, 2);
     }
+}
+
+#[test]
+fn a_step_tells_a_decision_in_the_instant_of_an_action() {
+    let mut player = Player::open("/lab/bully?seed=1", STILL);
+    player.send(PlaybackMsg::Seek(Time(1_000_000)));
+    player.act("crash n5");
+    player.send(PlaybackMsg::Seek(Time(3_000_000)));
+    player.act("restart n5");
+
+    player.step(Direction::Forward);
+    let moment = player.controller.display(0).moment().unwrap();
+    assert_eq!(moment.time, Time(3_000_000));
+    assert!(moment.topics.iter().any(|it| it.id == "become_leader"), "{moment:?}");
+
+    player.step(Direction::Forward);
+    assert!(player.session().clock() > Time(3_000_000));
+}
+
+#[test]
+fn a_step_does_not_repeat_the_headline_of_an_action() {
+    let mut player = Player::open("/lab/bully?seed=1", STILL);
+    player.send(PlaybackMsg::Seek(Time(1_000_000)));
+    player.act("crash n5");
+    assert_eq!(player.controller.display(0).headline.get().id, "leader_down_unnoticed");
+
+    player.step(Direction::Forward);
+    assert_eq!(player.controller.display(0).headline.get().id, "suspect_leader");
 }

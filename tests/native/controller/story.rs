@@ -140,7 +140,7 @@ fn an_action_takes_over_without_the_later_actions_of_the_story() {
     player.act("crash leader");
     assert!(player.controller.story_bar().is_none());
     player.step(Direction::Forward);
-    assert_eq!(player.headline(), "leader_down_unnoticed");
+    assert_eq!(player.headline(), "start_election");
     player.send(PlaybackMsg::Seek(Time(9_000_000)));
     assert_eq!(player.session().inputs().last().unwrap().input.to_string(), "crash n2");
 

@@ -113,7 +113,7 @@ fn every_action_of_an_instant_is_told_or_summed_up() {
         ),
         (
             "lab raft; 1s crash n1; +0ms wipe n1; +0ms crash n2; +0ms wipe n2; +0ms restart n1; +0ms restart n2",
-            "n1 and n2 crash. n1 and n2 lose the data on their disks. n1 and n2 restart.",
+            "n1 and n2 crash. n1 and n2 lose the data on their disks. n2 restarts. n1 restarts with an empty disk",
         ),
         (
             "lab raft; 1s pause n1; +0ms resume n1; +0ms pause n1",

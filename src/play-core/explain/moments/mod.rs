@@ -111,9 +111,13 @@ pub struct Moments {
 impl Moments {
     /// Returns the next moment. If there is none within [`CHANGE_MAX`], returns an outcome that says so.
     pub fn next(&mut self, session: &Session) -> Moment {
-        let now = session.clock();
+        self.after(session, session.clock())
+    }
+
+    /// Like [`next`](Self::next), from a time that is not before the playhead.
+    pub fn after(&mut self, session: &Session, now: Time) -> Moment {
         let limit = now + CHANGE_MAX;
-        let scanner = self.scanner(session, now);
+        let scanner = self.scanner(session, session.clock());
         scanner.scan(limit, |latest| latest.time > now);
 
         let next = scanner.found.iter().find(|it| now < it.time && it.time <= limit);
@@ -157,6 +161,12 @@ pub fn walk(session: &Session, end: Time) -> Vec<Moment> {
 }
 
 impl Moment {
+    /// Returns whether this tells a rule's decision, which no headline of the same instant does.
+    pub fn has_decision(&self) -> bool {
+        let is_reaction = |it: &Topic| it.source == Source::Action && it.id != "action";
+        self.topics.iter().any(|it| it.source == Source::Decision || is_reaction(it))
+    }
+
     /// Returns the moment of the script's captions at the playhead, if there are any.
     pub fn caption(session: &Session) -> Option<Moment> {
         Some(Moment::new(session.clock(), Source::Caption, sentences::caption(session)?))
