@@ -2,8 +2,8 @@
 
 use faultline_kit::Run;
 use faultline_picture::excerpt::part_keys;
-use faultline_sim::NodeId;
 use faultline_sim::stage::Key;
+use faultline_sim::{NodeId, Panel};
 
 /// Keywords of the lines that give help, or evidence for the tests. They do not affect grading, so they are excluded from a lesson's checksum.
 pub(super) const HELP_KEYWORDS: [&str; 9] =
@@ -64,6 +64,10 @@ pub struct LessonSummary {
 }
 
 impl Spotlight {
+    /// The name of the table of logs, which is drawn beside the ring if the nodes have logs.
+    #[doc(hidden)]
+    pub const LOGS: &str = "logs";
+
     /// Resolves each target. A target can be a node id, a role (meaning the node that currently has this role), or a
     /// link such as `n1-leader`. Any other target is taken as the name of a stage element.
     pub fn new(targets: &[String], run: &dyn Run) -> Spotlight {
@@ -99,6 +103,11 @@ impl Spotlight {
         }
 
         let mut names: Vec<&str> = part_keys(&scene).iter().map(|key| key.0).collect();
+        let mut panels = scene.nodes.iter().flat_map(|node| &node.panels);
+        if panels.any(|panel| matches!(panel, Panel::Log { .. })) {
+            names.push(Spotlight::LOGS);
+        }
+
         names.retain(|name| !["", "node"].contains(name));
         names.sort_unstable();
         names.dedup();

@@ -5,6 +5,7 @@ mod shapes;
 
 use std::ops::RangeInclusive;
 
+use faultline_course::lesson::Spotlight;
 use faultline_picture::logs::{Entries, ServerLog};
 use faultline_play_core::explain::words::SceneExt;
 use faultline_sim::language::{join_sentences, translate};
@@ -16,7 +17,7 @@ pub use faultline_picture::logs::{COLUMNS_MAX, Cell, LogTable, Row};
 pub use shapes::{Shape, column_label, entries_area, shapes, shapes_by_row};
 
 /// The name by which a spotlight points at the logs.
-pub const PART_NAME: &str = "logs";
+pub const PART_NAME: &str = Spotlight::LOGS;
 
 /// The table of a scene, with what the ring knows about each of its servers.
 #[derive(Clone, Debug, PartialEq)]

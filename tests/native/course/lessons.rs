@@ -295,6 +295,16 @@ fn a_lesson_parses_the_same_after_autocorrection() {
 }
 
 #[test]
+fn a_lesson_can_highlight_the_logs_only_if_its_nodes_have_logs() {
+    let error_count = |lab: &str| {
+        let text = format!("lesson T\nlab {lab} seed=1\nstep A\n1s say Look.\nspotlight logs\n");
+        check(&text, ALL).len()
+    };
+
+    assert_eq!((error_count("raft"), error_count("bully")), (0, 1));
+}
+
+#[test]
 fn documented_example_lessons_pass_validation() {
     let manual = include_str!("../../../docs/lessons.md");
     let examples =
