@@ -293,7 +293,7 @@ fn write_class_submissions(folder: &Path) -> Vec<ExpectedRow> {
         OpenedLesson::built_in("leader-in-the-minority"),
     ];
 
-    let full = [[0, 0, 1, 1, 4, 4], [0, 0, 1, 1, 4, 4], [0, 0, 1, 1, 1, 1], [0, 4, 3, 3, 2, 2]];
+    let full = [[0, 0, 1, 1, 4, 4], [0, 0, 1, 1, 4, 4], [0, 0, 1, 1, 1, 1], [0, 4, 4, 4, 3, 3]];
     let mut expected: Vec<ExpectedRow> = Vec::new();
     let mut texts: Vec<String> = Vec::new();
     for index in 0..100_usize {
@@ -302,7 +302,7 @@ fn write_class_submissions(folder: &Path) -> Vec<ExpectedRow> {
         let opened = &lessons[kind];
         let full = full[kind];
 
-        // In the lesson with three goals, the deliberately failing `attempt` still reaches one goal.
+        // In the lesson with four goals, the deliberately failing `attempt` still reaches one goal.
         let attempted = [0, full[1], u64::from(kind == 3), full[3], 0, full[5]];
         let name = format!("Learner {index:02}");
         let (text, counts, is_as_claimed) = match index {

@@ -21,9 +21,9 @@ fn worksheet_hides_events_shown_in_the_answer_key() {
     assert_eq!((sheet.matches('✔').count(), key.matches('✔').count()), (0, 4));
     assert!(key.contains("✔ n1 and a new leader"));
 
-    let answer = "Both n1 and n5. The three on the other side";
+    let answer = "Both n1 and n5, in different terms";
     assert!(key.contains(answer) && !sheet.contains(answer));
-    assert!(key.contains("<li>partition n1 n2 n5 | n3 n4</li>"), "one way to do the last task");
+    assert!(key.contains("<li>partition n1 n2 n5 | n3 n4</li>"), "one way to do a task");
 }
 
 #[test]

@@ -32,4 +32,5 @@ pub const EARLIER: &[(&str, &str)] = faultline_kit::earlier! {
     "hang-up-early" from "523e26e";
     "hang-up-early" from "f98ab79d";
     "hang-up-early" from "5994bf03";
+    "hang-up-early" from "5b1c6d75";
 };

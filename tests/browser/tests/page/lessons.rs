@@ -67,16 +67,6 @@ fn complete_lesson_by_keyboard(size: (u32, u32)) {
     );
     activate_by_keyboard(&page, "Next");
 
-    page.wait_for_text("Two clients write");
-    submit_answer(&page, "Only c2", "You were right");
-    activate_by_keyboard(&page, "Next");
-    page.wait_for_text("What holds n1 back?");
-    submit_answer(&page, "Too few servers have stored it", "You were right");
-    activate_by_keyboard(&page, "Next");
-    page.wait_for_text("Together again");
-    submit_answer(&page, "It is deleted everywhere", "You were right");
-    activate_by_keyboard(&page, "Next");
-
     page.wait_for_text("Your own cut");
     page.tab_to("Node 1…");
     for node in ["3", "4"] {
@@ -85,15 +75,31 @@ fn complete_lesson_by_keyboard(size: (u32, u32)) {
     }
     page.press_key("Shift+P");
     activate_by_keyboard(&page, "Play");
-    page.wait_for_text("how many follow");
+    page.wait_for_text("it can never collect three votes");
+    activate_by_keyboard(&page, "Next");
+
+    for (step, answer) in [
+        ("Four servers", "Neither half"),
+        ("A short log", "Two, too few to lead"),
+        ("Equal timeouts", "Nobody, although four are up"),
+    ] {
+        page.wait_for_text(step);
+        submit_answer(&page, answer, "You were right");
+        activate_by_keyboard(&page, "Next");
+    }
+
+    page.wait_for_text("Break the tie");
+    page.set_value("Longest election timeout", "400");
+    activate_by_keyboard(&page, "Play");
+    page.wait_for_text("one server usually asks first");
     assert_eq!(page.eval("!document.querySelector('.ending')"), true, "it is a step of its own");
     activate_by_keyboard(&page, "Next");
-    page.wait_for_text("3 of 4 predictions right, 1 of 2 tasks solved, 1 shown");
+    page.wait_for_text("3 of 4 predictions right, 2 of 3 tasks solved, 1 shown");
     activate_by_keyboard(&page, "Previous");
     page.wait_until("the last card", "!document.querySelector('.ending')");
-    page.wait_for_text("how many follow");
+    page.wait_for_text("one server usually asks first");
     activate_by_keyboard(&page, "Next");
-    page.wait_for_text("1 of 2 tasks solved");
+    page.wait_for_text("2 of 3 tasks solved");
     assert_eq!(page.eval("document.querySelector('[rel=next]').hash"), "#/lab/breaker");
     activate_by_keyboard(&page, "Faultline: all labs");
     page.wait_for_control("Raft Lesson Finished");
@@ -174,9 +180,9 @@ fn classroom_mode_supports_two_voting_rounds_with_a_presentation_remote() {
     page.reload();
     page.wait_until("the recap", "document.querySelector('.in-class .ending li')");
     page.press_key("PageUp");
-    page.wait_until("the last step", "location.hash.endsWith('slide=6')");
+    page.wait_until("the last step", "location.hash.endsWith('slide=7')");
     page.click("End");
-    page.wait_for_text("Step 1 of 6");
+    page.wait_for_text("Step 1 of 7");
     assert_eq!(page.console_errors(), Vec::<String>::new());
 }
 
