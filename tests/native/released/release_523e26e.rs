@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 use std::fs;
-use std::mem::discriminant;
 use std::path::Path;
 use std::process::Command;
 
@@ -11,7 +10,7 @@ use faultline::play::Script;
 use faultline::play::course::Progress;
 use faultline::play::import::import;
 use faultline::play::lesson::submission::LessonRef;
-use faultline::play::lesson::{self, LessonPlayer, Offers, Prompt, Question};
+use faultline::play::lesson::{self, LessonPlayer};
 use faultline::play::link::{Link, pairs, unpack};
 
 use super::{expected_digest, run_digest};
@@ -89,25 +88,8 @@ fn released_lessons_parse_and_start() {
     }
 }
 
-/// Saved work refers to questions, choices and tasks by position.
 #[test]
-fn current_lessons_are_compatible_with_work_saved_by_the_release() {
-    // A choice may be reworded and more choices may be appended, but the criterion that decides whether an existing
-    // choice is correct must stay the same.
-    let fits = |(then, now): (&lesson::Card, &lesson::Card)| match (&then.then, &now.then) {
-        (
-            Prompt::Ask(Question { offers: Offers::Choices(then), .. }),
-            Prompt::Ask(Question { offers: Offers::Choices(now), .. }),
-        ) => {
-            now.len() >= then.len()
-                && then.iter().zip(now).all(|(then, now)| then.proof == now.proof)
-        }
-        (Prompt::Ask(then), Prompt::Ask(now)) => {
-            discriminant(&then.offers) == discriminant(&now.offers)
-        }
-        (then, now) => discriminant(then) == discriminant(now),
-    };
-
+fn current_lessons_recognize_the_texts_of_the_release() {
     for file in list_release_files("lessons") {
         let id = Path::new(&file).file_stem().unwrap().to_str().unwrap();
         let released = read_release_file(&file);
@@ -115,17 +97,6 @@ fn current_lessons_are_compatible_with_work_saved_by_the_release() {
         let is_known = LessonRef::new(Some(id), &released)
             .is_compatible_with(&LessonRef::new(Some(id), today));
         assert!(is_known, "{id} has changed: add its released text to the lab's `earlier!`");
-
-        let [then, now] =
-            [released.as_str(), today].map(|text| lesson::read(text, ALL).unwrap().cards);
-        let unfit: Vec<usize> = then
-            .iter()
-            .zip(&now)
-            .filter(|cards| !fits(*cards))
-            .map(|(card, _)| card.line)
-            .collect();
-
-        assert!(then.len() <= now.len() && unfit.is_empty(), "{id}: lines {unfit:?}");
     }
 }
 

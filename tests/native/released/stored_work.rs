@@ -12,7 +12,7 @@ use faultline::labs::ALL;
 use faultline::sim::Span;
 use faultline_course::course::{Item, Record};
 use faultline_course::lesson::submission::{
-    self, Change, LessonRef, Replay, find_in_plain, saved_work, write,
+    self, CardWork, Change, LessonRef, Replay, find_in_plain, saved_work, write,
 };
 use faultline_course::lesson::{self, LessonPlayer, Move, Prompt, SavedState};
 use faultline_course::store::{Assignment, Key, Store, Transfer};
@@ -179,5 +179,31 @@ fn released_desks_can_finish_and_submit_their_tasks() {
             let change = is_outdated.then_some(Change::Task);
             assert_eq!(finish(&mut store, id, assignment).0, change, "{name}: {id}");
         }
+    }
+}
+
+/// Answers are stored by number, and a revised lesson may ask something else under the same number.
+#[test]
+fn a_stored_answer_counts_only_for_the_question_that_it_answered() {
+    let id = "leader-in-the-minority";
+    let text = lesson::text_of(id).unwrap();
+    let about = LessonRef::new(Some(id), text);
+    let task = Rc::new(submission::Key::new(about, lesson::read(text, ALL).unwrap()));
+    let key = Key::answers(id, Assignment::Free);
+
+    for released in lesson::earlier_texts(id) {
+        let lesson = lesson::read(released, ALL).unwrap();
+        let questions = (0..).zip(&lesson.cards).filter(|it| matches!(it.1.then, Prompt::Ask(_)));
+        let work = questions.map(|(index, _)| (index, CardWork::Answered(2))).collect();
+        let saved = saved_work("", &LessonRef::new(Some(id), released), &lesson, &work);
+
+        let mut store = open(SavedState::default());
+        let mut entry = store.read(store.desk(), key.clone());
+        assert!(store.write(&mut entry, &saved));
+
+        // Of the four questions, only the one in "Two sides" is still asked.
+        let (_, restored) = store.read_work(store.desk(), key.clone(), &task);
+        assert_eq!(Vec::from_iter(restored.work), [(1, CardWork::Answered(2))]);
+        assert_eq!(restored.change, Some(Change::Task));
     }
 }

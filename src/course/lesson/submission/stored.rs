@@ -6,7 +6,7 @@ use super::replay::accepts;
 use super::text::{NO_NAME, VERSION, WorkEntry, format_header};
 use super::work::{Standing, is_settled};
 use super::{CardWork, Key, Replay, Submission, Work, find_in_plain};
-use crate::lesson::Prompt;
+use crate::lesson::{self, Lesson, Offers, Prompt, Question};
 
 /// The entries about one question or task. There is at least one.
 #[derive(Clone, Copy)]
@@ -172,6 +172,7 @@ fn add_copy(key: &Rc<Key>, text: &str, work: &mut Work) -> Result<Vec<Option<usi
         card.work(&key.lesson).ok()?.pop_first()
     };
 
+    let replaced = replaced_questions(key, &copy);
     let mut valid = Work::new();
     let mut stale_cards = Vec::new();
     for CardEntries(entries) in copy.cards() {
@@ -180,6 +181,11 @@ fn add_copy(key: &Rc<Key>, text: &str, work: &mut Work) -> Result<Vec<Option<usi
             continue;
         };
         if is_settled(work, index) {
+            continue;
+        }
+
+        if replaced.contains(&index) {
+            stale_cards.push(Some(index));
             continue;
         }
 
@@ -201,6 +207,38 @@ fn add_copy(key: &Rc<Key>, text: &str, work: &mut Work) -> Result<Vec<Option<usi
         }
     }
     Ok(stale_cards)
+}
+
+/// Returns the indexes of the cards that ask something else than the question with the same number in the copy's text.
+fn replaced_questions(key: &Key, copy: &Submission) -> Vec<usize> {
+    let text = copy.about.earlier_text().filter(|_| copy.about.sum != key.about.sum);
+    let Some(text) = text else { return Vec::new() };
+
+    let labs: Vec<_> = key.lesson.cards.iter().map(|card| card.script.setup.lab()).collect();
+    let earlier = lesson::read(text, &labs).ok();
+    let mut earlier = earlier.iter().flat_map(questions);
+    questions(&key.lesson)
+        .filter(|(_, now)| !earlier.next().is_some_and(|(_, then)| is_same_question(then, now)))
+        .map(|(index, _)| index)
+        .collect()
+}
+
+/// Returns a lesson's questions with the indexes of their cards.
+fn questions(lesson: &Lesson) -> impl Iterator<Item = (usize, &Question)> {
+    lesson.cards.iter().enumerate().filter_map(|(index, card)| match &card.then {
+        Prompt::Ask(question) => Some((index, question)),
+        Prompt::Read | Prompt::Try(_) => None,
+    })
+}
+
+/// A question may be reworded and gain choices at its end, but each existing choice must keep its criterion.
+fn is_same_question(then: &Question, now: &Question) -> bool {
+    match (&then.offers, &now.offers) {
+        (Offers::Choices(then), Offers::Choices(now)) => {
+            then.len() <= now.len() && then.iter().zip(now).all(|(a, b)| a.proof == b.proof)
+        }
+        (then, now) => matches!((then, now), (Offers::Rule(_), Offers::Rule(_))),
+    }
 }
 
 /// Returns a card's work if it replays. A success that now misses a goal becomes an unfinished attempt.
