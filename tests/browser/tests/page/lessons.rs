@@ -89,7 +89,7 @@ fn complete_lesson_by_keyboard(size: (u32, u32)) {
     }
 
     page.wait_for_text("Break the tie");
-    page.set_value("Longest election timeout", "400");
+    page.set_value("Longest election timeout ms", "400");
     activate_by_keyboard(&page, "Play");
     page.wait_for_text("one server usually asks first");
     assert_eq!(page.eval("!document.querySelector('.ending')"), true, "it is a step of its own");
