@@ -31,6 +31,8 @@ use crate::text::DELIVERY_TIP;
 
 /// A node of this size lies beneath the links that cross it. A smaller one needs all of its area.
 const CARD_SIDE_MIN: f64 = 160.0;
+/// The width of the border of `.spotlight`, in pixels.
+const SPOTLIGHT_BORDER: f64 = 2.5;
 
 /// Properties of [`CustomStage`].
 #[derive(PartialEq, Properties)]
@@ -86,6 +88,12 @@ pub fn CustomStage(props: &CustomStageProps) -> Html {
         .enumerate()
         .filter(|(_, it)| props.groups.is_none() || matches!(it.touch, ClickAction::Node(_)));
 
+    // Text may begin at the very edge of its area, so at the sides the border must not take up the margin.
+    let spotlight_area = |area: &Rect| {
+        let area = area.inset(-spotlight_margin);
+        Rect { left: area.left - SPOTLIGHT_BORDER, right: area.right + SPOTLIGHT_BORDER, ..area }
+    };
+
     html! {
         <div class={classes!("stage", "parts-stage", is_whole.then_some("is-whole"), faultline_picture::subject_of(&props.scene).map(|_| "has-drawing"))} data-stage="" ref={props.node_ref.clone()} role="group"
             aria-label={with_run_name(&props.run_name, tr!("Stage"))} ~style={high} {onclick}>
@@ -99,7 +107,7 @@ pub fn CustomStage(props: &CustomStageProps) -> Html {
                         <i class="named" ~style={position_style(&area.inset(-2.0))} />
                     }
                     for (_, area) in props.picture.areas.iter().filter(|(key, _)| props.spotlight.is_highlighted(*key)) {
-                        <i class="spotlight" ~style={position_style(&area.inset(-spotlight_margin))} />
+                        <i class="spotlight" ~style={position_style(&spotlight_area(area))} />
                     }
                 <>{ for targets.map(|(number, target)| props.target_button(number, target)) }</>
                 if props.groups.is_none() {
