@@ -1,5 +1,6 @@
 //! The structure of the course: its sections in order, their labs, and each lab's lessons and challenges.
 
+mod ending;
 mod item;
 mod notes;
 mod passages;
@@ -14,6 +15,8 @@ mod text;
 use faultline_kit::Listing;
 use faultline_kit::catalogue::{self, Listed};
 
+#[doc(hidden)]
+pub use ending::{LessonReview, Mistakes};
 pub use item::{Item, Reading};
 pub use notes::{Chapter, HEADINGS, notes_of};
 pub use passages::{Passage, Passages};

@@ -91,6 +91,7 @@ pub use judging::design::DesignGoal;
 pub use judging::jobs::{CheckOutcome, LessonCheck, LessonSource, NameSeedCheck, SolutionCheckJob};
 pub(crate) use judging::judge::answer_key;
 pub use judging::reason::GoalExplanations;
+pub(crate) use parsing::node_names::displayed;
 pub use parsing::outline::{Outline, outline};
 pub use parsing::read::read_with_explanations;
 pub use parsing::read::{is_lesson, read};

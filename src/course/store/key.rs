@@ -41,7 +41,8 @@ pub enum Assignment {
 }
 
 impl Assignment {
-    const ALL: [Assignment; 3] = [Assignment::Free, Assignment::Homework, Assignment::Seeded];
+    pub(crate) const ALL: [Assignment; 3] =
+        [Assignment::Free, Assignment::Homework, Assignment::Seeded];
 
     fn suffix(self) -> &'static str {
         match self {

@@ -3,6 +3,7 @@
 mod attribution;
 mod blocks;
 mod class_lists;
+mod ending;
 mod grade;
 mod gradebook;
 mod guidance;
