@@ -8,16 +8,22 @@ use faultline_sim::tr;
 
 use crate::widgets::Icon;
 use crate::widgets::menu::MenuItem;
-use crate::{browser, manual, progress};
+use crate::{browser, manual, progress, store};
 
 /// Returns whether this build of the page has the item.
 pub fn is_available(item: &Item) -> bool {
     !matches!(item, Item::Chapter(_)) || manual::is_available()
 }
 
-/// Returns the address and the label of *Next*. After a path's last item, it leads to the front page.
+/// Returns the address and the label of *Next*. After a path's last item, it leads to the front page, which
+/// has the ending of a finished path.
 fn next(item: Item) -> (String, String) {
-    match progress::path().after(item).next() {
+    let path = progress::path().through(item);
+    if path.ends_after(item, &progress::load()) {
+        return (format!("#/course/{}", path.id), tr!("See what you learned").into());
+    }
+
+    match path.after(item).next() {
         Some(next @ Item::Task(task)) if next.has_questions() => {
             (next.address(), tr!("Take the lesson ({minutes} min)", minutes = task.minutes))
         }
@@ -34,6 +40,8 @@ pub fn next_link(item: Item, class: &'static str) -> Html {
 /// Finishes an item and opens the next one. A chapter links here, because a static page does not know the learner's path.
 pub fn go_on_from(item: Item) -> Html {
     progress::note(item, true, false);
+    // An open front page may outlast this route.
+    store::announce_change();
     _ = browser::window().location().replace(&next(item).0);
     html! {}
 }

@@ -8,6 +8,7 @@ use faultline_kit::{Listing, catalogue};
 use faultline_sim::language::translate;
 use faultline_sim::{tr, trn};
 
+use super::ending::Ending;
 use super::search::Results;
 use crate::chunk::AnyChunk;
 use crate::route::{course_hash, query_param};
@@ -24,10 +25,11 @@ const MAX_TILES_PER_ROW: usize = 7;
 pub struct CourseProps {
     pub path: &'static Path,
     pub progress: Record,
+    pub shows_ending: bool,
 }
 
 #[component]
-pub fn Course(CourseProps { path, progress }: &CourseProps) -> Html {
+pub fn Course(CourseProps { path, progress, shows_ending }: &CourseProps) -> Html {
     let query =
         use_state(|| browser::IS_BROWSER.then(|| query_param("q")).flatten().unwrap_or_default());
     let is_searching = !query.trim().is_empty();
@@ -63,6 +65,7 @@ pub fn Course(CourseProps { path, progress }: &CourseProps) -> Html {
             if is_searching {
                 <Results query={(*query).clone()} progress={progress.clone()} />
             } else {
+                if *shows_ending { <Ending path={*path} progress={progress.clone()} /> }
                 <div class="course path">{ render_groups(path, progress) }</div>
             }
         </section>

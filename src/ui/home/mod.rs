@@ -1,6 +1,7 @@
 //! The front page: a live cluster, three entry points, and the course.
 
 mod course;
+mod ending;
 mod hero;
 mod learner;
 mod licences;
@@ -21,7 +22,7 @@ use crate::bar::main_menu;
 use crate::chunk::{chunk, lazy_render};
 use crate::glossary::glossary;
 use crate::language::language_menu;
-use crate::route::find_listing;
+use crate::route::{course_hash, find_listing};
 use crate::settings::Settings;
 use crate::share::SHARE;
 use crate::widgets::menu::MenuItem;
@@ -75,10 +76,13 @@ fn Home(HomeProps { settings, set_settings, target }: &HomeProps) -> Html {
     let own = progress::path();
     let item = lab.map(Item::Story).or(latest);
     let path = chosen.unwrap_or_else(|| item.map_or(own, |it| own.through(it)));
-    use_effect_with((chosen, lab), |&(chosen, lab)| {
+    let shows_ending = chosen.is_some_and(|it| it.is_finished(&progress));
+    use_effect_with((chosen, lab), move |&(chosen, lab)| {
         if let Some(path) = chosen {
             progress::choose_path(path);
-            browser::focus(".paths [aria-current]");
+            if !shows_ending {
+                browser::focus(".paths [aria-current]");
+            }
         } else if let Some(lab) = lab {
             browser::focus(&format!("#course-{lab} a"));
         }
@@ -118,7 +122,7 @@ fn Home(HomeProps { settings, set_settings, target }: &HomeProps) -> Html {
                 <div class="top night"><Hero /></div>
                 { render_entry_points(path, &progress) }
                 { learner::render_learner(&progress) }
-                <Course {path} progress={(*progress).clone()} />
+                <Course {path} {shows_ending} progress={(*progress).clone()} />
                 { outages::render_outage_row(&progress) }
             </main>
             <footer class="wrap foot">
@@ -178,8 +182,11 @@ fn translate_thumbnail(svg: &str) -> String {
 
 fn render_entry_points(path: &Path, progress: &Record) -> Html {
     let way = |href: String, tone: &'static str, icon: Icon, title: &'static str, text: String| {
+        // A link to the current address does not navigate, so it leads to the ending by itself.
+        let is_current = browser::IS_BROWSER && href[1..] == browser::hash();
+        let onclick = is_current.then(|| Callback::from(|_| ending::focus()));
         html! {
-            <a class="card way" {href}>
+            <a class="card way" {href} {onclick}>
                 <span class={tone}>{ icon.html() }</span>
                 <div><h2>{ title }</h2><p class="soft">{ text }</p></div>
                 { Icon::Arrow.html() }
@@ -187,17 +194,16 @@ fn render_entry_points(path: &Path, progress: &Record) -> Html {
         }
     };
 
-    let next = path.remaining(progress).into_iter().next().map(|it| {
+    let next = if let Some(&step) = path.remaining(progress).first() {
         let title =
             if progress.places.is_empty() { tr!("Start the course") } else { tr!("Continue") };
-        way(
-            it.address(),
-            "is-work",
-            Icon::Book,
-            title,
-            format!("{} · {}", translate(it.title()), course::kind(it)),
-        )
-    });
+        let text = format!("{} · {}", translate(step.title()), course::kind(step));
+        way(step.address(), "is-work", Icon::Book, title, text)
+    } else {
+        let text = tr!("You have finished “{path}”", path = translate(path.title));
+        let href = format!("#{}", course_hash(path.id));
+        way(href, "is-work", Icon::Check, tr!("See what you learned"), text)
+    };
 
     let outages = catalogue::outages();
     let outage = outages

@@ -46,6 +46,32 @@ fn course_schedule_has_the_selected_number_of_weeks() {
 }
 
 #[test]
+fn a_paths_last_lesson_leads_to_its_ending() {
+    let page = Page::open("#/");
+    page.wait_for_text("You have done 0 of");
+    let count = |css: &str| page.eval(&format!("document.querySelectorAll('{css}').length"));
+    let way_count = count(".way");
+
+    // Finish every step but the last, which `#/next` finishes.
+    let last = page.eval(
+        "(ids => (ids.slice(0, -1).forEach(id => localStorage.setItem(`done-${id}`, 'done')), ids.at(-1)))\
+         ([...document.querySelectorAll('.tile a')].map(it => it.hash.replace('#/lab/', 'story-').replace('#/learn/', '')))",
+    );
+    page.goto(&format!("#/next/{}", last.as_str().unwrap()));
+    page.wait_for_text("What you learned");
+    assert_eq!(page.eval("document.activeElement.id"), "path-ending-title");
+    assert_eq!(count(".learned dt"), count(".tile"));
+    assert_eq!(count(".to-repeat a"), 0);
+    assert_eq!(count(".way"), way_count);
+
+    page.tab_to("A university course A path…");
+    page.press_key("Enter");
+    page.wait_until("the next path", "!document.querySelector('.path-ending')");
+    assert_eq!(page.route(), "#/course/university");
+    assert_eq!(page.console_errors(), Vec::<String>::new());
+}
+
+#[test]
 fn progress_can_be_imported_as_text_and_persists() {
     let page = Page::open("#/");
     page.wait_for_text("You have done 0 of");
