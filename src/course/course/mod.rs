@@ -15,8 +15,6 @@ mod text;
 use faultline_kit::Listing;
 use faultline_kit::catalogue::{self, Listed};
 
-#[doc(hidden)]
-pub use ending::{LessonReview, Mistakes};
 pub use item::{Item, Reading};
 pub use notes::{Chapter, HEADINGS, notes_of};
 pub use passages::{Passage, Passages};

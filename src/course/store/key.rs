@@ -41,7 +41,7 @@ pub enum Assignment {
 }
 
 impl Assignment {
-    pub(crate) const ALL: [Assignment; 3] =
+    pub(super) const ALL: [Assignment; 3] =
         [Assignment::Free, Assignment::Homework, Assignment::Seeded];
 
     fn suffix(self) -> &'static str {

@@ -17,11 +17,13 @@ mod key;
 mod learners;
 mod memory;
 mod released;
+mod review;
 mod transfer;
 
 pub use key::{Assignment, Key};
 pub use learners::Desk;
 pub use memory::Storage;
+pub use review::{LessonReview, Mistakes};
 pub use transfer::Transfer;
 
 use key::Kind;

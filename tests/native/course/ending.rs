@@ -4,10 +4,10 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use faultline::labs::ALL;
-use faultline_course::course::{Item, LessonReview, Mistakes, PATHS, Path, Place, Record};
+use faultline_course::course::{Item, PATHS, Path, Place, Record};
 use faultline_course::lesson::submission::{self, CardWork, LessonRef, TaskWork, Work, saved_work};
 use faultline_course::lesson::{self, Listed, Prompt, SavedState};
-use faultline_course::store::{Assignment, Key, Store};
+use faultline_course::store::{Assignment, Key, LessonReview, Mistakes, Store};
 
 fn finished(items: impl IntoIterator<Item = Item>) -> Record {
     let mut record = Record::default();

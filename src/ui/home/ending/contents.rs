@@ -5,7 +5,8 @@ use std::cell::RefCell;
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
-use faultline_course::course::{Group, Item, LessonReview, Mistakes, Path, Record};
+use faultline_course::course::{Group, Item, Path, Record};
+use faultline_course::store::{LessonReview, Mistakes};
 use faultline_sim::language::translate;
 use faultline_sim::{tr, trn};
 
