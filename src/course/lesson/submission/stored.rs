@@ -6,7 +6,7 @@ use super::replay::accepts;
 use super::text::{NO_NAME, VERSION, WorkEntry, format_header};
 use super::work::{Standing, is_settled};
 use super::{CardWork, Key, Replay, Submission, Work, find_in_plain};
-use crate::lesson::{self, Lesson, Offers, Prompt, Question};
+use crate::lesson::{self, Criterion, Lesson, Offers, Prompt, Question};
 
 /// The entries about one question or task. There is at least one.
 #[derive(Clone, Copy)]
@@ -231,11 +231,15 @@ fn questions(lesson: &Lesson) -> impl Iterator<Item = (usize, &Question)> {
     })
 }
 
-/// A question may be reworded and gain choices at its end, but each existing choice must keep its criterion.
+/// A question may be reworded and gain choices at its end, but each existing choice must keep its criterion. Mere
+/// `right` and `wrong` identify nothing, so then one choice must also keep its words.
 fn is_same_question(then: &Question, now: &Question) -> bool {
     match (&then.offers, &now.offers) {
         (Offers::Choices(then), Offers::Choices(now)) => {
-            then.len() <= now.len() && then.iter().zip(now).all(|(a, b)| a.proof == b.proof)
+            let mut pairs = then.iter().zip(now);
+            then.len() <= now.len()
+                && pairs.clone().all(|(a, b)| a.proof == b.proof)
+                && pairs.any(|(a, b)| !matches!(a.proof, Criterion::Given(_)) || a.text == b.text)
         }
         (then, now) => matches!((then, now), (Offers::Rule(_), Offers::Rule(_))),
     }
