@@ -91,7 +91,11 @@ impl Controller {
         }
 
         self.note_edit();
+        let action_time = self.session(0).clock();
         self.play_or_pause_after_action();
+        if let Some(effect) = self.skipped_effect(action_time) {
+            announcement = join_sentences(&[announcement.trim(), &effect]);
+        }
 
         // During playback the headline follows, so the action's name is enough.
         if self.playback.is_playing() && self.runs.has_single_side() && !acted.changed_past {
@@ -108,11 +112,7 @@ impl Controller {
             self.playback.pause();
         }
 
-        let starts = self.runs.has_single_side()
-            && self.host.as_ref().is_some_and(|host| host.plays_after_action(self.session(0)));
-        if starts && !self.playback.is_playing() && !self.environment.reduces_motion {
-            self.toggle_play();
-        }
+        self.play_action_for_host();
     }
 
     /// Discards what belongs to the runs as they were before an edit: the highlight, the moments, and a move to one.

@@ -200,6 +200,12 @@ impl Controller {
             Some(host) => host.direct(session, tempo),
             None => session.direct(tempo),
         };
+        self.set_action_rhythm(rhythm);
+    }
+
+    /// Sets the pacing for the latest action.
+    pub(crate) fn set_action_rhythm(&mut self, rhythm: Option<Rhythm>) {
+        let actions = self.past_actions();
         self.playback.pace.after_action = Some(ActionRhythm { actions, rhythm });
     }
 }

@@ -63,6 +63,8 @@ pub struct Playback {
     pub(crate) driver: Driver,
     /// The time of the last frame, in milliseconds.
     last_frame_at: Option<f64>,
+    /// The time at which playback by the clock pauses, if it only shows the effect of an action.
+    pub(crate) stop_time: Option<Time>,
     /// The position of each run when playback started.
     pub start_positions: Vec<StepIndex>,
     /// The speed and the zoom.
@@ -85,6 +87,7 @@ impl Playback {
         Playback {
             driver: Driver::Paused,
             last_frame_at: None,
+            stop_time: None,
             start_positions: Vec::new(),
             pace,
             finding: None,
@@ -257,6 +260,7 @@ impl Controller {
     pub(crate) fn start(&mut self, driver: Driver) {
         self.playback.driver = driver;
         self.playback.last_frame_at = None;
+        self.playback.stop_time = None;
         self.playback.start_positions = self.positions();
         self.selection.hovered_step = None;
     }
@@ -319,6 +323,8 @@ impl Controller {
         let pace = self.pace();
         let span = self.rhythm().and_then(|rhythm| rhythm.passes(self.runs.clock(), on_screen));
         let span = span.unwrap_or(Span(pace.us() * on_screen.us() / 1_000_000));
+        let stop_time = self.playback.stop_time;
+        let span = stop_time.map_or(span, |time| span.min(time.since(self.runs.clock())));
         self.playback.pace.show(pace);
 
         let mut halt = self.runs.play_for(span, steps_max);
@@ -330,6 +336,10 @@ impl Controller {
         let after = self.positions();
         self.announce_events(before.iter().zip(&after).map(|(from, to)| *from..*to).collect());
 
+        if stop_time.is_some_and(|time| self.runs.clock() >= time) {
+            self.displays[0].headline.allow_next();
+            return Redraw::Page;
+        }
         if matches!(halt, Halt::There | Halt::Unchanged | Halt::Busy) {
             self.playback.driver = Driver::Clock;
             return Redraw::Frame { has_stepped: before != after };

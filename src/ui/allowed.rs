@@ -14,6 +14,14 @@ impl AllowedActions {
         self.0.as_ref().is_none_or(|allowed| allowed.iter().any(agrees))
     }
 
+    /// Returns whether the user has to select something in order to act. Settings and partitions have their own
+    /// controls.
+    pub fn needs_selection(&self) -> bool {
+        let verbs = || self.0.iter().flatten().filter_map(|it| it.split(' ').next());
+        self.0.is_none()
+            || verbs().all(|verb| verb != "set") && verbs().any(|verb| verb != "partition")
+    }
+
     /// Returns whether one of a lab's own commands or faults is allowed. `verb` is `command` or `fault`.
     pub fn includes_own(&self, verb: &str, node: NodeId, action: &Definition) -> bool {
         let keyword = action.name.split(' ').next().unwrap_or_default();
@@ -32,6 +40,14 @@ impl AllowedActions {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_task_with_a_setting_or_only_partitions_needs_no_selection() {
+        let tasks = [&["crash"][..], &["partition", "cut"], &["partition"], &["set rate", "crash"]];
+        let allowed =
+            tasks.map(|it| AllowedActions(Some(it.iter().map(|&it| it.into()).collect())));
+        assert_eq!(allowed.map(|it| it.needs_selection()), [true, true, false, false]);
+    }
 
     #[test]
     fn an_action_is_included_if_its_whole_words_agree_with_an_allowed_one() {

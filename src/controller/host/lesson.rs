@@ -2,7 +2,7 @@
 
 use std::cell::{Cell, Ref, RefCell, RefMut};
 
-use faultline_course::lesson::{CardView, Guidance, LessonPlayer, Move};
+use faultline_course::lesson::{ActionPlayback, CardView, Guidance, LessonPlayer, Move};
 use faultline_play_core::{ActionFilter, Rhythm, Session};
 use faultline_sim::{Span, StepIndex};
 
@@ -10,8 +10,7 @@ use crate::{
     Environment, Host, HostOptions, LessonCommand, Message, NoticeMsg, PlaybackMsg, SPEEDS, Sender,
 };
 
-/// Approximate wall-clock time, in seconds, that playback should take to reach the moment that answers a question, or
-/// to play through the period for which a goal must hold.
+/// Approximate wall-clock time, in seconds, that playback should take to reach the moment that answers a question.
 const TARGET_PLAYBACK_SECONDS: u64 = 6;
 
 /// How far the learner has got with the current card's run.
@@ -43,6 +42,9 @@ pub struct LessonHost {
     try_stage: Cell<TryStage>,
     /// Whether the learner has asked for the verdict since their last action.
     wants_verdict: Cell<bool>,
+    can_continue: Cell<bool>,
+    /// Whether the learner's last action was not played, so that the next one can come at the same instant.
+    is_holding_run: Cell<bool>,
     on_card: Box<dyn Fn(CardView)>,
     on_program: Box<dyn Fn(&LessonPlayer)>,
 }
@@ -66,6 +68,8 @@ impl LessonHost {
             start_position: Cell::new(0),
             try_stage: Cell::new(TryStage::Untouched),
             wants_verdict: Cell::new(false),
+            can_continue: Cell::new(false),
+            is_holding_run: Cell::new(false),
             on_card: Box::new(on_card),
             on_program: Box::new(on_program),
         }
@@ -91,6 +95,16 @@ impl LessonHost {
         self.try_stage.get()
     }
 
+    /// Returns whether further actions could still solve the task, so that starting again would discard progress.
+    pub fn can_continue(&self) -> bool {
+        self.can_continue.get()
+    }
+
+    /// Returns whether the run stands still at the learner's last action, because the task depends on timing.
+    pub fn is_holding_run(&self) -> bool {
+        self.is_holding_run.get()
+    }
+
     /// Returns whether a question is waiting for an answer.
     pub fn has_open_question(&self) -> bool {
         let card = self.card();
@@ -110,7 +124,7 @@ impl LessonHost {
         }
     }
 
-    /// Plays the learner's try to its verdict, even if it has fewer actions than a solution needs.
+    /// Plays the learner's try to its verdict, even if it could continue.
     pub fn run_to_verdict(&self) {
         self.wants_verdict.set(true);
         self.send(LessonCommand::PlayToVerdict);
@@ -148,8 +162,9 @@ impl LessonHost {
 
     /// Shows a run, at a speed that suits the card.
     pub fn load_session(&self, session: Session) {
-        let needed = Span(self.lesson().time_scale().us() / TARGET_PLAYBACK_SECONDS);
-        let tempo = session.tempo().max((needed > Span::ZERO).then_some(needed));
+        let tempo = self.lesson().tempo(&session);
+        self.wants_verdict.set(false);
+        self.is_holding_run.set(false);
         self.is_replacing_session.set(true);
         self.start_position.set(session.position());
 
@@ -208,7 +223,18 @@ impl Host for LessonHost {
             None => {}
         }
 
-        let card = lesson.card_view(session);
+        let stage = self.stage_of(session);
+        let is_new_stage = self.try_stage.replace(stage) != stage;
+        if is_new_stage {
+            self.wants_verdict.set(false);
+        }
+
+        let mut card = lesson.card_view(session);
+        self.can_continue.set(lesson.can_continue(session));
+        if let Some(task) = &mut card.task {
+            task.missed.take_if(|_| self.can_continue() && !self.wants_verdict.get());
+        }
+
         let was_open = self.card().as_ref().is_some_and(|reported| !reported.is_done);
         if was_open && lesson.solved_headline().is_some() {
             // The checks often finish while the run shows its faults, during which even a right solution fails users.
@@ -228,12 +254,10 @@ impl Host for LessonHost {
             }
         }
 
-        let stage = self.stage_of(session);
-        let is_new_stage = self.try_stage.replace(stage) != stage;
-        if is_new_stage {
-            self.wants_verdict.set(false);
-        }
-        if self.must_report_card.take() || is_new_stage || self.card().as_ref() != Some(&card) {
+        let is_at_action = session.inputs().last().is_some_and(|it| it.time == session.clock());
+        let is_released = !is_at_action && self.is_holding_run.take();
+        let is_changed = is_new_stage || is_released || self.card().as_ref() != Some(&card);
+        if self.must_report_card.take() || is_changed {
             self.card.replace(Some(card.clone()));
             (self.on_card)(card);
         }
@@ -262,8 +286,11 @@ impl Host for LessonHost {
         }
     }
 
-    fn plays_after_action(&self, session: &Session) -> bool {
-        self.lesson().plays_after_action(session)
+    fn on_action(&self, session: &Session, tempo: Span) -> Option<ActionPlayback> {
+        let playback = self.lesson().playback_after_action(session, tempo);
+        self.wants_verdict.set(false);
+        self.is_holding_run.set(playback == Some(ActionPlayback::Wait));
+        playback
     }
 
     fn direct(&self, session: &Session, tempo: Span) -> Option<Rhythm> {

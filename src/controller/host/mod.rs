@@ -6,14 +6,16 @@ mod options;
 
 use std::rc::Rc;
 
-use faultline_course::lesson::Guidance;
-use faultline_play_core::{ActionFilter, REPLAY_MAX, Rhythm, Session};
-use faultline_sim::{Span, tr};
+use faultline_course::lesson::{ActionPlayback, Guidance};
+use faultline_play_core::explain::headline::CheckedHeadline;
+use faultline_play_core::{ActionFilter, Halt, REPLAY_MAX, Rhythm, Session};
+use faultline_sim::{Span, Time, tr};
 
 pub use frame::FrameHost;
 pub use lesson::{LessonHost, TryStage};
 pub use options::{HostOptions, Tab};
 
+use crate::playback::Driver;
 use crate::{
     Controller, Effect, Environment, HostMessage, HostMsg, LessonCommand, Message, Redraw,
     RunDisplay,
@@ -57,9 +59,10 @@ pub trait Host {
         Vec::new()
     }
 
-    /// Returns whether the user's latest action starts playback.
-    fn plays_after_action(&self, _session: &Session) -> bool {
-        false
+    /// Called after the user's action. Returns how the run plays now, or `None` to leave playback as it is. `tempo` is
+    /// the simulated time per real second.
+    fn on_action(&self, _session: &Session, _tempo: Span) -> Option<ActionPlayback> {
+        None
     }
 
     /// Returns the pacing for what follows from the latest action. `tempo` is the simulated time per real second.
@@ -179,6 +182,43 @@ impl Controller {
 
         self.note_edit();
         Some(Redraw::Page)
+    }
+
+    /// Plays the user's latest action as far as the host decides. With reduced motion, the run jumps there.
+    pub(crate) fn play_action_for_host(&mut self) {
+        let host = self.host.as_ref().filter(|_| self.runs.has_single_side());
+        let tempo = self.playback.pace.tempo();
+        let (until, stop_time, rhythm) =
+            match host.and_then(|it| it.on_action(self.session(0), tempo)) {
+                None => return,
+                Some(ActionPlayback::Wait) => return self.playback.pause(),
+                Some(ActionPlayback::Effect(rhythm)) => {
+                    (rhythm.end(), Some(rhythm.end()), Some(rhythm))
+                }
+                // The lesson pauses at the verdict.
+                Some(ActionPlayback::Verdict { until, rhythm }) => (until, None, rhythm),
+            };
+
+        if self.environment.reduces_motion {
+            self.playback.pause();
+            let session = self.runs.session(0);
+            let halt = session.play_for(until.since(session.clock()), u64::MAX).halt;
+            if halt == Halt::Full {
+                self.report_halt(halt);
+            }
+        } else {
+            self.start(Driver::Clock);
+            self.playback.stop_time = stop_time;
+            self.set_action_rhythm(rhythm);
+        }
+    }
+
+    /// Returns the headline that tells the effect of an action, if the run has jumped ahead since `action_time`.
+    pub(crate) fn skipped_effect(&self, action_time: Time) -> Option<String> {
+        let session = self.session(0);
+        (self.host.is_some() && session.clock() > action_time && !self.plays_by_move()).then(|| {
+            CheckedHeadline::of(session.lab(), session.run(), &session.scene()).sentence.text
+        })
     }
 
     /// Closes any comparison, pauses, and returns the lab's session.

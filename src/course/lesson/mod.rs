@@ -95,6 +95,8 @@ pub(crate) use parsing::node_names::displayed;
 pub use parsing::outline::{Outline, outline};
 pub use parsing::read::read_with_explanations;
 pub use parsing::read::{is_lesson, read};
+#[doc(hidden)]
+pub use playing::ActionPlayback;
 pub use playing::{LessonPlayer, Move};
 pub use programs::assignment::{Assignment, Version, learner_program};
 pub use programs::checks::{AssignmentChecks, CheckReport, ChecksView, Failure, GoalReport};

@@ -6,6 +6,7 @@ mod pacing;
 mod review;
 mod work;
 
+use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -25,6 +26,8 @@ use super::judging::trial::SeedTest;
 use super::programs::checks::AssignmentChecks;
 use super::submission::{CardWork, Work, WorkRecorder};
 use super::{Card, Lesson, Prompt, Task};
+
+pub use pacing::ActionPlayback;
 
 /// A lesson in progress. It controls a [`Session`], which the caller owns and displays.
 pub struct LessonPlayer {
@@ -62,6 +65,12 @@ pub struct LessonPlayer {
     displayed_failed_goal: Option<usize>,
     /// The time at which the attempt was judged, if the run has played past the task's time limit.
     judged_at: Option<Time>,
+    /// The lesson whose solutions show how quickly actions must follow each other. Homework has none of its own.
+    paced_lesson: Rc<Lesson>,
+    /// Whether the current task can be solved with a pause after each action, once that has been tested.
+    allows_pauses: OnceCell<bool>,
+    /// The simulated time per real second at the start of the current task.
+    task_tempo: Span,
 }
 
 enum Phase {
@@ -107,8 +116,9 @@ impl LessonPlayer {
         let card_index = lesson.cards.iter().position(|card| card.step >= step).unwrap_or(0);
         let recorder = WorkRecorder::default();
         let card = lesson.cards[card_index].clone();
+        let lesson = Rc::new(lesson);
         let mut playing = LessonPlayer {
-            lesson: Rc::new(lesson),
+            lesson: lesson.clone(),
             card_index,
             card,
             program: None,
@@ -127,6 +137,9 @@ impl LessonPlayer {
             checks: None,
             displayed_failed_goal: None,
             judged_at: None,
+            paced_lesson: lesson,
+            allows_pauses: OnceCell::new(),
+            task_tempo: Span::ZERO,
         };
 
         let session = playing.open_card(false)?;
@@ -450,6 +463,11 @@ impl LessonPlayer {
             Prompt::Ask(question) => Phase::AwaitingAnswer(answer_key(card, question)?),
             Prompt::Try(task) => Phase::Attempting(Attempt::begin(task, &mut session)),
         };
+
+        self.allows_pauses.take();
+        if self.task().is_some_and(|task| task.assignment.is_none()) {
+            self.task_tempo = self.tempo(&session).unwrap_or(Span::from_secs(1));
+        }
 
         session.forbid(self.forbids());
         Ok(session)

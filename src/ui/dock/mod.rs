@@ -197,7 +197,7 @@ impl DockProps {
                     { tools.clone() }
                 } else if let Some(moves) = &self.moves {
                     { moves.clone() }
-                } else if shown.is_empty() {
+                } else if shown.is_empty() && self.allowed.needs_selection() {
                     <p class="hint">{ tr!("Select something in the picture.") }</p>
                 }
                 if shows_split {

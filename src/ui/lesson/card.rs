@@ -215,15 +215,16 @@ fn outcome_view(question: &QuestionView, outcome: &Outcome, link: &Link) -> Html
 fn task_view(task: &TaskView, lab: &'static Lab, lesson: &Lesson, link: &Link) -> Html {
     let done = lesson.card.is_done;
     let stage = lesson.guide.host.try_stage();
+    let can_continue = lesson.guide.host.can_continue();
     let go = |to: Move| link.callback(move |_: MouseEvent| LessonMsg::Navigate(to));
     let goals = task.goals.iter().map(|goal| {
         let (icon, word) = if goal.is_reached {
-            (Icon::Check, tr!("goal" => "Reached"))
+            (Icon::Check, tr!("Goal reached"))
         } else {
-            (Icon::Flag, tr!("goal" => "To reach"))
+            (Icon::Flag, tr!("Goal"))
         };
         html! {
-            <li class={classes!(goal.is_reached.then_some("reached"))}>{ icon.html() }<span><span class="unseen">{ hints::lead_in(word) }</span>{ render_prose(&goal.text) }</span></li>
+            <li class={classes!(goal.is_reached.then_some("reached"))}>{ icon.html() }<span><b>{ hints::lead_in(word) }</b>{ render_prose(&goal.text) }</span></li>
         }
     });
 
@@ -242,21 +243,25 @@ fn task_view(task: &TaskView, lab: &'static Lab, lesson: &Lesson, link: &Link) -
                 <div class="goals-row">
                     <ul class="goals" id="lesson-goals" tabindex="-1" role="status">{ for goals }</ul>
                     if is_open && matches!(stage, TryStage::Acted(_)) {
-                        <button type="button" class="button main" onclick={link.callback(|_| LessonMsg::RunToVerdict)}>{ tr!("Run it") }</button>
+                        <button type="button" class="button" onclick={link.callback(|_| LessonMsg::RunToVerdict)}>{ tr!("Check now") }</button>
                     }
                 </div>
+                if is_open && lesson.guide.host.is_holding_run() {
+                    <p class="soft small" role="status">{ tr!("Timing may matter here, so the run waits. Act again, or press Play.") }</p>
+                }
             </div>
             if let Some(seeds) = &task.seeds { { seed_check_status(seeds, lesson, go(Move::Failed)) } }
             if let Some(trouble) = &task.trouble { <p class="notice" role="alert">{ trouble }</p> }
             if let Some(missed) = &task.missed {
                 { missed_goal_view(missed, lesson) }
+                if can_continue { <p>{ tr!("You can continue from here with another action.") }</p> }
                 if let Some((step, _)) = &missed.event {
                     <button type="button" class="button" onclick={show_step_callback(*step, link)}>{ Icon::Eye.html() }{ translate(SHOW_MOMENT_LABEL) }</button>
                 }
             }
             <>{ for task.done.iter().map(|text| html! { <p>{ render_prose(text) }</p> }) }</>
             if !done && (stage != TryStage::Untouched || !is_open) || task.solution.is_some() {
-                <button type="button" class={classes!("button", task.missed.is_some().then_some("main"))} onclick={go(Move::Again)}>
+                <button type="button" class={classes!("button", (task.missed.is_some() && !can_continue).then_some("main"))} onclick={go(Move::Again)}>
                     { Icon::Reset.html() }{ tr!("Try again") }
                 </button>
             }
@@ -271,7 +276,7 @@ fn missed_goal_view(missed: &MissedGoal, lesson: &Lesson) -> Html {
     let explanation = lesson.explanation(None);
     let explanation = explanation.as_deref();
     html! { <>
-        <p id="lesson-missed" tabindex="-1"><strong>{ render_prose(&tr!("Not reached: {goal}", goal = missed.goal)) }</strong></p>
+        <p id="lesson-missed" tabindex="-1"><strong>{ hints::lead_in(tr!("This goal was not reached")) }</strong>{ render_prose(&tr!("“{text}”", text = missed.goal)) }</p>
         if let Some(text) = explanation { <p>{ render_prose(text) }</p> }
         if let Some(reason) = &missed.reason { <p class={explanation.map(|_| "soft small")}>{ reason }</p> }
     </> }

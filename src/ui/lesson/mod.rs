@@ -225,6 +225,7 @@ impl Component for Lesson {
         if let Some(seed) = about.seed {
             lesson = lesson.with_seed(seed);
         }
+        let with_solutions = lesson.clone();
         if task_page::is_homework(exercise) {
             lesson = lesson.without_solutions();
         }
@@ -241,6 +242,7 @@ impl Component for Lesson {
         let step = in_class.map(|(step, _)| step).or_else(|| stored_step(ctx.props(), &lesson));
         let (mut playing, mut session) = LessonPlayer::resume(lesson, step.unwrap_or(0), programs)
             .unwrap_or_else(|why| panic!("{}: {why}", exercise.id));
+        playing.pace_like(with_solutions);
         playing.restore(work);
         if (step.is_some() || learner.is_some()) && !classroom::is_enabled() {
             playing.show_restored_answers(&mut session);

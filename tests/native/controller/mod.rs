@@ -12,3 +12,4 @@ mod player;
 mod random_messages;
 mod story;
 mod talks;
+mod tasks;

@@ -233,6 +233,10 @@ impl Monkey {
         if self.runs() != before {
             assert!(!self.player.controller.playback().is_travelling(), "an action ends a move");
             self.player.send_alone(0, Edit::Undo.into());
+            // With reduced motion, a task jumps to the effect of an action.
+            if self.lesson.is_some() && self.player.environment.reduces_motion {
+                self.player.send_alone(0, PlaybackMsg::ToStep(before[0].0).into());
+            }
             assert_eq!(self.runs(), before, "Undo restores the run");
         }
         self.player.settle();

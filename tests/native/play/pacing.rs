@@ -58,14 +58,7 @@ fn judge(
         session.act_from_text(&action.words).unwrap();
     }
 
-    // Only a try that is shorter than the solution needs the "Run it" button.
-    let rhythm = match &lesson.cards[0].then {
-        Prompt::Try(task) if actions.len() < task.solution.len() => {
-            player.direct_finished_try(&session, tempo)
-        }
-        _ => player.direct(&session, tempo),
-    };
-
+    let rhythm = player.direct_finished_try(&session, tempo);
     for frame in 0..10_000 {
         player.follow(&session);
         let task = player.card_view(&session).task.unwrap();
@@ -115,17 +108,18 @@ fn a_finished_try_is_judged_within_five_seconds_and_alike_at_every_speed() {
 }
 
 #[test]
-fn the_run_waits_for_the_second_of_two_simultaneous_actions() {
+fn homework_plays_an_action_only_if_its_solution_is_known_to_allow_a_pause() {
     let lesson = read(text_of("the-wrong-two").unwrap(), ALL).unwrap();
-    for lesson in [lesson.clone(), lesson.without_solutions()] {
-        let (player, mut session) = LessonPlayer::begin(lesson, 0).unwrap();
-        let tempo = Span::from_ms(50);
-        for (action, is_finished) in [("crash d1", false), ("crash d2", true)] {
-            session.act_from_text(action).unwrap();
-            assert_eq!(player.plays_after_action(&session), is_finished);
-            assert_eq!(player.direct(&session, tempo).is_some(), is_finished);
-        }
-    }
+    let (mut player, mut session) =
+        LessonPlayer::begin(lesson.clone().without_solutions(), 0).unwrap();
+    session.act_from_text("crash d1").unwrap();
+    assert!(!player.plays_after_action(&session));
+
+    player.pace_like(lesson);
+    assert!(player.plays_after_action(&session));
+    assert_eq!(player.direct(&session, Span::from_ms(50)), None);
+    session.act_from_text("crash d2").unwrap();
+    assert!(player.direct(&session, Span::from_ms(50)).is_some());
 }
 
 #[test]

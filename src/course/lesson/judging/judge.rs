@@ -451,8 +451,22 @@ impl Attempt {
     fn deadline(&self, session: &Session) -> Option<Time> {
         self.time_limit().or_else(|| {
             let last = session.inputs().filter(|recorded| !recorded.is_scripted()).last()?;
-            Some(last.time + longest_hold_time(&self.task) + GOAL_TIMEOUT)
+            Some(last.time + self.timeout())
         })
+    }
+
+    /// Returns the time from the last action until the goals are overdue, in a task without a time limit.
+    pub fn timeout(&self) -> Span {
+        longest_hold_time(&self.task) + GOAL_TIMEOUT
+    }
+
+    /// Returns whether further actions could still reach the goals: none has failed, and no limit is spent.
+    pub fn can_continue(&self, session: &Session) -> bool {
+        let used = self.learner_steps(session).count() as u64;
+        self.task.assignment.is_none()
+            && self.task.acts.is_none_or(|acts| used < acts)
+            && !self.exceeded_limits(session).1
+            && !self.has_failed_goal()
     }
 
     /// Whether a goal can no longer be reached in this run.

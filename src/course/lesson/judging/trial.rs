@@ -20,6 +20,15 @@ const CHECKS_PER_SLICE: u64 = 10;
 /// A line number and an error message.
 pub type LineError = (usize, String);
 
+/// What follows from a sequence of actions if no further action is performed.
+pub struct Forecast {
+    pub is_solved: bool,
+    /// A time just after the verdict.
+    pub until: Time,
+    /// The times of the script's actions up to the verdict.
+    pub scripted_times: Vec<Time>,
+}
+
 /// One run of a sequence of actions against a task, advanced in slices.
 pub struct TaskTrial {
     session: Session,
@@ -86,15 +95,22 @@ impl TaskTrial {
         Ok(None)
     }
 
-    /// Plays until a learner would get a verdict. Returns whether the goals are reached, and a time just after the
-    /// verdict, or `None` if an action is rejected.
-    pub fn verdict(mut self) -> Option<(bool, Time)> {
+    /// Plays until a learner could get a verdict. Returns `None` if an action is rejected.
+    pub fn forecast(mut self) -> Option<Forecast> {
+        // A goal with a long duration may be due later than a trial usually ends.
+        self.settle_time = self.settle_time.max(self.attempt.timeout() + CHECK_INTERVAL);
+
         loop {
             let reached = self.advance().ok()?;
             let is_late = self.attempt.exceeded_limits(&self.session).1
                 || self.pending_actions.is_empty() && self.attempt.is_overdue(&self.session);
             if reached.is_some() || is_late {
-                return Some((reached == Some(true), self.session.clock() + CHECK_INTERVAL));
+                let scripted = self.session.inputs().filter(|it| it.is_scripted());
+                return Some(Forecast {
+                    is_solved: reached == Some(true),
+                    until: self.session.clock() + CHECK_INTERVAL,
+                    scripted_times: scripted.map(|it| it.time).collect(),
+                });
             }
         }
     }

@@ -8,7 +8,8 @@ use std::fs;
 use std::path::Path;
 
 use browser::Page;
-use faultline::play::lesson::{CHALLENGES, LESSONS, Listed, text_of};
+use faultline::labs::{ALL, Lab};
+use faultline::play::lesson::{CHALLENGES, LESSONS, Listed, Prompt, Task, read, text_of};
 
 use crate::sample::exercises_under_test;
 
@@ -130,6 +131,74 @@ fn assert_matches_transcript(id: &str, transcript: &str) {
     }
     let written = fs::read_to_string(&file).expect("the transcript is there");
     assert_eq!(transcript, written, "{id}: FAULTLINE_UPDATE=1 regenerates it");
+}
+
+/// Performs an action of a task's solution with the page's own controls.
+fn perform_action(page: &Page, lab: &'static Lab, task: &Task, action: &str) {
+    if let Some(button) = task.buttons.iter().find(|it| it.action == action) {
+        return page.click(&lab.with_node_names(&button.label));
+    }
+
+    let press_on = |node: &str, key: &str| {
+        page.eval(&format!(
+            "(it => (it.focus(), it.click()))(document.querySelector('[data-node={node}]'))"
+        ));
+        page.wait_for_next_frame();
+        page.press_key(key);
+    };
+    match action.split(' ').collect::<Vec<_>>()[..] {
+        ["set", name, value] => {
+            let label = lab.param(name).expect("the lab has the setting").label;
+            page.eval(&format!(
+                "(it => (it.value = {value:?}, it.dispatchEvent(new Event('change', {{ bubbles: true }}))))(
+                    [...document.querySelectorAll('.task-setting')]
+                        .find(it => it.firstChild.textContent === {label:?}).querySelector('input, select'))"
+            ));
+        }
+        ["crash", node] => press_on(node, "k"),
+        ["pause", node] => {
+            page.eval(&format!("document.querySelector('[data-node={node}]').click()"));
+            page.click("Pause…");
+        }
+        ["heal", "all"] => page.click("Heal the network"),
+        ["partition", ref nodes @ ..] => {
+            nodes.iter().rev().take_while(|it| **it != "|").for_each(|node| press_on(node, "p"));
+            page.press_key("Shift+P");
+        }
+        _ => panic!("this test does not know the control for `{action}`"),
+    }
+}
+
+#[test]
+fn the_first_hours_tasks_can_be_solved_by_hand_with_pauses() {
+    let page = Page::open("#/about");
+    let labs = ["progression", "bully", "raft", "breaker", "retry", "shed", "detectors"];
+    for listed in LESSONS.iter().filter(|it| labs.contains(&it.lab)) {
+        let lesson = read(text_of(listed.id).expect("it is built in"), ALL).expect("it is valid");
+        page.goto(&format!("#/learn/{}", listed.id));
+
+        for card in &lesson.cards {
+            page.wait_for_text(&lesson.steps[card.step]);
+            match &card.then {
+                Prompt::Read => {}
+                Prompt::Ask(_) => submit_first_choice(&page),
+                Prompt::Try(task) => {
+                    for action in &task.solution {
+                        page.wait_for_control("Play");
+                        assert_eq!(page.eval("!document.querySelector('#lesson-missed')"), true);
+                        perform_action(&page, card.script.setup.lab(), task, &action.words);
+                    }
+                    page.wait_until(&task.text, "document.querySelector('.lesson-ways .main')");
+                }
+            }
+
+            let text = "document.querySelector('.lesson-card').textContent";
+            let before = page.eval(text).to_string();
+            activate_by_keyboard(&page, "Next");
+            page.wait_until("the next card", &format!("{text} !== {before}"));
+        }
+    }
+    assert_eq!(page.console_errors(), Vec::<String>::new());
 }
 
 const DESKTOP_SIZE: (u32, u32) = (1440, 900);

@@ -74,7 +74,6 @@ fn complete_lesson_by_keyboard(size: (u32, u32)) {
         page.press_key("p");
     }
     page.press_key("Shift+P");
-    activate_by_keyboard(&page, "Play");
     page.wait_for_text("it can never collect three votes");
     activate_by_keyboard(&page, "Next");
 
@@ -90,7 +89,6 @@ fn complete_lesson_by_keyboard(size: (u32, u32)) {
 
     page.wait_for_text("Break the tie");
     page.set_value("Longest election timeout ms", "400");
-    activate_by_keyboard(&page, "Play");
     page.wait_for_text("one server usually asks first");
     assert_eq!(page.eval("!document.querySelector('.ending')"), true, "it is a step of its own");
     activate_by_keyboard(&page, "Next");
@@ -107,11 +105,32 @@ fn complete_lesson_by_keyboard(size: (u32, u32)) {
 }
 
 #[test]
+fn a_task_plays_each_action_and_waits_for_the_next_without_a_verdict() {
+    let page = Page::open_with_motion("#/learn/leader-in-the-minority");
+    page.wait_for_control("c1 writes x = 5");
+    let clock = "document.querySelector('.clock').textContent";
+    let act = |name: &str| {
+        assert_eq!(page.eval("!document.querySelector('#lesson-missed, .lesson-ask .main')"), true);
+        let before = page.eval(clock);
+        page.click(name);
+        page.wait_until("the effect", &format!("{clock} !== {before}"));
+        page.wait_for_control("Play");
+    };
+
+    for follower in ["n4", "n3", "n2"] {
+        page.eval(&format!("document.querySelector('[data-node={follower}]').click()"));
+        act("Kill…");
+        act("c1 writes x = 5");
+    }
+    page.wait_for_text("Goal reached: ");
+    assert_eq!(page.console_errors(), Vec::<String>::new());
+}
+
+#[test]
 fn challenge_solution_is_accepted_after_passing_with_other_seeds() {
     let page = Page::open("#/learn/what-goes-first");
     page.wait_for_text("all features stay on");
     page.set_value("Turns off first", "worth-per-ms");
-    page.click("Play");
     page.wait_for_text("with other random seeds");
     page.wait_for_text("what gives the least value for the time it takes");
     page.goto("#/");

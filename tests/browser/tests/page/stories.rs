@@ -153,7 +153,7 @@ fn a_phone_keeps_the_picture_and_the_goal_on_screen_until_the_verdict() {
     page.set_viewport_size(390, 844);
     page.goto("#/learn/the-wrong-two");
     page.wait_until("the disk", "document.querySelector('[data-node=d1]')");
-    assert!(!page.has_control("Try again") && !page.has_control("Run it"));
+    assert!(!page.has_control("Try again") && !page.has_control("Check now"));
 
     let wait_until_visible = |css: &str| {
         page.wait_until(css, &format!(
@@ -165,7 +165,7 @@ fn a_phone_keeps_the_picture_and_the_goal_on_screen_until_the_verdict() {
     page.eval("document.querySelector('[data-node=d1]').click()");
     page.touch_tap("Kill disk…");
     wait_until_visible(".goals");
-    page.touch_tap("Run it");
+    page.touch_tap("Check now");
     wait_until_visible("#lesson-missed + p");
 }
 

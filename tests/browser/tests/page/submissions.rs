@@ -6,7 +6,6 @@ use browser::Page;
 fn solve_challenge(page: &Page) {
     page.wait_for_text("all features stay on");
     page.set_value("Turns off first", "worth-per-ms");
-    page.click("Play");
     page.wait_for_text("what gives the least value for the time it takes");
 }
 

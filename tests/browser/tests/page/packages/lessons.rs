@@ -119,7 +119,6 @@ fn multi_item_package_stores_a_separate_result_per_item() {
     let learner = Learner::with_scorm_again_runtime(items);
     learner.open_item(2, "shows only under high load");
     learner.click("Send test traffic");
-    learner.click("Play");
     learner.wait_for_text("5 of 5 points. Passed.");
     learner.leave_package();
 
