@@ -148,7 +148,9 @@ fn perform_action(page: &Page, lab: &'static Lab, task: &Task, action: &str) {
     };
     match action.split(' ').collect::<Vec<_>>()[..] {
         ["set", name, value] => {
-            let label = lab.param(name).expect("the lab has the setting").label;
+            let param = lab.param(name).expect("the lab has the setting");
+            let label = param.label;
+            let value = value.parse().map_or(value.to_string(), |value| param.text(value));
             page.eval(&format!(
                 "(it => (it.value = {value:?}, it.dispatchEvent(new Event('change', {{ bubbles: true }}))))(
                     [...document.querySelectorAll('.task-setting')]

@@ -124,6 +124,7 @@ fn a_task_offers_only_allowed_actions_and_plays_once_the_try_is_finished() {
     for disk in ["d1", "d2"] {
         let node = format!("document.querySelector('[data-node={disk}]')");
         page.wait_until("the disk", &node);
+        page.wait_for_control("Play");
         let centre = page.centre_of(&node);
         for event in ["mousePressed", "mouseReleased"] {
             page.send_mouse_event(event, centre);
