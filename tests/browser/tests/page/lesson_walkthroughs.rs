@@ -175,7 +175,8 @@ fn perform_action(page: &Page, lab: &'static Lab, task: &Task, action: &str) {
 fn the_first_hours_tasks_can_be_solved_by_hand_with_pauses() {
     let page = Page::open("#/about");
     let labs = ["progression", "bully", "raft", "breaker", "retry", "shed", "detectors"];
-    for listed in LESSONS.iter().filter(|it| labs.contains(&it.lab)) {
+    for lab in labs {
+        let listed = LESSONS.iter().find(|it| it.lab == lab).expect("the lab has a lesson");
         let lesson = read(text_of(listed.id).expect("it is built in"), ALL).expect("it is valid");
         page.goto(&format!("#/learn/{}", listed.id));
 
