@@ -23,9 +23,9 @@ use faultline_sim::{Input, Scene, tr};
 use crate::browser;
 use crate::link_targets::render_link_targets;
 use crate::number::decimal;
-use crate::stage::name_with_group;
 use crate::state::{
-    Edit, Msg, PartitionDraft, PartitionEdit, Selection, SelectionMsg, with_run_name,
+    Edit, Msg, PartitionDraft, PartitionEdit, Selection, SelectionMsg, name_with_group,
+    with_run_name,
 };
 use crate::text::DELIVERY_TIP;
 

@@ -18,7 +18,7 @@ use faultline_sim::{Condition, Input, MsgId, NodeId, Scene, tr};
 
 use crate::keys::Command;
 use crate::number::decimal;
-use crate::state::{Edit, Msg, PartitionEdit, Selection, SelectionMsg};
+use crate::state::{Edit, Msg, PartitionEdit, Selection, SelectionMsg, name_with_group};
 use crate::text::DELIVERY_TIP;
 
 use super::nodes::NodeViewData;
@@ -149,15 +149,6 @@ pub fn NodeButtons(props: &NodeButtonsProps) -> Html {
     });
 
     html! { <>{ for nodes }</> }
-}
-
-/// Adds the letter of a node's group in the draft partition, if it has one, to its accessible name.
-pub fn name_with_group(node: &str, letter: Option<char>) -> String {
-    match letter {
-        Some('–') => tr!("{node}, no group: reaches both sides"),
-        Some(group) => tr!("{node}, group {group}"),
-        None => node.into(),
-    }
 }
 
 /// Returns a button that overlays a node. The button kills the node, or restarts the node if it is down.

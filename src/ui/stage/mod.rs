@@ -30,7 +30,6 @@ use faultline_sim::{Condition, NodeId, Scene, Step, tr};
 use super::number::{decimal, px};
 use super::state::{Msg, PartitionDraft, Selection, SelectionMsg, with_run_name};
 
-pub use controls::name_with_group;
 use controls::{ButtonContext, LinkButtons, MessageButtons, NodeButtons};
 pub use flights::topic_class;
 use flights::{Flights, Traces, render_flows, render_trails};

@@ -4,7 +4,7 @@ mod log_row;
 mod messages;
 
 use faultline_controller::join_phrases;
-use faultline_sim::NodeId;
+use faultline_sim::{NodeId, tr};
 
 pub use faultline_controller::{
     ComparisonMsg, Direction, Edit, Finding, MarkerMsg, NewRun, NoticeMsg, PartitionDraft,
@@ -96,4 +96,13 @@ pub fn with_run_name(run_name: &str, name: &str) -> String {
         first.make_ascii_lowercase();
     }
     join_phrases(&[run_name, &name])
+}
+
+/// Adds the letter of a node's group in the draft partition, if it has one, to its accessible name.
+pub fn name_with_group(node: &str, letter: Option<char>) -> String {
+    match letter {
+        Some('–') => tr!("{node}, no group: reaches both sides"),
+        Some(group) => tr!("{node}, group {group}"),
+        None => node.into(),
+    }
 }
