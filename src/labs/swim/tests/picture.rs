@@ -111,7 +111,8 @@ fn a_slow_member_is_not_blamed_for_the_user_of_a_crashed_one() {
         session.run(),
         &session.scene(),
     );
-    assert_eq!(headline.added, ["some_not_served"]);
+    assert!(session.service().failed);
+    assert_eq!(headline.id, "crash_declared");
 }
 
 #[test]
