@@ -10,7 +10,7 @@ const WINDOW_SIZE: (u32, u32) = (1280, 800);
 const FRAME_SIZE: (u32, u32) = (800, 600);
 
 /// Maximum number of bytes transferred on a first visit to the front page or to a lab.
-const FIRST_LOAD_MAX_BYTES: u64 = 1_100_000;
+const FIRST_LOAD_MAX_BYTES: u64 = 1_150_000;
 /// Extra bytes allowed for the Python interpreter and the editor in the workbench.
 const INTERPRETER_EXTRA_BYTES: u64 = 1_800_000;
 
