@@ -49,17 +49,13 @@ impl Cluster {
         let dot = |it: usize| {
             place(area, (it - it % ROWS + ROWS / 2) as f64, 0.78 + 0.033 * (it % ROWS) as f64)
         };
-        // Lines show which customers the selected server has, or which a dead one had.
-        if let Some(owner) = selected_server(sheet).or(members(self.down).next()) {
-            let (table, paint) = if includes(self.down, owner) {
-                (&self.routes.original, Paint::Doubt)
-            } else {
-                (&self.routes.current, Paint::Special)
-            };
-
+        // Lines show the customers of the selected server, or those that the router still sends to a dead one.
+        if let Some(owner) = selected_server(sheet).or(members(self.down & self.routes.live).next())
+        {
+            let paint = if includes(self.down, owner) { Paint::Doubt } else { Paint::Special };
             let hub = place(area, (owner as f64 + 0.5) * (CUSTOMERS / SERVERS) as f64, 0.61);
             let rays = (0..CUSTOMERS)
-                .filter(|it| includes(table[*it], owner))
+                .filter(|it| includes(self.routes.current[*it], owner))
                 .flat_map(|it| [hub, dot(it)]);
             sheet.path(&rays.into_iter().collect::<Vec<_>>(), stroke(paint, 0.7).opacity(0.5));
         }
@@ -83,6 +79,9 @@ impl Cluster {
         }
         if sheet.is_wide() {
             self.draw_ring_notes(sheet, area);
+        }
+        if sheet.is_wide() || !has_both_counts {
+            self.draw_moved_count(sheet, area);
         }
     }
 
@@ -163,7 +162,9 @@ impl Cluster {
 
         sheet.text(area.offset(0.0, 18.0), tr!("Customers"), sheet.note_style(Tone::Quiet));
         sheet.text(area.offset(0.0, 45.0), &rule, sheet.title_style(Tone::Plain).wrap(150.0));
+    }
 
+    fn draw_moved_count(&self, sheet: &mut Sheet, area: Rect) {
         // The bars lack the customers whose batches reach no running server.
         let loads = members(!self.down).map(|it| self.loads[it]);
         let inherited: u32 = loads.map(|it| it.total - it.own - it.hot).sum();
@@ -175,8 +176,8 @@ impl Cluster {
                 count = self.routes.moved.len()
             );
 
-            sheet.text(
-                area.centre().moved(0.0, 68.0),
+            sheet.text_if_free(
+                area.centre().moved(0.0, sheet.pick(68.0, 39.0, 39.0)),
                 &moved,
                 sheet.title_style(Tone::Doubt).centred(),
             );
