@@ -14,6 +14,7 @@ use faultline_sim::language::translate;
 use faultline_sim::{Condition, NodeId, RequestLog, Service, Span, Time, World, tr, trn};
 
 use crate::LAB;
+use crate::protocol::message::Probe;
 use crate::protocol::node::{BALANCER, CLIENT, DATABASE, Node};
 use crate::spec::ServerProblem;
 use headlines::has_deep_checks;
@@ -41,6 +42,8 @@ pub struct ServerView {
     pub has_restarted: bool,
     /// Number of times that the balancer has restarted the server.
     pub restarts: u64,
+    /// The check whose results are shown. The course's code has only one, and a crashed balancer has none.
+    pub probe: Option<Probe>,
     pub recent_checks: RecentChecks,
 }
 

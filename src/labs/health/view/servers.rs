@@ -9,6 +9,7 @@ use faultline_sim::{Span, tr};
 use super::areas::Areas;
 use super::{Facts, ServerView, draw_side_card, stopped_note};
 use crate::LAB;
+use crate::protocol::message::Probe;
 use crate::protocol::node::{BALANCER, DATABASE, OPTIONAL_SERVICE};
 use crate::spec::ServerProblem;
 
@@ -160,7 +161,7 @@ fn draw_card(sheet: &mut Sheet, facts: &Facts, server: &ServerView, card: Rect) 
         card.at(0.0, 0.5).moved(sheet.pick(24.0, 20.0, 20.0), if is_tall { -4.0 } else { 5.5 });
     sheet.caption(at, &LAB.node_name(server.node), sheet.title_style(Tone::Plain), (note, tone));
 
-    let pitch = sheet.pick(23.0, 16.0, 16.0);
+    let pitch = sheet.pick(19.0, 16.0, 16.0);
     let checks = xywh(card.right - 6.5 * pitch, at.y - pitch * 0.82, 6.0 * pitch, pitch);
     sheet.part(&["checks"], checks, |sheet| {
         if !is_tall && !is_well {
@@ -169,15 +170,15 @@ fn draw_card(sheet: &mut Sheet, facts: &Facts, server: &ServerView, card: Rect) 
         }
 
         if sheet.is_wide() {
-            sheet.text(
-                xy(checks.left - 4.0, at.y - 1.0),
-                if is_balancer_behind(sheet) && stopped_note(sheet, BALANCER).is_none() {
-                    tr!("results of checks" => "Old")
-                } else {
-                    tr!("Checks")
-                },
-                sheet.note_style(Tone::Quiet).right(),
-            );
+            let is_old = is_balancer_behind(sheet) && stopped_note(sheet, BALANCER).is_none();
+            let label = match server.probe {
+                _ if is_old => tr!("results of checks" => "Old"),
+                Some(Probe::Liveness) => tr!("short label of a check" => "Liveness"),
+                Some(Probe::Readiness) => tr!("short label of a check" => "Readiness"),
+                None => tr!("Checks"),
+            };
+            let style = sheet.note_style(Tone::Quiet).right();
+            sheet.text(xy(checks.left - 4.0, at.y - 1.0), label, style);
         }
 
         for (index, result) in server.recent_checks.iter().enumerate() {
