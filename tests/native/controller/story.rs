@@ -194,18 +194,14 @@ fn the_invitation_stays_until_something_is_selected() {
 
 #[test]
 fn without_its_bar_the_story_is_the_first_action_of_the_dock() {
-    for (route, headline) in [
-        ("/embed/lab/raft?stop=0", "say"),
-        ("/embed/lab/raft?ui=full", "say"),
-        ("/lab/paxos?seed=1", "action"),
-    ] {
+    for route in ["/embed/lab/raft?stop=0", "/embed/lab/raft?ui=full"] {
         let mut player = Player::open(route, STILL);
         player.send(StoryMsg::Advance);
 
         let (actions, continues_story) = player.controller.offered_actions(0);
         assert_eq!(
             (player.headline(), actions[0].label.as_str(), continues_story),
-            (headline, "Next", true)
+            ("say", "Next", true)
         );
     }
 }

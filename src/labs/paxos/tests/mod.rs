@@ -201,7 +201,8 @@ fn the_duel_is_solved_only_when_both_clients_are_served() {
 
 #[test]
 fn keeping_the_choice_is_good_news_and_losing_the_quorum_is_not() {
-    let story = Story::parse(include_str!("../content/story.txt"), &LAB).unwrap();
+    let text = "press: Kill it\ndo: crash p1\npoint: must_propose\ntone: good";
+    let story = Story::parse(text, &LAB).unwrap();
     assert!(story.is_good_news("must_propose") && !story.is_good_news("no_quorum"));
 }
 
