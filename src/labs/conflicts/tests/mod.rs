@@ -7,7 +7,6 @@ use faultline_play_core::analysis::search::{
     DEFAULT_FAILURE_DURATION, Plan, RUNS_MAX, Search, Target,
 };
 use faultline_play_core::explain::headline::CheckedHeadline;
-use faultline_play_core::explain::story::Story;
 use faultline_play_core::{Limits, Outcome, Script, Session, run_script};
 use faultline_sim::Time;
 use faultline_sim::linearizability::{Finding, Object};
@@ -108,11 +107,12 @@ fn the_picture_names_the_winner_of_equal_timestamps() {
 }
 
 #[test]
-fn the_story_can_be_replayed_under_every_policy() {
+fn a_conflict_can_be_replayed_under_every_policy() {
     let mut session = Session::new(Setup::new(&LAB, 1)).unwrap();
-    for (part, time) in Story::of(&session).parts.iter().zip([2_500_000, 9_000_000]) {
+    let split = ["partition n1 c1 | n2 c2", "command c2 add tea", "command c1 remove eggs"];
+    for (time, actions) in [(2_500_000, &split[..]), (9_000_000, &["heal all"])] {
         session.seek_time(Time(time));
-        for action in &part.walked().unwrap().actions {
+        for action in actions {
             session.act_from_text(action).unwrap();
         }
     }
