@@ -165,7 +165,6 @@ macro_rules! lab_tests {
             }
             $crate::tests! { story:
                 each_press_of_the_story_makes_its_point
-                story_pictures_are_as_recorded
             }
             $crate::tests! { pictures:
                 every_scenario_has_a_readable_and_accurate_picture

@@ -1,7 +1,6 @@
 //! Plays a lab's story as the page does, and checks its stops, their evidence and its figures.
 
 use std::env;
-use std::path::Path;
 
 use faultline_course::lesson::Spotlight;
 use faultline_kit::headline::Facts;
@@ -10,10 +9,11 @@ use faultline_picture::Layout;
 use faultline_play_core::explain::headline::CheckedHeadline;
 use faultline_play_core::explain::moments::Moments;
 use faultline_play_core::explain::story::{Caption, Story, StoryProgress};
+use faultline_play_core::script::change_setup;
 use faultline_play_core::{CHANGE_MAX, Session};
 use faultline_sim::{Fact, Span, Time};
 
-use crate::cases::{Assertion, SECTION_MARK, Vocabulary, recording};
+use crate::cases::{Assertion, Vocabulary};
 use crate::drawn::Drawn;
 use crate::{Suite, effort};
 
@@ -36,7 +36,7 @@ pub fn each_press_of_the_story_makes_its_point(Suite { lab, .. }: &Suite) {
         assert!(problems.is_empty(), "{}", problems.join("\n\n"));
     } else {
         for (seed, wait) in (1..=effort(5, 10)).zip(WAITS.into_iter().cycle()) {
-            check_walked_story(lab, seed, wait);
+            check_walked_story(lab, &story, seed, wait);
         }
     }
 }
@@ -119,9 +119,13 @@ fn check_figure(progress: &StoryProgress, session: &Session) -> Result<(), Strin
     }
 }
 
-fn check_walked_story(lab: &'static Lab, seed: u64, wait: u64) {
-    let mut session = Story::opening(lab, seed).unwrap_or_else(|why| panic!("story.txt: {why}"));
-    let story = Story::of(&session);
+/// Checks the points and figures of a story without captions, whose first press comes after `wait` real seconds.
+#[doc(hidden)]
+pub fn check_walked_story(lab: &'static Lab, story: &Story, seed: u64, wait: u64) {
+    let mut setup = Setup::new(lab, seed);
+    change_setup(&mut setup, story.settings).unwrap_or_else(|why| panic!("story.txt: {why}"));
+    let mut session = Session::new(setup).expect("the lab starts");
+    session.run_until_healthy();
     let Some(mut progress) = StoryProgress::begin(story.clone(), &session) else { return };
 
     let tempo = session.tempo().unwrap_or(Span::from_secs(1));
@@ -148,29 +152,6 @@ fn check_walked_story(lab: &'static Lab, seed: u64, wait: u64) {
 
     let has_ending = story.measure.title.is_empty() || !session.service().failed;
     assert!(has_ending, "the story ends in a failure:\n{}", session.script_to_here());
-}
-
-/// Compares the texts of the picture at the end of each part with `tests/story_pictures.txt`, if the lab has that file.
-#[doc(hidden)]
-pub fn story_pictures_are_as_recorded(Suite { lab, .. }: &Suite) {
-    let file = Path::new("tests/story_pictures.txt");
-    if !file.exists() {
-        return;
-    }
-
-    let mut actual = String::new();
-    let played = Story::visit_stops(lab, |progress, session| {
-        if progress.is_at_end_of_part() {
-            let part = &progress.story().parts[progress.stop().part - 1];
-            actual += &format!("{SECTION_MARK}{}\n", part.label);
-            actual.extend(
-                recording::wrap(Drawn::of(session).texts()).into_iter().map(|it| it + "\n"),
-            );
-        }
-    });
-
-    let result = played.and_then(|()| recording::compare(file, &recording::read(file)?, &actual));
-    result.unwrap_or_else(|why| panic!("{}\n{why}", file.display()));
 }
 
 /// Steps to `end`, and checks that a new search finds the same moments on the way back.

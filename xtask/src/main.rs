@@ -102,7 +102,7 @@ enum Task {
     Cases {
         /// Run only the cases of this lab: `raft`
         lab: Option<String>,
-        /// Rewrite the recorded sections and the story's pictures, for you to review with `git diff`.
+        /// Rewrite the recorded sections, for you to review with `git diff`.
         #[arg(long)]
         update: bool,
     },

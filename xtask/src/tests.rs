@@ -75,13 +75,11 @@ pub fn cases(lab: Option<&str>, update: bool, stages: &Stages) -> Result<()> {
     let labs = lab.map_or_else(sources::lab_ids, |lab| Ok(vec![lab_page::resolve_lab_id(lab)?]))?;
     let packages: Vec<_> = labs.iter().map(|lab| format!("faultline-{lab}")).collect();
     let build = stages.run("compile and lint", || TestBuild::of(&packages, &["--lib"]))?;
-    let runs = build.tests.iter().filter(|it| it.lab().is_some()).map(|it| {
-        it.with_args(&[
-            "conformance::cases_",
-            "conformance::story_pictures_",
-            "conformance::each_press_",
-        ])
-    });
+    let runs = build
+        .tests
+        .iter()
+        .filter(|it| it.lab().is_some())
+        .map(|it| it.with_args(&["conformance::cases_", "conformance::each_press_"]));
 
     let runs = runs.map(|run| if update { run.env("FAULTLINE_UPDATE", "1") } else { run });
     stages.run("cases", || run_all(runs, stages))

@@ -16,7 +16,7 @@
 mod assertion;
 mod elements;
 mod played;
-pub(crate) mod recording;
+mod recording;
 mod telling;
 mod vocabulary;
 
@@ -33,7 +33,7 @@ use telling::Telling;
 pub use telling::describe_moment;
 pub use vocabulary::Vocabulary;
 
-pub(crate) const SECTION_MARK: &str = "--- ";
+const SECTION_MARK: &str = "--- ";
 /// The line between two runs that a case contrasts.
 const RUN_MARK: &str = "===";
 const FILE_BYTES_MAX: usize = 100_000;

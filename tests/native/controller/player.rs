@@ -17,6 +17,8 @@ use faultline_play_core::share::embed::Embed;
 use faultline_play_core::share::link::{pairs, unpack};
 use faultline_sim::{Condition, Time};
 
+use crate::released::walked_lab;
+
 /// Raft at 0.214 s: n4 has just been elected, and four replies are in flight.
 pub const RAFT_AFTER_ELECTION: &str = "/lab/raft?seed=1&at=20";
 
@@ -83,7 +85,8 @@ impl Player {
             let request = Request::read(id, query, ALL).unwrap();
             Controller::open_comparison(&request, host.clone(), environment).unwrap()
         } else {
-            let lab = find(path.strip_prefix("/lab/").unwrap()).unwrap();
+            let id = path.strip_prefix("/lab/").unwrap();
+            let lab = if id == walked_lab::LAB.id { &walked_lab::LAB } else { find(id).unwrap() };
             let request = LabRequest::read(lab, query);
             Controller::open_lab(&request, host.clone(), Preferences::default(), environment)
         };

@@ -50,15 +50,6 @@ fn every_run_of_a_built_in_case_has_an_assertion_and_records_no_picture() {
 }
 
 #[test]
-fn a_built_in_story_has_either_evidence_or_recorded_pictures() {
-    for lab in ALL {
-        let file = lab_folder(lab.id).join("tests/story_pictures.txt");
-        let story = Story::of(&Story::opening(lab, 1).unwrap());
-        assert_ne!(file.exists(), story.is_written(), "{}", file.display());
-    }
-}
-
-#[test]
 fn a_stop_needs_evidence_in_every_layout() {
     let problems = |lines: &str| {
         let text = format!("lab breaker\npress: Kill it\n1s crash s1\n4s say It *opens*.\n{lines}");

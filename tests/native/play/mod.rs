@@ -15,7 +15,7 @@ mod goals;
 mod headline;
 mod jumps;
 mod links;
-mod moments;
+pub mod moments;
 mod outcomes;
 mod pacing;
 mod parallel;

@@ -9,7 +9,7 @@ use faultline_play_core::explain::faults::Fault;
 use faultline_play_core::explain::headline::suggested_actions;
 use faultline_play_core::explain::moments::{Moment, Moments, Source, WORDS_MAX, walk};
 use faultline_play_core::explain::press::Presses;
-use faultline_play_core::explain::story::{NextMove, Story, StoryProgress};
+use faultline_play_core::explain::story::Story;
 use faultline_play_core::script::read_with;
 use faultline_play_core::{Script, Session};
 use faultline_testkit::cases::describe_moment;
@@ -32,7 +32,7 @@ fn listed(moments: &[Moment]) -> String {
     moments.iter().map(describe_moment).collect::<Vec<_>>().join("\n")
 }
 
-fn chain_of(session: &Session, presses: &Presses) -> [IncidentStep; 5] {
+pub fn chain_of(session: &Session, presses: &Presses) -> [IncidentStep; 5] {
     let scene = session.run().outline();
     incident_chain(session.lab(), &scene, &Fault::all(session.setup(), &scene, presses))
 }
@@ -96,7 +96,7 @@ fn has_long_sentence(moment: &Moment) -> bool {
 }
 
 /// Returns the moments that are trace text, are too long, or lack a value.
-fn ill_formed(moments: &[Moment]) -> impl Iterator<Item = String> {
+pub fn ill_formed(moments: &[Moment]) -> impl Iterator<Item = String> {
     let is_ill_formed = |moment: &&Moment| {
         let text = moment.headline.claim();
         moment.source == Source::Trace
@@ -288,34 +288,6 @@ fn an_untouched_core_lab_has_no_incident() {
         let chain = chain_of(&session, &Presses::default());
         assert!(chain.iter().all(|it| it.reached.is_none()), "{lab} {seed}: {chain:#?}");
     }
-}
-
-#[test]
-fn a_walked_story_has_whole_sentences_units_and_an_ending() {
-    let mut wrong = Vec::new();
-    for lab in labs::ALL {
-        if Story::of(&Story::opening(lab, 1).unwrap()).is_written() {
-            continue;
-        }
-
-        let mut moments = Moments::default();
-        let check = |progress: &StoryProgress, session: &mut Session| {
-            if progress.is_at_end_of_part() {
-                assert_ne!(progress.figure(progress.stop().part).unwrap().unit(), "", "{}", lab.id);
-            } else {
-                let moment = [progress.moment(session, &mut moments).unwrap()];
-                wrong.extend(ill_formed(&moment).map(|moment| format!("{}: {moment}", lab.id)));
-            }
-
-            if progress.next_move(session) == Some(NextMove::End) {
-                let [.., ending] = chain_of(session, &Presses::of(session));
-                assert!(ending.reached.is_some(), "{}: the chain has no ending", lab.id);
-            }
-        };
-        Story::visit_stops(lab, check).unwrap();
-    }
-
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
 #[test]

@@ -6,11 +6,14 @@ use faultline::labs::{self, ALL, Setup};
 use faultline::sim::rng::{Purpose, Rng};
 use faultline::sim::{Span, Time};
 use faultline_course::course::PATHS;
+use faultline_kit::Lab;
 use faultline_play_core::Session;
 use faultline_play_core::explain::story::{Part, Story, StoryProgress};
 
-fn begin(lab: &str) -> (StoryProgress, Session) {
-    let session = Story::opening(labs::find(lab).unwrap(), 1).unwrap();
+use crate::released::walked_lab;
+
+fn begin(lab: &'static Lab) -> (StoryProgress, Session) {
+    let session = Story::opening(lab, 1).unwrap();
     (StoryProgress::begin(Story::of(&session), &session).unwrap(), session)
 }
 
@@ -36,7 +39,7 @@ fn every_story_has_an_opening_and_checks_its_figures() {
 #[test]
 fn the_stories_of_the_first_hour_are_written() {
     for lab in PATHS[0].labs() {
-        let (progress, _) = begin(lab.id);
+        let (progress, _) = begin(labs::find(lab.id).unwrap());
         assert!(progress.story().parts.iter().flat_map(Part::captions).count() >= 8, "{}", lab.id);
     }
 }
@@ -44,7 +47,7 @@ fn the_stories_of_the_first_hour_are_written() {
 #[test]
 fn a_written_stop_shows_the_run_of_its_script_whenever_the_story_begins() {
     for lab in PATHS[0].labs() {
-        let (mut progress, mut session) = begin(lab.id);
+        let (mut progress, mut session) = begin(labs::find(lab.id).unwrap());
         session.play_for(Span::from_ms(3_333), u64::MAX);
 
         while let Some((time, digest)) = next(&mut progress, &mut session) {
@@ -60,22 +63,24 @@ fn a_written_stop_shows_the_run_of_its_script_whenever_the_story_begins() {
 
 #[test]
 fn the_stops_survive_any_exploring_and_a_reload() {
-    for (lab, letter) in [("bully", 'n'), ("paxos", 'a')] {
+    for lab in [&labs::bully::LAB, &walked_lab::LAB] {
+        let id = lab.id;
         let (mut progress, mut session) = begin(lab);
         let expected: Vec<_> = std::iter::from_fn(|| next(&mut progress, &mut session)).collect();
+        assert!(expected.len() > 3, "{id}");
 
         for seed in 0..3 {
             let (mut progress, mut session) = begin(lab);
             let mut rng = Rng::new(seed, Purpose::Outside(0), 0);
             for (number, stop) in (1..).zip(&expected) {
-                assert_eq!(next(&mut progress, &mut session).as_ref(), Some(stop), "{lab} {seed}");
+                assert_eq!(next(&mut progress, &mut session).as_ref(), Some(stop), "{id} {seed}");
                 if rng.below(2) == 0 {
                     progress = StoryProgress::resume(progress.address(), &mut session).unwrap();
-                    assert_eq!(progress.position(), number, "{lab} {seed}");
+                    assert_eq!(progress.position(), number, "{id} {seed}");
                 }
 
                 for _ in 0..6 {
-                    let crash = format!("crash {letter}{}", 1 + rng.below(3));
+                    let crash = format!("crash n{}", 1 + rng.below(3));
                     match rng.below(4) {
                         0 => drop(session.seek_time(Time(rng.below(6_000_000)))),
                         1 => drop(session.act_from_text(&crash)),
@@ -86,7 +91,7 @@ fn the_stops_survive_any_exploring_and_a_reload() {
                 }
 
                 progress.return_to(number, &mut session).unwrap();
-                assert_eq!(&(session.clock(), session.digest()), stop, "{lab} {seed}");
+                assert_eq!(&(session.clock(), session.digest()), stop, "{id} {seed}");
             }
         }
     }
@@ -94,7 +99,7 @@ fn the_stops_survive_any_exploring_and_a_reload() {
 
 #[test]
 fn only_competing_parts_have_a_figure_and_only_from_their_last_stop() {
-    let (mut progress, mut session) = begin("breaker");
+    let (mut progress, mut session) = begin(&labs::breaker::LAB);
     let mut first_shown = BTreeMap::new();
     while next(&mut progress, &mut session).is_some() {
         for (part, figure) in (1..=6).filter_map(|it| Some((it, progress.figure(it)?))) {
@@ -106,7 +111,7 @@ fn only_competing_parts_have_a_figure_and_only_from_their_last_stop() {
 
 #[test]
 fn figures_do_not_follow_the_story_into_another_experiment() {
-    let (mut progress, mut session) = begin("retry");
+    let (mut progress, mut session) = begin(&labs::retry::LAB);
     while next(&mut progress, &mut session).is_some() {
         assert_eq!(progress.is_past_figures(), progress.stop().part > 3);
     }

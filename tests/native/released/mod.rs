@@ -10,6 +10,7 @@ mod release_523e26e;
 mod saved_data;
 mod stored_work;
 mod stories;
+pub mod walked_lab;
 
 use faultline::play::{Limits, Script, run_script};
 
