@@ -3,11 +3,14 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use faultline::labs::{ALL, find};
+use faultline::labs::{ALL, find, request};
 use faultline::play::embed::Embed;
 use faultline::play::link::{Link, pairs};
 use faultline::play::script::ACTS;
 use faultline::play::{Limits, Script, lesson, run_script};
+use faultline_play_core::explain::story::{Part, Story};
+use faultline_testkit::cases::Vocabulary;
+use faultline_testkit::story::written_story_problems;
 use regex::Regex;
 
 const REPO_ROOT: &str = env!("CARGO_MANIFEST_DIR");
@@ -79,6 +82,22 @@ fn example_links_parse_without_warnings() {
 fn tutorial_lesson_is_valid() {
     for text in examples_starting_with("docs/adding_a_lab.md", "lesson ") {
         assert_eq!(lesson::check(&text, ALL), []);
+    }
+}
+
+#[test]
+fn tutorial_story_has_its_evidence_and_fails_if_it_stops_too_early() {
+    let vocabulary = Vocabulary::of(&Path::new(REPO_ROOT).join("src/labs/request"));
+    let problems = |text: String| {
+        let story = Story::parse(text.leak(), &request::LAB).unwrap();
+        assert_eq!(story.parts.iter().flat_map(Part::captions).count(), 3);
+        written_story_problems(&request::LAB, story, &vocabulary)
+    };
+
+    for text in examples_starting_with("docs/adding_a_lab.md", "problem:") {
+        let too_early = problems(text.replace("550ms", "516ms"));
+        assert!(too_early.iter().any(|it| it.contains("Not charged")), "{too_early:?}");
+        assert_eq!(problems(text), [""; 0]);
     }
 }
 
