@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 
 use faultline::labs::{ALL, breaker};
 use faultline::sim::rng::{Purpose, Rng};
+use faultline_kit::Lab;
 use faultline_play_core::explain::story::Story;
 use faultline_testkit::cases::{Vocabulary, read_runs, with_actual_results};
 use faultline_testkit::story::written_story_problems;
@@ -47,6 +48,13 @@ fn every_run_of_a_built_in_case_has_an_assertion_and_records_no_picture() {
         }
     }
     assert!(problems.is_empty(), "{}", problems.join("\n"));
+}
+
+#[test]
+fn every_built_in_story_is_written() {
+    let is_walked = |lab: &&'static Lab| !Story::of(&Story::opening(lab, 1).unwrap()).is_written();
+    let walked: Vec<_> = ALL.iter().copied().filter(is_walked).map(|lab| lab.id).collect();
+    assert_eq!(walked, [""; 0]);
 }
 
 #[test]
