@@ -121,9 +121,9 @@ fn no_worksheet_section_is_split_across_pages() {
     let tall = "[...document.querySelectorAll('.worksheet :is(figure, .ask, header)')].filter(part => part.offsetHeight > 900).length";
     assert_eq!(page.eval(tall), 0);
 
-    // The worksheet has six steps, and two fit on each page.
+    // The worksheet has seven steps, and two fit on each page.
     let pages = [printed_page_count(&page, A4_INCHES), printed_page_count(&page, US_LETTER_INCHES)];
-    assert!(pages[0] <= 3 && pages[1] <= 3, "{pages:?}");
+    assert!(pages[0] <= 4 && pages[1] <= 4, "{pages:?}");
     page.click("Answer key");
     page.wait_for_text("Both n1 and n5");
     assert_eq!(page.console_errors(), Vec::<String>::new());
