@@ -20,7 +20,7 @@ const SENTENCES_PER_KIND_MAX: usize = 3;
 const KINDS_MAX: usize = 6;
 
 /// Maximum number of nodes that are listed on one side of a partition.
-const LISTED_NODES_MAX: usize = 5;
+const LISTED_NODES_MAX: usize = 4;
 
 /// An input, and the message that it applies to, if that is known.
 pub(crate) type Action<'a> = (&'a Input, Option<&'a Envelope>);

@@ -149,6 +149,9 @@ fn a_walk_does_not_end_calmly_while_users_go_on_failing() {
 fn stepping_back_finds_the_moments_of_the_whole_walk() {
     for seed in 1..=effort(8, 80) {
         let mut played = Played::new("raft", "", seed, Some("command c1 put w 7"));
+
+        // The whole walk stops with the script, so its last outcome may have been cut short.
+        played.moments.pop_if(|it| it.source == Source::Outcome);
         for moment in played.moments.iter().rev() {
             played.session.play_through(Time(moment.time.0 + 1));
             let found = Moments::default().previous(&played.session);
