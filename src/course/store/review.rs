@@ -9,7 +9,7 @@ use super::{Assignment, Key, Store};
 use crate::lesson::submission::{self, CardWork, LessonRef, Submission, restore};
 use crate::lesson::{self, Lesson, displayed};
 
-/// What the ending of a path says about one of its lessons.
+/// The summary of one lesson in a path's ending.
 #[derive(Clone, Debug, PartialEq)]
 pub struct LessonReview {
     /// The lesson's catalogue entry.

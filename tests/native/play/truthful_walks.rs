@@ -1,4 +1,4 @@
-//! What a walk says is true, and it leaves out nothing that matters, whatever the learner does.
+//! Properties of walks under random actions: commits, violations and recurring failures are reported correctly.
 
 use faultline::labs;
 use faultline::sim::rng::{Purpose, Rng};

@@ -20,7 +20,7 @@ const CHECKS_PER_SLICE: u64 = 10;
 /// A line number and an error message.
 pub type LineError = (usize, String);
 
-/// What follows from a sequence of actions if no further action is performed.
+/// The predicted result of a sequence of actions, if no further action is performed.
 pub struct Forecast {
     pub is_solved: bool,
     /// A time just after the verdict.

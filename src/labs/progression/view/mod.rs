@@ -42,7 +42,7 @@ pub struct Shop {
     spare_defect: Option<Defect>,
     busy_threads: usize,
     pub visitors: [Visitor; PERSON_COUNT],
-    /// Whether a double sale is the only reason why somebody counts as unserved.
+    /// Whether a double sale is the only cause of an unserved request.
     is_only_oversold: bool,
     /// What keeps pages from people, if the order service's defect does not.
     pub outage: Option<Outage>,
@@ -114,7 +114,7 @@ impl Shop {
             && is_connected(PEOPLE)
             && !requests.service().failed;
 
-        // The log assigns a double sale to the first person, who only browses. It belongs to somebody who orders.
+        // The log assigns a double sale to the first person, who only browses. The picture moves it to a buyer.
         let mut visitors = visitor_states(world, requests);
         let is_only_oversold = requests.damage().is_some()
             && requests.service().failing == 1

@@ -70,7 +70,7 @@ impl Outcome {
     }
 }
 
-/// How a run fares, for the colour of its outcome.
+/// The state of a run, which selects the colour of its outcome.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[doc(hidden)]
 pub enum Health {
@@ -83,7 +83,7 @@ pub enum Health {
 }
 
 impl Comparison {
-    /// Returns how one of the runs fares at the current time.
+    /// Returns the health of one of the runs at the current time.
     #[doc(hidden)]
     pub fn health(&self, side: &Side) -> Health {
         let Outcome { leaders, failed, broken } = side.outcome();

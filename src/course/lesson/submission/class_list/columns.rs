@@ -101,7 +101,7 @@ impl Columns {
     }
 
     /// Returns the indexes from the first to the last of these rows that identifies a person as most of them do. Totals
-    /// stand above or below those rows.
+    /// come before or after those rows.
     ///
     /// A person has a name and an id, as far as most rows have them. Without ids, a name has several words if most do.
     pub fn span_of_people(&self, headers: &[String], rows: &[&[String]]) -> Range<usize> {
