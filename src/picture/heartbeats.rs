@@ -68,7 +68,7 @@ pub fn draw_numbered_node(sheet: &mut Sheet, node: NodeId, centre: Point, radius
     });
 }
 
-/// Draws a user at the left of `area`, beside the number of users that are served.
+/// Draws a user at the left of `area`, beside the number of nodes that are usable: both running and trusted.
 pub fn draw_users(sheet: &mut Sheet, area: Rect, service: Service) {
     let Service { failing, total, failed, .. } = service;
     let side = sheet.pick(50.0, 26.0, 26.0);
@@ -86,8 +86,9 @@ pub fn draw_users(sheet: &mut Sheet, area: Rect, service: Service) {
     );
 
     let style = sheet.title_style(tone).fit(area.width() - side * 1.25);
-    let note = (sheet.pick(tr!("Users served"), tr!("Served"), tr!("Served")), Tone::Quiet);
-    sheet.caption(area.offset(side * 1.25, side * 0.46), &count, style, note);
+    // Translators: {served} of {total} nodes are both running and trusted.
+    let label = if sheet.is_wide() { tr!("Nodes usable") } else { tr!("Usable") };
+    sheet.caption(area.offset(side * 1.25, side * 0.46), &count, style, (label, Tone::Quiet));
 }
 
 /// Draws a line across `area` with a spike at each of the ascending x coordinates. A spike extends up to `reach` to

@@ -5,17 +5,17 @@ use std::collections::BTreeSet;
 use faultline::labs::{ALL, Lab};
 use faultline::sim::{NodeId, Scene};
 use faultline_draw::Rect;
-use faultline_draw::stage::{ClickAction, fit_to_area_with_names};
+use faultline_draw::stage::{ClickAction, Key, fit_to_area_with_names};
 
 use crate::sim::overlapping_faults::session_at;
 
 const STAGES: [(f64, f64); 2] = [(1_376.0, 536.0), (358.0, 446.0)];
 
-/// Returns the areas in which a click selects a node.
+/// Returns the area of each node, in which a click selects it.
 fn node_targets(lab: &Lab, scene: &Scene, stage: (f64, f64)) -> Vec<(NodeId, Rect)> {
     let targets = fit_to_area_with_names(lab, scene, None, stage).touches.into_iter();
     let nodes = targets.filter_map(|it| match it.touch {
-        ClickAction::Node(node) => Some((node, it.area)),
+        ClickAction::Node(node) if it.key == Key::node(node) => Some((node, it.area)),
         _ => None,
     });
     nodes.collect()
@@ -24,8 +24,7 @@ fn node_targets(lab: &Lab, scene: &Scene, stage: (f64, f64)) -> Vec<(NodeId, Rec
 #[test]
 fn a_selection_moves_no_node() {
     let mut found = Vec::new();
-    // The picture of `detectors` has one trace, and a selection brings a node to it.
-    for lab in ALL.iter().filter(|it| it.id != "detectors") {
+    for lab in ALL {
         let session = session_at(lab.id, 1_000);
         let scene = session.scene();
         for stage in STAGES.into_iter().filter(|_| scene.has_picture()) {

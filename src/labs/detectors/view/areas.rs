@@ -11,8 +11,8 @@ pub struct Areas {
     pub caption: Option<Rect>,
     /// The height of the title and the note above a silence.
     pub title_height: f64,
-    /// The nodes whose traces are not shown.
-    pub others: Rect,
+    /// All nodes, if there are several.
+    pub nodes: Rect,
     pub node: Rect,
     pub trace: Rect,
     /// The widest band of a finished silence.
@@ -28,7 +28,7 @@ const WIDE: Areas = Areas {
     row_count: 7,
     caption: Some(xywh(2.0, 2.0, 1372.0, 77.0)),
     title_height: 52.0,
-    others: xywh(1.0, 79.0, 122.0, 62.0),
+    nodes: xywh(1.0, 79.0, 122.0, 62.0),
     node: xywh(130.0, 82.0, 56.0, 56.0),
     trace: xywh(216.0, 74.0, 862.0, 54.0),
     earlier: xywh(358.0, 56.0, 270.0, 466.0),
@@ -42,7 +42,7 @@ const COMPACT: Areas = Areas {
     row_count: 7,
     caption: None,
     title_height: 22.0,
-    others: xywh(4.0, 26.0, 112.0, 54.0),
+    nodes: xywh(4.0, 26.0, 112.0, 54.0),
     node: xywh(120.0, 48.0, 32.0, 32.0),
     trace: xywh(176.0, 40.0, 354.0, 32.0),
     earlier: xywh(196.0, 30.0, 110.0, 280.0),
@@ -56,7 +56,7 @@ const UPRIGHT: Areas = Areas {
     row_count: 7,
     caption: None,
     title_height: 22.0,
-    others: xywh(4.0, 6.0, 232.0, 28.0),
+    nodes: xywh(4.0, 6.0, 232.0, 28.0),
     node: xywh(6.0, 75.0, 30.0, 30.0),
     trace: xywh(58.0, 68.0, 284.0, 30.0),
     earlier: xywh(62.0, 64.0, 68.0, 372.0),
@@ -68,7 +68,7 @@ const UPRIGHT: Areas = Areas {
 
 const WIDE_WITH_FEW_ROWS: Areas = Areas {
     caption: Some(xywh(2.0, 46.0, 250.0, 100.0)),
-    others: xywh(1.0, 181.0, 122.0, 62.0),
+    nodes: xywh(1.0, 181.0, 122.0, 62.0),
     node: xywh(130.0, 184.0, 56.0, 56.0),
     trace: xywh(216.0, 123.0, 862.0, 120.0),
     earlier: xywh(358.0, 102.0, 270.0, 390.0),
@@ -82,7 +82,7 @@ const WIDE_WITH_FEW_ROWS: Areas = Areas {
 const COMPACT_WITH_FEW_ROWS: Areas = Areas {
     caption: Some(xywh(4.0, 4.0, 158.0, 76.0)),
     title_height: 54.0,
-    others: xywh(4.0, 88.0, 112.0, 54.0),
+    nodes: xywh(4.0, 88.0, 112.0, 54.0),
     node: xywh(120.0, 107.0, 32.0, 32.0),
     trace: xywh(176.0, 76.0, 354.0, 64.0),
     earlier: xywh(196.0, 64.0, 110.0, 246.0),
@@ -96,7 +96,7 @@ const COMPACT_WITH_FEW_ROWS: Areas = Areas {
 const UPRIGHT_WITH_FEW_ROWS: Areas = Areas {
     caption: Some(xywh(4.0, 4.0, 240.0, 54.0)),
     title_height: 54.0,
-    others: xywh(4.0, 60.0, 232.0, 28.0),
+    nodes: xywh(4.0, 60.0, 232.0, 28.0),
     node: xywh(6.0, 181.0, 30.0, 30.0),
     trace: xywh(58.0, 156.0, 284.0, 54.0),
     earlier: xywh(62.0, 148.0, 68.0, 288.0),

@@ -4,6 +4,7 @@ use faultline_picture::boxes::{self, Place};
 use faultline_picture::heartbeats::{BASELINE, NodeState, draw_numbered_node};
 use faultline_picture::{Paint, Point, Rect, Sheet, Sign, Tone, fill, palette, stroke, xy};
 use faultline_sim::language::translate;
+use faultline_sim::stage::{ClickAction, Key};
 use faultline_sim::{tr, trn};
 
 use super::areas::Areas;
@@ -23,39 +24,49 @@ pub fn draw_nodes(sheet: &mut Sheet, facts: &Facts, shown: &Watched, areas: &Are
     let link = [xy(areas.node.right + 3.0, end.y), end];
 
     let brush = stroke(Paint::Blue, sheet.pick(3.0, 2.0, 2.0));
-    if shown.state == NodeState::Crashed
+    let has_crashed_in_trace = shown.state == NodeState::Crashed
         && shown.trace.current.is_crash()
-        && facts.monitor.is_running()
-    {
-        // The node itself is drawn where it crashed, so this disc only labels the start of its trace.
-        let colours = palette(Tone::Bad);
+        && facts.monitor.is_running();
+    if has_crashed_in_trace {
         sheet.path(&link, brush);
         sheet.cut_mark((node, MONITOR), &link);
-        sheet.circle(centre, radius, fill(colours.tint).edge(colours.line, 2.5));
-        sheet.write(areas.node, Place::Centre, &[boxes::title(node.number(), Tone::Bad)]);
     } else {
         sheet.link((node, MONITOR), &link, brush);
-        draw_numbered_node(sheet, node, centre, radius, Tone::Special);
     }
-
     sheet.link_target((node, MONITOR), &[end, areas.trace.at(1.0, BASELINE)]);
-    let grid = if facts.nodes.len() > 4 { (4, 2) } else { (3, 1) };
-    for (index, other) in facts.nodes.iter().filter(|it| it.trace.node != node).enumerate() {
-        let row = ((facts.nodes.len() - 1).max(7), 1);
-        let cell = areas.others.cell(index, sheet.pick(grid, grid, row), 4.0);
-        let y = if grid.1 == 1 && !sheet.is_upright() { centre.y } else { cell.centre().y };
-        let tone = if other.suspicions > 0 { Tone::Seen } else { Tone::Plain };
-        draw_numbered_node(
-            sheet,
-            other.trace.node,
-            xy(cell.centre().x, y),
-            (cell.width() / 2.0).min(sheet.pick(18.0, 13.0, 13.0)),
-            tone,
-        );
+
+    if facts.is_only_node() && !has_crashed_in_trace {
+        draw_numbered_node(sheet, node, centre, radius, Tone::Special);
+    } else {
+        // The node itself is drawn in the row, or where it crashed, so this disc only labels its trace.
+        let tone = if shown.state == NodeState::Crashed { Tone::Bad } else { Tone::Special };
+        let colours = palette(tone);
+        sheet.circle(centre, radius, fill(colours.tint).edge(colours.line, 2.5));
+        sheet.write(areas.node, Place::Centre, &[boxes::title(node.number(), tone)]);
     }
 
+    if !facts.is_only_node() {
+        draw_row(sheet, facts, areas);
+        sheet.control(Key("trace", 0), areas.node, ClickAction::Node(node), &LAB.node_name(node));
+    }
     if let Some(area) = areas.caption {
         draw_caption(sheet, facts, shown, area);
+    }
+}
+
+/// Draws every node in a place of its own, which it keeps when its trace is shown.
+fn draw_row(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
+    let count = facts.nodes.len();
+    let grid = if count > 4 { (count.div_ceil(2).max(4), 2) } else { (count.max(3), 1) };
+    let grid = if sheet.is_upright() { (count.max(7), 1) } else { grid };
+
+    for (index, node) in facts.nodes.iter().enumerate() {
+        let cell = areas.nodes.cell(index, grid, 3.0);
+        let is_level = grid.1 == 1 && !sheet.is_upright();
+        let y = if is_level { areas.node.centre().y } else { cell.centre().y };
+        let radius = (cell.width() / 2.0).min(sheet.pick(18.0, 13.0, 13.0));
+        let tone = if node.suspicions > 0 { Tone::Seen } else { Tone::Plain };
+        draw_numbered_node(sheet, node.trace.node, xy(cell.centre().x, y), radius, tone);
     }
 }
 

@@ -125,6 +125,10 @@ impl Facts {
         }
     }
 
+    fn is_only_node(&self) -> bool {
+        self.nodes.len() == 1
+    }
+
     fn kinds(&self) -> impl Iterator<Item = DetectorKind> {
         self.results.iter().map(|it| it.kind)
     }
@@ -203,7 +207,7 @@ impl Subject for Facts {
         sheet.part(&["bars"], areas.bars(), |_| {});
         frame::draw_nodes(sheet, self, shown, areas);
 
-        // That a crashed node serves nobody is obvious, but the harm of a suspicion is not.
+        // That a crashed node is unusable is obvious, but the harm of a suspicion is not.
         let crashed = self.nodes.iter().filter(|it| it.state == NodeState::Crashed).count();
         if self.service.failing as usize > crashed || sheet.is_upright() {
             draw_users(sheet, areas.users, self.service.clone());

@@ -297,7 +297,11 @@ impl<'a> Window<'a> {
             let radius = (area.height() * 0.58).min(sheet.pick(32.0, 19.0, 18.0));
             let at = xy((x + radius * 0.85).min(self.band.right - radius), area.at(0.0, 0.56).y);
             match state {
-                NodeState::Crashed if self.silence.end.is_none() && self.node.state == state => {
+                NodeState::Crashed
+                    if self.silence.end.is_none()
+                        && self.node.state == state
+                        && self.facts.is_only_node() =>
+                {
                     draw_numbered_node(sheet, self.node.trace.node, at, radius, Tone::Plain);
                 }
                 NodeState::Crashed => sheet.cracked_disc(at, radius),

@@ -1,4 +1,4 @@
-//! Draws the caption, and the counts from unanswered pings to unserved users.
+//! Draws the caption, and the counts from unanswered pings to unusable nodes.
 
 use faultline_picture::heartbeats::draw_users;
 use faultline_picture::{Sheet, Tone, bold, palette, regular};
