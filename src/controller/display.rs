@@ -82,12 +82,8 @@ impl RunDisplay {
         self.moment.as_ref().map(|(.., moment)| moment)
     }
 
-    /// Returns the moment for *Step*, which neither passes over a decision nor repeats the headline.
-    pub(crate) fn next_moment(&mut self, session: &Session) -> Moment {
-        if self.moment.is_some() {
-            return self.moments.next(session);
-        }
-
+    /// Returns the moment for a first *Step*, which neither passes over a decision nor repeats the headline.
+    pub(crate) fn first_moment(&mut self, session: &Session) -> Moment {
         // A node may have reacted in the very instant of the learner's action.
         let now = session.clock();
         let has_acted =
@@ -101,8 +97,8 @@ impl RunDisplay {
         }
 
         let next = self.moments.next(session);
-        let is_repeated =
-            next.source == Source::Claim && next.headline.claim() == self.headline.shown.claim();
+        let is_repeated = matches!(next.source, Source::Claim | Source::Outcome)
+            && next.headline.claim() == self.headline.shown.claim();
         if is_repeated { self.moments.after(session, next.time) } else { next }
     }
 

@@ -88,10 +88,12 @@ impl Controller {
             return self.notifier.announce(tr!("The run ends here."));
         }
 
+        let is_at_moment = self.displays.iter().any(|it| it.moment().is_some());
         let runs = self.displays.iter_mut().zip(self.runs.sides());
         let mut arrivals: Vec<_> = runs
             .map(|(display, side)| match direction {
-                Direction::Forward => Some(display.next_moment(side.session())),
+                Direction::Forward if is_at_moment => Some(display.moments.next(side.session())),
+                Direction::Forward => Some(display.first_moment(side.session())),
                 Direction::Back => display.moments.previous(side.session()),
             })
             .collect();

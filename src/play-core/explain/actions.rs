@@ -3,13 +3,15 @@
 //! The clauses are in the present tense, so that they also describe a fault that is still present.
 
 use std::mem::discriminant;
+use std::rc::Rc;
 
 use faultline_kit::words::format_list;
 use faultline_kit::{Lab, LabelKey, Param, SWITCH};
 use faultline_sim::language::{self, join_sentences, translate};
 use faultline_sim::view::Envelope;
-use faultline_sim::{Input, Latency, LinkSettings, NodeId, Ppm, Span, msg, tr, trn};
+use faultline_sim::{Cause, Input, Latency, LinkSettings, NodeId, Ppm, Span, Step, msg, tr, trn};
 
+use crate::explain::headline::CheckedHeadline;
 use crate::explain::labels::{choice_label, find_label, lab_action_clause, setting_label};
 use crate::explain::narrate::{capitalized, describe_input};
 
@@ -50,6 +52,22 @@ pub(crate) fn tell(lab: &Lab, actions: &[Action]) -> String {
 /// Tells some simultaneous inputs, without naming the messages that they apply to.
 pub fn tell_inputs<'a>(lab: &Lab, inputs: impl IntoIterator<Item = &'a Input>) -> String {
     tell(lab, &inputs.into_iter().map(|input| (input, None)).collect::<Vec<_>>())
+}
+
+/// Tells the inputs of some simultaneous steps.
+pub(crate) fn tell_steps(lab: &Lab, steps: &[Rc<Step>]) -> CheckedHeadline {
+    let mut actions: Vec<Action> = Vec::new();
+    for step in steps {
+        let Cause::Input { input, message, .. } = &step.cause else { continue };
+        // Restarting a running node begins with a crash.
+        actions.pop_if(
+            |(last, _)| matches!((*last, input), (Input::Crash(a), Input::Restart(b)) if a == b),
+        );
+        actions.push((input, message.as_ref()));
+    }
+
+    let nodes = actions.iter().filter_map(|(input, _)| input.node());
+    CheckedHeadline::notice("action", &tell(lab, &actions)).about(nodes)
 }
 
 /// Groups like actions. An action never moves ahead of another one on the same node, or of one on the network.

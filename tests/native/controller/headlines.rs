@@ -116,3 +116,46 @@ fn a_step_does_not_repeat_the_headline_of_an_action() {
     player.step(Direction::Forward);
     assert_eq!(player.controller.display(0).headline.get().id, "suspect_leader");
 }
+
+#[test]
+fn a_paused_headline_tells_each_action_beside_older_faults() {
+    let mut player = Player::open("/lab/raft?seed=1", STILL);
+    player.act("crash n4");
+    player.send(PlaybackMsg::Seek(Time(2_000_000)));
+
+    player.act("partition n1 | n2");
+    assert_eq!(player.controller.display(0).headline.get().claim(), "n1 is cut off from n2.");
+
+    player.send(PlaybackMsg::Seek(Time(4_000_000)));
+    player.act("restart n4");
+    assert_eq!(player.controller.display(0).headline.get().claim(), "n4 restarts.");
+}
+
+#[test]
+fn neither_an_action_nor_a_step_leaves_the_headline_as_it_was() {
+    let mut found = Vec::new();
+    for (lab, seed) in
+        ["raft", "bully"].into_iter().flat_map(|lab| (1..=effort(2, 10)).map(move |it| (lab, it)))
+    {
+        let mut player = Player::open(&format!("/lab/{lab}?seed={seed}"), STILL);
+        player.send(PlaybackMsg::Seek(Time(1_000_000)));
+        let words =
+            |player: &Player| player.controller.display(0).headline.get().claim().to_owned();
+
+        for action in ["crash n4", "partition n1 | n2", "restart n4", "heal all"] {
+            let mut told = vec![words(&player)];
+            player.act(action);
+            told.push(words(&player));
+            for _ in 0..2 {
+                player.step(Direction::Forward);
+                told.push(words(&player));
+            }
+
+            if told[..3].windows(2).any(|pair| pair[0] == pair[1]) {
+                found.push(format!("{lab}, seed {seed}, {action}: {told:?}"));
+            }
+        }
+    }
+
+    assert!(found.is_empty(), "{found:#?}");
+}

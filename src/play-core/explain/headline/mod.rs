@@ -4,6 +4,7 @@
 //! `general.rs`. Without a claim, it is the service sentence. Words and conditions are in
 //! [text files](faultline_kit::headline).
 
+mod acted;
 mod actions;
 mod audience;
 mod count;

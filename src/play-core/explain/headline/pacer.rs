@@ -1,11 +1,13 @@
 //! Limits how often the headline changes during playback. A headline stays long enough to be read, but never after it
-//! has become false. A fault is told when it happens, and not again after later news.
+//! has become false. A fault is told when it happens, and not again after later news. An action of the learner is
+//! answered by a claim that it has made true, or else by its own sentence.
 
 use faultline_kit::Lab;
 use faultline_kit::headline::HeadlineFile;
 use faultline_sim::stage::{Headline, Priority};
 use faultline_sim::{Scene, StepIndex};
 
+use super::acted::Acted;
 use super::{CheckedHeadline, GENERAL_HEADLINES, candidates, most_important};
 use crate::{RunId, Session};
 
@@ -30,6 +32,8 @@ pub struct HeadlinePacer {
     unreadable: Vec<&'static str>,
     /// The run and the position at which playback last had other news than a fault.
     latest_news: Option<(RunId, StepIndex)>,
+    /// The learner's latest action that was at the playhead.
+    acted: Option<Acted>,
 }
 
 impl HeadlinePacer {
@@ -53,6 +57,12 @@ impl HeadlinePacer {
         is_playing: bool,
         now_ms: f64,
     ) -> CheckedHeadline {
+        // In a manual network, every delivery is an action, and would hide the state of the protocol.
+        let acted = if session.is_network_manual() {
+            None
+        } else {
+            Acted::at_playhead(session, &mut self.acted)
+        };
         if !is_playing {
             self.reset();
         }
@@ -72,6 +82,19 @@ impl HeadlinePacer {
             // "n4 has crashed" after "n3 is the new leader" would read as a second crash.
             let shown = self.shown.map(|(id, _)| id);
             candidates.retain(|it| !only_names_fault(it) || Some(it.id) == shown);
+        }
+
+        if let Some(acted) = acted {
+            // Otherwise "n3 is the new leader" would answer a cut, and "n1 is cut off" a restart.
+            candidates.retain(|it| acted.has_caused(it) && (is_new || !only_names_fault(it)));
+            candidates.push(acted.headline.clone());
+            self.acted = Some(acted);
+        } else if let Some(acted) = &self.acted
+            && self.shown.is_some_and(|(id, since)| {
+                id == acted.headline.id && now_ms - since < MIN_DURATION_MS
+            })
+        {
+            candidates.push(acted.headline.clone());
         }
 
         if is_playing && !only_names_fault(most_important(&candidates)) {

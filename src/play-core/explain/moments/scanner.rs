@@ -11,6 +11,7 @@ use faultline_sim::{Input, Scene, StepIndex, Time};
 use super::decisions::{Decisions, Event, OUTAGE_MEMORY};
 use super::news::{News, into_moments};
 use super::{INTERVAL, Moment, OUTCOME_DELAY, Source, Topic, outcome, sentences};
+use crate::explain::actions::tell_steps;
 use crate::explain::headline::CheckedHeadline;
 use crate::{CHANGE_MAX, MarkKind, Recorded, STEPS_PER_MOVE_MAX, Session};
 
@@ -363,7 +364,7 @@ impl Scanner {
             news.push(News::new(
                 self.since_action.time,
                 Source::Action,
-                sentences::action(&self.copy, &steps),
+                tell_steps(self.copy.lab(), &steps),
             ));
         }
     }

@@ -1,16 +1,13 @@
 //! The sentences of the moments that no rule and no claim words.
 
-use std::rc::Rc;
-
 use faultline_kit::Lab;
 use faultline_sim::faults::incident::Harm;
 use faultline_sim::language::markup::AuthorText;
 use faultline_sim::language::{join_sentences, translate};
 use faultline_sim::stage::Priority;
-use faultline_sim::{Cause, Input, NodeId, Outcome, Scene, Step, claim, msg};
+use faultline_sim::{NodeId, Outcome, Scene, Step, claim, msg};
 
 use crate::Session;
-use crate::explain::actions::{Action, tell};
 use crate::explain::headline::{
     CheckedHeadline, HARMED, WORKS_AGAIN, has_requests, unmet_need, user_noun,
 };
@@ -42,22 +39,6 @@ pub(super) fn trace(session: &Session, step: &Step) -> CheckedHeadline {
     let id = step.fired.last().map_or("event", |it| it.rule);
     let text = session.lab().with_node_names(&session.narrator.brief(step));
     CheckedHeadline::notice(id, &text).about(step.node)
-}
-
-/// Describes all inputs of one instant.
-pub(super) fn action(session: &Session, steps: &[Rc<Step>]) -> CheckedHeadline {
-    let mut actions: Vec<Action> = Vec::new();
-    for step in steps {
-        let Cause::Input { input, message, .. } = &step.cause else { continue };
-        // Restarting a running node begins with a crash.
-        actions.pop_if(
-            |(last, _)| matches!((*last, input), (Input::Crash(a), Input::Restart(b)) if a == b),
-        );
-        actions.push((input, message.as_ref()));
-    }
-
-    let nodes = actions.iter().filter_map(|(input, _)| input.node());
-    CheckedHeadline::notice("action", &tell(session.lab(), &actions)).about(nodes)
 }
 
 /// Describes the first harm of an incident.
