@@ -4,9 +4,16 @@ import { route } from "../stills.js";
 import { broadcast, find, isPresent, pause } from "./host.js";
 
 /** @type {Record<string, string>} The method of reveal.js for each key of a remote. Other hosts ignore the message. */
-const REMOTE_KEYS = { PageDown: "next", PageUp: "prev", b: "togglePause", ".": "togglePause" };
+const REMOTE_KEYS = { PageDown: "next", PageUp: "prev", b: "togglePause", B: "togglePause", ".": "togglePause" };
 
-/** @type {Record<string, string>} A lab steps with the arrow keys, but a figure has no use for them. */
+/** @type {Record<string, string>} The same for a remote that sends arrow keys. */
+const ARROW_KEYS = { ArrowRight: "next", ArrowLeft: "prev" };
+
+/** Selector of the pictures and controls that use the arrow keys themselves. `src/ui/remote.rs` has the same list. */
+const ARROW_USERS = `.stage, [data-plot], [data-chip], input, textarea, select, .cm-content, .menu,
+  [role=tab], [role=slider], [role=separator]`;
+
+/** @type {Record<string, string>} A figure's picture has no use for the arrow keys. */
 const FIGURE_KEYS = { ArrowLeft: "left", ArrowRight: "right", ArrowUp: "up", ArrowDown: "down" };
 
 const TEXT_FIELDS = "input:not([type=checkbox], [type=radio], [type=range]), textarea, select, .cm-content";
@@ -29,7 +36,10 @@ export function forwardKey(event) {
     releaseFocus();
     broadcast({ type: "focusExit" });
   }
-  const method = REMOTE_KEYS[key] ?? (isPresent("main.figure") && !target.matches("input") && FIGURE_KEYS[key]);
+  const arrow = isPresent("main.figure")
+    ? !target.matches("input") && FIGURE_KEYS[key]
+    : !event.shiftKey && !target.closest(ARROW_USERS) && ARROW_KEYS[key];
+  const method = REMOTE_KEYS[key] ?? arrow;
   if (!method || route().query.get("keys") !== "forward" || target.closest(TEXT_FIELDS)) return;
   parent.postMessage(JSON.stringify({ method }), "*");
   if (method === "togglePause") return;

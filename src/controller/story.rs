@@ -49,11 +49,9 @@ impl StoryState {
         let offered = story.parts.iter().take_while(|part| may_restart || !part.may_begin_run());
         story.parts.truncate(offered.count());
 
+        preferences.explores &= !matches!(request, StoryRequest::BeginAt(_));
         let progress = match request {
-            StoryRequest::BeginAt(stop @ 1..) => {
-                preferences.explores = false;
-                open_at(stop, session)
-            }
+            StoryRequest::BeginAt(stop @ 1..) => open_at(stop, session),
             StoryRequest::Resume(address) if host.is_none() => {
                 StoryProgress::resume(address, session)
             }

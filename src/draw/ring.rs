@@ -99,6 +99,12 @@ impl Ring {
         arrangement::best_layout(&LayoutStructure::from_scene(scene), (width, height), unit)
     }
 
+    /// Like [`Ring::from_scene`] at the default text size. Even a narrow stage has room for the logs.
+    pub(crate) fn with_logs(scene: &Scene, size: (f64, f64)) -> Ring {
+        let structure = LayoutStructure { keeps_logs: true, ..LayoutStructure::from_scene(scene) };
+        arrangement::best_layout(&structure, size, 1.0)
+    }
+
     /// Returns a new layout if the nodes, the size or the text scale have changed, and `None` otherwise.
     pub fn relayout_for_nodes(
         &self,

@@ -43,7 +43,7 @@ pub fn wrap_in_document(
     let height = height + head + FOOTER_HEIGHT;
     let mut svg = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width:.0} {height:.0}\" width=\"{width:.0}\" \
-         height=\"{height:.0}\" font-family=\"Inter,Arial,sans-serif\"><defs>{HATCH}</defs>\
+         height=\"{height:.0}\" font-family=\"Arial,Inter,sans-serif\"><defs>{HATCH}</defs>\
          <rect width=\"100%\" height=\"100%\" fill=\"var(--ground,#f8f7f4)\"/>"
     );
 

@@ -328,7 +328,8 @@ impl Frame {
                 "keydown",
                 options,
                 move |event| {
-                    let key = event.dyn_ref::<web_sys::KeyboardEvent>().map(|event| event.key());
+                    let key =
+                        event.dyn_ref::<web_sys::KeyboardEvent>().map(crate::remote::key_name);
                     if let (Some(frame), Some(key)) = (Weak::upgrade(&keys), key)
                         && frame.forward_key(&key)
                     {
@@ -374,7 +375,7 @@ impl Frame {
     /// returns the focus to the host, even if the host does not listen for messages. Returns `true` if the player
     /// should ignore the key.
     fn forward_key(&self, key: &str) -> bool {
-        let forwarded = ["PageUp", "PageDown", "b", "."].contains(&key);
+        let forwarded = ["PageUp", "PageDown", "b", "B", "."].contains(&key);
         let forwarded = self.options.keys == Keys::Forward && forwarded && !browser::is_typing();
         let leaves = key == "Escape"
             && !browser::dialog_is_open()

@@ -82,12 +82,20 @@ pub enum Scope {
     Diagram,
     /// On a marker of the timeline only.
     Timeline,
+    /// In a talk, in class and in a frame. The keys are handled by `remote`, so they are only listed.
+    Talk,
 }
 
 impl Scope {
     /// All scopes, in the order of the help dialog.
-    pub const ALL: [Scope; 5] =
-        [Scope::Lab, Scope::StageOrDiagram, Scope::Stage, Scope::Diagram, Scope::Timeline];
+    pub const ALL: [Scope; 6] = [
+        Scope::Lab,
+        Scope::StageOrDiagram,
+        Scope::Stage,
+        Scope::Diagram,
+        Scope::Timeline,
+        Scope::Talk,
+    ];
 
     /// Returns the scope's heading in the help dialog.
     pub fn heading(self) -> &'static str {
@@ -97,6 +105,7 @@ impl Scope {
             Scope::Stage => tr!("On the stage"),
             Scope::Diagram => tr!("In the diagram (to scale)"),
             Scope::Timeline => tr!("On a marker of the timeline"),
+            Scope::Talk => tr!("In a talk, in class and in a frame"),
         }
     }
 
@@ -107,6 +116,7 @@ impl Scope {
             Scope::Stage => region == FocusRegion::Stage,
             Scope::Diagram => region == FocusRegion::Diagram,
             Scope::Timeline => region == FocusRegion::Timeline,
+            Scope::Talk => false,
         }
     }
 }
@@ -341,6 +351,20 @@ pub static BINDINGS: &[Binding] = &[
         "Delete",
         msg!("Remove the action from the script"),
     ),
+    Binding {
+        keys: &[],
+        scope: Scope::Talk,
+        label: msg!("Right, Left"),
+        description: msg!(
+            "Like PageDown and PageUp, unless the focus is in the picture or in a field"
+        ),
+    },
+    Binding {
+        keys: &[],
+        scope: Scope::Talk,
+        label: "B",
+        description: msg!("Blank the screen; in class, hide the outcome"),
+    },
 ];
 
 /// A key press and its context.

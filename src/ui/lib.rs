@@ -100,6 +100,7 @@ mod player;
 pub mod prerender;
 mod program;
 mod progress;
+mod remote;
 mod route;
 mod scroll_memory;
 mod seeds;

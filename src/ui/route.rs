@@ -220,6 +220,11 @@ pub fn lab_hash(id: &str) -> String {
     format!("/lab/{id}")
 }
 
+/// Returns the route of a lab's story as a talk.
+pub fn talk_hash(id: &str) -> String {
+    format!("/lab/{id}?stop=0&theme={}", Theme::Projector.id())
+}
+
 /// Returns the route of a scenario.
 pub fn scenario_hash(lab: &Lab, scenario: &Scenario) -> String {
     format!("/lab/{}?scenario={}", lab.id, scenario.id)

@@ -1,5 +1,6 @@
 //! The chunk that imports runs, and exports them as links, embedded frames, QR codes or files.
 
+mod deck;
 mod dialog;
 mod file;
 mod png;
@@ -18,11 +19,12 @@ use yew::prelude::{Callback, Html, html};
 use super::browser;
 use super::chunk::chunk;
 use super::state::{Export, Msg};
+pub use deck::DeckSources;
 use dialog::draw;
 use widgets::qr_code_or_text;
 
 chunk! {
-    pub SHARE: ShareChunk = ShareChunk { draw, export, import: file::open_imported, route: Link::share_route, share_url, print_view, qr_code: qr_code_or_text, save_lessons: file::save_lessons, move_progress: |()| html! { <progress::ProgressTransfer /> } }, in share
+    pub SHARE: ShareChunk = ShareChunk { draw, deck: deck::render, export, import: file::open_imported, route: Link::share_route, share_url, print_view, qr_code: qr_code_or_text, save_lessons: file::save_lessons, move_progress: |()| html! { <progress::ProgressTransfer /> } }, in share
 }
 
 /// Entry points of the chunk that exports and imports runs.
@@ -30,6 +32,8 @@ chunk! {
 pub struct ShareChunk {
     /// Renders the dialog.
     pub draw: fn(ShareData) -> Html,
+    /// Renders the form that saves or prints slides.
+    pub deck: fn(DeckSources) -> Html,
     /// Answers an export request from a run.
     pub export: fn(&mut Session, Export),
     /// Opens an imported run. On failure, passes an error message to the callback.
@@ -73,7 +77,7 @@ pub struct ShareData {
 }
 
 /// Returns the run's script. A recording has no `say` lines, so the followed script is used if it has some.
-fn script_for_slides(session: &Session) -> faultline_play_core::Script {
+pub fn script_for_slides(session: &Session) -> faultline_play_core::Script {
     let followed = session.followed().filter(|it| session.is_untouched() && has_captions(it));
     followed.cloned().unwrap_or_else(|| session.shared())
 }

@@ -1,18 +1,19 @@
 //! Images of the stage for slides: one instant of a run, or a series that follows the run.
 //!
 //! Each image is a standalone 16:9 SVG, with the headline above the stage and the time and latest event below it. All
-//! images of a series use the same scale, so that nothing jumps between slides.
+//! images use the same scale, so that nothing jumps between slides.
 
+#[doc(hidden)]
+pub mod deck;
+mod image;
+#[doc(hidden)]
+pub mod pptx;
 mod ring;
 mod shapes;
 
 use std::rc::Rc;
 
-use faultline_sim::language::markup::{AuthorText, escape_html};
-use shapes::{SvgWriter, TextStyle};
-
-use super::stage::{Anchor, picture_with_names, text_metrics};
-use super::{Detail, Point, Ring};
+use faultline_course::lesson::Spotlight;
 use faultline_kit::Lab;
 use faultline_play_core::explain::headline::CheckedHeadline;
 use faultline_play_core::explain::moments::{self, Moment, walk};
@@ -21,8 +22,11 @@ use faultline_play_core::explain::story::Story;
 use faultline_play_core::explain::words::format_clock;
 use faultline_play_core::script::Action;
 use faultline_play_core::{Limits, REPLAY_MAX, Script, ScriptError, Session, watch_script};
+use faultline_sim::language::markup::AuthorText;
 use faultline_sim::stage::Headline;
 use faultline_sim::{Scene, Span, Step, StepIndex, Time};
+
+pub use image::stage_elements;
 
 /// The width of an image, in SVG units.
 pub const WIDTH: f64 = 1_600.0;
@@ -34,15 +38,6 @@ pub const PICTURES_MAX: usize = 100;
 
 /// How often the headline is checked for changes between turning points.
 const HEADLINE_POLL_INTERVAL: Span = Span::from_ms(100);
-
-const MARGIN: f64 = 40.0;
-
-/// The y coordinates of the top and the bottom of the stage.
-const STAGE_Y_RANGE: (f64, f64) = (196.0, 812.0);
-
-/// Candidate magnifications of the stage, relative to its size on the web page. The first magnification at which the
-/// stage fits is used. If there is none, the stage shrinks to fit.
-const CANDIDATE_SCALES: [f64; 8] = [2.4, 2.2, 2.0, 1.8, 1.7, 1.6, 1.4, 1.2];
 
 /// Selects the instants of a run that get an image.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -60,6 +55,8 @@ pub struct Slide {
     labels: &'static [(&'static str, &'static str)],
     scene: Scene,
     headline: Headline,
+    /// What the sentence is about.
+    spotlight: Spotlight,
     /// The number of steps that have run.
     position: StepIndex,
     /// The step that has just happened, if any.
@@ -96,9 +93,23 @@ impl Slide {
         Lab { labels: self.labels, ..Lab::EMPTY }
     }
 
+    /// Returns the slide's main sentence, and the one that supports it, which may be empty.
+    fn sentences(&self) -> (String, String) {
+        let (title, more) = if self.script_caption.is_empty() {
+            (&self.headline.text, &self.headline.more)
+        } else {
+            (&self.script_caption, &self.headline.text)
+        };
+        (replace_backticks(title), replace_backticks(more))
+    }
+
     /// Captures a session that is at a moment, with only that moment's sentence.
     fn of_moment(moment: Moment, session: &mut Session) -> Slide {
         Slide {
+            spotlight: Spotlight {
+                nodes: moment.headline.nodes().to_vec(),
+                ..Spotlight::default()
+            },
             headline: moment.headline.into(),
             event_sentence: String::new(),
             script_caption: String::new(),
@@ -116,6 +127,7 @@ impl Slide {
             labels: session.lab().labels,
             headline: CheckedHeadline::of(session.lab(), session.run(), &scene).into(),
             scene,
+            spotlight: Spotlight::default(),
             position: session.position(),
             step: last,
             event_sentence,
@@ -161,6 +173,7 @@ pub fn series(script: &Script, moments: Moments) -> Result<(Vec<Slide>, usize), 
                 labels: lab.labels,
                 scene,
                 headline: headline.into(),
+                spotlight: Spotlight::default(),
                 position: step.index + 1,
                 step: Some(Rc::new(step.clone())),
                 event_sentence,
@@ -217,7 +230,11 @@ pub fn story_series(lab: &'static Lab) -> Result<Vec<Slide>, String> {
     let mut slides = Vec::new();
     Story::visit_stops(lab, |progress, session| {
         let moment = progress.moment(session, &mut moments::Moments::default());
-        slides.extend(moment.map(|it| Slide::of_moment(it, session)));
+        let Some(mut slide) = moment.map(|it| Slide::of_moment(it, session)) else { return };
+        if let Some(caption) = &progress.stop().caption {
+            slide.spotlight = Spotlight::new(&caption.spotlight, session.run());
+        }
+        slides.push(slide);
     })?;
     Ok(slides)
 }
@@ -233,9 +250,8 @@ fn first_slide(script: &Script) -> Result<Slide, ScriptError> {
     Ok(Slide { position: 0, script_caption: String::new(), ..Slide::now(&mut session) })
 }
 
-/// Draws the slides at a common scale. The file names start with `name`.
+/// Draws the slides. The file names start with `name`.
 pub fn pictures(name: &str, slides: &[Slide]) -> Vec<Picture> {
-    let scale = slides.iter().map(fitting_scale).fold(CANDIDATE_SCALES[0], f64::min);
     let digits = slides.len().to_string().len().max(2);
     let picture = |(index, slide): (usize, &Slide)| Picture {
         name: match slides.len() {
@@ -243,7 +259,7 @@ pub fn pictures(name: &str, slides: &[Slide]) -> Vec<Picture> {
             _ => format!("{name}-{:0digits$}", index + 1),
         },
         caption: caption(slide),
-        svg: render_slide(slide, scale),
+        svg: image::whole_slide(slide),
     };
 
     slides.iter().enumerate().map(picture).collect()
@@ -266,113 +282,3 @@ fn caption(slide: &Slide) -> String {
 fn replace_backticks(sentence: &str) -> String {
     sentence.replace('`', "\"")
 }
-
-/// Returns the size available to a stage that is magnified by `scale`.
-fn stage_size(scale: f64) -> (f64, f64) {
-    ((WIDTH - 2.0 * MARGIN) / scale, (STAGE_Y_RANGE.1 - STAGE_Y_RANGE.0) / scale)
-}
-
-/// Returns the largest magnification at which a scene's stage fits.
-fn fitting_scale(slide: &Slide) -> f64 {
-    let lab = &slide.naming_lab();
-    let scene = &slide.scene;
-    let fits = |scale: &f64| {
-        let (width, height) = stage_size(*scale);
-        if !scene.has_picture() {
-            return matches!(Ring::from_scene(scene, width, height, 1.0).detail, Detail::Full);
-        }
-        let picture = picture_with_names(lab, scene, width, height);
-        picture.width <= width && picture.height <= height
-    };
-
-    CANDIDATE_SCALES.into_iter().find(fits).unwrap_or(CANDIDATE_SCALES[CANDIDATE_SCALES.len() - 1])
-}
-
-fn render_slide(slide: &Slide, scale: f64) -> String {
-    let mut out = SvgWriter::default();
-    out.append(format_args!(
-        "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {WIDTH} {HEIGHT}\" width=\"{WIDTH}\" \
-         height=\"{HEIGHT}\" role=\"img\" font-family=\"Inter,Arial,Helvetica,sans-serif\" fill=\"{TEXT_COLOUR}\">\n\
-         <title>{}</title>\n<rect width=\"{WIDTH}\" height=\"{HEIGHT}\" fill=\"#ffffff\"/>\n",
-        escape_html(&caption(slide)),
-    ));
-
-    let (title, subtitle) = if slide.script_caption.is_empty() {
-        (&slide.headline.text, &slide.headline.more)
-    } else {
-        (&slide.script_caption, &slide.headline.text)
-    };
-
-    let below = draw_paragraph(title, 16.0, &[44.0, 38.0, 32.0], true, &mut out);
-    draw_paragraph(subtitle, below + 4.0, &[26.0, 22.0], false, &mut out);
-    out.append(format_args!(
-        "<g transform=\"translate({MARGIN} {}) scale({scale})\">",
-        STAGE_Y_RANGE.0
-    ));
-    draw_stage(&slide.naming_lab(), &slide.scene, slide.step.as_ref(), stage_size(scale), &mut out);
-    out.svg.push_str("</g>\n");
-
-    let time = format_clock(slide.scene.time);
-    let words = match slide.event_sentence.as_str() {
-        "" => time,
-        event => format!("{time}: {event}"),
-    };
-    draw_paragraph(&words, STAGE_Y_RANGE.1 + 6.0, &[26.0, 22.0], false, &mut out);
-    out.svg.push_str("</svg>\n");
-    out.svg
-}
-
-/// Writes up to two lines of text from `top` downwards, in the largest size that fits. Returns the last baseline.
-fn draw_paragraph(text: &str, top: f64, sizes: &[f64], bold: bool, out: &mut SvgWriter) -> f64 {
-    let room = WIDTH - 2.0 * MARGIN;
-    let set = |size: f64| (size, text_metrics::wrap_lines(text, size, bold, room));
-    let fitting = sizes.iter().map(|size| set(*size)).find(|(_, lines)| lines.len() <= 2);
-    let (size, mut lines) = fitting.unwrap_or_else(|| set(sizes[sizes.len() - 1]));
-    if lines.len() > 2 {
-        lines.truncate(2);
-        lines[1].push('…');
-    }
-
-    let look = TextStyle { size, bold, anchor: Anchor::Start, colour: TEXT_COLOUR };
-    let mut base = top;
-    for line in &lines {
-        base += size * 1.18;
-        out.draw_plain_text(Point { x: MARGIN, y: base }, look, &replace_backticks(line));
-    }
-    base
-}
-
-/// Draws the stage in an area of this size, shrinking it if necessary.
-fn draw_stage(
-    lab: &Lab,
-    scene: &Scene,
-    step: Option<&Rc<Step>>,
-    (width, height): (f64, f64),
-    out: &mut SvgWriter,
-) {
-    if !scene.has_picture() {
-        return ring::draw_ring(
-            lab,
-            scene,
-            &Ring::from_scene(scene, width, height, 1.0),
-            step,
-            out,
-        );
-    }
-
-    let picture = picture_with_names(lab, scene, width, height);
-    let zoom = (width / picture.width).min(height / picture.height).min(1.0);
-    let left = (width - picture.width * zoom) / 2.0;
-    out.append(format_args!("<g transform=\"translate({left:.1} 0) scale({zoom:.3})\">"));
-    picture.marks.iter().for_each(|mark| out.draw_mark(mark));
-    out.svg.push_str("</g>");
-}
-
-/// Returns only the stage, as SVG elements for an area of this size. The elements need no style sheet.
-pub fn stage_elements(scene: &Scene, width: f64, height: f64) -> String {
-    let mut out = SvgWriter::default();
-    draw_stage(&Lab::EMPTY, scene, None, (width, height), &mut out);
-    out.svg
-}
-
-const TEXT_COLOUR: &str = "#171a21";

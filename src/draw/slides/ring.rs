@@ -1,16 +1,18 @@
 //! Draws a ring for a slide: the nodes with their roles and captions, the links, and the messages.
 
+use std::f64::consts::TAU;
 use std::rc::Rc;
 
 use super::shapes::{Stroke, SvgWriter, TextStyle, literal_colour};
-use crate::disc::Disc;
+use crate::disc::{Content, Disc};
 use crate::logs::{self, Logs, Shape};
 use crate::stage::{Anchor, Paint};
 use crate::{
-    Detail, FlightPath, LABEL_FONT_SIZE, Point, Rect, Ring, Seat, SingleMessage, label_at,
-    label_rect, line, link_notes, loss_label_and_fraction, loss_position, message_path,
-    stage_label, traffic, zigzag,
+    FlightPath, LABEL_FONT_SIZE, Point, Rect, Ring, Seat, SingleMessage, label_at, label_rect,
+    line, link_notes, loss_label_and_fraction, loss_position, message_path, stage_label, traffic,
+    zigzag,
 };
+use faultline_course::lesson::Spotlight;
 use faultline_kit::Lab;
 use faultline_picture::xywh;
 use faultline_play_core::explain::words::SceneExt;
@@ -26,17 +28,23 @@ fn text_style(size: f64, bold: bool, paint: Paint) -> TextStyle {
     TextStyle { size, bold, anchor: Anchor::Middle, colour: literal_colour(paint) }
 }
 
-/// Draws a scene just after a step. `ring` must be this scene's layout at the default text size.
+/// Draws a scene just after a step, in an area of this size.
 pub(super) fn draw_ring(
     lab: &Lab,
     scene: &Scene,
-    ring: &Ring,
+    size: (f64, f64),
     step: Option<&Rc<Step>>,
+    spotlight: &Spotlight,
     out: &mut SvgWriter,
 ) {
+    let ring = &Ring::with_logs(scene, size);
     let recent: Vec<Rc<Step>> = step.into_iter().cloned().collect();
     let scene = &with_messages_advanced(scene);
     let traffic = traffic(scene, ring, None, false, None, &recent);
+    for &(a, b) in &spotlight.links {
+        let (from, to) = line(ring, a, b);
+        out.draw_line(&[from, to], (literal_colour(Paint::Doubt), 7.0, ""));
+    }
     draw_links(scene, ring, out);
     for flow in &traffic.flows {
         let (a, b) = message_path(ring, flow.from, flow.to);
@@ -46,13 +54,22 @@ pub(super) fn draw_ring(
     let mut taken = traffic.taken.clone();
     for node in &scene.nodes {
         if let Some(seat) = ring.seat_of(node.id) {
-            self::draw_node(node, seat, ring, out);
-            draw_caption(lab, scene, node, seat, ring, &mut taken, out);
+            let disc = Disc::new(lab, scene, ring, node, seat, &mut taken);
+            let radius = ring.radius_of(node.id);
+            if spotlight.nodes.contains(&node.id) {
+                let area = Rect::around(seat.at, radius + 9.0);
+                out.draw_spotlight(area, corner_radius(node, radius + 9.0));
+            }
+            if disc.has_timer_arc {
+                draw_timer(node, scene.time, seat.at, radius + (radius * 0.2).min(5.0), out);
+            }
+            draw_node(node, disc.content, seat.at, radius, out);
+            draw_caption(node, seat, disc, out);
         }
     }
 
     if let Some(area) = ring.logs {
-        draw_logs(scene, area, out);
+        draw_logs(scene, area, spotlight, out);
     }
 
     for pill in &traffic.pills {
@@ -221,9 +238,36 @@ fn draw_cross(at: Point, arm: f64, edge: Stroke, out: &mut SvgWriter) {
     out.draw_line(&[corner(1.0, -1.0), corner(-1.0, 1.0)], edge);
 }
 
-fn draw_node(node: &SceneNode, seat: &Seat, ring: &Ring, out: &mut SvgWriter) {
-    let at = seat.at;
-    let r = ring.radius_of(node.id);
+/// Returns the corner radius of a node's outline: a peer is a circle, and any other node a rounded square.
+fn corner_radius(node: &SceneNode, radius: f64) -> f64 {
+    let is_peer = matches!(node.view.look, Look::Leader | Look::Candidate | Look::Follower);
+    if is_peer { radius } else { radius * 0.5 }
+}
+
+/// Draws the time left on a node's next timer, clockwise from the top.
+fn draw_timer(node: &SceneNode, now: Time, at: Point, r: f64, out: &mut SvgWriter) {
+    let Some(timer) = node.timers.iter().min_by_key(|it| it.due) else { return };
+    let share = timer.due.since(now).us() as f64 / timer.due.since(timer.set_at).us().max(1) as f64;
+    let angle = share.min(0.995) * TAU;
+    let end = at.moved(r * libm::sin(angle), -r * libm::cos(angle));
+    let is_large = u8::from(share > 0.5);
+    let paint = if node.view.look == Look::Candidate { Paint::DoubtLine } else { Paint::Blue };
+
+    out.draw_circle(at, r, "none", Some((literal_colour(Paint::Wire), 1.5, "")));
+    out.draw_path(
+        &format!(
+            "M{:.1} {:.1}A{r:.1} {r:.1} 0 {is_large} 1 {:.1} {:.1}",
+            at.x,
+            at.y - r,
+            end.x,
+            end.y
+        ),
+        "none",
+        Some((literal_colour(paint), 3.5, "")),
+    );
+}
+
+fn draw_node(node: &SceneNode, content: Content, at: Point, r: f64, out: &mut SvgWriter) {
     let (fill, edge, ink) = match (node.condition, node.view.look) {
         (Condition::Down, _) => (Paint::PaleBad, Paint::Bad, Paint::BadInk),
         (Condition::Paused, _) => (Paint::Sunken, Paint::Bad, Paint::Ink),
@@ -234,20 +278,7 @@ fn draw_node(node: &SceneNode, seat: &Seat, ring: &Ring, out: &mut SvgWriter) {
 
     let edge =
         (literal_colour(edge), 2.0, if node.condition == Condition::Paused { "3 4" } else { "" });
-    let is_peer = matches!(node.view.look, Look::Leader | Look::Candidate | Look::Follower);
-    out.draw_rect(
-        Rect::around(at, r),
-        if is_peer { r } else { r * 0.5 },
-        literal_colour(fill),
-        Some(edge),
-    );
-
-    let size = (r * 0.52).max(12.0);
-    let is_crowned = node.condition == Condition::Up && node.view.look == Look::Leader;
-    let base = Point { y: at.y + if is_crowned { r * 0.5 } else { 0.35 * size }, ..at };
-    if is_crowned {
-        draw_crown(Point { y: at.y - r * 0.4, ..at }, r * 0.28, WHITE, out);
-    }
+    out.draw_rect(Rect::around(at, r), corner_radius(node, r), literal_colour(fill), Some(edge));
 
     if node.condition == Condition::Down {
         let [top, bottom] =
@@ -255,21 +286,41 @@ fn draw_node(node: &SceneNode, seat: &Seat, ring: &Ring, out: &mut SvgWriter) {
         out.draw_line(&zigzag(top, bottom, r * 0.16), edge);
     }
 
-    if node.condition != Condition::Down || ring.detail == Detail::Dots {
-        out.draw_plain_text(base, text_style(size, true, ink), &node.id.to_string());
+    let name_y = match content {
+        Content::Empty => return,
+        Content::Name | Content::Person => at.y,
+        Content::Crown => {
+            draw_crown(at.moved(0.0, -r * 0.4), r * 0.28, WHITE, out);
+            at.y + r * 0.28
+        }
+        Content::CrownOnRim => {
+            let centre = at.moved(0.0, -r - 1.0);
+            out.draw_circle(centre, 7.0, literal_colour(Paint::Blue), Some((WHITE, 1.0, "")));
+            draw_crown(centre, 4.0, WHITE, out);
+            at.y
+        }
+        Content::Votes { has, needs } => {
+            draw_votes(at.moved(0.0, r * 0.42), r, (has, needs), out);
+            at.y - r * 0.14
+        }
+    };
+    let size = (r * 0.52).max(12.0);
+    let base = Point { y: name_y + 0.35 * size, ..at };
+    out.draw_plain_text(base, text_style(size, true, ink), &node.id.to_string());
+}
+
+/// Draws a dot for each vote that a node of radius `r` needs, filled if it has that vote.
+fn draw_votes(at: Point, r: f64, (has, needs): (u32, u32), out: &mut SvgWriter) {
+    let ink = literal_colour(Paint::Ink);
+    let pitch = r * (1.4 / f64::from(needs)).min(0.32);
+    for index in 0..needs {
+        let x = pitch * (f64::from(index) - f64::from(needs - 1) / 2.0);
+        let fill = if index < has { ink } else { "none" };
+        out.draw_circle(at.moved(x, 0.0), pitch * 0.34, fill, Some((ink, 1.0, "")));
     }
 }
 
-fn draw_caption(
-    lab: &Lab,
-    scene: &Scene,
-    node: &SceneNode,
-    seat: &Seat,
-    ring: &Ring,
-    taken: &mut Vec<Rect>,
-    out: &mut SvgWriter,
-) {
-    let disc = Disc::new(lab, scene, ring, node, seat, taken);
+fn draw_caption(node: &SceneNode, seat: &Seat, disc: Disc, out: &mut SvgWriter) {
     for line in disc.caption_lines {
         let look =
             TextStyle { anchor: line.anchor, ..text_style(line.size, line.is_title, line.paint) };
@@ -286,9 +337,16 @@ fn draw_caption(
     }
 }
 
-fn draw_logs(scene: &Scene, area: Rect, out: &mut SvgWriter) {
+fn draw_logs(scene: &Scene, area: Rect, spotlight: &Spotlight, out: &mut SvgWriter) {
+    let logs = Logs::of(scene);
+    let size = (area.width(), area.height());
+    if spotlight.element_names.iter().any(|name| name == Spotlight::LOGS) {
+        let entries = logs::entries_area(&logs, size).inset(-3.0);
+        out.draw_spotlight(entries.moved(area.left, area.top), 9.0);
+    }
+
     let place = |at: Point| at.moved(area.left, area.top);
-    for shape in logs::shapes(&Logs::of(scene), (area.width(), area.height()), &[]) {
+    for shape in logs::shapes(&logs, size, &spotlight.nodes) {
         match shape {
             Shape::Cell { area: cell, fill, edge } => {
                 let cell =

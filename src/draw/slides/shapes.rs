@@ -79,6 +79,11 @@ impl SvgWriter {
         self.draw_rect(Rect::around(at, r), r, fill, edge);
     }
 
+    /// Outlines what the slide's sentence is about.
+    pub fn draw_spotlight(&mut self, at: Rect, radius: f64) {
+        self.draw_rect(at, radius, "none", Some((literal_colour(Paint::Doubt), 3.0, "")));
+    }
+
     /// Draws a text with its baseline at `at`.
     pub fn draw_plain_text(&mut self, at: Point, style: TextStyle, text: &str) {
         self.write_text_element(at, style, text, "");

@@ -13,7 +13,7 @@ use faultline_play_core::RunTab;
 use faultline_sim::language::translate;
 use faultline_sim::tr;
 
-use crate::route::{course_hash, is_framed, lab_hash, learn_hash, teach_hash};
+use crate::route::{course_hash, is_framed, lab_hash, learn_hash, talk_hash, teach_hash};
 use crate::settings::Settings;
 use crate::state::{
     ComparisonMsg, Dialog, Edit, Layout, Msg, NotifyMsg, PanelMsg, PlaybackMsg, Tab,
@@ -226,8 +226,7 @@ impl BarProps {
         let (link, more) = match self.subject {
             PlayerContent::Lab { .. } => (
                 self.dispatch_on_click(|| Msg::Notify(NotifyMsg::CopyLink)),
-                MenuItem::new(Icon::Code, tr!("Embed, QR code, present, file"))
-                    .into_button(self.open_dialog_callback(Dialog::Share)),
+                self.lab_share_items(),
             ),
             PlayerContent::Comparison { .. } => (
                 self.dispatch_on_click(|| Msg::Notify(NotifyMsg::CopyComparisonLink)),
@@ -241,6 +240,18 @@ impl BarProps {
         Some(
             html! { <>{ MenuItem::new(Icon::Share, tr!("Copy a link to this moment")).into_button(link) }{ more }</> },
         )
+    }
+
+    fn lab_share_items(&self) -> Html {
+        let talk = MenuItem::new(Icon::Play, tr!("Present the story"))
+            .with_description(tr!("Large text, for a projector and a clicker"))
+            .into_link(&talk_hash(self.lab.id));
+        let slides = MenuItem::new(Icon::Presentation, tr!("Slides"))
+            .with_description(tr!("The story or this run, for PowerPoint or as PDF"))
+            .into_button(self.open_dialog_callback(Dialog::Slides));
+        let more = MenuItem::new(Icon::Code, tr!("Embed, QR code, present, file"))
+            .into_button(self.open_dialog_callback(Dialog::Share));
+        html! { <>{ talk }{ slides }{ more }</> }
     }
 
     /// Returns the menu items that are specific to a lesson or a comparison, or `None` for a lab.

@@ -22,8 +22,9 @@ pub struct StoryBar<'a> {
 impl StoryBar<'_> {
     /// Renders the bar for the width of the stage, with or without the buttons that move.
     pub fn render(&self, room: Layout, has_buttons: bool) -> Html {
+        let is_opening = self.state.progress.position() == 0;
         html! {
-            <div class="dock idle story-bar" data-room={room.id()} data-dock="" data-stage="" role="group" aria-label={tr!("Story")}>
+            <div class={classes!("dock", "idle", "story-bar", is_opening.then_some("is-opening"))} data-room={room.id()} data-dock="" data-stage="" role="group" aria-label={tr!("Story")}>
                 { self.render_position() }
                 { self.render_stops() }
                 { self.render_middle() }

@@ -5,7 +5,7 @@ use super::{BINDINGS, Binding, Chord, Command, FocusRegion, KeyPress, Scope, com
 /// Returns a focus region in which a scope's shortcuts are active.
 fn region_for(scope: Scope) -> FocusRegion {
     match scope {
-        Scope::Lab => FocusRegion::Elsewhere,
+        Scope::Lab | Scope::Talk => FocusRegion::Elsewhere,
         Scope::StageOrDiagram | Scope::Stage => FocusRegion::Stage,
         Scope::Diagram => FocusRegion::Diagram,
         Scope::Timeline => FocusRegion::Timeline,

@@ -125,11 +125,11 @@ fn message_for_key(event: &KeyboardEvent, has_open_question: bool) -> Option<Cla
         return None;
     }
 
-    match event.key().as_str() {
+    match crate::remote::page_key_name(event).as_str() {
         "PageDown" => Some(ClassroomMsg::Next),
         "PageUp" => Some(ClassroomMsg::Back),
         _ if browser::is_typing() => None,
-        "b" | "." => Some(ClassroomMsg::ToggleHidden),
+        "b" | "B" | "." => Some(ClassroomMsg::ToggleHidden),
         key if has_open_question => match key.parse::<usize>() {
             Ok(answer @ 1..=9) => Some(ClassroomMsg::AddVote(answer - 1)),
             Ok(_) | Err(_) => None,

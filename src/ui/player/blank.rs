@@ -4,8 +4,8 @@ use std::cell::Cell;
 
 use web_sys::KeyboardEvent;
 
-use super::effects::is_presenting;
 use crate::browser;
+use crate::remote::is_presenting;
 
 /// Whether the screen is blank. Dropping it shows the page again.
 #[derive(Default)]

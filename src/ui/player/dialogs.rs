@@ -1,5 +1,7 @@
 //! The player's dialogs, for a lab or for a comparison.
 
+use std::rc::Rc;
+
 use yew::prelude::{Context, Html, NodeRef, html};
 
 use faultline_draw::legend;
@@ -16,7 +18,7 @@ use crate::number::decimal;
 use crate::order_search::ORDER_SEARCH;
 use crate::seeds::SEEDS;
 use crate::settings::Theme;
-use crate::share::{SHARE, ShareData};
+use crate::share::{DeckSources, SHARE, ShareData, script_for_slides};
 use crate::stage::Legend;
 use crate::state::{Dialog, SPEEDS, Tab};
 use crate::widgets::{
@@ -35,6 +37,7 @@ impl Player {
             Dialog::FaultSearch | Dialog::OrderSearch => Some("search"),
             Dialog::Causes(_) => Some("verdicts"),
             Dialog::Share => Some("embedding"),
+            Dialog::Slides => Some("talks"),
             _ => None,
         };
 
@@ -51,6 +54,7 @@ impl Player {
         match dialog {
             Dialog::Help => tr!("Keyboard, motion and screen reader"),
             Dialog::Share => tr!("Share"),
+            Dialog::Slides => tr!("Slides"),
             Dialog::Setup => tr!("Settings"),
             Dialog::Table => tr!("Everything as tables"),
             Dialog::ComparisonPanels if self.panels.tab == Tab::Why => tr!("Why did this happen?"),
@@ -90,6 +94,12 @@ impl Player {
                 html! { <Help {settings} {set_settings} is_comparison={!self.controller.runs().has_single_side()} /> }
             }
             Dialog::Share => lazy_render(&SHARE, |share| share.draw, self.share_data(ctx, side)),
+            Dialog::Slides => {
+                let run = Some(Rc::new(script_for_slides(session)));
+                let is_idle = session.followed().is_none() && session.inputs().len() == 0;
+                let prefers_story = is_idle || self.controller.followed_story().is_some();
+                lazy_render(&SHARE, |share| share.deck, DeckSources { lab, run, prefers_story })
+            }
             Dialog::Setup => html! { <SetupDialog {setup} {dispatch} /> },
             Dialog::Table => self.render_for_each_run(Player::render_run_tables),
             Dialog::ComparisonPanels => html! { <>

@@ -12,6 +12,7 @@ use faultline_play_core::explain::announce::Level;
 use crate::browser;
 use crate::host::navigate;
 use crate::keyboard_nav::{self, FIRST_ACTION_SELECTOR, TAB_STOP_SELECTOR, selection_selector};
+use crate::remote::is_presenting;
 use crate::state::{ComparisonMsg, Dialog, Msg};
 
 use super::panels::Panels;
@@ -35,12 +36,6 @@ fn store_preferences(preferences: Preferences) {
     if preferences.has_seen_hint {
         browser::storage_set(HINT_KEY, "seen");
     }
-}
-
-/// Returns whether a speaker is presenting, which the projector theme implies.
-pub fn is_presenting() -> bool {
-    let theme = browser::root_attribute("data-theme");
-    theme.as_deref() == Some(crate::settings::Theme::Projector.id())
 }
 
 pub fn environment(now_ms: f64, announcement_level: Level) -> Environment {

@@ -14,7 +14,7 @@ use crate::state::{
     ComparisonMsg, Dialog, Direction, Edit, MarkerMsg, PartitionEdit, PlaybackMsg, Selection,
     SelectionMsg, Tab,
 };
-use crate::{browser, keyboard_nav};
+use crate::{browser, keyboard_nav, remote};
 
 use super::{Player, Redraw};
 
@@ -48,7 +48,7 @@ pub fn command_for_event(event: &KeyboardEvent, character_keys_enabled: bool) ->
     }
 
     let press = KeyPress {
-        key: &event.key(),
+        key: &remote::key_name(event),
         code: &event.code(),
         shift: event.shift_key(),
         // On macOS, Command has the role of Control.

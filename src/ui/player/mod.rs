@@ -42,6 +42,7 @@ mod side;
 mod story;
 mod tables;
 mod tabs;
+mod talk_controls;
 mod timeline;
 mod url_sync;
 mod view;

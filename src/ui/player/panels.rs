@@ -94,7 +94,7 @@ impl Player {
             }
             PanelMsg::SetDialog(Some(dialog)) => {
                 // These are about the run whose panel sent the message.
-                if matches!(dialog, Dialog::Share | Dialog::Causes(_)) {
+                if matches!(dialog, Dialog::Share | Dialog::Slides | Dialog::Causes(_)) {
                     self.send(side, SelectionMsg::SelectRun);
                 }
                 self.open_dialog(dialog);

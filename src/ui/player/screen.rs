@@ -154,5 +154,6 @@ fn create_listeners(
         browser::on_print(move |begins| printed.emit(Msg::Browser(BrowserEvent::Print(begins))));
     let report_error = dispatch.reform(|why| Msg::Notify(NotifyMsg::ShowError(why)));
     let imported = import::listen_for_imports(&browser::document(), report_error);
-    listeners.into_iter().chain(print).chain(imported).collect()
+    let talk = super::talk_controls::listeners();
+    listeners.into_iter().chain(print).chain(imported).chain(talk).collect()
 }

@@ -289,7 +289,7 @@ impl ShareDialog {
             share_url(&Link { look: Look { theme, ..share.display_options.clone() }, ..link });
         html! {
             <>
-                <p>{ tr!("The link opens paused, with large text. Page Down or a clicker goes to the next caption or moment, and B blanks the screen.") }</p>
+                <p>{ tr!("The link opens this run paused, with large text. The right arrow key or a clicker goes to the next caption or moment, and B blanks the screen.") }</p>
                 { render_readonly_text(tr!("web address" => "Link"), &url) }
                 <div class="row">
                     { copy_button(share, url.clone(), "The link") }

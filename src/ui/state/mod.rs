@@ -33,6 +33,8 @@ pub enum Dialog {
     /// Shows the selected side panel once for each run of a comparison.
     ComparisonPanels,
     Share,
+    /// The form that saves or prints a deck of slides.
+    Slides,
     Help,
     Setup,
     Table,

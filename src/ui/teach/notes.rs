@@ -5,7 +5,9 @@ use yew::prelude::{Html, html};
 use faultline_course::course::{Chapter, challenges_of, lessons_of, notes_of};
 use faultline_kit::{Definition, Lab, Scenario};
 
-use crate::route::{lab_hash, scenario_hash};
+use crate::chunk::lazy_render;
+use crate::route::{lab_hash, scenario_hash, talk_hash};
+use crate::share::{DeckSources, SHARE};
 
 use super::{render_lesson_links, render_navigation, render_task_link};
 
@@ -17,6 +19,7 @@ pub fn render_page(lab: &'static Lab) -> Html {
             <p>{ lab.summary }</p>
             { render_navigation(vec![
                 (format!("#{}", lab_hash(lab.id)), "Open the story"),
+                (format!("#{}", talk_hash(lab.id)), "Present the story"),
                 (format!("#{}?seed=1", lab_hash(lab.id)), "Open the lab"),
                 ("#/teach".into(), "For teachers"),
             ]) }
@@ -25,6 +28,10 @@ pub fn render_page(lab: &'static Lab) -> Html {
                 <>{ for lessons_of(lab.id).map(|it| html! { <li>{ "Lesson: " }{ render_lesson_links(it) }</li> }) }</>
                 <>{ for challenges_of(lab.id).map(|it| html! { <li>{ "Challenge: " }{ render_task_link(it) }</li> }) }</>
             </ul>
+            <section class="on-screen">
+                <h2>{ "The story as slides" }</h2>
+                { lazy_render(&SHARE, |share| share.deck, DeckSources { lab, run: None, prefers_story: true }) }
+            </section>
             <>{ for notes_of(lab.id).unwrap_or_default().iter().map(render_chapter) }</>
             <section class="on-screen">
                 <h2>{ "Scenarios" }</h2>
