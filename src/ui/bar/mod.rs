@@ -247,7 +247,7 @@ impl BarProps {
             .with_description(tr!("Large text, for a projector and a clicker"))
             .into_link(&talk_hash(self.lab.id));
         let slides = MenuItem::new(Icon::Presentation, tr!("Slides"))
-            .with_description(tr!("The story or this run, for PowerPoint or as PDF"))
+            .with_description(tr!("For PowerPoint, or as a PDF"))
             .into_button(self.open_dialog_callback(Dialog::Slides));
         let more = MenuItem::new(Icon::Code, tr!("Embed, QR code, present, file"))
             .into_button(self.open_dialog_callback(Dialog::Share));

@@ -4,7 +4,6 @@ use std::rc::Rc;
 
 use js_sys::Uint8Array;
 use wasm_bindgen::JsCast;
-use wasm_bindgen_futures::JsFuture;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::{Callback, Component, Context, Html, Properties, html};
 
@@ -20,8 +19,8 @@ use super::png;
 use crate::browser;
 use crate::files::{create_blob, download_blob};
 
-/// Pixels per SVG unit, enough for a projector of 2560 by 1440.
-const PNG_SCALE: f64 = 1.6;
+/// Pixels per SVG unit, a little more than a projector of 1920 by 1080 shows.
+const PNG_SCALE: f64 = 1.4;
 
 /// The width of a printed page, as in `paper.css`.
 const PAGE_WIDTH_PT: f64 = 960.0;
@@ -120,7 +119,7 @@ impl Component for DeckForm {
                     <fieldset>
                         <legend>{ tr!("What to make slides of") }</legend>
                         { choice(true, tr!("The lab's story")) }
-                        { choice(false, tr!("This run, with its captions or else its moments")) }
+                        { choice(false, tr!("This run: its captions, or its moments if it has none")) }
                     </fieldset>
                 }
                 <div class="row">
@@ -187,9 +186,7 @@ impl Drop for DeckForm {
 async fn save(name: &str, pages: &[Page]) -> Option<()> {
     let mut drawn = Vec::new();
     for page in pages {
-        let png = png::rasterize(&page.svg, PNG_SCALE).await?;
-        let bytes = JsFuture::from(png.array_buffer()).await.ok()?;
-        drawn.push((page, Uint8Array::new(&bytes).to_vec()));
+        drawn.push((page, png::png_bytes(&page.svg, PNG_SCALE).await?));
     }
 
     let language = browser::root_attribute("lang").unwrap_or_else(|| "en".into());

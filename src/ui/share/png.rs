@@ -2,27 +2,34 @@
 //!
 //! The Content Security Policy forbids loading generated images, because `blob:` and `data:` URLs do not match
 //! `'self'`. The SVG is therefore drawn on a canvas shape by shape. Only the subset that `draw::svg` and `draw::slides`
-//! produce is supported: rectangles, paths, circles and text, in groups that translate and scale.
+//! produce is supported. The tests in `tests/native/draw/slides.rs` list its elements and attributes.
 
-use js_sys::{Array, Number, Promise};
+use js_sys::{Array, Number, Promise, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{
-    Blob, CanvasRenderingContext2d, DomParser, Element, HtmlCanvasElement, Path2d, SupportedType,
+    Blob, CanvasRenderingContext2d, CanvasWindingRule, DomParser, Element, HtmlCanvasElement,
+    Path2d, SupportedType,
 };
 
 use crate::browser;
+use crate::files::create_blob;
 
 /// Renders an SVG as a PNG with `scale` pixels per unit. Returns `None` if the browser has no canvas.
 pub async fn rasterize(svg: &str, scale: f64) -> Option<Blob> {
-    let canvas = render_to_canvas(svg, scale).ok()?;
-    let blob = Promise::new(&mut |done, failed| {
-        // Fails only if the canvas is tainted by cross-origin content.
-        if canvas.to_blob(&done).is_err() {
-            let _ = failed.call0(&JsValue::NULL);
-        }
-    });
-    JsFuture::from(blob).await.ok()?.dyn_into().ok()
+    create_blob("image/png", &Uint8Array::from(png_bytes(svg, scale).await?.as_slice()))
+}
+
+/// Like [`rasterize`], but returns the file's bytes.
+pub async fn png_bytes(svg: &str, scale: f64) -> Option<Vec<u8>> {
+    // The page stays responsive during a series.
+    let pause = Promise::new(&mut |done, _| _ = browser::window().set_timeout_with_callback(&done));
+    JsFuture::from(pause).await.ok()?;
+
+    // `toBlob` waits for an idle page, for up to a second for each picture.
+    let url = render_to_canvas(svg, scale).ok()?.to_data_url().ok()?;
+    let bytes = browser::window().atob(url.strip_prefix("data:image/png;base64,")?).ok()?;
+    Some(bytes.chars().map(|it| it as u8).collect())
 }
 
 fn render_to_canvas(svg: &str, scale: f64) -> Result<HtmlCanvasElement, JsValue> {
@@ -54,10 +61,12 @@ fn draw_shape(context: &CanvasRenderingContext2d, shape: &Element) -> Result<(),
     let fill = inherited_attribute(shape, "fill").unwrap_or_default();
     context.set_fill_style_str(&fill);
 
-    let stroke = shape.get_attribute("stroke");
+    let stroke = inherited_attribute(shape, "stroke").filter(|it| it != "none");
     context.set_stroke_style_str(stroke.as_deref().unwrap_or_default());
-    context.set_line_width(number_attribute(shape, "stroke-width", 1.0));
+    context.set_line_width(inherited_number(shape, "stroke-width"));
     context.set_line_dash(&dash_pattern(shape))?;
+    context.set_line_cap(&inherited_attribute(shape, "stroke-linecap").unwrap_or_default());
+    context.set_line_join(&inherited_attribute(shape, "stroke-linejoin").unwrap_or_default());
 
     let at = |name: &str| number_attribute(shape, name, 0.0);
     let path = match shape.tag_name().as_str() {
@@ -75,21 +84,25 @@ fn draw_shape(context: &CanvasRenderingContext2d, shape: &Element) -> Result<(),
         _ => Path2d::new_with_path_string(&shape.get_attribute("d").unwrap_or_default())?,
     };
 
+    let opacity = inherited_number(shape, "opacity");
     if fill != "none" {
-        context.set_global_alpha(number_attribute(shape, "fill-opacity", 1.0));
-        context.fill_with_path_2d(&path);
-        context.set_global_alpha(1.0);
+        let is_even_odd = inherited_attribute(shape, "fill-rule").is_some_and(|it| it == "evenodd");
+        let rule =
+            if is_even_odd { CanvasWindingRule::Evenodd } else { CanvasWindingRule::Nonzero };
+        context.set_global_alpha(opacity * inherited_number(shape, "fill-opacity"));
+        context.fill_with_path_2d_and_winding(&path, rule);
     }
 
     if stroke.is_some() {
+        context.set_global_alpha(opacity * inherited_number(shape, "stroke-opacity"));
         context.stroke_with_path(&path);
     }
     Ok(())
 }
 
-/// Applies the `translate(x y)` and `scale(s)` transforms of a shape's ancestors.
+/// Applies the transforms of a shape's ancestors, and its own.
 fn apply_transforms(context: &CanvasRenderingContext2d, shape: &Element) -> Result<(), JsValue> {
-    let around = std::iter::successors(shape.parent_element(), |group| group.parent_element());
+    let around = std::iter::successors(Some(shape.clone()), |group| group.parent_element());
     let transforms: Vec<String> =
         around.filter_map(|group| group.get_attribute("transform")).collect();
     for part in transforms.iter().rev().flat_map(|transform| transform.split(')')) {
@@ -98,6 +111,7 @@ fn apply_transforms(context: &CanvasRenderingContext2d, shape: &Element) -> Resu
         match (what.trim(), &numbers[..]) {
             ("translate", [x, y]) => context.translate(*x, *y)?,
             ("scale", [by]) => context.scale(*by, *by)?,
+            ("rotate", [degrees]) => context.rotate(degrees.to_radians())?,
             _ => {}
         }
     }
@@ -127,7 +141,6 @@ fn draw_text(
     let x = number_attribute(shape, "x", 0.0);
     let y = number_attribute(shape, "y", 0.0);
     if outlined {
-        context.set_line_join("round");
         context.stroke_text(&words, x, y)?;
     }
     context.fill_text(&words, x, y)
@@ -136,6 +149,11 @@ fn draw_text(
 /// Returns an attribute of a shape, or of the nearest ancestor that has it.
 fn inherited_attribute(shape: &Element, name: &str) -> Option<String> {
     shape.closest(&format!("[{name}]")).ok()??.get_attribute(name)
+}
+
+/// Returns an inherited number whose default is 1.
+fn inherited_number(shape: &Element, name: &str) -> f64 {
+    inherited_attribute(shape, name).map_or(1.0, |text| Number::parse_float(&text))
 }
 
 fn number_attribute(element: &Element, name: &str, default: f64) -> f64 {

@@ -4,12 +4,13 @@
 use std::collections::BTreeSet;
 
 use faultline::labs::ALL;
-use faultline::sim::Time;
+use faultline::sim::{Scene, Time};
 use faultline_draw::slides::{
-    HEIGHT, Moments, PICTURES_MAX, Picture, Slide, WIDTH, caption_series, captions, moment_series,
-    pictures, series,
+    HEIGHT, Moments, PICTURES_MAX, Picture, Slide, WIDTH, caption_series, captions, deck,
+    moment_series, pictures, series,
 };
 use faultline_play_core::explain::moments::walk;
+use faultline_play_core::share::link::{Link, pairs};
 use faultline_play_core::{Limits, Script, Session, watch_script};
 
 fn parse_script(text: &str) -> Script {
@@ -111,6 +112,8 @@ fn slides_of_every_lab_use_portable_svg_and_large_text() {
             let document = roxmltree::Document::parse(&svg).expect("it is XML");
             for shape in document.descendants().filter(roxmltree::Node::is_element) {
                 assert!(shapes.contains(shape.tag_name().name()), "{name}: {shape:?}");
+                let is_known = |name| RASTERIZED_ATTRIBUTES.split(' ').any(|it| it == name);
+                assert!(shape.attributes().all(|it| is_known(it.name())), "{name}: {shape:?}");
             }
             for (size, x, y, text) in text_elements(&document) {
                 assert!(size >= MIN_FONT_SIZE, "{name}: {text} is {size} high");
@@ -118,6 +121,67 @@ fn slides_of_every_lab_use_portable_svg_and_large_text() {
             }
         }
     }
+}
+
+/// The attributes that `src/ui/share/png.rs` draws, or that it may ignore.
+const RASTERIZED_ATTRIBUTES: &str = "viewBox width height role x y cx cy r d transform opacity fill fill-opacity \
+    fill-rule stroke stroke-width stroke-opacity stroke-dasharray stroke-linecap stroke-linejoin font-family \
+    font-size font-weight text-anchor";
+
+#[test]
+fn no_label_in_a_core_labs_deck_is_below_14_points() {
+    let mut decks = Vec::new();
+    for id in ["bully", "raft", "breaker", "retry", "shed", "detectors"] {
+        decks.push(deck::of_story(faultline::labs::find(id).unwrap(), "#").unwrap());
+    }
+    let partition = faultline::labs::find("raft").unwrap().scenario("leader-in-the-minority");
+    decks.push(deck::of_run(&parse_script(partition.unwrap().script), "#").unwrap());
+
+    let points = |size: f64| size / WIDTH * 960.0;
+    for page in decks.concat() {
+        assert!(points(page.title_size) >= 18.0, "{}", page.title);
+        for (size, _, _, text) in text_elements(&roxmltree::Document::parse(&page.svg).unwrap()) {
+            assert!(points(size) >= 14.0, "{}: {text} has {} points", page.title, points(size));
+        }
+    }
+}
+
+#[test]
+fn a_slide_points_at_what_its_sentence_names() {
+    let outlines =
+        |page: &deck::Page| page.svg.matches(r##"stroke="#f7bb3c" stroke-width="3.0""##).count();
+    let writes = deck::of_story(faultline::labs::find("bully").unwrap(), "#").unwrap();
+    let two_clients = writes.iter().find(|it| it.title.starts_with("Two clients")).unwrap();
+    assert_eq!(outlines(two_clients), 2);
+}
+
+#[test]
+fn each_page_of_a_run_links_to_its_own_position() {
+    let script = parse_script("lab bully seed=1\n1s crash n5\n3s stop");
+    let pages = deck::of_run(&script, "#").unwrap();
+    let (slides, _) = moment_series(&script).unwrap();
+    assert!(pages.len() > 3 && pages.len() == slides.len());
+
+    for (page, slide) in pages.iter().zip(&slides) {
+        let (_, query) = page.url.as_ref().unwrap().split_once('?').unwrap();
+        let link = Link::read(script.setup.lab(), &pairs(query)).link;
+        let mut session = Session::play_script(&link.script().unwrap()).unwrap();
+        session.seek_far(link.at.unwrap());
+
+        let roles = |scene: &Scene| scene.nodes.iter().map(|it| it.view.role).collect::<Vec<_>>();
+        assert_eq!(roles(&session.scene()), roles(slide.scene()), "{}", page.title);
+        assert!(session.clock() <= slide.scene().time, "{}", page.title);
+    }
+}
+
+#[test]
+fn a_deck_with_too_many_slides_is_refused() {
+    let run =
+        |captions| parse_script(&format!("lab bully\n{}", "+1ms say Look.\n".repeat(captions)));
+    assert_eq!(deck::of_run(&run(PICTURES_MAX), "#").unwrap().len(), PICTURES_MAX);
+
+    let refusal = deck::of_run(&run(PICTURES_MAX + 1), "#").unwrap_err();
+    assert!(refusal.contains("101 slides") && refusal.contains("at most 100"), "{refusal}");
 }
 
 /// The minimum font size, which is 9 points on a 10-inch slide.

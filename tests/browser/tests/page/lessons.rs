@@ -161,7 +161,7 @@ fn classroom_mode_supports_two_voting_rounds_with_a_presentation_remote() {
     // The first press shows the task's solution, and the second shows the next question.
     page.press_key("PageDown");
     page.wait_for_text("Three. An entry is safe");
-    page.press_key("PageDown");
+    page.press_key("ArrowRight");
     page.wait_for_text("Which is it? Raise your hands.");
     let hands = "[...document.querySelectorAll('.hands input')].map(input => input.value).join()";
     page.press_key("1");
@@ -181,7 +181,7 @@ fn classroom_mode_supports_two_voting_rounds_with_a_presentation_remote() {
 
     // The outcome can be hidden, but the question stays visible.
     let is_seen = "getComputedStyle(document.querySelector('.result')).visibility";
-    page.press_key("b");
+    page.press_key("B");
     assert_eq!(page.eval(is_seen), "hidden");
     assert!(page.text().contains("Two sides"));
     page.press_key(".");

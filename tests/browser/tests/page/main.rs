@@ -9,6 +9,7 @@ mod causes;
 mod chapters;
 mod compare;
 mod course;
+mod decks;
 mod deployment;
 mod determinism;
 mod element;

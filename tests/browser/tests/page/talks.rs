@@ -1,4 +1,4 @@
-//! A *Present* link on a small projector, and a frame with only the picture.
+//! A story or a *Present* link on a small projector, and a frame with only the picture.
 
 use browser::Page;
 
@@ -42,6 +42,43 @@ fn a_talk_opens_paused_and_keeps_its_text_and_picture_in_place() {
             assert_eq!(page.eval(layout), first, "{caption}");
         }
         assert!(!page.has_control("Replay with this value"));
+    }
+}
+
+/// Returns the sentence of each stop of Raft's story.
+pub fn raft_sentences() -> Vec<String> {
+    let slides = faultline_draw::slides::story_series(faultline::labs::find("raft").unwrap());
+    slides.unwrap().iter().map(|it| it.headline().text.clone()).collect()
+}
+
+#[test]
+fn rafts_story_is_given_with_the_arrow_keys_alone() {
+    let sentences = raft_sentences();
+    let share = "document.querySelector('.stage').offsetHeight / innerHeight";
+    for (width, height) in [(1280, 720), (1024, 768)] {
+        let page = Page::open("#/teach/raft");
+        page.emulate_media("prefers-reduced-motion", "reduce");
+        page.set_viewport_size(width, height);
+        page.tab_to("Present the story");
+        page.press_key("Enter");
+        page.wait_for_text("With one server, one crash stops your service.");
+
+        let forwards = sentences.iter().map(|it| ("ArrowRight", it));
+        let backwards = sentences.iter().rev().skip(1).map(|it| ("ArrowLeft", it));
+        for (key, sentence) in forwards.chain(backwards) {
+            page.press_key(key);
+            assert_eq!(&page.text_of(".say"), sentence, "{width}: {key}");
+            assert!(page.eval(share).as_f64() > Some(0.8), "{width}: {sentence}");
+        }
+
+        page.send_mouse_event("mouseMoved", (200.0, 20.0));
+        page.wait_until("the controls", "document.querySelector('.dock').offsetHeight > 40");
+
+        // In the picture, the arrow keys go from node to node.
+        page.eval("(document.querySelector('[data-node=n5]').focus(), 0)");
+        page.press_key("ArrowRight");
+        assert_eq!(page.text_of(".say"), sentences[0]);
+        assert_ne!(page.eval("document.activeElement.dataset.node"), "n5");
     }
 }
 
