@@ -313,6 +313,11 @@ impl Controller {
             && self.story_progress().is_some_and(|it| it.is_at_stop(self.session(0)))
     }
 
+    /// Returns whether the run is at the story's last stop.
+    pub(crate) fn has_told_story(&self) -> bool {
+        self.is_at_story_stop() && self.next_story_move() == Some(NextMove::End)
+    }
+
     /// Lets the story show another stop, and announces it.
     fn jump_in_story(
         &mut self,

@@ -122,6 +122,13 @@ impl Controller {
             return;
         }
 
+        if direction == Direction::Forward
+            && self.environment.is_presenting
+            && self.has_told_story()
+        {
+            return self.notifier.announce(tr!("The story ends here."));
+        }
+
         let session = self.session(0);
         let now = self.runs.clock();
         let caption = match direction {

@@ -216,12 +216,12 @@ impl Painter<'_> {
         let legends = if self.shows_terms() {
             [
                 tr!("Top number: the term. Dashed: not known to be committed."),
-                tr!("Top: term. Dashed: uncommitted."),
+                tr!("Top: term. Dashed: commit not known."),
             ]
         } else {
             [
                 tr!("Shade: term. Dashed: not known to be committed."),
-                tr!("Shade: term. Dashed: uncommitted."),
+                tr!("Shade: term. Dashed: commit not known."),
             ]
         };
         let fits = |text: &&str| text_metrics::width(text, size, false) <= self.width - x;

@@ -62,7 +62,7 @@ pub fn of_run(script: &Script, page_url: &str) -> Result<Vec<Page>, String> {
 
 /// Returns the text of each page's link.
 pub fn link_text() -> &'static str {
-    tr!("Open this moment in Faultline")
+    tr!("Open the live run")
 }
 
 impl Page {

@@ -31,7 +31,7 @@ pub fn listeners() -> [EventListener; 3] {
         })
     };
 
-    let [moved, pressed] = ["pointermove", "pointerdown"].map(on_pointer);
+    let [moved, clicked] = ["pointermove", "click"].map(on_pointer);
     let typed = browser::on_keydown(move |event| {
         let is_shown = match remote::key_name(&event).as_str() {
             "Tab" | "F6" => true,
@@ -41,7 +41,7 @@ pub fn listeners() -> [EventListener; 3] {
         timer.set(None);
         show(is_shown);
     });
-    [moved, pressed, typed]
+    [moved, clicked, typed]
 }
 
 fn show(is_shown: bool) {

@@ -119,7 +119,7 @@ impl Component for DeckForm {
                     <fieldset>
                         <legend>{ tr!("What to make slides of") }</legend>
                         { choice(true, tr!("The lab's story")) }
-                        { choice(false, tr!("This run: its captions, or its moments if it has none")) }
+                        { choice(false, tr!("This run, step by step")) }
                     </fieldset>
                 }
                 <div class="row">
@@ -199,8 +199,8 @@ async fn save(name: &str, pages: &[Page]) -> Option<()> {
 fn add_printed_pages(pages: &[Page]) -> Option<Element> {
     let section = |page: &Page| {
         let title = escape_html(&page.title);
-        let link = page.url.as_ref().map(|url| {
-            format!(" · <a href=\"{}\">{}</a>", escape_html(url), escape_html(deck::link_text()))
+        let link = page.url.as_deref().map(as_other_document).map(|url| {
+            format!(" · <a href=\"{}\">{}</a>", escape_html(&url), escape_html(deck::link_text()))
         });
         let link = link.unwrap_or_default();
         format!("<section><h2>{title}</h2>{}<p>{}{link}</p></section>", page.svg, page.time)
@@ -219,4 +219,10 @@ fn add_printed_pages(pages: &[Page]) -> Option<Element> {
     browser::body().append_child(&element).ok()?;
     browser::set_root_attribute("data-deck", Some(""));
     Some(element)
+}
+
+/// Adds an empty query to a URL. In a PDF, a link to the printed document itself would be a jump within the file.
+fn as_other_document(url: &str) -> String {
+    let (document, route) = url.split_once('#').unwrap_or((url, ""));
+    format!("{document}{}#{route}", if document.contains('?') { '&' } else { '?' })
 }

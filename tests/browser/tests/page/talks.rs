@@ -64,8 +64,9 @@ fn rafts_story_is_given_with_the_arrow_keys_alone() {
         page.wait_for_text("With one server, one crash stops your service.");
 
         let forwards = sentences.iter().map(|it| ("ArrowRight", it));
+        let past_the_end = sentences.last().map(|it| ("ArrowRight", it));
         let backwards = sentences.iter().rev().skip(1).map(|it| ("ArrowLeft", it));
-        for (key, sentence) in forwards.chain(backwards) {
+        for (key, sentence) in forwards.chain(past_the_end).chain(backwards) {
             page.press_key(key);
             assert_eq!(&page.text_of(".say"), sentence, "{width}: {key}");
             assert!(page.eval(share).as_f64() > Some(0.8), "{width}: {sentence}");
