@@ -1,5 +1,6 @@
 //! Actions, undo and redo.
 
+use faultline_play_core::explain::actions::tell_last_action;
 use faultline_play_core::explain::labels::{with_quotation_marks, with_setting_labels};
 use faultline_play_core::explain::press::Press;
 use faultline_play_core::explain::words::format_clock;
@@ -8,7 +9,7 @@ use faultline_sim::language::join_sentences;
 use faultline_sim::{Input, tr};
 
 use crate::descriptions::describe_invalid_actions;
-use crate::{Controller, Edit, Effect, Redraw, to_sentence};
+use crate::{Controller, Edit, Effect, Redraw};
 
 impl Controller {
     /// Returns whether past actions can be added, moved or edited. This is not possible in a comparison, since such an
@@ -70,14 +71,16 @@ impl Controller {
         });
         let refusals =
             with_quotation_marks(&join_sentences(&refusals.into_iter().collect::<Vec<_>>()));
-        let results = self.merge_descriptions(acted.told.into_iter().map(Result::ok).collect());
+        let results = match self.runs.single_session().filter(|it| !it.is_network_manual()) {
+            Some(session) => tell_last_action(session),
+            None => self.merge_descriptions(acted.told.into_iter().map(Result::ok).collect()),
+        };
         let mut announcement = join_sentences(&[&*results, &refusals]);
 
         let changed = tr!("You changed what happened at {clock}.");
         if acted.changed_past && self.can_edit_past() {
             let text = join_sentences(&[&*changed, tr!("The earlier run is saved.")]);
-            // Announce first that the past has changed, which is the surprising part, since a long announcement may be
-            // truncated.
+            // That the past has changed is the surprising part, so it comes first.
             announcement = join_sentences(&[&*text, &announcement]);
             self.notifier.show_toast(text, Some(earlier_run));
         } else if acted.changed_past {
@@ -91,20 +94,17 @@ impl Controller {
         }
 
         self.note_edit();
-        let action_time = self.session(0).clock();
         self.play_or_pause_after_action();
-        if let Some(effect) = self.skipped_effect(action_time) {
-            announcement = join_sentences(&[announcement.trim(), &effect]);
-        }
 
-        // During playback the headline follows, so the action's name is enough.
-        if self.playback.is_playing() && self.runs.has_single_side() && !acted.changed_past {
-            self.displays[0].update_presses(self.runs.session(0));
-            if let Some(press) = self.displays[0].presses.all().last() {
-                announcement = to_sentence(&press.label(lab));
+        // During playback, the headline follows by itself.
+        if !self.playback.is_playing() && self.runs.has_single_side() && !self.plays_by_move() {
+            self.refresh(false);
+            let headline = &self.displays[0].headline.get().sentence.text;
+            if *headline != results {
+                announcement = join_sentences(&[announcement.trim(), headline]);
             }
         }
-        self.notifier.announce(announcement.trim());
+        self.notifier.announce_action(announcement.trim());
     }
 
     fn play_or_pause_after_action(&mut self) {

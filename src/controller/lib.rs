@@ -129,6 +129,7 @@ impl Controller {
             self.effects.extend(redraw.map(Effect::Redraw));
         }
         if !is_refresh {
+            self.notifier.announce_moments(self.runs.clock(), self.playback.is_playing());
             self.notify_host();
         }
         self.take_effects()

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use faultline_kit::{Setup, Witness};
 use faultline_play_core::analysis::compare::{Move, Request};
 use faultline_play_core::{ChipEdit, RunId, Session};
-use faultline_sim::{Input, MsgId, NodeId, StepIndex, Time};
+use faultline_sim::{Input, MsgId, NodeId, Span, StepIndex, Time};
 
 pub use crate::comparison::ComparisonCall;
 use crate::{Direction, Host, NewRun, PartitionEdit, Preferences, Selection, Sender};
@@ -138,6 +138,8 @@ pub enum PlaybackMsg {
     ToTime(Time),
     /// Seeks to a time on the timeline, simulating further if necessary.
     Seek(Time),
+    /// Has the moments of this much simulated time announced as the playhead passes them.
+    Narrate(Span),
     /// Makes *Step* and *Back* move by message, for a frame that offers only that.
     StepByMessage,
     /// Makes the timeline show the time around the playhead (`true`), or the whole run.

@@ -1,9 +1,13 @@
 //! Toasts, and announcements for screen readers. An [`Announcer`] paces the announcements.
 
 use faultline_play_core::RunId;
-use faultline_play_core::explain::announce::Announcer;
+use faultline_play_core::explain::actions::ACTION_HEADLINE;
+use faultline_play_core::explain::announce::{Announcer, PAUSE_MS};
+use faultline_play_core::explain::headline::CheckedHeadline;
 use faultline_play_core::explain::labels::{with_quotation_marks, with_setting_labels};
-use faultline_sim::language::translate;
+use faultline_play_core::explain::moments::Moment;
+use faultline_sim::language::{join_sentences, translate};
+use faultline_sim::{NodeId, Time};
 
 use crate::{Controller, NoticeMsg, to_sentence};
 
@@ -25,8 +29,12 @@ pub struct Notifier {
     pub now_ms: u64,
     /// The latest announcement of that message.
     announcement: Option<String>,
-    /// The headline that was last queued for an announcement.
-    headline: String,
+    /// The id and the nodes of the headline that was last queued for an announcement.
+    headline: Option<(&'static str, Vec<NodeId>)>,
+    /// The moments that answer a prediction, and that have not been announced yet.
+    pub untold: Vec<Moment>,
+    /// The time of their latest announcement.
+    told_at_ms: u64,
     /// The current toast. It stays until it is dismissed or the user acts again.
     pub toast: Option<Toast>,
 }
@@ -39,8 +47,14 @@ impl Notifier {
     /// Announces the result of a user's action.
     pub fn announce(&mut self, text: &str) {
         // This discards a queued headline, so queue it again.
-        self.headline.clear();
+        self.headline = None;
         self.announcement = Some(self.announcer.answer(text, self.now_ms));
+    }
+
+    /// Announces an action in full.
+    pub fn announce_action(&mut self, text: &str) {
+        self.headline = None;
+        self.announce_in_full(text.into());
     }
 
     /// Announces a text that the user requested, without shortening it.
@@ -60,13 +74,39 @@ impl Notifier {
         }
     }
 
-    /// Announces the current headline once an announcement is due, unless it has not changed.
-    pub fn announce_headline(&mut self, text: &str) {
-        if self.headline == text {
-            return self.announce_events(None, 0);
+    /// Announces the current headline once an announcement is due, unless only its numbers have changed.
+    pub fn announce_headline(&mut self, headline: &CheckedHeadline) {
+        let is_new = self.note_headline(headline)
+            && !headline.sentence.text.is_empty()
+            && headline.id != ACTION_HEADLINE;
+        self.announce_events(is_new.then(|| headline.sentence.text.clone()), 0);
+    }
+
+    /// Announces the headline at which playback has stopped, unless it has been announced.
+    pub fn announce_last_headline(&mut self, headline: &CheckedHeadline) {
+        let was_queued = self.announcer.has_pending();
+        if self.note_headline(headline) || was_queued {
+            self.announce_in_full(headline.sentence.text.clone());
         }
-        self.headline = text.into();
-        self.announce_events(Some(text.into()), 0);
+    }
+
+    /// Records a headline, and returns whether it says something new.
+    fn note_headline(&mut self, headline: &CheckedHeadline) -> bool {
+        let subject = Some((headline.id, headline.nodes().to_vec()));
+        std::mem::replace(&mut self.headline, subject) != self.headline
+    }
+
+    /// Announces the untold moments up to `now`. During playback, those of one pause are joined.
+    pub fn announce_moments(&mut self, now: Time, is_playing: bool) {
+        let count = self.untold.partition_point(|it| it.time <= now);
+        if count == 0 || is_playing && self.now_ms < self.told_at_ms + PAUSE_MS {
+            return;
+        }
+
+        let moments = self.untold.drain(..count);
+        let sentences: Vec<String> = moments.map(|it| it.headline.sentence.text).collect();
+        self.told_at_ms = self.now_ms;
+        self.announce_in_full(join_sentences(&sentences));
     }
 
     /// Empties the live region.

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use faultline_play_core::analysis::compare::Move;
 use faultline_play_core::explain::announce::Level;
-use faultline_play_core::explain::moments::Moment;
+use faultline_play_core::explain::moments::{Moment, Source};
 use faultline_play_core::explain::words::format_clock;
 use faultline_play_core::{Halt, RunId};
 use faultline_sim::language::{join_sentences, translate};
@@ -200,6 +200,7 @@ impl Controller {
             PlaybackMsg::ToTime(time) if let Some((_, at)) = &mut self.markers.drag => *at = time,
             PlaybackMsg::ToTime(time) => self.go_to_time(time),
             PlaybackMsg::Seek(time) => self.seek(time),
+            PlaybackMsg::Narrate(span) => self.narrate(span),
             PlaybackMsg::StepByMessage => self.playback.steps_by_message = true,
             PlaybackMsg::ZoomToPlayhead(zooms) => self.playback.zooms_to_playhead = zooms,
             PlaybackMsg::Zoom(by) => self.playback.pace.zoom_by(by),
@@ -235,6 +236,15 @@ impl Controller {
 
         self.start(Driver::Clock);
         self.notifier.announce(tr!("Playing."));
+    }
+
+    /// Prepares the announcements of what happens next. The lesson itself tells the outcome.
+    fn narrate(&mut self, span: Span) {
+        let session = self.runs.sides()[0].session();
+        let now = session.clock();
+        let moments = self.displays[0].moments.up_to(session, now + span).iter();
+        let events = moments.filter(|it| it.time >= now && it.source != Source::Outcome);
+        self.notifier.untold = events.cloned().collect();
     }
 
     fn pause_and_say_so(&mut self) {
@@ -338,6 +348,8 @@ impl Controller {
 
         if stop_time.is_some_and(|time| self.runs.clock() >= time) {
             self.displays[0].headline.allow_next();
+            self.refresh(false);
+            self.notifier.announce_last_headline(self.displays[0].headline.get());
             return Redraw::Page;
         }
         if matches!(halt, Halt::There | Halt::Unchanged | Halt::Busy) {
@@ -346,7 +358,8 @@ impl Controller {
         }
 
         // The lesson tells the outcome, and the last headline that was read out may be outdated.
-        if self.guidance().is_some() {
+        if self.host.as_ref().is_some_and(|host| host.guidance().is_some() && !host.is_narrating())
+        {
             self.notifier.clear_announcement();
         }
         // A notice would distract from the result of an action. It appears if the user presses Play again.
@@ -478,7 +491,7 @@ impl Controller {
     fn announce_events(&mut self, passed: Vec<Range<StepIndex>>) {
         let level = self.environment.announcement_level;
         if let (Level::KeyEvents, [display]) = (level, &self.displays[..]) {
-            return self.notifier.announce_headline(&display.headline.get().sentence.text);
+            return self.notifier.announce_headline(display.headline.get());
         }
 
         let mut last = None;

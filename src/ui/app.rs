@@ -19,6 +19,7 @@ use super::browser;
 use super::chunk::{AnyChunk, Chunk, lazy_render, lazy_view};
 use super::diagnostics::DIAGNOSTICS;
 use super::embed::{BLOCK, EMBED};
+use super::focus;
 use super::home::{FRONT, HomeProps};
 use super::import;
 use super::labs;
@@ -94,6 +95,7 @@ pub struct App {
     _save_listener: EventListener,
     _hash_listener: EventListener,
     _import_listeners: [EventListener; 3],
+    _focus_listeners: [EventListener; 4],
 }
 
 /// Messages of the root component.
@@ -124,6 +126,10 @@ impl Component for App {
         language::apply(&route);
         language::on_change(ctx.link().callback(AppMsg::Language));
         start_fuzzer_if_requested(browser::hash());
+        // The front page keeps the focus of its still, and a frame must not take it from its host.
+        if route != Route::Home && !browser::is_in_frame() {
+            focus::await_page();
+        }
 
         let report_error = ctx.link().callback(|why: String| {
             AppMsg::ShowError(Some(tr!("{clause}.", clause = capital(translate(&why)))))
@@ -147,6 +153,7 @@ impl Component for App {
             set_settings: ctx.link().callback(AppMsg::SetSettings),
             _hash_listener: browser::on_hash_change(move || link.send_message(AppMsg::Navigated)),
             _import_listeners: import::listen_for_imports(&browser::window(), report_error),
+            _focus_listeners: focus::listen(),
         }
     }
 
@@ -176,6 +183,9 @@ impl Component for App {
                 self.route = route;
                 language::apply(&self.route);
                 self.is_page_shown = false;
+                if browser::document().has_focus() == Ok(true) {
+                    focus::await_page();
+                }
                 self.import_error = None;
                 self.shows_save_warning = None;
             }
@@ -228,6 +238,7 @@ impl Component for App {
         if !std::mem::replace(&mut self.is_page_shown, true) {
             self.scroll_memory.on_page_shown();
         }
+        focus::settle();
     }
 }
 

@@ -353,12 +353,30 @@ pub fn focus(selector: &str) -> bool {
     else {
         return false;
     };
-    element.focus().is_ok()
+    move_focus(|| element.focus().is_ok())
+}
+
+thread_local! {
+    static IS_MOVING_FOCUS: Cell<bool> = const { Cell::new(false) };
+}
+
+/// Runs a function that moves the focus, and marks the events that it causes as the page's own.
+pub fn move_focus(run: impl FnOnce() -> bool) -> bool {
+    let was_moving = IS_MOVING_FOCUS.replace(true);
+    let result = run();
+    IS_MOVING_FOCUS.set(was_moving);
+    result
+}
+
+/// Returns whether the current focus event was caused by the page, and not by the user.
+pub fn is_moving_focus() -> bool {
+    IS_MOVING_FOCUS.get()
 }
 
 /// Focuses an element. Returns `false` if it can no longer take the focus.
 pub fn try_focus(element: &Element) -> bool {
-    let focused = element.dyn_ref::<HtmlElement>().is_some_and(|element| element.focus().is_ok());
+    let focused =
+        element.dyn_ref::<HtmlElement>().is_some_and(|it| move_focus(|| it.focus().is_ok()));
     focused && element.is_connected() && document().active_element().as_ref() == Some(element)
 }
 
@@ -383,13 +401,19 @@ pub fn close_dialog(event: &Event) {
     }
 }
 
-/// Opens a `<dialog>` as a modal, which moves the focus into it.
+/// Opens a `<dialog>` as a modal, which moves the focus to its `autofocus` field, or else to its heading.
 pub fn open_dialog(element: &Element) {
     if let Some(dialog) = element.dyn_ref::<HtmlDialogElement>()
         && !dialog.open()
     {
         // Fails only if the dialog is not attached to the document.
-        let _ = dialog.show_modal();
+        move_focus(|| dialog.show_modal().is_ok());
+        if !focus_is_in("[autofocus]")
+            && let Ok(Some(heading)) = dialog.query_selector("h2")
+        {
+            let _ = heading.set_attribute("tabindex", "-1");
+            try_focus(&heading);
+        }
     }
 }
 

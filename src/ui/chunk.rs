@@ -16,7 +16,7 @@ use yew::prelude::{Callback, Component, Context, Html, MouseEvent, Properties, h
 
 use faultline_sim::{msg, tr};
 
-use super::browser;
+use super::{browser, focus};
 
 /// A lazily loaded part of the program. Once loaded, it provides a `T`, such as a table of functions.
 pub struct Chunk<T: 'static> {
@@ -182,8 +182,9 @@ impl Component for LazyView {
         // The dialog opened before its fields had loaded, so the browser focused another element. Focus the intended
         // field now.
         if std::mem::take(&mut self.just_loaded) && !browser::is_typing() {
-            browser::focus(AUTOFOCUS_SELECTOR);
+            focus::offer(AUTOFOCUS_SELECTOR);
         }
+        focus::settle();
     }
 
     fn view(&self, ctx: &Context<LazyView>) -> Html {

@@ -1,5 +1,7 @@
 //! Keyboard navigation on the stage and keyboard actions on the selection, shared by all pages with a stage.
 
+use yew::prelude::{Callback, MouseEvent};
+
 use faultline_controller::Message;
 use faultline_draw::stage::Request;
 use faultline_draw::{Ring, Seat};
@@ -10,6 +12,7 @@ use faultline_sim::{Condition, Input, NodeId, Scene, msg, tr};
 
 use super::browser;
 use super::dock::{cut_both_directions, drop_request_input, isolation_inputs};
+use super::keys::Command;
 use super::state::{Msg, Selection, SelectionMsg};
 
 /// The inputs for a shortcut, or a message that explains why it does not apply.
@@ -146,6 +149,26 @@ pub fn node_by_number(scene: &Scene, number: u8) -> Option<Selection> {
     scene.nodes.get(usize::from(number) - 1).map(|node| Selection::Node(node.id))
 }
 
+/// Selects a part of a picture. If a key or a screen reader has pressed it, the focus goes on to its actions.
+pub fn select_on_click(target: Selection, event: &MouseEvent, dispatch: &Callback<Msg>) {
+    dispatch.emit(SelectionMsg::Select(target).into());
+    if event.detail() == 0 {
+        dispatch.emit(Msg::Key(Command::FocusActions));
+    }
+}
+
+/// Returns the node or the link whose button has the focus.
+pub fn focused_part() -> Option<Selection> {
+    let button = browser::focused_element()?;
+    if let Some(node) = button.get_attribute("data-node") {
+        return node.parse().ok().map(Selection::Node);
+    }
+
+    let link = button.get_attribute("data-link")?;
+    let (a, b) = link.split_once('-')?;
+    Some(Selection::Link(a.parse().ok()?, b.parse().ok()?))
+}
+
 /// Returns the CSS selector of the selection's button on any stage.
 pub fn selection_selector(selection: Selection) -> Option<String> {
     match selection {
@@ -194,7 +217,7 @@ pub fn deselects_in_dock(msg: &Msg) -> bool {
         && browser::focus_is_in("[data-dock] :focus-visible")
 }
 
-/// Restores the focus after the focused button was removed. The focus moves to the dock's first action if something is
+/// Restores the focus after a clicked button was removed, so that the stage's keys work. The focus moves to the dock's first action if something is
 /// selected, and otherwise to the stage.
 pub fn restore_focus(selection: Selection) {
     if browser::focus_is_lost() {

@@ -74,6 +74,7 @@ mod dock;
 mod embed;
 mod fault_search;
 mod files;
+mod focus;
 mod fuzz;
 mod glossary;
 mod highlight;

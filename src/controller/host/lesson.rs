@@ -273,17 +273,18 @@ impl Host for LessonHost {
         session: &mut Session,
         environment: Environment,
     ) -> Vec<Message> {
-        match self.lesson_mut().choose(choice, session) {
-            Some(duration) if duration > Span::ZERO && !environment.reduces_motion => {
-                let speed = speed_at_least(Span(duration.us() / TARGET_PLAYBACK_SECONDS));
-                vec![
-                    PlaybackMsg::UseAutomaticSpeed(speed).into(),
-                    PlaybackMsg::SetPlaying(true).into(),
-                ]
-            }
-            Some(_) => vec![LessonCommand::SkipToAnswer.into()],
-            None => Vec::new(),
+        let Some(duration) = self.lesson_mut().choose(choice, session) else { return Vec::new() };
+        let narrate = PlaybackMsg::Narrate(duration).into();
+        if duration == Span::ZERO || environment.reduces_motion {
+            return vec![narrate, LessonCommand::SkipToAnswer.into()];
         }
+
+        let speed = speed_at_least(Span(duration.us() / TARGET_PLAYBACK_SECONDS));
+        vec![
+            narrate,
+            PlaybackMsg::UseAutomaticSpeed(speed).into(),
+            PlaybackMsg::SetPlaying(true).into(),
+        ]
     }
 
     fn on_action(&self, session: &Session, tempo: Span) -> Option<ActionPlayback> {

@@ -7,9 +7,8 @@ mod options;
 use std::rc::Rc;
 
 use faultline_course::lesson::{ActionPlayback, Guidance};
-use faultline_play_core::explain::headline::CheckedHeadline;
 use faultline_play_core::{ActionFilter, Halt, REPLAY_MAX, Rhythm, Session};
-use faultline_sim::{Span, Time, tr};
+use faultline_sim::{Span, tr};
 
 pub use frame::FrameHost;
 pub use lesson::{LessonHost, TryStage};
@@ -213,14 +212,6 @@ impl Controller {
         }
     }
 
-    /// Returns the headline that tells the effect of an action, if the run has jumped ahead since `action_time`.
-    pub(crate) fn skipped_effect(&self, action_time: Time) -> Option<String> {
-        let session = self.session(0);
-        (self.host.is_some() && session.clock() > action_time && !self.plays_by_move()).then(|| {
-            CheckedHeadline::of(session.lab(), session.run(), &session.scene()).sentence.text
-        })
-    }
-
     /// Closes any comparison, pauses, and returns the lab's session.
     pub(crate) fn return_to_paused_lab(&mut self) -> &mut Session {
         self.close_any_comparison();
@@ -236,9 +227,10 @@ impl Controller {
         self.playback.pace.forget_action();
         self.reset_interaction();
         self.notifier.toast = None;
+        self.notifier.untold.clear();
+        self.notifier.clear_announcement();
 
         self.effects.push(Effect::SessionReplaced);
-        self.announce_current_events();
     }
 
     /// Lets the host read the lab's run.

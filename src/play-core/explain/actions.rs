@@ -9,11 +9,18 @@ use faultline_kit::words::format_list;
 use faultline_kit::{Lab, LabelKey, Param, SWITCH};
 use faultline_sim::language::{self, join_sentences, translate};
 use faultline_sim::view::Envelope;
-use faultline_sim::{Cause, Input, Latency, LinkSettings, NodeId, Ppm, Span, Step, msg, tr, trn};
+use faultline_sim::{
+    Cause, Input, Latency, LinkSettings, NodeId, Ppm, Span, Step, StepIndex, msg, tr, trn,
+};
 
+use crate::Session;
 use crate::explain::headline::CheckedHeadline;
 use crate::explain::labels::{choice_label, find_label, lab_action_clause, setting_label};
 use crate::explain::narrate::{capitalized, describe_input};
+
+/// The id of a headline that only tells an action.
+#[doc(hidden)]
+pub const ACTION_HEADLINE: &str = "action";
 
 /// Maximum number of like actions that each get a sentence.
 const SENTENCES_PER_KIND_MAX: usize = 3;
@@ -54,6 +61,21 @@ pub fn tell_inputs<'a>(lab: &Lab, inputs: impl IntoIterator<Item = &'a Input>) -
     tell(lab, &inputs.into_iter().map(|input| (input, None)).collect::<Vec<_>>())
 }
 
+/// Tells the action that has just been applied.
+#[doc(hidden)]
+pub fn tell_last_action(session: &mut Session) -> String {
+    let steps = last_action(session).into_iter().filter_map(|step| session.step_at(step));
+    let steps: Vec<_> = steps.collect();
+    tell_steps(session.lab(), &steps).sentence.text
+}
+
+/// Returns the steps of the last action before the playhead.
+pub(crate) fn last_action(session: &Session) -> Vec<StepIndex> {
+    let past: Vec<_> = session.inputs().take_while(|it| it.step < session.position()).collect();
+    let first = past.iter().rposition(|it| !it.joined).unwrap_or_default();
+    past[first..].iter().map(|it| it.step).collect()
+}
+
 /// Tells the inputs of some simultaneous steps.
 pub(crate) fn tell_steps(lab: &Lab, steps: &[Rc<Step>]) -> CheckedHeadline {
     let mut actions: Vec<Action> = Vec::new();
@@ -67,7 +89,7 @@ pub(crate) fn tell_steps(lab: &Lab, steps: &[Rc<Step>]) -> CheckedHeadline {
     }
 
     let nodes = actions.iter().filter_map(|(input, _)| input.node());
-    CheckedHeadline::notice("action", &tell(lab, &actions)).about(nodes)
+    CheckedHeadline::notice(ACTION_HEADLINE, &tell(lab, &actions)).about(nodes)
 }
 
 /// Groups like actions. An action never moves ahead of another one on the same node, or of one on the network.
@@ -219,6 +241,7 @@ fn partition_clause(groups: &[Vec<NodeId>]) -> String {
         format_list(many)
     };
     match few[..] {
+        [from] if let [to] = many[..] => tr!("the link between {from} and {to} is cut"),
         [node] => tr!("{node} is cut off from {others}"),
         _ if few.is_empty() || few.len() > LISTED_NODES_MAX => {
             tr!("the network splits into {count} groups", count = groups.len())

@@ -113,6 +113,12 @@ impl Announcer {
         self.queue_events(text, count, now)
     }
 
+    /// Returns whether events are waiting for their announcement.
+    #[doc(hidden)]
+    pub fn has_pending(&self) -> bool {
+        self.pending.is_some()
+    }
+
     /// Returns an announcement if events are pending and [`PAUSE_MS`] has elapsed since the previous announcement.
     pub fn due(&mut self, now: u64) -> Option<String> {
         if self.announced_at.is_some_and(|announced| now < announced + PAUSE_MS) {

@@ -5,7 +5,7 @@ use yew::prelude::{Html, MouseEvent, classes, html};
 use faultline_controller::join_phrases;
 use faultline_draw::stage::Request;
 use faultline_play_core::WhySubject;
-use faultline_play_core::explain::labels::has_name;
+use faultline_play_core::explain::narrate::capital;
 use faultline_play_core::explain::words::SceneExt;
 use faultline_play_core::share::embed::options::Action;
 use faultline_sim::language::translate;
@@ -15,7 +15,7 @@ use crate::state::{
     Dialog, Edit, Msg, PanelMsg, PartitionDraft, PartitionEdit, PartitionPreset, Selection,
     SelectionMsg,
 };
-use crate::widgets::{Icon, short_in, spoken_name_in};
+use crate::widgets::Icon;
 
 use super::DockProps;
 
@@ -74,8 +74,8 @@ fn more_button(props: &DockProps) -> Html {
 fn node_actions(props: &DockProps, id: NodeId) -> Html {
     let Some(node) = props.scene.node(id) else { return html! {} };
     let lab = props.settings.lab;
-    let name = spoken_name_in(lab, id);
-    let title = if has_name(lab, id) { lab.node_name(id) } else { name.clone() };
+    let name = lab.node_in_sentence(id);
+    let title = lab.node_name(id);
 
     let takes_commands =
         lab.commands_of(id).iter().any(|it| props.allowed.includes_own("command", id, it));
@@ -152,8 +152,8 @@ fn render_title(label: String) -> Html {
 fn link_actions(props: &DockProps, a: NodeId, b: NodeId) -> Html {
     let there = props.scene.is_cut(a, b);
     let back = props.scene.is_cut(b, a);
-    let first = short_in(props.settings.lab, a);
-    let second = short_in(props.settings.lab, b);
+    let first = props.settings.lab.node_name(a);
+    let second = props.settings.lab.node_name(b);
     let own = |link: &&faultline_sim::view::SceneLink| {
         (link.from, link.to) == (a, b) || (link.from, link.to) == (b, a)
     };
@@ -177,7 +177,7 @@ fn link_actions(props: &DockProps, a: NodeId, b: NodeId) -> Html {
 
     html! {
         <>
-            { render_title(tr!("link {first} to {second}")) }
+            { render_title(capital(&tr!("link {first} to {second}"))) }
             if let Some(cut) = cut {
                 { input_button(props, Icon::Bolt, (tr!("action on a link" => "Cut"), &tr!("Cut link {first} to {second}")), cut) }
             }

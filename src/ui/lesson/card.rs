@@ -3,14 +3,15 @@
 use yew::html::Scope;
 use yew::prelude::{Callback, Event, Html, MouseEvent, SubmitEvent, classes, html};
 
-use faultline_controller::TryStage;
+use faultline_controller::{TryStage, to_sentence};
 use faultline_course::course::Item;
 use faultline_course::lesson::{
     CardView, Listed, MissedGoal, Move, Outcome, QuestionView, SeedsView, TaskView,
 };
 use faultline_kit::{Lab, Param};
 use faultline_play_core::share::embed::options::Action;
-use faultline_sim::language::translate;
+use faultline_sim::language::markup::AuthorText;
+use faultline_sim::language::{join_sentences, translate};
 use faultline_sim::{StepIndex, msg, tr};
 
 use crate::browser::{self, target_value};
@@ -124,10 +125,26 @@ pub fn scroll_to(selector: &str) {
     let below = element.get_bounding_client_rect().top() - card.get_bounding_client_rect().top();
     match selector {
         super::HEADING_SELECTOR => card.set_scroll_top(0),
-        // A revealed hint is above the button that has the focus.
-        super::HINT_BUTTON_SELECTOR => {}
+        // The focus has brought these into view, with what precedes them.
+        super::LAST_HINT_SELECTOR | super::PENDING_SELECTOR => {}
         _ => card.set_scroll_top(card.scroll_top() + below as i32 - SCROLL_MARGIN_PX),
     }
+}
+
+/// Returns what a screen reader says when an element gets the focus: its text, and its description.
+pub fn spoken_text(selector: &str) -> String {
+    let element = browser::query_selector(selector);
+    let id = element.as_ref().and_then(|it| it.get_attribute("aria-describedby"));
+    let description = id.and_then(|id| browser::document().get_element_by_id(&id));
+
+    let texts = [element, description].into_iter().flatten().filter_map(|it| it.text_content());
+    join_sentences(&texts.map(|it| to_sentence(&it)).collect::<Vec<_>>())
+}
+
+/// Renders the description of the heading that reports a result.
+fn render_description(texts: impl IntoIterator<Item = String>) -> Html {
+    let sentences = texts.into_iter().map(|it| to_sentence(&AuthorText::new(&it).to_plain()));
+    html! { <p id="lesson-result" hidden=true>{ join_sentences(&sentences.collect::<Vec<_>>()) }</p> }
 }
 
 // ---- questions ----
@@ -178,7 +195,7 @@ fn pending_prediction(question: &QuestionView, chosen: usize, link: &Link) -> Ht
         <div class="lesson-ask">
             <p class="asked-of">{ render_prose(&question.text) }</p>
             <p>{ hints::lead_in(tr!("You predict")) }<strong>{ render_prose(&question.offers[chosen].0) }</strong></p>
-            <p role="status">{ tr!("Now watch what happens.") }</p>
+            <p id="lesson-pending" tabindex="-1">{ tr!("Now watch what happens.") }</p>
             <button type="button" class="button" {onclick}>{ tr!("Go to the answer") }</button>
         </div>
     }
@@ -192,11 +209,13 @@ fn outcome_view(question: &QuestionView, outcome: &Outcome, link: &Link) -> Html
         (Icon::Cross, tr!("Not quite"))
     };
 
+    let correction = (!outcome.is_right)
+        .then(|| tr!("{label}: {value}", label = tr!("What happened"), value = outcome.so));
     let see = outcome.turned.map(|step| show_step_callback(step, link));
     html! {
         <div class={classes!("lesson-ask", if outcome.is_right { "right" } else { "wrong" })}>
             <p class="asked-of">{ render_prose(&question.text) }</p>
-            <h3 id="lesson-outcome" tabindex="-1">{ icon.html() }{ words }</h3>
+            <h3 id="lesson-outcome" tabindex="-1" aria-describedby="lesson-result">{ icon.html() }{ words }</h3>
             <dl class="outcome">
                 <div><dt>{ tr!("You predicted") }</dt><dd>{ render_prose(&outcome.said) }</dd></div>
                 if !outcome.is_right { <div><dt>{ tr!("What happened") }</dt><dd>{ render_prose(&outcome.so) }</dd></div> }
@@ -206,6 +225,7 @@ fn outcome_view(question: &QuestionView, outcome: &Outcome, link: &Link) -> Html
                 <button type="button" class="button" {onclick}>{ Icon::Eye.html() }{ translate(SHOW_MOMENT_LABEL) }</button>
             }
             <>{ for outcome.answer.iter().map(|text| html! { <p>{ render_prose(text) }</p> }) }</>
+            { render_description(correction.into_iter().chain(outcome.reply.clone()).chain(outcome.answer.clone())) }
         </div>
     }
 }
@@ -217,16 +237,30 @@ fn task_view(task: &TaskView, lab: &'static Lab, lesson: &Lesson, link: &Link) -
     let stage = lesson.guide.host.try_stage();
     let can_continue = lesson.guide.host.can_continue();
     let go = |to: Move| link.callback(move |_: MouseEvent| LessonMsg::Navigate(to));
-    let goals = task.goals.iter().map(|goal| {
+    let goals = task.goals.iter().enumerate().map(|(index, goal)| {
         let (icon, word) = if goal.is_reached {
             (Icon::Check, tr!("Goal reached"))
         } else {
             (Icon::Flag, tr!("Goal"))
         };
+        let text = html! { <><b>{ hints::lead_in(word) }</b>{ render_prose(&goal.text) }</> };
         html! {
-            <li class={classes!(goal.is_reached.then_some("reached"))}>{ icon.html() }<span><b>{ hints::lead_in(word) }</b>{ render_prose(&goal.text) }</span></li>
+            <li class={classes!(goal.is_reached.then_some("reached"))}>
+                { icon.html() }
+                if done && index + 1 == task.goals.len() {
+                    <span id="lesson-reached" role="heading" aria-level="3" tabindex="-1" aria-describedby="lesson-result">{ text }</span>
+                } else {
+                    <span>{ text }</span>
+                }
+            </li>
         }
     });
+
+    // The last goal is told by the focus, and each earlier one by a status.
+    let has_open_goal = task.goals.iter().any(|it| !it.is_reached);
+    let progress = task.goals.iter().rfind(|it| it.is_reached && has_open_goal);
+    let progress =
+        progress.map(|it| tr!("{label}: {value}", label = tr!("Goal reached"), value = it.text));
 
     let is_open = !done && task.missed.is_none() && task.seeds.is_none() && task.trouble.is_none();
     html! {
@@ -241,7 +275,8 @@ fn task_view(task: &TaskView, lab: &'static Lab, lesson: &Lesson, link: &Link) -
                     <p class="soft small" role="status">{ if task.is_auditing { tr!("Checking the design…") } else { tr!("Select a part or a call, and change its settings. Each change is checked.") } }</p>
                 }
                 <div class="goals-row">
-                    <ul class="goals" id="lesson-goals" tabindex="-1" role="status">{ for goals }</ul>
+                    <ul class="goals">{ for goals }</ul>
+                    <p class="unseen" role="status">{ progress.map(|it| render_prose(&it)) }</p>
                     if is_open && matches!(stage, TryStage::Acted(_)) {
                         <button type="button" class="button" onclick={link.callback(|_| LessonMsg::RunToVerdict)}>{ tr!("Check now") }</button>
                     }
@@ -260,6 +295,7 @@ fn task_view(task: &TaskView, lab: &'static Lab, lesson: &Lesson, link: &Link) -
                 }
             }
             <>{ for task.done.iter().map(|text| html! { <p>{ render_prose(text) }</p> }) }</>
+            if done { { render_description(task.done.clone()) } }
             if !done && (stage != TryStage::Untouched || !is_open) || task.solution.is_some() {
                 <button type="button" class={classes!("button", (task.missed.is_some() && !can_continue).then_some("main"))} onclick={go(Move::Again)}>
                     { Icon::Reset.html() }{ tr!("Try again") }
@@ -276,9 +312,10 @@ fn missed_goal_view(missed: &MissedGoal, lesson: &Lesson) -> Html {
     let explanation = lesson.explanation(None);
     let explanation = explanation.as_deref();
     html! { <>
-        <p id="lesson-missed" tabindex="-1"><strong>{ hints::lead_in(tr!("This goal was not reached")) }</strong>{ render_prose(&tr!("“{text}”", text = missed.goal)) }</p>
+        <p id="lesson-missed" tabindex="-1" aria-describedby="lesson-result"><strong>{ hints::lead_in(tr!("This goal was not reached")) }</strong>{ render_prose(&tr!("“{text}”", text = missed.goal)) }</p>
         if let Some(text) = explanation { <p>{ render_prose(text) }</p> }
         if let Some(reason) = &missed.reason { <p class={explanation.map(|_| "soft small")}>{ reason }</p> }
+        { render_description(explanation.map(String::from).or(missed.reason.clone())) }
     </> }
 }
 

@@ -20,7 +20,9 @@ pub fn hint_list(task: &TaskView, lesson: &Lesson, link: &Scope<Lesson>) -> Html
         let is_pointer = index > 0 && lesson.guide.host.lesson().is_pointing_hint(index);
         let label = if is_pointer { tr!("Show me where to look") } else { tr!("Give me a hint") };
         match task.hints.get(index) {
-            Some(text) => html! { <li class="revealed"><p>{ render_prose(text) }</p></li> },
+            Some(text) => {
+                html! { <li class="revealed"><p tabindex="-1">{ render_prose(text) }</p></li> }
+            }
             None if task.solution.is_some() => html! {},
             None if index == next => html! {
                 <li><button type="button" class="button" onclick={link.callback(|_: MouseEvent| LessonMsg::RevealHint)}>{ label }</button></li>
@@ -31,10 +33,10 @@ pub fn hint_list(task: &TaskView, lesson: &Lesson, link: &Scope<Lesson>) -> Html
 
     let show = link.callback(|_: MouseEvent| LessonMsg::Navigate(Move::ShowHow));
     html! {
-        <ol class="hints" aria-label={tr!("Hints")} aria-live="polite">
+        <ol class="hints" aria-label={tr!("Hints")}>
             <>{ for (0..task.hint_count).map(hint_item) }</>
             if let Some(steps) = &task.solution {
-                <li class="revealed"><p>
+                <li class="revealed"><p tabindex="-1">
                     <b>{ tr!("A solution.") }{ " " }</b>
                     { join_sentences(&[list_steps(steps).as_str(), tr!("This counts as shown, not as solved.")]) }
                 </p></li>

@@ -48,6 +48,7 @@ use faultline_sim::{Input, StepIndex, tr};
 
 use super::browser;
 use super::chunk::{chunk, lazy_render};
+use super::focus;
 use super::host::HostRef;
 use super::jobs::{JobRunner, TaskFn, TaskKind};
 use super::labs;
@@ -55,7 +56,7 @@ use super::player::{self, PlayerUrl};
 use super::program;
 use super::progress;
 use super::settings::Settings;
-use super::state::{Edit, Msg, NotifyMsg, PanelMsg, PlaybackMsg, Tab};
+use super::state::{Edit, Msg, NoticeMsg, NotifyMsg, PanelMsg, PlaybackMsg, Tab};
 use super::widgets::Icon;
 use super::widgets::menu::MenuItem;
 use crate::route::is_framed;
@@ -331,10 +332,7 @@ impl Component for Lesson {
                 self.guide.host.navigate(LessonPlayer::review);
             }
             LessonMsg::RunToVerdict => self.guide.host.run_to_verdict(),
-            LessonMsg::RevealHint => {
-                self.guide.host.reveal_hint();
-                self.pending_focus = Some(HINT_BUTTON_SELECTOR);
-            }
+            LessonMsg::RevealHint => self.guide.host.reveal_hint(),
             LessonMsg::SetParam(name, typed) => {
                 self.guide.send(set_param_message(self.guide.lab(), name, &typed))
             }
@@ -392,10 +390,13 @@ impl Component for Lesson {
             classroom::store_position((!self.shows_ending).then_some(self.card.step));
         }
 
-        if let Some(focus) = self.pending_focus.take() {
-            browser::focus(focus);
-            card::scroll_to(focus);
+        if let Some(selector) = self.pending_focus.take() {
+            if !focus::offer(selector) {
+                self.guide.host.send(NoticeMsg::Report(card::spoken_text(selector)));
+            }
+            card::scroll_to(selector);
         }
+        focus::settle();
         if let Some(dialog) = browser::query_selector(".wall dialog") {
             browser::open_dialog(&dialog);
         }
@@ -494,7 +495,8 @@ impl Lesson {
 
 /// Selector of the card's heading.
 const HEADING_SELECTOR: &str = "#lesson-heading";
-const HINT_BUTTON_SELECTOR: &str = ".hints .button";
+const LAST_HINT_SELECTOR: &str = ".hints > :nth-last-child(1 of .revealed) > p";
+const PENDING_SELECTOR: &str = "#lesson-pending";
 
 fn is_being_checked(task: &TaskView) -> bool {
     task.is_auditing
@@ -555,12 +557,20 @@ fn focus_target_after_change(was: &CardView, is: &CardView) -> Option<&'static s
         (view.step, view.texts.clone(), view.question.as_ref().map(|it| it.text.clone()))
     };
 
+    let is_committed = |view: &CardView| view.question.iter().any(|it| it.chosen.is_some());
+    let help =
+        |view: &CardView| view.task.as_ref().map(|it| (it.hints.len(), it.solution.is_some()));
+
     if card(was) != card(is) {
         Some(HEADING_SELECTOR)
     } else if !answered(was) && answered(is) {
         Some("#lesson-outcome")
     } else if !was.is_done && is.is_done && is.task.as_ref().is_some_and(|it| !it.is_assignment) {
-        Some("#lesson-goals")
+        Some("#lesson-reached")
+    } else if !is_committed(was) && is_committed(is) {
+        Some(PENDING_SELECTOR)
+    } else if help(was) < help(is) {
+        Some(LAST_HINT_SELECTOR)
     } else {
         None
     }

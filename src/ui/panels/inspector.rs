@@ -13,7 +13,7 @@ use faultline_sim::{Belief, Condition, Input, MsgId, NodeId, Scene, Time, tr};
 
 use crate::pictures::node_panels;
 use crate::state::{Edit, Msg, PanelMsg, Selection, SelectionMsg};
-use crate::widgets::{Icon, LinkForm, NodeForm, spoken_name_in};
+use crate::widgets::{Icon, LinkForm, NodeForm};
 
 /// Properties of [`SelectionDetails`].
 #[derive(Clone, PartialEq, Properties)]
@@ -70,7 +70,7 @@ fn node_title(lab: &Lab, id: NodeId) -> String {
     if has_name(lab, id) {
         format!("{} ({id})", lab.node_name(id))
     } else {
-        spoken_name_in(lab, id)
+        lab.node_in_sentence(id)
     }
 }
 
@@ -253,7 +253,7 @@ fn timer_line(props: &SelectionDetailsProps, node: &SceneNode, timer: &SceneTime
                 <rect class="timer-bar-track" width="100" height="6" /><rect class="timer-bar-left" {width} height="6" />
             </svg>
             <button type="button" class="button small" onclick={fire}
-                aria-label={tr!("Fire {timer} timer of {node}", timer = faultline_play_core::explain::words::timer_name(&timer.name), node = spoken_name_in(props.lab, node.id))}>{ tr!("action on a timer" => "Fire") }</button>
+                aria-label={tr!("Fire {timer} timer of {node}", timer = faultline_play_core::explain::words::timer_name(&timer.name), node = props.lab.node_in_sentence(node.id))}>{ tr!("action on a timer" => "Fire") }</button>
         </li>
     }
 }

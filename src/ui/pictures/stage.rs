@@ -12,7 +12,7 @@ use yew::prelude::{
 
 use faultline_controller::Shared;
 use faultline_course::lesson::Spotlight;
-use faultline_draw::stage::{ClickAction, Picture, Target};
+use faultline_draw::stage::{ClickAction, Key, Picture, Target};
 use faultline_draw::{Point, Rect};
 use faultline_kit::Lab;
 use faultline_picture::{DrawnLink, point_along};
@@ -21,6 +21,7 @@ use faultline_sim::language::translate;
 use faultline_sim::{Input, Scene, tr};
 
 use crate::browser;
+use crate::keyboard_nav::select_on_click;
 use crate::link_targets::render_link_targets;
 use crate::number::decimal;
 use crate::state::{
@@ -102,8 +103,8 @@ pub fn CustomStage(props: &CustomStageProps) -> Html {
                 viewBox={format!("0 0 {} {}", size.0, size.1)} aria-hidden="true">
                 { Html::VRef(props.marks.clone().into()) }
             </svg>
-            <div class="controls">
-                    for (_, area) in props.picture.areas.iter().filter(|(key, _)| props.named.iter().any(|it| faultline_draw::stage::Key::node(*it) == *key)) {
+            <div class="controls" role="toolbar" aria-label={with_run_name(&props.run_name, tr!("Nodes and links"))}>
+                    for (_, area) in props.picture.areas.iter().filter(|(key, _)| props.named.iter().any(|it| Key::node(*it) == *key)) {
                         <i class="named" ~style={position_style(&area.inset(-2.0))} />
                     }
                     for (_, area) in props.picture.areas.iter().filter(|(key, _)| props.spotlight.is_highlighted(*key)) {
@@ -133,13 +134,18 @@ impl CustomStageProps {
         };
 
         let waits = matches!(touch, ClickAction::Message(id) if self.scene.is_waiting(*id));
-        // A cluster member gets the same accessible name as on the ring. That name describes the node's whole state.
+        // A node has the same accessible name as on the ring.
         let name = match touch {
-            ClickAction::Node(id) if id.letter() == 'n' => {
+            ClickAction::Node(id) if *key == Key::node(*id) => {
                 self.scene.node(*id).map(|node| describe_node(self.lab, &self.scene, node))
             }
             _ => waits.then(|| tr!("Deliver: {words}")),
         };
+        let link = match touch {
+            ClickAction::Link(a, b) => Some(format!("{a}-{b}")),
+            _ => None,
+        };
+        let title = if node.is_some() { name.as_ref().unwrap_or(words) } else { words }.clone();
 
         let letter = match touch {
             ClickAction::Node(id) => self.groups.as_ref().and_then(|it| it.group_letter(*id)),
@@ -150,25 +156,26 @@ impl CustomStageProps {
         let is_editing_partition = self.groups.is_some();
         let is_card = node.is_some() && area.width().min(area.height()) >= CARD_SIDE_MIN;
         let picture = self.picture.clone();
-        let onclick = self.dispatch.reform(move |event: MouseEvent| {
+        let dispatch = self.dispatch.clone();
+        let onclick = Callback::from(move |event: MouseEvent| {
             let target = &picture.touches[number];
             let by_key = event.detail() == 0;
             let at = Point { x: event.offset_x().into(), y: event.offset_y().into() };
             match if by_key { &target.touch } else { target.at(at) } {
                 ClickAction::Node(id) if is_editing_partition => {
-                    Msg::from(Edit::Partition(PartitionEdit::MoveToNextGroup(*id)))
+                    dispatch.emit(Edit::Partition(PartitionEdit::MoveToNextGroup(*id)).into())
                 }
                 ClickAction::Message(id) if waits => {
-                    click_message(&ClickAction::Do(Input::Hurry(*id)))
+                    click(&ClickAction::Do(Input::Hurry(*id)), &event, &dispatch)
                 }
-                touch => click_message(touch),
+                touch => click(touch, &event, &dispatch),
             }
         });
 
         html! {
-            <button type="button" class={classes!("part-spot", is_card.then_some("is-card"))} key={format!("{}-{}", key.0, key.1)} ~style={style} {onclick} data-node={node} data-hit={hit}
+            <button type="button" class={classes!("part-spot", is_card.then_some("is-card"))} key={format!("{}-{}", key.0, key.1)} ~style={style} {onclick} data-node={node} data-link={link} data-hit={hit}
                 data-tip={waits.then_some(translate(DELIVERY_TIP))}
-                aria-label={with_run_name(&self.run_name, &name)} aria-pressed={selected.to_string()} title={words.clone()}>
+                aria-label={with_run_name(&self.run_name, &name)} aria-pressed={selected.to_string()} {title}>
                 if let Some(letter) = letter {
                     <b class={classes!("group-letter", format!("group-{letter}"))} aria-hidden="true" data-letter={letter.to_string()} />
                 }
@@ -188,10 +195,11 @@ impl CustomStageProps {
             let name = describe_link(self.lab, &self.scene, a, b);
             let middle = point_along(path, 0.5).0;
             let style = format!("left:{}px;top:{}px", decimal(middle.x, 0), decimal(middle.y, 0));
+            let dispatch = self.dispatch.clone();
             html! {
                 <button type="button" class="part-spot part-link" key={format!("{pair:?}")} ~style={style} data-link={format!("{a}-{b}")}
                     aria-label={with_run_name(&self.run_name, &name)} aria-pressed={self.selection.is_link(a, b).to_string()}
-                    onclick={self.dispatch.reform(move |_| click_message(&ClickAction::Link(a, b)))} />
+                    onclick={move |event| click(&ClickAction::Link(a, b), &event, &dispatch)} />
             }
         };
 
@@ -246,19 +254,18 @@ fn position_style(area: &Rect) -> String {
     )
 }
 
-/// Returns the message for a click on an element.
-fn click_message(touch: &ClickAction) -> Msg {
-    match touch {
-        ClickAction::Do(input) => Msg::from(Edit::ApplyInputs(vec![input.clone()])),
-        ClickAction::Node(node) => Msg::from(SelectionMsg::Select(Selection::Node(*node))),
-        ClickAction::Link(from, to) => Msg::from(SelectionMsg::Select(Selection::Link(*from, *to))),
-        ClickAction::Message(message) => {
-            Msg::from(SelectionMsg::Select(Selection::Message(*message)))
+/// Handles a click on an element.
+fn click(touch: &ClickAction, event: &MouseEvent, dispatch: &Callback<Msg>) {
+    let selection = match touch {
+        ClickAction::Do(input) => {
+            return dispatch.emit(Edit::ApplyInputs(vec![input.clone()]).into());
         }
-        ClickAction::Request(request) => {
-            Msg::from(SelectionMsg::Select(Selection::Request(*request)))
-        }
-    }
+        ClickAction::Node(node) => Selection::Node(*node),
+        ClickAction::Link(from, to) => Selection::Link(*from, *to),
+        ClickAction::Message(message) => Selection::Message(*message),
+        ClickAction::Request(request) => Selection::Request(*request),
+    };
+    select_on_click(selection, event, dispatch);
 }
 
 /// Moves the buttons of a picture's messages between two renders of its stage.

@@ -81,9 +81,7 @@ impl Player {
                 self.slice_timer = Some(Timeout::new(0, on_time));
             }
             Effect::Announce(text) => self.announcement = (self.announcement.0 + 1, text.into()),
-            Effect::Focus(target) => {
-                self.pending_focus = self.selector_of(target).or(self.pending_focus.take());
-            }
+            Effect::Focus(target) => self.focus_after_render(target),
             Effect::Navigate(route) => navigate(&route),
             Effect::Remember(preferences) => store_preferences(preferences),
             Effect::CloseDialog => self.close_dialog(),
@@ -101,9 +99,8 @@ impl Player {
         }
     }
 
-    /// Returns the selector of the element to focus, or `None` if the focus stays.
-    fn selector_of(&self, target: FocusTarget) -> Option<String> {
-        match target {
+    fn focus_after_render(&mut self, target: FocusTarget) {
+        let selector = match target {
             FocusTarget::FirstAction => Some(FIRST_ACTION_SELECTOR.into()),
             FocusTarget::StoryButton => Some(STORY_BUTTON.into()),
             FocusTarget::StoryEnd => {
@@ -113,9 +110,10 @@ impl Player {
                 .or(Some("#region-stage".into())),
             FocusTarget::StageInsteadOfMessage(side) => keyboard_nav::is_message_focused()
                 .then(|| self.scoped_selector(side, TAB_STOP_SELECTOR)),
-            FocusTarget::Comparison => Some("#region-head".into()),
-            FocusTarget::MeasuredTable => Some("#measured".into()),
-        }
+            FocusTarget::Comparison => return self.offered_focus = Some("#region-head"),
+            FocusTarget::MeasuredTable => return self.offered_focus = Some("#measured"),
+        };
+        self.pending_focus = selector.or(self.pending_focus.take());
     }
 
     fn suspend_lab(&mut self) {

@@ -39,7 +39,8 @@ const COMPARISON_REGIONS: [&str; 8] = [
 ];
 
 /// Selector of the elements that handle PageUp and PageDown themselves while focused.
-const SCROLLABLE_SELECTOR: &str = "[type=range], select, textarea, .panel, .scroll, .code";
+const SCROLLABLE_SELECTOR: &str =
+    "[type=range], select, textarea, .panel, .scroll, .code, .lesson-card";
 
 /// Returns the command for a key event, given the current focus.
 pub fn command_for_event(event: &KeyboardEvent, character_keys_enabled: bool) -> Option<Command> {
@@ -62,8 +63,7 @@ pub fn command_for_event(event: &KeyboardEvent, character_keys_enabled: bool) ->
     let native = matches!(press.key, " " | "Enter") || press.key.starts_with("Arrow");
     let scrolls = press.key.starts_with("Page") && browser::focus_is_in(SCROLLABLE_SELECTOR);
 
-    // Enter activates an unselected stage element. If the element is already selected, Enter moves the focus to the
-    // element's actions.
+    // A picture's button may apply an input instead of selecting something.
     let presses_part =
         press.key == "Enter" && browser::focus_is_in(".part-spot[aria-pressed=false]");
     if scrolls || presses_part || native && browser::focus_is_in("[data-dock]") {
@@ -78,7 +78,7 @@ pub fn command_for_event(event: &KeyboardEvent, character_keys_enabled: bool) ->
 fn focus_region() -> FocusRegion {
     // F6 puts the focus on the container of a region, or of one run in a comparison, so these containers must match
     // too. Keys also go to the stage if the focused element was removed, which can happen to a button after a click.
-    if browser::focus_is_in("[data-stage], #region-stage:focus, [data-side]:focus")
+    if browser::focus_is_in("[data-stage], #region-stage:focus, [data-side]:focus, .lab h1:focus")
         || browser::focus_is_lost()
     {
         FocusRegion::Stage
@@ -112,7 +112,7 @@ impl Player {
         self.redraw = Redraw::All;
         let side = self.current_run_index();
         if applies_to_selected_node(command) {
-            self.select_focused_node(side);
+            self.select_focused_part(side);
         }
 
         let speed = self.controller.playback().pace.speed;
@@ -209,12 +209,14 @@ impl Player {
         }
     }
 
-    /// Selects the node that has the focus, unless something is selected already.
-    fn select_focused_node(&mut self, side: usize) {
-        let node =
-            browser::focused_element().and_then(|it| it.get_attribute("data-node")?.parse().ok());
-        if let (Selection::Nothing, Some(node)) = (self.controller.selection().selection, node) {
-            self.send(side, SelectionMsg::Select(Selection::Node(node)));
+    /// Selects the node or the link that has the focus, unless the selection is one without a button of its own.
+    fn select_focused_part(&mut self, side: usize) {
+        let has_button = match self.selected_button_selector() {
+            Some(selector) => browser::query_selector(&selector).is_some(),
+            None => true,
+        };
+        if let Some(part) = keyboard_nav::focused_part().filter(|_| has_button) {
+            self.send(side, SelectionMsg::Select(part));
         }
     }
 

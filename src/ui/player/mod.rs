@@ -61,7 +61,7 @@ use super::settings::Settings;
 use super::share::SHARE;
 use super::state::{Edit, Msg, PlaybackMsg, SelectionMsg};
 use super::timeline::TimelineState;
-use super::{browser, crash_report, keyboard_nav};
+use super::{browser, crash_report, focus, keyboard_nav};
 
 use panels::Panels;
 use render::{Redraw, RenderThrottle};
@@ -105,6 +105,8 @@ pub struct Player {
     panic_at_step: Option<StepIndex>,
     /// Selector of the element to focus after the next render.
     pending_focus: Option<String>,
+    /// The same for a result that took time, during which the user may have moved the focus.
+    offered_focus: Option<&'static str>,
     /// Whether the last action came from the dock, in which case the button that was pressed may have been removed.
     acted_from_dock: bool,
     /// One callback for each of the four possible runs. Each callback tags messages with its run's index.
@@ -243,11 +245,15 @@ impl Player {
     /// Attaches the painter to the newly rendered elements, opens any dialog, and restores the focus.
     fn after_rendering(&mut self) {
         self.restore_focus();
-        if std::mem::take(&mut self.acted_from_dock) {
-            keyboard_nav::restore_focus(self.controller.selection().selection);
-        }
         if let Some(next) = self.pending_focus.take() {
             browser::focus(&next);
+        }
+        if let Some(next) = self.offered_focus.take() {
+            focus::offer(next);
+        }
+        focus::settle();
+        if std::mem::take(&mut self.acted_from_dock) {
+            keyboard_nav::restore_focus(self.controller.selection().selection);
         }
 
         if self.panels.dialog.is_some()

@@ -228,6 +228,7 @@ impl Player {
             shows_protocol_names: settings.shows_protocol_names,
             panic_at_step: None,
             pending_focus: None,
+            offered_focus: None,
             acted_from_dock: false,
             dispatch,
         }

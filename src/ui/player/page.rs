@@ -18,6 +18,7 @@ use crate::diagram::DiagramView;
 use crate::dock::{Dock, DockSettings};
 use crate::fault_search::render_finding;
 use crate::pictures::CustomStage;
+use crate::route::is_framed;
 use crate::stage::RingStage;
 use crate::state::{Layout, Msg, PanelMsg};
 use crate::widgets::{Toasts, emphasis_class, render_count, render_prose};
@@ -47,6 +48,7 @@ fn render_unbroken(text: &str) -> Html {
 impl Player {
     pub fn lab_page(&self, ctx: &Context<Player>) -> Html {
         let (onpointerover, onfocusin) = highlight::hover_listeners(&self.dispatch(0));
+        let opening = self.story_opening();
         let is_printed = self.saved_screen_layout.is_some();
 
         html! {
@@ -55,7 +57,8 @@ impl Player {
                 { self.render_top_bar(ctx, self.lab_bar_content()) }
                 { self.render_workbench() }
                 <main class="work">
-                    <h1 class="unseen">{ translate(self.session(0).lab().title) }</h1>
+                    <h1 class="unseen" aria-describedby={opening.is_some().then_some("story-opening")}>{ translate(self.session(0).lab().title) }</h1>
+                    if let Some(opening) = opening { <p id="story-opening" hidden=true>{ opening }</p> }
                     { self.print_header() }
                     { self.stage_region() }
                     if is_printed {
@@ -66,7 +69,7 @@ impl Player {
                         { panel }
                     }
                     { self.print_footer() }
-                    if self.panels.dialog.is_none() {
+                    if self.panels.dialog.is_none() && !self.has_toasts_in_stage() {
                         { self.render_toasts() }
                     }
                 </main>
@@ -91,6 +94,11 @@ impl Player {
         html! { <Toasts toast={self.controller.toast().cloned()} dispatch={self.dispatch(0)} /> }
     }
 
+    /// Returns whether a toast takes room of its own below the picture. A frame has none to spare.
+    fn has_toasts_in_stage(&self) -> bool {
+        self.window_state.layout != Layout::Phone && !is_framed()
+    }
+
     fn stage_region(&self) -> Html {
         let stage = |side: usize| html! { <><p class="unseen">{ self.views[side].panel_data.summary.as_str() }</p>{ self.render_stage(side) }</> };
         if let Some(stages) = self
@@ -106,12 +114,15 @@ impl Player {
         }
 
         html! {
-            <section class="stage-region" id="region-stage" tabindex="-1" aria-label={tr!("Stage and actions")} aria-describedby="stage-about">
-                <StageDescription summary={self.views[0].panel_data.summary.clone()} lab={self.session(0).lab()} scene={self.views[0].panel_data.scene.clone()} />
+            <section class="stage-region" id="region-stage" tabindex="-1" aria-label={tr!("Stage and actions")}>
+                <StageDescription is_playing={self.controller.playback().is_moving()} summary={self.views[0].panel_data.summary.clone()} lab={self.session(0).lab()} scene={self.views[0].panel_data.scene.clone()} />
                 { self.render_headline() }
                 { self.render_subtitle() }
                 { self.render_stage(0) }
                 <>{ for self.design_findings() }</>
+                if self.panels.dialog.is_none() && self.has_toasts_in_stage() {
+                    { self.render_toasts() }
+                }
                 { self.render_dock() }
             </section>
         }
@@ -437,11 +448,20 @@ impl Player {
 }
 
 /// Properties of [`StageDescription`].
-#[derive(PartialEq, Properties)]
+#[derive(Properties)]
 struct StageDescriptionProps {
+    is_playing: bool,
     summary: Shared<String>,
     lab: &'static Lab,
     scene: Shared<Scene>,
+}
+
+/// During playback, the description stays as it is, because its changes would flood a screen reader.
+impl PartialEq for StageDescriptionProps {
+    fn eq(&self, other: &StageDescriptionProps) -> bool {
+        self.is_playing && other.is_playing
+            || (&self.summary, self.lab, &self.scene) == (&other.summary, other.lab, &other.scene)
+    }
 }
 
 /// The stage's description for screen readers: the lab, the possible actions, the state of the nodes and

@@ -13,7 +13,7 @@ use faultline_sim::{StepIndex, tr};
 use crate::browser;
 use crate::chunk::LOAD_ERROR_MESSAGE;
 use crate::host::navigate;
-use crate::keyboard_nav::selection_selector;
+use crate::keyboard_nav::{describe_selection, selection_selector};
 use crate::route::setup_hash;
 use crate::state::{
     Dialog, MarkerMsg, Msg, NoticeMsg, NotifyMsg, PanelMsg, PlaybackMsg, RulesFormat, Selection,
@@ -333,6 +333,11 @@ impl Player {
         // A request gets its own button only after it is selected, so focus that button after the next render.
         if let Some(spot) = self.selected_button_selector().filter(|spot| !browser::focus(spot)) {
             self.pending_focus = Some(spot);
+
+            // A lab's own picture does not draw every link.
+            let description =
+                describe_selection(self.session(side).lab(), &self.views[side].scene, to);
+            self.send(side, NoticeMsg::Report(description));
         }
     }
 }

@@ -218,6 +218,7 @@ impl Player {
             time: self.controller.runs().clock(),
             simulated_until: self.controller.runs().end(),
             position_and_step_count: events,
+            playing_since: playing.then_some(self.clock.playing_since.unwrap_or(self.clock.time)),
             last_event: last.unwrap_or_default().into(),
             can_undo,
             can_redo,

@@ -92,7 +92,7 @@ impl Player {
                 true
             }
             BrowserEvent::PanelsLoaded => {
-                self.pending_focus = self.panels.dialog.map(|_| AUTOFOCUS_SELECTOR.to_string());
+                self.offered_focus = self.panels.dialog.map(|_| AUTOFOCUS_SELECTOR);
                 true
             }
             BrowserEvent::Print(begins) => self.set_printing(begins),

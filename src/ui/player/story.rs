@@ -5,7 +5,9 @@ use yew::prelude::{Html, html};
 use faultline_course::lesson::Spotlight;
 use faultline_draw::stage::text_metrics;
 use faultline_play_core::explain::story::{NextMove, Part, Story};
-use faultline_sim::language::translate;
+use faultline_sim::language::markup::AuthorText;
+use faultline_sim::language::{join_sentences, translate};
+use faultline_sim::tr;
 
 use crate::dock::StoryBar;
 use crate::state::Layout;
@@ -27,6 +29,16 @@ impl Player {
             is_playing: self.controller.playback().offers_pause(),
             dispatch: self.dispatch(0),
         })
+    }
+
+    /// Returns the story's opening and its first button in words, until the story has begun.
+    pub fn story_opening(&self) -> Option<String> {
+        let bar = self.controller.story_bar().filter(|it| it.progress.position() == 0)?;
+        let NextMove::Press(button) = bar.next else { return None };
+        let story = bar.progress.story();
+        let [problem, mechanism] =
+            [story.problem, story.mechanism].map(|it| AuthorText::new(translate(it)).to_plain());
+        Some(join_sentences(&[problem, mechanism, tr!("Next: “{action}”.", action = button.label)]))
     }
 
     /// Returns whether the story's bar is shown, and the story has begun but not ended. The picture then gets all the room.

@@ -16,7 +16,7 @@ use faultline_sim::language::{join_sentences, translate};
 use faultline_sim::view::Flight;
 use faultline_sim::{Condition, Input, MsgId, NodeId, Scene, tr};
 
-use crate::keys::Command;
+use crate::keyboard_nav::select_on_click;
 use crate::number::decimal;
 use crate::state::{Edit, Msg, PartitionEdit, Selection, SelectionMsg, name_with_group};
 use crate::text::DELIVERY_TIP;
@@ -234,16 +234,18 @@ impl StageButtonProps {
 
     fn click_callback(&self) -> Callback<MouseEvent> {
         let target = self.target;
-        let already = self.selected;
         let node_to_regroup = self.node_to_regroup;
         let delivery = self.delivery;
-        self.dispatch.reform(move |event: MouseEvent| match node_to_regroup {
-            Some(node) => Msg::from(Edit::Partition(PartitionEdit::MoveToNextGroup(node))),
-            // A click event triggered by the keyboard has a `detail` of 0. Pressing Enter on an item that is already
-            // selected moves the focus to the item's actions.
-            None if already && event.detail() == 0 => Msg::Key(Command::FocusActions),
-            None if let Some(id) = delivery => Msg::from(Edit::ApplyInputs(vec![Input::Hurry(id)])),
-            None => Msg::from(SelectionMsg::Select(target)),
+        let is_selected = self.selected;
+        let dispatch = self.dispatch.clone();
+        Callback::from(move |event: MouseEvent| match (node_to_regroup, delivery) {
+            (Some(node), _) => {
+                dispatch.emit(Edit::Partition(PartitionEdit::MoveToNextGroup(node)).into())
+            }
+            (None, Some(id)) if !is_selected || event.detail() > 0 => {
+                dispatch.emit(Edit::ApplyInputs(vec![Input::Hurry(id)]).into())
+            }
+            (None, _) => select_on_click(target, &event, &dispatch),
         })
     }
 }

@@ -173,11 +173,18 @@ fn render_controls(props: &RingStageProps, views: Vec<NodeViewData>, traffic: Rc
         dispatch: dispatch.clone(),
     };
 
+    let hides_messages = props.is_playing && !matches!(selection, Selection::Message(_));
+
+    // In a toolbar, a screen reader passes letters and digits on to the page. Orca does not in an `application`.
+    let name = (!props.is_demo).then(|| with_run_name(&props.run_name, tr!("Nodes and links")));
     html! {
-        <div class="controls">
+        <div class="controls" role={(!props.is_demo).then_some("toolbar")} aria-label={name}>
             if !props.is_demo {
                 <LinkButtons context={context.clone()} scene={scene.clone()} ring={ring.clone()} />
-                <MessageButtons context={context.clone()} scene={scene.clone()} {traffic} />
+                // During playback, messages come and go too quickly for a screen reader.
+                <div aria-hidden={hides_messages.then_some("true")}>
+                    <MessageButtons context={context.clone()} scene={scene.clone()} {traffic} />
+                </div>
             }
             <NodeButtons {context} {views} is_editing_partition={groups.is_some()} is_demo={props.is_demo} />
         </div>

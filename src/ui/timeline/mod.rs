@@ -31,6 +31,8 @@ pub struct TimelineState {
     pub position_and_step_count: Option<(StepIndex, StepIndex)>,
     /// Description of the last step.
     pub last_event: AttrValue,
+    /// The time at which playback began, while it lasts.
+    pub playing_since: Option<Time>,
     pub can_undo: bool,
     pub can_redo: bool,
     /// Whether the user has injected faults that can be cleared.

@@ -118,7 +118,7 @@ pub fn Track(props: &TrackProps) -> Html {
                 { render_scrubber(props) }
                 { props.markers.render(scale, width, &|time, _| (scale.fraction_at(time), (scale.from..=scale.to).contains(&time))) }
                 <div class="playhead" data-playhead={format!("{} {} {width:.0}", scale.from.0, scale.to.0)}>
-                    { render_playhead(&props.clock, html! { <span class="clock" data-clock="" /> }, &props.dispatch) }
+                    { render_playhead(&props.clock, html! { <span class="clock" data-clock="" aria-hidden={props.clock.playing_since.map(|_| "true")} /> }, &props.dispatch) }
                 </div>
             </div>
         </div>
@@ -284,6 +284,12 @@ fn render_scrubber(props: &TrackProps) -> Html {
             tr!("{time}, event {position} of {end}, {last}", time = format_clock(*time)),
         ),
         None => (tr!("Time in all runs"), tr!("{time} of {until}")),
+    };
+
+    // A value that changed with every frame would flood a screen reader.
+    let (time, value_text) = match props.clock.playing_since {
+        Some(start) => (start, tr!("Playing.").into()),
+        None => (*time, value_text),
     };
 
     html! {

@@ -15,7 +15,7 @@ use crate::keys::{BINDINGS, Binding, Chord, Scope};
 use crate::settings::{Settings, Theme, parse_motion};
 use crate::state::{Edit, Msg, PanelMsg};
 
-use super::{Icon, icon_button, render_prose, spoken_name_in};
+use super::{Icon, icon_button, render_prose};
 
 /// Renders a modal `<dialog>`, which the caller must open. Escape or the close button closes the dialog and restores
 /// the focus.
@@ -98,6 +98,7 @@ pub fn Help(props: &HelpProps) -> Html {
                 <input type="checkbox" checked={props.settings.character_keys_enabled} {onchange} />
                 { tr!("Use single-key shortcuts while the stage has focus") }
             </label>
+            <p>{ tr!("With a screen reader, press Tab until you hear a node. The keys below then reach the picture. Enter leads to the node's actions, and Escape leaves the picture.") }</p>
             <>{ for Scope::ALL.into_iter().map(|scope| render_shortcuts(scope, props.is_comparison)) }</>
         </>
     }
@@ -165,7 +166,7 @@ pub fn CommandDialog(props: &CommandDialogProps) -> Html {
     html! {
         <form class="stack" {onsubmit}>
             <label class="field">
-                <span>{ tr!("Request from {node}", node = spoken_name_in(props.lab, node)) }</span>
+                <span>{ tr!("Request from {node}", node = props.lab.node_in_sentence(node)) }</span>
                 <input type="text" name="words" lang="en" ~defaultValue={example} autofocus=true />
             </label>
             <dl class="claims">

@@ -13,7 +13,7 @@ use crate::allowed::AllowedActions;
 use crate::browser;
 use crate::state::{Edit, Msg, NotifyMsg};
 
-use super::{render_prose, short_in, spoken_name_in};
+use super::render_prose;
 
 /// Renders an uncontrolled text field: the DOM holds its value until the form is submitted.
 fn render_text_field(
@@ -67,7 +67,7 @@ pub fn NodeForm(props: &NodeFormProps) -> Html {
         return super::empty_view();
     }
 
-    let name = spoken_name_in(props.lab, id);
+    let name = props.lab.node_in_sentence(id);
     html! {
         <section class="facts">
             <h2>{ tr!("Inject a fault") }</h2>
@@ -137,7 +137,7 @@ fn render_lab_fault_form(props: &NodeFormProps, fault: &'static Definition) -> H
     let (kind, label) = if is_fixed {
         ("hidden", labels::action_label(props.lab, &format!("fault {id} {}", fault.name)))
     } else {
-        ("text", tr!("Inject into {node}", node = spoken_name_in(props.lab, id)))
+        ("text", tr!("Inject into {node}", node = props.lab.node_in_sentence(id)))
     };
 
     html! {
@@ -186,8 +186,8 @@ pub fn LinkForm(props: &LinkFormProps) -> Html {
         }
     });
 
-    let first = short_in(props.lab, a);
-    let second = short_in(props.lab, b);
+    let first = props.lab.node_name(a);
+    let second = props.lab.node_name(b);
     let choice = |value: &'static str, words: String| {
         html! {
             <label class="check">

@@ -24,7 +24,6 @@ pub use compare::CompareDialog;
 pub use count::{emphasis_class, render_count};
 pub use dialog::{CommandDialog, Help, render_dialog, render_stage_definitions};
 pub use fault_number::render_fault_number;
-pub use faultline_play_core::explain::words::{short_in, spoken_name_in};
 pub use forms::{LinkForm, NodeForm};
 pub use icon::Icon;
 pub use menu::Menu;

@@ -14,7 +14,7 @@ use crate::browser;
 use crate::state::{Edit, Msg, NotifyMsg, Selection};
 
 use super::forms::render_preset_buttons;
-use super::{LinkForm, NodeForm, spoken_name_in};
+use super::{LinkForm, NodeForm};
 
 /// Properties of [`MoreActions`].
 #[derive(Clone, PartialEq, Properties)]
@@ -55,7 +55,7 @@ fn render_node_actions(props: &MoreActionsProps, node: &SceneNode) -> Html {
         html! {
             <li class="row">
                 <button type="button" class="button small" onclick={fire}>
-                    { tr!("Fire {timer} timer of {node}", timer = faultline_play_core::explain::words::timer_name(&timer.name), node = spoken_name_in(props.lab, node.id)) }
+                    { tr!("Fire {timer} timer of {node}", timer = faultline_play_core::explain::words::timer_name(&timer.name), node = props.lab.node_in_sentence(node.id)) }
                 </button>
                 <span class="soft small">{ tr!("due in {duration}", duration = format_span(timer.due.since(props.scene.time))) }</span>
             </li>

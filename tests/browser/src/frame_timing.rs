@@ -7,8 +7,7 @@ use serde_json::Value;
 const MEASURE_MS: u32 = 4_000;
 
 /// The buttons that are pressed in turn to measure input latency.
-const MEASURED_BUTTONS: [&str; 6] =
-    ["Play", "Pause", "Step back", "Step", "Kill node 1", "Restart node 1"];
+const MEASURED_BUTTONS: [&str; 6] = ["Play", "Pause", "Step back", "Step", "Kill n1", "Restart n1"];
 
 /// Number of presses of each button.
 const PRESSES_PER_BUTTON: usize = 10;
@@ -20,7 +19,7 @@ const REAL_TIME_SLIDER_POSITION: &str = "9";
 /// frame, the longest frame, and the 95th percentile of the time from a button press to the next paint.
 pub fn measure_raft(cpu_slowdown: u32) -> Vec<(String, f64)> {
     let page = Page::open_with_motion("#/lab/raft?at=50");
-    page.click("Node 1,…");
+    page.click("n1,…");
     page.throttle_cpu(f64::from(cpu_slowdown));
     page.click("Play");
 

@@ -30,8 +30,8 @@ impl Page {
     }
 
     fn act_on_node(&self, verb: &str, node: impl Display) {
-        self.click(&format!("Node {node},…"));
-        self.click(&format!("{verb} node {node}"));
+        self.click(&format!("n{node},…"));
+        self.click(&format!("{verb} n{node}"));
         self.click("Deselect");
     }
 

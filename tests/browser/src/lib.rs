@@ -4,10 +4,10 @@
 //! use browser::Page;
 //!
 //! let page = Page::open("#/lab/raft");   // builds and serves the page, and opens it in a browser
-//! page.click("Kill node 3");             // finds the control by its accessible name
-//! page.wait_for_text("node 3 crashed");  // polls until a deadline, without sleeping
+//! page.click("Kill n3");             // finds the control by its accessible name
+//! page.wait_for_text("n3 crashed");  // polls until a deadline, without sleeping
 //! page.press_key("Shift+Tab");
-//! assert!(page.has_control("Restart node 3"));
+//! assert!(page.has_control("Restart n3"));
 //! ```
 //!
 //! Tests can rely on the following:

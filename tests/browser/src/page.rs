@@ -117,7 +117,7 @@ impl Page {
 impl Page {
     /// Waits for the control with this name, and clicks it.
     ///
-    /// `"Play"` is an exact name, `"Node 3…"` is a prefix, and `"tab:Events"` also requires a role. This is a real
+    /// `"Play"` is an exact name, `"n3…"` is a prefix, and `"tab:Events"` also requires a role. This is a real
     /// mouse click at the element's centre, so it fails if the element is covered.
     pub fn click(&self, name: &str) {
         self.with_element(name, |element| self.block_on(element.click()));

@@ -124,7 +124,10 @@ fn a_paused_headline_tells_each_action_beside_older_faults() {
     player.send(PlaybackMsg::Seek(Time(2_000_000)));
 
     player.act("partition n1 | n2");
-    assert_eq!(player.controller.display(0).headline.get().claim(), "n1 is cut off from n2.");
+    assert_eq!(
+        player.controller.display(0).headline.get().claim(),
+        "The link between n1 and n2 is cut."
+    );
 
     player.send(PlaybackMsg::Seek(Time(4_000_000)));
     player.act("restart n4");

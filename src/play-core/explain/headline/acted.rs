@@ -3,7 +3,7 @@
 use faultline_sim::{NodeId, StepIndex};
 
 use super::CheckedHeadline;
-use crate::explain::actions::tell_steps;
+use crate::explain::actions::{last_action, tell_steps};
 use crate::{RunId, Session};
 
 /// What is known about an action.
@@ -19,18 +19,21 @@ pub(super) struct Acted {
 impl Acted {
     /// Returns the action of the present instant. It is `known`, if that is still the same one.
     pub fn at_playhead(session: &Session, known: &mut Option<Acted>) -> Option<Acted> {
-        let past: Vec<_> = session.inputs().take_while(|it| it.step < session.position()).collect();
-        let last = past.last().filter(|it| it.time == session.clock() && !it.is_scripted())?;
+        let inputs = last_action(session);
+        let last = session.input_at(*inputs.last()?)?;
+        if last.time != session.clock() || last.is_scripted() {
+            return None;
+        }
+
         let key = (session.run_id(), last.step);
         if let Some(known) = known.take_if(|it| it.key == key) {
             return Some(known);
         }
 
-        let inputs = &past[past.iter().rposition(|it| !it.joined)?..];
         let mut copy = session.copy();
-        let steps: Vec<_> = inputs.iter().filter_map(|it| copy.step_at(it.step)).collect();
+        let steps: Vec<_> = inputs.iter().filter_map(|it| copy.step_at(*it)).collect();
 
-        copy.seek_step(inputs[0].step);
+        copy.seek_step(inputs[0]);
         let earlier = CheckedHeadline::candidates(copy.lab(), copy.run(), &copy.scene());
         Some(Acted {
             key,

@@ -5,22 +5,21 @@ use faultline_sim::language::{fill, translate};
 use faultline_sim::view::{DeliveryOutcome, Envelope, Flight};
 use faultline_sim::{LinkSettings, NodeId, Scene, msg, tr};
 
-use super::nodes::short_in;
 use super::scene::SceneExt;
 
-/// Returns a link's accessible name: "Link 1 to 2, cut from 1 to 2".
+/// Returns a link's accessible name: "Link n1 to n2, cut from n1 to n2".
 pub fn link_name(scene: &Scene, a: NodeId, b: NodeId) -> String {
     describe_link(&Lab::EMPTY, scene, a, b)
 }
 
 /// Like [`link_name`], with the lab's display names: "Link Gateway to Database, open".
 pub fn describe_link(lab: &Lab, scene: &Scene, a: NodeId, b: NodeId) -> String {
-    let short = |id| short_in(lab, id);
+    let name = |id| lab.node_name(id);
     let state = match (scene.is_cut(a, b), scene.is_cut(b, a)) {
         (false, false) => tr!("state of a link" => "open").to_string(),
         (true, true) => tr!("cut both ways").to_string(),
-        (true, false) => tr!("cut from {from} to {to}", from = short(a), to = short(b)),
-        (false, true) => tr!("cut from {from} to {to}", from = short(b), to = short(a)),
+        (true, false) => tr!("cut from {from} to {to}", from = name(a), to = name(b)),
+        (false, true) => tr!("cut from {from} to {to}", from = name(b), to = name(a)),
     };
 
     let altered = scene
@@ -30,12 +29,12 @@ pub fn describe_link(lab: &Lab, scene: &Scene, a: NodeId, b: NodeId) -> String {
     let settings: Vec<String> = altered
         .filter_map(|link| {
             let settings = crate::explain::narrate::describe_link_settings(link.settings.as_ref()?);
-            Some(tr!("{from} to {to}: {settings}", from = short(link.from), to = short(link.to)))
+            Some(tr!("{from} to {to}: {settings}", from = name(link.from), to = name(link.to)))
         })
         .collect();
 
     let state = [vec![state], settings].concat().join(", ");
-    tr!("Link {from} to {to}, {state}", from = short(a), to = short(b))
+    tr!("Link {from} to {to}, {state}", from = name(a), to = name(b))
 }
 
 /// Lists the link settings that differ from `usual`: `40ms, loss 30 %`. The result is empty if no setting differs.

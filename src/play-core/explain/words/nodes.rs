@@ -8,8 +8,6 @@ use faultline_sim::{Condition, NodeId, Scene, Span, tr};
 
 use super::format::format_percent;
 use super::scene::SceneExt;
-use crate::explain::labels::has_name;
-use crate::explain::narrate::capital;
 
 /// Returns a node's spoken name: `node 3` or `client 1`.
 pub fn spoken_name(id: NodeId) -> String {
@@ -19,16 +17,6 @@ pub fn spoken_name(id: NodeId) -> String {
         _ if id.is_named() => id.to_string(),
         _ => tr!("node {id}"),
     }
-}
-
-/// Returns a node's display name within a sentence, or its [spoken name](spoken_name) if the lab gives it none.
-pub fn spoken_name_in(lab: &Lab, id: NodeId) -> String {
-    if has_name(lab, id) { lab.node_in_sentence(id) } else { spoken_name(id) }
-}
-
-/// Returns a node's display name, or its [short name](short) if the lab gives it none.
-pub fn short_in(lab: &Lab, id: NodeId) -> String {
-    if has_name(lab, id) { lab.node_name(id) } else { short(id) }
 }
 
 /// Returns the name and value of the node's badge field: `term 4`.
@@ -68,7 +56,7 @@ pub fn impairments(node: &SceneNode) -> Vec<String> {
     states
 }
 
-/// Returns a node's accessible name: "Node 3, candidate, term 4, up, cut from n1 and n2".
+/// Returns a node's accessible name: "n3, candidate, term 4, up, cut from n1 and n2".
 pub fn node_name(scene: &Scene, node: &SceneNode) -> String {
     describe_node(&Lab::EMPTY, scene, node)
 }
@@ -78,11 +66,7 @@ pub fn describe_node(lab: &Lab, scene: &Scene, node: &SceneNode) -> String {
     let list = |nodes: &[NodeId]| {
         format_list(&nodes.iter().map(|id| lab.node_in_sentence(*id)).collect::<Vec<_>>())
     };
-    let mut name = if has_name(lab, node.id) {
-        lab.node_name(node.id)
-    } else {
-        capital(&spoken_name(node.id))
-    };
+    let mut name = lab.node_name(node.id);
 
     let mut add = |part: &str| name = tr!("{first}, {second}", first = name, second = part);
     // A crashed node has no role.

@@ -7,7 +7,7 @@ fn leader_number(page: &Page) -> String {
     let controls = page.controls();
     let leader = controls.iter().find(|control| control.name.contains(", leader,"));
     let name = &leader.expect("a leader exists").name;
-    name.trim_start_matches("Node ").split(',').next().unwrap().to_string()
+    name.trim_start_matches('n').split(',').next().unwrap().to_string()
 }
 
 /// Returns the number of a node that is not the leader.
@@ -27,7 +27,7 @@ fn raft_cluster_recovers_after_the_user_kills_the_leader(page: &Page) {
     page.kill(&killed);
     page.wait_for_control("Fault at…");
 
-    let name = page.wait_for_control(&format!("Node {killed},…")).name;
+    let name = page.wait_for_control(&format!("n{killed},…")).name;
     assert!(name.contains("crashed") && !name.contains("leader"), "{name}");
     page.step_to_next_change();
     page.step_to_next_change();
@@ -39,7 +39,7 @@ fn raft_cluster_recovers_after_the_user_kills_the_leader(page: &Page) {
     page.click("Pause");
     assert_ne!(leader_number(page), killed);
     page.restart(&killed);
-    assert!(page.wait_for_control(&format!("Node {killed},…")).name.contains(", up"));
+    assert!(page.wait_for_control(&format!("n{killed},…")).name.contains(", up"));
 }
 
 fn step_buttons_move_playback_forward_and_backward(page: &Page) {
@@ -65,24 +65,24 @@ fn faults_are_injected_by_pointer() {
 }
 
 fn network_link_supports_one_way_cuts_two_way_cuts_and_healing(page: &Page) {
-    page.click("Link 1 to 2, open");
-    page.click("Cut link 1 to 2");
-    page.wait_for_control("Link 1 to 2, cut both ways");
-    page.click("Heal link 1 to 2");
-    page.wait_for_control("Link 1 to 2, open");
-    page.click("Cut only 2 → 1");
-    page.wait_for_control("Link 1 to 2, cut from 2 to 1");
+    page.click("Link n1 to n2, open");
+    page.click("Cut link n1 to n2");
+    page.wait_for_control("Link n1 to n2, cut both ways");
+    page.click("Heal link n1 to n2");
+    page.wait_for_control("Link n1 to n2, open");
+    page.click("Cut only n2 → n1");
+    page.wait_for_control("Link n1 to n2, cut from n2 to n1");
 }
 
 #[test]
 fn the_link_form_sets_loss_and_latency() {
     let page = Page::open("#/lab/raft?seed=1");
-    page.click("Link 1 to 2, open");
+    page.click("Link n1 to n2, open");
     page.open_tab("State");
     page.set_value("Loss", "40%");
     page.set_value("Latency", "200ms");
     page.click("Apply to the link");
-    page.wait_for_control("Link 1 to 2, open, 1 to 2: takes 200 ms and loses 40…");
+    page.wait_for_control("Link n1 to n2, open, n1 to n2: takes 200 ms and loses 40…");
     page.set_value("Loss", "many");
     page.click("Apply to the link");
     page.wait_for_text("is not a percentage");
@@ -104,16 +104,16 @@ fn link_settings_are_labelled_for_each_direction() {
 fn a_partition_is_built_by_clicking_nodes(page: &Page) {
     page.click("Split the network");
     assert!(page.wait_for_control("Apply partition").disabled);
-    page.click("Node 1…");
-    page.click("Node 2…");
+    page.click("n1…");
+    page.click("n2…");
     page.click("Apply partition");
-    page.wait_for_control("Link 1 to 2, open");
-    page.wait_for_control("Link 1 to 3, cut both ways");
+    page.wait_for_control("Link n1 to n2, open");
+    page.wait_for_control("Link n1 to n3, cut both ways");
 
     let regions = "[...document.querySelectorAll('.region-words')].map(text => text.textContent.split(': ').pop()).join()";
     assert_eq!(page.eval(regions), "2 of 5 nodes,3 of 5 nodes");
     page.click("Heal the network");
-    page.wait_for_control("Link 1 to 3, open");
+    page.wait_for_control("Link n1 to n3, open");
     assert_eq!(page.eval(regions), "");
 }
 
@@ -121,8 +121,8 @@ fn a_partition_is_built_by_clicking_nodes(page: &Page) {
 fn the_dialog_of_a_crashed_node_survives_its_return() {
     let page = Page::open("#/lab/raft?seed=1");
     let node = follower_number(&page);
-    page.click(&format!("Node {node},…"));
-    page.click(&format!("Kill node {node}"));
+    page.click(&format!("n{node},…"));
+    page.click(&format!("Kill n{node}"));
     page.click("More…");
     page.wait_until("the notice", "!!document.querySelector('.dialog-body > p')");
     // Playback moves the run behind an open dialog in the same way.
@@ -241,7 +241,7 @@ fn deselect_button_or_background_click_clears_the_selection() {
     page.set_viewport_size(390, 844);
     // A setting of its own keeps the story's button out of the dock.
     page.goto("#/lab/raft?seed=1&reads_percent=10");
-    page.touch_tap("Node 2…");
+    page.touch_tap("n2…");
     assert!(!page.has_control("Split the network"), "only the node's actions are offered");
     page.touch_tap("Deselect");
     page.touch_tap("Split the network");
@@ -250,7 +250,7 @@ fn deselect_button_or_background_click_clears_the_selection() {
     page.set_viewport_size(1280, 800);
     page.goto("#/");
     page.goto("#/lab/raft?seed=1");
-    page.click("Node 2…");
+    page.click("n2…");
     let corner = page.eval(
         "(box => [box.x + 6, box.y + 6])(document.querySelector('.stage').getBoundingClientRect())",
     );

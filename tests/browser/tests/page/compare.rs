@@ -70,10 +70,7 @@ fn playback_controls_apply_to_all_runs() {
     assert_eq!(clock_text(&page), start);
 
     for run in ["Bully", "Raft"] {
-        assert!(
-            page.wait_for_control(&format!("{run}, node 5,…")).name.contains("crashed"),
-            "{run}"
-        );
+        assert!(page.wait_for_control(&format!("{run}, n5,…")).name.contains("crashed"), "{run}");
         assert_eq!(leader_count(&page, run), 0, "{run}");
     }
 
@@ -130,12 +127,12 @@ fn actions_in_a_comparison_carry_over_to_the_lab() {
     page.click("Compare with as-printed");
     wait_until_ready(&page);
     page.wait_for_control("First difference…");
-    page.wait_for_control("as-printed, node 1,…");
+    page.wait_for_control("as-printed, n1,…");
 
     let text = page.text();
     assert!(text.contains("Verdicts") && text.contains("Invariants"), "{text}");
-    page.click("corrected, node 2,…");
-    page.click("Kill node 2");
+    page.click("corrected, n2,…");
+    page.click("Kill n2");
     wait_for_crash(&page, "corrected, node", 2);
 
     let script = page.text_of("[aria-label=Script]");
@@ -179,7 +176,7 @@ fn the_compare_dialog_opens_a_counterexample() {
             .find(story => story.textContent.trim().startsWith('adopts-lower')).click()",
     );
     page.wait_until("the runs", "document.querySelector('.compare .play')?.disabled === false");
-    page.wait_for_control("corrected, node 3,…");
+    page.wait_for_control("corrected, n3,…");
 }
 
 /// Waits until both runs have a link with this name and state.
@@ -192,7 +189,7 @@ fn wait_for_link_in_both_runs(page: &Page, link: &str) {
 #[test]
 fn forking_comparing_and_injecting_faults_work_by_keyboard() {
     let page = Page::open("#/lab/raft?seed=5&at=20");
-    page.tab_to("Node 1…");
+    page.tab_to("n1…");
     page.press_key("5");
     page.press_key("k");
     page.press_key("u");
@@ -202,11 +199,11 @@ fn forking_comparing_and_injecting_faults_work_by_keyboard() {
     page.press_key("v");
     wait_until_ready(&page);
 
-    page.tab_to("First run, node 1…");
+    page.tab_to("First run, n1…");
     page.press_key("l");
-    assert_eq!(page.focused_control().unwrap().name, "First run, link 1 to 2, open");
+    assert_eq!(page.focused_control().unwrap().name, "First run, link n1 to n2, open");
     page.press_key("c");
-    wait_for_link_in_both_runs(&page, "link 1 to 2, cut both ways");
+    wait_for_link_in_both_runs(&page, "link n1 to n2, cut both ways");
     page.press_key("1");
     page.press_key("n");
     page.press_key("m");
@@ -217,7 +214,7 @@ fn forking_comparing_and_injecting_faults_work_by_keyboard() {
     page.press_key("Control+z");
     page.wait_for_control(&message);
     page.press_key("Control+z");
-    wait_for_link_in_both_runs(&page, "link 1 to 2, open");
+    wait_for_link_in_both_runs(&page, "link n1 to n2, open");
 
     page.tab_to("First difference…");
     let there = page.focused_control().unwrap().name;
@@ -227,7 +224,7 @@ fn forking_comparing_and_injecting_faults_work_by_keyboard() {
     page.wait_for_control("Experiments");
     assert_eq!(
         page.focused_control().unwrap().name.split(',').next(),
-        Some("Node 4"),
+        Some("n4"),
         "back where it began"
     );
 }
@@ -236,21 +233,21 @@ fn forking_comparing_and_injecting_faults_work_by_keyboard() {
 fn every_shortcut_in_the_help_works_in_a_comparison() {
     let page = Page::open("#/compare/bully-raft?story=leader-crash&at=1500");
     wait_until_ready(&page);
-    page.tab_to("Raft, node 1…");
+    page.tab_to("Raft, n1…");
 
     let focused = || page.focused_control().map(|control| control.name).unwrap_or_default();
     // Clients are numbered after the servers.
     page.press_key("6");
-    assert!(focused().starts_with("Raft, client 1,"), "{}", focused());
+    assert!(focused().starts_with("Raft, c1,"), "{}", focused());
 
     page.press_key("ArrowRight");
     assert!(focused().starts_with("Raft, node "), "{}", focused());
     page.press_key("2");
     page.press_key("Enter");
-    assert_eq!(focused(), "Kill node 2");
+    assert_eq!(focused(), "Kill n2");
 
     page.press_key("Escape");
-    assert!(focused().starts_with("Raft, node 2,"), "{}", focused());
+    assert!(focused().starts_with("Raft, n2,"), "{}", focused());
     for (key, title) in [
         ("r", "Send a request, in all runs"),
         ("t", "Everything as tables"),
@@ -266,7 +263,7 @@ fn every_shortcut_in_the_help_works_in_a_comparison() {
         }
         page.press_key("Escape");
         page.wait_until("the dialog to be closed", "!document.querySelector('dialog')");
-        assert!(focused().starts_with("Raft, node 2,"), "{key}: {}", focused());
+        assert!(focused().starts_with("Raft, n2,"), "{key}: {}", focused());
     }
 
     let mut regions = Vec::new();
@@ -307,14 +304,14 @@ fn menu_opens_the_table_state_and_causal_chain_dialogs(page: &Page) {
 fn pointer_actions_in_dialogs_and_the_diagram_apply_to_all_runs() {
     let page = Page::open("#/compare/bully-raft?story=leader-crash&at=1500");
     wait_until_ready(&page);
-    page.click("Raft, node 2,…");
+    page.click("Raft, n2,…");
     page.click("More…");
-    page.click("Slow node 2");
+    page.click("Slow n2");
     page.wait_for_text("In all runs: n2");
     page.press_key("Escape");
     page.wait_until("the dialog to be closed", "!document.querySelector('dialog')");
     assert_eq!(page.focused_control().unwrap().name, "More…");
-    page.click("Request of node 2…");
+    page.click("Request of n2…");
     page.click("Send");
     page.wait_for_text("Bully refuses “");
     page.click("Look inside");
@@ -347,22 +344,22 @@ fn each_run_shows_its_outcome_and_the_menu_opens_another_scenario() {
 
 fn action_applies_to_both_runs_and_rejections_are_reported_per_run(page: &Page) {
     wait_until_ready(page);
-    page.click("Raft, node 2,…");
-    page.click("Kill node 2");
+    page.click("Raft, n2,…");
+    page.click("Kill n2");
     for run in ["Bully", "Raft"] {
         wait_for_crash(page, &format!("{run}, node"), 2);
     }
 
-    page.click("Raft, client 1,…");
-    page.click("Kill client 1");
+    page.click("Raft, c1,…");
+    page.click("Kill c1");
     page.wait_for_text("Bully refuses “Kill c1”");
-    assert!(page.wait_for_control("Raft, client 1,…").name.contains("crashed"));
+    assert!(page.wait_for_control("Raft, c1,…").name.contains("crashed"));
 }
 
 #[test]
 fn compare_dialog_accepts_a_different_seed_and_parameters() {
     let page = Page::open("#/lab/raft?seed=5");
-    page.click("Node 1…");
+    page.click("n1…");
     page.press_key("v");
     page.set_value("Parameter", "heartbeat_ms");
     page.set_value("New value", "100");
@@ -370,8 +367,8 @@ fn compare_dialog_accepts_a_different_seed_and_parameters() {
     page.set_value("More parameters…", "clients=1 seed=9");
     page.click("Compare settings");
     wait_until_ready(&page);
-    page.wait_for_control("Clients 1, Heartbeat interval 100 ms, seed 9, node 1,…");
-    page.wait_for_control("Clients 2, Heartbeat interval 50 ms, seed 5, node 1,…");
+    page.wait_for_control("Clients 1, Heartbeat interval 100 ms, seed 9, n1,…");
+    page.wait_for_control("Clients 2, Heartbeat interval 50 ms, seed 5, n1,…");
 }
 
 #[test]

@@ -77,7 +77,7 @@ impl Student {
             self.focus_stage();
             self.page.press_key(node);
         } else {
-            self.page.click(&format!("Node {node},…"));
+            self.page.click(&format!("n{node},…"));
         }
     }
 
@@ -143,13 +143,13 @@ impl Student {
         let controls = self.page.controls();
         let leader = controls.iter().find(|control| control.name.contains(", leader,"));
         let name = &leader.expect("a leader exists").name;
-        name.trim_start_matches("Node ").split(',').next().expect("there is a number").to_string()
+        name.trim_start_matches('n').split(',').next().expect("there is a number").to_string()
     }
 
     fn send_request(&self, node: &str, request: &str) {
         self.select_node(node);
-        self.activate_control(&format!("Request of node {node}…"));
-        self.fill_in(&format!("Request from node {node}"), request);
+        self.activate_control(&format!("Request of n{node}…"));
+        self.fill_in(&format!("Request from n{node}"), request);
         self.activate_control("Send");
     }
 
@@ -200,10 +200,9 @@ impl Student {
         self.wait_for_text("on 2 of 5 servers: 3 are needed");
 
         let controls = self.page.controls();
-        let leads =
-            |name: &str| name.contains(", leader,") && !name.contains(&format!("Node {old},"));
+        let leads = |name: &str| name.contains(", leader,") && !name.contains(&format!("n{old},"));
         let new = controls.iter().find(|control| leads(&control.name)).expect("there are two");
-        let new = new.name.trim_start_matches("Node ").split(',').next().expect("it has a number");
+        let new = new.name.trim_start_matches('n').split(',').next().expect("it has a number");
         self.send_request(new, "put x 222");
         self.press_dock_button("Heal the network");
 
@@ -248,7 +247,7 @@ impl Student {
         self.wait_for_text("The earlier run is saved");
         self.press_menu_item("Experiments", "Show my runs side by side");
         self.wait_for_text("First difference");
-        self.page.wait_for_control(&format!("First run, node {leader},…"));
+        self.page.wait_for_control(&format!("First run, n{leader},…"));
     }
 
     fn cause_split_brain_in_bully(&self) {
@@ -302,10 +301,10 @@ impl Student {
             self.focus_stage();
             self.page.press_key("l");
         } else {
-            self.page.click("Link 1 to 2, open");
+            self.page.click("Link n1 to n2, open");
         }
-        self.activate_control("Cut only 2 → 1");
-        self.page.wait_for_control("Link 1 to 2, cut from 2 to 1");
+        self.activate_control("Cut only n2 → n1");
+        self.page.wait_for_control("Link n1 to n2, cut from n2 to n1");
     }
 
     fn share_run_and_open_its_link(&self) {

@@ -117,7 +117,7 @@ fn causal_chain_appears_in_the_diagram_and_is_unchanged_by_hover() {
 fn the_why_tab_explains_a_state_a_message_and_a_rule() {
     let page = open_lab_with_panel("Why");
     page.open_tab("State");
-    page.click("Node 4…");
+    page.click("n4…");
     page.wait_until("its state", "document.querySelector('.inspect-head .why-value')");
     page.click("down…");
     page.wait_until("the chain", "document.querySelector('.why-first')");

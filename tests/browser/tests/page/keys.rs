@@ -9,7 +9,7 @@ fn last_announcement(page: &Page) -> String {
 
 /// Tabs to the stage.
 fn focus_stage(page: &Page) {
-    page.tab_to("Node 1…");
+    page.tab_to("n1…");
 }
 
 #[test]
@@ -25,9 +25,9 @@ fn faults_are_injected_by_keyboard() {
 
 fn leader_can_be_killed_and_restarted_with_three_keystrokes(page: &Page) {
     let leader = page.controls().into_iter().find(|c| c.name.contains(", leader,")).unwrap();
-    let number = leader.name.trim_start_matches("Node ").split(',').next().unwrap().to_string();
+    let number = leader.name.trim_start_matches('n').split(',').next().unwrap().to_string();
     page.press_key(&number);
-    assert!(page.focused_control().unwrap().name.starts_with(&format!("Node {number}, leader")));
+    assert!(page.focused_control().unwrap().name.starts_with(&format!("n{number}, leader")));
 
     page.press_key("k");
     page.wait_for_action(&format!("crash n{number}"));
@@ -36,7 +36,7 @@ fn leader_can_be_killed_and_restarted_with_three_keystrokes(page: &Page) {
         "the focus stays on the node"
     );
     page.press_key("k");
-    assert!(page.wait_for_control(&format!("Node {number},…")).name.contains(", up"));
+    assert!(page.wait_for_control(&format!("n{number},…")).name.contains(", up"));
 }
 
 #[test]
@@ -68,16 +68,16 @@ fn keyboard_shortcuts_control_playback(page: &Page) {
 fn links_are_cut_and_healed_by_keyboard(page: &Page) {
     page.press_key("1");
     page.press_key("l");
-    assert_eq!(page.focused_control().unwrap().name, "Link 1 to 2, open");
+    assert_eq!(page.focused_control().unwrap().name, "Link n1 to n2, open");
 
     page.press_key("c");
-    page.wait_for_control("Link 1 to 2, cut both ways");
+    page.wait_for_control("Link n1 to n2, cut both ways");
     page.press_key("l");
     page.press_key("c");
-    page.wait_for_control("Link 1 to 3, cut both ways");
+    page.wait_for_control("Link n1 to n3, cut both ways");
     page.press_key("h");
-    page.wait_for_control("Link 1 to 2, open");
-    page.wait_for_control("Link 1 to 3, open");
+    page.wait_for_control("Link n1 to n2, open");
+    page.wait_for_control("Link n1 to n3, open");
 }
 
 fn a_partition_can_be_created_by_keyboard(page: &Page) {
@@ -87,8 +87,8 @@ fn a_partition_can_be_created_by_keyboard(page: &Page) {
     }
     assert!(last_announcement(page).contains("group B"), "{}", last_announcement(page));
     page.press_key("Shift+P");
-    page.wait_for_control("Link 1 to 3, cut both ways");
-    page.wait_for_control("Link 1 to 2, open");
+    page.wait_for_control("Link n1 to n3, cut both ways");
+    page.wait_for_control("Link n1 to n2, open");
 }
 
 #[test]
@@ -106,7 +106,7 @@ fn messages_can_be_selected_and_dropped_by_keyboard() {
     // The stage's shortcuts still work after the focused message has disappeared.
     page.press_key("u");
     page.press_key("u");
-    assert!(page.focused_control().unwrap().name.starts_with("Node "));
+    assert!(page.focused_control().unwrap().name.starts_with('n'));
 }
 
 fn every_link_of_a_node_is_reachable_by_keyboard(page: &Page) {
@@ -119,18 +119,18 @@ fn every_link_of_a_node_is_reachable_by_keyboard(page: &Page) {
 
     links.sort();
     let expected =
-        ["1 to 3", "2 to 3", "3 to 4", "3 to 5"].map(|link| format!("Link {link}, open"));
+        ["n1 to n3", "n2 to n3", "n3 to n4", "n3 to n5"].map(|link| format!("Link {link}, open"));
     assert_eq!(links, expected);
 }
 
 fn enter_focuses_the_action_buttons_and_escape_refocuses_the_node(page: &Page) {
     page.press_key("2");
     page.press_key("Enter");
-    assert_eq!(page.focused_control().unwrap().name, "Kill node 2");
+    assert_eq!(page.focused_control().unwrap().name, "Kill n2");
     page.press_key("Enter");
-    assert!(page.wait_for_control("Node 2,…").name.contains("crashed"));
+    assert!(page.wait_for_control("n2,…").name.contains("crashed"));
     page.press_key("Escape");
-    assert!(page.focused_control().unwrap().name.starts_with("Node 2,"));
+    assert!(page.focused_control().unwrap().name.starts_with("n2,"));
 }
 
 #[test]
@@ -153,7 +153,7 @@ fn f6_reaches_every_region_and_the_stage_does_not_trap_focus() {
 
     focus_stage(&page);
     page.press_key("Tab");
-    assert!(!page.focused_control().unwrap().name.starts_with("Node "), "the stage is one stop");
+    assert!(!page.focused_control().unwrap().name.starts_with('n'), "the stage is one stop");
 }
 
 /// Presses F6 until a region has the focus.
@@ -173,7 +173,7 @@ fn region_shortcuts_work_after_focusing_the_region_with_f6() {
     focus_region(&page, "#region-stage");
     page.press_key("1");
     page.press_key("k");
-    page.wait_for_control("Restart node 1");
+    page.wait_for_control("Restart n1");
     page.open_diagram();
     let time = "document.querySelector('.clock').textContent";
     let before = page.eval(time);
@@ -186,7 +186,7 @@ fn region_shortcuts_work_after_focusing_the_region_with_f6() {
     page.press_key("1");
     page.press_key("k");
     let killed = "[...document.querySelectorAll('[data-node=n1]')].every(node => node.ariaLabel.includes('crashed'))";
-    page.wait_until("node 1 of both runs to be down", killed);
+    page.wait_until("n1 of both runs to be down", killed);
 }
 
 #[test]
@@ -200,7 +200,7 @@ fn single_key_shortcuts_can_be_disabled() {
     focus_stage(&page);
     page.press_key("k");
     page.press_key("Enter");
-    assert_eq!(page.focused_control().unwrap().name, "Kill node 1", "nothing was killed");
+    assert_eq!(page.focused_control().unwrap().name, "Kill n1", "nothing was killed");
 }
 
 fn arrow_keys_move_the_scrubber_by_one_event(page: &Page) {
@@ -269,10 +269,10 @@ fn phone_layout_has_large_buttons_and_no_horizontal_scrolling(page: &Page) {
 }
 
 fn node_can_be_killed_and_restarted_by_touch(page: &Page) {
-    page.touch_tap("Node 2…");
-    page.touch_tap("Kill node 2");
-    page.touch_tap("Restart node 2");
-    assert!(page.wait_for_control("Node 2,…").name.contains(", up"));
+    page.touch_tap("n2…");
+    page.touch_tap("Kill n2");
+    page.touch_tap("Restart n2");
+    assert!(page.wait_for_control("n2,…").name.contains(", up"));
     page.open_diagram();
     page.wait_until("the diagram", "document.querySelector('.diagram-picture.down')");
 }
@@ -297,19 +297,19 @@ fn action_bar_keeps_focus_when_the_focused_button_disappears() {
     let page = Page::open("#/lab/raft?seed=1");
     focus_stage(&page);
     page.press_key("2");
-    page.tab_to("Cut off node 2");
+    page.tab_to("Cut off n2");
     page.press_key("Enter");
     page.wait_until(
         "the focus to return to the dock's first action",
         "document.activeElement === document.querySelector('[data-dock] button:not(:disabled, .done)')",
     );
-    assert_eq!(page.focused_control().unwrap().name, "Kill node 2");
+    assert_eq!(page.focused_control().unwrap().name, "Kill n2");
 
-    page.tab_to("Pause node 2");
+    page.tab_to("Pause n2");
     page.press_key("Enter");
     assert_eq!(
         page.focused_control().unwrap().name,
-        "Resume node 2",
+        "Resume n2",
         "the focus does not move to another action"
     );
 }

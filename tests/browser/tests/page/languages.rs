@@ -144,7 +144,7 @@ fn switching_keeps_the_runs_the_undo_history_and_the_selection() {
 
     let actions = page.timeline_actions();
     page.click("Undo");
-    page.click("Node 2…");
+    page.click("n2…");
     page.wait_until("the selection", "document.querySelector('.dock.busy')");
     switch_there_and_back(&page, ".dock.busy");
     drop_files(&page, &[("de.po", "")]);

@@ -204,7 +204,7 @@ fn no_node_moves_while_the_learner_aims() {
             page.eval("document.querySelector('.more > button').click()");
         }
         page.click("Split the network");
-        page.click("Node 1…");
+        page.click("n1…");
         assert!(!page.wait_for_control("Apply partition").disabled, "{lab} at {size:?}");
         assert_eq!(nodes(), before, "{lab} at {size:?}, while partitioning");
     }
@@ -213,8 +213,8 @@ fn no_node_moves_while_the_learner_aims() {
 #[test]
 fn a_selected_link_shows_its_cut() {
     let page = Page::open("#/lab/raft?seed=1");
-    page.click("Link 1 to 2, open");
-    page.click("Cut link 1 to 2");
+    page.click("Link n1 to n2, open");
+    page.click("Cut link n1 to n2");
     page.wait_until("the cut", "!!document.querySelector('.tie.selected.cut .fault-line')");
     assert_eq!(page.eval("document.querySelectorAll('.tie .handle').length"), 0);
 }

@@ -35,7 +35,7 @@ fn complete_lesson_by_keyboard(size: (u32, u32)) {
     page.wait_for_text("How many can fail?");
 
     // Crash three followers, then write.
-    page.tab_to("Node 1…");
+    page.tab_to("n1…");
     for follower in ["2", "3", "4"] {
         page.press_key(follower);
         page.press_key("k");
@@ -68,7 +68,7 @@ fn complete_lesson_by_keyboard(size: (u32, u32)) {
     activate_by_keyboard(&page, "Next");
 
     page.wait_for_text("Your own cut");
-    page.tab_to("Node 1…");
+    page.tab_to("n1…");
     for node in ["3", "4"] {
         page.press_key(node);
         page.press_key("p");

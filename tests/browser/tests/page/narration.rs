@@ -25,7 +25,7 @@ fn record_transcript(page: &Page, keys: &str) -> String {
         })()",
     );
 
-    page.tab_to("Node 1…");
+    page.tab_to("n1…");
     let mut announcements = String::new();
     for key in keys.split(", ") {
         match key.strip_prefix("type ") {

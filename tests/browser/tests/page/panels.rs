@@ -43,7 +43,7 @@ fn message_can_be_selected_from_the_incoming_messages_list() {
     let to = "[...document.querySelectorAll('[data-hit]')].map(it => it.getAttribute('aria-label').match(/to n(\\d)/)?.[1])[0]";
     let to = page.eval(to);
     page.open_tab("State");
-    page.click(&format!("Node {}…", to.as_str().unwrap()));
+    page.click(&format!("n{}…", to.as_str().unwrap()));
     page.wait_for_text("Incoming messages");
     page.eval("[...document.querySelectorAll('.node-line')].find(it => it.textContent.includes('from n')).click()");
     page.wait_for_text("Why was it sent?");
@@ -52,7 +52,7 @@ fn message_can_be_selected_from_the_incoming_messages_list() {
 #[test]
 fn table_view_shows_links_node_state_timers_faults_and_metrics() {
     let page = Page::open(crate::RAFT_AFTER_ELECTION);
-    page.click("Link 1 to 2…");
+    page.click("Link n1 to n2…");
     page.click("Lose 30 %");
     page.click("Deselect");
     page.kill(4);
@@ -98,7 +98,7 @@ fn mobile_diagram_shows_the_causal_chain_until_the_selection_changes() {
 
     let chain = "document.querySelector(':is(.slant, .point).chain')";
     page.wait_until("the chain in the diagram", chain);
-    page.touch_tap("Node 1…");
+    page.touch_tap("n1…");
     page.wait_until("the chain to be gone", &format!("!{chain}"));
 }
 
@@ -106,7 +106,7 @@ fn mobile_diagram_shows_the_causal_chain_until_the_selection_changes() {
 fn switching_tabs_resets_the_panel_scroll_position() {
     let page = Page::open("#/lab/raft?seed=1");
     let panel = "document.querySelector('#panel')";
-    page.click("Node 1,…");
+    page.click("n1,…");
     page.open_tab("State");
     page.eval(&format!("{panel}.scrollTo(0, 400)"));
     page.wait_until("it to be scrolled", &format!("{panel}.scrollTop > 100"));

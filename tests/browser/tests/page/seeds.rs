@@ -57,7 +57,7 @@ fn batch_replays_user_actions_across_seeds_and_links_to_each_run() {
     let page = Page::open("#/lab/raft?seed=1");
     let controls = page.controls();
     let leader = controls.iter().find(|control| control.name.contains(", leader,")).unwrap();
-    let number = leader.name.trim_start_matches("Node ").split(',').next().unwrap().to_string();
+    let number = leader.name.trim_start_matches('n').split(',').next().unwrap().to_string();
     page.kill(&number);
     page.choose_menu_item("Experiments", "Run many seeds…");
     page.set_value("Seeds", "20");

@@ -15,7 +15,7 @@ fn kill_the_leader(page: &Page) {
     let leader = controls.iter().find_map(|control| {
         control.name.contains(", leader").then(|| control.name.split(',').next())?
     });
-    page.kill(leader.expect("a leader exists").trim_start_matches("Node "));
+    page.kill(leader.expect("a leader exists").trim_start_matches('n'));
 }
 
 /// An expression for the text that the dialog offers to copy.

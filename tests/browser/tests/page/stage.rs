@@ -84,7 +84,7 @@ fn no_node_moves_when_faults_are_injected() {
             page.wait_for_next_frame();
             assert_eq!(page.eval(NODE_POSITIONS_JS), before, "{width}×{height}, {theme}");
 
-            page.tab_to("Node 1…");
+            page.tab_to("n1…");
             ["k", "k", "2", "k"].iter().for_each(|key| page.press_key(key));
             page.wait_for_next_frame();
             page.wait_for_action("crash n2");
@@ -106,7 +106,7 @@ fn clicking_anywhere_along_a_network_link_selects_the_link() {
     let from = page.centre_of("document.querySelector('[data-node=n5]')");
     let to = page.centre_of("document.querySelector('[data-node=n2]')");
     for share in [0.25, 0.7] {
-        page.click("Node 1…");
+        page.click("n1…");
         let at = (from.0 + (to.0 - from.0) * share, from.1 + (to.1 - from.1) * share);
         page.send_mouse_event("mousePressed", at);
         page.send_mouse_event("mouseReleased", at);

@@ -142,7 +142,7 @@ fn a_task_offers_only_allowed_actions_and_plays_once_the_try_is_finished() {
 #[test]
 fn tabbing_through_the_stage_keeps_the_main_button() {
     let page = Page::open("#/lab/raft?seed=1");
-    page.tab_to("Node 1…");
+    page.tab_to("n1…");
     page.press_key("Tab");
     page.press_key("Enter");
     assert_eq!(page.timeline_actions(), ["crash n4"]);

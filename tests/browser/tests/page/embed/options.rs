@@ -186,7 +186,7 @@ fn every_requested_panel_is_visible_at_any_frame_size() {
 fn selecting_a_node_does_not_open_a_disabled_inspector_panel() {
     let page = Page::open("#/embed/lab/bully?seed=1&panels=stage,log");
     page.open_tab("Script");
-    page.click("Node 1…");
+    page.click("n1…");
     let tab = "document.querySelector('.panel').dataset.tab";
     assert_eq!(page.eval(tab), "script");
     page.eval("document.querySelector('[data-node]').focus()");

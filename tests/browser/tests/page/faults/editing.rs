@@ -132,7 +132,7 @@ fn moving_or_deleting_a_marker_by_keyboard_replays_the_run() {
 
     page.press_key("Delete");
     assert_eq!(page.timeline_actions(), Vec::<String>::new());
-    assert!(page.wait_for_control("Node 4,…").name.contains(", up"));
+    assert!(page.wait_for_control("n4,…").name.contains(", up"));
 
     page.press_key("Control+z");
     assert_eq!(page.timeline_actions(), ["crash n4"]);
@@ -186,7 +186,7 @@ fn an_action_can_be_added_at_any_time() {
         "{:?}",
         page.timeline_actions()
     );
-    assert!(page.wait_for_control("Node 2,…").name.contains("crashed"));
+    assert!(page.wait_for_control("n2,…").name.contains("crashed"));
 }
 
 #[test]

@@ -33,14 +33,14 @@ fn why_tab_shows_the_root_cause_of_a_violation() {
 fn page_suggests_a_restart_when_all_nodes_are_down() {
     let page = Page::open("#/lab/raft?seed=1&nodes=3&clients=1");
     (1..=3).for_each(|node| page.kill(node));
-    page.choose_menu_item("Client 1,…", "Kill client 1");
+    page.choose_menu_item("c1,…", "Kill c1");
     page.click("Deselect");
     page.click("Play");
     page.wait_for_text("All nodes are down. Nothing can happen. Restart one");
     page.press_key("Escape");
-    page.tab_to("Node 1…");
+    page.tab_to("n1…");
     page.press_key("k");
-    assert!(page.wait_for_control("Node 1,…").name.contains(", up"));
+    assert!(page.wait_for_control("n1,…").name.contains(", up"));
 }
 
 #[test]

@@ -17,70 +17,66 @@ struct ActionCase {
 }
 
 const ACTION_CASES: &[ActionCase] = &[
-    ActionCase {
-        script_prefix: "crash n1", taps: &["Node 1…", "Kill node 1"], keys: &["1", "k"]
-    },
+    ActionCase { script_prefix: "crash n1", taps: &["n1…", "Kill n1"], keys: &["1", "k"] },
     ActionCase {
         script_prefix: "restart n1",
-        taps: &["Node 1…", "Kill node 1", "Restart node 1"],
+        taps: &["n1…", "Kill n1", "Restart n1"],
         keys: &["1", "k", "k"],
     },
     ActionCase {
         script_prefix: "wipe n1",
-        taps: &["Node 1…", "Kill node 1", "Wipe disk of node 1"],
-        keys: &["1", "k", "Enter", "go:Wipe disk of node 1", "Enter"],
+        taps: &["n1…", "Kill n1", "Wipe disk of n1"],
+        keys: &["1", "k", "Enter", "go:Wipe disk of n1", "Enter"],
     },
-    ActionCase {
-        script_prefix: "pause n1", taps: &["Node 1…", "Pause node 1"], keys: &["1", "x"]
-    },
+    ActionCase { script_prefix: "pause n1", taps: &["n1…", "Pause n1"], keys: &["1", "x"] },
     ActionCase {
         script_prefix: "resume n1",
-        taps: &["Node 1…", "Pause node 1", "Resume node 1"],
+        taps: &["n1…", "Pause n1", "Resume n1"],
         keys: &["1", "x", "x"],
     },
     ActionCase {
         script_prefix: "slow n1 50ms",
-        taps: &["Node 1…", "More…", "Slow node 1"],
-        keys: &["1", "Enter", "go:More…", "Enter", "go:Slow node 1", "Enter"],
+        taps: &["n1…", "More…", "Slow n1"],
+        keys: &["1", "Enter", "go:More…", "Enter", "go:Slow n1", "Enter"],
     },
     ActionCase {
         script_prefix: "slow-disk n1 50ms",
-        taps: &["Node 1…", "More…", "Slow disk of node 1"],
-        keys: &["1", "Enter", "go:More…", "Enter", "go:Slow disk of node 1", "Enter"],
+        taps: &["n1…", "More…", "Slow disk of n1"],
+        keys: &["1", "Enter", "go:More…", "Enter", "go:Slow disk of n1", "Enter"],
     },
     ActionCase {
         script_prefix: "skew n1 +50000ppm",
-        taps: &["Node 1…", "More…", "Skew clock of node 1"],
-        keys: &["1", "Enter", "go:More…", "Enter", "go:Skew clock of node 1", "Enter"],
+        taps: &["n1…", "More…", "Skew clock of n1"],
+        keys: &["1", "Enter", "go:More…", "Enter", "go:Skew clock of n1", "Enter"],
     },
     ActionCase {
         script_prefix: "fire n1 election",
-        taps: &["Node 1…", "More…", "Fire election timer of node 1"],
-        keys: &["1", "Enter", "go:More…", "Enter", "go:Fire election timer of node 1", "Enter"],
+        taps: &["n1…", "More…", "Fire election timer of n1"],
+        keys: &["1", "Enter", "go:More…", "Enter", "go:Fire election timer of n1", "Enter"],
     },
     ActionCase {
         script_prefix: "partition n1 | n2 ",
-        taps: &["Node 1…", "Cut off node 1"],
+        taps: &["n1…", "Cut off n1"],
         keys: &["1", "c"],
     },
     ActionCase {
         script_prefix: "partition n1 | n2",
-        taps: &["Link 1 to 2, open", "Cut link 1 to 2"],
+        taps: &["Link n1 to n2, open", "Cut link n1 to n2"],
         keys: &["1", "l", "c"],
     },
     ActionCase {
         script_prefix: "heal n2 n1",
-        taps: &["Link 1 to 2, open", "Cut link 1 to 2", "Heal link 1 to 2"],
+        taps: &["Link n1 to n2, open", "Cut link n1 to n2", "Heal link n1 to n2"],
         keys: &["1", "l", "c", "c"],
     },
     ActionCase {
         script_prefix: "cut n1 n2",
-        taps: &["Link 1 to 2, open", "Cut only 1 → 2"],
-        keys: &["1", "l", "Enter", "go:Cut only 1 → 2", "Enter"],
+        taps: &["Link n1 to n2, open", "Cut only n1 → n2"],
+        keys: &["1", "l", "Enter", "go:Cut only n1 → n2", "Enter"],
     },
     ActionCase {
         script_prefix: "link n2 n1 latency=5ms..15ms loss=30%",
-        taps: &["Link 1 to 2, open", "More…", "30%", "Apply to the link"],
+        taps: &["Link n1 to n2, open", "More…", "30%", "Apply to the link"],
         keys: &[
             "1",
             "l",
@@ -95,7 +91,7 @@ const ACTION_CASES: &[ActionCase] = &[
     },
     ActionCase {
         script_prefix: "link n2 n1 latency=5ms..15ms duplication=50%",
-        taps: &["Link 1 to 2, open", "More…", "50%", "Apply to the link"],
+        taps: &["Link n1 to n2, open", "More…", "50%", "Apply to the link"],
         keys: &[
             "1",
             "l",
@@ -110,7 +106,7 @@ const ACTION_CASES: &[ActionCase] = &[
     },
     ActionCase {
         script_prefix: "link n2 n1 latency=1s",
-        taps: &["Link 1 to 2, open", "More…", "1s", "Apply to the link"],
+        taps: &["Link n1 to n2, open", "More…", "1s", "Apply to the link"],
         keys: &[
             "1",
             "l",
@@ -125,12 +121,12 @@ const ACTION_CASES: &[ActionCase] = &[
     },
     ActionCase {
         script_prefix: "partition c1 | n",
-        taps: &["Client 1…", "LINK", "Cut link c1 to…"],
+        taps: &["c1…", "LINK", "Cut link c1 to…"],
         keys: &["6", "l", "c"],
     },
     ActionCase {
         script_prefix: "link n",
-        taps: &["Client 1…", "LINK", "More…", "1s", "Apply to the link"],
+        taps: &["c1…", "LINK", "More…", "1s", "Apply to the link"],
         keys: &[
             "6",
             "l",
@@ -145,7 +141,7 @@ const ACTION_CASES: &[ActionCase] = &[
     },
     ActionCase {
         script_prefix: "partition n3 n4 n5 | n1 n2",
-        taps: &["Split the network", "Node 1…", "Node 2…", "Apply partition"],
+        taps: &["Split the network", "n1…", "n2…", "Apply partition"],
         keys: &["1", "p", "2", "p", "Shift+P"],
     },
     ActionCase {
@@ -170,12 +166,12 @@ const ACTION_CASES: &[ActionCase] = &[
     },
     ActionCase {
         script_prefix: "heal all",
-        taps: &["Node 1…", "Cut off node 1", "Heal the network"],
+        taps: &["n1…", "Cut off n1", "Heal the network"],
         keys: &["1", "c", "h"],
     },
     ActionCase {
         script_prefix: "command n1 put x 1",
-        taps: &["Node 1…", "Request of node 1…", "Send"],
+        taps: &["n1…", "Request of n1…", "Send"],
         keys: &["1", "r", "go:Send", "Enter"],
     },
     ActionCase {
@@ -278,7 +274,7 @@ fn every_action_works_by_keyboard() {
 
 /// Performs an action by keyboard, starting at the first node.
 fn perform_by_keyboard(page: &Page, case: &ActionCase) {
-    page.tab_to("Node 1…");
+    page.tab_to("n1…");
     for key in case.keys {
         match key.strip_prefix("go:") {
             Some(name) if has_focus(page, name) => {}
@@ -324,7 +320,7 @@ fn the_load_slider_works_by_pointer_touch_and_keyboard() {
 fn a_lab_specific_fault_is_injected_by_pointer_touch_and_keyboard() {
     let claim = ActionCase {
         script_prefix: "fault n1 claim",
-        taps: &["Node 1…", "More…", "Make n1 claim to lead"],
+        taps: &["n1…", "More…", "Make n1 claim to lead"],
         keys: &["Enter", "go:More…", "Enter", "go:Make n1 claim to lead", "Enter"],
     };
     let page = Page::open("#/lab/bully?seed=1");
@@ -345,7 +341,8 @@ fn a_lab_specific_fault_is_injected_by_pointer_touch_and_keyboard() {
 #[test]
 fn reset_link_restores_defaults_after_a_one_way_change() {
     let page = Page::open("#/lab/raft?seed=1");
-    for name in ["Link 1 to 2, open", "More…", "only 2 → 1", "30%", "Apply to the link", "Close"]
+    for name in
+        ["Link n1 to n2, open", "More…", "only n2 → n1", "30%", "Apply to the link", "Close"]
     {
         page.click(name);
     }
