@@ -58,7 +58,7 @@ impl Controller {
         let is_at_stop = controller.is_at_story_stop();
         if is_at_stop {
             controller.show_story_stop();
-        } else {
+        } else if !controller.options().is_exercise {
             controller.announce_suggestion();
         }
 

@@ -401,18 +401,17 @@ pub fn close_dialog(event: &Event) {
     }
 }
 
-/// Opens a `<dialog>` as a modal, which moves the focus to its `autofocus` field, or else to its heading.
+/// Opens a `<dialog>` as a modal, and moves the focus to its `autofocus` field, or else to the dialog itself. With the
+/// focus on anything else, Orca in Firefox does not say the dialog's name.
 pub fn open_dialog(element: &Element) {
     if let Some(dialog) = element.dyn_ref::<HtmlDialogElement>()
         && !dialog.open()
     {
         // Fails only if the dialog is not attached to the document.
         move_focus(|| dialog.show_modal().is_ok());
-        if !focus_is_in("[autofocus]")
-            && let Ok(Some(heading)) = dialog.query_selector("h2")
-        {
-            let _ = heading.set_attribute("tabindex", "-1");
-            try_focus(&heading);
+        if !focus_is_in("[autofocus]") {
+            let _ = dialog.set_attribute("tabindex", "-1");
+            try_focus(dialog);
         }
     }
 }

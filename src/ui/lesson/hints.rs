@@ -21,7 +21,7 @@ pub fn hint_list(task: &TaskView, lesson: &Lesson, link: &Scope<Lesson>) -> Html
         let label = if is_pointer { tr!("Show me where to look") } else { tr!("Give me a hint") };
         match task.hints.get(index) {
             Some(text) => {
-                html! { <li class="revealed"><p tabindex="-1">{ render_prose(text) }</p></li> }
+                html! { <li class="revealed"><p role="note" tabindex="-1">{ render_prose(text) }</p></li> }
             }
             None if task.solution.is_some() => html! {},
             None if index == next => html! {
@@ -36,7 +36,7 @@ pub fn hint_list(task: &TaskView, lesson: &Lesson, link: &Scope<Lesson>) -> Html
         <ol class="hints" aria-label={tr!("Hints")}>
             <>{ for (0..task.hint_count).map(hint_item) }</>
             if let Some(steps) = &task.solution {
-                <li class="revealed"><p tabindex="-1">
+                <li class="revealed"><p role="note" tabindex="-1">
                     <b>{ tr!("A solution.") }{ " " }</b>
                     { join_sentences(&[list_steps(steps).as_str(), tr!("This counts as shown, not as solved.")]) }
                 </p></li>

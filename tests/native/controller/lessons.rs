@@ -47,3 +47,21 @@ fn a_solved_assignment_stops_its_run_and_says_so() {
     assert!(player.is_playing());
     assert_ne!(player.headline(), "solved");
 }
+
+#[test]
+fn the_events_that_answer_a_prediction_are_announced_once_and_in_order() {
+    for environment in [STILL, MOVING] {
+        let (mut player, _) = Player::open_lesson("hang-up-early", 1, environment);
+        assert_eq!(player.heard.concat(), "", "a step opens with its heading alone");
+
+        player.send(LessonCommand::Predict(0));
+        player.play_to_end();
+
+        let heard = player.heard.join(" ");
+        let places = ["The service pauses.", "The service resumes."].map(|it| {
+            assert_eq!(heard.matches(it).count(), 1, "{it} in {heard}");
+            heard.find(it)
+        });
+        assert!(places.is_sorted(), "{heard}");
+    }
+}

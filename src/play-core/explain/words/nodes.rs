@@ -68,10 +68,13 @@ pub fn describe_node(lab: &Lab, scene: &Scene, node: &SceneNode) -> String {
     };
     let mut name = lab.node_name(node.id);
 
+    let role = translate(node.view.role);
+    let repeats_name = name.to_lowercase().contains(&role.to_lowercase());
+
     let mut add = |part: &str| name = tr!("{first}, {second}", first = name, second = part);
     // A crashed node has no role.
-    if node.condition != Condition::Down {
-        add(translate(node.view.role));
+    if node.condition != Condition::Down && !repeats_name {
+        add(role);
     }
     if let Some(badge) = role_badge(node) {
         add(&badge);

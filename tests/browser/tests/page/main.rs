@@ -29,6 +29,7 @@ mod layout;
 mod lesson_walkthroughs;
 mod lessons;
 mod licences;
+mod listening;
 mod load;
 mod narration;
 mod navigation;
