@@ -1,6 +1,8 @@
 //! The connection between a run and the text around its frame: the values that the text shows, and the parts that it
 //! highlights.
 
+use faultline_kit::Param;
+use faultline_play_core::script::ActionWords;
 use faultline_kit::Lab;
 use faultline_play_core::Session;
 use faultline_play_core::explain::labels;
@@ -85,6 +87,11 @@ impl Prose {
     }
 }
 
+/// Returns the parameter that an input field edits. The field names it as an action without a value: `set rate`.
+pub(crate) fn param_of_field(lab: &Lab, action: &str) -> Option<&'static Param> {
+    lab.param(ActionWords::parse(action)?.param_without_value()?)
+}
+
 /// Returns the text of `time`, a parameter, a role, a metric or a node's field (`g1 breaker`), if it has a value now.
 fn value(session: &Session, scene: &Scene, name: &str) -> Option<String> {
     let lab = session.lab();
@@ -93,7 +100,7 @@ fn value(session: &Session, scene: &Scene, name: &str) -> Option<String> {
     }
 
     // An input field needs the value as `set` takes it.
-    if let Some(param) = name.strip_prefix("set ").and_then(|name| lab.param(name)) {
+    if let Some(param) = param_of_field(lab, name) {
         return Some(param.text(session.param(param.name)));
     }
     if let Some(param) = lab.param(name) {

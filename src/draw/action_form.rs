@@ -1,5 +1,6 @@
 //! Converts between an action in script syntax and the fields of a form for editing it.
 
+use faultline_play_core::script::{ActionWords, Verb};
 use faultline_sim::tr;
 
 /// One editable part of an action.
@@ -34,40 +35,56 @@ pub const GROUPS: [&str; 3] = ["A", "B", "C"];
 
 /// Splits an action such as `link n1 n2 loss=20%` into fields. `nodes` lists all nodes of the run.
 pub fn action_fields(action: &str, nodes: &[String]) -> Vec<ActionField> {
-    let (verb, rest) = action.split_once(' ').unwrap_or((action, ""));
-    let mut fields = vec![new_field(tr!("Action"), verb, FieldKind::Verb)];
-    if verb == "partition" {
-        let group_of = |node: &String| {
-            let index = rest.split('|').position(|group| group.split(' ').any(|word| word == node));
-            index.and_then(|index| GROUPS.get(index)).copied().unwrap_or_default()
-        };
-        fields.extend(nodes.iter().map(|node| new_field(node, group_of(node), FieldKind::Group)));
-        return fields;
-    }
+    let Some(action) = ActionWords::parse(action) else {
+        return vec![new_field(tr!("Action"), action, FieldKind::Text)];
+    };
 
-    let mut rest = rest;
-    while !rest.is_empty() {
-        let (word, after) = rest.split_once(' ').unwrap_or((rest, ""));
-        let is_node = nodes.iter().any(|node| node == word);
-        let is_first_argument = fields.len() == 1;
-        match (verb, word.split_once('=')) {
-            ("link", Some((name, value))) => {
-                fields.push(new_field(name, value, FieldKind::Setting))
-            }
-            (_, _) if is_node && (is_first_argument || matches!(verb, "cut" | "heal" | "link")) => {
-                let label = if is_first_argument { tr!("Node") } else { tr!("To node") };
-                fields.push(new_field(label, word, FieldKind::Node));
-            }
-            // The remainder is lab-specific text or a single value.
-            (_, _) if !is_first_argument || verb == "set" || after.is_empty() => {
-                fields.push(new_field(value_label(verb, is_first_argument), rest, FieldKind::Text));
-                return fields;
-            }
-            (_, _) => fields.push(new_field(tr!("Message"), word, FieldKind::Text)),
+    let node = |label, index| {
+        let word = action.argument(index);
+        let is_id = nodes.iter().any(|node| node == word);
+        new_field(label, word, if is_id { FieldKind::Node } else { FieldKind::Text })
+    };
+    let text = |label, index| new_field(label, &action.arguments_from(index), FieldKind::Text);
+    let first_node = || node(tr!("Node"), 0);
+    let ends = || vec![first_node(), node(tr!("To node"), 1)];
+
+    let arguments = match action.verb {
+        Verb::Crash | Verb::Restart | Verb::Wipe | Verb::Pause | Verb::Resume => vec![first_node()],
+        Verb::Slow => vec![first_node(), text(tr!("Each event takes"), 1)],
+        Verb::SlowDisk => vec![first_node(), text(tr!("Each write takes"), 1)],
+        Verb::Skew => vec![first_node(), text(tr!("Clock off by"), 1)],
+        Verb::Fire => vec![first_node(), text(tr!("Timer"), 1)],
+        Verb::Command => vec![first_node(), text(tr!("Command"), 1)],
+        Verb::Fault => vec![first_node(), text(tr!("Fault"), 1)],
+        Verb::Heal if action.arguments == ["all"] => vec![text(tr!("Value"), 0)],
+        Verb::Cut | Verb::Heal => ends(),
+        Verb::Link => ends().into_iter().chain(setting_fields(&action)).collect(),
+        Verb::Partition => group_fields(&action, nodes),
+        Verb::Drop | Verb::Duplicate | Verb::Hurry | Verb::Corrupt => vec![text(tr!("Message"), 0)],
+        Verb::Delay => {
+            let last = action.arguments.len().saturating_sub(1);
+            let message = action.arguments[..last].join(" ");
+            vec![new_field(tr!("Message"), &message, FieldKind::Text), text(tr!("Delay by"), last)]
         }
-        rest = after;
-    }
-    fields
+        Verb::Set => vec![text(tr!("Parameter and value"), 0)],
+    };
+
+    let verb = new_field(tr!("Action"), action.verb.word(), FieldKind::Verb);
+    std::iter::once(verb).chain(arguments).collect()
+}
+
+fn setting_fields(link: &ActionWords) -> impl Iterator<Item = ActionField> {
+    let settings = link.arguments.iter().filter_map(|word| word.split_once('='));
+    settings.map(|(name, value)| new_field(name, value, FieldKind::Setting))
+}
+
+fn group_fields(partition: &ActionWords, nodes: &[String]) -> Vec<ActionField> {
+    let groups = partition.groups();
+    let group_of = |node| {
+        let index = groups.iter().position(|group| group.contains(node));
+        index.and_then(|index| GROUPS.get(index)).copied().unwrap_or_default()
+    };
+    nodes.iter().map(|node| new_field(node, group_of(node), FieldKind::Group)).collect()
 }
 
 /// Joins the fields back into an action, using one entry of `values` for each field.
@@ -101,21 +118,6 @@ pub fn action_text(fields: &[ActionField], values: &[String]) -> String {
 
 fn new_field(label: &str, value: &str, kind: FieldKind) -> ActionField {
     ActionField { label: label.to_string(), value: value.to_string(), kind }
-}
-
-fn value_label(verb: &str, is_first_argument: bool) -> &'static str {
-    match verb {
-        "slow" => tr!("Each event takes"),
-        "slow-disk" => tr!("Each write takes"),
-        "skew" => tr!("Clock off by"),
-        "delay" if !is_first_argument => tr!("Delay by"),
-        "fire" => tr!("Timer"),
-        "command" => tr!("Command"),
-        "fault" => tr!("Fault"),
-        "set" => tr!("Parameter and value"),
-        _ if is_first_argument => tr!("Message"),
-        _ => tr!("Value"),
-    }
 }
 
 #[cfg(test)]

@@ -1,5 +1,6 @@
 //! The timeline's scale while the network is [manual](faultline_sim::manual). It counts moves instead of time.
 
+use faultline_play_core::script::{ActionWords, Verb};
 use faultline_sim::Time;
 
 /// The fewest moves for which the scale has room.
@@ -17,7 +18,8 @@ impl MoveScale {
     pub fn new(actions: &[(Time, &str)], now: Time) -> MoveScale {
         let mut times = vec![Time::ZERO];
         for &(time, action) in actions {
-            let switches = action.starts_with("set network ");
+            let switches = ActionWords::parse(action)
+                .is_some_and(|it| it.verb == Verb::Set && it.argument(0) == "network");
             if switches && time <= now {
                 times.clear();
             }
@@ -34,7 +36,7 @@ impl MoveScale {
 
     /// Returns whether an action is an ordinary move, which is drawn as a dot instead of a marker.
     pub fn is_dot(action: &str) -> bool {
-        action.starts_with("hurry ") || action.starts_with("fire ")
+        ActionWords::parse(action).is_some_and(|it| matches!(it.verb, Verb::Hurry | Verb::Fire))
     }
 
     /// Returns the number of moves.

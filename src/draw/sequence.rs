@@ -284,7 +284,7 @@ fn event_content(lab: &Lab, step: &Step) -> Option<RowContent> {
         }
         (Cause::Input { input, .. }, _) => {
             let kind = if input.is_fault() { EventKind::Fault } else { EventKind::Action };
-            (kind, labels::action_label(lab, &input.to_string()))
+            (kind, labels::input_label(lab, input))
         }
         (_, Some(violation)) => (
             EventKind::Fault,

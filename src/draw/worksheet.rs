@@ -3,6 +3,7 @@
 //! The worksheet shows the run up to each question, and leaves the rest of the diagram blank. The next question's
 //! diagram reveals the previous answer, so that diagram is placed on the next page.
 
+use faultline_play_core::script::{ActionWords, Verb};
 use faultline_course::lesson::Lesson;
 use faultline_course::lesson::paper::{
     PaperCard, PaperChoice, PaperPrompt, PaperQuestion, PaperTask, paper_cards,
@@ -229,6 +230,14 @@ fn legend_entries(diagram: &Diagram) -> Vec<&'static str> {
 
 // ---- tasks ----
 
+/// Returns an allowed action with the verb that the page uses.
+fn allowed_action(text: &str) -> String {
+    match ActionWords::parse(text).filter(|it| it.verb == Verb::Hurry) {
+        Some(action) => format!("deliver {}", action.arguments_from(0)).trim_end().into(),
+        None => text.into(),
+    }
+}
+
 fn task_html(task: &PaperTask, edition: Edition) -> String {
     let list = |texts: &[String]| -> String {
         texts.iter().map(|text| format!("<li>{}</li>", AuthorText::new(text).to_html())).collect()
@@ -238,7 +247,7 @@ fn task_html(task: &PaperTask, edition: Edition) -> String {
             ("changing the program".into(), format!("<pre>{}</pre>", escape_html(program)))
         }
         None => (
-            task.allowed.join(", ").replace("hurry", "deliver"),
+            task.allowed.iter().map(|it| allowed_action(it)).collect::<Vec<_>>().join(", "),
             format!("<ol>{}</ol>", list(&task.solution)),
         ),
     };

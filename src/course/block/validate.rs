@@ -5,6 +5,7 @@ use faultline_play_core::analysis::compare;
 use faultline_play_core::analysis::compare::pairs::find_pair;
 use faultline_play_core::script::{self, ScriptError};
 
+use crate::prose::param_of_field;
 use super::{Block, Kind, buttons, error_in_line};
 use crate::figure::Figure;
 use crate::lesson;
@@ -33,14 +34,7 @@ pub fn check_reference(
     let figure = Figure::new(&block, lab).map_err(|error| error.message)?;
     match attribute {
         // An input field appends its own value.
-        "data-act"
-            if value
-                .strip_prefix("set ")
-                .and_then(|it| lab.param(it))
-                .is_some_and(|it| it.live) =>
-        {
-            Ok(())
-        }
+        "data-act" if param_of_field(lab, value).is_some_and(|it| it.live) => Ok(()),
         "data-act" => {
             figure.check_actions(value)?;
             buttons::check(value, &block.script(lab).map_err(|error| error.message)?)

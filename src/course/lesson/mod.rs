@@ -76,6 +76,7 @@ pub mod submission;
 mod validation;
 mod view;
 
+use faultline_play_core::script::ActionWords;
 use faultline_play_core::script::{Condition, Script};
 use faultline_sim::{NodeId, Span, Time};
 use serde::{Deserialize, Serialize};
@@ -246,6 +247,11 @@ pub struct Task {
 }
 
 impl Task {
+    /// Returns the first words of each allowed action.
+    pub(crate) fn allowed_actions(&self) -> impl Iterator<Item = ActionWords> {
+        self.allowed.iter().filter_map(|text| ActionWords::parse(text))
+    }
+
     /// Returns a task without goals, allowed actions or limits.
     fn new(line: usize, text: String, meanwhile: Script) -> Task {
         Task {

@@ -1,5 +1,6 @@
 //! Operators who press buttons without a diagnosis. A fair outage does not reward them.
 
+use faultline_play_core::script::Verb;
 use faultline_play_core::script::Action;
 
 use super::{OnCallShift, OperatorAction, Outage, ShiftError, Sliced};
@@ -46,7 +47,8 @@ impl Strategy {
 
     pub(super) fn order(self, actions: &[OperatorAction]) -> Vec<usize> {
         let restarts = |action: &OperatorAction| {
-            action.lines.iter().any(|line| matches!(&line.act, Action::Input(it) if it.to_string().starts_with("restart ")))
+            let mut acts = action.lines.iter().map(|line| &line.act);
+            acts.any(|act| matches!(act, Action::Input(it) if it.to_words().verb == Verb::Restart))
         };
         let mut order: Vec<usize> = (0..actions.len())
             .filter(|it| self != Strategy::RestartEverything || restarts(&actions[*it]))

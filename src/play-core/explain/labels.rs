@@ -8,32 +8,105 @@ use faultline_sim::{Input, MessageLabel, Metric, MsgId, NodeId, Span, Topic, msg
 
 use crate::explain::narrate::capitalized;
 use crate::explain::words::{field_name, format_percent, kind_name, timer_name};
+use crate::script::{ActionWords, Verb};
 
 /// Returns the label of an action given in script syntax: "Kill n4" for `crash n4`. Nodes have their
 /// [display names](Lab::node_name).
 pub fn action_label(lab: &Lab, words: &str) -> String {
-    let (verb, rest) = words.split_once(' ').unwrap_or((words, ""));
-    let (first, more) = rest.split_once(' ').unwrap_or((rest, ""));
-    // The id of a message can equal that of a node, so it must not be replaced by a name.
-    match (verb, first.parse::<MsgId>()) {
-        ("drop", Ok(id)) => tr!("Drop message {number}", number = id.0),
-        ("duplicate", Ok(id)) => tr!("Duplicate message {number}", number = id.0),
-        ("corrupt", Ok(id)) => tr!("Damage message {number}", number = id.0),
-        ("hurry", Ok(id)) => tr!("Deliver message {number} now", number = id.0),
-        ("delay", Ok(id)) => {
-            tr!("Delay message {number} by {delay}", number = id.0, delay = quantity_label(more))
-        }
-        ("deliver" | "hurry", _) => {
-            tr!("Deliver {message}", message = described_message(lab, rest))
-        }
-        ("drop", _) => tr!("Drop {message}", message = described_message(lab, rest)),
-        ("duplicate", _) => tr!("Duplicate {message}", message = described_message(lab, rest)),
-        _ => lab.with_node_names(&action_label_with_ids(lab, words)),
+    match ActionWords::parse(words) {
+        Some(action) => label_of(lab, &action),
+        None => lab.with_node_names(&capitalized(words)),
     }
 }
 
+/// Returns the [label](action_label) of an input.
+#[doc(hidden)]
+pub fn input_label(lab: &Lab, input: &Input) -> String {
+    label_of(lab, &input.into())
+}
+
+/// Returns the [label](action_label) of an action.
+#[doc(hidden)]
+pub fn label_of(lab: &Lab, action: &ActionWords) -> String {
+    let node = action.argument(0);
+    let rest = action.arguments_from(1);
+    let amount = quantity_label(&rest);
+    let is_zero = rest.parse() == Ok(Span::ZERO) || parse_ppm(&rest) == Some(0);
+    let message = || described_message(&action.arguments_from(0));
+    let as_written = || capitalized(&action.to_string());
+
+    let label = match (action.verb, action.message_id().map(|id| id.0)) {
+        _ if action.arguments.is_empty() => as_written(),
+        (Verb::Crash, _) => tr!("Kill {node}"),
+        (Verb::Restart, _) => tr!("Restart {node}"),
+        (Verb::Wipe, _) => tr!("Wipe the disk of {node}"),
+        (Verb::Pause, _) => tr!("Pause {node}"),
+        (Verb::Resume, _) => tr!("Resume {node}"),
+
+        (Verb::Slow | Verb::SlowDisk | Verb::Skew, _) if rest.is_empty() => as_written(),
+        (Verb::Slow, _) if is_zero => tr!("Restore the speed of {node}"),
+        (Verb::Slow, _) => tr!("Slow {node} by {amount}"),
+        (Verb::SlowDisk, _) if is_zero => tr!("Restore the disk speed of {node}"),
+        (Verb::SlowDisk, _) => tr!("Slow the disk of {node} by {amount}"),
+        (Verb::Skew, _) if is_zero => tr!("Restore the clock rate of {node}"),
+        (Verb::Skew, _) => tr!("Skew the clock of {node} by {amount}"),
+
+        (Verb::Cut, _) => tr!("Cut the link from {node} to {to}", to = rest),
+        (Verb::Heal, _) if action.arguments == ["all"] => tr!("Heal the network").into(),
+        (Verb::Heal, _) => tr!("Heal the link from {node} to {to}", to = rest),
+        (Verb::Partition, _) => partition_label(lab, &action.groups()),
+        (Verb::Link, _) => tr!("Change the link from {node} to {to}", to = action.argument(1)),
+
+        (Verb::Drop, Some(number)) => tr!("Drop message {number}"),
+        (Verb::Drop, None) => tr!("Drop {message}", message = message()),
+        (Verb::Duplicate, Some(number)) => tr!("Duplicate message {number}"),
+        (Verb::Duplicate, None) => tr!("Duplicate {message}", message = message()),
+        (Verb::Hurry, Some(number)) => tr!("Deliver message {number} now"),
+        (Verb::Hurry, None) => tr!("Deliver {message}", message = message()),
+        (Verb::Delay, Some(number)) => tr!("Delay message {number} by {delay}", delay = amount),
+        (Verb::Corrupt, Some(number)) => tr!("Damage message {number}"),
+        (Verb::Delay | Verb::Corrupt, None) => as_written(),
+
+        (Verb::Fire, _) => tr!("Fire the {timer} timer of {node}", timer = timer_name(&rest)),
+        (Verb::Command | Verb::Fault, _) => lab_action_label(lab, node, &rest),
+        (Verb::Set, _) => set_label(lab, node, &rest).unwrap_or_else(as_written),
+    };
+
+    lab.with_node_names(&label)
+}
+
+fn partition_label(lab: &Lab, groups: &[&[String]]) -> String {
+    match groups {
+        [[one], [other]] if let (Ok(one), Ok(other)) = (one.parse(), other.parse()) => {
+            cut_label(lab, one, other)
+        }
+        // The node keeps its links to all nodes that the partition does not list.
+        [[one], others] => {
+            let count = others.len();
+            trn!(count, "Cut {count} links of {nodes}", "Cut {count} links of {nodes}", nodes = one)
+        }
+        _ => tr!("Split the network").into(),
+    }
+}
+
+fn set_label(lab: &Lab, name: &str, value: &str) -> Option<String> {
+    let param = lab.param(name)?;
+    let value = param.read(value).ok()?;
+    let shown = if param.choices.is_empty() {
+        setting_label(param, value)
+    } else {
+        choice_label(lab, param, &param.text(value))
+    };
+    Some(labelled(param.label, &shown))
+}
+
+/// Returns whether an action is a partition of more than two nodes.
+fn splits_network(action: &ActionWords) -> bool {
+    action.verb == Verb::Partition && action.groups().concat().len() > 2
+}
+
 /// Puts a script's description of a message into words.
-fn described_message(lab: &Lab, description: &str) -> String {
+fn described_message(description: &str) -> String {
     let description = description
         .strip_prefix("* ")
         .map_or(description.into(), |ends| format!("anything {ends}"));
@@ -48,29 +121,25 @@ fn described_message(lab: &Lab, description: &str) -> String {
         _ => description.clone(),
     };
 
-    lab.with_node_names(&text.replace('*', tr!("any node")))
+    text.replace('*', tr!("any node"))
 }
 
 /// Like [`action_label`], but with enough detail to repeat the action: the groups of a partition, or a link's settings.
 #[doc(hidden)]
 pub fn detailed_action_label(lab: &Lab, words: &str) -> String {
-    match words.split_once(' ') {
-        Some(("partition", groups)) if groups.split(' ').count() > 3 => {
-            let group =
-                |nodes: &str| format!("({})", comma_list(&nodes.split(' ').collect::<Vec<_>>()));
-            let groups =
-                groups.split(" | ").map(group).reduce(|first, last| tr!("{first} and {last}"));
-            lab.with_node_names(&tr!(
-                "Split the network into {groups}",
-                groups = groups.unwrap_or_default()
-            ))
-        }
-        Some(("link", rest)) if let Some(settings) = rest.splitn(3, ' ').nth(2) => {
-            let settings: Vec<String> = settings.split(' ').map(link_setting_label).collect();
-            labelled(&action_label(lab, words), &comma_list(&settings))
-        }
-        Some(("crash", "leader")) => tr!("Kill the leader").into(),
-        _ => action_label(lab, words),
+    let Some(action) = ActionWords::parse(words) else { return action_label(lab, words) };
+
+    if splits_network(&action) {
+        let groups = action.groups().into_iter().map(|nodes| format!("({})", comma_list(nodes)));
+        let groups = groups.reduce(|first, last| tr!("{first} and {last}")).unwrap_or_default();
+        lab.with_node_names(&tr!("Split the network into {groups}"))
+    } else if action.verb == Verb::Link && action.arguments.len() > 2 {
+        let settings = action.arguments[2..].iter().map(|it| link_setting_label(it));
+        labelled(&label_of(lab, &action), &comma_list(&settings.collect::<Vec<_>>()))
+    } else if action.verb == Verb::Crash && action.arguments == ["leader"] {
+        tr!("Kill the leader").into()
+    } else {
+        label_of(lab, &action)
     }
 }
 
@@ -106,7 +175,7 @@ pub(crate) fn inputs_label(lab: &Lab, inputs: &[&Input]) -> String {
                 .filter_map(|it| if let Input::Fault(node, _) = it { Some(*node) } else { None });
             tr!("Faults in {nodes}", nodes = format_list(&nodes.collect::<Vec<_>>()))
         }
-        _ => return action_label(lab, &inputs[0].to_string()),
+        _ => return input_label(lab, inputs[0]),
     };
 
     lab.with_node_names(&label)
@@ -151,73 +220,23 @@ pub fn with_quotation_marks(message: &str) -> String {
 
 /// Shortens a duration or a clock skew in script syntax: "681 ms" for `681770us`. Other words are unchanged.
 fn quantity_label(word: &str) -> String {
-    match (word.parse::<Span>(), word.strip_suffix("ppm").map(str::parse::<i32>)) {
+    match (word.parse::<Span>(), parse_ppm(word)) {
         (Ok(Span(0)), _) => "0 ms".into(),
         (Ok(Span(us @ 10_000..)), _) => Span::from_ms(us / 1_000).to_string(),
         (Ok(span), _) => span.to_string(),
-        (_, Some(Ok(ppm @ -9_999..=9_999))) => format_percent(ppm),
-        (_, Some(Ok(ppm))) => format_percent(ppm - ppm % 1_000),
+        (_, Some(ppm @ -9_999..=9_999)) => format_percent(ppm),
+        (_, Some(ppm)) => format_percent(ppm - ppm % 1_000),
         _ => word.into(),
     }
+}
+
+fn parse_ppm(word: &str) -> Option<i32> {
+    word.strip_suffix("ppm")?.parse().ok()
 }
 
 /// Returns whether the lab gives this node a display name that differs from its id.
 pub fn has_name(lab: &Lab, node: NodeId) -> bool {
     lab.node_name(node) != node.to_string()
-}
-
-fn action_label_with_ids(lab: &Lab, words: &str) -> String {
-    let (verb, rest) = words.split_once(' ').unwrap_or((words, ""));
-    let (node, more) = rest.split_once(' ').unwrap_or((rest, ""));
-    let amount = quantity_label(more);
-    let is_zero = more.contains('0') && !more.contains(|it| matches!(it, '1'..='9'));
-
-    match verb {
-        "slow" if is_zero => tr!("Restore the speed of {node}"),
-        "slow-disk" if is_zero => tr!("Restore the disk speed of {node}"),
-        "skew" if is_zero => tr!("Restore the clock rate of {node}"),
-        "crash" => tr!("Kill {node}", node = rest),
-        "restart" if !rest.is_empty() => tr!("Restart {node}", node = rest),
-        "pause" if !rest.is_empty() => tr!("Pause {node}", node = rest),
-        "resume" if !rest.is_empty() => tr!("Resume {node}", node = rest),
-        "partition" => match rest.split(" | ").collect::<Vec<_>>()[..] {
-            [one, other] if let (Ok(one), Ok(other)) = (one.parse(), other.parse()) => {
-                cut_label(lab, one, other)
-            }
-            // The node keeps its links to all nodes that the partition does not list.
-            [one, others] if !one.contains(' ') => {
-                let count = others.split(' ').count();
-                trn!(
-                    count,
-                    "Cut {count} links of {nodes}",
-                    "Cut {count} links of {nodes}",
-                    nodes = one
-                )
-            }
-            _ => tr!("Split the network").into(),
-        },
-        "wipe" => tr!("Wipe the disk of {node}", node = rest),
-        "slow" if !more.is_empty() => tr!("Slow {node} by {amount}"),
-        "slow-disk" if !more.is_empty() => tr!("Slow the disk of {node} by {amount}"),
-        "skew" if !more.is_empty() => tr!("Skew the clock of {node} by {amount}"),
-        "heal" if rest == "all" => tr!("Heal the network").into(),
-        "heal" => tr!("Heal the link from {node} to {to}", to = more),
-        "cut" => tr!("Cut the link from {node} to {to}", to = more),
-        "fire" => tr!("Fire the {timer} timer of {node}", timer = timer_name(more)),
-        "link" => tr!(
-            "Change the link from {node} to {to}",
-            to = more.split(' ').next().unwrap_or_default()
-        ),
-        "command" | "fault" => lab_action_label(lab, node, more),
-        "set" => match lab.param(node).and_then(|param| Some((param, param.read(more).ok()?))) {
-            Some((param, value)) if !param.choices.is_empty() => {
-                labelled(param.label, &choice_label(lab, param, &param.text(value)))
-            }
-            Some((param, value)) => labelled(param.label, &setting_label(param, value)),
-            None => capitalized(words),
-        },
-        _ => capitalized(words),
-    }
 }
 
 /// Labels of the commands, faults and settings that many labs have.
@@ -331,14 +350,19 @@ pub fn choice_label(lab: &Lab, param: &Param, word: &str) -> String {
 
 /// Returns the label of a fault as the fault-to-failure chain displays it: "n4 crashed" for `crash n4`.
 pub fn fault_label(lab: &Lab, text: &str) -> String {
-    match text.split_once(' ') {
-        Some(("crash", node)) => note_with_names(lab, &tr!("{node} crashed")),
-        Some(("pause", node)) => note_with_names(lab, &tr!("{node} paused")),
-        Some(("partition", groups)) if groups.split(' ').count() > 3 => tr!("network split").into(),
-        Some((verb, _)) if crate::script::suggest::action_verbs().any(|known| known == verb) => {
-            action_label(lab, text)
-        }
-        _ => note_with_names(lab, text),
+    let Some(action) = ActionWords::parse(text).filter(|it| !it.arguments.is_empty()) else {
+        return note_with_names(lab, text);
+    };
+
+    let node = action.arguments_from(0);
+    if action.verb == Verb::Crash {
+        note_with_names(lab, &tr!("{node} crashed"))
+    } else if action.verb == Verb::Pause {
+        note_with_names(lab, &tr!("{node} paused"))
+    } else if splits_network(&action) {
+        tr!("network split").into()
+    } else {
+        label_of(lab, &action)
     }
 }
 

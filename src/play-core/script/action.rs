@@ -6,10 +6,7 @@ use std::fmt;
 use faultline_sim::{Input, LinkSettings, MsgId, NodeId, Span};
 
 use super::message_pattern::MessagePattern;
-use super::{Party, suggest, values};
-
-/// The verbs of the actions that apply to a message.
-const MESSAGE_VERBS: [&str; 6] = ["drop", "delay", "duplicate", "corrupt", "hurry", "deliver"];
+use super::{ActionWords, Party, Verb, suggest, values};
 
 /// Resolves the names in an action. At run time, names are resolved against the current state of the run. During
 /// parsing, they are only validated.
@@ -91,37 +88,33 @@ impl Template {
         }
     }
 
-    /// Returns the name of the timer that the action fires, if it fires one.
+    /// Returns the action's verb and arguments.
     #[doc(hidden)]
-    pub fn timer(&self) -> Option<String> {
+    pub fn to_words(&self) -> ActionWords {
         match &self.0 {
-            TemplateForm::Resolved(Input::FireTimer(_, timer)) => Some(timer.clone()),
-            TemplateForm::Resolved(_) => None,
+            TemplateForm::Resolved(input) => input.into(),
             TemplateForm::Unresolved(text) => {
-                let (_, timer) = text.strip_prefix("fire ")?.split_once(' ')?;
-                Some(timer.to_string())
+                ActionWords::parse(text).expect("a template has been parsed")
             }
         }
     }
 
+    /// Returns the name of the timer that the action fires, if it fires one.
+    #[doc(hidden)]
+    pub fn timer(&self) -> Option<String> {
+        let action = self.to_words();
+        (action.verb == Verb::Fire).then(|| action.arguments_from(1))
+    }
+
     /// Returns whether the action applies to a message.
     pub(super) fn is_about_message(&self) -> bool {
-        self.to_string().split(' ').next().is_some_and(|verb| MESSAGE_VERBS.contains(&verb))
+        self.to_words().verb.is_about_message()
     }
 
     /// Returns the arguments that may name a node.
     pub fn words(&self) -> impl Iterator<Item = String> {
-        let text = self.to_string();
-        let words: Vec<String> =
-            text.split([' ', '|']).filter(|word| !word.is_empty()).map(str::to_string).collect();
-        let named = match words[0].as_str() {
-            "command" | "fault" | "fire" => 2,
-            "set" => 1,
-            verb if MESSAGE_VERBS.contains(&verb) => 1,
-            _ => words.len(),
-        };
-
-        words.into_iter().take(named).skip(1)
+        let ActionWords { verb, arguments } = self.to_words();
+        arguments.into_iter().filter(|word| word != "|").take(verb.node_count())
     }
 
     /// Parses an action, and validates its words as far as `names` can.
@@ -197,38 +190,38 @@ struct ActionParser<'a> {
 
 fn read(words: &[Word<'_>], names: &dyn Names) -> ParseResult<Input> {
     let mut reader = ActionParser { words, names, next_index: 0 };
-    let verb = reader.next_word("an action")?;
-    let input = match verb.text {
-        "crash" => Input::Crash(reader.parse_node()?),
-        "restart" => Input::Restart(reader.parse_node()?),
-        "wipe" => Input::Wipe(reader.parse_node()?),
-        "pause" => Input::Pause(reader.parse_node()?),
-        "resume" => Input::Resume(reader.parse_node()?),
-        "slow" => Input::Slow(reader.parse_node()?, reader.parse_span()?),
-        "slow-disk" => Input::SlowDisk(reader.parse_node()?, reader.parse_span()?),
-        "skew" => Input::Skew(reader.parse_node()?, reader.parse_skew()?),
-        "cut" => Input::Cut(reader.parse_node()?, reader.parse_node()?),
-        "heal" if reader.peek() == Some("all") => {
+    let Word { column, text, .. } = reader.next_word("an action")?;
+    let Some(verb) = Verb::from_word(text) else {
+        let message = format!("`{text}` is not an action{}", suggest::unknown_verb_hint(text));
+        return Err(ParseError { column, message });
+    };
+
+    let input = match verb {
+        Verb::Crash => Input::Crash(reader.parse_node()?),
+        Verb::Restart => Input::Restart(reader.parse_node()?),
+        Verb::Wipe => Input::Wipe(reader.parse_node()?),
+        Verb::Pause => Input::Pause(reader.parse_node()?),
+        Verb::Resume => Input::Resume(reader.parse_node()?),
+        Verb::Slow => Input::Slow(reader.parse_node()?, reader.parse_span()?),
+        Verb::SlowDisk => Input::SlowDisk(reader.parse_node()?, reader.parse_span()?),
+        Verb::Skew => Input::Skew(reader.parse_node()?, reader.parse_skew()?),
+        Verb::Cut => Input::Cut(reader.parse_node()?, reader.parse_node()?),
+        Verb::Heal if reader.peek() == Some("all") => {
             reader.next_index += 1;
             Input::HealAll
         }
-        "heal" => Input::Heal(reader.parse_node()?, reader.parse_node()?),
-        "partition" => reader.parse_partition()?,
-        "link" => reader.parse_link()?,
-        "drop" => Input::Drop(reader.parse_message(0)?),
-        "duplicate" => Input::Duplicate(reader.parse_message(0)?),
-        "delay" => Input::Delay(reader.parse_message(1)?, reader.parse_span()?),
-        "hurry" | "deliver" => Input::Hurry(reader.parse_message(0)?),
-        "corrupt" => Input::Corrupt(reader.parse_message(0)?),
-        "fire" => Input::FireTimer(reader.parse_node()?, reader.parse_timer_name()?),
-        "command" => Input::Command(reader.parse_node()?, reader.parse_command_or_fault(false)?),
-        "fault" => Input::Fault(reader.parse_node()?, reader.parse_command_or_fault(true)?),
-        "set" => reader.parse_set()?,
-        other => {
-            let message =
-                format!("`{other}` is not an action{}", suggest::unknown_verb_hint(other));
-            return Err(ParseError { column: verb.column, message });
-        }
+        Verb::Heal => Input::Heal(reader.parse_node()?, reader.parse_node()?),
+        Verb::Partition => reader.parse_partition()?,
+        Verb::Link => reader.parse_link()?,
+        Verb::Drop => Input::Drop(reader.parse_message(0)?),
+        Verb::Duplicate => Input::Duplicate(reader.parse_message(0)?),
+        Verb::Delay => Input::Delay(reader.parse_message(1)?, reader.parse_span()?),
+        Verb::Hurry => Input::Hurry(reader.parse_message(0)?),
+        Verb::Corrupt => Input::Corrupt(reader.parse_message(0)?),
+        Verb::Fire => Input::FireTimer(reader.parse_node()?, reader.parse_timer_name()?),
+        Verb::Command => Input::Command(reader.parse_node()?, reader.parse_command_or_fault(false)?),
+        Verb::Fault => Input::Fault(reader.parse_node()?, reader.parse_command_or_fault(true)?),
+        Verb::Set => reader.parse_set()?,
     };
 
     match reader.words.get(reader.next_index) {

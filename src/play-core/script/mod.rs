@@ -49,6 +49,7 @@ pub mod setup;
 #[doc(hidden)]
 pub mod suggest;
 pub mod values;
+mod verb;
 mod verdict;
 
 use std::fmt;
@@ -65,6 +66,8 @@ pub use check::{condition_errors, started_run};
 #[doc(hidden)]
 pub use predicate::Predicate;
 pub use suggest::{lab_named, no_scenario};
+#[doc(hidden)]
+pub use verb::{ActionWords, Arguments, Verb};
 pub use verdict::{VERDICTS, VerdictCondition};
 
 /// The syntax and description of every script action, for help texts.

@@ -11,6 +11,7 @@ use std::cmp::Reverse;
 use faultline_sim::view::Envelope;
 use faultline_sim::{Cause, Input, InputError, MsgId, StepIndex, Time, msg, tr};
 
+use crate::script::ActionWords;
 use super::seek::{REPLAY_MAX, SeekControl};
 use super::{
     ActionResult, Chip, ChipEdit, EditResult, Halt, RejectedAction, RunEdit, RunId, Session,
@@ -514,10 +515,13 @@ impl Session {
             return Err(InputError(tr!("no {kind} from {from} to {to} is in flight at that time")));
         };
 
-        let old = message_id_in(words).map_or_else(String::new, |id| id.to_string());
-        let word = |word: &str| if word == old { now.id.to_string() } else { word.to_string() };
-        let words: Vec<String> = words.split(' ').map(word).collect();
-        self.read_input(&words.join(" "))
+        match ActionWords::parse(words) {
+            Some(mut action) if action.message_id().is_some() => {
+                action.arguments[0] = now.id.to_string();
+                self.read_input(&action.to_string())
+            }
+            _ => self.read_input(words),
+        }
     }
 
     /// Returns the index of the chip that was applied at this step, or rejected at this time.
@@ -550,7 +554,5 @@ fn insert_by_time(
 
 /// Returns the message id in an action's text, if any.
 fn message_id_in(words: &str) -> Option<MsgId> {
-    let verbs = ["drop", "duplicate", "delay", "hurry", "corrupt"];
-    let (verb, rest) = words.split_once(' ')?;
-    verbs.contains(&verb).then(|| rest.split(' ').next()?.parse().ok()).flatten()
+    ActionWords::parse(words)?.message_id()
 }

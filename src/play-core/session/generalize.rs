@@ -1,5 +1,6 @@
 //! Generalizes a run into a script that also works with other seeds and settings.
 
+use crate::script::ActionWords;
 use crate::script::{Action, Condition, Line, Script, Template, Trigger, read_action};
 use crate::session::history::Recorded;
 use faultline_sim::{Input, NodeId, Time};
@@ -172,8 +173,7 @@ fn replaceable_node(input: &Input) -> Option<NodeId> {
 
 /// Returns the same action with its node replaced by the selector `role`.
 fn with_selector(input: &Input, role: &str, lab: &'static faultline_kit::Lab) -> Option<Action> {
-    let text = Template::from(input.clone()).to_string();
-    let mut words: Vec<&str> = text.split(' ').collect();
-    *words.get_mut(1)? = role;
-    read_action(&words.join(" "), lab).ok()
+    let mut action = ActionWords::from(input);
+    *action.arguments.first_mut()? = role.into();
+    read_action(&action.to_string(), lab).ok()
 }

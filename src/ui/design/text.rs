@@ -7,6 +7,7 @@ use yew::prelude::*;
 use faultline_kit::design::TextError;
 use faultline_sim::tr;
 
+use crate::state::Copied;
 use super::DesignContext;
 use crate::state::{Edit, Msg, NotifyMsg};
 use crate::store::{self, Draft, OtherVersion};
@@ -131,7 +132,7 @@ impl Component for TextEditor {
         let text = self.text.clone();
         let copy = editor
             .dispatch
-            .reform(move |_: MouseEvent| Msg::Notify(NotifyMsg::Copy(text.clone(), "text")));
+            .reform(move |_: MouseEvent| Msg::Notify(NotifyMsg::Copy(text.clone(), Copied::Text)));
         html! {
             <div class="design-text">
                 if !self.can_store {

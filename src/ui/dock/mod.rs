@@ -12,7 +12,7 @@ use yew::prelude::{
 use faultline_controller::Shared;
 use faultline_draw::stage::SuggestedAction;
 use faultline_play_core::RunId;
-use faultline_play_core::explain::labels::action_label;
+use faultline_play_core::explain::labels::input_label;
 use faultline_play_core::share::embed::options::Action;
 use faultline_sim::language::translate;
 use faultline_sim::{Input, Scene, msg, tr};
@@ -177,7 +177,7 @@ impl DockProps {
         let is_cut = self.scene.links.iter().any(|link| link.cut || link.settings.is_some());
         let heal = SuggestedAction::new(tr!("Heal the network"), vec![Input::HealAll]);
         let heal = (is_cut
-            && self.allowed.includes("heal all")
+            && self.allowed.includes(&Input::HealAll)
             && self.suggested_actions.iter().all(|action| action.inputs != heal.inputs))
         .then_some(heal);
         let items = others.iter().chain(&heal).map(|act| {
@@ -232,7 +232,7 @@ impl DockProps {
 
     fn action_button(&self, act: &SuggestedAction, is_main: bool) -> Html {
         // A narrow dock hides what the label adds to the plain action, as in "Kill n4, the leader".
-        let plain = act.inputs.first().map(|it| action_label(self.settings.lab, &it.to_string()));
+        let plain = act.inputs.first().map(|it| input_label(self.settings.lab, it));
         let added = plain.and_then(|plain| act.label.strip_prefix(&plain));
         let qualifier = added
             .filter(|it| act.inputs.len() == 1 && it.starts_with([',', '，']))

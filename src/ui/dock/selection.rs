@@ -2,6 +2,7 @@
 
 use yew::prelude::{Html, MouseEvent, classes, html};
 
+use faultline_play_core::script::Verb;
 use faultline_controller::join_phrases;
 use faultline_draw::stage::Request;
 use faultline_play_core::WhySubject;
@@ -57,7 +58,7 @@ fn input_button(props: &DockProps, icon: Icon, label: (&str, &str), input: Input
 }
 
 fn inputs_button(props: &DockProps, icon: Icon, label: (&str, &str), inputs: Vec<Input>) -> Html {
-    if !inputs.iter().all(|input| props.allowed.includes(&input.to_string())) {
+    if !inputs.iter().all(|input| props.allowed.includes(input)) {
         return html! {};
     }
     let kind = inputs.first().map_or("", |input| Action::of(input).class());
@@ -78,7 +79,7 @@ fn node_actions(props: &DockProps, id: NodeId) -> Html {
     let title = lab.node_name(id);
 
     let takes_commands =
-        lab.commands_of(id).iter().any(|it| props.allowed.includes_own("command", id, it));
+        lab.commands_of(id).iter().any(|it| props.allowed.includes_own(Verb::Command, id, it));
     let ask = takes_commands.then(|| {
         action_button(
             props,
@@ -193,7 +194,7 @@ fn link_actions(props: &DockProps, a: NodeId, b: NodeId) -> Html {
             } else {
                 { inputs_button(props, Icon::Corrupt, (tr!("Lose 30 %"), ""), lossy) }
             }
-            if props.allowed.includes("link") { { more_button(props) } }
+            if props.allowed.includes_verb(Verb::Link) { { more_button(props) } }
         </>
     }
 }
@@ -230,7 +231,7 @@ fn message_actions(props: &DockProps, id: MsgId) -> Html {
             { input_button(props, Icon::Columns, (tr!("action on a message" => "Duplicate"), &tr!("Duplicate message {number}")), Input::Duplicate(id)) }
             { input_button(props, Icon::Corrupt, (tr!("action on a message" => "Damage"), &tr!("Damage message {number}")), Input::Corrupt(id)) }
             { input_button(props, Icon::FastForward, (tr!("Deliver now"), ""), Input::Hurry(id)) }
-            if props.allowed.includes("delay") { { more_button(props) } }
+            if props.allowed.includes_verb(Verb::Delay) { { more_button(props) } }
         </>
     }
 }

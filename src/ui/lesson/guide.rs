@@ -158,7 +158,7 @@ impl PageHost for Guide {
     fn allowed_actions(&self) -> AllowedActions {
         let allowed =
             self.host.card().as_ref().and_then(|it| Some(it.task.as_ref()?.allowed.clone()));
-        AllowedActions(Some(allowed.unwrap_or_default()))
+        AllowedActions::only(&allowed.unwrap_or_default())
     }
 
     fn is_assignment(&self) -> bool {

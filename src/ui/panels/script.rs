@@ -9,6 +9,7 @@ use faultline_play_core::explain::labels;
 use faultline_play_core::explain::words::format_clock;
 use faultline_sim::tr;
 
+use crate::state::Copied;
 use crate::state::{Dialog, MarkerMsg, Msg, NotifyMsg, PanelMsg};
 use crate::widgets::Icon;
 
@@ -27,7 +28,7 @@ pub fn Script(props: &ScriptProps) -> Html {
     let text = props.script.to_string();
     let copy = props
         .dispatch
-        .reform(move |_: MouseEvent| Msg::Notify(NotifyMsg::Copy(text.clone(), "script")));
+        .reform(move |_: MouseEvent| Msg::Notify(NotifyMsg::Copy(text.clone(), Copied::Script)));
 
     // Let the share dialog build the link, so that the compression code stays out of the panels' chunk.
     let share =

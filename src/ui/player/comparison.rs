@@ -4,6 +4,7 @@ use wasm_bindgen_futures::spawn_local;
 
 use faultline_play_core::share::embed::{Frame, SNIPPETS};
 
+use crate::state::Copied;
 use crate::browser;
 use crate::chunk::{AnyChunk, LOAD_ERROR_MESSAGE};
 use crate::route::compare_hash;
@@ -58,6 +59,6 @@ impl Player {
     pub fn copy_embed_snippet(&self) {
         let url = browser::absolute_url(&format!("/embed{}", self.comparison_route()));
         let frame = Frame { url, title: self.comparison_title(), height: FRAME_HEIGHT };
-        self.copy_to_clipboard(&(SNIPPETS[0].write)(&frame), "frame");
+        self.copy_to_clipboard(&(SNIPPETS[0].write)(&frame), Copied::Frame);
     }
 }

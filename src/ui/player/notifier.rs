@@ -5,6 +5,7 @@ use wasm_bindgen_futures::spawn_local;
 use faultline_play_core::share::link::{Link, Look};
 use faultline_sim::tr;
 
+use crate::state::Copied;
 use crate::browser;
 use crate::chunk::{AnyChunk, LOAD_ERROR_MESSAGE};
 use crate::share::SHARE;
@@ -20,7 +21,7 @@ impl Player {
             NotifyMsg::CopyLink => self.copy_link(),
             NotifyMsg::CopyComparisonLink => {
                 let url = browser::absolute_url(&(COMPARE.get().route)(self));
-                self.copy_to_clipboard(&url, "link");
+                self.copy_to_clipboard(&url, Copied::Link);
             }
             NotifyMsg::CopyComparisonFrame => (COMPARE.get().copy_frame)(self),
         }
@@ -42,7 +43,7 @@ impl Player {
     fn copy_link(&self) {
         if SHARE.is_loaded() {
             let link = Link { look: Look::default(), ..self.current_link(self.session(0)) };
-            return self.copy_to_clipboard(&(SHARE.get().share_url)(&link), "link");
+            return self.copy_to_clipboard(&(SHARE.get().share_url)(&link), Copied::Link);
         }
 
         let dispatch = self.dispatch(0);
@@ -55,14 +56,14 @@ impl Player {
         });
     }
 
-    pub fn copy_to_clipboard(&self, text: &str, what: &'static str) {
+    pub fn copy_to_clipboard(&self, text: &str, what: Copied) {
         let dispatch = self.dispatch(0);
         let copied = match what {
-            "link" | "The link" => tr!("Link copied."),
-            "script" => tr!("Script copied."),
-            "frame" | "The frame" => tr!("Frame copied."),
-            "The code" => tr!("Code copied."),
-            _ => tr!("Text copied."),
+            Copied::Link => tr!("Link copied."),
+            Copied::Script => tr!("Script copied."),
+            Copied::Frame => tr!("Frame copied."),
+            Copied::Code => tr!("Code copied."),
+            Copied::Text => tr!("Text copied."),
         };
 
         browser::copy_to_clipboard(text, move |done| {

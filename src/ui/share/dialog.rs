@@ -9,6 +9,7 @@ use faultline_sim::language::translate;
 use faultline_sim::{msg, tr};
 use yew::prelude::{Component, Context, Event, Html, MouseEvent, Properties, html};
 
+use crate::state::Copied;
 use super::widgets::{copy_button, length_notice, qr_code, qr_code_or_text, render_readonly_text};
 use super::{ShareData, file, share_url};
 use crate::{browser, state};
@@ -264,7 +265,7 @@ impl ShareDialog {
         let url = share_url(&self.chosen_link(share));
         html! {
             <>
-                <div class="row">{ copy_button(share, url.clone(), "The link") }{ length_notice(&url) }</div>
+                <div class="row">{ copy_button(share, url.clone(), Copied::Link) }{ length_notice(&url) }</div>
                 { render_readonly_text(tr!("web address" => "Link"), &url) }
             </>
         }
@@ -292,7 +293,7 @@ impl ShareDialog {
                 <p>{ tr!("The link opens this run paused, with large text. The right arrow key or a clicker goes to the next caption or moment, and B blanks the screen.") }</p>
                 { render_readonly_text(tr!("web address" => "Link"), &url) }
                 <div class="row">
-                    { copy_button(share, url.clone(), "The link") }
+                    { copy_button(share, url.clone(), Copied::Link) }
                     <a class="button" href={url} target="_blank" rel="noopener">{ tr!("Open it") }</a>
                 </div>
                 <details class="wall">

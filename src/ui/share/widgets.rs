@@ -5,6 +5,7 @@ use faultline_play_core::share::link::HASH_MAX;
 use faultline_sim::{tr, trn};
 use yew::prelude::{Html, MouseEvent, html};
 
+use crate::state::Copied;
 use super::ShareData;
 use crate::state::{Msg, NotifyMsg};
 
@@ -42,7 +43,7 @@ pub(super) fn length_notice(url: &str) -> Html {
     }
 }
 
-pub(super) fn copy_button(share: &ShareData, text: String, what: &'static str) -> Html {
+pub(super) fn copy_button(share: &ShareData, text: String, what: Copied) -> Html {
     let onclick = share
         .dispatch
         .reform(move |_: MouseEvent| Msg::Notify(NotifyMsg::Copy(text.clone(), what)));

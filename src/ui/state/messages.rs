@@ -52,12 +52,22 @@ pub enum DiagramMsg {
     HoverMessage(MsgId),
 }
 
+/// The kind of a copied text, which the confirmation names.
+#[derive(Clone, Copy)]
+pub enum Copied {
+    Link,
+    Script,
+    Frame,
+    Code,
+    Text,
+}
+
 /// Errors in the page's forms, and the clipboard.
 pub enum NotifyMsg {
     /// Shows and announces an error.
     ShowError(String),
-    /// Copies the first field to the clipboard. The second field describes the copied text in the confirmation toast.
-    Copy(String, &'static str),
+    /// Copies a text to the clipboard.
+    Copy(String, Copied),
     /// Copies a link to the current position.
     CopyLink,
     CopyComparisonLink,

@@ -2,6 +2,7 @@
 
 use yew::prelude::{Callback, Html, MouseEvent, Properties, SubmitEvent, component, html};
 
+use faultline_play_core::script::Verb;
 use faultline_draw::{ActionField, FieldKind, GROUPS, action_fields, action_text};
 use faultline_kit::Lab;
 use faultline_play_core::explain::labels::with_quotation_marks;
@@ -145,15 +146,9 @@ fn render_field_input(props: &ChipFormProps, index: usize, field: &ActionField) 
 }
 
 /// Returns the verbs that take the same arguments as `verb`, including `verb` itself.
-fn compatible_verbs(verb: &str) -> Vec<&str> {
-    const COMPATIBLE_VERBS: [&[&str]; 4] = [
-        &["crash", "restart", "wipe", "pause", "resume"],
-        &["slow", "slow-disk"],
-        &["cut", "heal"],
-        &["drop", "duplicate", "hurry", "corrupt"],
-    ];
-    let group = COMPATIBLE_VERBS.iter().find(|group| group.contains(&verb));
-    group.map_or_else(|| vec![verb], |group| group.to_vec())
+fn compatible_verbs(verb: &str) -> Vec<&'static str> {
+    let arguments = Verb::from_word(verb).map(Verb::arguments);
+    Verb::ALL.into_iter().filter(|it| Some(it.arguments()) == arguments).map(Verb::word).collect()
 }
 
 fn render_text_form(props: &ChipFormProps, index: usize, chip: &Chip) -> Html {

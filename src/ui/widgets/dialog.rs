@@ -2,6 +2,7 @@
 
 use yew::prelude::{Callback, Event, Html, MouseEvent, Properties, SubmitEvent, component, html};
 
+use faultline_play_core::script::Verb;
 use faultline_kit::Lab;
 use faultline_play_core::explain::announce::Level;
 use faultline_play_core::explain::strip::{STAGES, stage_meaning};
@@ -155,7 +156,7 @@ pub struct CommandDialogProps {
 pub fn CommandDialog(props: &CommandDialogProps) -> Html {
     let node = props.node;
     let mut commands = props.lab.commands_of(node);
-    commands.retain(|command| props.allowed.includes_own("command", node, command));
+    commands.retain(|command| props.allowed.includes_own(Verb::Command, node, command));
 
     let example = commands.first().map_or(String::new(), |command| command.example());
     let onsubmit = props.dispatch.reform(move |event: SubmitEvent| {

@@ -2,6 +2,7 @@
 
 use yew::prelude::{Callback, Html, MouseEvent, Properties, SubmitEvent, component, html};
 
+use faultline_play_core::script::Verb;
 use faultline_controller::Shared;
 use faultline_kit::{Definition, Lab};
 use faultline_play_core::explain::labels;
@@ -94,8 +95,7 @@ fn render_action_form(
     read: fn(NodeId, &str) -> Result<Input, String>,
 ) -> Html {
     let id = props.node;
-    let example = read(id, values[1]).map(|input| input.to_string()).unwrap_or_default();
-    if example.rsplit_once(' ').is_some_and(|(action, _)| !props.allowed.includes(action)) {
+    if read(id, values[1]).is_ok_and(|example| !props.allowed.includes_at(Verb::of(&example), id)) {
         return html! {};
     }
 
@@ -121,7 +121,7 @@ fn render_action_form(
 /// Renders the form for a lab-specific fault. If the fault takes arguments, the form has a text field.
 fn render_lab_fault_form(props: &NodeFormProps, fault: &'static Definition) -> Html {
     let id = props.node;
-    if !props.allowed.includes_own("fault", id, fault) {
+    if !props.allowed.includes_own(Verb::Fault, id, fault) {
         return html! {};
     }
 
@@ -135,7 +135,7 @@ fn render_lab_fault_form(props: &NodeFormProps, fault: &'static Definition) -> H
 
     let is_fixed = !fault.name.contains(' ');
     let (kind, label) = if is_fixed {
-        ("hidden", labels::action_label(props.lab, &format!("fault {id} {}", fault.name)))
+        ("hidden", labels::input_label(props.lab, &Input::Fault(id, fault.name.into())))
     } else {
         ("text", tr!("Inject into {node}", node = props.lab.node_in_sentence(id)))
     };

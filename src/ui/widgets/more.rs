@@ -2,6 +2,7 @@
 
 use yew::prelude::{Callback, Html, MouseEvent, Properties, SubmitEvent, component, html};
 
+use faultline_play_core::script::Verb;
 use faultline_controller::Shared;
 use faultline_kit::Lab;
 use faultline_play_core::explain::words::{SceneExt, format_span};
@@ -64,7 +65,7 @@ fn render_node_actions(props: &MoreActionsProps, node: &SceneNode) -> Html {
 
     let timers = node.condition != Condition::Down
         && !node.timers.is_empty()
-        && props.allowed.includes(&format!("fire {}", node.id));
+        && props.allowed.includes_at(Verb::Fire, node.id);
     html! {
         <>
             if timers {
@@ -89,7 +90,7 @@ fn render_node_actions(props: &MoreActionsProps, node: &SceneNode) -> Html {
 
 fn render_message_actions(props: &MoreActionsProps, id: MsgId) -> Html {
     let act = |words: &'static str, input: Input| {
-        if !props.allowed.includes(&input.to_string()) {
+        if !props.allowed.includes(&input) {
             return html! {};
         }
         let onclick = props

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use faultline_play_core::script::ActionWords;
 use faultline_kit::{Run, say_why};
 use faultline_play_core::analysis::search::DesignTrial;
 use faultline_play_core::explain::placeholders::expand_placeholders;
@@ -541,16 +542,10 @@ pub fn action_filter(task: &Task) -> ActionFilter {
         });
     }
 
-    let allowed = task.allowed.clone();
+    let allowed: Vec<ActionWords> = task.allowed_actions().collect();
     Rc::new(move |input: &Input| {
-        let words = input.to_string();
-        let fits = |act: &String| {
-            words
-                .strip_prefix(act.as_str())
-                .is_some_and(|rest| rest.is_empty() || rest.starts_with(' '))
-        };
-
-        (!allowed.iter().any(fits)).then(|| {
+        let action = ActionWords::from(input);
+        (!allowed.iter().any(|it| action.begins_with(it))).then(|| {
             tr!("this task does not allow that: use its buttons and settings, or ask for a hint")
                 .into()
         })

@@ -1,5 +1,6 @@
 //! Builds the view of a lesson player's current card.
 
+use faultline_play_core::script::{ActionWords, Verb};
 use faultline_play_core::Session;
 use faultline_play_core::explain::labels;
 use faultline_play_core::explain::placeholders::expand_placeholders;
@@ -210,9 +211,10 @@ impl LessonPlayer {
 /// Describes each step of a task's solution.
 fn describe_solution(task: &Task, session: &Session) -> Vec<String> {
     let step = |solution_step: &SolutionStep| {
-        let setting =
-            solution_step.words.strip_prefix("set ").and_then(|rest| rest.split_once(' '));
-        let setting = setting.and_then(|(name, value)| Some((session.lab().param(name)?, value)));
+        let setting = ActionWords::parse(&solution_step.words).filter(|it| it.verb == Verb::Set);
+        let setting = setting
+            .as_ref()
+            .and_then(|it| Some((session.lab().param(it.argument(0))?, it.argument(1))));
         let action = match (
             task.buttons.iter().find(|button| button.action == solution_step.words),
             setting,
@@ -244,26 +246,27 @@ fn describe_solution(task: &Task, session: &Session) -> Vec<String> {
 
 /// Returns the category of each action that a task allows.
 fn allowed_action_kinds(task: &Task) -> Vec<Action> {
-    let kind = |act: &String| match act.split(' ').next().unwrap_or_default() {
-        "cut" | "heal" | "link" => Action::Cut,
-        "partition" => Action::Partition,
-        "drop" | "duplicate" | "delay" | "hurry" | "corrupt" | "fire" => Action::Message,
-        "command" | "fault" | "set" => Action::Load,
-        _ => Action::Kill,
+    let kind = |action: ActionWords| match action.verb {
+        Verb::Crash | Verb::Restart | Verb::Wipe | Verb::Pause | Verb::Resume => Action::Kill,
+        Verb::Slow | Verb::SlowDisk | Verb::Skew => Action::Kill,
+        Verb::Cut | Verb::Heal | Verb::Link => Action::Cut,
+        Verb::Partition => Action::Partition,
+        Verb::Drop | Verb::Duplicate | Verb::Delay | Verb::Hurry | Verb::Corrupt => Action::Message,
+        Verb::Fire => Action::Message,
+        Verb::Command | Verb::Fault | Verb::Set => Action::Load,
     };
-    task.allowed.iter().map(kind).collect()
+    task.allowed_actions().map(kind).collect()
 }
 
 /// Returns the parameters that a task lets the learner set, with their values. A bare `set` allows all tunable
 /// parameters.
 fn settable_params(task: &Task, session: &Session) -> Vec<(&'static str, u64)> {
     let lab = session.lab();
-    let set = |act: &String| act.split(' ').next() == Some("set");
-    let named =
-        task.allowed.iter().filter(|act| set(act)).flat_map(|act| match act.split_once(' ') {
-            Some((_, name)) => lab.param(name).into_iter().collect(),
-            None => lab.tunable_params().filter(|param| param.live).collect::<Vec<_>>(),
-        });
+    let settings = task.allowed_actions().filter(|action| action.verb == Verb::Set);
+    let named = settings.flat_map(|action| match action.arguments.first() {
+        Some(name) => lab.param(name).into_iter().collect(),
+        None => lab.tunable_params().filter(|param| param.live).collect::<Vec<_>>(),
+    });
     named.map(|param| (param.name, session.param(param.name))).collect()
 }
 

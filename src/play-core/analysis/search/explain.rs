@@ -214,7 +214,7 @@ fn describe_action(input: &Input, step: &Step, lab: &Lab) -> ActionPhrase {
         _ => (
             "{targets}",
             "{targets}",
-            tr!("“{text}”", text = labels::action_label(lab, &input.to_string())),
+            tr!("“{text}”", text = labels::input_label(lab, input)),
         ),
     };
 

@@ -6,11 +6,11 @@ use faultline_kit::{Lab, Promise};
 use faultline_sim::{Input, NodeId, Span};
 
 use super::{Plan, Target};
+use crate::script::Verb;
 
 /// The actions that the search may use if the attacked promise lists none. Lab-specific faults and commands are allowed
 /// too.
-const DEFAULT_ALLOWED_ACTIONS: [&str; 8] =
-    ["crash", "pause", "slow", "cut", "partition", "link", "drop", "delay"];
+const DEFAULT_ALLOWED_VERBS: [Verb; 8] = [Verb::Crash, Verb::Pause, Verb::Slow, Verb::Cut, Verb::Partition, Verb::Link, Verb::Drop, Verb::Delay];
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(super) struct SearchObjective {
@@ -67,7 +67,7 @@ impl SearchObjective {
         match self.promise(lab).map(|promise| promise.actions) {
             None => true,
             Some([]) => {
-                is_lab_specific || DEFAULT_ALLOWED_ACTIONS.contains(&action_keyword(input).as_str())
+                is_lab_specific || DEFAULT_ALLOWED_VERBS.contains(&Verb::of(input))
             }
             Some(actions) => {
                 let at_node = input.node().map(|node| format!("{} {node}", action_keyword(input)));
@@ -100,6 +100,6 @@ fn action_keyword(input: &Input) -> String {
     match input {
         Input::Command(_, words) | Input::Fault(_, words) => first(words),
         Input::Set(name, _) => format!("set {name}"),
-        _ => first(&input.to_string()),
+        _ => Verb::of(input).word().into(),
     }
 }

@@ -4,7 +4,7 @@ use faultline_kit::Lab;
 use faultline_kit::words::{comma_list, format_list};
 use faultline_sim::{Input, NodeId, tr, trn};
 
-use crate::explain::labels::{action_label, lab_action_clause, note_with_names};
+use crate::explain::labels::{input_label, lab_action_clause, note_with_names};
 use crate::explain::words::{format_percent, format_span, timer_name};
 
 /// Describes inputs that were applied together: "n4 crashed", "3 links cut".
@@ -58,7 +58,7 @@ fn describe_one(lab: &Lab, input: &Input) -> String {
             tr!("{timer} timer of {node} fired", timer = timer_name(timer))
         }
         Input::Fault(node, words) => lab_action_clause(lab, *node, words),
-        _ => action_label(lab, &input.to_string()),
+        _ => input_label(lab, input),
     }
 }
 

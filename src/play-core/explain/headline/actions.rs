@@ -6,7 +6,7 @@ use faultline_sim::stage::SuggestedAction;
 use faultline_sim::view::SceneNode;
 use faultline_sim::{Condition, Input, Look, Scene, Span, tr};
 
-use crate::explain::labels::action_label;
+use crate::explain::labels::input_label;
 
 /// Maximum number of suggested actions.
 pub const SUGGESTIONS_MAX: usize = 3;
@@ -40,7 +40,7 @@ fn put_repair_first(lab: &Lab, scene: &Scene, acts: &mut Vec<SuggestedAction>) {
     };
     let action = match acts.iter().position(repairs) {
         Some(index) => acts.remove(index),
-        None => SuggestedAction::new(action_label(lab, &repair.to_string()), vec![repair]),
+        None => SuggestedAction::new(input_label(lab, &repair), vec![repair]),
     };
     acts.insert(0, action);
 }

@@ -112,7 +112,7 @@ impl PageHost for Replay {
     }
 
     fn allowed_actions(&self) -> AllowedActions {
-        AllowedActions(Some(Vec::new()))
+        AllowedActions::NONE
     }
 
     fn spotlight(&self, _: &Session) -> Spotlight {

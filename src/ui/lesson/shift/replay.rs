@@ -57,7 +57,7 @@ impl PageHost for ReplayHost {
     }
 
     fn allowed_actions(&self) -> AllowedActions {
-        AllowedActions(Some(Vec::new()))
+        AllowedActions::NONE
     }
 
     fn lesson(&self) -> Option<(&'static Listed, Html)> {

@@ -8,6 +8,7 @@ use faultline_play_core::share::link::Link;
 use faultline_sim::tr;
 use yew::prelude::{Context, Event, Html, InputEvent, html};
 
+use crate::state::Copied;
 use super::{DEFAULT_FRAME_HEIGHT, ShareDialog, ShareMsg};
 use crate::browser;
 use crate::language::with_chosen_language;
@@ -34,12 +35,12 @@ impl ShareDialog {
         };
 
         let (how, code, copied) = match generator {
-            Some(generator) => (generator.how, generator.wrap(&block), "The code"),
+            Some(generator) => (generator.how, generator.wrap(&block), Copied::Code),
             None => {
                 let snippet = &SNIPPETS[self.snippet_index];
                 let frame =
                     Frame { url: url.clone(), title: share.title.clone(), height: self.height() };
-                (snippet.how, (snippet.write)(&frame), "The frame")
+                (snippet.how, (snippet.write)(&frame), Copied::Frame)
             }
         };
 

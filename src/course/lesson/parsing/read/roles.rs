@@ -3,6 +3,7 @@
 //! In actions and script conditions, a role refers to whichever node has that role at the moment. The lines handled
 //! here must refer to one fixed node, so their role is resolved only once.
 
+use faultline_play_core::script::Verb;
 use faultline_play_core::script::action::{ParseResult, Word};
 use faultline_play_core::script::parse::error_at_column;
 
@@ -71,12 +72,8 @@ fn node_word_indexes(verb: &str, words: &[Word<'_>]) -> Vec<usize> {
         "allow" => (2..words.len())
             .filter(|index| {
                 let start = (1..*index).rfind(|it| text(*it).ends_with(',')).map_or(1, |it| it + 1);
-                let last = match text(start) {
-                    "set" => start,
-                    "command" | "fault" => start + 1,
-                    _ => words.len(),
-                };
-                (start + 1..=last).contains(index)
+                let count = Verb::from_word(text(start)).map_or(usize::MAX, Verb::node_count);
+                *index > start && index - start <= count
             })
             .collect(),
         "if" | "goal" => {

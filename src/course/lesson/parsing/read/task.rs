@@ -1,5 +1,6 @@
 //! Parses a task's goals, allowed actions, limits and solution.
 
+use faultline_play_core::script::{ActionWords, Verb};
 use faultline_play_core::script::action::{ParseError, ParseResult, Word};
 use faultline_play_core::script::parse::{
     end_column, error_at_column, join_words, parse_line_leniently,
@@ -41,20 +42,18 @@ impl LessonParser<'_> {
 
         let mut allowed = Vec::new();
         for act in text.split(',').map(str::trim).filter(|act| !act.is_empty()) {
-            let verb = act.split(' ').next().unwrap_or_default();
-            let verb = match verb {
-                "kill" => "crash",
-                "deliver" => "hurry",
-                verb => verb,
+            let (word, arguments) = act.split_once(' ').unwrap_or((act, ""));
+            let word = if word == "kill" { "crash" } else { word };
+            let Some(action) = ActionWords::parse(&format!("{word} {arguments}")) else {
+                let near = suggest::nearest_match(word, suggest::action_verbs());
+                let near = near.map_or(String::new(), |near| format!("; did you mean `{near}`?"));
+                return error_at_column(first.column, format!("`{word}` is not an action{near}"));
             };
 
-            if !suggest::action_verbs().any(|known| known == verb) {
-                let near = suggest::nearest_match(verb, suggest::action_verbs());
-                let near = near.map_or(String::new(), |near| format!("; did you mean `{near}`?"));
-                return error_at_column(first.column, format!("`{verb}` is not an action{near}"));
-            }
-            if let Some(param) = act.strip_prefix("set ")
-                && lab.param(param).is_none_or(|param| !param.live)
+            let param = action.arguments_from(0);
+            if action.verb == Verb::Set
+                && !param.is_empty()
+                && lab.param(&param).is_none_or(|param| !param.live)
             {
                 let live = lab.params.iter().filter(|param| param.live).map(|param| param.name);
                 let live: Vec<&str> = live.collect();
@@ -67,8 +66,7 @@ impl LessonParser<'_> {
                 );
             }
 
-            let more = act.split_once(' ').map_or(String::new(), |(_, more)| format!(" {more}"));
-            allowed.push(format!("{verb}{more}"));
+            allowed.push(action.to_string());
         }
 
         if allowed.is_empty() {
