@@ -129,7 +129,7 @@ pub fn silent_outages(scene: &Scene) -> Vec<(Time, Time)> {
     let (interval, counts) = scene.requests.intervals();
     let start_of = |index: usize| Time(interval.us() * index as u64);
     let has_several_clients = scene.requests.goal_window().is_none()
-        && scene.nodes.iter().filter(|it| it.id.letter() == 'c').count() > 1;
+        && scene.nodes.iter().filter(|it| it.id.is_client()).count() > 1;
     let outage = |index: usize| {
         let from = start_of(index + 1);
         // A window of anonymous users would have forgotten this request, so a particular user is still not served.

@@ -245,7 +245,7 @@ impl Canvas<'_> {
             return;
         }
 
-        let clients = self.style.scene.nodes.iter().filter(|node| node.id.letter() == 'c');
+        let clients = self.style.scene.nodes.iter().filter(|node| node.id.is_client());
         let spots: Vec<PartBounds> =
             clients.filter_map(|node| self.bounds_of(Key::node(node.id))).collect();
         if let [spot] = spots[..] {

@@ -87,6 +87,17 @@ impl NodeId {
         NodeId::new('c', number)
     }
 
+    /// Returns whether the node is a [client](NodeId::client). Searches, walks and comparisons treat clients as the
+    /// system's users, and not as a part of it.
+    pub const fn is_client(self) -> bool {
+        self.letter == b'c'
+    }
+
+    /// Returns whether the node is a [cluster member](NodeId::server): one of several peers, such as Raft's servers.
+    pub const fn is_member(self) -> bool {
+        self.letter == b'n'
+    }
+
     /// Returns the letter that identifies the node's kind, such as `n` in `n3`.
     pub const fn letter(self) -> char {
         self.letter as char

@@ -59,7 +59,7 @@ pub fn the_corrected_variant_survives_server_faults(suite: &Suite) {
 
 /// Returns whether the attack wiped a disk other than a client's. Most protocols promise nothing after that.
 pub(crate) fn has_lost_disk(attacked: &AttackResult) -> bool {
-    attacked.acts.iter().any(|it| matches!(it.input, Input::Wipe(node) if node.letter() != 'c'))
+    attacked.acts.iter().any(|it| matches!(it.input, Input::Wipe(node) if !node.is_client()))
 }
 
 /// Panics if the attack broke an invariant. The panic message contains a minimized script that reproduces the

@@ -217,7 +217,7 @@ fn accuracy_errors(scene: &Scene, picture: &Picture) -> Vec<String> {
     }
 
     // Without a running client, the log only keeps its last failure.
-    let clients = || scene.nodes.iter().filter(|node| node.id.letter() == 'c');
+    let clients = || scene.nodes.iter().filter(|node| node.id.is_client());
     let is_idle = clients().next().is_some() && clients().all(|it| it.condition != Condition::Up);
     if scene.service.failed && !is_idle && !picture.marks.iter().any(shows_failure) {
         problems.push(format!("it looks healthy, but {}", scene.service));

@@ -95,7 +95,7 @@ pub fn callees_in_chain(me: NodeId, layers: u8) -> Option<Vec<NodeId>> {
 /// call timed out, the server reports a failure instead of a timeout, because the server's caller does get an answer.
 pub fn forwarded_outcome(by: NodeId, outcome: Outcome) -> Outcome {
     match outcome {
-        Outcome::TimedOut if by.letter() != node::CLIENT => Outcome::Failed,
+        Outcome::TimedOut if !by.is_client() => Outcome::Failed,
         outcome => outcome,
     }
 }

@@ -125,7 +125,7 @@ impl<M: Mechanism> Protocol for PathNode<M> {
     fn start((): (), cx: &mut Cx<'_, Self>) -> Self {
         let me = cx.me();
         let now = cx.now();
-        let pools = if me.letter() == CLIENT { 0 } else { cx.config().pools(me) };
+        let pools = if me.is_client() { 0 } else { cx.config().pools(me) };
         let pool = |pool_index| Pool::new(cx.config().pool(me, pool_index));
         let mut node = PathNode {
             me,
@@ -151,7 +151,7 @@ impl<M: Mechanism> Protocol for PathNode<M> {
             deadline_queues: Default::default(),
         };
 
-        if me.letter() == CLIENT {
+        if me.is_client() {
             node.begin_arrivals(cx);
         }
         node.set_timers(cx);
@@ -257,7 +257,7 @@ impl<M: Mechanism> Protocol for PathNode<M> {
 
     fn accepts_command(me: NodeId, command: &Command<M::Command>) -> Result<(), String> {
         match command {
-            Command::Request(..) | Command::Batch(_) if me.letter() != CLIENT => Err(tr!(
+            Command::Request(..) | Command::Batch(_) if !me.is_client() => Err(tr!(
                 "{me} has no users; send the command to {client}",
                 client = NodeId::client(1)
             )),
@@ -351,7 +351,7 @@ impl<M: Mechanism> Protocol for PathNode<M> {
 
 /// Returns an error if `me` is a client. A client does no work, so server faults and repairs do not apply to it.
 fn require_server(me: NodeId) -> Result<(), String> {
-    if me.letter() == CLIENT {
+    if me.is_client() {
         return Err(tr!("{me} does no work of its own; servers do"));
     }
     Ok(())
@@ -360,7 +360,7 @@ fn require_server(me: NodeId) -> Result<(), String> {
 impl<M: Mechanism> PathNode<M> {
     /// Returns whether this node is a client rather than a server.
     pub fn is_client(&self) -> bool {
-        self.me.letter() == CLIENT
+        self.me.is_client()
     }
 
     /// Runs before every event: updates the clock and applies changed parameters.

@@ -3,7 +3,6 @@
 use faultline_sim::world::{StepKind, World};
 use faultline_sim::{Audience, Outcome as Verdict, Request, RequestLog, Span};
 
-use super::CLIENT;
 use super::flow::active_node;
 use super::mechanism::Mechanism;
 use super::message::Outcome;
@@ -20,7 +19,7 @@ pub const USER_DEADLINE: Span = Span::from_secs(5);
 pub fn record_requests<M: Mechanism>(world: &World<PathNode<M>>, log: &mut RequestLog) {
     let pools = world.living().flat_map(|(_, node)| &node.pools);
     log.set_backlog(pools.map(|pool| pool.queue.len() as u64).sum());
-    let Some(node) = world.last().node.filter(|node| node.letter() == CLIENT) else { return };
+    let Some(node) = world.last().node.filter(|node| node.is_client()) else { return };
 
     let client = usize::from(node.number());
     if world.node(node).is_none() || world.last().happening == StepKind::Start {

@@ -16,7 +16,7 @@ enum Fault {
 
 fn is_server(fault: &Fault) -> Result<(), String> {
     match fault {
-        Fault::Delay(node, ..) if node.letter() != 'n' => Err(node.to_string()),
+        Fault::Delay(node, ..) if !node.is_member() => Err(node.to_string()),
         _ => Ok(()),
     }
 }

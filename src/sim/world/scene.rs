@@ -51,7 +51,7 @@ impl Core {
             self.slots.iter().enumerate().filter(|(index, slot)| match slot.id.letter() {
                 _ if slot.id.is_named() => false,
                 'w' => super::suspicion::is_client(nodes, *index),
-                letter => letter == 'c',
+                _ => slot.id.is_client(),
             });
         clients.map(|(_, slot)| slot.condition != crate::Condition::Up).collect()
     }

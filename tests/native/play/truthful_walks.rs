@@ -59,7 +59,7 @@ impl Played {
 fn random_fault(lab: &str, rng: &mut Rng) -> (String, String) {
     let scene = Story::opening(labs::find(lab).unwrap(), 1).unwrap().scene();
     let mut nodes: Vec<_> = scene.nodes.iter().map(|it| it.id).collect();
-    let servers: Vec<_> = nodes.iter().copied().filter(|it| it.letter() != 'c').collect();
+    let servers: Vec<_> = nodes.iter().copied().filter(|it| !it.is_client()).collect();
     let node = servers[rng.below(servers.len() as u64) as usize];
     nodes.retain(|it| *it != node);
     let other = nodes.remove(rng.below(nodes.len() as u64) as usize);

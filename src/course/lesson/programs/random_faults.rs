@@ -35,7 +35,7 @@ fn holds_during(goal: &str, fault: &Input) -> bool {
     match goal {
         "available" => !matches!(fault, Input::Link(..) | Input::Pause(_)),
         // An extra order holds up a handler that is waiting.
-        "answered" if let Input::Command(node, _) = fault => node.letter() != 'c',
+        "answered" if let Input::Command(node, _) = fault => !node.is_client(),
         "answered" => !matches!(fault, Input::Crash(_) | Input::Pause(_)),
         goal => goal == "tolerant",
     }
@@ -201,8 +201,8 @@ impl RandomFaults {
 fn fault_kinds(inputs: &[&Input]) -> Vec<Vec<Input>> {
     let mut kinds: Vec<Vec<Input>> = Vec::new();
     let is_fault = |input: &&Input| match input {
-        Input::Crash(node) | Input::Pause(node) | Input::Link(node, ..) => node.letter() != 'c',
-        Input::Command(node, _) => node.letter() == 'c',
+        Input::Crash(node) | Input::Pause(node) | Input::Link(node, ..) => !node.is_client(),
+        Input::Command(node, _) => node.is_client(),
         _ => matches!(
             input,
             Input::Cut(..) | Input::Partition(_) | Input::Fault(..) | Input::Skew(..)

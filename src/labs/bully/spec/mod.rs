@@ -575,7 +575,7 @@ impl BullySpec {
 
 /// Returns the member involved in the last step, if it is up.
 fn last_step_member<P: ElectionParticipant>(world: &World<P>) -> Option<(NodeId, &P)> {
-    let id = world.last().node.filter(|id| id.letter() == 'n')?;
+    let id = world.last().node.filter(|id| id.is_member())?;
     let node = world.node(id)?;
     (world.condition(id) == Some(Condition::Up)).then_some((id, node))
 }
@@ -585,7 +585,7 @@ pub fn live_members<P: ElectionParticipant>(
     world: &World<P>,
 ) -> impl Iterator<Item = (NodeId, &P)> {
     let up = |(id, condition, _): &(NodeId, Condition, &P)| {
-        *condition == Condition::Up && id.letter() == 'n'
+        *condition == Condition::Up && id.is_member()
     };
     world.nodes().filter(up).map(|(id, _, node)| (id, node))
 }

@@ -91,7 +91,7 @@ impl JobFacts {
             }
         };
 
-        let users = world.roster().ids().iter().filter(|id| id.letter() != 'n').map(user).collect();
+        let users = world.roster().ids().iter().filter(|id| !id.is_member()).map(user).collect();
         let is_known = leader.is_some() || matches!(job, Job::Lock | Job::Config);
         Some(JobFacts { job, damage: is_known.then_some(damage), users })
     }

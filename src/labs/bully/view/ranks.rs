@@ -135,7 +135,7 @@ fn draw_message_paths(sheet: &mut Sheet, layout: &Layout) {
         let is_election = message.kind == "ELECTION";
         let is_lost_election = is_election && fate == DeliveryOutcome::Cut;
         let is_stopped = !is_lost_election && scene.is_cut(from, to) && scene.is_cut(to, from);
-        if from.letter() == 'n' && to.letter() == 'n' && !is_stopped && !drawn.contains(&ends) {
+        if from.is_member() && to.is_member() && !is_stopped && !drawn.contains(&ends) {
             drawn.push(ends);
             let path = if is_election {
                 layout.election_arc(from, to)

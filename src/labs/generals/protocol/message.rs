@@ -93,6 +93,6 @@ fn check_receiver(&Fault::Tell { to, .. }: &Fault) -> Result<(), String> {
     if to == COMMANDER {
         return Err(tr!("nobody reports to the commander {COMMANDER}; name another general"));
     }
-    let is_general = to.letter() == 'n' && usize::from(to.number()) <= GENERALS_MAX;
+    let is_general = to.is_member() && usize::from(to.number()) <= GENERALS_MAX;
     is_general.then_some(()).ok_or_else(|| tr!("{to} is not a general"))
 }

@@ -47,11 +47,11 @@ impl Protocol for Node {
 
     fn accepts_fault(me: NodeId, fault: &Fault) -> Result<(), String> {
         match fault {
-            _ if me.letter() == 'c' => Err(tr!("{me} is a client; only replicas lie here")),
+            _ if me.is_client() => Err(tr!("{me} is a client; only replicas lie here")),
             Fault::Tell(to, _) if *to == me => {
                 Err(tr!("{me} cannot lie to itself; name another replica"))
             }
-            Fault::Tell(to, _) if to.letter() != 'n' || to.number() > 7 => {
+            Fault::Tell(to, _) if !to.is_member() || to.number() > 7 => {
                 Err(tr!("{to} is not a replica; replicas are named n1 to n7"))
             }
             _ => Ok(()),

@@ -151,7 +151,7 @@ impl Spec<Node> for PbftSpec {
                 check_log_invariants(node, replica, world)
             }
             None => {
-                if node.letter() == 'c' {
+                if node.is_client() {
                     self.waiting_since[client_index(node)] = None;
                 }
                 Ok(())
@@ -202,7 +202,7 @@ impl Spec<Node> for PbftSpec {
             log.set_wronged(world.roster().all('c').len() as u32);
         }
 
-        let Some(node) = world.last().node.filter(|node| node.letter() == 'c') else { return };
+        let Some(node) = world.last().node.filter(|node| node.is_client()) else { return };
         let client = client_index(node);
         if world.node(node).is_none() {
             log.withdraw_all(client);
@@ -467,7 +467,7 @@ impl PbftSpec {
         live_replicas(world).any(|(_, it)| {
             !it.lies.is_liar() && it.state.last_executed > replica.state.last_executed
         }) && (heard.count() < world.config().quorum()
-            || world.is_prompt(node) && world.flights().all(|(it, _)| it.to.letter() == 'c')
+            || world.is_prompt(node) && world.flights().all(|(it, _)| it.to.is_client())
             || world.is_cut(world.config().primary(self.latest_view), node))
     }
 

@@ -67,7 +67,7 @@ pub(crate) fn take_hint_for_match(progress: &mut Progress, hinted_index: Option<
 
 /// Records that a server is alive, for [`majority_of_the_living`].
 pub(crate) fn record_contact(server: &mut Server, from: NodeId, cx: &Cx<'_, Node>) {
-    if from.letter() == 'n' {
+    if from.is_member() {
         let last_contact = &mut server.mutation_state.last_contact;
         last_contact.retain(|(id, _)| *id != from);
         last_contact.push((from, cx.now()));

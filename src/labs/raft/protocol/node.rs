@@ -509,7 +509,7 @@ impl ServerSet {
 
 /// Returns a server's bit, or 0 for any other kind of node.
 fn server_bit(server: NodeId) -> u32 {
-    if server.letter() == 'n' { 1 << server.number() } else { 0 }
+    if server.is_member() { 1 << server.number() } else { 0 }
 }
 
 impl FromIterator<NodeId> for ServerSet {

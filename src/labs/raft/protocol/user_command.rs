@@ -104,7 +104,7 @@ fn check_target(command: &AdminCommand) -> Result<(), String> {
 }
 
 fn check_server(server: NodeId) -> Result<NodeId, String> {
-    if server.letter() != 'n' {
+    if !server.is_member() {
         return Err(format!("`{server}` is not a server; servers are written like n3"));
     }
     if u32::from(server.number()) > ServerSet::MAX {

@@ -62,7 +62,7 @@ impl RaftSpec {
 
     /// Reports the requests that a client sent or completed in the last step.
     pub(super) fn record_client_requests(&self, world: &World<Node>, log: &mut RequestLog) {
-        let Some(id) = world.last().node.filter(|id| id.letter() == 'c') else { return };
+        let Some(id) = world.last().node.filter(|id| id.is_client()) else { return };
         let client = node_index(id);
         if world.node(id).is_none() {
             log.withdraw_all(client);

@@ -316,7 +316,7 @@ impl Spec<Node> for RaftSpec {
 
     fn node_panels(&self, world: &World<Node>, node: NodeId) -> Vec<Panel> {
         // The course's code (the as-printed variant) stores nothing on disk, so it has no disk panel.
-        let has_log = node.letter() == 'n' && !world.config().is_printed();
+        let has_log = node.is_member() && !world.config().is_printed();
         let disk = if has_log && world.node(node).is_none() { world.durable(node) } else { None };
         disk.map(|disk| crate::protocol::fields::disk_panel(&disk.log)).into_iter().collect()
     }
@@ -428,23 +428,23 @@ impl RaftSpec {
 
     /// Resets the observed volatile state of a restarted node, because losing that state is not a violation.
     fn reset_volatile_state(&mut self, id: NodeId) {
-        if id.letter() == 'n' {
+        if id.is_member() {
             let seen = &mut self.servers[node_index(id)];
             seen.commit_index = Index(0);
             seen.last_applied = Index(0);
             seen.lease_read_count = 0;
-        } else if id.letter() == 'c' {
+        } else if id.is_client() {
             self.clients[node_index(id)].completed_count = 0;
         }
     }
 
     fn check_after_fault(&mut self, id: NodeId, world: &World<Node>) -> CheckResult {
-        if id.letter() == 'n' {
+        if id.is_member() {
             self.update_leadership(world);
             return self.check_committed_on_majority(world);
         }
 
-        if id.letter() == 'c'
+        if id.is_client()
             && world.node(id).is_none()
             && let Some((op, key, _)) = self.clients[node_index(id)].pending_op.take()
         {

@@ -89,7 +89,7 @@ fn server_at_index(number: u64) -> NodeId {
 /// remove randomly chosen servers.
 fn change_membership(attacked: &mut AttackResult, random_below: &mut dyn FnMut(u64) -> u64) {
     let nodes = attacked.run.scene().nodes;
-    let servers = nodes.iter().filter(|node| node.id.letter() == 'n').count() as u64;
+    let servers = nodes.iter().filter(|node| node.id.is_member()).count() as u64;
     let outside = nodes.iter().find(|node| node.standing == Some(Standing::Outside));
     let asleep = outside.map_or_else(|| server_at_index(random_below(servers)), |node| node.id);
     attacked.act(Input::Pause(asleep));
@@ -140,7 +140,7 @@ fn assert_idle_cluster_catches_up(
     }
 
     let nodes = attacked.run.scene().nodes;
-    for user in nodes.iter().filter(|node| node.id.letter() != 'n') {
+    for user in nodes.iter().filter(|node| !node.id.is_member()) {
         attacked.act(Input::Crash(user.id));
     }
 

@@ -119,7 +119,7 @@ impl RaftSpec {
     }
 
     pub(crate) fn membership_status(&self, id: NodeId, world: &World<Node>) -> Option<Standing> {
-        (id.letter() == 'n' && self.should_show_membership(world))
+        (id.is_member() && self.should_show_membership(world))
             .then(|| self.current_members().standing(id))
     }
 

@@ -161,7 +161,7 @@ impl AccessHistory {
         let newest = log.newest_version();
         if newest.number > 0 && log.contains(newest) {
             if let StepKind::Deliver { from, .. } = world.last().happening
-                && from.letter() == 'c'
+                && from.is_client()
             {
                 self.push(from, Access::Write(newest), None);
             }

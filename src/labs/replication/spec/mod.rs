@@ -209,7 +209,7 @@ impl Spec<Node> for ReplicationSpec {
             log.remove_design_flaw();
         }
 
-        let Some(id) = world.last().node.filter(|id| id.letter() == 'c') else { return };
+        let Some(id) = world.last().node.filter(|id| id.is_client()) else { return };
         let index = usize::from(id.number()) - 1;
         let Some(client) = client(world, id) else { return log.withdraw_all(index) };
 

@@ -177,7 +177,7 @@ impl Config {
     /// Returns whether node `me` retries failed calls.
     pub fn may_retry(&self, me: NodeId) -> bool {
         seeded_bug!(self, as_printed, return true);
-        me.letter() == 'c' || self.each_layer
+        me.is_client() || self.each_layer
     }
 }
 

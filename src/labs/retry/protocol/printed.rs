@@ -72,7 +72,7 @@ impl Retrier {
             };
         }
 
-        if attempt > 0 && self.me.letter() != 'c' {
+        if attempt > 0 && !self.me.is_client() {
             fire!(cx, PrintedEachLayer, key);
         } else {
             fire!(cx, PrintedCall, attempt, key);

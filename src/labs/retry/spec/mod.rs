@@ -487,7 +487,7 @@ fn check_calls(world: &RetryWorld, id: NodeId) -> Result<(), Broken> {
             return violation("attempts-bounded", why);
         }
 
-        if request.attempt > 1 && id.letter() != 'c' && !config.each_layer {
+        if request.attempt > 1 && !id.is_client() && !config.each_layer {
             return violation(
                 "one-layer-retries",
                 tr!("{id} retries request {number}", number = request.key.0),

@@ -161,7 +161,7 @@ impl Mechanism for Shop {
         cx: PathCx<Self>,
     ) -> AfterCall {
         match result.ticket {
-            CallPurpose::Plain if self.me.letter() == 'c' => AfterCall::Answer(result.outcome),
+            CallPurpose::Plain if self.me.is_client() => AfterCall::Answer(result.outcome),
             // The wallet reports a failure unless the bank's confirmation arrives, even if the bank did make the
             // charge.
             CallPurpose::Plain if result.outcome.is_good() => AfterCall::Answer(Outcome::Ok),

@@ -230,7 +230,7 @@ impl ClassChecker for ServiceCallChecker {
             tr!("orders charged twice: {count}", count = self.double_charge_count)
         });
 
-        let Some(node) = world.last().node.filter(|node| node.letter() == 'c') else { return };
+        let Some(node) = world.last().node.filter(|node| node.is_client()) else { return };
         let user = usize::from(node.number()) - 1;
         if world.node(node).is_none() {
             log.withdraw_all(user);

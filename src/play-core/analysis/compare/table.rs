@@ -434,7 +434,7 @@ fn observe_run(script: &Script) -> Result<RunObservation, String> {
 
     let mut fault_at: Option<Time> = None;
     let mut watch = |step: &Step, _: &dyn Run| {
-        let server = |id: NodeId| id.letter() == 'n';
+        let server = |id: NodeId| id.is_member();
         let between = step.sent.iter().map(|sent| &sent.message);
         for message in between.filter(|message| server(message.from) && server(message.to)) {
             observation.messages += u64::from(fault_at.is_some());

@@ -177,7 +177,7 @@ impl OutcomeHistory {
 }
 
 fn count_messages(step: &Step, tally: &mut Tally) {
-    let outside = |id: NodeId| id.letter() == 'c';
+    let outside = |id: NodeId| id.is_client();
     for sent in &step.sent {
         if outside(sent.message.from) || outside(sent.message.to) {
             tally.client_messages += 1;

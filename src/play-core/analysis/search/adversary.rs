@@ -201,7 +201,7 @@ impl Adversary {
     /// number of faulty nodes that the lab tolerates, the target is a node that is already faulty. Returns `None` if
     /// the lab tolerates no faulty nodes.
     fn pick_faulty_node(&mut self, id: NodeId) -> Option<NodeId> {
-        if id.letter() == 'c' || self.faulty_nodes.contains(&id) {
+        if id.is_client() || self.faulty_nodes.contains(&id) {
             return Some(id);
         }
         if self.faulty_nodes.len() == self.faulty_nodes_max {
@@ -242,7 +242,7 @@ impl Adversary {
         let id = node.id;
         match (node.condition, self.random_below(4)) {
             // Wiping a client is always allowed, because no protocol relies on a client's disk.
-            (Condition::Down, 0) if self.attack.wipe || id.letter() == 'c' => Input::Wipe(id),
+            (Condition::Down, 0) if self.attack.wipe || id.is_client() => Input::Wipe(id),
             (Condition::Down, _) => Input::Restart(id),
             (Condition::Paused, 0) | (Condition::Up, 1..) => Input::Crash(id),
             (Condition::Paused, _) => Input::Resume(id),
@@ -299,7 +299,7 @@ impl Adversary {
         // Skip forms that need a request id, which cannot be guessed.
         let forms: Vec<&Definition> = forms.iter().filter(|form| !form.needs_request()).collect();
         let form = *self.pick(&forms)?;
-        let servers = scene.nodes.iter().filter(|node| node.id.letter() == 'n').count() as u64;
+        let servers = scene.nodes.iter().filter(|node| node.id.is_member()).count() as u64;
         let mut is_complete = true;
         let words = Placeholder::fill(form, &mut |placeholder| {
             let value = placeholder.arbitrary_value(servers, &mut |n| self.random_below(n));

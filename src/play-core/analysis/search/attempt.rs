@@ -307,7 +307,7 @@ async fn repair_all(monitored: &mut MonitoredRun<'_>) -> Result<(), StopReason> 
 /// Returns the server to which an input gives a lab-specific fault.
 fn faulty_server(input: &Input) -> Option<NodeId> {
     match input {
-        Input::Fault(node, _) if node.letter() != 'c' => Some(*node),
+        Input::Fault(node, _) if !node.is_client() => Some(*node),
         _ => None,
     }
 }

@@ -56,7 +56,7 @@ impl SearchObjective {
         if let Input::Wipe(node) = input {
             // Unless the search attacks a promise, a client may be wiped even if disk loss is not allowed, because no
             // protocol relies on a client's disk.
-            return self.allows_wipes || node.letter() == 'c' && self.promise.is_none();
+            return self.allows_wipes || node.is_client() && self.promise.is_none();
         }
 
         let is_lab_specific = matches!(input, Input::Command(..) | Input::Fault(..));

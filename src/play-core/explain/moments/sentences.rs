@@ -49,7 +49,7 @@ pub(crate) fn harm_sentence(lab: &Lab, scene: &Scene, harm: &Harm) -> CheckedHea
 
     // A client has a name only if each user is a node.
     let clients: Vec<NodeId> =
-        scene.nodes.iter().map(|it| it.id).filter(|it| it.letter() == 'c').collect();
+        scene.nodes.iter().map(|it| it.id).filter(|it| it.is_client()).collect();
     let has_names = clients.len() == harm.service.total as usize;
     let client =
         if has_names { harm.client.and_then(|index| clients.get(index).copied()) } else { None };

@@ -110,5 +110,5 @@ pub fn describe_node(lab: &Lab, scene: &Scene, node: &SceneNode) -> String {
 
 /// Returns a node's short name, as in "Cut link 1 to 2": `3` for a server, `c1` for a client.
 pub fn short(id: NodeId) -> String {
-    if id.letter() == 'n' { id.number().to_string() } else { id.to_string() }
+    if id.is_member() { id.number().to_string() } else { id.to_string() }
 }
