@@ -10,7 +10,6 @@
 /// | `seeded_bug!(config, as_printed, return …);` | either of these, in the variant that runs the course's code |
 ///
 /// A bug that needs more than a short expression calls a function in the lab's `mutations.rs`.
-#[doc(hidden)]
 #[macro_export]
 macro_rules! seeded_bug {
     (@if $is_active:expr, $variable:ident = $wrong_value:expr $(,)?) => {

@@ -12,7 +12,7 @@ pub struct LabContent {
     pub story: &'static str,
     /// The simulated time to play per second, if the rate of messages is a poor guide to it.
     pub tempo: Option<Span>,
-    #[doc(hidden)]
+    /// The text of `practice.txt`, which has the questions of *Be the node*.
     pub practice: &'static str,
 }
 
@@ -23,7 +23,6 @@ impl LabContent {
     }
 
     /// Adds the text of `practice.txt`.
-    #[doc(hidden)]
     pub const fn with_practice(self, practice: &'static str) -> LabContent {
         LabContent { practice, ..self }
     }

@@ -106,7 +106,6 @@ mod names;
 pub mod network;
 pub mod orders;
 pub mod panel;
-#[doc(hidden)]
 pub mod practice;
 pub mod program;
 pub mod protocol;

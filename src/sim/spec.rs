@@ -191,7 +191,6 @@ pub trait Spec<P: Protocol>: Clone + 'static {
     }
 
     /// Returns what a node knows about its next event, if `practice.txt` asks about that event.
-    #[doc(hidden)]
     fn facts(_view: &crate::practice::Viewpoint<P>) -> Option<crate::practice::Facts> {
         None
     }

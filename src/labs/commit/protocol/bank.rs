@@ -1,6 +1,6 @@
 //! A bank, which votes, keeps its account locked, and applies the decision.
 
-use faultline_kit::{NodeRole, fire};
+use faultline_kit::{NodeRole, fire, seeded_bug};
 use faultline_sim::{Cx, NodeId, Span, exactly, msg};
 
 use super::config::{Guess, next_read_after};
@@ -290,9 +290,8 @@ impl Bank {
     }
 
     fn save(&self, cx: &mut Cx<'_, Node>) {
-        if !(self.account.is_locked() && cx.config().has(Flaw::VoteNotSaved)) {
-            cx.save(Durable::Account(self.account));
-        }
+        seeded_bug!(cx.config(), Flaw::VoteNotSaved, if self.account.is_locked() { return });
+        cx.save(Durable::Account(self.account));
     }
 }
 

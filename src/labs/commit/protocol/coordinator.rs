@@ -1,6 +1,6 @@
 //! The transfer service, which collects the votes, decides, and tells the banks.
 
-use faultline_kit::{NodeRole, fire};
+use faultline_kit::{NodeRole, fire, seeded_bug};
 use faultline_sim::{Cx, NodeId, Span, exactly, msg, tr};
 
 use super::message::{ABORT, BANKS, COMMIT, Command, Fault, Kind, Msg, Stance, Timer, bank_index};
@@ -186,7 +186,9 @@ impl Coordinator {
     }
 
     fn announce(&mut self, kind: Kind, cx: &mut Cx<'_, Node>) {
-        if kind != ABORT && !cx.config().has(Flaw::DecisionNotSaved) {
+        let needs_record = kind != ABORT;
+        seeded_bug!(cx.config(), Flaw::DecisionNotSaved, needs_record = false);
+        if needs_record {
             self.save(Some(kind), cx);
         }
         if self.crashes_after_votes && self.phase == Phase::Voting {
@@ -200,15 +202,17 @@ impl Coordinator {
         fire!(cx, Announce, bank = BANKS[told], kind = kind.name());
         cx.send(BANKS[told], kind.about(self.transfer));
         self.phase = Phase::Announcing(kind, told + 1);
-        match kind {
-            _ if told == 0 => cx.set_timer(Timer::Send, exactly(SEND_GAP)),
-            ABORT => self.enter(Phase::Idle, cx),
-            COMMIT if cx.config().has(Flaw::ForgetsEarly) => {
-                fire!(cx, Forget::Early);
-                self.forget(cx);
-            }
-            _ => {}
+        if told == 0 {
+            return cx.set_timer(Timer::Send, exactly(SEND_GAP));
         }
+
+        if kind == ABORT {
+            self.enter(Phase::Idle, cx);
+        }
+        seeded_bug!(cx.config(), Flaw::ForgetsEarly, if kind == COMMIT {
+            fire!(cx, Forget::Early);
+            self.forget(cx);
+        });
     }
 
     fn forget(&mut self, cx: &mut Cx<'_, Node>) {
@@ -248,12 +252,13 @@ impl Coordinator {
 
 fn answer(phase: Phase, bank: NodeId, transfer: u64, cx: &mut Cx<'_, Node>) {
     let reply = match phase {
-        Phase::Voting if !cx.config().has(Flaw::PresumesTooEarly) => Kind::Unsure(Stance::Waiting),
+        Phase::Voting => Kind::Unsure(Stance::Waiting),
         Phase::Recovering => Kind::Unsure(Stance::Passive),
         Phase::Announcing(Kind::Precommit, _) => Kind::Unsure(Stance::Precommitted),
         Phase::Announcing(decision, _) => decision,
-        Phase::Idle | Phase::Voting => ABORT,
+        Phase::Idle => ABORT,
     };
+    seeded_bug!(cx.config(), Flaw::PresumesTooEarly, reply = if phase == Phase::Voting { ABORT } else { reply });
 
     match reply {
         ABORT => fire!(cx, AnswerBank::Presumed, transfer),

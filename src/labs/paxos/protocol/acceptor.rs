@@ -1,6 +1,6 @@
 //! An acceptor, which remembers one promise and one vote.
 
-use faultline_kit::{NodeRole, fire};
+use faultline_kit::{NodeRole, fire, seeded_bug};
 use faultline_sim::{Cx, Field, Look, NodeId, NodeView, msg};
 
 use super::config::Config;
@@ -18,11 +18,8 @@ pub struct Acceptor {
 
 impl Acceptor {
     pub fn start(Disk { round, accepted }: Disk, config: &Config) -> Acceptor {
-        let promised = if config.has(Flaw::PromiseNotSaved) {
-            accepted.map_or(0, |vote| vote.round)
-        } else {
-            round
-        };
+        let promised = round;
+        seeded_bug!(config, Flaw::PromiseNotSaved, promised = accepted.map_or(0, |it| it.round));
         Acceptor { promised, accepted }
     }
 
@@ -54,9 +51,8 @@ impl NodeRole<Node> for Acceptor {
         let reply = if let Msg::Accept { name, .. } = msg {
             fire!(cx, Accept, round, name);
             self.accepted = Some(Vote { round, name });
-            if !cx.config().has(Flaw::AcceptKeepsPromise) {
-                self.promised = round;
-            }
+            self.promised = round;
+            seeded_bug!(cx.config(), Flaw::AcceptKeepsPromise, self.promised = promised);
             Msg::Accepted { round }
         } else {
             fire!(cx, Promise, round);

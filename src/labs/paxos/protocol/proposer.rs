@@ -1,6 +1,6 @@
 //! A proposer: the agent that runs rounds until it can tell its client who has the seat.
 
-use faultline_kit::{NodeRole, fire};
+use faultline_kit::{NodeRole, fire, seeded_bug};
 use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Span, exactly, msg};
 
 use super::config::{ASK_AGAIN, PAUSE};
@@ -136,18 +136,15 @@ impl NodeRole<Node> for Proposer {
     fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
         let round = msg.round();
         let is_current = round == self.round && self.is_in_round();
+        seeded_bug!(cx.config(), Flaw::StalePromise, is_current = is_current || matches!(msg, Msg::Promise { .. }));
 
         match (msg, self.phase) {
             (Msg::Promise { accepted, .. }, Phase::Preparing { mut promises, best })
-                if (is_current || cx.config().has(Flaw::StalePromise))
-                    && !promises.contains(from) =>
+                if is_current && !promises.contains(from) =>
             {
                 promises.insert(from);
-                let best = if cx.config().has(Flaw::LastReport) {
-                    accepted.or(best)
-                } else {
-                    accepted.max(best)
-                };
+                let best = accepted.max(best);
+                seeded_bug!(cx.config(), Flaw::LastReport, best = accepted.or(best));
 
                 let count = promises.count();
                 let quorum = cx.config().promise_quorum();

@@ -1,6 +1,6 @@
 //! The client. It trusts no single reply, because any replica may lie.
 
-use faultline_kit::{NodeRole, fire};
+use faultline_kit::{NodeRole, fire, seeded_bug};
 use faultline_sim::{Cx, NodeId, Span, exactly};
 
 use super::message::{Command, LastReply, Msg, Request, Timer};
@@ -113,8 +113,8 @@ impl Client {
         let matching_replies = self.replies.iter().filter(|(_, other, _)| *other == result);
         let matching = matching_replies.clone().count();
 
-        let needed =
-            if cx.config().has(Flaw::TrustsOneReply) { 1 } else { cx.config().max_faulty() + 1 };
+        let needed = cx.config().max_faulty() + 1;
+        seeded_bug!(cx.config(), Flaw::TrustsOneReply, needed = 1);
         if matching < needed {
             return fire!(cx, CountReply, matching, needed, result);
         }

@@ -1,7 +1,7 @@
 //! Parameters of the lab, and the quorum sizes derived from them.
 
 use faultline_kit::Param;
-use faultline_kit::params;
+use faultline_kit::{params, seeded_bug};
 use faultline_sim::{NodeId, Span, tr};
 
 use super::variants::Flaw;
@@ -35,11 +35,8 @@ impl Config {
     /// Returns the number of matching votes needed for a decision: 2f + 1 with 3f + 1 replicas. Any two groups of this
     /// size share an honest replica.
     pub fn quorum(&self) -> usize {
-        if self.has(Flaw::TooFewVotes) {
-            self.max_faulty() + 1
-        } else {
-            (self.nodes as usize + self.max_faulty()) / 2 + 1
-        }
+        seeded_bug!(self, Flaw::TooFewVotes, return self.max_faulty() + 1);
+        (self.nodes as usize + self.max_faulty()) / 2 + 1
     }
 
     /// Returns the primary of `view`, which assigns the sequence numbers.

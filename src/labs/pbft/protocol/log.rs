@@ -51,19 +51,19 @@ pub struct Votes(Vec<(NodeId, u64, Digest)>);
 
 impl Votes {
     /// Adds a vote. Returns false, and ignores the vote, if the replica has already voted in this view or a later one.
-    /// With `allow_duplicates`, every vote is added.
-    pub fn add(&mut self, from: NodeId, vote: Vote, allow_duplicates: bool) -> bool {
-        let own = if !allow_duplicates {
-            self.0.iter().position(|(voter, ..)| *voter == from)
-        } else {
-            None
-        };
-
+    pub fn add(&mut self, from: NodeId, vote: Vote) -> bool {
+        let own = self.0.iter().position(|(voter, ..)| *voter == from);
         match own {
             Some(index) if self.0[index].1 >= vote.view => return false,
             Some(index) => self.0[index] = (from, vote.view, vote.digest),
             None => self.0.push((from, vote.view, vote.digest)),
         }
+        true
+    }
+
+    /// Like [`add`](Votes::add), but counts every vote. Only seeded bugs call it.
+    pub fn add_unchecked(&mut self, from: NodeId, vote: Vote) -> bool {
+        self.0.push((from, vote.view, vote.digest));
         true
     }
 

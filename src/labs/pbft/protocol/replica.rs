@@ -3,11 +3,12 @@
 
 use std::rc::Rc;
 
-use faultline_kit::{NodeRole, fire};
+use faultline_kit::{NodeRole, fire, seeded_bug};
 use faultline_sim::{Cx, NodeId, Span, exactly};
 
 use super::certificate::{Checkpoint, PreparedCertificate};
 use super::lies::LieTable;
+use super::log::Votes;
 use super::log::ReplicaState;
 use super::message::{Account, Command, Digest, Fault, Msg, Request, Timer, Vote};
 use super::node::Node;
@@ -179,7 +180,8 @@ impl Replica {
     fn is_within_water_marks(&self, number: u64, cx: &mut Cx<'_, Node>) -> bool {
         let low = self.state.stable_checkpoint.sequence;
         let high = low + cx.config().water_mark_window();
-        let inside = low < number && (number <= high || cx.config().has(Flaw::NoWaterMarks));
+        let inside = low < number && number <= high;
+        seeded_bug!(cx.config(), Flaw::NoWaterMarks, inside = low < number);
         if !inside {
             fire!(cx, OutsideMarks, number, high, low = low + 1);
         }
@@ -212,9 +214,9 @@ impl Replica {
         };
 
         let before = self.state.slots.get(&number).and_then(|slot| slot.proposal);
-        if let Some((_, first)) = before.filter(|(before, _)| *before == view)
-            && (first == digest || !cx.config().has(Flaw::TwoProposals))
-        {
+        let first = before.filter(|(before, _)| *before == view).map(|(_, digest)| digest);
+        seeded_bug!(cx.config(), Flaw::TwoProposals, first = first.filter(|it| *it == digest));
+        if let Some(first) = first {
             return fire!(cx, RefuseSecond, number, first);
         }
 
@@ -229,11 +231,12 @@ impl Replica {
     /// Accepts the primary's proposal. A backup also broadcasts its PREPARE.
     pub(crate) fn accept_proposal(&mut self, vote: Vote, cx: &mut Cx<'_, Node>) {
         let me = cx.me();
-        let twice = cx.config().has(Flaw::TwoProposals);
         let slot = self.state_mut().slots.entry(vote.sequence).or_default();
         slot.proposal = Some((vote.view, vote.digest));
         if me != cx.config().primary(vote.view) {
-            slot.prepares.add(me, vote, twice);
+            let add_vote = Votes::add;
+            seeded_bug!(cx.config(), Flaw::TwoProposals, add_vote = Votes::add_unchecked);
+            add_vote(&mut slot.prepares, me, vote);
             self.broadcast(&Msg::Prepare(vote), cx);
         }
     }
@@ -245,10 +248,11 @@ impl Replica {
             return;
         }
 
-        let twice = cx.config().has(Flaw::CountsTwice);
         let slot = self.state_mut().slots.entry(vote.sequence).or_default();
         let votes = if is_commit { &mut slot.commits } else { &mut slot.prepares };
-        if !votes.add(from, vote, twice) {
+        let add_vote = Votes::add;
+        seeded_bug!(cx.config(), Flaw::CountsTwice, add_vote = Votes::add_unchecked);
+        if !add_vote(votes, from, vote) {
             return fire!(cx, VotedBefore::OnRequest, from, sequence = vote.sequence);
         }
 
@@ -289,7 +293,7 @@ impl Replica {
                 let vote = Vote { view, sequence: number, digest };
                 let slot = self.state_mut().slots.entry(number).or_default();
                 slot.prepared_certificate = Some(PreparedCertificate { view, digest, signers });
-                slot.commits.add(me, vote, false);
+                slot.commits.add(me, vote);
                 fire!(cx, Prepared, votes = count, number, digest);
                 self.broadcast(&Msg::Commit(vote), cx);
             }

@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use faultline_kit::fire;
+use faultline_kit::{fire, seeded_bug};
 use faultline_sim::{Cx, NodeId, tr};
 
 use super::certificate::{
@@ -63,8 +63,9 @@ impl Replica {
         let certificates = state.slots.iter().filter_map(|(number, slot)| {
             slot.prepared_certificate.clone().map(|certificate| (*number, certificate))
         });
-        let prepared_certificates =
-            if cx.config().has(Flaw::NoCertificates) { Vec::new() } else { certificates.collect() };
+        let prepared_certificates = certificates.collect();
+        seeded_bug!(cx.config(), Flaw::NoCertificates, prepared_certificates = Vec::new());
+
         let change = Rc::new(ViewChange {
             from: me,
             view,
@@ -98,7 +99,9 @@ impl Replica {
         }
 
         let quorum = cx.config().quorum();
-        if !change.has_valid_proofs(quorum) && !cx.config().has(Flaw::BelievesClaims) {
+        let is_proven = change.has_valid_proofs(quorum);
+        seeded_bug!(cx.config(), Flaw::BelievesClaims, is_proven = true);
+        if !is_proven {
             cx.doubt(from);
             return fire!(cx, RefuseClaim, from);
         }
@@ -150,12 +153,13 @@ impl Replica {
         }
 
         let quorum = cx.config().quorum();
-        let believes = cx.config().has(Flaw::BelievesClaims);
-        let is_proof =
-            |it: &Rc<ViewChange>| it.view == new.view && (believes || it.has_valid_proofs(quorum));
+        let are_proven = new.view_changes.iter().all(|it| it.has_valid_proofs(quorum));
+        seeded_bug!(cx.config(), Flaw::BelievesClaims, are_proven = true);
+
         let signers: Vec<NodeId> = new.view_changes.iter().map(|it| it.from).collect();
-        let are_proofs =
-            is_signed_by_quorum(&signers, quorum) && new.view_changes.iter().all(is_proof);
+        let are_proofs = are_proven
+            && is_signed_by_quorum(&signers, quorum)
+            && new.view_changes.iter().all(|it| it.view == new.view);
         if !are_proofs || proposals_for_new_view(&new.view_changes) != new.proposals {
             return fire!(cx, RefuseView, from);
         }

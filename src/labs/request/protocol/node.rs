@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use faultline_kit::{Message, NodeRole, Nothing, Syntax, fire, roles};
+use faultline_kit::{Message, NodeRole, Nothing, Syntax, fire, roles, seeded_bug};
 use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Protocol, Span, exactly, msg, tr};
 
 use super::config::Config;
@@ -46,15 +46,20 @@ pub struct Server {
     pub charge_count: u64,
 }
 
-/// A node's persistent state.
+/// What a node has saved. Only this survives a crash.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Disk {
-    /// Sequence number of the client's latest payment, or of the last request that the server executed.
-    number: u64,
-    /// On the client, the sequence number of the last confirmed payment. On the server, the number of charges.
-    count: u64,
-    /// The value from which the client numbers its payments. Always 0 on the server.
-    initial_payment_number: u64,
+pub enum Disk {
+    #[default]
+    Empty,
+    Client {
+        latest_payment: u64,
+        last_confirmed_payment: u64,
+        initial_payment_number: u64,
+    },
+    Server {
+        last_request: u64,
+        charge_count: u64,
+    },
 }
 
 /// A request or a reply. Each carries the sequence number of its payment.
@@ -90,31 +95,12 @@ impl Protocol for Node {
 
     const TIMEOUTS: &'static [&'static str] = &["reply"];
 
-    fn start(mut disk: Disk, cx: &mut Cx<'_, Node>) -> Node {
+    fn start(disk: Disk, cx: &mut Cx<'_, Node>) -> Node {
         if cx.me() == SERVER {
-            return Node::Server(Server { last_request: disk.number, charge_count: disk.count });
-        }
-
-        // With an empty disk, start numbering payments at the clock time in milliseconds, which exceeds every number
-        // used before.
-        if disk.number == 0 {
-            let now = clock_ms(cx);
-            disk = Disk { number: now, count: now, initial_payment_number: now };
-        }
-        let mut client = Client {
-            latest_payment: disk.number,
-            last_confirmed_payment: disk.count,
-            attempts: 0,
-            initial_payment_number: disk.initial_payment_number,
-        };
-
-        if client.is_waiting() {
-            fire!(cx, GoOnAsking, number = client.latest_payment);
-            client.send_request(cx);
+            Node::Server(Server::start(disk))
         } else {
-            cx.set_timer(Timer::Pay, exactly(cx.config().pause));
+            Node::Client(Client::start(disk, cx))
         }
-        Node::Client(client)
     }
 
     roles!(Client, Server);
@@ -188,6 +174,26 @@ impl NodeRole<Node> for Client {
 }
 
 impl Client {
+    fn start(disk: Disk, cx: &mut Cx<'_, Node>) -> Client {
+        let mut client = match disk {
+            Disk::Client { latest_payment, last_confirmed_payment, initial_payment_number } => {
+                Client { latest_payment, last_confirmed_payment, attempts: 0, initial_payment_number }
+            }
+            Disk::Empty | Disk::Server { .. } => {
+                let now = clock_ms(cx);
+                Client { latest_payment: now, last_confirmed_payment: now, attempts: 0, initial_payment_number: now }
+            }
+        };
+
+        if client.is_waiting() {
+            fire!(cx, GoOnAsking, number = client.latest_payment);
+            client.send_request(cx);
+        } else {
+            cx.set_timer(Timer::Pay, exactly(cx.config().pause));
+        }
+        client
+    }
+
     /// Returns whether a payment is still unconfirmed.
     pub fn is_waiting(&self) -> bool {
         self.last_confirmed_payment < self.latest_payment
@@ -212,9 +218,8 @@ impl Client {
     fn send_request(&mut self, cx: &mut Cx<'_, Node>) {
         self.attempts += 1;
         cx.send(SERVER, Msg::Request(self.latest_payment));
-        if !cx.config().has(Flaw::AsksOnce) {
-            cx.set_timer(Timer::Reply, exactly(cx.config().timeout));
-        }
+        seeded_bug!(cx.config(), Flaw::AsksOnce, return);
+        cx.set_timer(Timer::Reply, exactly(cx.config().timeout));
     }
 
     fn on_timeout(&mut self, cx: &mut Cx<'_, Node>) {
@@ -231,17 +236,18 @@ impl Client {
             cx.suspect(SERVER);
         }
 
-        if cx.config().has(Flaw::NewNumber) {
+        seeded_bug!(cx.config(), Flaw::NewNumber, {
             self.latest_payment += 1;
             self.save(cx);
-        }
+        });
         self.send_request(cx);
     }
 
     fn on_reply(&mut self, number: u64, cx: &mut Cx<'_, Node>) {
         cx.trust(SERVER);
-        let expected = number == self.latest_payment || cx.config().has(Flaw::TakesAnyReply);
-        if !self.is_waiting() || !expected {
+        let is_expected = number == self.latest_payment;
+        seeded_bug!(cx.config(), Flaw::TakesAnyReply, is_expected = true);
+        if !self.is_waiting() || !is_expected {
             return fire!(cx, IgnoreOldReply, number);
         }
 
@@ -253,11 +259,26 @@ impl Client {
     }
 
     fn save(&self, cx: &mut Cx<'_, Node>) {
-        cx.save(Disk {
-            number: self.latest_payment,
-            count: self.last_confirmed_payment,
+        cx.save(Disk::Client {
+            latest_payment: self.latest_payment,
+            last_confirmed_payment: self.last_confirmed_payment,
             initial_payment_number: self.initial_payment_number,
         });
+    }
+}
+
+impl Server {
+    fn start(disk: Disk) -> Server {
+        match disk {
+            Disk::Server { last_request, charge_count } => Server { last_request, charge_count },
+            Disk::Empty | Disk::Client { .. } => Server { last_request: 0, charge_count: 0 },
+        }
+    }
+
+    fn save(&self, cx: &mut Cx<'_, Node>) {
+        let Server { last_request, charge_count } = *self;
+        seeded_bug!(cx.config(), Flaw::MemoryNotSaved, last_request = 0);
+        cx.save(Disk::Server { last_request, charge_count });
     }
 }
 
@@ -268,15 +289,17 @@ impl NodeRole<Node> for Server {
         if number < last {
             return fire!(cx, IgnoreOldRequest, last);
         }
-        if number == last && !cx.config().has(Flaw::ForgetsNumbers) {
+
+        let is_repeat = number == last;
+        seeded_bug!(cx.config(), Flaw::ForgetsNumbers, is_repeat = false);
+        if is_repeat {
             fire!(cx, ReplyAgain, number);
             return cx.send(CLIENT, Msg::Reply(number));
         }
 
         self.last_request = number;
         self.charge_count += 1;
-        let remembered = if cx.config().has(Flaw::MemoryNotSaved) { 0 } else { number };
-        cx.save(Disk { number: remembered, count: self.charge_count, initial_payment_number: 0 });
+        self.save(cx);
         fire!(cx, Charge, number, last);
         cx.send(CLIENT, Msg::Reply(number));
     }

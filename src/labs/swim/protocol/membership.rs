@@ -2,7 +2,7 @@
 
 use faultline_kit::detection::remaining_wait;
 use faultline_kit::detection::suspicion::Suspicion;
-use faultline_kit::fire;
+use faultline_kit::{fire, seeded_bug};
 use faultline_sim::{Cx, NodeId, Span, exactly};
 
 use super::message::{MemberStatus, Timer, Update};
@@ -15,13 +15,12 @@ impl Node {
     /// Suspects `target`, which answered neither direct nor indirect probes in the last period.
     pub fn suspect(&mut self, target: NodeId, cx: &mut Cx<'_, Node>) {
         let Some(member) = self.member(target) else { return };
-        let raised = u64::from(cx.config().has(Flaw::SpeaksForOthers));
-        let incarnation = member.incarnation + raised;
+        let incarnation = member.incarnation;
+        seeded_bug!(cx.config(), Flaw::SpeaksForOthers, incarnation = incarnation + 1);
+
         let update =
             Update { node: target, status: MemberStatus::Suspect, incarnation, origin: self.me };
-        if cx.config().has(Flaw::NoSuspicion) {
-            return self.declare_without_suspicion(update, cx);
-        }
+        seeded_bug!(cx.config(), Flaw::NoSuspicion, return self.declare_without_suspicion(update, cx));
         self.apply_update(update, true, cx);
     }
 
@@ -49,10 +48,11 @@ impl Node {
                 self.enqueue_gossip(update, cx);
             }
             UpdateEffect::Stale => fire!(cx, IgnoreOldNews, update, node, known),
-            UpdateEffect::NoChange if is_explicit && cx.config().has(Flaw::OldNewsRevives) => {
-                self.revive_by_stale_update(index, update, cx);
+            UpdateEffect::NoChange => {
+                seeded_bug!(cx.config(), Flaw::OldNewsRevives, if is_explicit {
+                    self.revive_by_stale_update(index, update, cx);
+                });
             }
-            UpdateEffect::NoChange => {}
         }
     }
 
@@ -63,9 +63,7 @@ impl Node {
         if update.status == MemberStatus::Alive {
             return;
         }
-        if cx.config().has(Flaw::DoesNotRefute) {
-            return fire!(cx, DoNotRefute, by, update);
-        }
+        seeded_bug!(cx.config(), Flaw::DoesNotRefute, return fire!(cx, DoNotRefute, by, update));
 
         let incarnation = refuting_incarnation(self.incarnation, update.incarnation);
         if incarnation > self.incarnation {
@@ -147,9 +145,9 @@ impl Node {
         let (least, most) = cx.config().suspicion_range();
         let needed = cx.config().required_confirmations();
         let Some(member) = self.member(node) else { return };
-        if member.status == MemberStatus::Failed && cx.config().has(Flaw::DeclaresAgain) {
+        seeded_bug!(cx.config(), Flaw::DeclaresAgain, if member.status == MemberStatus::Failed {
             return fire!(cx, Declare::Again, node);
-        }
+        });
 
         let (elapsed, timeout) = match (&member.suspicion, cx.config().all_to_all) {
             (Some(suspicion), false) => {
@@ -165,9 +163,7 @@ impl Node {
             fire!(cx, NotYet, elapsed, timeout, node);
             return cx.set_timer(Timer::Suspect(node), exactly(Span(timeout.0 - elapsed.0)));
         }
-        if cx.config().has(Flaw::NeverDeclares) {
-            return fire!(cx, NotYet::NeverDeclares, node);
-        }
+        seeded_bug!(cx.config(), Flaw::NeverDeclares, return fire!(cx, NotYet::NeverDeclares, node));
 
         if cx.config().all_to_all {
             fire!(cx, Declare::NoHeartbeats, node, missed = cx.config().missed)
@@ -189,9 +185,7 @@ impl Node {
 
         let node = update.node;
         cx.cancel_timer(Timer::Suspect(node));
-        if cx.config().has(Flaw::DeclaresAgain) {
-            cx.set_timer(Timer::Suspect(node), exactly(cx.config().period));
-        }
+        seeded_bug!(cx.config(), Flaw::DeclaresAgain, cx.set_timer(Timer::Suspect(node), exactly(cx.config().period)));
 
         cx.suspect(node);
         self.enqueue_gossip(update, cx);

@@ -4,7 +4,7 @@ use faultline_kit::detection::beat::Beat;
 use faultline_kit::detection::pairs::Opinion;
 use faultline_kit::detection::suspicion::Suspicion;
 use faultline_kit::detection::{next_beat_within, remaining_wait};
-use faultline_kit::fire;
+use faultline_kit::{fire, seeded_bug};
 use faultline_sim::{
     Cx, Field, LinkSettings, Look, NodeId, NodeView, Protocol, Time, exactly, msg,
 };
@@ -348,9 +348,7 @@ impl Node {
 
     fn on_probe_timeout(&mut self, cx: &mut Cx<'_, Node>) {
         let Some(Probe { target, sequence_number: number }) = self.probe else { return };
-        if cx.config().has(Flaw::AsksNobody) {
-            return;
-        }
+        seeded_bug!(cx.config(), Flaw::AsksNobody, return);
 
         let alive =
             |member: &&Member| member.node != target && member.status == MemberStatus::Alive;
