@@ -49,26 +49,35 @@ impl<P: Protocol, S: Spec<P>> Running<P, S> {
     /// Runs the spec on the last step and updates the record of faults and failures. Returns a violation only if it is
     /// the first violation of its invariant.
     fn check_last_step(&mut self) -> Option<Violation> {
+        // The spec updates its own state here, and all its other methods read that state.
         let broken = self.spec.observe(&self.world).err();
         let known = |broken: &Broken| {
             self.violations.iter().any(|known| known.invariant == broken.invariant)
         };
         let broken = broken.filter(|broken| !known(broken));
+
+        // Advance the log before recording, so that this step's requests and answers get this step's time. Freeze only
+        // afterwards, because the time that has just passed belongs to the network's earlier mode.
         let Running { spec, world, requests, .. } = self;
         let now = world.now();
         let settle = spec.settle(world);
         requests.advance(now, world.ledger().is_starting(now, settle));
         requests.freeze_deadlines(world.is_network_manual());
         spec.record(world, requests);
+
+        // The assessment blames faults for harm, so the log must first know both the obstructions and the damage.
         world.trace_requests(requests);
         if let Some(broken) = broken.as_ref().filter(|broken| spec.is_damage(broken.invariant)) {
             requests.add_damage(&broken.why);
         }
+
         let error = spec.current_error(world);
         let violated = broken.as_ref().map(Broken::to_string);
         let is_repairing = spec.is_repairing(world);
         let error_check = error.as_ref().and_then(|_| next_error_check(now, now, settle));
         world.assess_last_step(Findings { error, violated, requests, is_repairing, settle });
+
+        // The assessment may have started a fault's settling time, which is one of the deadlines.
         self.update_next_deadline(now, error_check);
 
         let first = self.violations.len();

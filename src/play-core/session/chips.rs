@@ -311,11 +311,15 @@ impl Session {
         if added.iter().any(|(action, _)| action.time > TIME_MAX) {
             return Err(InputError(tr!("an action cannot be later than {TIME_MAX}")));
         }
+
+        // Everything that can fail comes before the first change, so a refused edit leaves the session as it was.
         let entries = self.chip_entries();
         let words = dropped.iter().map(|&index| &entries[index].text);
         words
             .chain(added.iter().map(|(action, _)| &action.text))
             .try_for_each(|words| self.check_text_permitted(words))?;
+
+        // `dropped` holds indices of this run's chips, so read all that they refer to before switching to the fork.
         let here = self.current_position();
         let clock = here.1;
         let again = self.run_before_repeated_edit(dropped);
@@ -329,6 +333,7 @@ impl Session {
         }
         let skipped_lines = self.script_lines_of_chips(dropped);
 
+        // Switching saves the present position in the old run, but undo must return to where the learner was.
         self.move_to_computed(from.0, from.1);
         self.run.wait_until(from.1);
         let fork = self.fork_at(from);
@@ -337,8 +342,11 @@ impl Session {
         self.switch_to_fork(fork, from, description);
         let old = self.runs.iter_mut().find(|run| run.id == left_run);
         old.expect("the previous run is still stored").saved_position = here;
+
+        // Later actions are tried again below, and the script's dropped lines must be gone before the run moves on.
         self.runs[self.current_index].rejected_actions.retain(refused_before);
         self.skip_lines(skipped_lines);
+
         let last = from.0 + REPLAY_MAX;
         let mut refused = Vec::new();
         let mut own_time = None;
@@ -360,6 +368,8 @@ impl Session {
                 });
             }
         }
+
+        // Record the edit at the new run's end, which tells undo whether the learner has acted since. Then seek back.
         self.run_to(clock.max(self.clock()), last);
         let chip = own_time.and_then(|(step, time)| self.chip_index_at(step, time));
         let kept = again.unwrap_or(left_run);

@@ -342,6 +342,8 @@ impl Session {
     fn process_next(&mut self, on_step: &mut impl FnMut(&Step) -> SeekControl) -> AdvanceResult {
         let Session { runs, current_index, run, .. } = self;
         let SavedRun { history, script_progress, .. } = &mut runs[*current_index];
+
+        // A recorded step is replayed without the script, whose lines are already in the history.
         if run.next_step() < history.len() {
             let step = history.replay_outline(run.as_mut());
             let control = on_step(&step);
@@ -349,6 +351,7 @@ impl Session {
             return AdvanceResult::Step(control);
         }
 
+        // A step's text is costly and can only be written while the step runs, so decide beforehand whether to write it.
         let runner = script_progress.as_mut().map(|script_progress| &mut script_progress.runner);
         let needs_text = history.is_being_read()
             || runner.as_ref().is_some_and(|runner| runner.needs_step_records());
@@ -395,6 +398,7 @@ impl Session {
             }
         };
 
+        // A script's line can move the clock or the runner without a step, so both are recorded in every case.
         history.extend_to(run.now());
         if let Some(script_progress) = script_progress {
             script_progress.record_state(run.as_ref());

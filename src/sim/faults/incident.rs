@@ -81,6 +81,16 @@ impl Incident {
     }
 }
 
+/// What has just happened that may begin an incident.
+struct Onset {
+    /// A fault was introduced.
+    is_fault: bool,
+    /// There is a failure, an error or a false alarm.
+    is_trouble: bool,
+    /// A fault was activated.
+    is_effect: bool,
+}
+
 impl Ledger {
     /// Brings the incident up to date after an assessment. `step` is `None` between two steps.
     #[inline]
@@ -102,21 +112,20 @@ impl Ledger {
         let has_error = self.has_worked && self.error.is_some();
         let has_failed = self.is_service_failed();
 
+        // Begin first, so that this step's stages go to the new incident and not to the one that has ended.
         if !self.is_incident_open() {
             let is_trouble = has_failed
                 || has(FaultStage::Error)
                 || has(FaultStage::FalseAlarm)
                 || has_error && self.has_new_setting();
-            self.begin_incident(
-                at,
-                has(FaultStage::Introduced),
-                is_trouble,
-                has(FaultStage::Activated),
-            );
+            let is_fault = has(FaultStage::Introduced);
+            let is_effect = has(FaultStage::Activated);
+            self.begin_incident(at, Onset { is_fault, is_trouble, is_effect });
         }
         let is_open = self.is_incident_open();
         let Some(incident) = &mut self.incident else { return };
 
+        // An incident that has ended still takes these, because a detection can come after the recovery.
         let milestone = |note: &str| Milestone { time: at.time, step, note: note.into() };
         for (stage, note) in &stages {
             let incident = Rc::make_mut(incident);
@@ -137,6 +146,7 @@ impl Ledger {
             return;
         }
 
+        // This fills only a gap: a fault's own error, above, has the better note. A failure always gets an error.
         if (has_error || has_failed) && incident.error.is_none() {
             let note = self.error.as_ref().map_or(super::NOT_SERVED, |it| &it.text);
             let incident = Rc::make_mut(incident);
@@ -147,6 +157,7 @@ impl Ledger {
             Rc::make_mut(incident).failure = Some((milestone(""), harm(requests)));
         }
 
+        // End last, because the kind and the time of the ending depend on the milestones above.
         let has_settled =
             has(FaultStage::Masked) || has(FaultStage::Latent) || has(FaultStage::Recovered);
         if let Some(ending) = self.incident_ending(at, has_settled)
@@ -157,7 +168,7 @@ impl Ledger {
     }
 
     /// Begins an incident if there is a reason. One whose faults were only latent continues when they take effect.
-    fn begin_incident(&mut self, at: RunPoint, is_fault: bool, is_trouble: bool, is_effect: bool) {
+    fn begin_incident(&mut self, at: RunPoint, Onset { is_fault, is_trouble, is_effect }: Onset) {
         let ending = self.incident.as_ref().and_then(|it| it.ending);
         let is_latent = ending.is_some_and(|it| it.stage == FaultStage::Latent);
         if !(is_fault || is_trouble || is_latent && is_effect) {
