@@ -4,7 +4,7 @@ use faultline_kit::Lab;
 use faultline_play_core::explain::labels::{
     action_label, note_with_names, with_quotation_marks, with_setting_labels,
 };
-use faultline_play_core::explain::narrate::capital;
+use faultline_kit::words::capitalized;
 use faultline_play_core::explain::words::format_clock;
 use faultline_sim::language::join_sentences;
 use faultline_sim::tr;
@@ -79,7 +79,7 @@ pub fn describe_invalid_actions(lab: &Lab, refused: &[(String, String)]) -> Stri
 
 /// Capitalizes a clause and ends it with a full stop, unless it has final punctuation.
 pub fn to_sentence(clause: &str) -> String {
-    let clause = capital(clause);
+    let clause = capitalized(clause);
     if clause.ends_with(['.', '!', '?', '。', '！', '？']) { clause } else { tr!("{clause}.") }
 }
 

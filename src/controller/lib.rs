@@ -66,7 +66,8 @@ use comparison::SuspendedLab;
 use notifier::Notifier;
 use story::StoryState;
 
-/// The state of a player. Only [`update`](Controller::update) changes it.
+/// The state of a player. Only [`update`](Controller::update) changes what it shows. A reader may fill a session's cache
+/// through [`session_for_reading`](Controller::session_for_reading).
 pub struct Controller {
     runs: Comparison,
     /// One for each run.

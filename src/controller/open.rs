@@ -6,7 +6,7 @@ use faultline_play_core::analysis::compare::Comparison;
 use faultline_play_core::explain::headline::leader;
 use faultline_play_core::explain::labels::with_quotation_marks;
 use faultline_play_core::explain::moments::Moment;
-use faultline_play_core::explain::narrate::capital;
+use faultline_kit::words::capitalized;
 use faultline_play_core::explain::story::{NextMove, Story};
 use faultline_play_core::explain::words::SceneExt;
 use faultline_play_core::script::{comments, condition_errors};
@@ -177,7 +177,7 @@ fn initial_pace(request: &LabRequest, session: &Session) -> Pace {
 
 /// Summarizes a URL's errors: shows the first two errors, and says how many more there are.
 fn summarize_notices(notices: &[String]) -> String {
-    let sentence = |notice: &String| tr!("{clause}.", clause = capital(translate(notice)));
+    let sentence = |notice: &String| tr!("{clause}.", clause = capitalized(translate(notice)));
     let mut sentences: Vec<String> = notices.iter().take(2).map(sentence).collect();
     let count = notices.len() - sentences.len();
     if count > 0 {

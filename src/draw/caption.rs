@@ -2,7 +2,7 @@
 
 use faultline_kit::Lab;
 use faultline_play_core::explain::labels::{has_name, note_with_names};
-use faultline_play_core::explain::narrate::capitalized;
+use faultline_play_core::explain::narrate::capitalized_unless_name;
 use faultline_play_core::explain::words::{SceneExt, cropped, describe_field};
 use faultline_sim::language::translate;
 use faultline_sim::view::{DeliveryOutcome, SceneNode};
@@ -187,7 +187,7 @@ fn title_alternatives(node: &SceneNode, card: &NodeCard) -> (Vec<String>, Paint)
             (vec![tr!("Client {id}"), id.to_string()], Paint::Ink)
         }
         (Condition::Up, Look::Client) => {
-            (vec![format!("{} {id}", capitalized(&card.role)), id.to_string()], Paint::Ink)
+            (vec![format!("{} {id}", capitalized_unless_name(&card.role)), id.to_string()], Paint::Ink)
         }
         (Condition::Up, look) => {
             let paint = match look {
@@ -196,7 +196,7 @@ fn title_alternatives(node: &SceneNode, card: &NodeCard) -> (Vec<String>, Paint)
                 _ => Paint::Ink,
             };
             let last_word = card.role.rsplit(' ').next().unwrap_or_default();
-            (with_english_abbreviation(capitalized(&card.role), capitalized(last_word)), paint)
+            (with_english_abbreviation(capitalized_unless_name(&card.role), capitalized_unless_name(last_word)), paint)
         }
     }
 }

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use faultline_kit::Lab;
 use faultline_play_core::explain::labels;
-use faultline_play_core::explain::narrate::capitalized;
+use faultline_play_core::explain::narrate::capitalized_unless_name;
 use faultline_play_core::explain::words::format_kind;
 use faultline_sim::faults::FaultStage;
 use faultline_sim::language::translate;
@@ -261,7 +261,7 @@ fn event_content(lab: &Lab, step: &Step) -> Option<RowContent> {
             field => format!("{field} {}", change.new),
         });
 
-    let changes = capitalized(&changes.collect::<Vec<_>>().join(", "));
+    let changes = capitalized_unless_name(&changes.collect::<Vec<_>>().join(", "));
     let detects = step.faults.iter().any(|change| change.stage == FaultStage::Detected);
     let (kind, text) = match (&step.cause, &step.violation) {
         (Cause::Undelivered { message, why }, _) => {

@@ -10,7 +10,7 @@ use faultline_course::practice;
 use faultline_course::store::Desk;
 use faultline_kit::Lab;
 use faultline_play_core::analysis::compare::pairs::find_pair;
-use faultline_play_core::explain::narrate::capital;
+use faultline_kit::words::capitalized;
 use faultline_play_core::share::link::{is_packed, unpack};
 use faultline_sim::language::translate;
 use faultline_sim::{msg, tr};
@@ -132,7 +132,7 @@ impl Component for App {
         }
 
         let report_error = ctx.link().callback(|why: String| {
-            AppMsg::ShowError(Some(tr!("{clause}.", clause = capital(translate(&why)))))
+            AppMsg::ShowError(Some(tr!("{clause}.", clause = capitalized(translate(&why)))))
         });
         let save_failed = ctx.link().callback(|()| AppMsg::SaveFailed);
 

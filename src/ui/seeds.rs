@@ -10,7 +10,7 @@ use faultline_kit::{Lab, Study};
 use faultline_play_core::analysis::batch::{
     Batch, BatchPart, Chart, Curves, Distribution, Measure,
 };
-use faultline_play_core::explain::narrate::capital;
+use faultline_kit::words::capitalized;
 use faultline_play_core::jobs::run_serialized;
 use faultline_play_core::script;
 use faultline_sim::language::translate;
@@ -308,7 +308,7 @@ fn measure_options(batch: &Batch, shown: Option<usize>) -> Html {
     let option = |(index, measure): (usize, &Measure)| {
         html! {
             <option value={index.to_string()} selected={Some(index) == shown}>
-                { capital(&measure_label(batch, measure)) }
+                { capitalized(&measure_label(batch, measure)) }
             </option>
         }
     };

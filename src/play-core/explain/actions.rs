@@ -16,7 +16,7 @@ use faultline_sim::{
 use crate::Session;
 use crate::explain::headline::CheckedHeadline;
 use crate::explain::labels::{choice_label, find_label, lab_action_clause, setting_label};
-use crate::explain::narrate::{capitalized, describe_input};
+use crate::explain::narrate::{capitalized_unless_name, describe_input};
 
 /// The id of a headline that only tells an action.
 #[doc(hidden)]
@@ -49,7 +49,7 @@ pub(crate) fn tell(lab: &Lab, actions: &[Action]) -> String {
         nodes.any(|node| node.is_named() && clause.starts_with(&node.to_string()))
     };
     let sentence = |clause: String| {
-        let clause = if keeps_case(&clause) { clause } else { capitalized(&clause) };
+        let clause = if keeps_case(&clause) { clause } else { capitalized_unless_name(&clause) };
         lab.with_node_names(&tr!("{clause}."))
     };
 

@@ -6,7 +6,7 @@ use faultline_sim::language::{self, translate};
 use faultline_sim::view::Envelope;
 use faultline_sim::{Input, MessageLabel, Metric, MsgId, NodeId, Span, Topic, msg, tr, trn};
 
-use crate::explain::narrate::capitalized;
+use crate::explain::narrate::capitalized_unless_name;
 use crate::explain::words::{field_name, format_percent, kind_name, timer_name};
 use crate::script::{ActionWords, Verb};
 
@@ -15,7 +15,7 @@ use crate::script::{ActionWords, Verb};
 pub fn action_label(lab: &Lab, words: &str) -> String {
     match ActionWords::parse(words) {
         Some(action) => label_of(lab, &action),
-        None => lab.with_node_names(&capitalized(words)),
+        None => lab.with_node_names(&capitalized_unless_name(words)),
     }
 }
 
@@ -33,7 +33,7 @@ pub fn label_of(lab: &Lab, action: &ActionWords) -> String {
     let amount = quantity_label(&rest);
     let is_zero = rest.parse() == Ok(Span::ZERO) || parse_ppm(&rest) == Some(0);
     let message = || described_message(&action.arguments_from(0));
-    let as_written = || capitalized(&action.to_string());
+    let as_written = || capitalized_unless_name(&action.to_string());
 
     let label = match (action.verb, action.message_id().map(|id| id.0)) {
         _ if action.arguments.is_empty() => as_written(),

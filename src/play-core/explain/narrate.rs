@@ -7,7 +7,6 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-pub use faultline_kit::words::capitalized as capital;
 use faultline_kit::words::format_list;
 use faultline_kit::{Lab, Param, say_why};
 use faultline_rulebook::keyed;
@@ -81,7 +80,7 @@ impl Narrator {
         if let Some(change) = most_important_stage_change(&step.faults).filter(is_news) {
             sentences.push(describe_stage_change(change));
         }
-        capitalized(&join_sentences(&sentences))
+        capitalized_unless_name(&join_sentences(&sentences))
     }
 
     /// Describes only what the node did. If a rule has no text, describes the changes instead.
@@ -97,7 +96,7 @@ impl Narrator {
             _ => self.with_reaction(event, step),
         };
 
-        capitalized(&tr!("{clause}."))
+        capitalized_unless_name(&tr!("{clause}."))
     }
 
     /// Adds the node's reaction to the clause about an event.
@@ -329,15 +328,19 @@ fn describe_stage_change(change: &StageChange) -> String {
         (Some(fault), "") => fault.to_string(),
         _ => without_service_count(*stage, translate(note)),
     };
-    tr!("{stage}: {note}.", stage = capitalized(translate(stage.word())))
+    tr!("{stage}: {note}.", stage = capitalized_unless_name(translate(stage.word())))
 }
 
+// The released names.
+#[doc(hidden)]
+pub use {capitalized_unless_name as capitalized, faultline_kit::words::capitalized as capital};
+
 /// Capitalizes the first letter, unless the text begins with a symbol, or the name of a node, a message or a parameter.
-pub fn capitalized(text: &str) -> String {
+pub fn capitalized_unless_name(text: &str) -> String {
     let is_name = |word: &str| word.contains(|c: char| c.is_ascii_digit() || c == '_');
     let first = text.split(' ').next().unwrap_or_default();
     let is_symbol = first.starts_with(|c: char| !c.is_ascii() && !('À'..='ɏ').contains(&c));
-    if is_symbol || is_name(first) { text.to_string() } else { capital(text) }
+    if is_symbol || is_name(first) { text.to_string() } else { faultline_kit::words::capitalized(text) }
 }
 
 #[cfg(test)]

@@ -6,7 +6,7 @@ use faultline_play_core::script::Verb;
 use faultline_controller::join_phrases;
 use faultline_draw::stage::Request;
 use faultline_play_core::WhySubject;
-use faultline_play_core::explain::narrate::capital;
+use faultline_kit::words::capitalized;
 use faultline_play_core::explain::words::SceneExt;
 use faultline_play_core::share::embed::options::Action;
 use faultline_sim::language::translate;
@@ -178,7 +178,7 @@ fn link_actions(props: &DockProps, a: NodeId, b: NodeId) -> Html {
 
     html! {
         <>
-            { render_title(capital(&tr!("link {first} to {second}"))) }
+            { render_title(capitalized(&tr!("link {first} to {second}"))) }
             if let Some(cut) = cut {
                 { input_button(props, Icon::Bolt, (tr!("action on a link" => "Cut"), &tr!("Cut link {first} to {second}")), cut) }
             }

@@ -10,7 +10,7 @@ use faultline_course::block::{Block, Kind};
 use faultline_course::figure::Figure;
 use faultline_kit::Lab;
 use faultline_play_core::ScriptError;
-use faultline_play_core::explain::narrate::capital;
+use faultline_kit::words::capitalized;
 
 use super::figure::FigurePage;
 use crate::chunk::{AnyChunk, chunk, lazy_view};
@@ -66,5 +66,5 @@ fn open(block: &Rc<Block>, lab: &'static Lab) -> Result<Html, String> {
 
 /// Renders an error. `assets/frame` passes its text on to the host.
 fn render_error(why: &str) -> Html {
-    html! { <p class="block-error" role="alert">{ capital(why) }</p> }
+    html! { <p class="block-error" role="alert">{ capitalized(why) }</p> }
 }

@@ -56,6 +56,7 @@ pub fn Rules(props: &RulesProps) -> Html {
     html! {
         <>
             { version_selector(props, &book) }
+            if book.rules.iter().any(|rule| rule.cite.contains("course")) { { crate::widgets::explain_course(props.lab) } }
             <p class="event-line small"><span class="number soft">{ format_clock(props.event.time) }</span>{ " " }{ &props.event.sentence }</p>
             if props.format != RulesFormat::Rust {
                 { rule_list(props, &book) }

@@ -4,7 +4,7 @@ use faultline_play_core::analysis::batch::{
     Axes, Batch, Chart, Curve, Curves, Measure, Moment, SIDE, Shape, Tick,
 };
 use faultline_play_core::explain::labels;
-use faultline_play_core::explain::narrate::capital;
+use faultline_kit::words::capitalized;
 use faultline_sim::language::translate;
 use faultline_sim::{Metric, tr};
 use yew::prelude::{Html, html};
@@ -13,7 +13,7 @@ use yew::prelude::{Html, html};
 /// same data.
 pub(super) fn curves_chart(batch: &Batch, curves: &Curves, (up, across): Axes<'_>) -> Html {
     let box_ = format!("0 0 {SIDE} {SIDE}");
-    let what = capital(&measure_label(batch, up));
+    let what = capitalized(&measure_label(batch, up));
     let label = across.map_or_else(
         || swept_param_label(batch).to_string(),
         |across| {
@@ -60,7 +60,7 @@ pub(super) fn curves_chart(batch: &Batch, curves: &Curves, (up, across): Axes<'_
 pub(super) fn distribution_chart(batch: &Batch, chart: &Chart, measure: &Measure) -> Html {
     let side = SIDE.to_string();
     let box_ = format!("0 0 {SIDE} {SIDE}");
-    let what = capital(&measure_label(batch, measure));
+    let what = capitalized(&measure_label(batch, measure));
     if chart.shapes.is_empty() {
         return html! { <p class="soft">{ tr!("No run got that far.") }</p> };
     }

@@ -11,7 +11,7 @@ use faultline_draw::slides::deck::{self, Page};
 use faultline_draw::slides::{WIDTH, pptx};
 use faultline_kit::Lab;
 use faultline_play_core::Script;
-use faultline_play_core::explain::narrate::capital;
+use faultline_kit::words::capitalized;
 use faultline_sim::language::markup::escape_html;
 use faultline_sim::{tr, trn};
 
@@ -150,7 +150,7 @@ impl DeckForm {
     fn status(&self, ctx: &Context<DeckForm>) -> String {
         let pages = match &self.pages {
             Ok(pages) => pages,
-            Err(why) => return tr!("{clause}.", clause = capital(why)),
+            Err(why) => return tr!("{clause}.", clause = capitalized(why)),
         };
 
         let count = pages.len();

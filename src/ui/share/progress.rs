@@ -5,7 +5,7 @@ use yew::prelude::{Component, Context, Event, Html, InputEvent, MouseEvent, Targ
 
 use faultline_course::course::Record;
 use faultline_course::store::Transfer;
-use faultline_play_core::explain::narrate::capital;
+use faultline_kit::words::capitalized;
 use faultline_sim::tr;
 
 use crate::browser::{copy_to_clipboard, target_value};
@@ -168,5 +168,5 @@ fn select_all(event: Event) {
 }
 
 fn as_sentence(why: &str) -> String {
-    tr!("{clause}.", clause = capital(why))
+    tr!("{clause}.", clause = capitalized(why))
 }

@@ -40,7 +40,7 @@ pub fn CompareDialog(props: &CompareDialogProps) -> Html {
     html! {
         <>
             if lab.variants.iter().any(|it| it.kind == VariantKind::AsPrinted) {
-                <p class="small soft">{ tr!("“The course” is the course text that these labs accompany. The variant “as-printed” behaves like the code in that text, with its flaws.") }</p>
+                { super::explain_course(lab) }
             }
             <ul class="suggestions">{ for suggestions(&props.setup).into_iter().map(|it| render_suggestion(props, it)) }</ul>
             { render_lab_comparisons(lab) }

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use faultline_controller::join_phrases;
 use faultline_kit::{Lab, Param};
 use faultline_play_core::explain::labels;
-use faultline_play_core::explain::narrate::capital;
+use faultline_kit::words::capitalized;
 use faultline_play_core::script::values;
 use faultline_sim::language::translate;
 use faultline_sim::tr;
@@ -130,7 +130,7 @@ fn range_label(low: &Param) -> String {
         "latency" => tr!("Latency").into(),
         "election timeout" => tr!("Election timeout").into(),
         "heartbeat timeout" => tr!("Heartbeat timeout").into(),
-        other => capital(other),
+        other => capitalized(other),
     }
 }
 

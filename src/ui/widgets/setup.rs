@@ -83,6 +83,7 @@ fn render_variant_choices(setup: &Setup) -> Html {
     html! {
         <fieldset class="stack">
             <legend>{ tr!("Variant") }</legend>
+            if usual.iter().any(|it| it.kind == VariantKind::AsPrinted) { { super::explain_course(setup.lab()) } }
             <>{ for usual.into_iter().map(option) }</>
             if !broken.is_empty() {
                 <details {open}>

@@ -113,6 +113,13 @@ pub fn lacks_leader_timeout(text: &str) -> bool {
     text == PROGRAMS[ProgramClass::Bully as usize][1].replace(right, wrong)
 }
 
+/// Returns the number of the line in which the corrected Bully program checks on its leader.
+pub fn leader_timeout_line() -> usize {
+    let (check, _) = mutation_edit(Flaw::LooksOnce);
+    let mut lines = PROGRAMS[ProgramClass::Bully as usize][1].lines();
+    lines.position(|line| line.contains(check)).expect("the mutation edits this program") + 1
+}
+
 /// Returns the program that comes with the lab for this setup.
 pub fn program_source(setup: &Setup) -> Arc<str> {
     let [printed, corrected] = PROGRAMS[effective_class(setup) as usize];

@@ -7,7 +7,7 @@ use crate::protocol::config::ProgramClass;
 use crate::protocol::node::{COMPUTER_PREFIX, Node, PAYMENT_SERVICE};
 use crate::protocol::python::truncate_text;
 use crate::protocol::reported_state::BreakerState;
-use crate::protocol::variants::lacks_leader_timeout;
+use crate::protocol::variants::{lacks_leader_timeout, leader_timeout_line};
 use crate::spec::{AnyClassChecker, WorkbenchSpec, awake_computers, live_computers};
 
 /// The node with a role of its own: the breaker, the monitor or the coordinator.
@@ -97,14 +97,11 @@ impl WorkbenchSpec {
                     live_computers(world).filter(|(_, it)| it.reported_state.leader == node);
                 Fact::Nodes(followers.map(|(id, _)| id).collect())
             }
-            "line-has-timeout" => live_computers(world)
-                .next()?
-                .1
-                .source()
-                .lines()
-                .nth(59)?
-                .contains("last_heard")
-                .into(),
+            "line-has-timeout" => {
+                let source = live_computers(world).next()?.1.source();
+                source.lines().nth(leader_timeout_line() - 1)?.contains("last_heard").into()
+            }
+            "timeout-line" => leader_timeout_line().into(),
             "shows-leader" => {
                 live_computers(world).any(|(_, it)| it.reported_state.has_key("leader")).into()
             }
@@ -149,7 +146,7 @@ fn election_claim(world: &World<Node>) -> Claim {
         [] => match stopped_leaders.find(is_followed) {
             Some(former) if world.node(former).is_none() => {
                 if running(world).all(|(_, it)| lacks_leader_timeout(it.source())) {
-                    claim!(timeout_removed, former)
+                    claim!(timeout_removed, former, line = leader_timeout_line())
                 } else {
                     claim!(leader_down, former)
                 }

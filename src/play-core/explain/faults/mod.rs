@@ -11,7 +11,7 @@ use faultline_sim::{FaultId, Input, Scene, StepIndex, Time, tr};
 
 use crate::explain::actions::tell_inputs;
 use crate::explain::labels::note_with_names;
-use crate::explain::narrate::capitalized;
+use crate::explain::narrate::capitalized_unless_name;
 use crate::explain::press::Presses;
 
 use description::describe;
@@ -113,7 +113,7 @@ impl Fault {
     pub(crate) fn sentences(&self, lab: &Lab) -> String {
         match &self.source {
             Source::Press(inputs) => tell_inputs(lab, inputs),
-            Source::Setup(_) => tr!("{clause}.", clause = capitalized(&self.description(lab))),
+            Source::Setup(_) => tr!("{clause}.", clause = capitalized_unless_name(&self.description(lab))),
         }
     }
 

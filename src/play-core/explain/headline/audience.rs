@@ -4,7 +4,7 @@ use faultline_sim::Service;
 use faultline_sim::language::Message;
 
 use super::need::UNMET_NEEDS;
-use crate::explain::narrate::capitalized;
+use crate::explain::narrate::capitalized_unless_name;
 
 /// The noun for a lab's users.
 #[derive(Clone, Copy)]
@@ -19,7 +19,7 @@ impl UserNoun {
         template
             .replace("{audience}", self.singular)
             .replace("{audiences}", self.plural)
-            .replace("{Audiences}", &capitalized(self.plural))
+            .replace("{Audiences}", &capitalized_unless_name(self.plural))
     }
 }
 

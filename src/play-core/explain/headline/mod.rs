@@ -22,7 +22,7 @@ use faultline_sim::language::{join_sentences, translate};
 use faultline_sim::stage::{Headline, Priority};
 use faultline_sim::{Claim, NodeId, Scene, UserCount, Violation, tr};
 
-use crate::explain::narrate::capitalized;
+use crate::explain::narrate::capitalized_unless_name;
 
 pub use crate::compat::ServedCount;
 pub use actions::suggested_actions;
@@ -159,7 +159,7 @@ impl CheckedHeadline {
 
     /// Translates an English clause, and makes a sentence of it that is emphasized as a whole.
     pub(crate) fn stating(id: &'static str, priority: Priority, clause: &str) -> CheckedHeadline {
-        let mut sentence = Sentence::plain(with_full_stop(&capitalized(translate(clause))));
+        let mut sentence = Sentence::plain(with_full_stop(&capitalized_unless_name(translate(clause))));
         sentence.emphasis = 0..sentence.text.len();
         CheckedHeadline::new(id, priority, sentence, String::new())
     }
@@ -342,7 +342,7 @@ fn in_words(lab: &Lab, scene: &Scene, entry: &Entry, claim: &Claim) -> CheckedHe
         if lab.designer.is_some() && starts_with_node(text, scene) {
             text.into()
         } else {
-            capitalized(text)
+            capitalized_unless_name(text)
         }
     };
 

@@ -7,7 +7,7 @@ use faultline_sim::{Broken, Condition, Scene, UserCount, tr, trn};
 use super::format::format_clock;
 use crate::explain::chain::service_status;
 use crate::explain::headline::{CountText, state_without_requests};
-use crate::explain::narrate::capitalized;
+use crate::explain::narrate::capitalized_unless_name;
 
 /// Returns the invariant whose violation `error` reports, if it reports one of the scene's violations.
 pub(crate) fn violated_invariant(scene: &Scene, error: &str) -> Option<&'static str> {
@@ -24,7 +24,7 @@ pub(crate) fn violated_invariant(scene: &Scene, error: &str) -> Option<&'static 
 /// Summarizes the scene in a few sentences. Prefer [`summary_with_count`]: a scene alone does not show who is waiting.
 pub fn summary(scene: &Scene) -> String {
     match state_without_requests(scene) {
-        Some(state) => summarize(scene, &capitalized(translate(state))),
+        Some(state) => summarize(scene, &capitalized_unless_name(translate(state))),
         None => summarize(scene, &service_status(&scene.service)),
     }
 }

@@ -7,7 +7,7 @@ use faultline_course::lesson::Button;
 use faultline_draw::logs::{COLUMNS_MAX, Cell, Logs, Row, ServerState, column_label};
 use faultline_play_core::explain::chain::incident_chain;
 use faultline_play_core::explain::labels;
-use faultline_play_core::explain::narrate::capital;
+use faultline_kit::words::capitalized;
 use faultline_play_core::explain::words::{format_metric, format_span, summary_with_count};
 use faultline_sim::language::translate;
 use faultline_sim::{Metric, Span, Time, msg, tr};
@@ -151,7 +151,7 @@ impl FigurePage {
         let text = match &self.rejection {
             Some((why, _)) => {
                 let why = session.lab().with_node_names(&labels::with_quotation_marks(why));
-                let clause = capital(&why);
+                let clause = capitalized(&why);
                 if why.ends_with(['.', '?', '。', '？']) { clause } else { tr!("{clause}.") }
             }
             None if self.figure.is_changed() => self.headline.get().sentence.text.clone(),
@@ -263,7 +263,7 @@ fn render_chart(chart: &Chart) -> Html {
     let top = format_metric(&Metric { value: chart.top, ..chart.metric.clone() });
     html! {
         <div class="figure-chart">
-            <p><span>{ capital(translate(chart.metric.name)) }</span><b class="number">{ format_metric(&chart.metric) }</b></p>
+            <p><span>{ capitalized(translate(chart.metric.name)) }</span><b class="number">{ format_metric(&chart.metric) }</b></p>
             <div class="figure-levels" aria-hidden="true"><span>{ top }</span><span>{ "0" }</span></div>
             <svg class="trend" viewBox={format!("0 0 {CHART_SIZE} {CHART_SIZE}")} preserveAspectRatio="none" aria-hidden="true">
                 <path class="area" d={area} />

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use faultline_course::course::Item;
 use faultline_course::lesson::{Outcome, QuestionView};
 use faultline_course::practice::{Book, Question, Wording};
-use faultline_play_core::explain::narrate::capitalized;
+use faultline_play_core::explain::narrate::capitalized_unless_name;
 use faultline_sim::language::translate;
 use faultline_sim::tr;
 
@@ -143,7 +143,7 @@ fn render_answer(
                         if !is_right { <div><dt>{ tr!("Correct answer") }</dt><dd>{ render_mark(true) }{ so }</dd></div> }
                     </dl>
                 }
-                <p class="result">{ tr!("{clause}.", clause = capitalized(because)) }</p>
+                <p class="result">{ tr!("{clause}.", clause = capitalized_unless_name(because)) }</p>
             </div>
             <div class={classes!("deciding-rule", "result", state.shows_rules.then_some("open"))}>
                 <p class="eyebrow">{ tr!("The rule") }{ " · " }<span lang="en">{ &rule.cite }</span></p>

@@ -8,7 +8,7 @@ use faultline_course::outage::Sliced;
 use faultline_course::outage::incident::{DESIGNS, Incident, Level, built_in_design, generate};
 use faultline_course::store::Key;
 use faultline_kit::{Lab, Setup};
-use faultline_play_core::explain::narrate::capital;
+use faultline_kit::words::capitalized;
 use faultline_sim::language::translate;
 use faultline_sim::{msg, tr};
 
@@ -234,7 +234,7 @@ fn note_last_outage(is_edited: bool) {
 }
 
 fn render_error(why: Option<&str>) -> Html {
-    html! { if let Some(why) = why { <p class="notice" role="alert">{ tr!("{clause}.", clause = capital(why)) }</p> } }
+    html! { if let Some(why) = why { <p class="notice" role="alert">{ tr!("{clause}.", clause = capitalized(why)) }</p> } }
 }
 
 #[derive(Properties, PartialEq)]
