@@ -1,16 +1,17 @@
-//! Builds a page that contains a single lab. The page is a generated crate, because building the root crate would
-//! compile every lab.
+//! Builds a page that contains a single lab, which is quicker to link, process and load.
+//!
+//! The libraries are those of the whole page. With fewer packages, Cargo would choose other features for their
+//! dependencies, and compile the shared crates again.
 
-use anyhow::{Result, bail};
+use anyhow::{Context, Result, bail};
 use faultline_build::setup::{self, WASM_TARGET};
-use faultline_build::shell::{cargo_command, repo_root, run, target_dir};
+use faultline_build::shell::{cargo_command, read_lines, repo_root, run, target_dir};
 use faultline_build::sources;
-use serde_json::json;
+use serde_json::Value;
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
-
-/// The name of the generated crate.
-const GENERATED_CRATE_NAME: &str = "lab-page";
+use std::process::Command;
 
 /// Returns the id of the lab that `name` refers to: `raft`, `Raft`, `src/labs/raft/` or `faultline-raft`.
 pub fn resolve_lab_id(name: &str) -> Result<String> {
@@ -26,51 +27,58 @@ pub fn resolve_lab_id(name: &str) -> Result<String> {
 /// Compiles the page of one lab, and returns the path of its wasm.
 pub fn compile(lab: &str) -> Result<PathBuf> {
     setup::ensure_wasm_target()?;
-    let folder = target_dir().join(GENERATED_CRATE_NAME);
-    fs::create_dir_all(&folder)?;
-    write_if_changed(&folder.join("Cargo.toml"), &generate_manifest(lab)?)?;
+    let libraries = compile_libraries(lab)?;
+    let library = |name: &str| {
+        let file = libraries.get(name).with_context(|| format!("{name} was not built"))?;
+        anyhow::Ok((format!("--extern={name}={file}"), modified(file.as_ref())))
+    };
+    let (ui, ui_modified) = library("faultline_ui")?;
+    let (own, own_modified) = library(&format!("faultline_{lab}"))?;
+
+    let folder = target_dir().join("lab-page").join(lab);
+    let wasm = folder.join("page.wasm");
     let guide = repo_root().join("docs/lessons.md");
-    let main =
-        format!("faultline_ui::page!(include_str!({guide:?}); {lab}: faultline_{lab}::LAB);\n");
-    write_if_changed(&folder.join("main.rs"), &main)?;
-    // Copy the workspace's lock file. Cargo keeps the locked versions, and drops the entries that this crate does not
-    // need.
-    fs::copy(repo_root().join("Cargo.lock"), folder.join("Cargo.lock"))?;
-
-    let mut build = cargo_command();
-    build.args(["build", "--profile", "serve", "--target", WASM_TARGET, "--manifest-path"]);
-    run(build.arg(folder.join("Cargo.toml")).arg("--target-dir").arg(target_dir()))?;
-    Ok(target_dir()
-        .join(WASM_TARGET)
-        .join("serve")
-        .join(GENERATED_CRATE_NAME)
-        .with_extension("wasm"))
-}
-
-fn generate_manifest(lab: &str) -> Result<String> {
-    let workspace = fs::read_to_string(repo_root().join("Cargo.toml"))?;
-    let tables = workspace.split("\n[").filter(|table| table.starts_with("profile.serve"));
-    let profile: String = tables.map(|table| format!("[{table}\n")).collect();
-
-    // A JSON string is also a TOML string.
-    let ui = json!(repo_root().join("src/ui"));
-    let path = json!(repo_root().join("src/labs").join(lab));
-    Ok(format!(
-        "[workspace]\n\n\
-         [package]\nname = \"{GENERATED_CRATE_NAME}\"\nedition = \"2024\"\n\n\
-         [[bin]]\nname = \"{GENERATED_CRATE_NAME}\"\npath = \"main.rs\"\n\n\
-         [dependencies]\nfaultline-ui.path = {ui}\nfaultline-{lab}.path = {path}\n\n\
-         {profile}"
-    ))
-}
-
-/// Writes `text` to `path`, unless the file already has that content. Rewriting an unchanged file would trigger a Cargo
-/// rebuild.
-fn write_if_changed(path: &Path, text: &str) -> Result<()> {
-    if fs::read_to_string(path).ok().as_deref() != Some(text) {
-        fs::write(path, text)?;
+    if modified(&wasm) > ui_modified.max(own_modified).max(modified(&guide)) {
+        return Ok(wasm);
     }
-    Ok(())
+
+    let main = folder.join("page.rs");
+    fs::create_dir_all(&folder)?;
+    fs::write(
+        &main,
+        format!("faultline_ui::page!(include_str!({guide:?}); {lab}: faultline_{lab}::LAB);\n"),
+    )?;
+
+    let mut link = Command::new("rustc");
+    link.arg(main).args(["--edition=2024", "--target", WASM_TARGET, "-Cstrip=debuginfo", &ui, &own]);
+    // The second folder has the procedural macros.
+    for platform in [WASM_TARGET, ""] {
+        link.arg("-L").arg(target_dir().join(platform).join("serve/deps"));
+    }
+    run(link.arg("--out-dir").arg(folder))?;
+    Ok(wasm)
+}
+
+/// Returns the file of each library, by the name of its crate. The lab need not be in the catalogue yet.
+fn compile_libraries(lab: &str) -> Result<BTreeMap<String, String>> {
+    let mut build = cargo_command();
+    build.args(["build", "--lib", "-p", "faultline", "-p", &format!("faultline-{lab}")]);
+    build.args(["--features=faultline/page", "--profile=serve", "--target", WASM_TARGET]);
+
+    let mut libraries = BTreeMap::new();
+    read_lines(build.arg("--message-format=json-render-diagnostics"), |line| {
+        let message: Value = line.parse().unwrap_or_default();
+        if let Some(name) = message["target"]["name"].as_str()
+            && let Some(file) = message["filenames"][0].as_str()
+        {
+            libraries.insert(name.into(), file.into());
+        }
+    })?;
+    Ok(libraries)
+}
+
+fn modified(file: &Path) -> Option<std::time::SystemTime> {
+    fs::metadata(file).and_then(|it| it.modified()).ok()
 }
 
 #[cfg(test)]
@@ -84,12 +92,5 @@ mod tests {
         }
         let error = resolve_lab_id("zookeeper").unwrap_err().to_string();
         assert!(error.contains("no lab `zookeeper`") && error.contains("raft, raid"), "{error}");
-    }
-
-    #[test]
-    fn generated_lab_manifest_copies_the_workspace_serve_profile() {
-        let manifest = generate_manifest("raft").unwrap();
-        assert!(manifest.contains("[profile.serve]\ninherits"), "{manifest}");
-        assert!(!manifest.contains("[profile.page]"), "{manifest}");
     }
 }

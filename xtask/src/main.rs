@@ -24,9 +24,11 @@ use faultline_build::site_url::SiteUrl;
 use faultline_build::{npm, output, shell};
 use serve::ServeArgs;
 use stages::Stages;
+use std::ffi::OsString;
 use std::io;
 use std::path::PathBuf;
 use std::process::{Command, ExitCode};
+use test_build::program_command;
 
 /// Cargo's arguments that select `xtask/site`.
 const SITE_PACKAGE: [&str; 4] = ["--package", "site", "--profile", "site"];
@@ -69,6 +71,13 @@ enum Task {
         /// Write the site into this folder instead of `dist/`, replacing any previous build there. Other files stay.
         #[arg(long, value_name = "FOLDER", conflicts_with = "single", value_parser = absolute)]
         out: Option<PathBuf>,
+    },
+    /// Run the command line, using the build of the tests: cargo xtask run -- run raft/story
+    #[command(disable_help_flag = true)]
+    Run {
+        /// The arguments of `faultline`.
+        #[arg(trailing_var_arg = true, allow_hyphen_values = true)]
+        args: Vec<OsString>,
     },
     /// Install the command line with the page inside: `faultline serve` then opens it anywhere.
     Install,
@@ -173,8 +182,14 @@ fn run_with_page(mut task: Command) -> Result<()> {
 }
 
 fn run(task: Task) -> Result<()> {
+    let callers_dir = std::env::current_dir()?;
     std::env::set_current_dir(shell::repo_root())?;
     match task {
+        Task::Run { args } => {
+            let mut faultline = program_command("faultline")?;
+            let status = faultline.args(args).current_dir(callers_dir).status()?;
+            std::process::exit(status.code().unwrap_or(1))
+        }
         Task::Serve(args) => serve::serve(&args),
         Task::Build { single: true, .. } => run_with_page(site_command("single")),
         Task::Build { dev, whole, site: url, out, .. } => {
@@ -197,9 +212,9 @@ fn run(task: Task) -> Result<()> {
             shell::run(&mut site_command("archive"))
         }
         Task::CompleteTrunk => shell::run(&mut site_command("complete-trunk")),
-        Task::Translations { args } => shell::run(site_command("translations").args(args)),
+        Task::Translations { args } => shell::run(program_command("site")?.arg("translations").args(args)),
         Task::Pictures { accept } => {
-            shell::run(site_command("pictures").args(accept.then_some("--accept")))
+            shell::run(program_command("site")?.arg("pictures").args(accept.then_some("--accept")))
         }
         Task::Notices => faultline_build::notices::update(),
         Task::Check(args) => Stages::report(|stages| check::check(&args, stages)),

@@ -31,7 +31,7 @@ const STATUS_FILE: &str = "status.json";
 
 #[derive(Args)]
 pub struct ServeArgs {
-    /// Build only this lab, which is quicker: `raft`
+    /// Serve only this lab, which rebuilds and loads more quickly: `raft`
     lab: Option<String>,
     /// The port to listen on; 0 takes any free one
     #[arg(long, default_value_t = 8080)]

@@ -1,6 +1,7 @@
 //! Compiles the tests, and lints them in the same pass: Clippy is the compiler of the workspace's crates.
 
 use anyhow::{Context, Result, anyhow};
+use faultline_build::setup;
 use faultline_build::shell::{cargo_command, read_lines, repo_root, run, target_dir};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -115,6 +116,16 @@ impl TestBuild {
     pub fn native_tests(&self) -> impl Iterator<Item = &TestProgram> {
         self.tests.iter().filter(|it| it.is_native)
     }
+}
+
+/// Compiles one of the workspace's programs as a part of the test build, and returns the command that runs it.
+pub fn program_command(name: &str) -> Result<Command> {
+    setup::ensure_lint_tools()?;
+    let mut build = linting_cargo("build");
+    // Asking for examples gives the dependencies the features that they have in tests.
+    build.args(TOP_PACKAGES.iter().flat_map(|it| ["-p", it])).args(["--bin", name, "--examples"]);
+    run(&mut build)?;
+    Ok(Command::new(output_dir().join(name)))
 }
 
 /// Returns the folder of the compiled programs.
