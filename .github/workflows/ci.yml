@@ -95,6 +95,9 @@ jobs:
           # The program runs only where the C library is at least as new as the one that it was built with.
           - os: ubuntu-latest
             container: rust:1.95-bullseye
+          # Otherwise the program needs VCRUNTIME140.dll, which Windows does not include.
+          - os: windows-latest
+            rustflags: -C target-feature=+crt-static
     runs-on: ${{ matrix.os }}
     container: ${{ matrix.container }}
     defaults:
@@ -111,6 +114,7 @@ jobs:
         run: cargo build --release --locked --bin faultline
         env:
           FAULTLINE_PAGE: dist
+          RUSTFLAGS: ${{ matrix.rustflags }}
       - name: Pack it, because an artifact does not keep the permission to execute
         run: |
           mkdir faultline

@@ -51,3 +51,5 @@ jobs:
     steps:
       - uses: actions/checkout@v6
       - run: cargo xtask test --quick
+      # A new compiler has broken the splitting of the page before.
+      - run: cargo xtask build

@@ -1,7 +1,7 @@
 //! Submissions: texts that record a learner's work in a lesson, with everything needed to replay it.
 //!
 //! ```text
-//! [Faultline 0.5.0 hand-in]
+//! [Faultline 0.6.0 hand-in]
 //! [name: Ada Lovelace]
 //! [time: 2027-01-15T09:30:00Z]
 //! [lesson: leader-in-the-minority 8f3a21c0] The leader in the minority
