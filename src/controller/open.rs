@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
+use faultline_kit::words::capitalized;
 use faultline_play_core::analysis::compare::Comparison;
 use faultline_play_core::explain::headline::leader;
 use faultline_play_core::explain::labels::with_quotation_marks;
 use faultline_play_core::explain::moments::Moment;
-use faultline_kit::words::capitalized;
 use faultline_play_core::explain::story::{NextMove, Story};
 use faultline_play_core::explain::words::SceneExt;
 use faultline_play_core::script::{comments, condition_errors};

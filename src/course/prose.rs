@@ -1,12 +1,12 @@
 //! The connection between a run and the text around its frame: the values that the text shows, and the parts that it
 //! highlights.
 
-use faultline_kit::Param;
-use faultline_play_core::script::ActionWords;
 use faultline_kit::Lab;
+use faultline_kit::Param;
 use faultline_play_core::Session;
 use faultline_play_core::explain::labels;
 use faultline_play_core::explain::words::format_metric;
+use faultline_play_core::script::ActionWords;
 use faultline_play_core::share::embed::messages::{LENGTH_MAX, NAMESPACE, Notice, VERSION};
 use faultline_sim::{Condition, Metric, NodeId, Scene, tr};
 use serde_json::{Map, Value, json};

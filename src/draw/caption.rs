@@ -186,9 +186,10 @@ fn title_alternatives(node: &SceneNode, card: &NodeCard) -> (Vec<String>, Paint)
         (Condition::Up, _) if is_job_client(node) => {
             (vec![tr!("Client {id}"), id.to_string()], Paint::Ink)
         }
-        (Condition::Up, Look::Client) => {
-            (vec![format!("{} {id}", capitalized_unless_name(&card.role)), id.to_string()], Paint::Ink)
-        }
+        (Condition::Up, Look::Client) => (
+            vec![format!("{} {id}", capitalized_unless_name(&card.role)), id.to_string()],
+            Paint::Ink,
+        ),
         (Condition::Up, look) => {
             let paint = match look {
                 Look::Leader => Paint::Blue,
@@ -196,7 +197,13 @@ fn title_alternatives(node: &SceneNode, card: &NodeCard) -> (Vec<String>, Paint)
                 _ => Paint::Ink,
             };
             let last_word = card.role.rsplit(' ').next().unwrap_or_default();
-            (with_english_abbreviation(capitalized_unless_name(&card.role), capitalized_unless_name(last_word)), paint)
+            (
+                with_english_abbreviation(
+                    capitalized_unless_name(&card.role),
+                    capitalized_unless_name(last_word),
+                ),
+                paint,
+            )
         }
     }
 }

@@ -3,12 +3,12 @@
 //! The worksheet shows the run up to each question, and leaves the rest of the diagram blank. The next question's
 //! diagram reveals the previous answer, so that diagram is placed on the next page.
 
-use faultline_play_core::script::{ActionWords, Verb};
 use faultline_course::lesson::Lesson;
 use faultline_course::lesson::paper::{
     PaperCard, PaperChoice, PaperPrompt, PaperQuestion, PaperTask, paper_cards,
 };
 use faultline_play_core::Session;
+use faultline_play_core::script::{ActionWords, Verb};
 use faultline_sim::language::markup::{AuthorText, escape_html};
 use faultline_sim::{Look, Scene, Span, Time};
 

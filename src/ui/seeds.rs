@@ -6,11 +6,11 @@ mod charts;
 mod form;
 mod tables;
 
+use faultline_kit::words::capitalized;
 use faultline_kit::{Lab, Study};
 use faultline_play_core::analysis::batch::{
     Batch, BatchPart, Chart, Curves, Distribution, Measure,
 };
-use faultline_kit::words::capitalized;
 use faultline_play_core::jobs::run_serialized;
 use faultline_play_core::script;
 use faultline_sim::language::translate;

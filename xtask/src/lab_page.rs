@@ -50,7 +50,14 @@ pub fn compile(lab: &str) -> Result<PathBuf> {
     )?;
 
     let mut link = Command::new("rustc");
-    link.arg(main).args(["--edition=2024", "--target", WASM_TARGET, "-Cstrip=debuginfo", &ui, &own]);
+    link.arg(main).args([
+        "--edition=2024",
+        "--target",
+        WASM_TARGET,
+        "-Cstrip=debuginfo",
+        &ui,
+        &own,
+    ]);
     // The second folder has the procedural macros.
     for platform in [WASM_TARGET, ""] {
         link.arg("-L").arg(target_dir().join(platform).join("serve/deps"));

@@ -212,7 +212,9 @@ fn run(task: Task) -> Result<()> {
             shell::run(&mut site_command("archive"))
         }
         Task::CompleteTrunk => shell::run(&mut site_command("complete-trunk")),
-        Task::Translations { args } => shell::run(program_command("site")?.arg("translations").args(args)),
+        Task::Translations { args } => {
+            shell::run(program_command("site")?.arg("translations").args(args))
+        }
         Task::Pictures { accept } => {
             shell::run(program_command("site")?.arg("pictures").args(accept.then_some("--accept")))
         }

@@ -5,10 +5,10 @@ use faultline_play_core::analysis::compare;
 use faultline_play_core::analysis::compare::pairs::find_pair;
 use faultline_play_core::script::{self, ScriptError};
 
-use crate::prose::param_of_field;
 use super::{Block, Kind, buttons, error_in_line};
 use crate::figure::Figure;
 use crate::lesson;
+use crate::prose::param_of_field;
 
 /// Returns the errors in a block's options and text. The block's first line is line 1. A script's `expect` lines are
 /// not evaluated.

@@ -153,8 +153,7 @@ fn most_nodes_without_captions_have_space_for_a_crashed_label() {
         // Not every node needs space for the label, because a crashed node is drawn as cracked even without it.
         let has_room =
             |seat: &&Seat| label_of_node(&ring, seat, "crashed", &mut Vec::new()).is_some();
-        let count =
-            ring.seats.iter().filter(|seat| seat.id.is_member()).filter(has_room).count();
+        let count = ring.seats.iter().filter(|seat| seat.id.is_member()).filter(has_room).count();
         assert!(count >= 9, "{}×{}: {count} of 12", ring.width, ring.height);
     }
 }

@@ -340,7 +340,11 @@ pub fn capitalized_unless_name(text: &str) -> String {
     let is_name = |word: &str| word.contains(|c: char| c.is_ascii_digit() || c == '_');
     let first = text.split(' ').next().unwrap_or_default();
     let is_symbol = first.starts_with(|c: char| !c.is_ascii() && !('À'..='ɏ').contains(&c));
-    if is_symbol || is_name(first) { text.to_string() } else { faultline_kit::words::capitalized(text) }
+    if is_symbol || is_name(first) {
+        text.to_string()
+    } else {
+        faultline_kit::words::capitalized(text)
+    }
 }
 
 #[cfg(test)]

@@ -219,7 +219,9 @@ fn read(words: &[Word<'_>], names: &dyn Names) -> ParseResult<Input> {
         Verb::Hurry => Input::Hurry(reader.parse_message(0)?),
         Verb::Corrupt => Input::Corrupt(reader.parse_message(0)?),
         Verb::Fire => Input::FireTimer(reader.parse_node()?, reader.parse_timer_name()?),
-        Verb::Command => Input::Command(reader.parse_node()?, reader.parse_command_or_fault(false)?),
+        Verb::Command => {
+            Input::Command(reader.parse_node()?, reader.parse_command_or_fault(false)?)
+        }
         Verb::Fault => Input::Fault(reader.parse_node()?, reader.parse_command_or_fault(true)?),
         Verb::Set => reader.parse_set()?,
     };

@@ -150,7 +150,9 @@ impl Verb {
     /// Returns what follows the verb.
     pub fn arguments(self) -> Arguments {
         match self {
-            Verb::Crash | Verb::Restart | Verb::Wipe | Verb::Pause | Verb::Resume => Arguments::Node,
+            Verb::Crash | Verb::Restart | Verb::Wipe | Verb::Pause | Verb::Resume => {
+                Arguments::Node
+            }
             Verb::Slow | Verb::SlowDisk => Arguments::NodeAndTime,
             Verb::Skew => Arguments::NodeAndSkew,
             Verb::Fire => Arguments::NodeAndTimer,

@@ -11,13 +11,13 @@ use std::cmp::Reverse;
 use faultline_sim::view::Envelope;
 use faultline_sim::{Cause, Input, InputError, MsgId, StepIndex, Time, msg, tr};
 
-use crate::script::ActionWords;
 use super::seek::{REPLAY_MAX, SeekControl};
 use super::{
     ActionResult, Chip, ChipEdit, EditResult, Halt, RejectedAction, RunEdit, RunId, Session,
     UndoTarget,
 };
 use crate::explain::press::Press;
+use crate::script::ActionWords;
 use crate::script::{Action, TIME_MAX, Template};
 use crate::session::history::Recorded;
 use crate::{Problem, ProblemKind};

@@ -7,8 +7,8 @@ use yew::prelude::*;
 use faultline_kit::design::TextError;
 use faultline_sim::tr;
 
-use crate::state::Copied;
 use super::DesignContext;
+use crate::state::Copied;
 use crate::state::{Edit, Msg, NotifyMsg};
 use crate::store::{self, Draft, OtherVersion};
 use crate::text::is_same_text;

@@ -9,8 +9,8 @@ use faultline_controller::Shared;
 use faultline_course::block::{Block, Kind};
 use faultline_course::figure::Figure;
 use faultline_kit::Lab;
-use faultline_play_core::ScriptError;
 use faultline_kit::words::capitalized;
+use faultline_play_core::ScriptError;
 
 use super::figure::FigurePage;
 use crate::chunk::{AnyChunk, chunk, lazy_view};

@@ -4,10 +4,10 @@ use wasm_bindgen_futures::spawn_local;
 
 use faultline_play_core::share::embed::{Frame, SNIPPETS};
 
-use crate::state::Copied;
 use crate::browser;
 use crate::chunk::{AnyChunk, LOAD_ERROR_MESSAGE};
 use crate::route::compare_hash;
+use crate::state::Copied;
 use crate::state::{ComparisonMsg, Dialog, Msg, NotifyMsg};
 
 use super::{COMPARE, Player, Redraw};

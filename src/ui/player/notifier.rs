@@ -5,10 +5,10 @@ use wasm_bindgen_futures::spawn_local;
 use faultline_play_core::share::link::{Link, Look};
 use faultline_sim::tr;
 
-use crate::state::Copied;
 use crate::browser;
 use crate::chunk::{AnyChunk, LOAD_ERROR_MESSAGE};
 use crate::share::SHARE;
+use crate::state::Copied;
 use crate::state::{Msg, NoticeMsg, NotifyMsg, Tab};
 
 use super::{COMPARE, Player};

@@ -9,9 +9,9 @@ use faultline_sim::language::translate;
 use faultline_sim::{msg, tr};
 use yew::prelude::{Component, Context, Event, Html, MouseEvent, Properties, html};
 
-use crate::state::Copied;
 use super::widgets::{copy_button, length_notice, qr_code, qr_code_or_text, render_readonly_text};
 use super::{ShareData, file, share_url};
+use crate::state::Copied;
 use crate::{browser, state};
 use embed_tab::theme_label;
 

@@ -5,8 +5,8 @@ use faultline_play_core::share::link::HASH_MAX;
 use faultline_sim::{tr, trn};
 use yew::prelude::{Html, MouseEvent, html};
 
-use crate::state::Copied;
 use super::ShareData;
+use crate::state::Copied;
 use crate::state::{Msg, NotifyMsg};
 
 /// URLs shorter than this many characters work everywhere.

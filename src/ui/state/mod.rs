@@ -13,7 +13,7 @@ pub use faultline_controller::{
 };
 pub use log_row::LogRow;
 pub use messages::{
-    Copied,    BrowserEvent, DiagramMsg, Export, ExportFile, Msg, NotifyMsg, PanelMsg, SlideSeries,
+    BrowserEvent, Copied, DiagramMsg, Export, ExportFile, Msg, NotifyMsg, PanelMsg, SlideSeries,
 };
 
 /// The form in which the rules are shown.

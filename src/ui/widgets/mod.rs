@@ -99,8 +99,11 @@ pub fn filter_map_callback<E, M: 'static>(
 /// Says what "the course" is. This belongs wherever the page compares a lab with it.
 pub fn explain_course(lab: &Lab) -> Html {
     let has_printed_code = lab.variants.iter().any(|it| it.kind == VariantKind::AsPrinted);
-    let course = tr!("“The course” is the text *Fault and Failure in Distributed Systems*, which these labs accompany.");
-    let variant = tr!("The variant “as-printed” behaves like the code in that text, with its flaws.");
+    let course = tr!(
+        "“The course” is the text *Fault and Failure in Distributed Systems*, which these labs accompany."
+    );
+    let variant =
+        tr!("The variant “as-printed” behaves like the code in that text, with its flaws.");
     let text = if has_printed_code { join_sentences(&[course, variant]) } else { course.into() };
     html! { <p class="small soft">{ render_prose(&text) }</p> }
 }

@@ -3,9 +3,9 @@
 use yew::prelude::*;
 
 use faultline_controller::join_phrases;
+use faultline_kit::words::capitalized;
 use faultline_kit::{Lab, Param};
 use faultline_play_core::explain::labels;
-use faultline_kit::words::capitalized;
 use faultline_play_core::script::values;
 use faultline_sim::language::translate;
 use faultline_sim::tr;

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use faultline_play_core::script::ActionWords;
 use faultline_kit::{Run, say_why};
 use faultline_play_core::analysis::search::DesignTrial;
 use faultline_play_core::explain::placeholders::expand_placeholders;
+use faultline_play_core::script::ActionWords;
 use faultline_play_core::script::run::{PlaybackEvent, ScriptPlayer};
 use faultline_play_core::script::{Action, Script, condition_errors};
 use faultline_play_core::{ActionFilter, Halt, Limits, ProblemKind, Recorded, RunId, Session};

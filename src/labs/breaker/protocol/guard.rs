@@ -193,11 +193,7 @@ impl Mechanism for BreakerGuard {
     }
 
     fn calls(&self) -> Option<Vec<NodeId>> {
-        if !self.me.is_client() {
-            path::callees_in_chain(self.me, self.chain_length)
-        } else {
-            None
-        }
+        if !self.me.is_client() { path::callees_in_chain(self.me, self.chain_length) } else { None }
     }
 
     fn fields(&self) -> Vec<Field> {

@@ -290,7 +290,13 @@ impl Bank {
     }
 
     fn save(&self, cx: &mut Cx<'_, Node>) {
-        seeded_bug!(cx.config(), Flaw::VoteNotSaved, if self.account.is_locked() { return });
+        seeded_bug!(
+            cx.config(),
+            Flaw::VoteNotSaved,
+            if self.account.is_locked() {
+                return;
+            }
+        );
         cx.save(Durable::Account(self.account));
     }
 }

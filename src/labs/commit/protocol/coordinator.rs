@@ -209,10 +209,14 @@ impl Coordinator {
         if kind == ABORT {
             self.enter(Phase::Idle, cx);
         }
-        seeded_bug!(cx.config(), Flaw::ForgetsEarly, if kind == COMMIT {
-            fire!(cx, Forget::Early);
-            self.forget(cx);
-        });
+        seeded_bug!(
+            cx.config(),
+            Flaw::ForgetsEarly,
+            if kind == COMMIT {
+                fire!(cx, Forget::Early);
+                self.forget(cx);
+            }
+        );
     }
 
     fn forget(&mut self, cx: &mut Cx<'_, Node>) {
@@ -258,7 +262,11 @@ fn answer(phase: Phase, bank: NodeId, transfer: u64, cx: &mut Cx<'_, Node>) {
         Phase::Announcing(decision, _) => decision,
         Phase::Idle => ABORT,
     };
-    seeded_bug!(cx.config(), Flaw::PresumesTooEarly, reply = if phase == Phase::Voting { ABORT } else { reply });
+    seeded_bug!(
+        cx.config(),
+        Flaw::PresumesTooEarly,
+        reply = if phase == Phase::Voting { ABORT } else { reply }
+    );
 
     match reply {
         ABORT => fire!(cx, AnswerBank::Presumed, transfer),

@@ -136,7 +136,11 @@ impl NodeRole<Node> for Proposer {
     fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
         let round = msg.round();
         let is_current = round == self.round && self.is_in_round();
-        seeded_bug!(cx.config(), Flaw::StalePromise, is_current = is_current || matches!(msg, Msg::Promise { .. }));
+        seeded_bug!(
+            cx.config(),
+            Flaw::StalePromise,
+            is_current = is_current || matches!(msg, Msg::Promise { .. })
+        );
 
         match (msg, self.phase) {
             (Msg::Promise { accepted, .. }, Phase::Preparing { mut promises, best })

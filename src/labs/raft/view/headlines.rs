@@ -57,8 +57,7 @@ fn leader_claims(
     }
     let position = |it: &Server| spec.leader_of(it.term()).0;
     // A stopped client would be taken for the cause of the election, and a cut may have been the real one.
-    let has_all_clients =
-        world.nodes().all(|(id, it, _)| !id.is_client() || it == Condition::Up);
+    let has_all_clients = world.nodes().all(|(id, it, _)| !id.is_client() || it == Condition::Up);
     // A later harmful fault would be taken for the cause of the election.
     let is_news = |former| !world.ledger().has_failing_fault_since_stop(former);
     let predecessor = stopped_leaders(world)

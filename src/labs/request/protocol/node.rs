@@ -177,11 +177,21 @@ impl Client {
     fn start(disk: Disk, cx: &mut Cx<'_, Node>) -> Client {
         let mut client = match disk {
             Disk::Client { latest_payment, last_confirmed_payment, initial_payment_number } => {
-                Client { latest_payment, last_confirmed_payment, attempts: 0, initial_payment_number }
+                Client {
+                    latest_payment,
+                    last_confirmed_payment,
+                    attempts: 0,
+                    initial_payment_number,
+                }
             }
             Disk::Empty | Disk::Server { .. } => {
                 let now = clock_ms(cx);
-                Client { latest_payment: now, last_confirmed_payment: now, attempts: 0, initial_payment_number: now }
+                Client {
+                    latest_payment: now,
+                    last_confirmed_payment: now,
+                    attempts: 0,
+                    initial_payment_number: now,
+                }
             }
         };
 

@@ -20,7 +20,11 @@ impl Node {
 
         let update =
             Update { node: target, status: MemberStatus::Suspect, incarnation, origin: self.me };
-        seeded_bug!(cx.config(), Flaw::NoSuspicion, return self.declare_without_suspicion(update, cx));
+        seeded_bug!(
+            cx.config(),
+            Flaw::NoSuspicion,
+            return self.declare_without_suspicion(update, cx)
+        );
         self.apply_update(update, true, cx);
     }
 
@@ -49,9 +53,13 @@ impl Node {
             }
             UpdateEffect::Stale => fire!(cx, IgnoreOldNews, update, node, known),
             UpdateEffect::NoChange => {
-                seeded_bug!(cx.config(), Flaw::OldNewsRevives, if is_explicit {
-                    self.revive_by_stale_update(index, update, cx);
-                });
+                seeded_bug!(
+                    cx.config(),
+                    Flaw::OldNewsRevives,
+                    if is_explicit {
+                        self.revive_by_stale_update(index, update, cx);
+                    }
+                );
             }
         }
     }
@@ -145,9 +153,13 @@ impl Node {
         let (least, most) = cx.config().suspicion_range();
         let needed = cx.config().required_confirmations();
         let Some(member) = self.member(node) else { return };
-        seeded_bug!(cx.config(), Flaw::DeclaresAgain, if member.status == MemberStatus::Failed {
-            return fire!(cx, Declare::Again, node);
-        });
+        seeded_bug!(
+            cx.config(),
+            Flaw::DeclaresAgain,
+            if member.status == MemberStatus::Failed {
+                return fire!(cx, Declare::Again, node);
+            }
+        );
 
         let (elapsed, timeout) = match (&member.suspicion, cx.config().all_to_all) {
             (Some(suspicion), false) => {
@@ -163,7 +175,11 @@ impl Node {
             fire!(cx, NotYet, elapsed, timeout, node);
             return cx.set_timer(Timer::Suspect(node), exactly(Span(timeout.0 - elapsed.0)));
         }
-        seeded_bug!(cx.config(), Flaw::NeverDeclares, return fire!(cx, NotYet::NeverDeclares, node));
+        seeded_bug!(
+            cx.config(),
+            Flaw::NeverDeclares,
+            return fire!(cx, NotYet::NeverDeclares, node)
+        );
 
         if cx.config().all_to_all {
             fire!(cx, Declare::NoHeartbeats, node, missed = cx.config().missed)
@@ -185,7 +201,11 @@ impl Node {
 
         let node = update.node;
         cx.cancel_timer(Timer::Suspect(node));
-        seeded_bug!(cx.config(), Flaw::DeclaresAgain, cx.set_timer(Timer::Suspect(node), exactly(cx.config().period)));
+        seeded_bug!(
+            cx.config(),
+            Flaw::DeclaresAgain,
+            cx.set_timer(Timer::Suspect(node), exactly(cx.config().period))
+        );
 
         cx.suspect(node);
         self.enqueue_gossip(update, cx);

@@ -211,11 +211,7 @@ fn describe_action(input: &Input, step: &Step, lab: &Lab) -> ActionPhrase {
             msg!("early timeouts {targets}"),
             tr!("at {node} ({timer})", timer = crate::explain::words::timer_name(timer)),
         ),
-        _ => (
-            "{targets}",
-            "{targets}",
-            tr!("“{text}”", text = labels::input_label(lab, input)),
-        ),
+        _ => ("{targets}", "{targets}", tr!("“{text}”", text = labels::input_label(lab, input))),
     };
 
     ActionPhrase { time: step.time, singular, plural, subject }

@@ -10,7 +10,16 @@ use crate::script::Verb;
 
 /// The actions that the search may use if the attacked promise lists none. Lab-specific faults and commands are allowed
 /// too.
-const DEFAULT_ALLOWED_VERBS: [Verb; 8] = [Verb::Crash, Verb::Pause, Verb::Slow, Verb::Cut, Verb::Partition, Verb::Link, Verb::Drop, Verb::Delay];
+const DEFAULT_ALLOWED_VERBS: [Verb; 8] = [
+    Verb::Crash,
+    Verb::Pause,
+    Verb::Slow,
+    Verb::Cut,
+    Verb::Partition,
+    Verb::Link,
+    Verb::Drop,
+    Verb::Delay,
+];
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(super) struct SearchObjective {
@@ -66,9 +75,7 @@ impl SearchObjective {
 
         match self.promise(lab).map(|promise| promise.actions) {
             None => true,
-            Some([]) => {
-                is_lab_specific || DEFAULT_ALLOWED_VERBS.contains(&Verb::of(input))
-            }
+            Some([]) => is_lab_specific || DEFAULT_ALLOWED_VERBS.contains(&Verb::of(input)),
             Some(actions) => {
                 let at_node = input.node().map(|node| format!("{} {node}", action_keyword(input)));
                 [action_keyword(input)]

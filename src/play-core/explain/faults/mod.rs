@@ -113,7 +113,9 @@ impl Fault {
     pub(crate) fn sentences(&self, lab: &Lab) -> String {
         match &self.source {
             Source::Press(inputs) => tell_inputs(lab, inputs),
-            Source::Setup(_) => tr!("{clause}.", clause = capitalized_unless_name(&self.description(lab))),
+            Source::Setup(_) => {
+                tr!("{clause}.", clause = capitalized_unless_name(&self.description(lab)))
+            }
         }
     }
 

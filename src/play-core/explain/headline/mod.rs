@@ -159,7 +159,8 @@ impl CheckedHeadline {
 
     /// Translates an English clause, and makes a sentence of it that is emphasized as a whole.
     pub(crate) fn stating(id: &'static str, priority: Priority, clause: &str) -> CheckedHeadline {
-        let mut sentence = Sentence::plain(with_full_stop(&capitalized_unless_name(translate(clause))));
+        let mut sentence =
+            Sentence::plain(with_full_stop(&capitalized_unless_name(translate(clause))));
         sentence.emphasis = 0..sentence.text.len();
         CheckedHeadline::new(id, priority, sentence, String::new())
     }

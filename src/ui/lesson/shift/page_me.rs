@@ -7,8 +7,8 @@ use faultline_course::lesson::{self, Listed};
 use faultline_course::outage::Sliced;
 use faultline_course::outage::incident::{DESIGNS, Incident, Level, built_in_design, generate};
 use faultline_course::store::Key;
-use faultline_kit::{Lab, Setup};
 use faultline_kit::words::capitalized;
+use faultline_kit::{Lab, Setup};
 use faultline_sim::language::translate;
 use faultline_sim::{msg, tr};
 

@@ -8,12 +8,12 @@ use faultline_play_core::share::link::Link;
 use faultline_sim::tr;
 use yew::prelude::{Context, Event, Html, InputEvent, html};
 
-use crate::state::Copied;
 use super::{DEFAULT_FRAME_HEIGHT, ShareDialog, ShareMsg};
 use crate::browser;
 use crate::language::with_chosen_language;
 use crate::share::widgets::{copy_button, length_notice, render_readonly_text};
 use crate::share::{ShareData, file};
+use crate::state::Copied;
 
 impl ShareDialog {
     pub(super) fn render_embed_tab(&self, ctx: &Context<ShareDialog>, share: &ShareData) -> Html {

@@ -82,7 +82,13 @@ fn a_lesson_is_heard_from_its_task_to_a_prediction() {
 
     go_to(&page, "Pause the service");
     page.press_key("Enter");
-    assert_heard(&page, &["said: The service pauses.", "focus: Goal reached: Make the breaker open. The threads filled up"]);
+    assert_heard(
+        &page,
+        &[
+            "said: The service pauses.",
+            "focus: Goal reached: Make the breaker open. The threads filled up",
+        ],
+    );
 
     go_to(&page, "Next");
     page.press_key("Enter");
@@ -92,7 +98,10 @@ fn a_lesson_is_heard_from_its_task_to_a_prediction() {
     page.press_key("Space");
     go_to(&page, "That is my answer");
     page.press_key("Enter");
-    assert_heard(&page, &["said: The service pauses.", "focus: Not quite What happened: Answering calls"]);
+    assert_heard(
+        &page,
+        &["said: The service pauses.", "focus: Not quite What happened: Answering calls"],
+    );
 }
 
 /// Returns the height on screen of the picture's smallest text, in CSS pixels.
