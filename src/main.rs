@@ -10,7 +10,11 @@ static ALLOCATOR: wasmalloc::WasmAlloc = wasmalloc::WasmAlloc::new();
 #[cfg(any(target_arch = "wasm32", clippy))]
 macro_rules! page {
     ($($lab:ident)*) => {
-        faultline_ui::page!(concat!(include_str!("../docs/lessons.md"), "\n#", include_str!("../docs/lesson_files.md")); $($lab: faultline::labs::$lab::LAB),*);
+        faultline_ui::page!(
+            concat!(include_str!("../docs/lessons.md"), "\n#", include_str!("../docs/lesson_files.md"));
+            $($lab: faultline::labs::$lab::LAB),
+            *
+        );
     };
 }
 

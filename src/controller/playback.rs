@@ -121,7 +121,10 @@ impl Playback {
 
     /// Returns whether a move of *Step*, *Back* or *Next* is being animated.
     pub fn is_in_step(&self) -> bool {
-        matches!(&self.driver, Driver::Travel(travel) if matches!(travel.purpose, Purpose::Step(_) | Purpose::Story { plays_on: false }))
+        matches!(
+            &self.driver,
+            Driver::Travel(travel) if matches!(travel.purpose, Purpose::Step(_) | Purpose::Story { plays_on: false })
+        )
     }
 
     /// Returns whether the button that starts playback now pauses it.

@@ -218,7 +218,10 @@ macro_rules! exercises {
 /// the text is `outages/outage-3.txt`. The last item is [`OutageEntry::failure_rate_digits`], which a test computes.
 #[macro_export]
 macro_rules! outages {
-    (in $lab:literal; $($number:literal: $setting:literal, $title:literal, $minutes:literal minutes, $failures:literal;)*) => {
+    (
+        in $lab:literal;
+        $($number:literal: $setting:literal, $title:literal, $minutes:literal minutes, $failures:literal;)*
+    ) => {
         $crate::catalogue::Outages {
             entries: &[$($crate::catalogue::OutageEntry {
                 exercise: $crate::catalogue::Listed {

@@ -38,8 +38,11 @@ pub fn expand(input: &DeriveInput) -> syn::Result<TokenStream> {
 
         definitions.push(quote!(::faultline_kit::Definition { name: #syntax, means: #means }));
         parsers.push(quote!(#index => Self::#ident { #(#members: found.argument(#positions)?),* }));
-        printers
-            .push(quote!(Self::#ident { #(#members: #values),* } => write!(f, #format #(, ::faultline_kit::syntax::to_script(#values))*)));
+        printers.push(quote!(
+            Self::#ident { #(#members: #values),* } => write!(
+                f, #format #(, ::faultline_kit::syntax::to_script(#values))*
+            )
+        ));
     }
 
     let is_command = name.to_string().ends_with("Command");

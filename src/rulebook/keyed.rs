@@ -196,7 +196,11 @@ mod tests {
     }
 
     proptest! {
-        #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default() })]
+        #![
+            proptest_config(
+                ProptestConfig { rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default() }
+            )
+        ]
 
         #[test]
         fn a_file_means_the_same_however_it_is_saved(text in "((\\[[ab]\\]?|[ké]( q)?:? ?[v:#\\[]{0,3}|\\| s|# c|)\n){0,8}") {

@@ -117,7 +117,9 @@ mod tests {
         })]
 
         #[test]
-        fn text_macro_produces_the_same_string_as_format_macro(bits in any::<u64>(), shift in 0..64_u32, number in 1..=255_u8) {
+        fn text_macro_produces_the_same_string_as_format_macro(
+            bits in any::<u64>(), shift in 0..64_u32, number in 1..=255_u8
+        ) {
             let count = bits >> shift;
             let node = NodeId::client(number);
             let named = NodeId::named("web").unwrap().replica(number - 1);

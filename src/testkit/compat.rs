@@ -17,4 +17,6 @@ merged! {
     => attacks_pass_every_check
 }
 
-merged! { headlines_are_true_under_overlapping_faults headlines_about_the_past_expire => overlapping_faults_pass_every_check }
+merged! {
+    headlines_are_true_under_overlapping_faults headlines_about_the_past_expire => overlapping_faults_pass_every_check
+}

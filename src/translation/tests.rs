@@ -110,7 +110,11 @@ fn a_broken_file_is_refused_with_its_line() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default() })]
+    #![
+        proptest_config(
+            ProptestConfig { rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default() }
+        )
+    ]
 
     #[test]
     fn a_damaged_file_is_refused_or_survives_packing(at in any::<Index>(), junk in "[\"\\\\{}\n#~n?:%(0-9é\u{1e}]{0,3}") {

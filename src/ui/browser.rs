@@ -437,7 +437,10 @@ pub fn prefers_reduced_motion() -> bool {
         return asked == "reduce";
     }
     thread_local! {
-        static QUERY: Option<web_sys::MediaQueryList> = window().match_media("(prefers-reduced-motion: reduce)").ok().flatten();
+        static QUERY: Option<web_sys::MediaQueryList> = window()
+            .match_media("(prefers-reduced-motion: reduce)")
+            .ok()
+            .flatten();
     }
     QUERY.with(|query| query.as_ref().is_some_and(|list| list.matches()))
 }

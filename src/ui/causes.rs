@@ -32,7 +32,9 @@ pub fn render(session: &Session, question: Question, open: Option<Callback<Msg>>
     html! {
         <div class="causes">
             { match Experiment::new(session, question) {
-                Ok(it) => html! { <Replays {key} experiment={Shared::new(Rc::new(it))} {question} now={session.clock()} {open} /> },
+                Ok(it) => html! {
+                    <Replays {key} experiment={Shared::new(Rc::new(it))} {question} now={session.clock()} {open} />
+                },
                 Err(why) => html! { <p>{ why }</p> },
             } }
         </div>
@@ -89,8 +91,18 @@ impl Component for Replays {
                 html! { tr!("The replays are running.") },
                 html! {
                     <div class="row">
-                        <progress aria-labelledby="causes-answer" max={experiment.replay_count().to_string()} value={self.finished.get().to_string()} />
-                        <button type="button" class="button" onclick={|event: MouseEvent| browser::close_dialog(&event)}>{ tr!("Cancel") }</button>
+                        <progress
+                            aria-labelledby="causes-answer"
+                            max={experiment.replay_count().to_string()}
+                            value={self.finished.get().to_string()}
+                        />
+                        <button
+                            type="button"
+                            class="button"
+                            onclick={|event: MouseEvent| browser::close_dialog(&event)}
+                        >
+                            { tr!("Cancel") }
+                        </button>
                     </div>
                 },
             ),
@@ -132,7 +144,11 @@ impl ReplaysProps {
         html! {
             <>
                 <div class="replays">
-                    <div aria-hidden="true"><span>{ tr!("Replay with") }</span><span>{ tr!("Requests up to {time}") }</span><span>{ harm }</span></div>
+                    <div aria-hidden="true">
+                        <span>{ tr!("Replay with") }</span>
+                        <span>{ tr!("Requests up to {time}") }</span>
+                        <span>{ harm }</span>
+                    </div>
                     for row in &answer.rows { { self.render_row(row) } }
                 </div>
                 <p>{ note }</p>
@@ -161,20 +177,39 @@ impl ReplaysProps {
             .map(|it| it.reform(move |_: MouseEvent| Msg::from(Edit::Open(Box::new(run.clone())))));
 
         html! {
-            <button type="button" class={(row.harm.failing > 0).then_some("harmful")} disabled={onclick.is_none()} {onclick}>
+            <button
+                type="button"
+                class={(row.harm.failing > 0).then_some("harmful")}
+                disabled={onclick.is_none()}
+                {onclick}
+            >
                 <span>
                     <span class="unseen">{ tr!("Replay with") }</span>
                     if row.faults.is_empty() { { tr!("None of these") } } else {
                         for fault in &self.experiment.varied {
-                            if fault.number.is_some_and(|it| row.faults.contains(&it)) { { render_fault_number(fault) } } else { <span class="fault-number absent" /> }
+                            if fault.number.is_some_and(|it| row.faults.contains(&it)) {
+                                { render_fault_number(fault) }
+                            } else {
+                                <span class="fault-number absent" />
+                            }
                         }
                     }
                 </span>
-                <svg class="track-picture" viewBox={format!("0 0 {STRIP_WIDTH} 38")} preserveAspectRatio="none" aria-hidden="true">
-                    <path class="period" d={format!("M{} 0H{STRIP_WIDTH}v38H{0}z", px(scale.fraction_at(from) * STRIP_WIDTH))} />
+                <svg
+                    class="track-picture"
+                    viewBox={format!("0 0 {STRIP_WIDTH} 38")}
+                    preserveAspectRatio="none"
+                    aria-hidden="true"
+                >
+                    <path
+                        class="period"
+                        d={format!("M{} 0H{STRIP_WIDTH}v38H{0}z", px(scale.fraction_at(from) * STRIP_WIDTH))}
+                    />
                     { render_requests(&row.end, scale, to, STRIP_WIDTH, 22.0) }
                 </svg>
-                <span><span class="unseen">{ ": " }</span>{ harm }if self.open.is_some() { { Icon::Arrow.html() } }</span>
+                <span>
+                    <span class="unseen">{ ": " }</span>{ harm }if self.open.is_some() { { Icon::Arrow.html() } }
+                </span>
             </button>
         }
     }

@@ -227,7 +227,9 @@ fn load_error_view(on_retry: Callback<MouseEvent>) -> Html {
     html! {
         <div class="later" role="alert">
             <h2>{ tr!("This part could not be fetched") }</h2>
-            <p>{ tr!("The connection may be down. If trying again does not help, the site may have been updated: reload the page.") }</p>
+            <p>
+                { tr!("The connection may be down. If trying again does not help, the site may have been updated: reload the page.") }
+            </p>
             <p><button type="button" class="button main" onclick={on_retry}>{ tr!("Try again") }</button></p>
         </div>
     }

@@ -103,7 +103,9 @@ impl Component for Diagnostics {
                 <main class="page">
                     <h1>{ "Benchmarks" }</h1>
                     <p>{ progress }{ " measured." }</p>
-                    <pre id="bench-result" class="code" data-done={done}>{ format!("{{\"results\": [\n{lines}\n]}}") }</pre>
+                    <pre id="bench-result" class="code" data-done={done}>
+                        { format!("{{\"results\": [\n{lines}\n]}}") }
+                    </pre>
                 </main>
             }
         }

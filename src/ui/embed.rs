@@ -273,7 +273,10 @@ impl Frame {
                         </button>
                     }
                     <a class="button quiet" href={open} target="_blank" rel="noopener" {onpointerdown} {onfocus}>
-                        { tr!("verb" => "Open") }{ " " }{ Icon::ExternalLink.html() }<span class="unseen">{ tr!("after the link Open" => "on its own page") }</span>
+                        { tr!("verb" => "Open") }
+                        { " " }
+                        { Icon::ExternalLink.html() }
+                        <span class="unseen">{ tr!("after the link Open" => "on its own page") }</span>
                     </a>
                 </header>
                 { page }

@@ -50,8 +50,14 @@ fn render_term(term: &Term) -> Html {
             <dt><a href={format!("#/glossary/{}", term.id())}>{ translate(term.name) }</a></dt>
             <dd>
                 { translate(term.means) }
-                if !term.source.is_empty() { <span class="small soft" lang="en">{ format!(" {}.", term.source) }</span> }
-                if !term.labs.is_empty() { <span class="small glossary-labs">{ tr!("before a list of labs" => "See it in") }{ " " }<>{ for seen }</></span> }
+                if !term.source.is_empty() {
+                    <span class="small soft" lang="en">{ format!(" {}.", term.source) }</span>
+                }
+                if !term.labs.is_empty() {
+                    <span class="small glossary-labs">
+                        { tr!("before a list of labs" => "See it in") }{ " " }<>{ for seen }</>
+                    </span>
+                }
             </dd>
         </div>
     }

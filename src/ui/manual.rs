@@ -15,5 +15,11 @@ pub fn is_available() -> bool {
 
 /// Renders a link to the page `docs/{page}.md`. It opens a new tab, so that the user's work stays open.
 pub fn link(page: &str, class: &'static str) -> Html {
-    html! { if is_available() { <a {class} href={format!("manual/{page}/")} target="_blank">{ Icon::Question.html() }<span>{ tr!("Manual") }</span></a> } }
+    html! {
+        if is_available() {
+            <a {class} href={format!("manual/{page}/")} target="_blank">
+                { Icon::Question.html() }<span>{ tr!("Manual") }</span>
+            </a>
+        }
+    }
 }

@@ -91,11 +91,15 @@ impl Component for OrderDialog {
             );
         html! {
             <div class="stack">
-                <p>{ tr!("The search tries every order of deliveries, losses, timers and crashes with your settings, up to these bounds.") }</p>
+                <p>
+                    { tr!("The search tries every order of deliveries, losses, timers and crashes with your settings, up to these bounds.") }
+                </p>
                 { self.render_fields(ctx) }
                 <p class="soft small">{ render_prose(translate(self.setup.variant().what)) }</p>
                 <div class="row">
-                    <button type="button" class={classes!("button", (!is_done).then_some("main"))} {onclick}>{ if is_running { tr!("Cancel") } else { tr!("Start the search") } }</button>
+                    <button type="button" class={classes!("button", (!is_done).then_some("main"))} {onclick}>
+                        { if is_running { tr!("Cancel") } else { tr!("Start the search") } }
+                    </button>
                     if let Status::Running(search) = &self.status {
                         <progress aria-label={tr!("Searching")} />
                         <span class="number">{ search.progress() }</span>
@@ -103,7 +107,9 @@ impl Component for OrderDialog {
                 </div>
                 <div role="status">
                     if let Status::Done(report) = &self.status { { render_report(report, &ctx.props().dispatch) } }
-                    if matches!(self.status, Status::Cancelled) { <p>{ tr!("The search was cancelled before it had tried every order.") }</p> }
+                    if matches!(self.status, Status::Cancelled) {
+                        <p>{ tr!("The search was cancelled before it had tried every order.") }</p>
+                    }
                 </div>
             </div>
         }
@@ -134,7 +140,9 @@ impl OrderDialog {
         let variants = self.setup.lab().variants.iter().map(|variant| {
             let name = variant.name.replace('-', " ");
 let label = if variant.kind == VariantKind::Corrected { tr!("no deliberate bug" => "none") } else { translate(&name) };
-            html! { <option value={variant.name} selected={variant.name == self.setup.variant().name}>{ label }</option> }
+            html! {
+                <option value={variant.name} selected={variant.name == self.setup.variant().name}>{ label }</option>
+            }
         });
 
         html! {
@@ -143,8 +151,15 @@ let label = if variant.kind == VariantKind::Corrected { tr!("no deliberate bug" 
                     <span>{ tr!("Deliberate bug") }</span>
                     <select {onchange} autofocus=true>{ for variants }</select>
                 </label>
-                { render_bound(translate(self.scope.rounds_label), 1..=self.scope.rounds_max, self.bounds.rounds, link.callback(OrderMsg::SetRounds)) }
-                { render_bound(tr!("Crashes"), 0..=CRASHES_MAX, self.bounds.crashes, link.callback(OrderMsg::SetCrashes)) }
+                { render_bound(
+                    translate(self.scope.rounds_label),
+                    1..=self.scope.rounds_max,
+                    self.bounds.rounds,
+                    link.callback(OrderMsg::SetRounds)
+                ) }
+                { render_bound(
+                    tr!("Crashes"), 0..=CRASHES_MAX, self.bounds.crashes, link.callback(OrderMsg::SetCrashes)
+                ) }
             </div>
         }
     }
@@ -168,7 +183,9 @@ fn render_bound(
 ) -> Html {
     let onchange = on_choose
         .reform(move |event: Event| browser::target_value(&event).parse().unwrap_or(chosen));
-    let options = range.map(|value| html! { <option value={value.to_string()} selected={value == chosen}>{ value.to_string() }</option> });
+    let options = range.map(|value| html! {
+        <option value={value.to_string()} selected={value == chosen}>{ value.to_string() }</option>
+    });
     html! { <label class="field"><span>{ label }</span><select {onchange}>{ for options }</select></label> }
 }
 
@@ -194,7 +211,9 @@ fn render_failing_run(found: &FailingOrder, dispatch: &Callback<Msg>) -> Html {
         dispatch.reform(move |_: MouseEvent| Msg::from(Edit::Open(Box::new(run.clone()))));
     html! { <>
         if let Some(harm) = &found.harm { <p>{ tr!("The result: {harm}.") }</p> }
-        <div class="row"><button type="button" class="button main" {onclick}>{ Icon::Play.html() }{ tr!("Replay this run") }</button></div>
+        <div class="row">
+            <button type="button" class="button main" {onclick}>{ Icon::Play.html() }{ tr!("Replay this run") }</button>
+        </div>
         <details>
             <summary>{ tr!("Steps of this run") }</summary>
             <ol class="found-steps">{ for found.steps.iter().map(|step| html! { <li>{ step }</li> }) }</ol>

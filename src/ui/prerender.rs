@@ -83,7 +83,10 @@ pub fn lab_page(lab: &'static Lab) -> Result<String, String> {
             <main class="work">
                 <h1 class="unseen">{ lab.title }</h1>
                 <section class="stage-region" data-shown="default">
-                    <div class="headline" data-longest={longest_caption(&Story::of(&session)).map(String::from)}>{ headline_view(&CheckedHeadline::of(lab, session.run(), &scene)) }{ crate::widgets::render_count(&session.run().user_count(), &scene.service) }</div>
+                    <div class="headline" data-longest={longest_caption(&Story::of(&session)).map(String::from)}>
+                        { headline_view(&CheckedHeadline::of(lab, session.run(), &scene)) }
+                        { crate::widgets::render_count(&session.run().user_count(), &scene.service) }
+                    </div>
                     { render_static_stage(&scene, sizes) }
                     <div class="dock" data-room="phone" />
                 </section>
@@ -107,7 +110,9 @@ fn headline_view(headline: &CheckedHeadline) -> Html {
     phrase.end += usize::from(text[phrase.end..].starts_with(['.', ',', ':']));
     let tone = crate::widgets::emphasis_class(headline);
     html! {
-        <p class="say">{ &text[..phrase.start] }<span class={tone}>{ &text[phrase.clone()] }</span>{ &text[phrase.end..] }</p>
+        <p class="say">
+            { &text[..phrase.start] }<span class={tone}>{ &text[phrase.clone()] }</span>{ &text[phrase.end..] }
+        </p>
     }
 }
 

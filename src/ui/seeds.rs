@@ -179,11 +179,19 @@ impl SeedsDialog {
             <>
                 { render_study_buttons(ctx) }
                 <form key={self.study.map_or("own", |study| study.title)} class="stack" {onsubmit}>
-                    <p>{ tr!("One run shows one outcome. The same actions with other random seeds show what is usual, what is rare, and how bad it can get.") }</p>
+                    <p>
+                        { tr!("One run shows one outcome. The same actions with other random seeds show what is usual, what is rare, and how bad it can get.") }
+                    </p>
                     <div class="row seeds-fields">
                         <label class="field">
                             <span>{ tr!("Seeds") }</span>
-                            <input class="number" type="text" inputmode="numeric" name="seeds" ~defaultValue={asked.seeds} />
+                            <input
+                                class="number"
+                                type="text"
+                                inputmode="numeric"
+                                name="seeds"
+                                ~defaultValue={asked.seeds}
+                            />
                         </label>
                         <button type="submit" class="button main">{ tr!("Run them") }</button>
                     </div>
@@ -192,11 +200,25 @@ impl SeedsDialog {
                         <div class="row seeds-fields">
                             <label class="field grow">
                                 <span>{ tr!("Other settings with the same seeds, separated by semicolons") }</span>
-                                <input type="text" name="versus" lang="en" placeholder="election_ms_max=155; nodes=7" autocomplete="off" ~defaultValue={asked.other_setups} />
+                                <input
+                                    type="text"
+                                    name="versus"
+                                    lang="en"
+                                    placeholder="election_ms_max=155; nodes=7"
+                                    autocomplete="off"
+                                    ~defaultValue={asked.other_setups}
+                                />
                             </label>
                             <label class="field">
                                 <span>{ tr!("Sweep a parameter") }</span>
-                                <input type="text" name="across" lang="en" placeholder="rate=10,20,50" autocomplete="off" ~defaultValue={asked.sweep} />
+                                <input
+                                    type="text"
+                                    name="across"
+                                    lang="en"
+                                    placeholder="rate=10,20,50"
+                                    autocomplete="off"
+                                    ~defaultValue={asked.sweep}
+                                />
                             </label>
                         </div>
                     </details>

@@ -24,7 +24,18 @@ use dialog::draw;
 use widgets::qr_code_or_text;
 
 chunk! {
-    pub SHARE: ShareChunk = ShareChunk { draw, deck: deck::render, export, import: file::open_imported, route: Link::share_route, share_url, print_view, qr_code: qr_code_or_text, save_lessons: file::save_lessons, move_progress: |()| html! { <progress::ProgressTransfer /> } }, in share
+    pub SHARE: ShareChunk = ShareChunk {
+        draw,
+        deck: deck::render,
+        export,
+        import: file::open_imported,
+        route: Link::share_route,
+        share_url,
+        print_view,
+        qr_code: qr_code_or_text,
+        save_lessons: file::save_lessons,
+        move_progress: |()| html! { <progress::ProgressTransfer /> }
+    }, in share
 }
 
 /// Entry points of the chunk that exports and imports runs.

@@ -80,10 +80,16 @@ fn a_panic_in_a_task_reaches_the_caller() {
 }
 
 proptest! {
-    #![proptest_config(Config { rng_seed: RngSeed::Fixed(1), cases: 64, failure_persistence: None, ..Config::default() })]
+    #![
+        proptest_config(
+            Config { rng_seed: RngSeed::Fixed(1), cases: 64, failure_persistence: None, ..Config::default() }
+        )
+    ]
 
     #[test]
-    fn job_result_is_independent_of_task_completion_order(workers in 1..5usize, picks in prop::collection::vec(0..64usize, 300)) {
+    fn job_result_is_independent_of_task_completion_order(
+        workers in 1..5usize, picks in prop::collection::vec(0..64usize, 300)
+    ) {
         let mut job = CollatzJob(vec![7], 1);
         let mut schedule = Schedule::new(workers);
         let mut running: Vec<CollatzStep> = Vec::new();

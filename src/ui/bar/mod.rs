@@ -158,7 +158,11 @@ impl BarProps {
                         for (name, hash, is_chosen) in scenarios {
                             { MenuItem::new(Icon::Play, translate(name)).with_current(*is_chosen).into_link(hash) }
                         }
-                        { MenuItem::new(Icon::Reset, tr!("To the start")).into_button(self.dispatch_on_click(|| Msg::from(PlaybackMsg::ToTime(Default::default())))) }
+                        {
+                            MenuItem::new(Icon::Reset, tr!("To the start")).into_button(
+                                self.dispatch_on_click(|| Msg::from(PlaybackMsg::ToTime(Default::default())))
+                            )
+                        }
                     </>
                 };
 
@@ -176,12 +180,20 @@ impl BarProps {
 
         Some(if is_opened_from_lab {
             html! {
-                <button type="button" class="button quiet" onclick={self.dispatch_on_click(|| Msg::Comparison(ComparisonMsg::Close))}>
+                <button
+                    type="button"
+                    class="button quiet"
+                    onclick={self.dispatch_on_click(|| Msg::Comparison(ComparisonMsg::Close))}
+                >
                     { Icon::Back.html() }{ tr!("Back to the lab") }
                 </button>
             }
         } else {
-            html! { <a class="button quiet" href={format!("#{}", lab_hash(self.lab.id))}>{ tr!("To {lab}", lab = translate(self.lab.title)) }</a> }
+            html! {
+                <a class="button quiet" href={format!("#{}", lab_hash(self.lab.id))}>
+                    { tr!("To {lab}", lab = translate(self.lab.title)) }
+                </a>
+            }
         })
     }
 
@@ -206,17 +218,37 @@ impl BarProps {
         Some(html! {
             <>
                 if *searches {
-                    { MenuItem::new(Icon::Bolt, tr!("Break it for me")).with_description(tr!("Find the smallest fault that does harm")).into_button(self.open_dialog_callback(Dialog::FaultSearch)) }
+                    {
+                        MenuItem::new(Icon::Bolt, tr!("Break it for me"))
+                            .with_description(tr!("Find the smallest fault that does harm"))
+                            .into_button(self.open_dialog_callback(Dialog::FaultSearch))
+                    }
                 }
                 if *searches && *has_order_search {
-                    { MenuItem::new(Icon::Shield, tr!("Try every order")).with_description(tr!("Check all runs of a small setup")).into_button(self.open_dialog_callback(Dialog::OrderSearch)) }
+                    {
+                        MenuItem::new(Icon::Shield, tr!("Try every order"))
+                            .with_description(tr!("Check all runs of a small setup"))
+                            .into_button(self.open_dialog_callback(Dialog::OrderSearch))
+                    }
                 }
-                { MenuItem::new(Icon::Columns, tr!("Compare")).with_description(tr!("The same faults, other code or settings")).into_button(self.open_dialog_callback(Dialog::Compare)) }
-                { MenuItem::new(Icon::BarChart, tr!("Run many seeds")).with_description(tr!("See typical and rare outcomes")).into_button(self.open_dialog_callback(Dialog::Seeds)) }
+                {
+                    MenuItem::new(Icon::Columns, tr!("Compare"))
+                        .with_description(tr!("The same faults, other code or settings"))
+                        .into_button(self.open_dialog_callback(Dialog::Compare))
+                }
+                {
+                    MenuItem::new(Icon::BarChart, tr!("Run many seeds"))
+                        .with_description(tr!("See typical and rare outcomes"))
+                        .into_button(self.open_dialog_callback(Dialog::Seeds))
+                }
                 if runs.len() > 1 {
                     <p class="eyebrow">{ tr!("Your runs") }</p>
                     <div class="runs">{ for runs.iter().map(run) }</div>
-                    { MenuItem::new(Icon::Columns, tr!("Show my runs side by side")).into_button(self.dispatch_on_click(|| Msg::Comparison(ComparisonMsg::CompareSavedRuns))) }
+                    {
+                        MenuItem::new(Icon::Columns, tr!("Show my runs side by side")).into_button(
+                            self.dispatch_on_click(|| Msg::Comparison(ComparisonMsg::CompareSavedRuns))
+                        )
+                    }
                 }
             </>
         })
@@ -266,7 +298,10 @@ impl BarProps {
             PlayerContent::Comparison { is_opened_from_lab, .. } => Some(html! {
                 <>
                     if *is_opened_from_lab && self.layout == Layout::Phone {
-                        { MenuItem::new(Icon::Back, tr!("Back to the lab")).into_button(self.dispatch_on_click(|| Msg::Comparison(ComparisonMsg::Close))) }
+                        {
+                            MenuItem::new(Icon::Back, tr!("Back to the lab"))
+                                .into_button(self.dispatch_on_click(|| Msg::Comparison(ComparisonMsg::Close)))
+                        }
                     }
                     { panel(Icon::Eye, tr!("State of each run"), Tab::Inspector) }
                     { panel(Icon::Question, tr!("Why did this happen?"), Tab::Why) }
@@ -283,11 +318,20 @@ impl BarProps {
         html! {
             <>
                 { crate::manual::link(page, "item") }
-                { MenuItem::new(Icon::Bulb, tr!("What the symbols mean")).into_button(self.open_dialog_callback(Dialog::Legend)) }
+                {
+                    MenuItem::new(Icon::Bulb, tr!("What the symbols mean"))
+                        .into_button(self.open_dialog_callback(Dialog::Legend))
+                }
                 { MenuItem::new(Icon::Book, tr!("Glossary")).into_link("/glossary") }
-                { MenuItem::new(Icon::Table, tr!("Everything as tables")).into_button(self.open_dialog_callback(Dialog::Table)) }
+                {
+                    MenuItem::new(Icon::Table, tr!("Everything as tables"))
+                        .into_button(self.open_dialog_callback(Dialog::Table))
+                }
                 { MenuItem::new(Icon::Presentation, tr!("Notes for teachers")).into_link(&teach_hash(self.lab.id)) }
-                { MenuItem::new(Icon::Keyboard, tr!("Keyboard, motion and screen reader")).into_button(self.open_dialog_callback(Dialog::Help)) }
+                {
+                    MenuItem::new(Icon::Keyboard, tr!("Keyboard, motion and screen reader"))
+                        .into_button(self.open_dialog_callback(Dialog::Help))
+                }
             </>
         }
     }

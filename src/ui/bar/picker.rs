@@ -80,16 +80,30 @@ pub fn Picker(&PickerProps { lab, current_scenario, ref restart }: &PickerProps)
         <>
             <label class="search">
                 { Icon::Search.html() }
-                <input type="search" maxlength="100" placeholder={tr!("Find a lab or a scenario")} aria-label={tr!("Find a lab or a scenario")} {oninput} />
+                <input
+                    type="search"
+                    maxlength="100"
+                    placeholder={tr!("Find a lab or a scenario")}
+                    aria-label={tr!("Find a lab or a scenario")}
+                    {oninput}
+                />
             </label>
             <hr />
             if wanted.is_empty() {
-                <div>{ crate::sequence::menu_items(lab.id, &progress, (current_scenario == Some("")).then_some(story)) }</div>
+                <div>
+                    { crate::sequence::menu_items(lab.id, &progress, (current_scenario == Some("")).then_some(story)) }
+                </div>
                 <p class="eyebrow">{ tr!("Scenarios") }</p>
                 <div>{ for lab.scenarios.iter().take(count).map(scenario) }</div>
                 if lab.scenarios.len() > SCENARIOS_SHOWN {
                     <button type="button" class="item stays" aria-expanded={shows_all.to_string()} onclick={show_all}>
-                        { Icon::Down.html() }{ trn!(lab.scenarios.len(), "All {count} scenarios", "All {count} scenarios", count = lab.scenarios.len()) }
+                        { Icon::Down.html() }
+                        { trn!(
+                            lab.scenarios.len(),
+                            "All {count} scenarios",
+                            "All {count} scenarios",
+                            count = lab.scenarios.len()
+                        ) }
                     </button>
                 }
                 <p class="eyebrow">{ tr!("Other labs") }</p>
@@ -100,7 +114,9 @@ pub fn Picker(&PickerProps { lab, current_scenario, ref restart }: &PickerProps)
                 }
             } else {
                 { match found() {
-                    found if found.is_empty() => html! { <p class="eyebrow" role="status">{ tr!("No lab or scenario matches your search.") }</p> },
+                    found if found.is_empty() => html! {
+                        <p class="eyebrow" role="status">{ tr!("No lab or scenario matches your search.") }</p>
+                    },
                     found => html! { <div>{ for found }</div> },
                 } }
             }

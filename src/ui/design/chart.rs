@@ -192,16 +192,34 @@ impl Charts<'_> {
         let when = at_time(&format_time(cursor + 1));
         Some(html! {
             <div class={classes!("part-chart", has_names.then_some("has-names"))} key={title}>
-                <p aria-hidden="true"><b>{ title }</b><span><b class="number">{ &reading }</b>{ " " }{ if has_names && node == part.id { tr!("overall {when}") } else { when.clone() } }</span></p>
-                <div role="slider" tabindex="0" aria-label={tr!("{title} of {node}")} aria-valuetext={format!("{reading} {when}")}
-                    aria-valuemin={(seconds.start + 1).to_string()} aria-valuemax={seconds.end.to_string()} aria-valuenow={(cursor + 1).to_string()}
-                    ~style={format!("--across:{across:.4};--up:{up:.4}")} {onpointermove} {onpointerdown} {onpointerleave} onkeydown={self.on_key()}>
+                <p aria-hidden="true">
+                    <b>{ title }</b>
+                    <span>
+                        <b class="number">{ &reading }</b>
+                        { " " }
+                        { if has_names && node == part.id { tr!("overall {when}") } else { when.clone() } }
+                    </span>
+                </p>
+                <div role="slider" tabindex="0" aria-label={tr!("{title} of {node}")} aria-valuetext={format!(
+                    "{reading} {when}"
+                )}
+                    aria-valuemin={
+                        (seconds.start + 1).to_string()
+                    } aria-valuemax={seconds.end.to_string()} aria-valuenow={(cursor + 1).to_string()}
+                    ~style={format!("--across:{across:.4};--up:{up:.4}")}
+                    {onpointermove}
+                    {onpointerdown}
+                    {onpointerleave} onkeydown={self.on_key()}>
                     <small>{ measure.unit.format(top) }</small>
-                    <svg viewBox={format!("0 0 {length} 100")} preserveAspectRatio="none" aria-hidden="true">{ for paths(false).chain(paths(true)) }</svg>
+                    <svg viewBox={format!("0 0 {length} 100")} preserveAspectRatio="none" aria-hidden="true">
+                        { for paths(false).chain(paths(true)) }
+                    </svg>
                     if dot.is_some() { <i /> }
                     if has_names { { self.render_names(&lines, top) } }
                 </div>
-                <p aria-hidden="true"><small>{ format_time(seconds.start) }</small><small>{ format_time(seconds.start + length) }</small></p>
+                <p aria-hidden="true">
+                    <small>{ format_time(seconds.start) }</small><small>{ format_time(seconds.start + length) }</small>
+                </p>
             </div>
         })
     }
@@ -213,7 +231,11 @@ impl Charts<'_> {
         let render = |(index, height): (usize, u64)| {
             let name = Some(replicas[index].to_string()).filter(|it| it.len() <= NAME_LENGTH_MAX);
             let class = classes!((chosen == Some(index)).then_some("is-chosen"));
-            html! { <em {class} ~style={format!("--height:{height}")}>{ name.unwrap_or_else(|| format!("#{}", index + 1)) }</em> }
+            html! {
+                <em {class} ~style={format!("--height:{height}")}>
+                    { name.unwrap_or_else(|| format!("#{}", index + 1)) }
+                </em>
+            }
         };
         place_line_names(&ends, chosen).into_iter().map(render).collect()
     }

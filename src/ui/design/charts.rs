@@ -160,7 +160,9 @@ impl ChartsTab {
         node: NodeId,
     ) -> Html {
         let Some(last) = recorder.seconds().checked_sub(1) else {
-            return html! { <p class="soft">{ tr!("The charts begin after the first second. Play the run to see them.") }</p> };
+            return html! {
+                <p class="soft">{ tr!("The charts begin after the first second. Play the run to see them.") }</p>
+            };
         };
 
         let second = self.pinned.unwrap_or(last).min(last);
@@ -171,10 +173,16 @@ impl ChartsTab {
         let cursor = self.hovered.unwrap_or(second).min(last);
         html! {
             <>
-                { Charts { recorder, part, node, cursor, format_time: &|second| format!("{second} s"), on_move }.render() }
+                {
+                    Charts {
+                        recorder, part, node, cursor, format_time: &|second| format!("{second} s"), on_move
+                    }.render()
+                }
                 <section class="traces" aria-labelledby="traces-title">
                     <header>
-                        <h3 id="traces-title">{ tr!("Traces that ended between {second} s and {end} s", end = second + 1) }</h3>
+                        <h3 id="traces-title">
+                            { tr!("Traces that ended between {second} s and {end} s", end = second + 1) }
+                        </h3>
                         if self.pinned.is_some() {
                             <button type="button" class="link" onclick={follow}>{ tr!("Show the latest") }</button>
                         } else {

@@ -20,7 +20,9 @@ pub fn render_control(editor: &DesignContext, control: &Control) -> Html {
         Control::Choice { key, label, options, chosen } => html! {
             <div class="design-choice">
                 <span aria-hidden="true">{ *label }</span>
-                { segmented_control(label, options.iter().copied(), chosen, &editor.on_change(key).reform(String::from)) }
+                { segmented_control(
+                    label, options.iter().copied(), chosen, &editor.on_change(key).reform(String::from)
+                ) }
             </div>
         },
         Control::Switch { key, label, is_on } => render_switch(
@@ -43,7 +45,11 @@ pub fn render_control(editor: &DesignContext, control: &Control) -> Html {
             let onclick = editor
                 .dispatch
                 .reform(move |_: MouseEvent| Msg::from(SelectionMsg::Select(selection)));
-            html! { <button type="button" class="design-link" {onclick}><b>{ label }</b>{ " " }<small>{ detail }</small>{ Icon::Right.html() }</button> }
+            html! {
+                <button type="button" class="design-link" {onclick}>
+                    <b>{ label }</b>{ " " }<small>{ detail }</small>{ Icon::Right.html() }
+                </button>
+            }
         }
         Control::Action(action) => {
             let icon = if action.inputs.iter().any(|input| input.is_fault()) {
@@ -73,12 +79,18 @@ fn attempts_chart(attempts: &[(Span, Span)], goal: Span) -> Html {
             <div aria-hidden="true">
                 for (index, (start, end)) in attempts.iter().enumerate() {
                     <span ~style={format!("--from:{:.4};--to:{:.4}", share(*start), share(*end))}>
-                        if share(*end) - share(*start) > 0.16 { { Icon::Cross.html() }{ tr!("try {number}", number = index + 1) } }
+                        if share(*end) - share(*start) > 0.16 {
+                            { Icon::Cross.html() }{ tr!("try {number}", number = index + 1) }
+                        }
                     </span>
                 }
                 <i ~style={format!("--from:{:.4}", share(goal))} />
             </div>
-            <p><span class="soft">{ tr!("At worst, the caller waits {worst}") }</span>{ " " }<span>{ tr!("goal: {goal}") }</span></p>
+            <p>
+                <span class="soft">{ tr!("At worst, the caller waits {worst}") }</span>
+                { " " }
+                <span>{ tr!("goal: {goal}") }</span>
+            </p>
         </div>
     }
 }

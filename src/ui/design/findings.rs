@@ -112,7 +112,9 @@ impl Component for Findings {
             <div class={classes!("card", "findings", self.is_current_task(ctx).then_some("is-current"))}>
                 <div class="finding">
                     { self.render_search_result(ctx) }
-                    <p class="unseen" role="status">if let SearchState::Done(report, _) = &self.state { { &report.description } }</p>
+                    <p class="unseen" role="status">
+                        if let SearchState::Done(report, _) = &self.state { { &report.description } }
+                    </p>
                 </div>
                 { goal.map(|goal| goal_gauge(goal, goals.len() > 1, &ctx.props().scene)) }
             </div>
@@ -143,10 +145,22 @@ impl Findings {
                 <>
                     <p class="eyebrow">{ tr!("Not searched yet") }</p>
                     <h2 class="prompt">{ tr!("What is the smallest fault that brings it down?") }</h2>
-                    <p class="soft prompt">{ tr!("Break it for me tries temporary faults: slow servers, errors, crashes, surges, flushes.") }</p>
+                    <p class="soft prompt">
+                        { tr!(
+                            "Break it for me tries temporary faults: slow servers, errors, crashes, surges, flushes."
+                        ) }
+                    </p>
                     // A task has no dock, and so no other button for the search.
                     if editor.is_lesson_task {
-                        <p><button type="button" class="link" onclick={ctx.link().callback(|_| FindingsMsg::StartSearch)}>{ tr!("Search now") }{ Icon::Arrow.html() }</button></p>
+                        <p>
+                            <button
+                                type="button"
+                                class="link"
+                                onclick={ctx.link().callback(|_| FindingsMsg::StartSearch)}
+                            >
+                                { tr!("Search now") }{ Icon::Arrow.html() }
+                            </button>
+                        </p>
                     }
                 </>
             },
@@ -162,7 +176,11 @@ impl Findings {
                 <>
                     <p class="eyebrow">{ tr!("The design has changed since the last search") }</p>
                     <h2>{ tr!("Does it hold now?") }</h2>
-                    <p><button type="button" class="link" onclick={ctx.link().callback(|_| FindingsMsg::StartSearch)}>{ tr!("Search again") }{ Icon::Arrow.html() }</button></p>
+                    <p>
+                        <button type="button" class="link" onclick={ctx.link().callback(|_| FindingsMsg::StartSearch)}>
+                            { tr!("Search again") }{ Icon::Arrow.html() }
+                        </button>
+                    </p>
                 </>
             },
             SearchState::Done(report, advice) => {
@@ -172,15 +190,32 @@ impl Findings {
                 let advice = if editor.is_lesson_task { None } else { advice.as_ref() };
                 html! {
                     <>
-                        <p class="eyebrow">{ trn!(report.runs, "Break it for me: the result of {count} runs", "Break it for me: the result of {count} runs", count = report.runs) }</p>
+                        <p class="eyebrow">
+                            { trn!(
+                                report.runs,
+                                "Break it for me: the result of {count} runs",
+                                "Break it for me: the result of {count} runs",
+                                count = report.runs
+                            ) }
+                        </p>
                         <h2 class={if report.is_broken { "is-fault" } else { "" }}>{ &report.title }</h2>
                         <p>
                             { &report.description }{ " " }
-                            if let Some(onclick) = replay { <button type="button" class="link" {onclick}>{ tr!("Replay") }{ Icon::Arrow.html() }</button> }
+                            if let Some(onclick) = replay {
+                                <button type="button" class="link" {onclick}>
+                                    { tr!("Replay") }{ Icon::Arrow.html() }
+                                </button>
+                            }
                         </p>
                         if let Some(advice) = advice {
                             <p class="advice">
-                                <button type="button" class="button small" onclick={advice_callback(editor, report, advice)}>{ Icon::Columns.html() }{ &advice.label }</button>
+                                <button
+                                    type="button"
+                                    class="button small"
+                                    onclick={advice_callback(editor, report, advice)}
+                                >
+                                    { Icon::Columns.html() }{ &advice.label }
+                                </button>
                             </p>
                         }
                         <details open={report.script.is_none() && advice.is_none()}>
@@ -279,7 +314,13 @@ fn goal_gauge(goal: &GoalStatus, names_part: bool, scene: &Scene) -> Html {
                 <span class={classes!("tag", tone)}>{ icon.html() }{ word }</span>
             </p>
             <p><b class="number">{ number(figure) }</b>{ " " }<span class="soft">{ period }</span></p>
-            <div class={tone} aria-hidden="true" ~style={format!("--to:{:.3};--goal:{:.3}", ppm.unwrap_or(0) as f64 / 1e6, f64::from(goal.required_fraction.0) / 1e6)} />
+            <div
+                class={tone}
+                aria-hidden="true"
+                ~style={format!(
+                    "--to:{:.3};--goal:{:.3}", ppm.unwrap_or(0) as f64 / 1e6, f64::from(goal.required_fraction.0) / 1e6
+                )}
+            />
         </div>
     }
 }

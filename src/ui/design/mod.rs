@@ -137,7 +137,11 @@ impl DesignContext {
                 .into_button(self.on_press(key)),
             _ => html! {},
         };
-        html! { <Menu {class} button="button" label={html! { <>{ Icon::Plus.html() }{ tr!("Add a part") }</> }}>{ for additions.iter().map(item) }</Menu> }
+        html! {
+            <Menu {class} button="button" label={html! { <>{ Icon::Plus.html() }{ tr!("Add a part") }</> }}>
+                { for additions.iter().map(item) }
+            </Menu>
+        }
     }
 }
 
@@ -158,12 +162,18 @@ fn Tools(props: &ToolsProps) -> Html {
 
     html! {
         <>
-            <button type="button" class="button break" onclick={search}>{ Icon::Bolt.html() }{ tr!("Break it for me") }</button>
-            if let Some(href) = editor.page_me_link() { <a class="button" {href}>{ Icon::Pager.html() }{ tr!("Page me") }</a> }
+            <button type="button" class="button break" onclick={search}>
+                { Icon::Bolt.html() }{ tr!("Break it for me") }
+            </button>
+            if let Some(href) = editor.page_me_link() {
+                <a class="button" {href}>{ Icon::Pager.html() }{ tr!("Page me") }</a>
+            }
             if !editor.is_lesson_task {
                 { editor.render_add_part_menu(&form.add_part_buttons, "up") }
                 if let Some(slider) = form.load_slider {
-                    <div class="dock-settings design-load"><SliderField onchange={editor.on_change(&slider.key)} {slider} /></div>
+                    <div class="dock-settings design-load">
+                        <SliderField onchange={editor.on_change(&slider.key)} {slider} />
+                    </div>
                 }
             }
         </>

@@ -57,8 +57,12 @@ pub fn Panel(PanelProps { editor, previous, run }: &PanelProps) -> Html {
         };
 
         html! {
-            <button type="button" class="tab" role="tab" {id} aria-selected={is_chosen.to_string()} aria-controls="design-panel"
-                tabindex={if is_chosen { "0" } else { "-1" }} onclick={move |_| clicked.set(index)} {onkeydown}>{ translate(word) }</button>
+            <button type="button" class="tab" role="tab" {id} aria-selected={
+                is_chosen.to_string()
+            } aria-controls="design-panel"
+                tabindex={if is_chosen { "0" } else { "-1" }} onclick={move |_| clicked.set(index)}
+                {onkeydown}>{ translate(word) }
+            </button>
         }
     };
 
@@ -99,11 +103,18 @@ pub fn Panel(PanelProps { editor, previous, run }: &PanelProps) -> Html {
             <div class="design-body" id="design-panel" role="tabpanel" aria-labelledby={TABS[*chosen].0}>{ body }</div>
             <footer class="design-foot">
                 if let Some(onclick) = compare {
-                    <button type="button" class="button" {onclick}>{ Icon::Columns.html() }{ tr!("Compare with my previous design") }</button>
+                    <button type="button" class="button" {onclick}>
+                        { Icon::Columns.html() }{ tr!("Compare with my previous design") }
+                    </button>
                 }
                 <p class="soft">
                     { tr!("A model for learning, not a capacity planner.") }
-                    if let Some(link) = editor.page_me_link() { { " " }<a href={link.clone()}>{ tr!("Page me") }</a>{ " · " }<a href={format!("{link}&write=1")}>{ tr!("Make this an outage") }</a> }
+                    if let Some(link) = editor.page_me_link() {
+                        { " " }
+                        <a href={link.clone()}>{ tr!("Page me") }</a>
+                        { " · " }
+                        <a href={format!("{link}&write=1")}>{ tr!("Make this an outage") }</a>
+                    }
                 </p>
             </footer>
         </>
@@ -133,7 +144,9 @@ fn render_form(editor: &DesignContext, form: &Form, run: &RunSoFar) -> Html {
                         <button type="button" class="button small" onclick={back}>{ tr!("All parts") }</button>
                     }
                     if !editor.is_lesson_task {
-                        if editor.subject() != FormSubject::Whole { { editor.render_add_part_menu(&form.add_part_buttons, "design-add") } }
+                        if editor.subject() != FormSubject::Whole {
+                            { editor.render_add_part_menu(&form.add_part_buttons, "design-add") }
+                        }
                         <>{ for form.header_buttons.iter().map(|it| render_control(editor, it)) }</>
                     }
                 </div>
@@ -150,9 +163,9 @@ fn render_changes_of_run(run: &RunSoFar) -> Html {
         let Input::Command(part, command) = &recorded.input else { return None };
         let change = command.strip_prefix("change ")?;
         let time = format_clock(recorded.time);
-        Some(
-            html! { <p class="small">{ tr!("At {time}, {part} is changed:") }{ " " }<code lang="en">{ change }</code></p> },
-        )
+        Some(html! {
+            <p class="small">{ tr!("At {time}, {part} is changed:") }{ " " }<code lang="en">{ change }</code></p>
+        })
     };
     let changes: Vec<Html> = run.inputs.iter().filter_map(render_change).collect();
 
@@ -164,7 +177,9 @@ fn render_changes_of_run(run: &RunSoFar) -> Html {
 }
 
 fn render_section(editor: &DesignContext, section: &Section) -> Html {
-    let controls = html! { <div class="design-controls">{ for section.controls.iter().map(|it| render_control(editor, it)) }</div> };
+    let controls = html! {
+        <div class="design-controls">{ for section.controls.iter().map(|it| render_control(editor, it)) }</div>
+    };
     html! {
         if section.is_collapsed {
             <details><summary>{ &section.title }</summary>{ controls }</details>

@@ -136,28 +136,43 @@ impl Component for TextEditor {
         html! {
             <div class="design-text">
                 if !self.can_store {
-                    <p class="notice" role="alert">{ tr!("This browser cannot store your edits here. Copy the text to keep it.") }</p>
+                    <p class="notice" role="alert">
+                        { tr!("This browser cannot store your edits here. Copy the text to keep it.") }
+                    </p>
                 }
                 <div class="design-source">
                     <div aria-hidden="true">{ for (1..).zip(self.text.split('\n')).map(line) }</div>
-                    <textarea aria-label={tr!("Design as text")} aria-invalid={error.is_some().to_string()} aria-describedby="design-error"
-                        maxlength={MAX_TEXT_LENGTH} spellcheck="false" autocapitalize="off" autocomplete="off" value={self.text.clone()}
-                        oninput={ctx.link().callback(|event: InputEvent| TextMsg::Edited(browser::target_value(&event)))}
+                    <textarea aria-label={tr!("Design as text")} aria-invalid={
+                        error.is_some().to_string()
+                    } aria-describedby="design-error"
+                        maxlength={MAX_TEXT_LENGTH} spellcheck="false" autocapitalize="off" autocomplete="off" value={
+                            self.text.clone()
+                        }
+                        oninput={
+                            ctx.link().callback(|event: InputEvent| TextMsg::Edited(browser::target_value(&event)))
+                        }
                         onblur={ctx.link().callback(|_| TextMsg::Apply)} />
                 </div>
                 <div id="design-error" role="status">
                     if let Some(TextError { line, column, message }) = &error {
-                        <p><b>{ tr!("Line {line}, column {column}:") }{ " " }</b><span lang="en">{ render_prose(message) }</span></p>
+                        <p>
+                            <b>{ tr!("Line {line}, column {column}:") }{ " " }</b>
+                            <span lang="en">{ render_prose(message) }</span>
+                        </p>
                         <p class="soft">{ tr!("The picture still shows the last valid design.") }</p>
                     }
                 </div>
                 <OtherVersion keys={last_text::keys_of_editor(&self.draft, &editor.setup)} text={self.text.clone()}
                     on_switch={ctx.link().callback(TextMsg::Edited)} class="notice plain" />
-                <p class="soft">{ tr!("The text and the picture are the same system. Change one, and the other follows.") }</p>
+                <p class="soft">
+                    { tr!("The text and the picture are the same system. Change one, and the other follows.") }
+                </p>
                 <div class="row">
                     <button type="button" class="button raised" onclick={copy}>{ tr!("Copy as text") }</button>
                     if error.is_some() {
-                        <button type="button" class="button" onclick={ctx.link().callback(|_| TextMsg::Revert)}>{ tr!("Back to the valid text") }</button>
+                        <button type="button" class="button" onclick={ctx.link().callback(|_| TextMsg::Revert)}>
+                            { tr!("Back to the valid text") }
+                        </button>
                     }
                 </div>
             </div>
@@ -182,8 +197,14 @@ fn highlight_line(line: &str, error: Option<&TextError>) -> Html {
         };
 
         is_clause |= word.contains(':');
-        html! { <span class={classes!(colour, error.filter(|error| columns.contains(&error.column)).map(|_| "mistake"))}>{ word }</span> }
+        html! {
+            <span class={classes!(colour, error.filter(|error| columns.contains(&error.column)).map(|_| "mistake"))}>
+                { word }
+            </span>
+        }
     };
 
-    html! { <><>{ for code.split_inclusive([' ', '=']).enumerate().map(word) }</><span class="soft">{ comment }</span></> }
+    html! {
+        <><>{ for code.split_inclusive([' ', '=']).enumerate().map(word) }</><span class="soft">{ comment }</span></>
+    }
 }

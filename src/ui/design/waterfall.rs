@@ -55,7 +55,11 @@ pub fn render_request_list(
         };
 
         html! {
-            <button type="button" aria-pressed={(Some(id) == shown).to_string()} onclick={on_choose.reform(move |_| id)}>
+            <button
+                type="button"
+                aria-pressed={(Some(id) == shown).to_string()}
+                onclick={on_choose.reform(move |_| id)}
+            >
                 <span class="soft">{ name }</span>{ " " }
                 <span class="number">{ trace.root().duration().map(format_duration).map(number) }</span>{ " " }
                 <span class={classes!("tag", tone(result))}>{ translate(result.word()) }</span>
@@ -116,15 +120,31 @@ fn render_waterfall(
 
     let goal = time_limit.filter(|limit| *limit <= axis);
     html! {
-        <div class={classes!("waterfall", goal.map(|_| "has-goal"))} ~style={format!("--goal:{:.4}", goal.map_or(0.0, share))}>
+        <div
+            class={classes!("waterfall", goal.map(|_| "has-goal"))}
+            ~style={format!("--goal:{:.4}", goal.map_or(0.0, share))}
+        >
             <p>
                 <small>{ "0" }</small>{ " " }
                 if let Some(goal) = goal { <b>{ tr!("goal: {goal}") }</b>{ " " } }
                 if goal.is_none_or(|goal| share(goal) < 0.75) { <small>{ number(format_duration(axis)) }</small> }
             </p>
-            <ol aria-label={tr!("Trace of request {number} from {source}", number = trace.id.number, source = trace.id.source)}>{ for rows.iter().take(ROWS_MAX).map(render_row) }</ol>
+            <ol
+                aria-label={tr!(
+                    "Trace of request {number} from {source}", number = trace.id.number, source = trace.id.source
+                )}
+            >
+                { for rows.iter().take(ROWS_MAX).map(render_row) }
+            </ol>
             if rows.len() > ROWS_MAX {
-                <span class="soft">{ trn!(rows.len(), "These are the first {ROWS_MAX} of {count} rows.", "These are the first {ROWS_MAX} of {count} rows.", count = rows.len()) }</span>
+                <span class="soft">
+                    { trn!(
+                        rows.len(),
+                        "These are the first {ROWS_MAX} of {count} rows.",
+                        "These are the first {ROWS_MAX} of {count} rows.",
+                        count = rows.len()
+                    ) }
+                </span>
             }
         </div>
     }

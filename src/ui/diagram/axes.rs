@@ -183,7 +183,14 @@ impl Axes {
         let width = (x2 - x1).max(1.0);
         let height = (y2 - y1).max(1.0);
         html! {
-            <rect {class} data-lasts={is_ongoing.then_some("")} x={px(x1)} y={px(y1)} width={px(width)} height={px(height)} />
+            <rect
+                {class}
+                data-lasts={is_ongoing.then_some("")}
+                x={px(x1)}
+                y={px(y1)}
+                width={px(width)}
+                height={px(height)}
+            />
         }
     }
 

@@ -68,7 +68,11 @@ pub fn render_legend(density: &Density) -> Html {
     let stretch = format_span(density.stretch);
     html! {
         <>
-            <span class="kind">{ tr!("Bars: delivered messages, up to {count} in {stretch}; below the line: lost.", count = density.most) }</span>
+            <span class="kind">
+                { tr!(
+                    "Bars: delivered messages, up to {count} in {stretch}; below the line: lost.", count = density.most
+                ) }
+            </span>
             <span class="kind">{ " " }{ tr!("Zoom in to see each one.") }</span>
         </>
     }

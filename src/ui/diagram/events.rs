@@ -117,7 +117,9 @@ fn render_message_arrows(props: &EventsProps, mut taken: Vec<(f64, f64)>) -> Htm
                         {axes}
                         {has_label}
                         selected={props.selection == Selection::Message(arrow.id)}
-                        is_highlighted={props.highlighted_step.is_some() && (arrow.step == props.highlighted_step || arrow.sent_in == props.highlighted_step)}
+                        is_highlighted={props.highlighted_step.is_some() && (
+                            arrow.step == props.highlighted_step || arrow.sent_in == props.highlighted_step
+                        )}
                         in_causal_chain={props.chain.iter().any(|link| Some(link.step) == arrow.step)}
                         dispatch={props.dispatch.clone()}
                     />
@@ -197,8 +199,20 @@ fn ArrowPicture(picture: &ArrowPictureProps) -> Html {
     let (line, line_with_head) = arrow_paths(axes.to_xy(start, top), end);
     let (word_x, word_y) = label_position(axes, arrow, picture.lanes.0, picture.lanes.1);
     html! {
-        <g {class} onpointerdown={select_handler(picture)} data-step={arrow.step.or(arrow.sent_in).map(|step| step.to_string())}>
-            <title>{ tr!("{kind} {from} to {to}: {content}", kind = arrow.kind, from = arrow.from, to = arrow.to, content = arrow.text) }</title>
+        <g
+            {class}
+            onpointerdown={select_handler(picture)}
+            data-step={arrow.step.or(arrow.sent_in).map(|step| step.to_string())}
+        >
+            <title>
+                { tr!(
+                    "{kind} {from} to {to}: {content}",
+                    kind = arrow.kind,
+                    from = arrow.from,
+                    to = arrow.to,
+                    content = arrow.text
+                ) }
+            </title>
             <path class="reach" d={line.clone()} />
             <path class="shaft" d={if dead { line } else { line_with_head }} />
             if dead { { Icon::Cross.svg_at(end.0, end.1, 12.0) } }
@@ -310,7 +324,12 @@ fn PointPicture(picture: &PointPictureProps) -> Html {
     });
 
     html! {
-        <g {class} transform={format!("translate({} {})", px(x), px(y))} onpointerdown={seek} data-step={step.to_string()}>
+        <g
+            {class}
+            transform={format!("translate({} {})", px(x), px(y))}
+            onpointerdown={seek}
+            data-step={step.to_string()}
+        >
             <title>{ point.text.clone() }</title>
             <circle class="reach" />
             { render_point_shape(point.kind, size) }

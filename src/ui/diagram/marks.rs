@@ -39,7 +39,13 @@ pub fn render_diagram_svg(props: &DiagramViewProps) -> Html {
                     { partition_bands(diagram, axes) }
                     { render_time_ticks(diagram, axes) }
                     { fault_bars(diagram, axes) }
-                    <>{ for diagram.lanes.iter().enumerate().map(|(row, lane)| render_lifeline(diagram, axes, row, lane)) }</>
+                    <>
+                        {
+                            for diagram.lanes.iter()
+                                .enumerate()
+                                .map(|(row, lane)| render_lifeline(diagram, axes, row, lane))
+                        }
+                    </>
                     { render_histograms(diagram, axes) }
                     <Events
                         diagram={props.diagram.clone()}
@@ -111,8 +117,12 @@ fn render_time_ticks(diagram: &Diagram, axes: Axes) -> Html {
                 let along = axes.time_position(time);
                 html! { <>
                     { axes.render_line(classes!("tick"), (along, 0.0), (along, axes.breadth)) }
-                    if !axes.is_vertical { { axes.render_text("tick-words", along + 4.0, axes.breadth + 15.0, number(tick_label(time))) } }
-                    if axes.is_vertical { { axes.render_text("tick-words", along - 4.0, 2.0, number(tick_label(time))) } }
+                    if !axes.is_vertical {
+                        { axes.render_text("tick-words", along + 4.0, axes.breadth + 15.0, number(tick_label(time))) }
+                    }
+                    if axes.is_vertical {
+                        { axes.render_text("tick-words", along - 4.0, 2.0, number(tick_label(time))) }
+                    }
                 </> }
             }) }
         </g>
@@ -165,7 +175,9 @@ fn partition_bands(diagram: &Diagram, axes: Axes) -> Html {
         { for apart.map(|interval| {
             let along = (axes.clamped_time_position(interval.from), axes.clamped_time_position(interval.to));
             html! {
-                <g class="band" fill="url(#band)">{ axes.render_rect(classes!("apart"), along, (axes.lane_offset, axes.breadth), interval.lasts) }</g>
+                <g class="band" fill="url(#band)">
+                    { axes.render_rect(classes!("apart"), along, (axes.lane_offset, axes.breadth), interval.lasts) }
+                </g>
             }
         }) }
     }
@@ -192,7 +204,14 @@ fn fault_bars(diagram: &Diagram, axes: Axes) -> Html {
                 <g class="fault-bar">
                     <title>{ interval.text.clone() }</title>
                     { axes.render_rect(classes!("bar"), (from, to), (top, axes.lane_offset - 4.0), interval.lasts) }
-                    if fits { { axes.render_text("bar-words", from + 6.0, axes.lane_offset - 4.0 - 4.0 * axes.text_scale, interval.text.clone()) } }
+                    if fits {
+                        { axes.render_text(
+                            "bar-words",
+                            from + 6.0,
+                            axes.lane_offset - 4.0 - 4.0 * axes.text_scale,
+                            interval.text.clone()
+                        ) }
+                    }
                 </g>
             }
         }) }
@@ -244,7 +263,12 @@ fn render_lifeline(diagram: &Diagram, axes: Axes, row: usize, lane: &Lane) -> Ht
             <>{ for lane.timers.iter().map(|(since, due, name)| html! {
                 <g class="wait">
                     <title lang="en">{ name.clone() }</title>
-                    { axes.render_rect(classes!("wait-bar"), (axes.clamped_time_position(*since), axes.clamped_time_position(*due)), (across + 5.0, across + 7.0), false) }
+                    { axes.render_rect(
+                        classes!("wait-bar"),
+                        (axes.clamped_time_position(*since), axes.clamped_time_position(*due)),
+                        (across + 5.0, across + 7.0),
+                        false
+                    ) }
                 </g>
             }) }</>
         </g>

@@ -51,7 +51,9 @@ pub fn SequenceView(props: &SequenceViewProps) -> Html {
 
     html! {
         <div class="sequence" ~style={format!("--columns:{}", columns.len().max(1))}>
-            <div class="heads" aria-hidden="true">{ for columns.iter().map(|id| props.render_column_heading(*id)) }</div>
+            <div class="heads" aria-hidden="true">
+                { for columns.iter().map(|id| props.render_column_heading(*id)) }
+            </div>
             <ol aria-label={tr!("Messages and events, in order. The arrow keys go from row to row.")} {onkeydown}>
                 { times(past, false) }
                 <li class="present" tabindex="0" data-here={props.scene.next_step.to_string()}>
@@ -145,7 +147,10 @@ impl SequenceViewProps {
 
         html! {
             <span class={classes!("arrow", class, (end < start).then_some("leftward"))} ~style={style}>
-                <i /><span>{ text.to_string() }if let Some(name) = name { <small lang="en">{ format!(" {name}") }</small> }</span>
+                <i />
+                <span>
+                    { text.to_string() }if let Some(name) = name { <small lang="en">{ format!(" {name}") }</small> }
+                </span>
             </span>
         }
     }
@@ -162,7 +167,11 @@ impl SequenceViewProps {
         let x = node.map_or(3.0, |node| self.lifeline_position_percent(node));
         let (side, gap) = if x > 50.0 { ("right", 100.0 - x) } else { ("left", x) };
         html! {
-            <span class={classes!("happening", tone, side)} ~style={format!("--gap:{}%", decimal(gap, 2))} title={text.to_string()}>
+            <span
+                class={classes!("happening", tone, side)}
+                ~style={format!("--gap:{}%", decimal(gap, 2))}
+                title={text.to_string()}
+            >
                 <span class={classes!("sign", tone)}>{ icon.html() }</span><b>{ text.to_string() }</b>
             </span>
         }

@@ -113,7 +113,9 @@ pub fn Dock(props: &DockProps) -> Html {
     let style = least_height.borrow().map(|height| format!("min-height:{}px", px(height)));
 
     html! {
-        <div class={classes!("dock", mode)} ~style={style.unwrap_or_default()} data-room={props.layout.id()} data-dock="" data-stage="" role="group" aria-label={tr!("Actions")}
+        <div class={classes!("dock", mode)} ~style={
+            style.unwrap_or_default()
+        } data-room={props.layout.id()} data-dock="" data-stage="" role="group" aria-label={tr!("Actions")}
             {onpointerover}>
             { content }
             if mode == "busy" && props.has_left_story && props.groups.is_none() { { props.story_button() } }
@@ -181,7 +183,11 @@ impl DockProps {
             && self.suggested_actions.iter().all(|action| action.inputs != heal.inputs))
         .then_some(heal);
         let items = others.iter().chain(&heal).map(|act| {
-            html! { <div class={action_class(act)}>{ MenuItem::new(action_icon(act), act.label.clone()).into_button(self.on_action(act, false)) }</div> }
+            html! {
+                <div class={action_class(act)}>
+                    { MenuItem::new(action_icon(act), act.label.clone()).into_button(self.on_action(act, false)) }
+                </div>
+            }
         });
         let items: Vec<Html> = items.collect();
         let is_wide = self.layout == Layout::Wide;
@@ -192,7 +198,13 @@ impl DockProps {
 
         html! {
             <>
-                <>{ for shown.iter().enumerate().map(|(index, act)| self.action_button(act, breaking == Some(index))) }</>
+                <>
+                    {
+                        for shown.iter()
+                            .enumerate()
+                            .map(|(index, act)| self.action_button(act, breaking == Some(index)))
+                    }
+                </>
                 if let Some(tools) = &self.tools {
                     { tools.clone() }
                 } else if let Some(moves) = &self.moves {
@@ -211,7 +223,9 @@ impl DockProps {
                     <Menu class="more end up" label={html! { <>{ Icon::Sliders.html() }{ tr!("Options") }</> }}>
                         <div>{ for items }</div>
                         if !shows_split {
-                            <div class={Action::Partition.class()}>{ MenuItem::new(Icon::Split, split_label).into_button(split) }</div>
+                            <div class={Action::Partition.class()}>
+                                { MenuItem::new(Icon::Split, split_label).into_button(split) }
+                            </div>
                         }
                         { switch.filter(|_| !is_wide) }
                         <MenuSettings settings={self.settings.clone()} {in_dock} />
@@ -224,7 +238,11 @@ impl DockProps {
 
     fn story_button(&self) -> Html {
         html! {
-            <button type="button" class="button quiet to-story" onclick={self.on_click(|| Msg::from(StoryMsg::Explore(false)))}>
+            <button
+                type="button"
+                class="button quiet to-story"
+                onclick={self.on_click(|| Msg::from(StoryMsg::Explore(false)))}
+            >
                 { tr!("Back to the story") }
             </button>
         }

@@ -33,7 +33,9 @@ pub fn render_selection_actions(props: &DockProps) -> Html {
     let deselect = props.on_click(|| Msg::from(SelectionMsg::Select(Selection::Nothing)));
     html! { <>
         { actions }
-        <button type="button" class="button quiet done" onclick={deselect}>{ Icon::Cross.html() }<span class="word">{ tr!("Deselect") }</span></button>
+        <button type="button" class="button quiet done" onclick={deselect}>
+            { Icon::Cross.html() }<span class="word">{ tr!("Deselect") }</span>
+        </button>
     </> }
 }
 
@@ -106,7 +108,9 @@ fn node_actions(props: &DockProps, id: NodeId) -> Html {
             { match node.condition {
                 Condition::Down => html! { <>
                     { input_button(props, Icon::Restart, (tr!("Restart"), &tr!("Restart {name}")), Input::Restart(id)) }
-                    { input_button(props, Icon::Corrupt, (tr!("Wipe disk"), &tr!("Wipe disk of {name}")), Input::Wipe(id)) }
+                    { input_button(
+                        props, Icon::Corrupt, (tr!("Wipe disk"), &tr!("Wipe disk of {name}")), Input::Wipe(id)
+                    ) }
                 </> },
                 // Put "Resume" where "Pause" was, so that a second click in the same place resumes the node instead of
                 // killing it.
@@ -116,11 +120,22 @@ fn node_actions(props: &DockProps, id: NodeId) -> Html {
                 </> },
                 Condition::Up => html! { <>
                     { input_button(props, Icon::Bolt, (tr!("Kill"), &tr!("Kill {name}")), Input::Crash(id)) }
-                    { input_button(props, Icon::Snowflake, (tr!("action on a node" => "Pause"), &tr!("Pause {name}")), Input::Pause(id)) }
+                    { input_button(
+                        props,
+                        Icon::Snowflake,
+                        (tr!("action on a node" => "Pause"), &tr!("Pause {name}")),
+                        Input::Pause(id)
+                    ) }
                 </> },
             } }
-            if !isolated { { inputs_button(props, Icon::Cut, (tr!("button that isolates a node" => "Cut off"), &tr!("Cut off {name}")), cut) } }
-            if isolated || props.scene.links.iter().any(|link| link.cut) { { input_button(props, Icon::Check, (tr!("Heal the network"), ""), Input::HealAll) } }
+            if !isolated {
+                { inputs_button(
+                    props, Icon::Cut, (tr!("button that isolates a node" => "Cut off"), &tr!("Cut off {name}")), cut
+                ) }
+            }
+            if isolated || props.scene.links.iter().any(|link| link.cut) {
+                { input_button(props, Icon::Check, (tr!("Heal the network"), ""), Input::HealAll) }
+            }
             { ask }
             if props.allowed.has_more_for(lab, id) { { more_button(props) } }
         </>
@@ -180,7 +195,9 @@ fn link_actions(props: &DockProps, a: NodeId, b: NodeId) -> Html {
         <>
             { render_title(capitalized(&tr!("link {first} to {second}"))) }
             if let Some(cut) = cut {
-                { input_button(props, Icon::Bolt, (tr!("action on a link" => "Cut"), &tr!("Cut link {first} to {second}")), cut) }
+                { input_button(
+                    props, Icon::Bolt, (tr!("action on a link" => "Cut"), &tr!("Cut link {first} to {second}")), cut
+                ) }
             }
             if !there && !back {
                 { input_button(props, Icon::Cut, (&tr!("Cut only {first} → {second}"), ""), Input::Cut(a, b)) }
@@ -224,12 +241,27 @@ fn message_actions(props: &DockProps, id: MsgId) -> Html {
     html! {
         <>
             { render_title(tr!("message {number}, {kind}")) }
-            { input_button(props, Icon::Bolt, (tr!("action on a message" => "Drop"), &tr!("Drop message {number}")), Input::Drop(id)) }
+            { input_button(
+                props,
+                Icon::Bolt,
+                (tr!("action on a message" => "Drop"), &tr!("Drop message {number}")),
+                Input::Drop(id)
+            ) }
             if !props.scene.is_waiting(id) {
                 { input_button(props, Icon::Snail, (tr!("Delay by 50 ms"), ""), Input::Delay(id, Span::from_ms(50))) }
             }
-            { input_button(props, Icon::Columns, (tr!("action on a message" => "Duplicate"), &tr!("Duplicate message {number}")), Input::Duplicate(id)) }
-            { input_button(props, Icon::Corrupt, (tr!("action on a message" => "Damage"), &tr!("Damage message {number}")), Input::Corrupt(id)) }
+            { input_button(
+                props,
+                Icon::Columns,
+                (tr!("action on a message" => "Duplicate"), &tr!("Duplicate message {number}")),
+                Input::Duplicate(id)
+            ) }
+            { input_button(
+                props,
+                Icon::Corrupt,
+                (tr!("action on a message" => "Damage"), &tr!("Damage message {number}")),
+                Input::Corrupt(id)
+            ) }
             { input_button(props, Icon::FastForward, (tr!("Deliver now"), ""), Input::Hurry(id)) }
             if props.allowed.includes_verb(Verb::Delay) { { more_button(props) } }
         </>
@@ -249,8 +281,15 @@ fn request_actions(props: &DockProps, request: Request) -> Html {
     let later = Input::Fault(node, format!("delay {number} 500ms"));
     html! {
         <>
-            { render_title(tr!("request {number} at {node}, {fate}", node = props.settings.lab.node_in_sentence(node))) }
-            { input_button(props, Icon::Bolt, (tr!("action on a message" => "Drop"), &tr!("Drop request {number}")), drop_request_input(request)) }
+            { render_title(tr!(
+                "request {number} at {node}, {fate}", node = props.settings.lab.node_in_sentence(node)
+            )) }
+            { input_button(
+                props,
+                Icon::Bolt,
+                (tr!("action on a message" => "Drop"), &tr!("Drop request {number}")),
+                drop_request_input(request)
+            ) }
             { input_button(props, Icon::Snail, (tr!("Take 0.5 s longer"), ""), later) }
             { action_button(props, Icon::Question, (tr!("Why is it here?"), ""), "", why) }
         </>
@@ -281,14 +320,26 @@ fn partition_editor(props: &DockProps, groups: &PartitionDraft) -> Html {
     html! {
         <>
             <p class="hint">{ tr!("Select nodes to change their side.") }</p>
-            <button type="button" class="button break" disabled={groups.to_inputs().is_empty()} onclick={edit(PartitionEdit::Apply)}>
+            <button
+                type="button"
+                class="button break"
+                disabled={groups.to_inputs().is_empty()}
+                onclick={edit(PartitionEdit::Apply)}
+            >
                 { Icon::Bolt.html() }{ tr!("Apply partition") }
             </button>
             <div class="presets">
                 for (word, preset) in presets {
-                    <button type="button" class="button small" onclick={edit(PartitionEdit::ApplyPreset(preset))}>{ word }</button>
+                    <button type="button" class="button small" onclick={edit(PartitionEdit::ApplyPreset(preset))}>
+                        { word }
+                    </button>
                 }
-                <button type="button" class="button small" aria-pressed={groups.one_way.to_string()} onclick={edit(PartitionEdit::ToggleOneWay)}>
+                <button
+                    type="button"
+                    class="button small"
+                    aria-pressed={groups.one_way.to_string()}
+                    onclick={edit(PartitionEdit::ToggleOneWay)}
+                >
                     { tr!("One way: nothing reaches A") }
                 </button>
             </div>

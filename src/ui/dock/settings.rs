@@ -71,7 +71,9 @@ impl DockSettings {
             <div {key} class="replayable">
                 <Setting lab={self.lab} {params} {onchange} />
                 if let Some(onclick) = replay {
-                    <button type="button" class="button small raised" {onclick}>{ Icon::Restart.html() }{ tr!("Replay with this value") }</button>
+                    <button type="button" class="button small raised" {onclick}>
+                        { Icon::Restart.html() }{ tr!("Replay with this value") }
+                    </button>
                 }
             </div>
         }
@@ -83,7 +85,11 @@ impl DockSettings {
             let onclick = self
                 .dispatch
                 .reform(move |_: MouseEvent| Msg::from(Edit::ReplayWith(param.name, value)));
-            html! { <button type="button" aria-pressed={(value == chosen).to_string()} {onclick}>{ choice_label(self.lab, param, word) }</button> }
+            html! {
+                <button type="button" aria-pressed={(value == chosen).to_string()} {onclick}>
+                    { choice_label(self.lab, param, word) }
+                </button>
+            }
         };
 
         html! {
@@ -105,7 +111,11 @@ impl DockSettings {
                 )]))
             };
             let onclick = (value != is_manual).then(|| self.dispatch.reform(set));
-            html! { <button type="button" aria-label={name} aria-pressed={(value == is_manual).to_string()} {onclick}>{ word }</button> }
+            html! {
+                <button type="button" aria-label={name} aria-pressed={(value == is_manual).to_string()} {onclick}>
+                    { word }
+                </button>
+            }
         };
 
         let choices = [
@@ -151,7 +161,13 @@ impl DockSettings {
             }
         });
 
-        html! { <><p class="eyebrow">{ tr!("program code" => "Code") }</p>{ segmented_control(tr!("program code" => "Code"), kinds, &setup.variant().kind, &choose) }<hr /></> }
+        html! {
+            <>
+                <p class="eyebrow">{ tr!("program code" => "Code") }</p>
+                { segmented_control(tr!("program code" => "Code"), kinds, &setup.variant().kind, &choose) }
+                <hr />
+            </>
+        }
     }
 }
 
@@ -224,7 +240,11 @@ pub fn MenuSettings(props: &MenuSettingsProps) -> Html {
             if let Some(setup) = &settings.setup {
                 { MenuItem::new(Icon::Sliders, tr!("All settings")).into_button(settings.open_setup_dialog_callback()) }
                 <hr />
-                { MenuItem::new(Icon::Restart, tr!("New random seed")).with_note(tr!("now {seed}", seed = setup.seed)).into_button(reseed(setup)) }
+                {
+                    MenuItem::new(Icon::Restart, tr!("New random seed"))
+                        .with_note(tr!("now {seed}", seed = setup.seed))
+                        .into_button(reseed(setup))
+                }
             }
         </>
     }

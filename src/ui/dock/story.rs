@@ -24,7 +24,14 @@ impl StoryBar<'_> {
     pub fn render(&self, room: Layout, has_buttons: bool) -> Html {
         let is_opening = self.state.progress.position() == 0;
         html! {
-            <div class={classes!("dock", "idle", "story-bar", is_opening.then_some("is-opening"))} data-room={room.id()} data-dock="" data-stage="" role="group" aria-label={tr!("Story")}>
+            <div
+                class={classes!("dock", "idle", "story-bar", is_opening.then_some("is-opening"))}
+                data-room={room.id()}
+                data-dock=""
+                data-stage=""
+                role="group"
+                aria-label={tr!("Story")}
+            >
                 { self.render_position() }
                 { self.render_stops() }
                 { self.render_middle() }
@@ -50,7 +57,9 @@ impl StoryBar<'_> {
             0 => Some(trn!(total, "{total} part", "{total} parts")),
             _ => None::<String>,
         };
-        html! { <p class="position"><b>{ title }</b>if let Some(detail) = detail { { " " }<span>{ detail }</span> }</p> }
+        html! {
+            <p class="position"><b>{ title }</b>if let Some(detail) = detail { { " " }<span>{ detail }</span> }</p>
+        }
     }
 
     /// Renders one segment for each stop. That of a stop which is being held fills in the same time.
@@ -86,7 +95,11 @@ impl StoryBar<'_> {
 
         match progress.part() {
             None if !story.problem.is_empty() => html! {
-                <p class="middle opening"><b>{ render_prose(translate(story.problem)) }</b>{ " " }<span>{ render_prose(translate(story.mechanism)) }</span></p>
+                <p class="middle opening">
+                    <b>{ render_prose(translate(story.problem)) }</b>
+                    { " " }
+                    <span>{ render_prose(translate(story.mechanism)) }</span>
+                </p>
             },
             _ if !figures.is_empty() && !progress.is_past_figures() => {
                 html! { <div class="middle figures"><ol>{ for figures }</ol></div> }
@@ -95,7 +108,8 @@ impl StoryBar<'_> {
                 <p class="middle">
                     <span class="part-name">{ part.map(Part::title) }</span>
                     if self.state.shows_hint {
-                        { " " }<span class="invitation">{ tr!("Select any node or link in the picture to break it.") }</span>
+                        { " " }
+                        <span class="invitation">{ tr!("Select any node or link in the picture to break it.") }</span>
                     }
                 </p>
             },
@@ -108,7 +122,12 @@ impl StoryBar<'_> {
         let last_stop = progress.stops_of(number).end - 1;
         html! {
             <li>
-                <button type="button" aria-current={is_current.then_some("step")} title={part.name()} onclick={self.on_click(StoryMsg::ReturnTo(last_stop))}>
+                <button
+                    type="button"
+                    aria-current={is_current.then_some("step")}
+                    title={part.name()}
+                    onclick={self.on_click(StoryMsg::ReturnTo(last_stop))}
+                >
                     <span class="label">{ part.name() }</span>{ " " }<b>{ figure.number() }</b>{ " " }
                     <span class="unit">{ figure.unit() }</span>
                 </button>
@@ -121,7 +140,13 @@ impl StoryBar<'_> {
         let icon = if self.is_playing { Icon::Pause } else { Icon::Play };
         let label = if self.is_playing { tr!("Pause") } else { tr!("Play") };
         html! {
-            <button type="button" class="button quiet story-play" aria-label={label} title={label} onclick={self.on_click(PlaybackMsg::Toggle)}>
+            <button
+                type="button"
+                class="button quiet story-play"
+                aria-label={label}
+                title={label}
+                onclick={self.on_click(PlaybackMsg::Toggle)}
+            >
                 { icon.html() }
             </button>
         }
@@ -132,7 +157,12 @@ impl StoryBar<'_> {
         let onclick = (!is_at_start).then(|| self.on_click(PlaybackMsg::TurnPage(Direction::Back)));
         html! {
             // A disabled button would lose the focus.
-            <button type="button" class="button quiet story-back" aria-disabled={is_at_start.then_some("true")} {onclick}>
+            <button
+                type="button"
+                class="button quiet story-back"
+                aria-disabled={is_at_start.then_some("true")}
+                {onclick}
+            >
                 { Icon::Back.html() }{ tr!("playback button" => "Back") }
             </button>
         }
@@ -144,7 +174,11 @@ impl StoryBar<'_> {
             NextMove::Continue => tr!("Next"),
             _ => return html! { <StoryEnd lab={self.session.lab().id} /> },
         };
-        html! { <button type="button" class="button break story-button" onclick={self.on_click(StoryMsg::Advance)}>{ label }</button> }
+        html! {
+            <button type="button" class="button break story-button" onclick={self.on_click(StoryMsg::Advance)}>
+                { label }
+            </button>
+        }
     }
 
     fn on_click(&self, msg: impl Into<Msg> + Clone + 'static) -> Callback<MouseEvent> {

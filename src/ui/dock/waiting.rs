@@ -60,20 +60,39 @@ impl WaitingControls<'_> {
         html! {
             <>
                 if may_deliver {
-                    <button type="button" class="button deliver-oldest" aria-disabled={(count == 0).to_string()} onclick={deliver_oldest}>
+                    <button
+                        type="button"
+                        class="button deliver-oldest"
+                        aria-disabled={(count == 0).to_string()}
+                        onclick={deliver_oldest}
+                    >
                         { Icon::Mail.html() }<span>{ tr!("Deliver the oldest") }</span>
                     </button>
                 }
-                <Menu class="waiting-menu up" name={tr!("Waiting messages and timers")} label={html! { <>{ Icon::Clock.html() }{ tr!("Waiting") }</> }}>
+                <Menu
+                    class="waiting-menu up"
+                    name={tr!("Waiting messages and timers")}
+                    label={html! { <>{ Icon::Clock.html() }{ tr!("Waiting") }</> }}
+                >
                     <div class="waiting-list" tabindex="-1" role="group" aria-label={tr!("Messages and timers")}>
                         <div class="waiting-heading">
                             <p class="eyebrow">{ heading }</p>
                             if may_deliver && (2..=MESSAGES_MAX).contains(&count) {
-                                <button type="button" class="button small" onclick={self.on_move(deliveries, true)}>{ tr!("Deliver all") }</button>
+                                <button type="button" class="button small" onclick={self.on_move(deliveries, true)}>
+                                    { tr!("Deliver all") }
+                                </button>
                             }
                         </div>
                         { self.render_rows(messages.collect()) }
-                        <p class="eyebrow">{ if self.scene.waiting_timers().is_empty() { tr!("No timer is waiting") } else { tr!("Timers") } }</p>
+                        <p class="eyebrow">
+                            {
+                                if self.scene.waiting_timers().is_empty() {
+                                    tr!("No timer is waiting")
+                                } else {
+                                    tr!("Timers")
+                                }
+                            }
+                        </p>
                         { self.render_rows(timers.collect()) }
                     </div>
                 </Menu>
@@ -115,10 +134,16 @@ impl WaitingControls<'_> {
         let row = |(index, Row { title, detail, mut actions }): (usize, Row)| {
             actions.retain(|(_, input)| self.session.permits(input));
             let buttons = actions.into_iter().map(|(verb, input)| html! {
-                <button type="button" class="button small" aria-label={tr!("{label}: {value}", label = verb, value = format!("{title} {detail}").trim_end())}
+                <button type="button" class="button small" aria-label={tr!(
+                    "{label}: {value}", label = verb, value = format!("{title} {detail}").trim_end()
+                )}
                     onclick={self.on_move(vec![input], index + 1 == count)}>{ verb }</button>
             });
-            html! { <li key={index}><p>{ title.clone() }<small lang="en">{ detail.clone() }</small></p><div>{ for buttons }</div></li> }
+            html! {
+                <li key={index}>
+                    <p>{ title.clone() }<small lang="en">{ detail.clone() }</small></p><div>{ for buttons }</div>
+                </li>
+            }
         };
 
         html! { <ul>{ for rows.into_iter().enumerate().map(row) }</ul> }

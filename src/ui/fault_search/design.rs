@@ -71,7 +71,13 @@ impl Component for DesignSearchProgress {
                 <p class="eyebrow">{ tr!("Break it for me") }</p>
                 <h2>{ tr!("Trying faults: run {number}", number = runs + 1) }</h2>
                 <div class="row">
-                    <button type="button" class="button small" onclick={ctx.link().callback(|_| DesignProgressMsg::Stop)}>{ tr!("Stop") }</button>
+                    <button
+                        type="button"
+                        class="button small"
+                        onclick={ctx.link().callback(|_| DesignProgressMsg::Stop)}
+                    >
+                        { tr!("Stop") }
+                    </button>
                     <progress aria-label={tr!("Searching")} />
                 </div>
             </>

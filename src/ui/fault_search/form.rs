@@ -96,16 +96,26 @@ impl Component for SearchForm {
             link.callback(|event: Event| SearchFormMsg::SetWipeDisks(browser::is_checked(&event)));
         html! {
             <form class="stack" {onsubmit}>
-                <p>{ tr!("The search injects faults in run after run with your settings, and keeps the mildest ones that succeed.") }</p>
+                <p>
+                    { tr!("The search injects faults in run after run with your settings, and keeps the mildest ones that succeed.") }
+                </p>
                 <div class="row seeds-fields">
                     <label class="field grow search-target">
                         <span>{ tr!("What to break") }</span>
-                        <select onchange={choose} autofocus=true>{ for (0..GROUP_HEADINGS.len()).map(|group| self.render_option_group(group, lab)) }</select>
+                        <select onchange={choose} autofocus=true>
+                            { for (0..GROUP_HEADINGS.len()).map(|group| self.render_option_group(group, lab)) }
+                        </select>
                     </label>
                     if matches!(self.chosen, SearchObjective::Target(target) if target.lasts()) {
                         <label class="field">
                             <span>{ tr!("For at least") }</span>
-                            <input class="number" type="text" name="lasts" autocomplete="off" ~defaultValue={DEFAULT_FAILURE_DURATION.to_string()} />
+                            <input
+                                class="number"
+                                type="text"
+                                name="lasts"
+                                autocomplete="off"
+                                ~defaultValue={DEFAULT_FAILURE_DURATION.to_string()}
+                            />
                         </label>
                     }
                     <button type="submit" class="button main">{ tr!("Break it") }</button>
@@ -141,10 +151,14 @@ impl SearchForm {
     fn render_option_group(&self, group: usize, lab: &Lab) -> Html {
         let option = |(index, choice): (usize, &SearchObjective)| {
             let (own, label) = choice.group_and_label(lab);
-            (own == group).then(|| html! { <option value={index.to_string()} selected={*choice == self.chosen}>{ label }</option> })
+            (own == group).then(|| html! {
+                <option value={index.to_string()} selected={*choice == self.chosen}>{ label }</option>
+            })
         };
         let options: Vec<Html> = self.choices.iter().enumerate().filter_map(option).collect();
-        html! { if !options.is_empty() { <optgroup label={translate(GROUP_HEADINGS[group])}>{ for options }</optgroup> } }
+        html! {
+            if !options.is_empty() { <optgroup label={translate(GROUP_HEADINGS[group])}>{ for options }</optgroup> }
+        }
     }
 }
 

@@ -134,9 +134,13 @@ impl Component for FaultSearch {
             <>
                 <SearchForm setup={ctx.props().setup.clone()} {on_start} />
                 <div role="status">
-                    if let Some(search) = self.search.as_ref().filter(|_| !self.is_running) { { render_result(ctx, search) } }
+                    if let Some(search) = self.search.as_ref().filter(|_| !self.is_running) {
+                        { render_result(ctx, search) }
+                    }
                 </div>
-                if let Some(search) = self.search.as_ref().filter(|_| self.is_running) { { render_progress(ctx, search) } }
+                if let Some(search) = self.search.as_ref().filter(|_| self.is_running) {
+                    { render_progress(ctx, search) }
+                }
             </>
         }
     }
@@ -178,7 +182,9 @@ fn render_result(ctx: &Context<FaultSearch>, search: &Search) -> Html {
             <div class="stack search-result">
                 <p>{ search.nothing_found() }</p>
                 { for remarks }
-                <div class="row"><button type="button" class="button" onclick={resume}>{ tr!("Keep searching") }</button></div>
+                <div class="row">
+                    <button type="button" class="button" onclick={resume}>{ tr!("Keep searching") }</button>
+                </div>
             </div>
         };
     };
@@ -203,7 +209,9 @@ fn render_result(ctx: &Context<FaultSearch>, search: &Search) -> Html {
             <p class="eyebrow">{ effort }</p>
             { run.finding.as_ref().map(|finding| render_finding(finding, None)) }
             <div class="row">
-                <button type="button" class="button main" onclick={replay}>{ Icon::Play.html() }{ tr!("Replay") }</button>
+                <button type="button" class="button main" onclick={replay}>
+                    { Icon::Play.html() }{ tr!("Replay") }
+                </button>
                 <button type="button" class="button" onclick={inspect}>{ tr!("Go to the failure") }</button>
             </div>
         </div>

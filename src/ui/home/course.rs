@@ -52,14 +52,35 @@ pub fn Course(CourseProps { path, progress, shows_ending }: &CourseProps) -> Htm
     html! {
         <section class="wrap section" id="course" tabindex="-1" aria-labelledby="course-title" data-lab-ids={lab_ids}>
             <header>
-                <div><h2 id="course-title">{ tr!("The course") }</h2><p>{ tr!("You have done {done} of the {all} steps on this path: a story and a lesson in each lab.", all = steps.len()) }</p></div>
-                <span class="row progress key" aria-hidden="true"><i class="finished" />{ tr!("progress" => "Finished") }<i class="mastered" />{ tr!("progress" => "Mastered") }</span>
+                <div>
+                    <h2 id="course-title">{ tr!("The course") }</h2>
+                    <p>
+                        { tr!(
+                            "You have done {done} of the {all} steps on this path: a story and a lesson in each lab.",
+                            all = steps.len()
+                        ) }
+                    </p>
+                </div>
+                <span class="row progress key" aria-hidden="true">
+                    <i class="finished" />
+                    { tr!("progress" => "Finished") }
+                    <i class="mastered" />
+                    { tr!("progress" => "Mastered") }
+                </span>
             </header>
             <div class="paths">
-                for it in &PATHS { { render_path_link(it, it == *path && !is_searching, set_query.reform(|_| String::new())) } }
+                for it in &PATHS {
+                    { render_path_link(it, it == *path && !is_searching, set_query.reform(|_| String::new())) }
+                }
                 <label class="card course-search">
                     <b>{ Icon::Search.html() }{ tr!("Search") }</b>
-                    <input type="search" maxlength={QUERY_LENGTH_MAX.to_string()} placeholder={tr!("Course and manual")} value={(*query).clone()} {oninput} />
+                    <input
+                        type="search"
+                        maxlength={QUERY_LENGTH_MAX.to_string()}
+                        placeholder={tr!("Course and manual")}
+                        value={(*query).clone()}
+                        {oninput}
+                    />
                 </label>
             </div>
             if is_searching {
@@ -77,10 +98,17 @@ fn render_path_link(path: &Path, is_shown: bool, onclick: Callback<MouseEvent>) 
     let minutes = path.minutes();
     html! {
         if count > 1 {
-            <a class="card" href={format!("#{}", course_hash(path.id))} aria-current={is_shown.then_some("true")} {onclick}>
+            <a
+                class="card"
+                href={format!("#{}", course_hash(path.id))}
+                aria-current={is_shown.then_some("true")}
+                {onclick}
+            >
                 <b>{ translate(path.title) }</b>
                 <small>{ translate(path.summary) }</small>
-                <small class="soft">{ trn!(count, "{count} lab, {minutes} min in all", "{count} labs, {minutes} min in all") }</small>
+                <small class="soft">
+                    { trn!(count, "{count} lab, {minutes} min in all", "{count} labs, {minutes} min in all") }
+                </small>
             </a>
         }
     }
@@ -119,7 +147,13 @@ pub(super) fn render_tiles(
 ) -> Option<Html> {
     (!tiles.is_empty()).then(|| {
         html! {
-            <section class={classes!("chapter", format!("tint-{}", index % TINT_COUNT), format!("span-{}", tiles.len().min(MAX_TILES_PER_ROW)))}>
+            <section
+                class={classes!(
+                    "chapter",
+                    format!("tint-{}", index % TINT_COUNT),
+                    format!("span-{}", tiles.len().min(MAX_TILES_PER_ROW))
+                )}
+            >
                 <h3>{ heading }</h3>
                 <>{ for tiles }</>
                 { footer }
@@ -198,7 +232,8 @@ fn render_step(step: Item, lab: &Listing, progress: &Record, is_next: bool) -> H
             if is_next {
                 { Icon::Arrow.html() }<b>{ tr!("Next: {title}", title = kind) }</b>
             } else {
-                <i class={classes!(is_finished.then_some("finished"), is_mastered.then_some("mastered"))} /><b>{ kind }</b>
+                <i class={classes!(is_finished.then_some("finished"), is_mastered.then_some("mastered"))} />
+                <b>{ kind }</b>
             }
             { " " }<span>{ note }</span>
         </a>

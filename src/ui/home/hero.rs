@@ -159,12 +159,18 @@ impl Component for Hero {
         html! {
             <section class="wrap hero" ref={self.root.clone()}>
                 <div>
-                    <h1><span class="is-fault">{ tr!("Break it.") }</span>{ format!(" {}", tr!("Watch it recover.")) }</h1>
-                    <p class="lead">{ tr!("Real distributed protocols, running in your browser. Crash a server, cut a link, then rewind and see why it held, or why it didn’t.") }</p>
+                    <h1>
+                        <span class="is-fault">{ tr!("Break it.") }</span>{ format!(" {}", tr!("Watch it recover.")) }
+                    </h1>
+                    <p class="lead">
+                        { tr!("Real distributed protocols, running in your browser. Crash a server, cut a link, then rewind and see why it held, or why it didn’t.") }
+                    </p>
                     if find_listing(LAB).is_some() {
                         <div class="row">
                             { self.main_button() }
-                            <a class="button quiet large" href={format!("#{}", lab_hash(LAB))}>{ tr!("Open the Raft lab") }{ Icon::Arrow.html() }</a>
+                            <a class="button quiet large" href={format!("#{}", lab_hash(LAB))}>
+                                { tr!("Open the Raft lab") }{ Icon::Arrow.html() }
+                            </a>
                         </div>
                     }
                 </div>
@@ -172,10 +178,23 @@ impl Component for Hero {
                     if let Some((session, view)) = &self.run {
                         <RingStage ..self.stage_props(session.lab(), view) />
                         <p>
-                            <button type="button" class="tag is-good" onclick={toggle} aria-label={if self.is_playing { tr!("Live. Pause") } else { tr!("Paused. Play") }}>
+                            <button
+                                type="button"
+                                class="tag is-good"
+                                onclick={toggle}
+                                aria-label={if self.is_playing { tr!("Live. Pause") } else { tr!("Paused. Play") }}
+                            >
                                 { if self.is_playing { tr!("Live") } else { tr!("Paused") } }
                             </button>
-                            <span role="status">{ if session.is_untouched() { tr!("Five Raft servers. Pick one to kill it.") } else { self.headline.as_ref().map_or("", |it| &it.get().sentence.text) } }</span>
+                            <span role="status">
+                                {
+                                    if session.is_untouched() {
+                                        tr!("Five Raft servers. Pick one to kill it.")
+                                    } else {
+                                        self.headline.as_ref().map_or("", |it| &it.get().sentence.text)
+                                    }
+                                }
+                            </span>
                         </p>
                     }
                 </div>
@@ -264,7 +283,11 @@ impl Hero {
         let onclick = filter_map_callback(&self.dispatch, move |_: MouseEvent| {
             Some(Msg::from(Edit::ApplyInputs(vec![input.clone()?])))
         });
-        html! { <button type="button" class={classes!("button", "large", class)} aria-disabled={is_disabled} {onclick}>{ icon.html() }{ label }</button> }
+        html! {
+            <button type="button" class={classes!("button", "large", class)} aria-disabled={is_disabled} {onclick}>
+                { icon.html() }{ label }
+            </button>
+        }
     }
 
     fn stage_props(&self, lab: &'static Lab, view: &RunView) -> RingStageProps {

@@ -23,8 +23,12 @@ pub fn render_learner(progress: &Record) -> Html {
     } else if browser::is_standalone() && progress.places.is_empty() {
         html! {
             <div class="wrap row learner">
-                <span>{ tr!("On an iPhone or iPad, this app does not share its storage with Safari. To bring your work, copy it from “Move my progress” in Safari.") }</span>
-                <Menu class="end up" label={html! { tr!("Paste my progress") }}>{ lazy_render(&SHARE, |share| share.move_progress, ()) }</Menu>
+                <span>
+                    { tr!("On an iPhone or iPad, this app does not share its storage with Safari. To bring your work, copy it from “Move my progress” in Safari.") }
+                </span>
+                <Menu class="end up" label={html! { tr!("Paste my progress") }}>
+                    { lazy_render(&SHARE, |share| share.move_progress, ()) }
+                </Menu>
             </div>
         }
     } else {
@@ -66,15 +70,23 @@ fn Learner(LearnerProps { name }: &LearnerProps) -> Html {
     html! {
         <div class="wrap row learner">
             <span role="status">
-                if let Some(name) = name { { with_markup(msg!("Working as {name}"), &[("name", html! { <b>{ name }</b> })]) } }
+                if let Some(name) = name {
+                    { with_markup(msg!("Working as {name}"), &[("name", html! { <b>{ name }</b> })]) }
+                }
             </span>
             <Menu key={*close_count} class="end up" label={html! { label }}>
                 if let Some(name) = name {
-                    <div class="along"><NameChoice name={name.clone()} on_close={on_close.clone()} on_leave={move |()| enter("")} /></div>
+                    <div class="along">
+                        <NameChoice name={name.clone()} on_close={on_close.clone()} on_leave={move |()| enter("")} />
+                    </div>
                 } else {
                     <form class="stack along" onsubmit={move |event| { onsubmit(event); on_close.emit(()); }}>
-                        <p class="soft">{ tr!("Each name has its own progress and work in this browser. Leave the field empty to work without a name.") }</p>
-                        <label class="field"><span>{ tr!("Your name") }</span><input type="text" name="name" autocomplete="name" /></label>
+                        <p class="soft">
+                            { tr!("Each name has its own progress and work in this browser. Leave the field empty to work without a name.") }
+                        </p>
+                        <label class="field">
+                            <span>{ tr!("Your name") }</span><input type="text" name="name" autocomplete="name" />
+                        </label>
                         <p><button type="submit" class="button main">{ tr!("Change the name") }</button></p>
                     </form>
                 }

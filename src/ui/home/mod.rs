@@ -113,7 +113,9 @@ fn Home(HomeProps { settings, set_settings, target }: &HomeProps) -> Html {
                     if !catalogue::outages().is_empty() {
                         { section_button("outages", tr!("Real outages")) }
                     }
-                    if manual::is_available() { <a class="button quiet not-narrow" href="manual/">{ tr!("Manual") }</a> }
+                    if manual::is_available() {
+                        <a class="button quiet not-narrow" href="manual/">{ tr!("Manual") }</a>
+                    }
                     { language_menu() }
                     { main_menu(settings, set_settings, html! {}, reference) }
                 </header>
@@ -128,7 +130,9 @@ fn Home(HomeProps { settings, set_settings, target }: &HomeProps) -> Html {
             <footer class="wrap foot">
                 <span>{ tr!("Runs in your browser. No account needed.") }</span>
                 <span class="spread" />
-                <Menu class="up" label={html! { tr!("Move my progress") }}>{ lazy_render(&SHARE, |share| share.move_progress, ()) }</Menu>
+                <Menu class="up" label={html! { tr!("Move my progress") }}>
+                    { lazy_render(&SHARE, |share| share.move_progress, ()) }
+                </Menu>
                 <a href="#/teach">{ tr!("For teachers") }</a>
                 <a href="#/glossary">{ tr!("Glossary") }</a>
                 <a href="#/keys">{ tr!("Keyboard") }</a>

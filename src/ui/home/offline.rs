@@ -37,8 +37,12 @@ pub fn OfflineCopy() -> Html {
     let megabytes = bytes.div_ceil(1_000_000);
     let message: String = match state.as_str() {
         "saving" => tr!("About {megabytes} MB are being saved. You can use the site meanwhile."),
-        "saved" => tr!("Everything is saved. The copy is updated whenever you visit a newer version of the site.").into(),
-        "failed" => tr!("The copy is incomplete. Check your connection and your free disk space, and try again.").into(),
+        "saved" => tr!(
+            "Everything is saved. The copy is updated whenever you visit a newer version of the site."
+        ).into(),
+        "failed" => tr!(
+            "The copy is incomplete. Check your connection and your free disk space, and try again."
+        ).into(),
         _ => tr!("What you have opened works offline. The whole site is a download of about {megabytes} MB."),
     };
 
@@ -47,7 +51,12 @@ pub fn OfflineCopy() -> Html {
             <h2>{ tr!("Offline use") }</h2>
             <p role="status" data-offline={state.clone()}>{ message }</p>
             <p class="row">
-                <button type="button" class="button" aria-disabled={is_saving.to_string()} onclick={move |_| if is_saved { remove() } else { save() }}>
+                <button
+                    type="button"
+                    class="button"
+                    aria-disabled={is_saving.to_string()}
+                    onclick={move |_| if is_saved { remove() } else { save() }}
+                >
                     { if is_saved { tr!("Remove the offline copy") } else { tr!("Save everything for offline use") } }
                 </button>
                 if is_saving { <progress aria-label={tr!("Offline use")} max="100" value={percent.to_string()} /> }

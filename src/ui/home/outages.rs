@@ -22,16 +22,22 @@ pub fn render_outage_row(progress: &Record) -> Html {
                     <header>
                         <div>
                             <h2 id="outages-title">{ tr!("Real outages") }</h2>
-                            <p>{ tr!("Modelled on published post-mortems. You get the page and the charts, but not the cause.") }</p>
+                            <p>
+                                { tr!("Modelled on published post-mortems. You get the page and the charts, but not the cause.") }
+                            </p>
                         </div>
                         if find_listing(incident::LAB_ID).is_some() {
                             <div class="row">
                                 <span class="soft">{ tr!("Or get a new incident every time.") }</span>
-                                <a class="button main" href={format!("#{PAGE_ME_HASH}")}>{ Icon::Pager.html() }{ tr!("Page me") }</a>
+                                <a class="button main" href={format!("#{PAGE_ME_HASH}")}>
+                                    { Icon::Pager.html() }{ tr!("Page me") }
+                                </a>
                             </div>
                         }
                     </header>
-                    <div class="outages">{ for outages.into_iter().map(|outage| render_outage_card(outage, progress)) }</div>
+                    <div class="outages">
+                        { for outages.into_iter().map(|outage| render_outage_card(outage, progress)) }
+                    </div>
                 </section>
             </div>
         }
@@ -56,7 +62,13 @@ fn render_outage_card(outage: &'static OutageEntry, progress: &Record) -> Html {
             <p class="row">
                 <small>{ tr!("Failed requests") }</small><span class="spread" />
                 <b class={classes!(if is_done { "is-good" } else { "is-work" })}>
-                    { if is_done { tr!("Resolved").into() } else { tr!("On call for {minutes} min", minutes = listed.minutes) } }
+                    {
+                        if is_done {
+                            tr!("Resolved").into()
+                        } else {
+                            tr!("On call for {minutes} min", minutes = listed.minutes)
+                        }
+                    }
                     { if is_done { Icon::Check } else { Icon::Arrow }.html() }
                 </b>
             </p>

@@ -38,10 +38,15 @@ pub fn LanguagePicker() -> Html {
         <div class="languages">
             if !is_framed() {
                 <p class="eyebrow">{ tr!("Language") }</p>
-                <div class="segments" role="group" aria-label={tr!("Language")}>{ for offered().map(render_choice) }</div>
+                <div class="segments" role="group" aria-label={tr!("Language")}>
+                    { for offered().map(render_choice) }
+                </div>
             }
             <p class="small soft">
-                { tr!("The translations were made by an AI model and have not been reviewed by a native speaker. To send a correction, see {guide} in the source code.", guide = "docs/translating.md") }
+                { tr!(
+                    "The translations were made by an AI model and have not been reviewed by a native speaker. To send a correction, see {guide} in the source code.",
+                    guide = "docs/translating.md"
+                ) }
             </p>
         </div>
     }
@@ -58,7 +63,11 @@ fn render_choice((tag, name): (&'static str, &'static str)) -> Html {
         }
     };
 
-    html! { <button type="button" lang={tag} translate="no" aria-pressed={(tag == chosen_tag()).to_string()} {onclick}>{ name }</button> }
+    html! {
+        <button type="button" lang={tag} translate="no" aria-pressed={(tag == chosen_tag()).to_string()} {onclick}>
+            { name }
+        </button>
+    }
 }
 
 /// Opens the browser's file chooser for translation files to preview.

@@ -128,11 +128,17 @@ fn show_report(problems: &[String], previewed: Option<(&str, usize)>) {
         };
 
         html! {
-            <aside class="translation-preview notice plain" lang={catalogue.map_or(ENGLISH, |it| &it.language)} aria-label={tr!("Translation preview")}>
+            <aside
+                class="translation-preview notice plain"
+                lang={catalogue.map_or(ENGLISH, |it| &it.language)}
+                aria-label={tr!("Translation preview")}
+            >
                 <p role="alert">{ summary }</p>
                 <button type="button" class="button small" {onclick}>{ tr!("End the preview") }</button>
                 if !problems.is_empty() {
-                    <ul lang="en" tabindex="0">{ for problems.iter().take(PROBLEMS_SHOWN).map(|it| html! { <li>{ it }</li> }) }</ul>
+                    <ul lang="en" tabindex="0">
+                        { for problems.iter().take(PROBLEMS_SHOWN).map(|it| html! { <li>{ it }</li> }) }
+                    </ul>
                 }
             </aside>
         }

@@ -173,7 +173,11 @@ impl Component for AssignForm {
 
         let options = |kind: &'static str, list: Vec<&'static Listed>| {
             let option = move |listed: &'static Listed| {
-                html! { <option value={listed.id} selected={self.custom_text.is_none() && listed == self.task}>{ format!("{kind}: {}", listed.title) }</option> }
+                html! {
+                    <option value={listed.id} selected={self.custom_text.is_none() && listed == self.task}>
+                        { format!("{kind}: {}", listed.title) }
+                    </option>
+                }
             };
             list.into_iter().map(option).collect::<Vec<Html>>()
         };
@@ -186,18 +190,35 @@ impl Component for AssignForm {
                     <select onchange={choose}>
                         <>{ for options("Lesson", catalogue::lessons().iter().collect()) }</>
                         <>{ for options("Challenge", catalogue::challenges().iter().collect()) }</>
-                        <>{ for options("Outage", catalogue::outages().into_iter().map(|it| &it.exercise).collect()) }</>
+                        <>
+                            { for options("Outage", catalogue::outages().into_iter().map(|it| &it.exercise).collect()) }
+                        </>
                         for lab in catalogue::listing().iter().filter(|it| practice::LABS.contains(&it.id)) {
-                            <option value={format!("practice/{}", lab.id)} selected={is_round && self.lab_id() == Some(lab.id)}>{ format!("{}: {}", practice::TITLE, lab.title) }</option>
+                            <option
+                                value={format!("practice/{}", lab.id)}
+                                selected={is_round && self.lab_id() == Some(lab.id)}
+                            >
+                                { format!("{}: {}", practice::TITLE, lab.title) }
+                            </option>
                         }
-                        <option value={CUSTOM_LESSON_VALUE} selected={self.custom_text.is_some() && !is_round}>{ "A lesson or challenge that I wrote" }</option>
+                        <option value={CUSTOM_LESSON_VALUE} selected={self.custom_text.is_some() && !is_round}>
+                            { "A lesson or challenge that I wrote" }
+                        </option>
                     </select>
                 </label>
                 if self.custom_text.is_some() {
-                    <StoredTextArea key={self.given_text.as_str()} label="Lesson or challenge text" rows=8 given={self.given_text.clone()} on_change={write} />
+                    <StoredTextArea
+                        key={self.given_text.as_str()}
+                        label="Lesson or challenge text"
+                        rows=8
+                        given={self.given_text.clone()}
+                        on_change={write}
+                    />
                 }
                 if self.lab_id().is_none() {
-                    <p class="soft">{ "Paste a text that begins with “lesson”, “challenge” or “outage” and has a “lab” line." }</p>
+                    <p class="soft">
+                        { "Paste a text that begins with “lesson”, “challenge” or “outage” and has a “lab” line." }
+                    </p>
                 } else {
                 <label class="check">
                     <input type="checkbox" checked={self.is_homework} onchange={homework} />
@@ -207,16 +228,22 @@ impl Component for AssignForm {
                     <input type="checkbox" checked={is_on} onchange={name_seeds} />
                     { "Derive the seed from each learner's name: runs differ, so copied solutions may fail" }
                 </label>
-                if let NameSeedState::Unsupported(why) = &self.name_seeds { <p class="notice" role="alert">{ format!("Not available for this task: {why}.") }</p> }
+                if let NameSeedState::Unsupported(why) = &self.name_seeds {
+                    <p class="notice" role="alert">{ format!("Not available for this task: {why}.") }</p>
+                }
                 // Until the check ends, the link, the package and the frame would lack the option.
                 if let NameSeedState::Checking(done) = &self.name_seeds {
-                    <p role="status">{ format!("Trying the task with other seeds: {done} of {}", SEEDS_TRIED.len()) }</p>
+                    <p role="status">
+                        { format!("Trying the task with other seeds: {done} of {}", SEEDS_TRIED.len()) }
+                    </p>
                 } else {
                 <label class="field"><span>{ "The link for your learners" }</span>
                     <input type="text" readonly=true value={self.url()} />
                 </label>
                 <p class="row">
-                    <button type="button" class="button" onclick={copy}>{ Icon::Copy.html() }{ "Copy the link" }</button>
+                    <button type="button" class="button" onclick={copy}>
+                        { Icon::Copy.html() }{ "Copy the link" }
+                    </button>
                     <SavePackageButton lessons={self.course_package()} label="Save for a course" />
                     <span role="status">{ self.status }</span>
                 </p>

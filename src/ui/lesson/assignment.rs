@@ -64,7 +64,11 @@ pub fn render_card(
             <ul class="checks">{ for goals }</ul>
             <>{ for task.done.iter().map(|text| html! { <p>{ render_prose(text) }</p> }) }</>
             if task.solution.is_some() {
-                <button type="button" class="button" onclick={link.callback(|_: MouseEvent| LessonMsg::Navigate(Move::Again))}>
+                <button
+                    type="button"
+                    class="button"
+                    onclick={link.callback(|_: MouseEvent| LessonMsg::Navigate(Move::Again))}
+                >
                     { Icon::Reset.html() }{ tr!("Back to my program") }
                 </button>
             }
@@ -143,8 +147,13 @@ fn render_check(
                 { Icon::Cross.html() }{ text }
                 // Translators: the check fails in this number of runs.
                 <span class="result">{ tr!("fails in {failures}") }</span>
-                <button type="button" aria-describedby={format!("check-{index}")} onclick={link.callback(move |_: MouseEvent| LessonMsg::ShowFailingRun(index))}>
-                    <span class="unseen">{ tr!("Watch a failing run") }</span><span aria-hidden="true">{ tr!("a failing run" => "Watch one") }</span>
+                <button
+                    type="button"
+                    aria-describedby={format!("check-{index}")}
+                    onclick={link.callback(move |_: MouseEvent| LessonMsg::ShowFailingRun(index))}
+                >
+                    <span class="unseen">{ tr!("Watch a failing run") }</span>
+                    <span aria-hidden="true">{ tr!("a failing run" => "Watch one") }</span>
                 </button>
                 if checks.explained_goal == Some(index) {
                     <span class="check-why">{ explanation.map(|text| format!("{text} ")) }{ why }</span>
@@ -154,7 +163,9 @@ fn render_check(
         },
         Some((checks, _)) if checks.finished_runs == checks.total_runs => html! {
             // Translators: the check passes in all runs.
-            <li class="passes">{ Icon::Check.html() }{ text }<span /><span class="result">{ tr!("passes in all") }</span></li>
+            <li class="passes">
+                { Icon::Check.html() }{ text }<span /><span class="result">{ tr!("passes in all") }</span>
+            </li>
         },
         _ => html! { <li>{ Icon::Flag.html() }{ text }</li> },
     }

@@ -60,7 +60,10 @@ pub fn render_card(
     let header = html! {
         <>
             if class.is_some() {
-                <header class="lesson-head"><b>{ translate(exercise.title) }</b>{ classroom::header_buttons(&link.callback(LessonMsg::Classroom)) }</header>
+                <header class="lesson-head">
+                    <b>{ translate(exercise.title) }</b>
+                    { classroom::header_buttons(&link.callback(LessonMsg::Classroom)) }
+                </header>
             }
             { task_page::render_learner(page) }
             { lesson.guide.render_other_version() }
@@ -70,12 +73,19 @@ pub fn render_card(
     let footer = html! {
         <>
             if let Some(ending) = ending {
-                { ending::render_summary(ending, *steps == 1, lesson.shows_ending, lesson.guide.host.has_missed_questions().then(|| link.callback(|_| LessonMsg::Review))) }
+                { ending::render_summary(
+                    ending,
+                    *steps == 1,
+                    lesson.shows_ending,
+                    lesson.guide.host.has_missed_questions().then(|| link.callback(|_| LessonMsg::Review))
+                ) }
             } else if lesson.shows_ending {
                 { classroom::render_recap(&lesson.recap) }
             }
             { match class {
-                Some(class) => classroom::render_navigation(view, class, lesson.shows_ending, &link.callback(LessonMsg::Classroom)),
+                Some(class) => classroom::render_navigation(
+                    view, class, lesson.shows_ending, &link.callback(LessonMsg::Classroom)
+                ),
                 None => render_navigation(exercise, lesson, ending.is_some(), link),
             } }
         </>
@@ -99,9 +109,19 @@ pub fn render_card(
                     <span class="eyebrow">{ tr!("Step {step} of {steps}") }</span>
                 </p>
             }
-            <h2 id="lesson-heading" tabindex="-1">{ if *steps > 1 { heading.as_str() } else { translate(exercise.title) } }</h2>
+            <h2 id="lesson-heading" tabindex="-1">
+                { if *steps > 1 { heading.as_str() } else { translate(exercise.title) } }
+            </h2>
             if let Some(error) = &lesson.invalid_condition {
-                <p class="notice"><span>{ render_prose(&tr!("Line {line} of this lesson is invalid, so its results may be wrong: {reason}.", line = error.line, reason = error.message)) }</span></p>
+                <p class="notice">
+                    <span>
+                        { render_prose(&tr!(
+                            "Line {line} of this lesson is invalid, so its results may be wrong: {reason}.",
+                            line = error.line,
+                            reason = error.message
+                        )) }
+                    </span>
+                </p>
             }
             <>{ for texts.iter().map(|text| html! { <p>{ render_prose(text) }</p> }) }</>
             if let Some(question) = &view.question {
@@ -178,7 +198,9 @@ fn question_form(question: &QuestionView, selected_answer: Option<usize>, link: 
                 <legend>{ render_prose(&question.text) }</legend>
                 <>{ for offers }</>
             </fieldset>
-            <button type="submit" class="button main" disabled={selected_answer.is_none()}>{ tr!("That is my answer") }</button>
+            <button type="submit" class="button main" disabled={selected_answer.is_none()}>
+                { tr!("That is my answer") }
+            </button>
         </form>
     }
 }
@@ -218,11 +240,15 @@ fn outcome_view(question: &QuestionView, outcome: &Outcome, link: &Link) -> Html
             <h3 id="lesson-outcome" tabindex="-1" aria-describedby="lesson-result">{ icon.html() }{ words }</h3>
             <dl class="outcome">
                 <div><dt>{ tr!("You predicted") }</dt><dd>{ render_prose(&outcome.said) }</dd></div>
-                if !outcome.is_right { <div><dt>{ tr!("What happened") }</dt><dd>{ render_prose(&outcome.so) }</dd></div> }
+                if !outcome.is_right {
+                    <div><dt>{ tr!("What happened") }</dt><dd>{ render_prose(&outcome.so) }</dd></div>
+                }
             </dl>
             if let Some(reply) = &outcome.reply { <p>{ render_prose(reply) }</p> }
             if let Some(onclick) = see {
-                <button type="button" class="button" {onclick}>{ Icon::Eye.html() }{ translate(SHOW_MOMENT_LABEL) }</button>
+                <button type="button" class="button" {onclick}>
+                    { Icon::Eye.html() }{ translate(SHOW_MOMENT_LABEL) }
+                </button>
             }
             <>{ for outcome.answer.iter().map(|text| html! { <p>{ render_prose(text) }</p> }) }</>
             { render_description(correction.into_iter().chain(outcome.reply.clone()).chain(outcome.answer.clone())) }
@@ -248,7 +274,15 @@ fn task_view(task: &TaskView, lab: &'static Lab, lesson: &Lesson, link: &Link) -
             <li class={classes!(goal.is_reached.then_some("reached"))}>
                 { icon.html() }
                 if done && index + 1 == task.goals.len() {
-                    <span id="lesson-reached" role="heading" aria-level="3" tabindex="-1" aria-describedby="lesson-result">{ text }</span>
+                    <span
+                        id="lesson-reached"
+                        role="heading"
+                        aria-level="3"
+                        tabindex="-1"
+                        aria-describedby="lesson-result"
+                    >
+                        { text }
+                    </span>
                 } else {
                     <span>{ text }</span>
                 }
@@ -265,24 +299,48 @@ fn task_view(task: &TaskView, lab: &'static Lab, lesson: &Lesson, link: &Link) -
     let is_open = !done && task.missed.is_none() && task.seeds.is_none() && task.trouble.is_none();
     html! {
         <div class="lesson-ask">
-            <div class={classes!("task", is_open.then_some("open"), (stage == TryStage::Untouched).then_some("untouched"))}>
+            <div
+                class={classes!(
+                    "task", is_open.then_some("open"), (stage == TryStage::Untouched).then_some("untouched")
+                )}
+            >
                 <p class="asked-of">{ render_prose(&task.text) }</p>
-                if !task.settings.is_empty() { <div class="task-settings">{ for task.settings.iter().filter_map(|(name, value)| Some(render_param_field(lab, lab.param(name)?, *value, link))) }</div> }
+                if !task.settings.is_empty() {
+                    <div class="task-settings">
+                        {
+                            for task.settings.iter().filter_map(
+                                |(name, value)| Some(render_param_field(lab, lab.param(name)?, *value, link))
+                            )
+                        }
+                    </div>
+                }
                 if !done && !task.has_buttons && task.kinds.len() > task.settings.len() {
                     <p class="soft small">{ tr!("Select a node, a link or a message to act on it.") }</p>
                 }
                 if task.is_assignment {
-                    <p class="soft small" role="status">{ if task.is_auditing { tr!("Checking the design…") } else { tr!("Select a part or a call, and change its settings. Each change is checked.") } }</p>
+                    <p class="soft small" role="status">
+                        {
+                            if task.is_auditing {
+                                tr!("Checking the design…")
+                            } else {
+                                tr!("Select a part or a call, and change its settings. Each change is checked.")
+                            }
+                        }
+                    </p>
                 }
                 <div class="goals-row">
                     <ul class="goals">{ for goals }</ul>
                     <p class="unseen" role="status">{ progress.map(|it| render_prose(&it)) }</p>
                     if is_open && matches!(stage, TryStage::Acted(_)) {
-                        <button type="button" class="button" onclick={link.callback(|_| LessonMsg::RunToVerdict)}>{ tr!("Check now") }</button>
+                        <button type="button" class="button" onclick={link.callback(|_| LessonMsg::RunToVerdict)}>
+                            { tr!("Check now") }
+                        </button>
                     }
                 </div>
                 if is_open && lesson.guide.host.is_holding_run() {
-                    <p class="soft small" role="status">{ tr!("Timing may matter here, so the run waits. Act again, or press Play.") }</p>
+                    <p class="soft small" role="status">
+                        { tr!("Timing may matter here, so the run waits. Act again, or press Play.") }
+                    </p>
                 }
             </div>
             if let Some(seeds) = &task.seeds { { seed_check_status(seeds, lesson, go(Move::Failed)) } }
@@ -291,13 +349,19 @@ fn task_view(task: &TaskView, lab: &'static Lab, lesson: &Lesson, link: &Link) -
                 { missed_goal_view(missed, lesson) }
                 if can_continue { <p>{ tr!("You can continue from here with another action.") }</p> }
                 if let Some((step, _)) = &missed.event {
-                    <button type="button" class="button" onclick={show_step_callback(*step, link)}>{ Icon::Eye.html() }{ translate(SHOW_MOMENT_LABEL) }</button>
+                    <button type="button" class="button" onclick={show_step_callback(*step, link)}>
+                        { Icon::Eye.html() }{ translate(SHOW_MOMENT_LABEL) }
+                    </button>
                 }
             }
             <>{ for task.done.iter().map(|text| html! { <p>{ render_prose(text) }</p> }) }</>
             if done { { render_description(task.done.clone()) } }
             if !done && (stage != TryStage::Untouched || !is_open) || task.solution.is_some() {
-                <button type="button" class={classes!("button", (task.missed.is_some() && !can_continue).then_some("main"))} onclick={go(Move::Again)}>
+                <button
+                    type="button"
+                    class={classes!("button", (task.missed.is_some() && !can_continue).then_some("main"))}
+                    onclick={go(Move::Again)}
+                >
                     { Icon::Reset.html() }{ tr!("Try again") }
                 </button>
             }
@@ -312,7 +376,10 @@ fn missed_goal_view(missed: &MissedGoal, lesson: &Lesson) -> Html {
     let explanation = lesson.explanation(None);
     let explanation = explanation.as_deref();
     html! { <>
-        <p id="lesson-missed" role="note" tabindex="-1" aria-describedby="lesson-result"><strong>{ hints::lead_in(tr!("This goal was not reached")) }</strong>{ render_prose(&tr!("“{text}”", text = missed.goal)) }</p>
+        <p id="lesson-missed" role="note" tabindex="-1" aria-describedby="lesson-result">
+            <strong>{ hints::lead_in(tr!("This goal was not reached")) }</strong>
+            { render_prose(&tr!("“{text}”", text = missed.goal)) }
+        </p>
         if let Some(text) = explanation { <p>{ render_prose(text) }</p> }
         if let Some(reason) = &missed.reason { <p class={explanation.map(|_| "soft small")}>{ reason }</p> }
         { render_description(explanation.map(String::from).or(missed.reason.clone())) }
@@ -328,11 +395,20 @@ fn seed_check_status(seeds: &SeedsView, lesson: &Lesson, show: Callback<MouseEve
     let SeedsView { passed, of, has_failed, missed } = seeds;
     html! {
         if *has_failed {
-            <p class="notice" role="alert">{ tr!("It worked with this random seed, but not with others: seed {number} of {of} failed.", number = passed + 1) }</p>
+            <p class="notice" role="alert">
+                { tr!(
+                    "It worked with this random seed, but not with others: seed {number} of {of} failed.",
+                    number = passed + 1
+                ) }
+            </p>
             <>{ for missed.iter().map(|it| missed_goal_view(it, lesson)) }</>
             <button type="button" class="button" onclick={show}>{ Icon::Eye.html() }{ tr!("Show me that run") }</button>
         } else {
-            <p role="status">{ tr!("Reached. Checking run {number} of {of} with other random seeds…", number = (passed + 1).min(*of)) }</p>
+            <p role="status">
+                { tr!(
+                    "Reached. Checking run {number} of {of} with other random seeds…", number = (passed + 1).min(*of)
+                ) }
+            </p>
         }
     }
 }
@@ -346,7 +422,10 @@ fn render_param_field(lab: &Lab, param: &'static Param, value: u64, link: &Link)
         <label class="task-setting">
             <span>{ translate(param.label) }</span>
             if param.choices.is_empty() {
-                <span><input type="number" class="number" value={now} {onchange} />{ format!(" {}", faultline_play_core::explain::labels::unit_label(param, value)) }</span>
+                <span>
+                    <input type="number" class="number" value={now} {onchange} />
+                    { format!(" {}", faultline_play_core::explain::labels::unit_label(param, value)) }
+                </span>
             } else {
                 <select {onchange}>
                     { render_choice_options(lab, param, value) }

@@ -194,7 +194,9 @@ pub fn question_view(question: &QuestionView, class: &Classroom, link: &Link) ->
         html! {
             <li class={classes!("vote", is_correct.then_some("reached"))}>
                 <span>
-                    if is_correct { { Icon::Check.html() }<span class="unseen">{ lead_in(tr!("Correct answer")) }</span> }
+                    if is_correct {
+                        { Icon::Check.html() }<span class="unseen">{ lead_in(tr!("Correct answer")) }</span>
+                    }
                     { render_prose(text) }{ code_lines(code) }
                 </span>
                 { vote_counts(class, answer, is_open, link) }
@@ -216,7 +218,11 @@ pub fn question_view(question: &QuestionView, class: &Classroom, link: &Link) ->
             <p class="asked-of">{ render_prose(&question.text) }</p>
             <ol class="votes">{ for offers }</ol>
             <p role="status">{ now }</p>
-            <>{ for outcome.into_iter().flat_map(|it| &it.answer).map(|text| html! { <p class="result">{ render_prose(text) }</p> }) }</>
+            <>
+                { for outcome.into_iter().flat_map(|it| &it.answer).map(|text| html! {
+                    <p class="result">{ render_prose(text) }</p>
+                }) }
+            </>
         </div>
     }
 }
@@ -232,10 +238,18 @@ fn vote_counts(class: &Classroom, answer: usize, is_open: bool, link: &Link) -> 
     html! {
         <span class="hands number">
             <>{ for counted.map(|round| html! {
-                <span><span class="soft">{ [tr!("the discussion" => "before"), tr!("the discussion" => "after")][round] }{ " " }</span>{ class.votes(round, answer).to_string() }</span>
+                <span>
+                    <span class="soft">
+                        { [tr!("the discussion" => "before"), tr!("the discussion" => "after")][round] }{ " " }
+                    </span>
+                    { class.votes(round, answer).to_string() }
+                </span>
             }) }</>
             if is_open {
-                <input type="number" min="0" placeholder="0" value={Some(class.votes(now, answer)).filter(|it| *it > 0).map_or(String::new(), |it| it.to_string())} {oninput}
+                <input type="number" min="0" placeholder="0" value={
+                    Some(class.votes(now, answer)).filter(|it| *it > 0).map_or(String::new(), |it| it.to_string())
+                }
+                {oninput}
                     aria-label={tr!("Votes for answer {number}", number = answer + 1)} />
             }
         </span>
@@ -308,7 +322,9 @@ pub fn render_navigation(
     let hide = if class.is_run_hidden { tr!("Show") } else { tr!("Hide") };
     html! {
         <nav class="lesson-ways" aria-label={tr!("Lesson navigation")}>
-            if !view.is_first || shows_ending { { button("quiet", |_| ClassroomMsg::Back, tr!("previous step" => "Back").into()) } }
+            if !view.is_first || shows_ending {
+                { button("quiet", |_| ClassroomMsg::Back, tr!("previous step" => "Back").into()) }
+            }
             { button("quiet", |_| ClassroomMsg::ToggleHidden, hide.into()) }
             <span class="spread" />
             if let Some(next) = next_action(view, class, shows_ending) {
@@ -331,7 +347,9 @@ pub fn header_buttons(link: &Link) -> Html {
     html! {
         <>
             <button type="button" class="button quiet small" onclick={code}>{ tr!("QR code") }</button>
-            <a class="button quiet small" href={format!("#{}", lesson_route(false))}>{ tr!("leave the class mode" => "End") }</a>
+            <a class="button quiet small" href={format!("#{}", lesson_route(false))}>
+                { tr!("leave the class mode" => "End") }
+            </a>
         </>
     }
 }

@@ -128,7 +128,11 @@ impl Component for GradingView {
         html! {
             <main class="page grade">
                 <h1>{ "Tasks and submissions" }</h1>
-                <p class="lead">{ "Assign a lesson or a challenge, collect your learners’ submissions, and grade them all at once. Nothing leaves this browser." }</p>
+                <p class="lead">
+                    {
+                        "Assign a lesson or a challenge, collect your learners’ submissions, and grade them all at once. Nothing leaves this browser."
+                    }
+                </p>
                 { crate::manual::link("grading", "button manual-link") }
                 <section class="stack">
                     <h2>{ "Assign a task" }</h2>
@@ -242,19 +246,37 @@ impl GradingView {
             <div class="grade-in" {ondrop}>
                 <p>{ "Drop files or a folder here, or choose them: the archive from Moodle or Canvas, a form’s CSV export, emails, Word documents or text files, up to 256 MiB each. If you wrote the lesson yourself, add its file here too, or paste its text below." }</p>
                 <div class="row">
-                    <label class="field"><span>{ "Files" }</span><input type="file" multiple=true onchange={onchange.clone()} /></label>
-                    <label class="field"><span>{ "Or a whole folder" }</span><input type="file" webkitdirectory=true {onchange} /></label>
-                    <label class="field"><span>{ "Class list (optional)" }</span><input type="file" accept=".csv,.tsv,.txt" onchange={onclass} /></label>
+                    <label class="field">
+                        <span>{ "Files" }</span><input type="file" multiple=true onchange={onchange.clone()} />
+                    </label>
+                    <label class="field">
+                        <span>{ "Or a whole folder" }</span><input type="file" webkitdirectory=true {onchange} />
+                    </label>
+                    <label class="field">
+                        <span>{ "Class list (optional)" }</span>
+                        <input type="file" accept=".csv,.tsv,.txt" onchange={onclass} />
+                    </label>
                 </div>
                 if self.class_list().is_some() {
                     <label class="check">
-                        <input type="checkbox" checked={self.allows_teams} onchange={ctx.link().callback(|event: Event| GradeMsg::AllowTeams(browser::is_checked(&event)))} />
+                        <input
+                            type="checkbox"
+                            checked={self.allows_teams}
+                            onchange={
+                                ctx.link().callback(|event: Event| GradeMsg::AllowTeams(browser::is_checked(&event)))
+                            }
+                        />
                         { "Allow teams: a submission by “Ada Lovelace & Ben Okafor” counts for both" }
                     </label>
                 }
-                if let Some(Err(why)) = &self.class_list { <p class="notice" role="alert">{ format!("The class list cannot be read: {why}.") }</p> }
+                if let Some(Err(why)) = &self.class_list {
+                    <p class="notice" role="alert">{ format!("The class list cannot be read: {why}.") }</p>
+                }
                 <form class="stack" {onsubmit}>
-                    <label class="field"><span>{ "Or paste submissions, one after another" }</span><textarea name="text" rows="4" spellcheck="false" /></label>
+                    <label class="field">
+                        <span>{ "Or paste submissions, one after another" }</span>
+                        <textarea name="text" rows="4" spellcheck="false" />
+                    </label>
                     <p><button type="submit" class="button">{ "Grade these" }</button></p>
                 </form>
             </div>
@@ -284,7 +306,9 @@ impl GradingView {
                 <div class="row">
                     <p role="status">{ state }</p>
                     <span class="spread" />
-                    <button type="button" class="button main" disabled={done < of} onclick={save}>{ "Save as a table (.csv)" }</button>
+                    <button type="button" class="button main" disabled={done < of} onclick={save}>
+                        { "Save as a table (.csv)" }
+                    </button>
                     <button type="button" class="button quiet" onclick={clear}>{ "Clear" }</button>
                 </div>
                 if let Some(why) = &mismatch {
@@ -292,9 +316,18 @@ impl GradingView {
                 }
                 for note in skipped { <p class="soft small">{ note }</p> }
                 { grades_table(&self.rows, &self.grading.times()) }
-                if done == of && mismatch.is_none() { <GradebookForm times={self.grading.times()} graded={Shared::new((self.rows.clone(), class.cloned()))} /> }
+                if done == of && mismatch.is_none() {
+                    <GradebookForm
+                        times={self.grading.times()}
+                        graded={Shared::new((self.rows.clone(), class.cloned()))}
+                    />
+                }
                 { missed_questions(&self.rows) }
-                <p class="soft small">{ "This checks work, not identity. The same actions at the same times suggest copying, but in a short task two people may honestly do the same." }</p>
+                <p class="soft small">
+                    {
+                        "This checks work, not identity. The same actions at the same times suggest copying, but in a short task two people may honestly do the same."
+                    }
+                </p>
             </>
         }
     }

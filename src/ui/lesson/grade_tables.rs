@@ -15,7 +15,9 @@ pub fn grades_table(rows: &[Row], times: &[Option<i64>]) -> Html {
                     <th>{ "Seeds" }</th><th>{ "Digest" }</th><th>{ "Same actions as" }</th><th>{ "Note" }</th>
                     <th>{ "ID" }</th><th>{ "Points" }</th><th>{ "Time" }</th><th>{ "File" }</th>
                 </tr></thead>
-                <tbody>{ for rows.iter().enumerate().map(|(index, row)| render_row(row, time_of_row(times, index))) }</tbody>
+                <tbody>
+                    { for rows.iter().enumerate().map(|(index, row)| render_row(row, time_of_row(times, index))) }
+                </tbody>
             </table>
         </div>
     }
@@ -65,12 +67,20 @@ pub fn missed_questions(rows: &[Row]) -> Html {
             <h3>{ "What the class got wrong" }</h3>
             <div class="scroll" tabindex="0" role="region" aria-label="Questions">
                 <table class="table">
-                    <thead><tr><th>{ "Task" }</th><th>{ "Question" }</th><th>{ "Wrong" }</th><th>{ "Most common mistake" }</th></tr></thead>
+                    <thead>
+                        <tr>
+                            <th>{ "Task" }</th>
+                            <th>{ "Question" }</th>
+                            <th>{ "Wrong" }</th>
+                            <th>{ "Most common mistake" }</th>
+                        </tr>
+                    </thead>
                     <tbody>
                         for it in missed {
                             <tr>
                                 <td>{ it.task }</td><td>{ it.question }</td>
-                                <td class="number">{ format!("{} of {}", it.wrong, it.answered) }</td><td>{ it.most_common_wrong_answer }</td>
+                                <td class="number">{ format!("{} of {}", it.wrong, it.answered) }</td>
+                                <td>{ it.most_common_wrong_answer }</td>
                             </tr>
                         }
                     </tbody>

@@ -72,13 +72,22 @@ pub fn GradebookForm(GradebookFormProps { graded, times }: &GradebookFormProps) 
                     <select onchange={set_column}>
                         <option value="" selected={options.column.is_none()}>{ "Choose automatically" }</option>
                         for column in columns.iter() {
-                            <option value={column.clone()} selected={options.column.as_ref() == Some(column)}>{ column.clone() }</option>
+                            <option value={column.clone()} selected={options.column.as_ref() == Some(column)}>
+                                { column.clone() }
+                            </option>
                         }
                     </select>
                 </label>
             }
             <label class="field"><span>{ "Out of" }</span>
-                <input type="text" inputmode="decimal" maxlength="12" placeholder="The sheet’s maximum, or the task’s points" value={options.out_of.clone()} oninput={set_out_of} />
+                <input
+                    type="text"
+                    inputmode="decimal"
+                    maxlength="12"
+                    placeholder="The sheet’s maximum, or the task’s points"
+                    value={options.out_of.clone()}
+                    oninput={set_out_of}
+                />
             </label>
             if let Err(why) = &report {
                 <p class="notice" role="alert">{ format!("The gradebook cannot be written: {why}.") }</p>
@@ -90,7 +99,9 @@ pub fn GradebookForm(GradebookFormProps { graded, times }: &GradebookFormProps) 
                 </details>
             }
             <div class="row">
-                <button type="button" class="button" disabled={report.is_err()} onclick={save}>{ "Save for the gradebook (.csv)" }</button>
+                <button type="button" class="button" disabled={report.is_err()} onclick={save}>
+                    { "Save for the gradebook (.csv)" }
+                </button>
                 { segmented_control("Which attempt counts", policies, &options.attempts, &set_attempts) }
             </div>
         </div>

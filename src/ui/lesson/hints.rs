@@ -25,7 +25,11 @@ pub fn hint_list(task: &TaskView, lesson: &Lesson, link: &Scope<Lesson>) -> Html
             }
             None if task.solution.is_some() => html! {},
             None if index == next => html! {
-                <li><button type="button" class="button" onclick={link.callback(|_: MouseEvent| LessonMsg::RevealHint)}>{ label }</button></li>
+                <li>
+                    <button type="button" class="button" onclick={link.callback(|_: MouseEvent| LessonMsg::RevealHint)}>
+                        { label }
+                    </button>
+                </li>
             },
             None => html! { <li class="soft">{ label }</li> },
         }

@@ -73,7 +73,9 @@ use task_store::TaskStore;
 
 chunk! {
     /// The chunk with the lesson player and the lessons' texts.
-    pub LESSON: LessonChunk = LessonChunk { page, load_custom, run_task: |task| run_serialized::<LessonCheck>(task).ok() }, in lesson
+    pub LESSON: LessonChunk = LessonChunk {
+        page, load_custom, run_task: |task| run_serialized::<LessonCheck>(task).ok()
+    }, in lesson
 }
 
 #[derive(Clone, Copy)]
@@ -367,11 +369,17 @@ impl Component for Lesson {
         let host = Some(HostRef(self.guide.clone()));
         let player = player::render_lab(at, settings.clone(), set_settings.clone(), host);
         html! {
-            <div class={classes!("lesson", self.classroom.as_ref().map(Classroom::css_classes), is_framed().then_some("framed"))}>
+            <div
+                class={classes!(
+                    "lesson", self.classroom.as_ref().map(Classroom::css_classes), is_framed().then_some("framed")
+                )}
+            >
                 { card::render_card(ctx.props(), self, ctx.link()) }
                 <div class={card::player_classes(&self.card)}>{ player }</div>
                 if self.is_submitting {
-                    { submission::submit_program_dialog(&self.work_store, self.guide.work_to_submit(), ctx.link().callback(|msg| msg)) }
+                    { submission::submit_program_dialog(
+                        &self.work_store, self.guide.work_to_submit(), ctx.link().callback(|msg| msg)
+                    ) }
                 }
                 if self.classroom.as_ref().is_some_and(|class| class.shows_qr_code) {
                     { classroom::qr_code_dialog(&ctx.link().callback(LessonMsg::Classroom)) }

@@ -47,7 +47,9 @@ pub fn SavePackageButton(
 
     html! {
         <>
-            <button type="button" class="button" {onclick}>{ *label }<span class="soft number">{ " SCORM 1.2, cmi5 .zip" }</span></button>
+            <button type="button" class="button" {onclick}>
+                { *label }<span class="soft number">{ " SCORM 1.2, cmi5 .zip" }</span>
+            </button>
             if let Some(why) = &*problem {
                 <span class="notice" role="alert">{ why }</span>
             }
@@ -83,7 +85,11 @@ pub fn CourseExportForm() -> Html {
         <div class="stack">
             <div class="row">
                 <label class="field"><span>{ "Weeks in the term" }</span>
-                    <select onchange={move |event: Event| set_count.set(target_value(&event).parse().unwrap_or(DEFAULT_TERM_WEEKS))}>
+                    <select
+                        onchange={move |event: Event| set_count.set(
+                            target_value(&event).parse().unwrap_or(DEFAULT_TERM_WEEKS)
+                        )}
+                    >
                         for number in allowed_week_counts(catalogue::listing().len()) {
                             <option selected={number == plan.len()}>{ number.to_string() }</option>
                         }
@@ -93,20 +99,30 @@ pub fn CourseExportForm() -> Html {
                     <select onchange={move |event: Event| set_week.set(target_value(&event).parse().ok())}>
                         <option value="all" selected={chosen.is_none()}>{ "The whole course" }</option>
                         for (index, labs) in plan.iter().map(|it| it.labs).enumerate() {
-                            <option value={index.to_string()} selected={*week == Some(index)}>{ week_title(index, labs) }</option>
+                            <option value={index.to_string()} selected={*week == Some(index)}>
+                                { week_title(index, labs) }
+                            </option>
                         }
                     </select>
                 </label>
             </div>
             <label class="check">
-                <input type="checkbox" checked={*is_homework} onchange={move |event: Event| set_homework.set(is_checked(&event))} />
+                <input
+                    type="checkbox"
+                    checked={*is_homework}
+                    onchange={move |event: Event| set_homework.set(is_checked(&event))}
+                />
                 { "Without solutions" }
             </label>
             <p class="row">
                 <span>{ format!("{} tasks, each with its own score.", lessons.items.len()) }</span>
                 <SavePackageButton lessons={lessons.clone()} label="Save them for a course" />
             </p>
-            <p class="notice plain">{ "In Moodle, set the activity’s “Grading method” to “Learning objects”, which counts the passed tasks. With the default, “Highest grade”, one solved task earns full marks." }</p>
+            <p class="notice plain">
+                {
+                    "In Moodle, set the activity’s “Grading method” to “Learning objects”, which counts the passed tasks. With the default, “Highest grade”, one solved task earns full marks."
+                }
+            </p>
         </div>
     }
 }

@@ -257,22 +257,43 @@ impl Component for SubmitDialog {
         let body = html! {
             <>
                 if work.is_empty() { <p class="notice">{ tr!("You have not answered or done anything yet.") }</p> }
-                <p>{ tr!("You get a text for your assignment. It records your answers, actions and results, so that your teacher can replay them. You can submit unfinished work. If your teacher allows teams, write all names with “&” between them.") }</p>
+                <p>
+                    { tr!("You get a text for your assignment. It records your answers, actions and results, so that your teacher can replay them. You can submit unfinished work. If your teacher allows teams, write all names with “&” between them.") }
+                </p>
                 if ctx.props().passed_work.is_some() {
-                    <p>{ tr!("The submission contains the program in the editor, which you have changed since it passed the checks.") }</p>
+                    <p>
+                        { tr!("The submission contains the program in the editor, which you have changed since it passed the checks.") }
+                    </p>
                     <label class="row">
                         <input type="checkbox" checked={self.uses_passed_work}
-                            onchange={ctx.link().callback(|event: Event| SubmitMsg::UsePassedWork(browser::is_checked(&event)))} />
+                            onchange={
+                                ctx.link().callback(
+                                    |event: Event| SubmitMsg::UsePassedWork(browser::is_checked(&event))
+                                )
+                            } />
                         { tr!("Submit the program that passed instead") }
                     </label>
                 }
                 <form class="row name-form" {onsubmit}>
                     <label class="field"><span>{ tr!("Your name") }</span>
-                        <input type="text" name="name" autocomplete="name" autofocus=true readonly={work_store.learner_name.is_some()} ~defaultValue={self.name.as_str()} />
+                        <input
+                            type="text"
+                            name="name"
+                            autocomplete="name"
+                            autofocus=true
+                            readonly={work_store.learner_name.is_some()}
+                            ~defaultValue={self.name.as_str()}
+                        />
                     </label>
                     <button type="submit" class="button main">{ tr!("Create submission") }</button>
                     if work_store.learner_name.is_some() && !is_framed() {
-                        <button type="button" class="button quiet" onclick={ctx.link().callback(|_: MouseEvent| SubmitMsg::ChangeName)}>{ tr!("Change the name") }</button>
+                        <button
+                            type="button"
+                            class="button quiet"
+                            onclick={ctx.link().callback(|_: MouseEvent| SubmitMsg::ChangeName)}
+                        >
+                            { tr!("Change the name") }
+                        </button>
                     }
                 </form>
                 if self.replay.is_some() { <p role="status">{ tr!("Checking what you did…") }</p> }
@@ -280,8 +301,14 @@ impl Component for SubmitDialog {
                 if !work.is_empty() && !is_framed() && work_store.name().is_none() {
                     <details>
                         <summary>{ tr!("Did somebody else work here before you?") }</summary>
-                        <p>{ tr!("This browser stores the work done in this lesson, and only the first answer to each question counts.") }</p>
-                        <p><button type="button" class="button" onclick={forget}>{ tr!("Delete it and start over") }</button></p>
+                        <p>
+                            { tr!("This browser stores the work done in this lesson, and only the first answer to each question counts.") }
+                        </p>
+                        <p>
+                            <button type="button" class="button" onclick={forget}>
+                                { tr!("Delete it and start over") }
+                            </button>
+                        </p>
                     </details>
                 }
             </>
@@ -319,11 +346,15 @@ impl SubmitDialog {
                         <textarea lang="en" readonly=true rows="12" value={text.clone()} />
                     </label>
                     <p class="row">
-                        <button type="button" class="button main" onclick={copy}>{ Icon::Copy.html() }{ tr!("Copy") }</button>
+                        <button type="button" class="button main" onclick={copy}>
+                            { Icon::Copy.html() }{ tr!("Copy") }
+                        </button>
                         <button type="button" class="button" onclick={save}>{ tr!("Save as a file") }</button>
                         <span role="status">{ self.status }</span>
                     </p>
-                    <p class="soft small">{ tr!("Do not edit it, or its digest will not match. It shows what was done, not who did it.") }</p>
+                    <p class="soft small">
+                        { tr!("Do not edit it, or its digest will not match. It shows what was done, not who did it.") }
+                    </p>
                 </>
             },
         }

@@ -278,9 +278,13 @@ impl TaskPage {
                     <p>{ tr!("Your name sets the random seed of this task, so everybody gets a different run.") }</p>
                 }
                 if assignment == Assignment::Free {
-                    <p>{ tr!("Each name has its own progress and work in this browser. Leave the field empty to work without a name.") }</p>
+                    <p>
+                        { tr!("Each name has its own progress and work in this browser. Leave the field empty to work without a name.") }
+                    </p>
                 } else {
-                    <p>{ tr!("Write your name as it appears on the class list. Your work is submitted under this name. If your teacher allows teams, write all names with “&” between them.") }</p>
+                    <p>
+                        { tr!("Write your name as it appears on the class list. Your work is submitted under this name. If your teacher allows teams, write all names with “&” between them.") }
+                    </p>
                 }
                 <form class="row name-form" {onsubmit}>
                     <label class="field"><span>{ tr!("Your name") }</span>
@@ -288,10 +292,18 @@ impl TaskPage {
                     </label>
                     <button type="submit" class="button main">{ tr!("Begin") }</button>
                     if let Some(name) = self.left_name.clone() {
-                        <button type="button" class="button quiet" onclick={ctx.link().callback(move |_: MouseEvent| TaskPageMsg::Begin(name.clone()))}>{ tr!("Cancel") }</button>
+                        <button
+                            type="button"
+                            class="button quiet"
+                            onclick={ctx.link().callback(move |_: MouseEvent| TaskPageMsg::Begin(name.clone()))}
+                        >
+                            { tr!("Cancel") }
+                        </button>
                     }
                 </form>
-                if let Some(why) = &self.error { <p class="notice" role="alert">{ tr!("Cannot start the task: {why}.") }</p> }
+                if let Some(why) = &self.error {
+                    <p class="notice" role="alert">{ tr!("Cannot start the task: {why}.") }</p>
+                }
                 <p class="soft small">{ tr!("The name stays in this browser and in your submission.") }</p>
             </main>
         }
@@ -317,7 +329,12 @@ fn render_identity_question(ctx: &Context<TaskPage>, name: &str) -> Html {
     html! {
         <main class="page lost">
             <h1>{ tr!("Are you {name}?") }</h1>
-            <p>{ tr!("The task “{title}” has been finished under this name in this browser.", title = translate(ctx.props().exercise.title)) }</p>
+            <p>
+                { tr!(
+                    "The task “{title}” has been finished under this name in this browser.",
+                    title = translate(ctx.props().exercise.title)
+                ) }
+            </p>
             <p class="row">
                 <button type="button" class="button main" onclick={confirm}>{ tr!("Yes, show my work") }</button>
                 <button type="button" class="button" onclick={leave}>{ tr!("I am someone else") }</button>
@@ -382,7 +399,13 @@ pub fn render_learner(
                 <p class="learner soft small">
                     { with_markup(msg!("Working as {name}"), &[("name", html! { <b>{ name }</b> })]) }{ " " }
                     if !is_framed() {
-                        <button type="button" class="button small quiet" onclick={on_not_you.reform(|_: MouseEvent| ())}>{ tr!("Not you?") }</button>
+                        <button
+                            type="button"
+                            class="button small quiet"
+                            onclick={on_not_you.reform(|_: MouseEvent| ())}
+                        >
+                            { tr!("Not you?") }
+                        </button>
                     }
                 </p>
             }

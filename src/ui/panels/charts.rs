@@ -35,7 +35,9 @@ pub fn Charts(props: &ChartsProps) -> Html {
                     </div>
                 }
             </dl>
-            <Collapsible summary={tr!("Large charts, tables")}><LargeCharts panels={props.series.clone()} /></Collapsible>
+            <Collapsible summary={tr!("Large charts, tables")}>
+                <LargeCharts panels={props.series.clone()} />
+            </Collapsible>
         </section>
     }
 }

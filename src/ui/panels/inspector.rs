@@ -80,7 +80,9 @@ fn node_details(props: &SelectionDetailsProps, node: &SceneNode) -> Html {
             <p class="inspect-head">
                 <strong>{ node_title(props.lab, node.id) }</strong>
                 { explainable_value(props, WhySubject::State(node.id, "role"), translate(node.view.role).into()) }
-                { explainable_value(props, WhySubject::State(node.id, "condition"), translate(node.condition.word()).into()) }
+                { explainable_value(
+                    props, WhySubject::State(node.id, "condition"), translate(node.condition.word()).into()
+                ) }
             </p>
             { render_beliefs(&node.beliefs) }
             { render_fields(props, node) }
@@ -108,7 +110,9 @@ fn render_beliefs(beliefs: &[Belief]) -> Html {
         <section class="facts">
             <table class="table beliefs">
                 <thead><tr>
-                    <th><span class="unseen">{ tr!("subject of a belief" => "About") }</span></th><th>{ tr!("believes") }</th><th>{ tr!("is true") }</th>
+                    <th><span class="unseen">{ tr!("subject of a belief" => "About") }</span></th>
+                    <th>{ tr!("believes") }</th>
+                    <th>{ tr!("is true") }</th>
                 </tr></thead>
                 <tbody>
                     { for beliefs.iter().map(|belief| html! {
@@ -117,9 +121,20 @@ fn render_beliefs(beliefs: &[Belief]) -> Html {
                             <td lang="en">{ belief.believes.to_string() }</td>
                             <td>
                                 { if belief.right { Icon::Check.html() } else { Icon::Cross.html() } }
-                                <span class="unseen">{ if belief.right { tr!("verdict on a belief" => "right") } else { tr!("verdict on a belief" => "wrong") } }{ ": " }</span>
+                                <span class="unseen">
+                                    {
+                                        if belief.right {
+                                            tr!("verdict on a belief" => "right")
+                                        } else {
+                                            tr!("verdict on a belief" => "wrong")
+                                        }
+                                    }
+                                    { ": " }
+                                </span>
                                 <span lang="en">{ belief.truth.to_string() }</span>
-                                if !belief.note.is_empty() { <span class="small soft belief-note" lang="en">{ &belief.note }</span> }
+                                if !belief.note.is_empty() {
+                                    <span class="small soft belief-note" lang="en">{ &belief.note }</span>
+                                }
                             </td>
                         </tr>
                     }) }
@@ -147,7 +162,14 @@ fn render_fields(props: &SelectionDetailsProps, node: &SceneNode) -> Html {
             <h2>{ tr!("State") }<span class="soft hint">{ tr!("Click a value to see why") }</span></h2>
             <dl class="pairs">
                 <>{ for node.view.fields.iter().map(|field| html! {
-                    <div><dt lang="en">{ field.name.replace('_', " ") }</dt><dd class="number">{ explainable_value(props, WhySubject::State(node.id, field.name), html! { <span lang="en">{ field.value.to_string() }</span> }) }</dd></div>
+                    <div>
+                        <dt lang="en">{ field.name.replace('_', " ") }</dt>
+                        <dd class="number">
+                            { explainable_value(props, WhySubject::State(node.id, field.name), html! {
+                                <span lang="en">{ field.value.to_string() }</span>
+                            }) }
+                        </dd>
+                    </div>
                 }) }</>
                 if !node.suspects.is_empty() {
                     <div><dt>{ tr!("suspects") }</dt><dd>{ format_node_list(&node.suspects) }</dd></div>
@@ -210,7 +232,8 @@ fn render_incoming_messages(props: &SelectionDetailsProps, node: &SceneNode) -> 
         html! {
             <li>
                 <button type="button" class="node-line" onclick={select}>
-                    <strong lang="en">{ message.kind }</strong><span class="soft">{ tr!("from {node}", node = props.lab.node_in_sentence(message.from)) }</span>
+                    <strong lang="en">{ message.kind }</strong>
+                    <span class="soft">{ tr!("from {node}", node = props.lab.node_in_sentence(message.from)) }</span>
                     <span class="number">{ when }</span>
                 </button>
             </li>
@@ -247,13 +270,21 @@ fn timer_line(props: &SelectionDetailsProps, node: &SceneNode, timer: &SceneTime
 
     html! {
         <li>
-            <span class="timer-name"><span lang="en">{ &timer.name }</span><span class="small soft">{ range }</span></span>
+            <span class="timer-name">
+                <span lang="en">{ &timer.name }</span><span class="small soft">{ range }</span>
+            </span>
             <span class="timer-left number">{ format_span(left) }</span>
             <svg class="timer-bar" viewBox="0 0 100 6" preserveAspectRatio="none" aria-hidden="true">
-                <rect class="timer-bar-track" width="100" height="6" /><rect class="timer-bar-left" {width} height="6" />
+                <rect class="timer-bar-track" width="100" height="6" />
+                <rect class="timer-bar-left" {width} height="6" />
             </svg>
             <button type="button" class="button small" onclick={fire}
-                aria-label={tr!("Fire {timer} timer of {node}", timer = faultline_play_core::explain::words::timer_name(&timer.name), node = props.lab.node_in_sentence(node.id))}>{ tr!("action on a timer" => "Fire") }</button>
+                aria-label={tr!(
+                    "Fire {timer} timer of {node}",
+                    timer = faultline_play_core::explain::words::timer_name(&timer.name),
+                    node = props.lab.node_in_sentence(node.id)
+                )}>{ tr!("action on a timer" => "Fire") }
+            </button>
         </li>
     }
 }
@@ -271,7 +302,9 @@ fn message_details(props: &SelectionDetailsProps, flight: &Flight) -> Html {
 
     html! {
         <>
-            <p class="inspect-head"><strong>{ tr!("message {number}", number = id.0) }</strong><span lang="en">{ message.kind }</span></p>
+            <p class="inspect-head">
+                <strong>{ tr!("message {number}", number = id.0) }</strong><span lang="en">{ message.kind }</span>
+            </p>
             <section class="facts">
                 <dl class="pairs">
                     { pair(tr!("field of a message" => "from"), props.lab.node_name(message.from)) }

@@ -29,8 +29,18 @@ pub fn LastRule(props: &LastRuleProps) -> Html {
     html! {
         <section class="last-rule">
             <div class="row">
-                <h2>{ if fired.is_some() { tr!("The rule that just fired") } else { tr!("No rule fired in the last event") } }</h2>
-                <button type="button" class="link" onclick={why}>{ tr!("What led to this?") }{ Icon::Arrow.html() }</button>
+                <h2>
+                    {
+                        if fired.is_some() {
+                            tr!("The rule that just fired")
+                        } else {
+                            tr!("No rule fired in the last event")
+                        }
+                    }
+                </h2>
+                <button type="button" class="link" onclick={why}>
+                    { tr!("What led to this?") }{ Icon::Arrow.html() }
+                </button>
             </div>
             <pre class="code" lang="en" tabindex="0">
                 { text.map(|text| text.code.join("\n")) }

@@ -50,7 +50,9 @@ pub fn Log(props: &LogProps) -> Html {
                 }) }
             </ol></div>
             if props.searching { <p class="soft">{ tr!("Searching the earlier events…") }</p> }
-            if props.rows.is_empty() && !props.searching { <p class="soft">{ tr!("No event matches this filter so far.") }</p> }
+            if props.rows.is_empty() && !props.searching {
+                <p class="soft">{ tr!("No event matches this filter so far.") }</p>
+            }
             { render_fired_rule(&props.event) }
         </>
     }
@@ -106,7 +108,13 @@ fn render_filters(props: &LogProps) -> Html {
             <label class="check">
                 <input type="checkbox" checked={filter.key_events} onchange={turning} />{ tr!("Turning points only") }
             </label>
-            <input type="search" placeholder={tr!("Find: term 4")} aria-label={tr!("Find an event")} value={filter.words.clone()} oninput={words} />
+            <input
+                type="search"
+                placeholder={tr!("Find: term 4")}
+                aria-label={tr!("Find an event")}
+                value={filter.words.clone()}
+                oninput={words}
+            />
             <select aria-label={tr!("Filter by kind")} onchange={kind}>
                 <option value="" selected={filter.kind.is_none()}>{ tr!("All events") }</option>
                 <>{ for FILTERABLE_EVENT_KINDS.iter().map(|(kind, word)| html! {
@@ -116,7 +124,9 @@ fn render_filters(props: &LogProps) -> Html {
             <select aria-label={tr!("Filter by node")} onchange={node}>
                 <option value="" selected={filter.node.is_none()}>{ tr!("All nodes") }</option>
                 <>{ for props.nodes.iter().map(|id| html! {
-                    <option value={id.to_string()} selected={filter.node == Some(*id)}>{ props.lab.node_name(*id) }</option>
+                    <option value={id.to_string()} selected={filter.node == Some(*id)}>
+                        { props.lab.node_name(*id) }
+                    </option>
                 }) }</>
             </select>
         </div>
@@ -136,7 +146,12 @@ fn render_log_row(props: &LogProps, row: &LogRow, here: bool) -> Html {
     );
 
     html! {
-        <li key={step} {class} data-step={step.to_string()} data-here={(is_highlighted || here && props.highlighted_step.is_none()).then(|| step.to_string())}>
+        <li
+            key={step}
+            {class}
+            data-step={step.to_string()}
+            data-here={(is_highlighted || here && props.highlighted_step.is_none()).then(|| step.to_string())}
+        >
             <button type="button" onclick={seek} aria-current={here.then_some("step")}>
                 <span class="log-time number">{ format_clock(row.time) }</span>
                 <span class="log-text">{ row.text.clone() }</span>

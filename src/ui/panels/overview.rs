@@ -67,11 +67,15 @@ fn render_violations(props: &OverviewProps) -> Html {
         <ul class="stack">
             { for props.scene.violations.iter().map(|violation| {
                 let step = violation.step;
-                let why = props.dispatch.reform(move |_: MouseEvent| Msg::Panel(PanelMsg::ShowCausalChain(Some(WhySubject::Step(step)))));
+                let why = props.dispatch.reform(
+                    move |_: MouseEvent| Msg::Panel(PanelMsg::ShowCausalChain(Some(WhySubject::Step(step))))
+                );
                 html! {
                     <li class="notice">
                         <p>{ with_markup(msg!("{invariant} is broken: {reason}"), &[
-                            ("invariant", html! { <strong>{ translate(&violation.invariant.replace(['-', '_'], " ")) }</strong> }),
+                            ("invariant", html! {
+                                <strong>{ translate(&violation.invariant.replace(['-', '_'], " ")) }</strong>
+                            }),
                             ("reason", note_with_names(props.lab, &violation.why).into()),
                         ]) }</p>
                         <button type="button" class="button small" onclick={why}>{ tr!("Why?") }</button>
@@ -102,7 +106,10 @@ fn node_line(props: &OverviewProps, node: &SceneNode) -> Html {
     html! {
         <li>
             <button type="button" class="node-line" {onclick}>
-                { icon.html() }<span class="unseen">{ tr!("Inspect") }{ " " }</span><strong>{ props.lab.node_name(id) }</strong><span>{ condition }</span>
+                { icon.html() }
+                <span class="unseen">{ tr!("Inspect") }{ " " }</span>
+                <strong>{ props.lab.node_name(id) }</strong>
+                <span>{ condition }</span>
                 <span class="soft">{ faultline_play_core::explain::words::role_badge(node) }</span>
             </button>
         </li>

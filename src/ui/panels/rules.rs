@@ -56,14 +56,24 @@ pub fn Rules(props: &RulesProps) -> Html {
     html! {
         <>
             { version_selector(props, &book) }
-            if book.rules.iter().any(|rule| rule.cite.contains("course")) { { crate::widgets::explain_course(props.lab) } }
-            <p class="event-line small"><span class="number soft">{ format_clock(props.event.time) }</span>{ " " }{ &props.event.sentence }</p>
+            if book.rules.iter().any(|rule| rule.cite.contains("course")) {
+                { crate::widgets::explain_course(props.lab) }
+            }
+            <p class="event-line small">
+                <span class="number soft">{ format_clock(props.event.time) }</span>{ " " }{ &props.event.sentence }
+            </p>
             if props.format != RulesFormat::Rust {
                 { rule_list(props, &book) }
             } else if props.sources.is_empty() {
                 <p class="soft small">{ tr!("Loading the source…") }</p>
             } else {
-                <SourceView files={props.sources.clone()} runs_as_printed={props.runs_as_printed} variant={props.variant} decisions={props.decisions.clone()} dispatch={props.dispatch.clone()} />
+                <SourceView
+                    files={props.sources.clone()}
+                    runs_as_printed={props.runs_as_printed}
+                    variant={props.variant}
+                    decisions={props.decisions.clone()}
+                    dispatch={props.dispatch.clone()}
+                />
             }
         </>
     }
@@ -82,7 +92,9 @@ fn rule_list(props: &RulesProps, book: &Rulebook) -> Html {
     html! {
         <>
             if now.is_empty() {
-                <p class="soft small">{ tr!("No rule fired in the last event. Below, each rule with its last firing.") }</p>
+                <p class="soft small">
+                    { tr!("No rule fired in the last event. Below, each rule with its last firing.") }
+                </p>
             }
             { elsewhere.map(|fired| other_version_notice(props, fired)) }
             <ol class="rules">
@@ -113,7 +125,10 @@ fn other_version_notice(props: &RulesProps, fired: &RuleFiring) -> Html {
         props.dispatch.reform(move |_: MouseEvent| Msg::Panel(PanelMsg::SetRulesForm(format)));
     html! {
         <p class="notice small">
-            { with_markup(words, &[("rule", html! { <strong lang="en">{ fired.rule.trim_start_matches("printed_").replace('_', " ") }</strong> })]) }{ " " }
+            { with_markup(words, &[("rule", html! {
+                <strong lang="en">{ fired.rule.trim_start_matches("printed_").replace('_', " ") }</strong>
+            })]) }
+            { " " }
             <button type="button" class="button small" onclick={show}>{ tr!("Show it") }</button>
         </p>
     }
@@ -154,7 +169,9 @@ fn render_rule(
     let now = fired.is_some_and(|fired| fired.is_current);
     html! {
         <li key={text.name.clone()} class={classes!("rule", now.then_some("now"))}
-            aria-current={now.then_some("step")} data-here={fired.filter(|_| first).map(|fired| fired.step.to_string())}>
+            aria-current={now.then_some("step")} data-here={
+                fired.filter(|_| first).map(|fired| fired.step.to_string())
+            }>
             <p class="rule-head">
                 if now { <span class="rule-mark">{ Icon::Play.html() }</span> }
                 <strong lang="en">{ text.name.replace('_', " ") }</strong>
@@ -188,9 +205,24 @@ fn firing_details(props: &RulesProps, fired: &RuleFiring) -> Html {
 
     html! {
         <p class="because">
-            <button type="button" class="chip" data-step={step.to_string()} onclick={seek} aria-label={tr!("{when}: go there")}>{ when }</button>
+            <button
+                type="button"
+                class="chip"
+                data-step={step.to_string()}
+                onclick={seek}
+                aria-label={tr!("{when}: go there")}
+            >
+                { when }
+            </button>
             if !fired.reason.is_empty() { <span lang="en">{ "because " }{ &fired.reason }</span> }
-            <button type="button" class="button small quiet" onclick={why} aria-label={tr!("Why did {rule} fire?", rule = fired.rule.replace('_', " "))}>{ tr!("Why?") }</button>
+            <button
+                type="button"
+                class="button small quiet"
+                onclick={why}
+                aria-label={tr!("Why did {rule} fire?", rule = fired.rule.replace('_', " "))}
+            >
+                { tr!("Why?") }
+            </button>
         </p>
     }
 }

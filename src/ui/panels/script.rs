@@ -36,8 +36,17 @@ pub fn Script(props: &ScriptProps) -> Html {
     let rows = (props.script.lines().count() + 1).clamp(6, 24).to_string();
     html! {
         <>
-            <p class="soft">{ tr!("This is the whole experiment: anyone who plays it gets the same run, event for event.") }</p>
-            <textarea class="script" lang="en" readonly=true {rows} aria-label={tr!("Script")} value={props.script.to_string()} />
+            <p class="soft">
+                { tr!("This is the whole experiment: anyone who plays it gets the same run, event for event.") }
+            </p>
+            <textarea
+                class="script"
+                lang="en"
+                readonly=true
+                {rows}
+                aria-label={tr!("Script")}
+                value={props.script.to_string()}
+            />
             <div class="row">
                 <button type="button" class="button" onclick={copy}>
                     { Icon::Copy.html() }{ tr!("Copy script") }
@@ -49,7 +58,13 @@ pub fn Script(props: &ScriptProps) -> Html {
             if !props.chips.is_empty() {
                 <section class="facts">
                     <h2>{ tr!("Actions") }</h2>
-                    <ul>{ for props.chips.iter().enumerate().map(|(index, chip)| render_action_row(props, index, chip)) }</ul>
+                    <ul>
+                        {
+                            for props.chips.iter()
+                                .enumerate()
+                                .map(|(index, chip)| render_action_row(props, index, chip))
+                        }
+                    </ul>
                 </section>
             }
         </>

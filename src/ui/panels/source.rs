@@ -176,12 +176,20 @@ impl Component for SourceView {
             Some(SourceMsg::Show((choices.iter().position(|file| file.path == path)?, 1)))
         });
         let options = files.iter().enumerate().map(|(index, file)| {
-            html! { <option lang="en" key={2 * index + usize::from(index == shown)} selected={index == shown}>{ &file.path }</option> }
+            html! {
+                <option lang="en" key={2 * index + usize::from(index == shown)} selected={index == shown}>
+                    { &file.path }
+                </option>
+            }
         });
         let chips = marks.iter().map(|&(place, decision)| {
             let onclick = cx.link().callback(move |_: MouseEvent| SourceMsg::Show(place));
             let is_shown = (place == self.place).to_string();
-            html! { <button type="button" class="button small" aria-pressed={is_shown} lang="en" {onclick}>{ decision.rule.replace('_', " ") }</button> }
+            html! {
+                <button type="button" class="button small" aria-pressed={is_shown} lang="en" {onclick}>
+                    { decision.rule.replace('_', " ") }
+                </button>
+            }
         });
 
         let variant = cx.props().variant;
@@ -203,9 +211,13 @@ impl Component for SourceView {
                     { self.render_bug_button(cx) }
                     { for chips }
                 </div>
-                <ol ref={&self.list} class="source-lines" tabindex="0" aria-label={files[shown].path.clone()}>{ for lines }</ol>
+                <ol ref={&self.list} class="source-lines" tabindex="0" aria-label={files[shown].path.clone()}>
+                    { for lines }
+                </ol>
                 <div class="row small">
-                    <p class="soft">{ tr!("fire! only reports a rule, and changes no node. Select a line with an arrow to go to the next time that it fires.") }</p>
+                    <p class="soft">
+                        { tr!("fire! only reports a rule, and changes no node. Select a line with an arrow to go to the next time that it fires.") }
+                    </p>
                     if has_other_bugs {
                         <label class="row">
                             <input type="checkbox" checked={self.shows_all_bugs} onchange={show_all_bugs} />
@@ -248,7 +260,11 @@ fn render_line(
     // The indentation is halved to save room, and has its own column so that a wrapped line keeps it.
     let indent = " ".repeat((line.html.len() - text.len()) / 2);
     // The build has escaped the code, which comes from the repository.
-    let code = html! { <code lang="en"><span>{ indent }</span><span>{ Html::from_html_unchecked(text.to_string().into()) }</span></code> };
+    let code = html! {
+        <code lang="en">
+            <span>{ indent }</span><span>{ Html::from_html_unchecked(text.to_string().into()) }</span>
+        </code>
+    };
     let rule = line.rule.clone().or_else(|| decision.map(|decision| decision.rule.into()));
     let bug = line.bug.as_ref().map(|_| "seeded-bug");
     let Some(rule) = rule else {
@@ -260,7 +276,12 @@ fn render_line(
     let onclick =
         cx.link().callback(move |_: MouseEvent| SourceMsg::GoToFiring(rule.clone(), number));
     html! {
-        <li class={classes!("fires", bug)} data-line={number.to_string()} aria-current={decision.map(|_| "step")} {onclick}>
+        <li
+            class={classes!("fires", bug)}
+            data-line={number.to_string()}
+            aria-current={decision.map(|_| "step")}
+            {onclick}
+        >
             <button type="button" aria-label={label}>{ Icon::Play.html() }</button>
             { code }
             if let Some(Decision { reason, .. }) = decision.filter(|it| !it.reason.is_empty()) {

@@ -30,13 +30,17 @@ pub fn Why(props: &WhyProps) -> Html {
     let last = props.dispatch.reform(|_: MouseEvent| Msg::Panel(PanelMsg::ShowCausalChain(None)));
     html! {
         <>
-            <p class="why-first" data-step={first.step.to_string()}><strong>{ format_clock(first.time) }</strong>{ " " }{ &first.sentence }</p>
+            <p class="why-first" data-step={first.step.to_string()}>
+                <strong>{ format_clock(first.time) }</strong>{ " " }{ &first.sentence }
+            </p>
             <ol class="why">
                 { for props.chain.iter().skip(1).map(|link| render_cause(props, first.step, link)) }
             </ol>
             if props.chain.len() == 1 { <p class="soft">{ tr!("This is the first cause: nothing led to it.") }</p> }
             if props.is_user_selected && here != Some(first.step) {
-                <button type="button" class="button small" onclick={last}>{ tr!("Why did the last event happen?") }</button>
+                <button type="button" class="button small" onclick={last}>
+                    { tr!("Why did the last event happen?") }
+                </button>
             }
         </>
     }

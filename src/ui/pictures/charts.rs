@@ -71,7 +71,13 @@ fn render_axes(chart: &Chart) -> Html {
                 </>
             }) }</>
             <>{ for chart.across.iter().map(|tick| html! {
-                <text class={if tick.at > CHART_WIDTH - 34.0 { "end" } else { "" }} x={px(tick.at.min(CHART_WIDTH - 4.0))} y={px(foot)}>{ &tick.text }</text>
+                <text
+                    class={if tick.at > CHART_WIDTH - 34.0 { "end" } else { "" }}
+                    x={px(tick.at.min(CHART_WIDTH - 4.0))}
+                    y={px(foot)}
+                >
+                    { &tick.text }
+                </text>
             }) }</>
             <>{ for chart.words.iter().map(render_label) }</>
         </g>
@@ -97,7 +103,11 @@ fn render_line(index: usize, aside: bool, line: &Polyline) -> Html {
     ][index % 8];
 
     let through: String = line.pieces.iter().map(|piece| svg_polyline_path(piece)).collect();
-    html! { <g class={classes!(class, aside.then_some("aside"))}><path d={through} />{ legend_entry(&line.name, line.name_at) }</g> }
+    html! {
+        <g class={classes!(class, aside.then_some("aside"))}>
+            <path d={through} />{ legend_entry(&line.name, line.name_at) }
+        </g>
+    }
 }
 
 /// Renders a legend entry: a sample of the line, then its name.

@@ -75,7 +75,9 @@ pub fn circuit_breaker(
                 <text x="14" y="68">{ "callers" }</text><text class="end" x="326" y="68">{ "service" }</text>
                 <text class="state" x="14" y="26">{ lever.word() }</text>
             </svg>
-            <p class="calls">{ for recent.iter().map(|passage| html! { <i class={call_outcome_class(*passage)} /> }) }</p>
+            <p class="calls">
+                { for recent.iter().map(|passage| html! { <i class={call_outcome_class(*passage)} /> }) }
+            </p>
             <p class="calls small">
                 <i class={call_outcome_class(Passage::Succeeded)} />{ format!("{succeeded} succeeded") }
                 <i class={call_outcome_class(Passage::Failed)} />{ format!("{failed} failed") }

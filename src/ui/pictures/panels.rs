@@ -18,14 +18,18 @@ pub fn panel_list(panels: &[Panel]) -> Html {
 
 fn render_panel(panel: &Panel) -> Html {
     if let Panel::Table { title, .. } = panel {
-        return html! { <section class="facts"><h2 lang={language_of(title)}>{ translate(title) }</h2>{ table(panel) }</section> };
+        return html! {
+            <section class="facts"><h2 lang={language_of(title)}>{ translate(title) }</h2>{ table(panel) }</section>
+        };
     }
 
     html! {
         <section class="facts">
             <h2 lang={language_of(panel.title())}>{ translate(panel.title()) }</h2>
             <div lang="en" ~style="display:contents">{ panel_body(panel) }</div>
-            <Collapsible summary={tr!("As a table")} subject={translate(panel.title())}><PanelDataTable panel={panel.clone()} /></Collapsible>
+            <Collapsible summary={tr!("As a table")} subject={translate(panel.title())}>
+                <PanelDataTable panel={panel.clone()} />
+            </Collapsible>
         </section>
     }
 }

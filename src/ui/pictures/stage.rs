@@ -96,7 +96,12 @@ pub fn CustomStage(props: &CustomStageProps) -> Html {
     };
 
     html! {
-        <div class={classes!("stage", "parts-stage", is_whole.then_some("is-whole"), faultline_picture::subject_of(&props.scene).map(|_| "has-drawing"))} data-stage="" ref={props.node_ref.clone()} role="group"
+        <div class={classes!(
+            "stage",
+            "parts-stage",
+            is_whole.then_some("is-whole"),
+            faultline_picture::subject_of(&props.scene).map(|_| "has-drawing")
+        )} data-stage="" ref={props.node_ref.clone()} role="group"
             aria-label={with_run_name(&props.run_name, tr!("Stage"))} ~style={high} {onclick}>
             <div class="parts-sheet" ~style={sheet}>
             <svg class="parts-picture" width={size.0.clone()} height={size.1.clone()}
@@ -104,16 +109,20 @@ pub fn CustomStage(props: &CustomStageProps) -> Html {
                 { Html::VRef(props.marks.clone().into()) }
             </svg>
             <div class="controls" role="toolbar" aria-label={with_run_name(&props.run_name, tr!("Nodes and links"))}>
-                    for (_, area) in props.picture.areas.iter().filter(|(key, _)| props.named.iter().any(|it| Key::node(*it) == *key)) {
+                    for (_, area) in props.picture.areas.iter()
+                        .filter(|(key, _)| props.named.iter().any(|it| Key::node(*it) == *key)) {
                         <i class="named" ~style={position_style(&area.inset(-2.0))} />
                     }
-                    for (_, area) in props.picture.areas.iter().filter(|(key, _)| props.spotlight.is_highlighted(*key)) {
+                    for (_, area) in props.picture.areas.iter()
+                        .filter(|(key, _)| props.spotlight.is_highlighted(*key)) {
                         <i class="spotlight" ~style={position_style(&spotlight_area(area))} />
                     }
                 <>{ for targets.map(|(number, target)| props.target_button(number, target)) }</>
                 if props.groups.is_none() {
                     <>{ for props.link_buttons() }</>
-                    <svg class="link-layer" aria-hidden="true">{ render_link_targets(props.picture.links(), props.selection, &props.dispatch) }</svg>
+                    <svg class="link-layer" aria-hidden="true">
+                        { render_link_targets(props.picture.links(), props.selection, &props.dispatch) }
+                    </svg>
                     <>{ for touches.iter().filter_map(|target| props.request_marker(target)) }</>
                 }
             </div>
@@ -173,11 +182,18 @@ impl CustomStageProps {
         });
 
         html! {
-            <button type="button" class={classes!("part-spot", is_card.then_some("is-card"))} key={format!("{}-{}", key.0, key.1)} ~style={style} {onclick} data-node={node} data-link={link} data-hit={hit}
+            <button type="button" class={classes!(
+                "part-spot", is_card.then_some("is-card")
+            )} key={format!("{}-{}", key.0, key.1)} ~style={style}
+            {onclick} data-node={node} data-link={link} data-hit={hit}
                 data-tip={waits.then_some(translate(DELIVERY_TIP))}
                 aria-label={with_run_name(&self.run_name, &name)} aria-pressed={selected.to_string()} {title}>
                 if let Some(letter) = letter {
-                    <b class={classes!("group-letter", format!("group-{letter}"))} aria-hidden="true" data-letter={letter.to_string()} />
+                    <b
+                        class={classes!("group-letter", format!("group-{letter}"))}
+                        aria-hidden="true"
+                        data-letter={letter.to_string()}
+                    />
                 }
             </button>
         }
@@ -197,8 +213,12 @@ impl CustomStageProps {
             let style = format!("left:{}px;top:{}px", decimal(middle.x, 0), decimal(middle.y, 0));
             let dispatch = self.dispatch.clone();
             html! {
-                <button type="button" class="part-spot part-link" key={format!("{pair:?}")} ~style={style} data-link={format!("{a}-{b}")}
-                    aria-label={with_run_name(&self.run_name, &name)} aria-pressed={self.selection.is_link(a, b).to_string()}
+                <button type="button" class="part-spot part-link" key={format!(
+                    "{pair:?}"
+                )} ~style={style} data-link={format!("{a}-{b}")}
+                    aria-label={with_run_name(&self.run_name, &name)} aria-pressed={
+                        self.selection.is_link(a, b).to_string()
+                    }
                     onclick={move |event| click(&ClickAction::Link(a, b), &event, &dispatch)} />
             }
         };

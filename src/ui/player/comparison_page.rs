@@ -20,7 +20,11 @@ impl Player {
         let count = self.views.len();
 
         html! {
-            <div key={format!("runs {}", ctx.props().settings.language_changes)} class={yew::classes!("compare", "lab", (self.window_state.layout == crate::state::Layout::Phone).then_some("is-phone"))} data-layout={self.window_state.layout.id()} data-count={count.to_string()} data-inside={self.panels.is_side_panel_open.to_string()}
+            <div key={format!("runs {}", ctx.props().settings.language_changes)} class={yew::classes!(
+                "compare", "lab", (self.window_state.layout == crate::state::Layout::Phone).then_some("is-phone")
+            )} data-layout={self.window_state.layout.id()} data-count={count.to_string()} data-inside={
+                self.panels.is_side_panel_open.to_string()
+            }
                 data-playing={self.controller.playback().is_playing().to_string()}>
                 { self.render_top_bar(ctx, self.comparison_bar_content(comparison_state)) }
                 <main class="compare-main">
@@ -30,7 +34,14 @@ impl Player {
                         <div class="compare-sides">
                             { for (0..count).map(|side| self.run_column(comparison_state, side)) }
                         </div>
-                        <section class="compare-dock" id="region-acts" tabindex="-1" aria-label={tr!("Actions in all runs")}>{ self.render_dock() }</section>
+                        <section
+                            class="compare-dock"
+                            id="region-acts"
+                            tabindex="-1"
+                            aria-label={tr!("Actions in all runs")}
+                        >
+                            { self.render_dock() }
+                        </section>
                     </div>
                     { self.render_comparison_tables(comparison_state) }
                 </main>
@@ -77,18 +88,35 @@ impl Player {
                 <p class="compare-about">{ translate(about) }</p>
                 <div class="row partings">
                     // The bar of a phone has no room for this button, and a designer needs it after every change.
-                    if result.is_some() && self.controller.has_suspended_lab() && self.window_state.layout == Layout::Phone {
-                        <button type="button" class="button small" onclick={self.dispatch(0).reform(|_: MouseEvent| Msg::Comparison(ComparisonMsg::Close))}>
+                    if result.is_some()
+                        && self.controller.has_suspended_lab()
+                        && self.window_state.layout == Layout::Phone {
+                        <button
+                            type="button"
+                            class="button small"
+                            onclick={self.dispatch(0).reform(|_: MouseEvent| Msg::Comparison(ComparisonMsg::Close))}
+                        >
                             { Icon::Back.html() }{ tr!("Back to my design") }
                         </button>
                     }
                     if matches!(self.controller.runs().kind, Kind::Labs(pair) if !pair.table.is_empty()) {
-                        <button type="button" class="button small" onclick={self.dispatch(0).reform(|_: MouseEvent| Msg::Comparison(ComparisonMsg::MeasureLabPair))}>
+                        <button
+                            type="button"
+                            class="button small"
+                            onclick={
+                                self.dispatch(0).reform(|_: MouseEvent| Msg::Comparison(ComparisonMsg::MeasureLabPair))
+                            }
+                        >
                             { Icon::Table.html() }{ tr!("Measure the course’s table") }
                         </button>
                     }
                     <>{ for first.into_iter().map(|time| self.seek_button(time, tr!("First difference"))) }</>
-                    <>{ for divergence.into_iter().map(|time| self.seek_button(time, tr!("First different outcome"))) }</>
+                    <>
+                        {
+                            for divergence.into_iter()
+                                .map(|time| self.seek_button(time, tr!("First different outcome")))
+                        }
+                    </>
                     if self.host.is_none() && !self.controller.has_designer() { { self.render_nodes_button() } }
                 </div>
                 { self.render_live_region() }
@@ -122,19 +150,30 @@ impl Player {
         // An event is a detail that belongs to "Look inside".
         let difference = if self.panels.is_side_panel_open { difference } else { None };
         html! {
-            <section class="compare-side" aria-label={run.name.clone()} tabindex="-1" data-side={side.to_string()} {onpointerover} {onfocusin}>
+            <section
+                class="compare-side"
+                aria-label={run.name.clone()}
+                tabindex="-1"
+                data-side={side.to_string()}
+                {onpointerover}
+                {onfocusin}
+            >
                 <header class="compare-side-head">
                     <h2>{ &run.name }</h2>
                     if self.controller.runs().designs().is_none() {
                         <p class="small soft">{ render_prose(translate(&run.what)) }</p>
                     }
                     if !self.controller.is_preparing() {
-                        <p class="compare-outcome" data-fate={fate}>{ outcome.words(self.controller.runs().has_leaders()) }</p>
+                        <p class="compare-outcome" data-fate={fate}>
+                            { outcome.words(self.controller.runs().has_leaders()) }
+                        </p>
                     }
                 </header>
                 if self.controller.runs().designs().is_some() {
                     <ul class="compare-lines" tabindex="0" aria-label={tr!("Lines that only this design has")}>
-                        { for self.controller.runs().changed_design_lines(side).into_iter().map(|line| html! { <li lang="en">{ line }</li> }) }
+                        { for self.controller.runs().changed_design_lines(side).into_iter().map(|line| html! {
+                            <li lang="en">{ line }</li>
+                        }) }
                     </ul>
                 }
                 <p class="compare-parted">
@@ -146,7 +185,11 @@ impl Player {
                 <div class="compare-stage">{ self.render_stage(side) }</div>
                 if self.panels.is_side_panel_open {
                     { render_main_metrics(comparison_state, side) }
-                    <div class="diagram-region compare-diagram" role="group" aria-label={tr!("{run}, messages to scale", run = run.name)}>
+                    <div
+                        class="diagram-region compare-diagram"
+                        role="group"
+                        aria-label={tr!("{run}, messages to scale", run = run.name)}
+                    >
                         { self.render_diagram(side, view.measured.1, view.node_refs.1.clone()) }
                     </div>
                 }
@@ -166,7 +209,8 @@ fn render_main_metrics(comparison_state: &ComparisonState, side: usize) -> Html 
                         <dt>{ &figure.name }</dt>
                         <dd class="number">
                             { cell.map(|cell| short_metric(&cell.text)) }
-                            if let Some(difference) = cell.and_then(|cell| cell.difference.as_ref()).filter(|_| figure.differs) {
+                            if let Some(difference) = cell.and_then(|cell| cell.difference.as_ref())
+                                .filter(|_| figure.differs) {
                                 <span class="soft small">{ format!(" {difference}") }</span>
                             }
                         </dd>

@@ -48,9 +48,9 @@ impl Player {
             (DESIGN.get().panel)(editor.clone(), previous.clone(), run.clone())
         });
 
-        Some(
-            html! { <aside class="side design" id="region-side" tabindex="-1" aria-label={tr!("Design")}>{ panel }</aside> },
-        )
+        Some(html! {
+            <aside class="side design" id="region-side" tabindex="-1" aria-label={tr!("Design")}>{ panel }</aside>
+        })
     }
 
     /// Returns the card that shows the result of the fault search and the status of the design's goal.

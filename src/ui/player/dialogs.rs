@@ -118,7 +118,9 @@ impl Player {
                 lazy_view(vec![&SEEDS], move || {
                     html! { <>
                         if is_manual {
-                            <p class="notice">{ tr!("You are the network, so every run repeats the same moves and then waits. To see what chance does, set the network to “Automatic” first.") }</p>
+                            <p class="notice">
+                                { tr!("You are the network, so every run repeats the same moves and then waits. To see what chance does, set the network to “Automatic” first.") }
+                            </p>
                         }
                         { (SEEDS.get().view)(story.clone(), lab, dispatch.clone()) }
                     </> }
@@ -151,7 +153,15 @@ impl Player {
                 crate::causes::render(session, question, may_open.then_some(dispatch))
             }
             Dialog::MoreActions => {
-                html! { <MoreActions allowed={self.allowed_actions()} {scene} selection={self.controller.selection().selection} {lab} {dispatch} /> }
+                html! {
+                    <MoreActions
+                        allowed={self.allowed_actions()}
+                        {scene}
+                        selection={self.controller.selection().selection}
+                        {lab}
+                        {dispatch}
+                    />
+                }
             }
             Dialog::EditAction(index) => {
                 let nodes: Vec<_> = scene.nodes.iter().map(|node| node.id.to_string()).collect();
@@ -188,7 +198,17 @@ impl Player {
         let view = &self.views[side];
         let scene = view.scene.clone();
         let log = view.panel_data.recent_events.clone();
-        let tables = html! { <TableDialog {scene} summary={view.panel_data.summary.clone()} lab={self.session(side).lab()} faults={view.panel_data.faults.clone()} metrics={view.panel_data.metrics.clone()} {log} dispatch={self.dispatch(side)} /> };
+        let tables = html! {
+            <TableDialog
+                {scene}
+                summary={view.panel_data.summary.clone()}
+                lab={self.session(side).lab()}
+                faults={view.panel_data.faults.clone()}
+                metrics={view.panel_data.metrics.clone()}
+                {log}
+                dispatch={self.dispatch(side)}
+            />
+        };
         let (width, height) = view.diagram_size;
         let size = format!("width:{}px;height:{}px", decimal(width, 0), decimal(height, 0));
 

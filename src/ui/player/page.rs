@@ -52,12 +52,19 @@ impl Player {
         let is_printed = self.saved_screen_layout.is_some();
 
         html! {
-            <div key={ctx.props().settings.language_changes} class={classes!("lab", (self.window_state.layout == Layout::Phone).then_some("is-phone"), self.controller.followed_story().map(|_| "in-story"))} data-side="0" {onpointerover} {onfocusin} data-layout={self.window_state.layout.id()}
+            <div key={ctx.props().settings.language_changes} class={classes!(
+                "lab",
+                (self.window_state.layout == Layout::Phone).then_some("is-phone"),
+                self.controller.followed_story().map(|_| "in-story")
+            )} data-side="0" {onpointerover}
+            {onfocusin} data-layout={self.window_state.layout.id()}
                 data-playing={self.controller.playback().is_moving().to_string()}>
                 { self.render_top_bar(ctx, self.lab_bar_content()) }
                 { self.render_workbench() }
                 <main class="work">
-                    <h1 class="unseen" aria-describedby={opening.is_some().then_some("story-opening")}>{ translate(self.session(0).lab().title) }</h1>
+                    <h1 class="unseen" aria-describedby={opening.is_some().then_some("story-opening")}>
+                        { translate(self.session(0).lab().title) }
+                    </h1>
                     if let Some(opening) = opening { <p id="story-opening" hidden=true>{ opening }</p> }
                     { self.print_header() }
                     { self.stage_region() }
@@ -100,7 +107,11 @@ impl Player {
     }
 
     fn stage_region(&self) -> Html {
-        let stage = |side: usize| html! { <><p class="unseen">{ self.views[side].panel_data.summary.as_str() }</p>{ self.render_stage(side) }</> };
+        let stage = |side: usize| {
+            html! {
+                <><p class="unseen">{ self.views[side].panel_data.summary.as_str() }</p>{ self.render_stage(side) }</>
+            }
+        };
         if let Some(stages) = self
             .host
             .as_ref()
@@ -115,7 +126,12 @@ impl Player {
 
         html! {
             <section class="stage-region" id="region-stage" tabindex="-1" aria-label={tr!("Stage and actions")}>
-                <StageDescription is_playing={self.controller.playback().is_moving()} summary={self.views[0].panel_data.summary.clone()} lab={self.session(0).lab()} scene={self.views[0].panel_data.scene.clone()} />
+                <StageDescription
+                    is_playing={self.controller.playback().is_moving()}
+                    summary={self.views[0].panel_data.summary.clone()}
+                    lab={self.session(0).lab()}
+                    scene={self.views[0].panel_data.scene.clone()}
+                />
                 { self.render_headline() }
                 { self.render_subtitle() }
                 { self.render_stage(0) }
@@ -174,7 +190,14 @@ impl Player {
         let longest = self.controller.followed_story().and_then(|it| longest_caption(it.story()));
         html! {
             <div class="headline" data-longest={longest.map(String::from)}>
-                <p class={classes!("say", is_long.then_some("long"), self.controller.playback().is_between_moments().then_some("passing"))} title={text.to_string()}>
+                <p
+                    class={classes!(
+                        "say",
+                        is_long.then_some("long"),
+                        self.controller.playback().is_between_moments().then_some("passing")
+                    )}
+                    title={text.to_string()}
+                >
                     { render_unbroken(&text[..phrase.start]) }
                     <span class={tone}>{ render_unbroken(&text[phrase.clone()]) }</span>
                     { render_unbroken(&text[phrase.end..]) }
@@ -211,7 +234,9 @@ impl Player {
         let is_told = caption.is_some() || network.is_some();
         html! {
             <div class={classes!("subtitle", is_told.then_some("told"))}>
-                if let Some(text) = caption.filter(|_| !self.controller.display(0).headline.get().claim().ends_with(&plain)) {
+                if let Some(text) = caption.filter(
+                    |_| !self.controller.display(0).headline.get().claim().ends_with(&plain)
+                ) {
                     <p role="status" title={plain}>{ render_prose(text) }</p>
                 }
                 { network }
@@ -478,10 +503,16 @@ fn StageDescription(props: &StageDescriptionProps) -> Html {
     html! {
         <div class="unseen" id="stage-about">
             <p>{ translate(props.lab.summary) }</p>
-            <p>{ tr!("You can kill, pause and cut off nodes, cut links, and drop messages, at any time. Press the question mark key to list the shortcuts.") }</p>
+            <p>
+                { tr!("You can kill, pause and cut off nodes, cut links, and drop messages, at any time. Press the question mark key to list the shortcuts.") }
+            </p>
             <p>{ props.summary.as_str() }</p>
             for (part, state) in props.scene.stage.table() {
-                <p>{ props.lab.with_node_names(&if part.is_empty() { tr!("{clause}.", clause = state) } else { tr!("{part}: {state}.") }) }</p>
+                <p>
+                    { props.lab.with_node_names(
+                        &if part.is_empty() { tr!("{clause}.", clause = state) } else { tr!("{part}: {state}.") }
+                    ) }
+                </p>
             }
             <p>{ props.lab.with_node_names(&hint) }</p>
         </div>

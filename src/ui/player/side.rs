@@ -23,7 +23,11 @@ impl Player {
         let tabs: Vec<_> = Tab::ALL.into_iter().filter(|tab| self.has_tab(*tab)).collect();
         let event_button = |to: Move, class: &'static str, icon: Icon, label: &str| {
             let onclick = self.dispatch(0).reform(move |_| Msg::from(PlaybackMsg::Navigate(to)));
-            html! { <button type="button" class={classes!("button", "small", "quiet", class)} {onclick}>{ icon.html() }{ label }</button> }
+            html! {
+                <button type="button" class={classes!("button", "small", "quiet", class)} {onclick}>
+                    { icon.html() }{ label }
+                </button>
+            }
         };
 
         html! {
@@ -54,9 +58,16 @@ impl Player {
             <>
                 <div class="panel-tools">
                     if !self.panels.is_to_scale {
-                        { render_switch(tr!("Fold heartbeats"), self.panels.folds_routine_rounds, &show.reform(PanelMsg::FoldRounds)) }
+                        { render_switch(
+                            tr!("Fold heartbeats"), self.panels.folds_routine_rounds, &show.reform(PanelMsg::FoldRounds)
+                        ) }
                     }
-                    { segmented_control(tr!("Diagram"), [(false, msg!("In order")), (true, msg!("To scale"))], &self.panels.is_to_scale, &show.reform(PanelMsg::DrawToScale)) }
+                    { segmented_control(
+                        tr!("Diagram"),
+                        [(false, msg!("In order")), (true, msg!("To scale"))],
+                        &self.panels.is_to_scale,
+                        &show.reform(PanelMsg::DrawToScale)
+                    ) }
                 </div>
                 if self.panels.is_to_scale {
                     { self.diagram_region() }

@@ -38,7 +38,11 @@ impl Player {
                 <div class="scroll" tabindex="0" role="region" aria-label={title}><table class="table">
                     <thead><tr>
                         <th scope="col">{ "" }<span class="unseen">{ tr!("Name") }</span></th>
-                        <>{ for self.controller.runs().sides().iter().map(|side| html! { <th scope="col">{ &side.name }</th> }) }</>
+                        <>
+                            { for self.controller.runs().sides().iter().map(|side| html! {
+                                <th scope="col">{ &side.name }</th>
+                            }) }
+                        </>
                     </tr></thead>
                     <tbody>{ for figures.iter().map(metric_row) }</tbody>
                 </table></div>
@@ -51,12 +55,17 @@ impl Player {
         let sides = self.controller.runs().sides().iter().zip(&self.views);
         html! {
             <section class="stack compare-table" aria-label={tr!("Script")}>
-                <h2>{ tr!("Script") }<span class="soft small">{ " " }{ tr!("The actions in each run, with their times") }</span></h2>
+                <h2>
+                    { tr!("Script") }
+                    <span class="soft small">{ " " }{ tr!("The actions in each run, with their times") }</span>
+                </h2>
                 <>{ for sides.map(|(side, view)| (side, &view.panel_data.markers)).map(|(side, chips)| html! { <>
                     <h3>{ &side.name }</h3>
                     <ul class="row">
                         <>{ for chips.iter().take(MAX_ACTIONS_PER_RUN).map(|chip| self.render_action_button(chip)) }</>
-                        if chips.len() > MAX_ACTIONS_PER_RUN { <li>{ tr!("and {more} more", more = chips.len() - MAX_ACTIONS_PER_RUN) }</li> }
+                        if chips.len() > MAX_ACTIONS_PER_RUN {
+                            <li>{ tr!("and {more} more", more = chips.len() - MAX_ACTIONS_PER_RUN) }</li>
+                        }
                     </ul>
                 </> }) }</>
             </section>
@@ -99,7 +108,12 @@ impl Player {
         html! {
             <section class="stack compare-table compare-measured" id="measured" tabindex="-1">
                 <h2>{ tr!("The course’s table, measured") }</h2>
-                <p class="soft">{ tr!("The quotations are from {source}. The numbers are measured now, by running the labs in this page.", source = translate(pair.source)) }</p>
+                <p class="soft">
+                    { tr!(
+                        "The quotations are from {source}. The numbers are measured now, by running the labs in this page.",
+                        source = translate(pair.source)
+                    ) }
+                </p>
                 <div class="row">
                     <button type="button" class="button main" {onclick}>{ tr!("Measure it") }</button>
                     if let Some((done, all)) = progress {
@@ -108,7 +122,9 @@ impl Player {
                     }
                 </div>
                 if let Some(sweep) = &comparison_state.sweep {
-                    { render_aspect_table(self.controller.runs().sides().iter().map(|side| side.name.as_str()), &sweep.table()) }
+                    { render_aspect_table(
+                        self.controller.runs().sides().iter().map(|side| side.name.as_str()), &sweep.table()
+                    ) }
                 }
             </section>
         }
@@ -152,10 +168,18 @@ fn render_aspect_rows(row: &AspectRow) -> Html {
         <tbody>
             <tr class="aspect">
                 <th scope="rowgroup">{ translate(row.name) }</th>
-                <>{ for row.words.iter().map(|words| html! { <td class="quoted">{ tr!("“{text}”", text = translate(words)) }</td> }) }</>
+                <>
+                    { for row.words.iter().map(|words| html! {
+                        <td class="quoted">{ tr!("“{text}”", text = translate(words)) }</td>
+                    }) }
+                </>
             </tr>
             if row.measured.is_empty() {
-                <tr><td colspan="3" class="soft small">{ tr!("Quoted from the course: this is a judgement, not a measurement.") }</td></tr>
+                <tr>
+                    <td colspan="3" class="soft small">
+                        { tr!("Quoted from the course: this is a judgement, not a measurement.") }
+                    </td>
+                </tr>
             }
             <>{ for row.measured.iter().map(measurement_row) }</>
             if !row.contradiction.is_empty() {

@@ -45,7 +45,9 @@ impl TabsProps {
 
         html! {
             <button type="button" role="tab" id={format!("tab-{}", tab.id())} class="tab" aria-controls="panel"
-                aria-selected={is_selected.to_string()} tabindex={if is_selected { "0" } else { "-1" }} {onclick} {onkeydown}>
+                aria-selected={is_selected.to_string()} tabindex={if is_selected { "0" } else { "-1" }}
+                {onclick}
+                {onkeydown}>
                 { tab.label() }
             </button>
         }

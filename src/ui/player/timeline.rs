@@ -51,7 +51,10 @@ impl Player {
                 <section class="playback" id="region-transport" tabindex="-1" aria-label={tr!("Timeline")}>
                     <Transport
                         is_playing={self.controller.playback().offers_pause()}
-                        is_over={self.controller.options().excerpt.is_some_and(|[.., end]| self.controller.runs().clock() >= end)}
+                        is_over={
+                            self.controller.options()
+                                .excerpt.is_some_and(|[.., end]| self.controller.runs().clock() >= end)
+                        }
                         is_preparing={self.controller.is_preparing()}
                         is_at_start={self.clock.position_and_step_count.is_some_and(|(position, _)| position == 0)}
                         dispatch={self.dispatch(0)}
@@ -60,8 +63,12 @@ impl Player {
                     if self.controller.plays_by_move() {
                         { self.with_lazy_views(|views| (views.move_track)(self)) }
                     } else {
-                        <Track scale={self.timeline_scale()} clock={self.clock.clone()} bands={bands.collect::<Vec<_>>()}
-                            moments={self.controller.ticks().map(|it| it.1.clone()).unwrap_or_default()} markers={self.timeline_markers()} dispatch={self.dispatch(0)} />
+                        <Track scale={self.timeline_scale()} clock={self.clock.clone()} bands={
+                            bands.collect::<Vec<_>>()
+                        }
+                            moments={
+                                self.controller.ticks().map(|it| it.1.clone()).unwrap_or_default()
+                            } markers={self.timeline_markers()} dispatch={self.dispatch(0)} />
                         if let Some(button) = self.render_story_button() {
                             { button }
                         } else {

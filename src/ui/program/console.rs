@@ -58,11 +58,21 @@ impl Component for Console {
                 <h2 id="console-title">{ tr!("Print output") }</h2>
                 <div class="console-lines" role="group" tabindex="0" aria-labelledby="console-title"><div>
                     if hidden > 0 {
-                        <button type="button" class="button small quiet" onclick={ctx.link().callback(|_: MouseEvent| ())}>
+                        <button
+                            type="button"
+                            class="button small quiet"
+                            onclick={ctx.link().callback(|_: MouseEvent| ())}
+                        >
                             { tr!("Show earlier lines ({hidden})") }
                         </button>
                     } else if *omitted > 0 {
-                        <p>{ trn!(*omitted, "To see the first {omitted} lines, go back in time.", "To see the first {omitted} lines, go back in time.") }</p>
+                        <p>
+                            { trn!(
+                                *omitted,
+                                "To see the first {omitted} lines, go back in time.",
+                                "To see the first {omitted} lines, go back in time."
+                            ) }
+                        </p>
                     } else if lines.is_empty() {
                         <p>{ tr!("Nothing has been printed yet.") }</p>
                     }

@@ -252,22 +252,47 @@ impl Component for Editor {
 
         html! { <>
             { self.render_toolbar(ctx) }
-            <p id="editor-keys" class="unseen">{ tr!("Control+Enter runs the program. Tab indents; press Escape and then Tab to leave.") }</p>
+            <p id="editor-keys" class="unseen">
+                { tr!("Control+Enter runs the program. Tab indents; press Escape and then Tab to leave.") }
+            </p>
             // CodeMirror shows problems inline. This text is for screen readers, and for problems that have no line
             // number.
             <p role="status" class={if problem.is_some_and(|it| it.line == 0) { "editor-notice" } else { "unseen" }}>
-                { for problem.map(|it| match it.line { 0 => it.message.clone(), line => tr!("Line {line}: {message}", message = it.message) }) }
+                { for problem.map(
+                    |it| match it.line {
+                        0 => it.message.clone(), line => tr!("Line {line}: {message}", message = it.message)
+                    }
+                ) }
             </p>
             <div role="alert" class={(self.has_crashed || self.has_load_failed).then_some("editor-notice")}>
                 if self.has_load_failed {
                     <span>{ tr!("The editor could not be downloaded.") }</span>
-                    <button type="button" class="button small" onclick={on(|| EditorMsg::Load)}>{ tr!("Try again") }</button>
+                    <button type="button" class="button small" onclick={on(|| EditorMsg::Load)}>
+                        { tr!("Try again") }
+                    </button>
                 } else if self.has_crashed {
-                    <span>{ tr!("The page stopped while this program was running, so it has not been started again.") }</span>
+                    <span>
+                        { tr!("The page stopped while this program was running, so it has not been started again.") }
+                    </span>
                 }
             </div>
-            <div class="editor-page" id="editor-code" lang="en" role="tabpanel" aria-labelledby="editor-tab-0" hidden={self.tab != Tab::Code} ref={self.container.clone()} />
-            <div class="editor-page" id="editor-other" role="tabpanel" tabindex="0" aria-labelledby={format!("editor-tab-{}", self.tab as usize)} hidden={self.tab == Tab::Code}>
+            <div
+                class="editor-page"
+                id="editor-code"
+                lang="en"
+                role="tabpanel"
+                aria-labelledby="editor-tab-0"
+                hidden={self.tab != Tab::Code}
+                ref={self.container.clone()}
+            />
+            <div
+                class="editor-page"
+                id="editor-other"
+                role="tabpanel"
+                tabindex="0"
+                aria-labelledby={format!("editor-tab-{}", self.tab as usize)}
+                hidden={self.tab == Tab::Code}
+            >
                 { match self.tab {
                     Tab::Code => html! {},
                     Tab::Changes => pages::render_changes(&initial_text(setup), &self.text),
@@ -281,10 +306,14 @@ impl Component for Editor {
                     if self.is_saved {
                         <span>{ tr!("Your edits are saved, but not running yet.") }</span>
                     } else {
-                        <span role="alert">{ tr!("This browser cannot store your edits here. Use Save to keep a copy.") }</span>
+                        <span role="alert">
+                            { tr!("This browser cannot store your edits here. Use Save to keep a copy.") }
+                        </span>
                     }
                     if !self.matches_running_program(setup) {
-                        <button type="button" class="button small quiet" onclick={on(|| EditorMsg::Revert)}>{ tr!("Discard edits") }</button>
+                        <button type="button" class="button small quiet" onclick={on(|| EditorMsg::Revert)}>
+                            { tr!("Discard edits") }
+                        </button>
                     }
                 </p>
             }
@@ -354,7 +383,9 @@ impl Editor {
             };
 
             html! {
-                <button type="button" class="tab" role="tab" key={tab as usize} id={format!("editor-tab-{}", tab as usize)}
+                <button type="button" class="tab" role="tab" key={tab as usize} id={format!(
+                    "editor-tab-{}", tab as usize
+                )}
                     translate={(tab == Tab::Code).then_some("no")}
                     aria-controls={if tab == Tab::Code { "editor-code" } else { "editor-other" }}
                     aria-selected={(tab == self.tab).to_string()} tabindex={if tab == self.tab { "0" } else { "-1" }}
@@ -383,14 +414,51 @@ impl Editor {
 
         html! {
             <div class="editor-bar">
-                <div class="tab-list" role="tablist" aria-label={tr!("Program")} {onkeydown}>{ for tabs.into_iter().map(tab) }</div>
-                <button type="button" class="button small quiet indent" aria-label={tr!("Indent less")} onclick={on(|| EditorMsg::Indent(false))}>{ "⇤" }</button>
-                <button type="button" class="button small quiet indent" aria-label={tr!("Indent more")} onclick={on(|| EditorMsg::Indent(true))}>{ "⇥" }</button>
+                <div class="tab-list" role="tablist" aria-label={tr!("Program")} {onkeydown}>
+                    { for tabs.into_iter().map(tab) }
+                </div>
+                <button
+                    type="button"
+                    class="button small quiet indent"
+                    aria-label={tr!("Indent less")}
+                    onclick={on(|| EditorMsg::Indent(false))}
+                >
+                    { "⇤" }
+                </button>
+                <button
+                    type="button"
+                    class="button small quiet indent"
+                    aria-label={tr!("Indent more")}
+                    onclick={on(|| EditorMsg::Indent(true))}
+                >
+                    { "⇥" }
+                </button>
                 <label class="button small quiet" title={tr!("Open a .py file")}>
-                    { tr!("verb: open a file" => "Open") }<input type="file" class="unseen" accept=".py,text/x-python,text/plain" aria-label={tr!("Open a .py file")} {onchange} />
+                    { tr!("verb: open a file" => "Open") }
+                    <input
+                        type="file"
+                        class="unseen"
+                        accept=".py,text/x-python,text/plain"
+                        aria-label={tr!("Open a .py file")}
+                        {onchange}
+                    />
                 </label>
-                <button type="button" class="button small quiet" title={tr!("Save as a .py file")} onclick={on(|| EditorMsg::Download)}>{ tr!("Save") }</button>
-                <button type="button" class="button small main" title={tr!("Ctrl+Enter")} onclick={on(|| EditorMsg::Run)}>{ Icon::Play.html() }{ tr!("Run my code") }</button>
+                <button
+                    type="button"
+                    class="button small quiet"
+                    title={tr!("Save as a .py file")}
+                    onclick={on(|| EditorMsg::Download)}
+                >
+                    { tr!("Save") }
+                </button>
+                <button
+                    type="button"
+                    class="button small main"
+                    title={tr!("Ctrl+Enter")}
+                    onclick={on(|| EditorMsg::Run)}
+                >
+                    { Icon::Play.html() }{ tr!("Run my code") }
+                </button>
             </div>
         }
     }

@@ -76,7 +76,11 @@ const API_REFERENCE: [(&str, &str); 15] = [
 ];
 
 pub fn render_reference() -> Html {
-    let entry = |(name, meaning): &(&'static str, &'static str)| html! { <><dt><code lang="en">{ *name }</code></dt><dd>{ translate(meaning) }</dd></> };
+    let entry = |(name, meaning): &(&'static str, &'static str)| {
+        html! {
+            <><dt><code lang="en">{ *name }</code></dt><dd>{ translate(meaning) }</dd></>
+        }
+    };
     html! {
         <div class="editor-help">
             <dl>{ for API_REFERENCE.iter().map(entry) }</dl>

@@ -67,10 +67,15 @@ pub(super) fn distribution_chart(batch: &Batch, chart: &Chart, measure: &Measure
 
     html! {
         <figure class="spread">
-            <div class="spread-up soft" aria-hidden="true"><span>{ "100 %" }</span><span>{ "50 %" }</span><span>{ "0" }</span></div>
+            <div class="spread-up soft" aria-hidden="true">
+                <span>{ "100 %" }</span><span>{ "50 %" }</span><span>{ "0" }</span>
+            </div>
             <svg class="spread-plot" viewBox={box_} preserveAspectRatio="none" role="img"
                 aria-label={tr!("{what}: number of runs and cumulative share; the table has the same data")}>
-                <path class="spread-grid" d={format!("M0 0H{side}M0 500H{side}M0 {side}H{side}{}", grid_path(&chart.ticks))} />
+                <path
+                    class="spread-grid"
+                    d={format!("M0 0H{side}M0 500H{side}M0 {side}H{side}{}", grid_path(&chart.ticks))}
+                />
                 <>{ for chart.shapes.iter().enumerate().map(|(index, shape)| distribution_shape(index, shape)) }</>
             </svg>
             <svg class="spread-across soft" aria-hidden="true">

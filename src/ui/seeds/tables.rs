@@ -43,7 +43,13 @@ pub(super) fn curves_table(batch: &Batch, curves: &Curves, axes: Axes<'_>) -> Ht
     html! {
         <div class="scroll" tabindex="0">
             <table class="table spread-table">
-                <thead><tr><th>{ translate(sweep.param().label) }</th><>{ for (0..curves.lines.len()).map(head) }</><>{ for formula }</></tr></thead>
+                <thead>
+                    <tr>
+                        <th>{ translate(sweep.param().label) }</th>
+                        <>{ for (0..curves.lines.len()).map(head) }</>
+                        <>{ for formula }</>
+                    </tr>
+                </thead>
                 <tbody>{ for values.iter().enumerate().map(row) }</tbody>
             </table>
         </div>
@@ -131,7 +137,14 @@ pub(super) fn render_run_list(batch: &Batch, measure: usize) -> Html {
             <summary>{ tr!("Individual runs") }</summary>
             <div class="scroll runs-list" tabindex="0">
                 <table class="table">
-                    <thead><tr><th>{ tr!("noun: one run of a simulation" => "Run") }</th><th>{ tr!("Settings") }</th><th>{ tr!("Value") }</th><th>{ tr!("What went wrong") }</th></tr></thead>
+                    <thead>
+                        <tr>
+                            <th>{ tr!("noun: one run of a simulation" => "Run") }</th>
+                            <th>{ tr!("Settings") }</th>
+                            <th>{ tr!("Value") }</th>
+                            <th>{ tr!("What went wrong") }</th>
+                        </tr>
+                    </thead>
                     <tbody>{ for order.into_iter().map(|index| render_run_row(batch, index, measure)) }</tbody>
                 </table>
             </div>

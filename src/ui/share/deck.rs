@@ -127,7 +127,9 @@ impl Component for DeckForm {
                     { button(tr!("Print slides"), " .pdf", ctx.link().callback(|_| DeckMsg::Print)) }
                 </div>
                 <p role="status">{ self.status(ctx) }</p>
-                <p class="soft small">{ tr!("The .pptx file is for PowerPoint, Keynote and Google Slides. For a PDF, choose “Save as PDF” when you print.") }</p>
+                <p class="soft small">
+                    { tr!("The .pptx file is for PowerPoint, Keynote and Google Slides. For a PDF, choose “Save as PDF” when you print.") }
+                </p>
             </div>
         }
     }

@@ -177,7 +177,15 @@ impl Component for ShareDialog {
                     { for Tab::all().into_iter().map(|(tab, word)| {
                         let onclick = ctx.link().callback(move |_: MouseEvent| ShareMsg::ShowTab(tab));
                         html! {
-                            <button type="button" role="tab" class="tab" aria-selected={(tab == self.tab).to_string()} {onclick}>{ word }</button>
+                            <button
+                                type="button"
+                                role="tab"
+                                class="tab"
+                                aria-selected={(tab == self.tab).to_string()}
+                                {onclick}
+                            >
+                                { word }
+                            </button>
                         }
                     }) }
                 </div>
@@ -187,7 +195,9 @@ impl Component for ShareDialog {
                 if self.tab != Tab::File {
                     { self.target_choice(ctx) }
                 }
-                if !matches!(self.tab, Tab::File | Tab::Present) { { self.display_option_checkboxes(ctx, &share.display_options) } }
+                if !matches!(self.tab, Tab::File | Tab::Present) {
+                    { self.display_option_checkboxes(ctx, &share.display_options) }
+                }
                 { match self.tab {
                     Tab::Link => html! {},
                     Tab::Embed => self.render_embed_tab(ctx, share),
@@ -222,7 +232,8 @@ impl ShareDialog {
                     let onchange = ctx.link().callback(move |_: Event| ShareMsg::SetTarget(what));
                     html! {
                         <label class="check">
-                            <input type="radio" name="what" checked={what == self.target} {onchange} />{ translate(words) }
+                            <input type="radio" name="what" checked={what == self.target} {onchange} />
+                            { translate(words) }
                         </label>
                     }
                 }) }</>
@@ -240,9 +251,13 @@ impl ShareDialog {
             <fieldset class="row">
                 <legend>{ tr!("Keep the current view") }</legend>
                 <>{ for parts.filter_map(|(index, words)| Some((index, words?))).map(|(index, words)| {
-                    let onchange = ctx.link().callback(move |event: Event| ShareMsg::IncludeOption(index, browser::is_checked(&event)));
+                    let onchange = ctx.link().callback(
+                        move |event: Event| ShareMsg::IncludeOption(index, browser::is_checked(&event))
+                    );
                     html! {
-                        <label class="check"><input type="checkbox" checked={self.includes_option[index]} {onchange} />{ words }</label>
+                        <label class="check">
+                            <input type="checkbox" checked={self.includes_option[index]} {onchange} />{ words }
+                        </label>
                     }
                 }) }</>
             </fieldset>
@@ -276,7 +291,11 @@ impl ShareDialog {
         match qr_code(&url) {
             Some(code) => html! { <>{ code }{ length_notice(&url) }</> },
             None => html! {
-                <p role="status">{ tr!("This link is too long for a QR code. Share only the scenario or the settings, or save a file.") }</p>
+                <p role="status">
+                    { tr!(
+                        "This link is too long for a QR code. Share only the scenario or the settings, or save a file."
+                    ) }
+                </p>
             },
         }
     }
@@ -290,7 +309,9 @@ impl ShareDialog {
             share_url(&Link { look: Look { theme, ..share.display_options.clone() }, ..link });
         html! {
             <>
-                <p>{ tr!("The link opens this run paused, with large text. The right arrow key or a clicker goes to the next caption or moment, and B blanks the screen.") }</p>
+                <p>
+                    { tr!("The link opens this run paused, with large text. The right arrow key or a clicker goes to the next caption or moment, and B blanks the screen.") }
+                </p>
                 { render_readonly_text(tr!("web address" => "Link"), &url) }
                 <div class="row">
                     { copy_button(share, url.clone(), Copied::Link) }

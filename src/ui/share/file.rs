@@ -83,7 +83,11 @@ fn render_export_button(share: &ShareData, format: usize) -> Html {
     let onclick =
         share.dispatch.reform(move |_: MouseEvent| Msg::Export(Export::File(file.clone())));
     html! {
-        <li><button type="button" class="button" {onclick}>{ translate(what) }<span class="soft number" lang="en">{ format!(" .{extension}") }</span></button></li>
+        <li>
+            <button type="button" class="button" {onclick}>
+                { translate(what) }<span class="soft number" lang="en">{ format!(" .{extension}") }</span>
+            </button>
+        </li>
     }
 }
 
@@ -141,7 +145,9 @@ fn import_field(share: &ShareData) -> Html {
 
     html! {
         <label class="field share-drop">
-            <span>{ tr!("Import a run: choose a file or drop it here. It can be a script or a run as JSON lines.") }</span>
+            <span>
+                { tr!("Import a run: choose a file or drop it here. It can be a script or a run as JSON lines.") }
+            </span>
             <input type="file" accept=".txt,.jsonl,.json,.py,text/plain" {onchange} />
         </label>
     }
@@ -216,7 +222,9 @@ fn single_file_button(share: &ShareData) -> Html {
 
     html! {
         <div class="row">
-            <button type="button" class="button" {onclick}>{ tr!("All of Faultline in one file") }<span class="soft number" lang="en">{ " .html" }</span></button>
+            <button type="button" class="button" {onclick}>
+                { tr!("All of Faultline in one file") }<span class="soft number" lang="en">{ " .html" }</span>
+            </button>
             <p class="soft small">{ tr!("It opens from a disk or a USB stick, with no network and no server.") }</p>
         </div>
     }
@@ -257,7 +265,9 @@ pub fn render_package_button(share: &ShareData, exercise: Exercise) -> Html {
         save_package(report_error, move |page, licences| exercise.to_zip(page, licences));
     });
     html! {
-        <button type="button" class="button" {onclick}>{ tr!("Save for a course") }<span class="soft number" lang="en">{ " SCORM 1.2, xAPI, cmi5 .zip" }</span></button>
+        <button type="button" class="button" {onclick}>
+            { tr!("Save for a course") }<span class="soft number" lang="en">{ " SCORM 1.2, xAPI, cmi5 .zip" }</span>
+        </button>
     }
 }
 

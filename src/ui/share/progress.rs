@@ -91,14 +91,22 @@ impl Component for ProgressTransfer {
 
         html! {
                 <div class="stack along">
-                    <p class="soft">{ tr!("Your progress, answers, programs and designs are stored only in this browser. Copy this text, and paste it here on the other computer.") }</p>
-                    <p class="soft">{ tr!("Keep a copy: Safari deletes your progress after seven days without a visit, and a private window when it closes.") }</p>
+                    <p class="soft">
+                        { tr!("Your progress, answers, programs and designs are stored only in this browser. Copy this text, and paste it here on the other computer.") }
+                    </p>
+                    <p class="soft">
+                        { tr!("Keep a copy: Safari deletes your progress after seven days without a visit, and a private window when it closes.") }
+                    </p>
                     <label class="field"><span>{ tr!("Your progress") }</span>
                         <textarea rows="6" value={text} {oninput} onpaste={select_all} />
                     </label>
                     <div class="row">
-                        <button type="button" class="button" onclick={copy}>{ Icon::Copy.html() }{ tr!("Copy") }</button>
-                        <button type="button" class="button" onclick={add} disabled={self.edited_text.is_none()}>{ Icon::Plus.html() }{ tr!("Add this progress") }</button>
+                        <button type="button" class="button" onclick={copy}>
+                            { Icon::Copy.html() }{ tr!("Copy") }
+                        </button>
+                        <button type="button" class="button" onclick={add} disabled={self.edited_text.is_none()}>
+                            { Icon::Plus.html() }{ tr!("Add this progress") }
+                        </button>
                         <span role="status">{ &self.status }</span>
                         { switch }
                     </div>

@@ -125,12 +125,22 @@ impl Component for SlideExportForm {
                 <div class="share-options">
                     <label class="field"><span>{ tr!("Moments") }</span>
                         <select onchange={choose}>
-                            { for CAPTURE_MODES.iter().enumerate().map(|(index, (_, words))| render_option(index, translate(words), self.capture_mode_index)) }
+                            {
+                                for CAPTURE_MODES.iter().enumerate().map(
+                                    |(index, (_, words))| render_option(
+                                        index, translate(words), self.capture_mode_index
+                                    )
+                                )
+                            }
                         </select>
                     </label>
                     <label class="field"><span>{ tr!("Format") }</span>
                         <select onchange={format}>
-                            { for FORMATS.iter().enumerate().map(|(index, format)| render_option(index, &format.to_uppercase(), self.format_index)) }
+                            {
+                                for FORMATS.iter().enumerate().map(
+                                    |(index, format)| render_option(index, &format.to_uppercase(), self.format_index)
+                                )
+                            }
                         </select>
                     </label>
                 </div>

@@ -39,7 +39,9 @@ pub(super) fn length_notice(url: &str) -> Html {
     };
 
     html! {
-        <p class="small number" role="status" ~style={style}>{ trn!(length, "{length} character: {advice}.", "{length} characters: {advice}.") }</p>
+        <p class="small number" role="status" ~style={style}>
+            { trn!(length, "{length} character: {advice}.", "{length} characters: {advice}.") }
+        </p>
     }
 }
 

@@ -52,7 +52,14 @@ fn flow_label(pill: &Pill, unit: f64) -> Html {
     let class = if pill.losing { "flow-number losing" } else { "flow-number" };
     html! {
         <g {class} transform={translation(pill.at)}>
-            <rect class="pill" x={px(-half)} y={px(-high / 2.0)} width={px(half * 2.0)} height={px(high)} rx={px(high / 2.0)} />
+            <rect
+                class="pill"
+                x={px(-half)}
+                y={px(-high / 2.0)}
+                width={px(half * 2.0)}
+                height={px(high)}
+                rx={px(high / 2.0)}
+            />
             <text class="pill-words" y={px(4.0 * unit)}>{ &pill.words }</text>
         </g>
     }
@@ -126,10 +133,22 @@ fn FlightPicture(props: &FlightPictureProps) -> Html {
 
     let rect = |class: &'static str, grow: f64| {
         let it = room.inset(-grow);
-        html! { <rect {class} x={px(it.left)} y={px(it.top)} width={px(it.width())} height={px(it.height())} rx={px(it.bottom)} /> }
+        html! {
+            <rect
+                {class}
+                x={px(it.left)}
+                y={px(it.top)}
+                width={px(it.width())}
+                height={px(it.height())}
+                rx={px(it.bottom)}
+            />
+        }
     };
     html! {
-        <g class={classes!("flight", topic_class(*topic), is_reply.then_some("reply"), *fate)} data-mover={id.0.to_string()}>
+        <g
+            class={classes!("flight", topic_class(*topic), is_reply.then_some("reply"), *fate)}
+            data-mover={id.0.to_string()}
+        >
             if props.is_selected {
                 { rect("glow", 5.0 * u) }
             }
@@ -196,13 +215,23 @@ impl TracesProps {
 
         let Cause::Undelivered { why, .. } = step.cause else {
             let is_shown = !self.is_playing || label.topic != Topic::Routine;
-            return is_shown.then(|| html! { <g key={step.index}>{ self.render_arrow("arrival", message) }{ words(from.towards(to, 0.5), arrival_label(message, ring, step.time)) }</g> });
+            return is_shown.then(|| {
+                html! {
+                    <g key={step.index}>
+                        { self.render_arrow("arrival", message) }
+                        { words(from.towards(to, 0.5), arrival_label(message, ring, step.time)) }
+                    </g>
+                }
+            });
         };
 
         let end = loss_position(&step.cause, ring)?;
         Some(html! {
             <g key={step.index} class="death">
-                <path class={classes!("trail", topic_class(label.topic))} d={format!("M{} {}L{} {}", px(from.x), px(from.y), px(end.x), px(end.y))} />
+                <path
+                    class={classes!("trail", topic_class(label.topic))}
+                    d={format!("M{} {}L{} {}", px(from.x), px(from.y), px(end.x), px(end.y))}
+                />
                 { icon_badge("is-fault", Icon::Cross, (end.x, end.y), 10.0 * ring.unit) }
                 { words(end, loss_label_and_fraction(why).0.into()) }
             </g>
@@ -213,7 +242,9 @@ impl TracesProps {
         let way = message_path(&self.ring, message.from, message.to);
         let class = classes!("trail", class, topic_class(stage_label(message, &self.ring).topic));
         let d = format!("M{} 0H0M-6 -5L0 0L-6 5", px(-way.0.distance(way.1)));
-        html! { <path {class} {d} transform={format!("{} rotate({})", translation(way.1), px(direction_degrees(way)))} /> }
+        html! {
+            <path {class} {d} transform={format!("{} rotate({})", translation(way.1), px(direction_degrees(way)))} />
+        }
     }
 }
 

@@ -18,7 +18,9 @@ pub struct LegendProps {
 pub fn Legend(props: &LegendProps) -> Html {
     html! {
         <ul class="legend" aria-label={tr!("Legend")}>
-            { for props.entries.iter().map(|(sign, means)| html! { <li>{ render_symbol(sign) }<span>{ means }</span></li> }) }
+            { for props.entries.iter().map(|(sign, means)| html! {
+                <li>{ render_symbol(sign) }<span>{ means }</span></li>
+            }) }
         </ul>
     }
 }

@@ -49,13 +49,23 @@ pub fn Links(props: &LinksProps) -> Html {
     let notes = link_notes(&props.scene, &props.ring);
     html! {
         <g class="ties">
-            <g>{ for props.highlighted_links.iter().map(|&(a, b)| rim_to_rim(&props.ring, a, b)).map(|(from, to)| svg_line("lit-link", from, to)) }</g>
+            <g>
+                {
+                    for props.highlighted_links.iter()
+                        .map(|&(a, b)| rim_to_rim(&props.ring, a, b))
+                        .map(|(from, to)| svg_line("lit-link", from, to))
+                }
+            </g>
             <g>{ for props.ring.borders.iter().map(|&(from, to)| jagged_line(from, to, 11.0 * props.ring.unit)) }</g>
             <g>{ for props.ring.regions.iter().map(|region| html! {
                 <text class="region-words" x={px(region.label.x)} y={px(region.label.y)}>{ &region.text }</text>
             }) }</g>
             <g>{ for clients.iter().map(line).map(|(from, to)| svg_line("client-wire", from, to)) }</g>
-            <g>{ for pairs.into_iter().map(|(a, b)| html! { <LinkPicture key={format!("{a}-{b}")} ..link_picture_props(props, a, b, &notes) /> }) }</g>
+            <g>
+                { for pairs.into_iter().map(|(a, b)| html! {
+                    <LinkPicture key={format!("{a}-{b}")} ..link_picture_props(props, a, b, &notes) />
+                }) }
+            </g>
             { render_link_targets(&targets, props.selection, &props.dispatch) }
         </g>
     }

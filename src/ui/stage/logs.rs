@@ -30,7 +30,9 @@ pub fn LogPicture(props: &LogPictureProps) -> Html {
     let rows = shapes_by_row(logs, size, named);
     let glow = is_highlighted.then(|| {
         let it = entries_area(logs, size).inset(-3.0);
-        html! { <rect class="glow" x={px(it.left)} y={px(it.top)} width={px(it.width())} height={px(it.height())} rx="9" /> }
+        html! {
+            <rect class="glow" x={px(it.left)} y={px(it.top)} width={px(it.width())} height={px(it.height())} rx="9" />
+        }
     });
 
     html! {
@@ -56,7 +58,16 @@ fn render_shape(shape: Shape) -> Html {
     match shape {
         Shape::Cell { area, fill, edge } => {
             let style = format!("fill:{};stroke:{}", fill.css(), edge.unwrap_or(Paint::None).css());
-            html! { <rect x={px(area.left)} y={px(area.top)} width={px(area.width())} height={px(area.height())} rx="7" ~style={style} /> }
+            html! {
+                <rect
+                    x={px(area.left)}
+                    y={px(area.top)}
+                    width={px(area.width())}
+                    height={px(area.height())}
+                    rx="7"
+                    ~style={style}
+                />
+            }
         }
         Shape::Text { at, size, is_bold, anchor, paint, text } => {
             let anchor = match anchor {
@@ -73,7 +84,13 @@ fn render_shape(shape: Shape) -> Html {
             html! { <text lang="en" x={px(at.x)} y={px(at.y)} text-anchor="middle" ~style={style}>{ text }</text> }
         }
         Shape::Line { from, to, paint } => html! {
-            <line x1={px(from.x)} y1={px(from.y)} x2={px(to.x)} y2={px(to.y)} ~style={format!("stroke:{}", paint.css())} />
+            <line
+                x1={px(from.x)}
+                y1={px(from.y)}
+                x2={px(to.x)}
+                y2={px(to.y)}
+                ~style={format!("stroke:{}", paint.css())}
+            />
         },
         Shape::Crown { centre } => Icon::Crown.svg_at(centre.x, centre.y, 15.0),
     }

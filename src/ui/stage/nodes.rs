@@ -90,7 +90,11 @@ pub fn NodePicture(props: &NodePictureProps) -> Html {
 
     let ring = r + (5.0 * u).min(r * 0.2);
     html! {
-        <g {class} data-id={view.id.to_string()} transform={format!("translate({} {})", px(view.position.x), px(view.position.y))}>
+        <g
+            {class}
+            data-id={view.id.to_string()}
+            transform={format!("translate({} {})", px(view.position.x), px(view.position.y))}
+        >
             if view.is_selected || view.is_highlighted {
                 { render_outline(view, "glow", ring + 7.0 * u) }
             }
@@ -103,7 +107,13 @@ pub fn NodePicture(props: &NodePictureProps) -> Html {
                 { render_outline(view, "body", r) }
                 if view.disc.has_timer_arc {
                     <circle class="arc-track" r={px(ring)} />
-                    <circle class="arc" r={px(ring)} pathLength="1" transform="rotate(-90)" data-arc={view.id.to_string()} />
+                    <circle
+                        class="arc"
+                        r={px(ring)}
+                        pathLength="1"
+                        transform="rotate(-90)"
+                        data-arc={view.id.to_string()}
+                    />
                 }
             }
             { node_content(view) }
@@ -159,7 +169,14 @@ fn node_content(view: &NodeViewData) -> Html {
             let pitch = r * (1.4 / f64::from(needs)).min(0.32);
             let vote = |index: u32| {
                 let x = pitch * (f64::from(index) - f64::from(needs - 1) / 2.0);
-                html! { <circle class={classes!("vote-dot", (index < has).then_some("has"))} cx={px(x)} cy={px(r * 0.42)} r={px(pitch * 0.34)} /> }
+                html! {
+                    <circle
+                        class={classes!("vote-dot", (index < has).then_some("has"))}
+                        cx={px(x)}
+                        cy={px(r * 0.42)}
+                        r={px(pitch * 0.34)}
+                    />
+                }
             };
             html! { <>{ name(-r * 0.14) }<g>{ for (0..needs).map(vote) }</g></> }
         }
@@ -173,8 +190,13 @@ fn caption_line(view: &NodeViewData, line: &CaptionLine) -> Html {
         Anchor::End => "end",
     };
     html! {
-        <text class={classes!("node-words", line.is_title.then_some("title"))} text-anchor={anchor} fill={line.paint.css()}
-            x={px(line.at.x - view.position.x)} y={px(line.at.y - view.position.y)} font-size={px(line.size)}>{ &line.text }</text>
+        <text class={classes!(
+            "node-words", line.is_title.then_some("title")
+        )} text-anchor={anchor} fill={line.paint.css()}
+            x={px(
+                line.at.x - view.position.x
+            )} y={px(line.at.y - view.position.y)} font-size={px(line.size)}>{ &line.text }
+        </text>
     }
 }
 
@@ -187,7 +209,13 @@ fn status_icons(view: &NodeViewData) -> Html {
     let plate = |class, (x, y): (f64, f64), half_width: f64, text: String| {
         html! {
             <g {class} transform={format!("translate({} {})", px(x), px(y))}>
-                <rect x={px(-half_width * u)} y={px(-10.0 * u)} width={px(2.0 * half_width * u)} height={px(20.0 * u)} rx={px(6.0 * u)} />
+                <rect
+                    x={px(-half_width * u)}
+                    y={px(-10.0 * u)}
+                    width={px(2.0 * half_width * u)}
+                    height={px(20.0 * u)}
+                    rx={px(6.0 * u)}
+                />
                 <text y={px(4.5 * u)}>{ text }</text>
             </g>
         }
@@ -195,7 +223,13 @@ fn status_icons(view: &NodeViewData) -> Html {
 
     html! {
         <>
-            <>{ for view.status_icons.iter().zip(corners).map(|(&(class, icon), at)| icon_badge(class, icon, at, size)) }</>
+            <>
+                {
+                    for view.status_icons.iter()
+                        .zip(corners)
+                        .map(|(&(class, icon), at)| icon_badge(class, icon, at, size))
+                }
+            </>
             { view.voter_set.map(|half| plate(classes!("plate"), (0.0, view.radius - 4.0 * u), 19.0, half.into())) }
             { view.partition_letter.map(|letter| {
                 plate(classes!("plate", "group", format!("group-{letter}")), (-corner, corner), 10.0, letter.into())

@@ -84,12 +84,20 @@ pub fn NameChoice(NameChoiceProps { name, on_close, on_leave }: &NameChoiceProps
                 <input type="text" name="name" autocomplete="name" ~defaultValue={name.as_str()} />
             </label>
             if *is_missing { <p class="notice" role="alert">{ tr!("Write your name first.") }</p> }
-            <p class="soft">{ tr!("A correction applies to all of your tasks, and keeps your work. To add a partner to all of them, write both names with “&” between them. A task whose random seed came from the old name starts again.") }</p>
-            <p class="soft">{ tr!("To work with a partner on one task only, choose “I am someone else” and enter both names. Switch back to your own name in the same way.") }</p>
+            <p class="soft">
+                { tr!("A correction applies to all of your tasks, and keeps your work. To add a partner to all of them, write both names with “&” between them. A task whose random seed came from the old name starts again.") }
+            </p>
+            <p class="soft">
+                { tr!("To work with a partner on one task only, choose “I am someone else” and enter both names. Switch back to your own name in the same way.") }
+            </p>
             <p class="row">
                 <button type="submit" class="button main">{ tr!("Correct my name") }</button>
-                <button type="button" class="button" onclick={on_leave.reform(|_: MouseEvent| ())}>{ tr!("I am someone else") }</button>
-                <button type="button" class="button quiet" onclick={on_close.reform(|_: MouseEvent| ())}>{ tr!("Cancel") }</button>
+                <button type="button" class="button" onclick={on_leave.reform(|_: MouseEvent| ())}>
+                    { tr!("I am someone else") }
+                </button>
+                <button type="button" class="button quiet" onclick={on_close.reform(|_: MouseEvent| ())}>
+                    { tr!("Cancel") }
+                </button>
             </p>
         </form>
     }

@@ -79,18 +79,37 @@ impl Component for StoredTextArea {
         html! {
             <>
                 if !self.can_store {
-                    <p class="notice" role="alert">{ tr!("This browser cannot store your edits here. Copy the text to keep it.") }</p>
+                    <p class="notice" role="alert">
+                        { tr!("This browser cannot store your edits here. Copy the text to keep it.") }
+                    </p>
                 }
                 <label class="field"><span>{ *label }</span>
-                    <textarea lang="en" rows={rows.to_string()} spellcheck="false" value={self.text.clone()} {oninput} />
+                    <textarea
+                        lang="en"
+                        rows={rows.to_string()}
+                        spellcheck="false"
+                        value={self.text.clone()}
+                        {oninput}
+                    />
                 </label>
                 if !given.is_empty() && !is_same_text(given, &self.text) {
                     <p class="row soft">
                         <span>{ tr!("You have edited this text.") }</span>
-                        <button type="button" class="button small quiet" onclick={ctx.link().callback(|_| TextAreaMsg::Revert)}>{ tr!("Discard edits") }</button>
+                        <button
+                            type="button"
+                            class="button small quiet"
+                            onclick={ctx.link().callback(|_| TextAreaMsg::Revert)}
+                        >
+                            { tr!("Discard edits") }
+                        </button>
                     </p>
                 }
-                <OtherVersion keys={vec![self.draft.key().clone()]} text={self.text.clone()} on_switch={edit} class="notice plain" />
+                <OtherVersion
+                    keys={vec![self.draft.key().clone()]}
+                    text={self.text.clone()}
+                    on_switch={edit}
+                    class="notice plain"
+                />
             </>
         }
     }

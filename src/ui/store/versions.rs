@@ -61,7 +61,9 @@ pub fn OtherVersion(
         <div class={classes!(*class, "other-version")} role="status">
             <span>{ tr!("Another version of this text is kept.") }</span>
             <button type="button" class="button small quiet" onclick={switch}>{ tr!("Switch versions") }</button>
-            <button type="button" class="button small quiet" onclick={discard}>{ tr!("Delete the other version") }</button>
+            <button type="button" class="button small quiet" onclick={discard}>
+                { tr!("Delete the other version") }
+            </button>
         </div>
     }
 }

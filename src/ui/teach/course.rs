@@ -24,9 +24,16 @@ pub fn render_page((): ()) -> Html {
     html! {
         <main class="page teach">
             <h1>{ "For teachers" }</h1>
-            <p class="lead">{ "Each lab has a lesson, two challenges, and notes: a five-minute demo, what students get wrong, and what the model leaves out." }</p>
+            <p class="lead">
+                {
+                    "Each lab has a lesson, two challenges, and notes: a five-minute demo, what students get wrong, and what the model leaves out."
+                }
+            </p>
             if has_manual {
-                <p class="row on-screen"><a class="button main" href="manual/first_class/">{ "Your first class" }</a><a class="button" href="manual/">{ "Manual" }</a></p>
+                <p class="row on-screen">
+                    <a class="button main" href="manual/first_class/">{ "Your first class" }</a>
+                    <a class="button" href="manual/">{ "Manual" }</a>
+                </p>
             }
             { render_navigation(vec![
                 ("#/course/all".into(), "All labs"),
@@ -47,7 +54,9 @@ pub fn render_page((): ()) -> Html {
             <>{ for sections().map(render_section) }</>
             <h2 class="on-screen">{ "Translations" }</h2>
             <p class="row on-screen">
-                <button type="button" class="button" onclick={|_| crate::language::ask_for_files()}>{ "Preview translation files" }</button>
+                <button type="button" class="button" onclick={|_| crate::language::ask_for_files()}>
+                    { "Preview translation files" }
+                </button>
                 { crate::manual::link("translating", "button quiet") }
             </p>
         </main>
@@ -82,7 +91,9 @@ fn render_lab_entry(lab: &'static Listing) -> Html {
             <p class="soft">{ lab.summary }</p>
             <ul class="plain">
                 <>{ for lessons_of(lab.id).map(|it| html! { <li>{ "Lesson: " }{ render_lesson_links(it) }</li> }) }</>
-                <>{ for challenges_of(lab.id).map(|it| html! { <li>{ "Challenge: " }{ render_task_link(it) }</li> }) }</>
+                <>
+                    { for challenges_of(lab.id).map(|it| html! { <li>{ "Challenge: " }{ render_task_link(it) }</li> }) }
+                </>
             </ul>
         </>
     }
@@ -116,12 +127,21 @@ impl Component for TermPlan {
                 <label class="menu on-screen"><span>{ "Weeks" }</span>
                     <select {onchange}>
                         { for allowed_week_counts(catalogue::listing().len()).map(|weeks| html! {
-                            <option value={weeks.to_string()} selected={weeks == self.weeks}>{ weeks.to_string() }</option>
+                            <option value={weeks.to_string()} selected={weeks == self.weeks}>
+                                { weeks.to_string() }
+                            </option>
                         }) }
                     </select>
                 </label>
                 <table class="term">
-                    <thead><tr><th scope="col">{ "Week" }</th><th scope="col">{ "Section" }</th><th scope="col">{ "In class: a demo, then the lesson" }</th><th scope="col">{ "At home" }</th></tr></thead>
+                    <thead>
+                        <tr>
+                            <th scope="col">{ "Week" }</th>
+                            <th scope="col">{ "Section" }</th>
+                            <th scope="col">{ "In class: a demo, then the lesson" }</th>
+                            <th scope="col">{ "At home" }</th>
+                        </tr>
+                    </thead>
                     <tbody>{ for schedule(self.weeks).into_iter().enumerate().map(render_week_row) }</tbody>
                 </table>
             </section>
@@ -141,7 +161,11 @@ fn render_week_row((index, week): (usize, Week)) -> Html {
             <td><ul class="plain">{ for lessons.map(|(lab, it)| html! {
                 <li><a href={format!("#{}", teach_hash(lab.id))}>{ lab.title }</a>{ ": " }{ render_task_link(it) }</li>
             }) }</ul></td>
-            <td><ul class="plain">{ for week.homework.iter().map(|it| html! { <li>{ render_task_link(it) }</li> }) }</ul></td>
+            <td>
+                <ul class="plain">
+                    { for week.homework.iter().map(|it| html! { <li>{ render_task_link(it) }</li> }) }
+                </ul>
+            </td>
         </tr>
     }
 }

@@ -28,7 +28,9 @@ pub use guide::register as register_guide;
 
 chunk! {
     /// The lazily loaded chunk that contains the teachers' pages and their texts.
-    TEACH: TeachChunk = TeachChunk { course: course::render_page, guide: guide::render_page, notes: notes::render_page }, in teach
+    TEACH: TeachChunk = TeachChunk {
+        course: course::render_page, guide: guide::render_page, notes: notes::render_page
+    }, in teach
 }
 
 chunk! {
@@ -99,7 +101,9 @@ fn render_lesson_links(lesson: &Listed) -> Html {
     html! {
         <>
             { render_task_link(lesson) }
-            <a class="on-screen" href={format!("#{}", worksheet_hash(lesson.id))}>{ "Worksheet" }<span class="unseen">{ format!(": {}", lesson.title) }</span></a>
+            <a class="on-screen" href={format!("#{}", worksheet_hash(lesson.id))}>
+                { "Worksheet" }<span class="unseen">{ format!(": {}", lesson.title) }</span>
+            </a>
         </>
     }
 }

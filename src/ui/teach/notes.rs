@@ -23,10 +23,14 @@ pub fn render_page(lab: &'static Lab) -> Html {
                 (format!("#{}?seed=1", lab_hash(lab.id)), "Open the lab"),
                 ("#/teach".into(), "For teachers"),
             ]) }
-            <p class="on-screen">{ "The buttons that these notes name appear when you open the lab. In the story, press Explore first." }</p>
+            <p class="on-screen">
+                { "The buttons that these notes name appear when you open the lab. In the story, press Explore first." }
+            </p>
             <ul class="plain">
                 <>{ for lessons_of(lab.id).map(|it| html! { <li>{ "Lesson: " }{ render_lesson_links(it) }</li> }) }</>
-                <>{ for challenges_of(lab.id).map(|it| html! { <li>{ "Challenge: " }{ render_task_link(it) }</li> }) }</>
+                <>
+                    { for challenges_of(lab.id).map(|it| html! { <li>{ "Challenge: " }{ render_task_link(it) }</li> }) }
+                </>
             </ul>
             <section class="on-screen">
                 <h2>{ "The story as slides" }</h2>

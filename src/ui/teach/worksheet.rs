@@ -83,12 +83,22 @@ impl Component for Worksheet {
                 <div class="stack on-screen">
                     <h1>{ "Worksheet" }</h1>
                     { render_navigation(vec![("#/teach".into(), "For teachers")]) }
-                    if is_own { <StoredTextArea label="The text of your lesson" rows=14 on_change={ctx.link().callback(WorksheetMsg::SetText)} /> }
+                    if is_own {
+                        <StoredTextArea
+                            label="The text of your lesson"
+                            rows=14
+                            on_change={ctx.link().callback(WorksheetMsg::SetText)}
+                        />
+                    }
                     <div class="row">
                         <button type="button" class="button" onclick={make(Edition::Sheet)}>{ "Worksheet" }</button>
                         <button type="button" class="button" onclick={make(Edition::Key)}>{ "Answer key" }</button>
                     </div>
-                    if let Err(errors) = &self.result { <div class="stack" role="status">{ for errors.iter().map(|why| html! { <p class="notice">{ why }</p> }) }</div> }
+                    if let Err(errors) = &self.result {
+                        <div class="stack" role="status">
+                            { for errors.iter().map(|why| html! { <p class="notice">{ why }</p> }) }
+                        </div>
+                    }
                 </div>
                 if let Ok(sheet) = &self.result { { sheet.clone() } }
             </main>

@@ -83,7 +83,11 @@ impl ChainProps {
         let stage = step.stage.word().replace(' ', "-");
         let meaning = stage_meaning(step.stage);
         let Some(occurrence) = &step.reached else {
-            return html! { <li key={step.title()} data-stage-name={stage}><span title={meaning}>{ content }<span class="unseen">{ ": " }{ tr!("not reached") }</span></span></li> };
+            return html! {
+                <li key={step.title()} data-stage-name={stage}>
+                    <span title={meaning}>{ content }<span class="unseen">{ ": " }{ tr!("not reached") }</span></span>
+                </li>
+            };
         };
 
         let name = with_run_name(&self.run_name, &format!("{} {}", step.title(), step.when()));
@@ -117,8 +121,15 @@ pub fn Chain(props: &ChainProps) -> Html {
                 { for props.steps.iter().map(|step| props.render_step(step)) }
             </ol>
             if let Some(damage) = &props.damage {
-                <Menu class="damage up end" button={classes!("tag", "is-fault")} name={AttrValue::from(with_run_name(&props.run_name, &tr!("Lasting damage: {damage}")))}
-                    label={html! { <><span class="roomy">{ tr!("Lasting damage") }</span><span class="compact">{ tr!("Damage") }</span></> }}>
+                <Menu class="damage up end" button={classes!("tag", "is-fault")} name={AttrValue::from(
+                    with_run_name(&props.run_name, &tr!("Lasting damage: {damage}"))
+                )}
+                    label={html! {
+                        <>
+                            <span class="roomy">{ tr!("Lasting damage") }</span>
+                            <span class="compact">{ tr!("Damage") }</span>
+                        </>
+                    }}>
                     <p>{ tr!("Lasting damage: {damage}") }</p>
                     { MenuItem::new(Icon::Question, tr!("What caused this?")).into_button(props.ask(Question::Damage)) }
                 </Menu>

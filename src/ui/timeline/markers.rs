@@ -143,7 +143,11 @@ impl Markers {
                 .map_or_else(|| format!("at {}", range.start), |index| index.to_string());
             let done: Vec<&str> =
                 group.iter().filter(|it| it.chip_index.is_some()).map(|it| it.text).collect();
-            html! { <li {key} data-actions={done.join("\n")} ~style={format!("left:{}px", px(x))}>{ self.render_marker(shown, text, fits, is_tab_stop, scale, width) }</li> }
+            html! {
+                <li {key} data-actions={done.join("\n")} ~style={format!("left:{}px", px(x))}>
+                    { self.render_marker(shown, text, fits, is_tab_stop, scale, width) }
+                </li>
+            }
         };
 
         html! {
@@ -198,7 +202,11 @@ impl Markers {
                 label = placed.label(self.lab),
                 time = format_clock(placed.time)
             );
-            return html! { <span class={classes!(class, "ahead")} role="img" aria-label={name.clone()} title={name}>{ icon.html() }{ text }</span> };
+            return html! {
+                <span class={classes!(class, "ahead")} role="img" aria-label={name.clone()} title={name}>
+                    { icon.html() }{ text }
+                </span>
+            };
         };
 
         let chip = &self.chips[index];
@@ -223,9 +231,13 @@ impl Markers {
 
         let drop = edit.reform(|_: PointerEvent| MarkerMsg::Release);
         html! {
-            <button type="button" class={classes!(class, chip.ahead.then_some("ahead"), chip.refused.as_ref().map(|_| "refused"))}
+            <button type="button" class={classes!(
+                class, chip.ahead.then_some("ahead"), chip.refused.as_ref().map(|_| "refused")
+            )}
                 data-chip={index.to_string()} data-step={chip.step.map(|step| step.to_string())}
-                aria-label={name.clone()} title={fault.map_or(name, |it| it.label(self.lab))} tabindex={if is_tab_stop { "0" } else { "-1" }}
+                aria-label={name.clone()} title={fault.map_or(
+                    name, |it| it.label(self.lab)
+                )} tabindex={if is_tab_stop { "0" } else { "-1" }}
                 onclick={edit.reform(move |_: MouseEvent| MarkerMsg::Click(index))}
                 onfocus={edit.reform(move |_: FocusEvent| MarkerMsg::Focus(index))}
                 {onpointerdown} {onpointermove} onpointerup={drop.clone()} onpointercancel={drop}>

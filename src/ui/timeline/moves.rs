@@ -37,11 +37,16 @@ pub fn MoveTrack(props: &MoveTrackProps) -> Html {
     let length = scale.length();
 
     let at = |number: usize| format!("--at:{}", decimal(number as f64 / length as f64, 4));
-    let signs = actions.iter().enumerate().filter(|(_, (time, _))| has_move_at(&scale, *time)).map(|(index, (time, words))| {
+    let signs = actions.iter()
+        .enumerate()
+        .filter(|(_, (time, _))| has_move_at(&scale, *time))
+        .map(|(index, (time, words))| {
         let number = scale.number_at(*time);
         let is_refused = markers.chips.get(index).is_some_and(|chip| chip.refused.is_some());
         let shape = if MoveScale::is_dot(words) { "move-dot" } else { "move-pin" };
-        html! { <i class={classes!(shape, (number > current || is_refused).then_some("unmade"))} ~style={at(number)} /> }
+        html! {
+            <i class={classes!(shape, (number > current || is_refused).then_some("unmade"))} ~style={at(number)} />
+        }
     });
 
     let is_clear = |number: &usize| {
@@ -67,8 +72,11 @@ pub fn MoveTrack(props: &MoveTrackProps) -> Html {
                     <>{ for signs }</>
                     <>{ for ticks.map(|number| html! { <span ~style={at(number)}>{ number }</span> }) }</>
                 </div>
-                <input type="range" class="scrubber" min="0" max={length.to_string()} value={current.to_string()} {oninput}
-                    aria-label={tr!("Position in the run")} aria-valuetext={tr!("Move {current} of {count}, event {position}, {description}", description = clock.last_event)} />
+                <input type="range" class="scrubber" min="0" max={length.to_string()} value={current.to_string()}
+                {oninput}
+                    aria-label={tr!("Position in the run")} aria-valuetext={tr!(
+                        "Move {current} of {count}, event {position}, {description}", description = clock.last_event
+                    )} />
                 { render_markers(markers.clone(), &scale, width) }
                 <div class="playhead" ~style={at(current)}>
                     { render_playhead(clock, html! { { tr!("Move {current}") } }, &markers.dispatch) }

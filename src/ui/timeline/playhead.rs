@@ -40,9 +40,15 @@ pub fn render_playhead(clock: &TimelineState, label: Html, dispatch: &Callback<M
                 if clock.position_and_step_count.is_some() {
                     { add.into_button(on(true, || Msg::Panel(PanelMsg::SetDialog(Some(Dialog::EditAction(None)))))) }
                 }
-                { MenuItem::new(Icon::Undo, tr!("Undo the last action")).into_button(on(clock.can_undo, || Msg::from(Edit::Undo))) }
+                {
+                    MenuItem::new(Icon::Undo, tr!("Undo the last action"))
+                        .into_button(on(clock.can_undo, || Msg::from(Edit::Undo)))
+                }
                 { MenuItem::new(Icon::Redo, tr!("Redo")).into_button(on(clock.can_redo, || Msg::from(Edit::Redo))) }
-                { MenuItem::new(Icon::Broom, tr!("Clear my faults")).into_button(on(clock.has_user_faults, || Msg::from(Edit::ClearFaults))) }
+                {
+                    MenuItem::new(Icon::Broom, tr!("Clear my faults"))
+                        .into_button(on(clock.has_user_faults, || Msg::from(Edit::ClearFaults)))
+                }
             </div>
             if let Some((position, end)) = clock.position_and_step_count {
                 <p class="eyebrow">{ tr!("Event {position} of {end}") }</p>

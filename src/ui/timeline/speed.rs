@@ -32,7 +32,9 @@ pub fn SpeedMenu(props: &SpeedMenuProps) -> Html {
     let word = labels::speed_label(props.pace);
     let is_automatic = props.is_automatic == Some(true);
     let name = if is_automatic { tr!("Speed: Auto {word}") } else { tr!("Speed: {word}") };
-    let label = html! { <>if is_automatic { <small>{ tr!("Auto") }{ " " }</small> }<span>{ word }</span>{ Icon::Down.html() }</> };
+    let label = html! {
+        <>if is_automatic { <small>{ tr!("Auto") }{ " " }</small> }<span>{ word }</span>{ Icon::Down.html() }</>
+    };
 
     let set_mode = play.reform(move |is_automatic| {
         if is_automatic {
@@ -50,13 +52,16 @@ pub fn SpeedMenu(props: &SpeedMenuProps) -> Html {
         <Menu class="pace end up" {name} {label}>
             <div class="speed">
                 if props.is_automatic.is_some() {
-                    { segmented_control(tr!("Speed"), [(true, msg!("Automatic")), (false, msg!("Fixed"))], &is_automatic, &set_mode) }
+                    { segmented_control(
+                        tr!("Speed"), [(true, msg!("Automatic")), (false, msg!("Fixed"))], &is_automatic, &set_mode
+                    ) }
                 }
                 <div class="setting">
                     <span aria-hidden="true">{ tr!("1 s on screen is") }</span>
                     <span class="value" aria-hidden="true">{ SPEEDS[speed].to_string() }</span>
                     <div class="slider" ~style={filled}>
-                        <input type="range" min="0" max={(SPEEDS.len() - 1).to_string()} value={speed.to_string()} {oninput}
+                        <input type="range" min="0" max={(SPEEDS.len() - 1).to_string()} value={speed.to_string()}
+                        {oninput}
                             aria-label={tr!("1 s on screen is")} aria-valuetext={SPEEDS[speed].to_string()} />
                     </div>
                 </div>
@@ -64,7 +69,12 @@ pub fn SpeedMenu(props: &SpeedMenuProps) -> Html {
             <div class="zoom">
                 <hr />
                 <p class="eyebrow">{ tr!("Zoom") }</p>
-                { segmented_control(tr!("Zoom"), [(false, msg!("Whole run")), (true, msg!("Around the playhead"))], &props.zooms_to_playhead, &play.reform(PlaybackMsg::ZoomToPlayhead)) }
+                { segmented_control(
+                    tr!("Zoom"),
+                    [(false, msg!("Whole run")), (true, msg!("Around the playhead"))],
+                    &props.zooms_to_playhead,
+                    &play.reform(PlaybackMsg::ZoomToPlayhead)
+                ) }
             </div>
         </Menu>
     }

@@ -113,12 +113,27 @@ pub fn Track(props: &TrackProps) -> Html {
                     for band in &props.bands { <b>{ band.name.clone() }</b> }
                 }
             </p>
-            <div class="track" ref={track_ref} ~style={format!("height:{}px", px(height))} {onpointerdown} {onpointermove} {onpointerup}>
+            <div
+                class="track"
+                ref={track_ref}
+                ~style={format!("height:{}px", px(height))}
+                {onpointerdown}
+                {onpointermove}
+                {onpointerup}
+            >
                 { render_track_svg(props, width / unit, height / unit) }
                 { render_scrubber(props) }
-                { props.markers.render(scale, width, &|time, _| (scale.fraction_at(time), (scale.from..=scale.to).contains(&time))) }
+                { props.markers.render(
+                    scale, width, &|time, _| (scale.fraction_at(time), (scale.from..=scale.to).contains(&time))
+                ) }
                 <div class="playhead" data-playhead={format!("{} {} {width:.0}", scale.from.0, scale.to.0)}>
-                    { render_playhead(&props.clock, html! { <span class="clock" data-clock="" aria-hidden={props.clock.playing_since.map(|_| "true")} /> }, &props.dispatch) }
+                    { render_playhead(
+                        &props.clock,
+                        html! {
+                            <span class="clock" data-clock="" aria-hidden={props.clock.playing_since.map(|_| "true")} />
+                        },
+                        &props.dispatch
+                    ) }
                 </div>
             </div>
         </div>
@@ -185,7 +200,11 @@ fn render_track_svg(props: &TrackProps, width: f64, height: f64) -> Html {
 
         // Omit an axis label if the playhead's time label would cover it.
         let clearance = if anchor == "middle" { 58.0 } else { 76.0 };
-        html! { if (at - now).abs() > clearance { <text x={px(at)} y={px(height - 5.0)} text-anchor={anchor}>{ label }</text> } }
+        html! {
+            if (at - now).abs() > clearance {
+                <text x={px(at)} y={px(height - 5.0)} text-anchor={anchor}>{ label }</text>
+            }
+        }
     };
 
     html! {
@@ -193,7 +212,12 @@ fn render_track_svg(props: &TrackProps, width: f64, height: f64) -> Html {
             <>{ for props.bands.iter().enumerate().map(band) }</>
             <path class="pins" d={pins} /><path class="spans" d={spans} />
             for moment in props.moments.iter().filter(|it| (props.scale.from..=props.scale.to).contains(it)) {
-                <circle class={classes!("moment", (*moment > props.clock.time).then_some("ahead"))} cx={px(x(*moment))} cy={px(FIRST_LINE_Y)} r="4" />
+                <circle
+                    class={classes!("moment", (*moment > props.clock.time).then_some("ahead"))}
+                    cx={px(x(*moment))}
+                    cy={px(FIRST_LINE_Y)}
+                    r="4"
+                />
             }
             <>{ for props.scale.ticks(width).into_iter().map(tick) }</>
         </svg>

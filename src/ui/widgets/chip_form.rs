@@ -50,7 +50,9 @@ fn render_edit_view(props: &ChipFormProps, index: usize, chip: &Chip) -> Html {
                 <p class="notice">{ with_quotation_marks(&tr!("Not done: {why}.")) }</p>
             }
             if chip.scripted {
-                <p class="soft">{ tr!("This action is part of the scenario. If you change it, it becomes your own action.") }</p>
+                <p class="soft">
+                    { tr!("This action is part of the scenario. If you change it, it becomes your own action.") }
+                </p>
             }
             <div class="row">
                 { act(tr!("Earlier"), Icon::Back, ChipAction::Move(-1)) }
@@ -110,7 +112,14 @@ fn render_fields_form(props: &ChipFormProps, index: usize, chip: &Chip) -> Html 
         <form class="stack" {onsubmit}>
             <div class="row act-fields">
                 <label class="field"><span>{ tr!("time of an action" => "At") }</span>
-                    <input type="text" class="number" name="time" aria-label={tr!("At, time")} ~defaultValue={chip.time.to_script()} autofocus=true />
+                    <input
+                        type="text"
+                        class="number"
+                        name="time"
+                        aria-label={tr!("At, time")}
+                        ~defaultValue={chip.time.to_script()}
+                        autofocus=true
+                    />
                 </label>
                 <>{ for fields.iter().enumerate().map(|(index, field)| render_field_input(props, index, field)) }</>
                 <button type="submit" class="button main">{ tr!("verb: change an action" => "Change") }</button>
@@ -200,10 +209,22 @@ fn render_add_form(props: &ChipFormProps) -> Html {
         <>
             <form class="row act-fields" {onsubmit}>
                 <label class="field"><span>{ tr!("time of an action" => "At") }</span>
-                    <input type="text" class="number" name="time" aria-label={tr!("At, time")} ~defaultValue={props.now.to_script()} />
+                    <input
+                        type="text"
+                        class="number"
+                        name="time"
+                        aria-label={tr!("At, time")}
+                        ~defaultValue={props.now.to_script()}
+                    />
                 </label>
                 <label class="field"><span>{ tr!("label of the field for an action" => "Do") }</span>
-                    <input type="text" name="words" lang="en" ~defaultValue={"crash leader".to_string()} autofocus=true />
+                    <input
+                        type="text"
+                        name="words"
+                        lang="en"
+                        ~defaultValue={"crash leader".to_string()}
+                        autofocus=true
+                    />
                 </label>
                 <button type="submit" class="button main">{ tr!("Add") }</button>
             </form>

@@ -42,7 +42,9 @@ pub fn CompareDialog(props: &CompareDialogProps) -> Html {
             if lab.variants.iter().any(|it| it.kind == VariantKind::AsPrinted) {
                 { super::explain_course(lab) }
             }
-            <ul class="suggestions">{ for suggestions(&props.setup).into_iter().map(|it| render_suggestion(props, it)) }</ul>
+            <ul class="suggestions">
+                { for suggestions(&props.setup).into_iter().map(|it| render_suggestion(props, it)) }
+            </ul>
             { render_lab_comparisons(lab) }
             <h3>{ tr!("Your actions with another variant") }</h3>
             { render_main_variants(props) }
@@ -54,16 +56,31 @@ pub fn CompareDialog(props: &CompareDialogProps) -> Html {
                             <option value="">{ tr!("no parameter" => "none") }</option>
                             <>{ for lab.params.iter().map(|param| {
                                 let now = keyword_label(&param.text(props.setup.param(param.name)));
-                                html! { <option value={param.name}>{ tr!("{label} (now {now} {unit})", label = translate(param.label), unit = translate(param.unit)) }</option> }
+                                html! {
+                                    <option value={param.name}>
+                                        { tr!(
+                                            "{label} (now {now} {unit})",
+                                            label = translate(param.label),
+                                            unit = translate(param.unit)
+                                        ) }
+                                    </option>
+                                }
                             }) }</>
                         </select>
                     </label>
-                    <label class="field"><span>{ tr!("New value") }</span><input name="value" inputmode="numeric" /></label>
+                    <label class="field">
+                        <span>{ tr!("New value") }</span><input name="value" inputmode="numeric" />
+                    </label>
                 </div>
                 <details>
                     <summary>{ tr!("Advanced") }</summary>
                     <label class="field"><span>{ tr!("More parameters, or a seed") }</span>
-                        <input name="more" lang="en" placeholder={format!("name=value seed={seed}")} autocomplete="off" />
+                        <input
+                            name="more"
+                            lang="en"
+                            placeholder={format!("name=value seed={seed}")}
+                            autocomplete="off"
+                        />
                     </label>
                 </details>
                 <div class="row"><button type="submit" class="button main">{ tr!("Compare settings") }</button></div>
@@ -80,7 +97,13 @@ fn render_suggestion(
     let onclick = props.dispatch.reform(move |_: MouseEvent| {
         Msg::Comparison(ComparisonMsg::CompareWith(setup.clone(), witness))
     });
-    html! { <li><button type="button" {onclick}><b>{ translate(&title) }</b>{ " " }<small>{ render_prose(translate(&shows)) }</small></button></li> }
+    html! {
+        <li>
+            <button type="button" {onclick}>
+                <b>{ translate(&title) }</b>{ " " }<small>{ render_prose(translate(&shows)) }</small>
+            </button>
+        </li>
+    }
 }
 
 /// Returns the variants other than the current one: the mutations if `mutations` is true, and the remaining variants
@@ -98,7 +121,9 @@ fn other_variants(
 
 /// Renders the variants that are not mutations: the algorithm as printed in the course text, and its corrected version.
 fn render_main_variants(props: &CompareDialogProps) -> Html {
-    html! { <ul class="stack">{ for other_variants(props, false).map(|variant| self::render_variant(props, variant)) }</ul> }
+    html! {
+        <ul class="stack">{ for other_variants(props, false).map(|variant| self::render_variant(props, variant)) }</ul>
+    }
 }
 
 /// Lists the mutations, each of which has one deliberate bug.
@@ -110,8 +135,16 @@ fn render_mutations(props: &CompareDialogProps) -> Html {
 
     html! {
         <details>
-            <summary>{ trn!(count, "{count} mutations, each with one deliberate bug", "{count} mutations, each with one deliberate bug") }</summary>
-            <ul class="stack">{ for other_variants(props, true).map(|variant| self::render_variant(props, variant)) }</ul>
+            <summary>
+                { trn!(
+                    count,
+                    "{count} mutations, each with one deliberate bug",
+                    "{count} mutations, each with one deliberate bug"
+                ) }
+            </summary>
+            <ul class="stack">
+                { for other_variants(props, true).map(|variant| self::render_variant(props, variant)) }
+            </ul>
         </details>
     }
 }
@@ -131,7 +164,9 @@ fn render_variant(props: &CompareDialogProps, variant: &Variant) -> Html {
     html! {
         <li class="stack compare-variant">
             <div class="row">
-                <button type="button" class="button" {onclick}>{ tr!("Compare with {variant}", variant = keyword_label(variant.name)) }</button>
+                <button type="button" class="button" {onclick}>
+                    { tr!("Compare with {variant}", variant = keyword_label(variant.name)) }
+                </button>
                 <span class="small soft">{ render_prose(translate(variant.what)) }</span>
             </div>
             if !variant.witnesses.is_empty() {
@@ -145,7 +180,11 @@ fn render_variant(props: &CompareDialogProps, variant: &Variant) -> Html {
                             });
                             html! {
                                 <li><button type="button" class="button small quiet compare-witness" {onclick}>
-                                    { tr!("{label}: {value}", label = keyword_label(witness.flaw), value = translate(witness.shows)) }
+                                    { tr!(
+                                        "{label}: {value}",
+                                        label = keyword_label(witness.flaw),
+                                        value = translate(witness.shows)
+                                    ) }
                                 </button></li>
                             }
                         }) }
@@ -166,7 +205,11 @@ fn render_lab_comparisons(lab: &Lab) -> Html {
                 html! {
                     <section class="stack">
                         <h3>{ tr!("Another algorithm") }</h3>
-                        <p><a class="button" href={format!("#{}", compare_hash(pair.id, &[]))}>{ titles }</a>{ " " }{ translate(pair.summary) }</p>
+                        <p>
+                            <a class="button" href={format!("#{}", compare_hash(pair.id, &[]))}>{ titles }</a>
+                            { " " }
+                            { translate(pair.summary) }
+                        </p>
                     </section>
                 }
             }) }

@@ -82,7 +82,11 @@ pub fn Help(props: &HelpProps) -> Html {
             <label class="field row">
                 <span>{ tr!("Motion") }</span>
                 <select onchange={motion}>
-                    { for [(Motion::Auto, tr!("Automatic")), (Motion::Reduce, tr!("amount of motion" => "Reduced")), (Motion::Full, tr!("amount of motion" => "Full"))].into_iter().map(|(motion, word)| html! {
+                    { for [
+                        (Motion::Auto, tr!("Automatic")),
+                        (Motion::Reduce, tr!("amount of motion" => "Reduced")),
+                        (Motion::Full, tr!("amount of motion" => "Full"))
+                    ].into_iter().map(|(motion, word)| html! {
                         <option value={motion.word()} selected={motion == props.settings.motion}>{ word }</option>
                     }) }
                 </select>
@@ -91,7 +95,9 @@ pub fn Help(props: &HelpProps) -> Html {
                 <span>{ tr!("Screen reader announcements during playback") }</span>
                 <select onchange={announce}>
                     { for Level::ALL.into_iter().map(|level| html! {
-                        <option value={level.id()} selected={level == props.settings.announcement_level}>{ translate(level.word()) }</option>
+                        <option value={level.id()} selected={level == props.settings.announcement_level}>
+                            { translate(level.word()) }
+                        </option>
                     }) }
                 </select>
             </label>
@@ -99,7 +105,9 @@ pub fn Help(props: &HelpProps) -> Html {
                 <input type="checkbox" checked={props.settings.character_keys_enabled} {onchange} />
                 { tr!("Use single-key shortcuts while the stage has focus") }
             </label>
-            <p>{ tr!("With a screen reader, press Tab until you hear a node. The keys below then reach the picture. Enter leads to the node's actions, and Escape leaves the picture.") }</p>
+            <p>
+                { tr!("With a screen reader, press Tab until you hear a node. The keys below then reach the picture. Enter leads to the node's actions, and Escape leaves the picture.") }
+            </p>
             <>{ for Scope::ALL.into_iter().map(|scope| render_shortcuts(scope, props.is_comparison)) }</>
         </>
     }
@@ -121,7 +129,20 @@ fn render_shortcuts(scope: Scope, is_comparison: bool) -> Html {
             <h2 class="keys-head">{ scope.heading() }</h2>
             <dl class="keys">
                 { for bindings.into_iter().map(|binding| html! {
-                    <div><dt><kbd>{ if binding.label == "Delete" { tr!("keyboard key" => "Delete") } else { translate(binding.label) } }</kbd></dt><dd>{ translate(binding.description) }</dd></div>
+                    <div>
+                        <dt>
+                            <kbd>
+                                {
+                                    if binding.label == "Delete" {
+                                        tr!("keyboard key" => "Delete")
+                                    } else {
+                                        translate(binding.label)
+                                    }
+                                }
+                            </kbd>
+                        </dt>
+                        <dd>{ translate(binding.description) }</dd>
+                    </div>
                 }) }
             </dl>
         </section>
@@ -172,7 +193,10 @@ pub fn CommandDialog(props: &CommandDialogProps) -> Html {
             </label>
             <dl class="claims">
                 { for commands.iter().map(|command| html! {
-                    <div><dt><code lang="en">{ command.name }</code></dt><dd>{ render_prose(translate(command.means)) }</dd></div>
+                    <div>
+                        <dt><code lang="en">{ command.name }</code></dt>
+                        <dd>{ render_prose(translate(command.means)) }</dd>
+                    </div>
                 }) }
             </dl>
             <div class="row"><button type="submit" class="button main">{ tr!("Send") }</button></div>

@@ -109,7 +109,9 @@ fn render_action_form(
 
     html! {
         <form class="acts-form" {onsubmit}>
-            { render_text_field(label, "number", values[1].to_string(), tr!("{label}: {value}", label = words, value = label)) }
+            { render_text_field(
+                label, "number", values[1].to_string(), tr!("{label}: {value}", label = words, value = label)
+            ) }
             <div class="row">
                 { render_preset_buttons("number", values) }
                 <button type="submit" class="button small main">{ words }</button>
@@ -142,7 +144,12 @@ fn render_lab_fault_form(props: &NodeFormProps, fault: &'static Definition) -> H
 
     html! {
         <form class="row" {onsubmit}>
-            <input type={kind} name="words" aria-label={tr!("Fault: {fault}", fault = fault.name)} ~defaultValue={fault.example()} />
+            <input
+                type={kind}
+                name="words"
+                aria-label={tr!("Fault: {fault}", fault = fault.name)}
+                ~defaultValue={fault.example()}
+            />
             <button type="submit" class="button small">
                 { label }
             </button>
@@ -202,10 +209,19 @@ pub fn LinkForm(props: &LinkFormProps) -> Html {
             <form class="facts" {onsubmit}>
                 <h2>{ tr!("Effects on messages") }</h2>
                 <div class="acts-form two">
-                    { render_text_field(tr!("Latency: 10ms, 5ms..15ms, pareto:5ms,1.5"), "latency", now.latency.to_string(), tr!("Latency").into()) }
+                    { render_text_field(
+                        tr!("Latency: 10ms, 5ms..15ms, pareto:5ms,1.5"),
+                        "latency",
+                        now.latency.to_string(),
+                        tr!("Latency").into()
+                    ) }
                     { render_text_field(tr!("Loss"), "loss", now.loss.to_string(), tr!("Loss").into()) }
-                    { render_text_field(tr!("Duplication"), "duplication", now.duplication.to_string(), tr!("Duplication").into()) }
-                    { render_text_field(tr!("Corruption"), "corruption", now.corruption.to_string(), tr!("Corruption").into()) }
+                    { render_text_field(
+                        tr!("Duplication"), "duplication", now.duplication.to_string(), tr!("Duplication").into()
+                    ) }
+                    { render_text_field(
+                        tr!("Corruption"), "corruption", now.corruption.to_string(), tr!("Corruption").into()
+                    ) }
                 </div>
                 { render_preset_group(tr!("Latency"), "latency", &["5ms", "50ms", "20ms..200ms", "1s"]) }
                 { render_preset_group(tr!("Loss"), "loss", &["0%", "10%", "30%", "100%"]) }

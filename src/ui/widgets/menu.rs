@@ -182,7 +182,9 @@ impl MenuItem {
         html! {
             <>
                 { self.icon.html() }
-                <span>{ self.text.clone() }if !self.description.is_empty() { <small>{ self.description }</small> }</span>
+                <span>
+                    { self.text.clone() }if !self.description.is_empty() { <small>{ self.description }</small> }
+                </span>
                 if !self.note.is_empty() {
                     <small class="aside">{ self.note.clone() }</small>
                 }
@@ -201,7 +203,9 @@ pub fn segmented_control<T: Clone + PartialEq + 'static>(
     let segment = |(value, word): (T, &'static str)| {
         let is_chosen = (value == *chosen).to_string();
         let onclick = choose.reform(move |_: MouseEvent| value.clone());
-        html! { <button type="button" data-segment={word} aria-pressed={is_chosen} {onclick}>{ translate(word) }</button> }
+        html! {
+            <button type="button" data-segment={word} aria-pressed={is_chosen} {onclick}>{ translate(word) }</button>
+        }
     };
     html! { <div class="segments" role="group" aria-label={name}>{ for options.into_iter().map(segment) }</div> }
 }
@@ -209,5 +213,7 @@ pub fn segmented_control<T: Clone + PartialEq + 'static>(
 /// Renders a labelled on/off switch.
 pub fn render_switch(name: &'static str, is_on: bool, set: &Callback<bool>) -> Html {
     let onclick = set.reform(move |_: MouseEvent| !is_on);
-    html! { <button type="button" class="toggle" role="switch" aria-checked={is_on.to_string()} {onclick}>{ name }</button> }
+    html! {
+        <button type="button" class="toggle" role="switch" aria-checked={is_on.to_string()} {onclick}>{ name }</button>
+    }
 }

@@ -56,9 +56,15 @@ fn render_node_actions(props: &MoreActionsProps, node: &SceneNode) -> Html {
         html! {
             <li class="row">
                 <button type="button" class="button small" onclick={fire}>
-                    { tr!("Fire {timer} timer of {node}", timer = faultline_play_core::explain::words::timer_name(&timer.name), node = props.lab.node_in_sentence(node.id)) }
+                    { tr!(
+                        "Fire {timer} timer of {node}",
+                        timer = faultline_play_core::explain::words::timer_name(&timer.name),
+                        node = props.lab.node_in_sentence(node.id)
+                    ) }
                 </button>
-                <span class="soft small">{ tr!("due in {duration}", duration = format_span(timer.due.since(props.scene.time))) }</span>
+                <span class="soft small">
+                    { tr!("due in {duration}", duration = format_span(timer.due.since(props.scene.time))) }
+                </span>
             </li>
         }
     };
@@ -82,7 +88,9 @@ fn render_node_actions(props: &MoreActionsProps, node: &SceneNode) -> Html {
                 dispatch={props.dispatch.clone()}
             />
             if node.condition == Condition::Down {
-                <p>{ tr!("{node} is down. Restart it to inject further faults.", node = props.lab.node_name(node.id)) }</p>
+                <p>
+                    { tr!("{node} is down. Restart it to inject further faults.", node = props.lab.node_name(node.id)) }
+                </p>
             }
         </>
     }

@@ -92,7 +92,9 @@ pub fn Setting(props: &SettingProps) -> Html {
         });
         html! {
             <input type="range" min="0" max={(steps.len() - 1).to_string()} value={step_of(index).to_string()}
-                aria-label={translate(param.label)} aria-valuetext={labels::setting_label(param, shown(index))} {oninput} {onchange} />
+                aria-label={translate(param.label)} aria-valuetext={labels::setting_label(param, shown(index))}
+                {oninput}
+                {onchange} />
         }
     };
 

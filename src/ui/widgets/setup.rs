@@ -87,7 +87,14 @@ fn render_variant_choices(setup: &Setup) -> Html {
             <>{ for usual.into_iter().map(option) }</>
             if !broken.is_empty() {
                 <details {open}>
-                    <summary>{ trn!(broken.len(), "{count} variants with a deliberate bug", "{count} variants with a deliberate bug", count = broken.len()) }</summary>
+                    <summary>
+                        { trn!(
+                            broken.len(),
+                            "{count} variants with a deliberate bug",
+                            "{count} variants with a deliberate bug",
+                            count = broken.len()
+                        ) }
+                    </summary>
                     <>{ for broken.into_iter().map(option) }</>
                 </details>
             }

@@ -48,13 +48,24 @@ pub fn TableDialog(props: &TableDialogProps) -> Html {
                     <h3>{ tr!("Faults") }</h3>
                     <ul>
                         for fault in props.faults.iter() {
-                            <li>{ render_fault_number(fault) }{ " " }{ tr!("{label} at {time}", label = fault.label(props.lab), time = format_clock(fault.time)) }</li>
+                            <li>
+                                { render_fault_number(fault) }
+                                { " " }
+                                { tr!(
+                                    "{label} at {time}", label = fault.label(props.lab), time = format_clock(fault.time)
+                                ) }
+                            </li>
                         }
                     </ul>
                 </section>
             }
             { render_metrics_table(props) }
-            <>{ for props.scene.panels.iter().map(|part| render_panel_table(translate(part.title()).to_string(), part)) }</>
+            <>
+                {
+                    for props.scene.panels.iter()
+                        .map(|part| render_panel_table(translate(part.title()).to_string(), part))
+                }
+            </>
             <>{ for props.scene.nodes.iter().flat_map(|node| node.panels.iter().map(|part| {
                 render_panel_table(format!("{}: {}", props.lab.node_name(node.id), translate(part.title())), part)
             })) }</>
@@ -79,8 +90,14 @@ fn render_nodes_table(props: &TableDialogProps) -> Html {
             <h3>{ tr!("Nodes") }</h3>
             <div class="scroll" tabindex="0"><table class="table">
                 <thead><tr>
-                    <th>{ tr!("Node") }</th><th>{ tr!("Role") }</th><th>{ tr!("State") }</th><th>{ tr!("Condition") }</th>
-                    <th>{ tr!("Believes") }</th><th>{ tr!("Next timer") }</th><th>{ tr!("Suspects") }</th><th>{ tr!("Actions") }</th>
+                    <th>{ tr!("Node") }</th>
+                    <th>{ tr!("Role") }</th>
+                    <th>{ tr!("State") }</th>
+                    <th>{ tr!("Condition") }</th>
+                    <th>{ tr!("Believes") }</th>
+                    <th>{ tr!("Next timer") }</th>
+                    <th>{ tr!("Suspects") }</th>
+                    <th>{ tr!("Actions") }</th>
                 </tr></thead>
                 <tbody>{ for props.scene.nodes.iter().map(|node| render_node_row(props, node)) }</tbody>
             </table></div>
@@ -159,7 +176,9 @@ fn render_metrics_table(props: &TableDialogProps) -> Html {
             <h3>{ tr!("The run so far") }</h3>
             <div class="scroll" tabindex="0"><table class="table">
                 <tbody>{ for props.metrics.iter().map(|metric| html! {
-                    <tr><th scope="row">{ translate(metric.name) }</th><td class="number">{ format_metric(metric) }</td></tr>
+                    <tr>
+                        <th scope="row">{ translate(metric.name) }</th><td class="number">{ format_metric(metric) }</td>
+                    </tr>
                 }) }</tbody>
             </table></div>
         </section>
@@ -207,7 +226,8 @@ fn render_link_cell(props: &TableDialogProps, from: NodeId, to: NodeId) -> Html 
     html! {
         <button type="button" class="button small" aria-pressed={cut.to_string()} {onclick}>
             <span class="unseen">{ props.lab.with_node_names(&tr!("From {from} to {to}:")) }{ " " }</span>
-            { if cut { tr!("state of a link" => "cut") } else { tr!("state of a link" => "open") } }{ settings.map(|words| format!(", {words}")) }
+            { if cut { tr!("state of a link" => "cut") } else { tr!("state of a link" => "open") } }
+            { settings.map(|words| format!(", {words}")) }
         </button>
     }
 }
@@ -222,7 +242,10 @@ fn render_messages_table(props: &TableDialogProps) -> Html {
             <h3>{ tr!("Messages in flight") }</h3>
             <div class="scroll" tabindex="0"><table class="table">
                 <thead><tr>
-                    <th>{ tr!("Message") }</th><th>{ tr!("Kind") }</th><th>{ tr!("field of a message" => "From") }</th><th>{ tr!("field of a message" => "To") }</th>
+                    <th>{ tr!("Message") }</th>
+                    <th>{ tr!("Kind") }</th>
+                    <th>{ tr!("field of a message" => "From") }</th>
+                    <th>{ tr!("field of a message" => "To") }</th>
                     <th>{ tr!("Content") }</th><th>{ tr!("Action") }</th>
                 </tr></thead>
                 <tbody>{ for props.scene.messages.iter().map(|flight| render_message_row(props, flight)) }</tbody>

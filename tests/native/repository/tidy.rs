@@ -215,6 +215,24 @@ fn ui_modules_have_no_dependency_cycle() {
     assert!(needs.is_empty(), "these modules of `src/ui` form or depend on a cycle: {needs:#?}");
 }
 
+/// Rustfmt does not format the inside of `html!` and similar macros.
+#[test]
+fn a_line_has_at_most_120_columns_besides_one_string_or_comment() {
+    let text = Regex::new(r##"(?s)//[^\n]*|r#".*?"#|'\\?"'|"(?:[^"\\]|\\.)*""##).unwrap();
+    let mut too_long = Vec::new();
+
+    for (path, source) in rust_sources("") {
+        let blank = |it: &regex::Captures| it[0].replace(|c| c != '\n', "\0");
+        for (index, line) in text.replace_all(&source, blank).lines().enumerate() {
+            let longest_text = line.split(|c| c != '\0').map(str::len).max().unwrap_or(0);
+            if line.chars().count() - longest_text > 120 {
+                too_long.push(format!("{}:{}", path.display(), index + 1));
+            }
+        }
+    }
+    assert!(too_long.is_empty(), "break these lines:\n{}", too_long.join("\n"));
+}
+
 #[test]
 fn no_test_is_ignored_and_none_sleeps() {
     let tests = [Path::new(REPO_ROOT).join("src"), Path::new(REPO_ROOT).join("tests")];

@@ -103,7 +103,9 @@ impl LessonPlayer {
             self.lesson.cards.iter().filter(|card| is_it(&card.then)).count()
         };
         let reached = |was_shown: bool| {
-            self.recorder.work.values().filter(|done| matches!(done, CardWork::Tried(it) if it.was_reached && it.was_shown == was_shown)).count()
+            self.recorder.work.values().filter(
+                |done| matches!(done, CardWork::Tried(it) if it.was_reached && it.was_shown == was_shown)
+            ).count()
         };
 
         LessonSummary {

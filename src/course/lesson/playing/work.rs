@@ -48,7 +48,9 @@ impl LessonPlayer {
                 .eq(text.trim_end().lines().map(str::trim_end))
         };
 
-        let is_recorded = matches!(work.get(&self.card_index), Some(CardWork::Tried(it)) if it.program.as_deref().is_some_and(is_same));
+        let is_recorded = matches!(
+            work.get(&self.card_index), Some(CardWork::Tried(it)) if it.program.as_deref().is_some_and(is_same)
+        );
         let is_given =
             given.is_solution(text) || given.script.setup.program().is_some_and(|it| is_same(&it));
         if let Some(task) =

@@ -224,11 +224,19 @@ fn replicas_after(policy: Policy, steps: &[(usize, usize)], commands: [Command; 
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default() })]
+    #![
+        proptest_config(
+            ProptestConfig { rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default() }
+        )
+    ]
 
     #[test]
-    fn merges_are_commutative_associative_and_idempotent(steps in prop::collection::vec((0..3_usize, 0..8_usize), 0..24)) {
-        let commands = [Command::Add(Tea), Command::Remove(Tea), Command::Add(Eggs), Command::Remove(Eggs), Command::Buy];
+    fn merges_are_commutative_associative_and_idempotent(
+        steps in prop::collection::vec((0..3_usize, 0..8_usize), 0..24)
+    ) {
+        let commands = [
+            Command::Add(Tea), Command::Remove(Tea), Command::Add(Eggs), Command::Remove(Eggs), Command::Buy
+        ];
         for policy in [Policy::LastWrite, Policy::Siblings, Policy::Crdt] {
             let [a, b, c] = replicas_after(policy, &steps, commands);
             prop_assert_eq!(merged(&a, &b), merged(&b, &a));
@@ -239,7 +247,9 @@ proptest! {
 
     #[test]
     fn siblings_never_lose_an_addition(steps in prop::collection::vec((0..3_usize, 0..8_usize), 0..24)) {
-        let commands = [Command::Add(Tea), Command::Remove(Tea), Command::Add(Eggs), Command::Remove(Eggs), Command::Remove(Milk)];
+        let commands = [
+            Command::Add(Tea), Command::Remove(Tea), Command::Add(Eggs), Command::Remove(Eggs), Command::Remove(Milk)
+        ];
         let [siblings, exact] = [Policy::Siblings, Policy::Crdt].map(|policy| {
             let [a, b, c] = replicas_after(policy, &steps, commands);
             merged(&merged(&a, &b), &c).value().cart

@@ -200,7 +200,11 @@ fn draw_tile(sheet: &mut Sheet, tile: Rect, digest: Option<Digest>, tone: Tone, 
     let text = match digest {
         Some(Digest::Request(request)) => {
             let amount = request.amount;
-            let is_newer_twin = |other| matches!(other, Some(Digest::Request(it)) if it.amount == amount && it.timestamp > request.timestamp);
+            let is_newer_twin = |other| {
+                matches!(
+                    other, Some(Digest::Request(it)) if it.amount == amount && it.timestamp > request.timestamp
+                )
+            };
             // Translators: the older of two requests that add the same amount.
             if facts.replicas.iter().any(|it| is_newer_twin(it.proposal)) {
                 tr!("old +{amount}")

@@ -101,7 +101,9 @@ pub fn track(
     let status = Status::of(world, node);
     let fired = |rule| world.fired().any(|it| it == rule);
     let is_backing_off = supervisor(world).is_some_and(|it| {
-        matches!(it.activity, SupervisorActivity::BackingOff { failed_child, .. } if it.children[failed_child].node == node)
+        matches!(
+            it.activity, SupervisorActivity::BackingOff { failed_child, .. } if it.children[failed_child].node == node
+        )
     });
     let order = world.last_sent().find_map(|(flight, msg)| match msg {
         Msg::Start { incarnation, .. } => Some((flight.to, *incarnation)),

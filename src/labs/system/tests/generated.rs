@@ -193,9 +193,13 @@ proptest! {
     #![proptest_config(fixed_seed_config(effort(24, 200)))]
 
     #[test]
-    fn generated_designs_satisfy_invariants_and_render_correctly_under_random_faults(text in arb_design(), seed in 0..1_000_u64) {
+    fn generated_designs_satisfy_invariants_and_render_correctly_under_random_faults(
+        text in arb_design(), seed in 0..1_000_u64
+    ) {
         let setup = setup_with_design(&text, seed);
-        let attacked = attack(&setup, seed, Attack { time: Span::from_secs(4), pace: Span::from_ms(300), wipe: false }).unwrap();
+        let attacked = attack(
+            &setup, seed, Attack { time: Span::from_secs(4), pace: Span::from_ms(300), wipe: false }
+        ).unwrap();
         prop_assert_eq!(attacked.run.violations(), []);
         prop_assert_eq!(pictures::picture_problems(&attacked.run.scene(), false), [""; 0]);
     }
@@ -211,21 +215,33 @@ proptest! {
             }
         }
         prop_assert!(written.contains("# the crowd"));
-        prop_assert_eq!(digest_after_one_second(&setup_with_design(&written, 1)), digest_after_one_second(&setup_with_design(&text, 1)), "{}", written);
+        prop_assert_eq!(
+            digest_after_one_second(&setup_with_design(&written, 1)),
+            digest_after_one_second(&setup_with_design(&text, 1)),
+            "{}",
+            written
+        );
     }
 
     #[test]
-    fn an_edit_is_either_rejected_or_reflected_in_the_form(mut text in arb_design(), edits in prop::collection::vec(any::<[Index; 3]>(), 30)) {
+    fn an_edit_is_either_rejected_or_reflected_in_the_form(
+        mut text in arb_design(), edits in prop::collection::vec(any::<[Index; 3]>(), 30)
+    ) {
         for [subject, control, value] in edits {
             let subject = *subject.get(&form_subjects(&text));
             let all: Vec<_> = all_controls(form(&text, subject)).into_iter().filter_map(control_values).collect();
             let (key, present, choices) = control.get(&all);
             let Ok(edited) = edit(&text, subject, key, &choices[value.index(choices.len())]) else { continue };
             prop_assert!(Design::parse(&edited.text).is_ok());
-            let shown = all_controls(form(&edited.text, edited.subject)).into_iter().filter_map(control_values).find(|(other, ..)| other == key);
+            let shown = all_controls(form(&edited.text, edited.subject))
+                .into_iter()
+                .filter_map(control_values)
+                .find(|(other, ..)| other == key);
             // The "Call every replica" switch disappears when it is turned off for a callee that has only one replica.
  if present.is_some() && (shown.is_some() || key != "switch each") {
-                prop_assert_eq!(shown.and_then(|(_, value, _)| value), Some(value.get(choices).clone()), "{}: {}", key, edited.text);
+                prop_assert_eq!(
+                    shown.and_then(|(_, value, _)| value), Some(value.get(choices).clone()), "{}: {}", key, edited.text
+                );
             }
             text = edited.text;
         }
@@ -236,7 +252,12 @@ proptest! {
     #![proptest_config(fixed_seed_config(effort(500, 5_000)))]
 
     #[test]
-    fn invalid_design_text_gives_an_error_with_a_source_position(text in arb_design(), place in any::<Index>(), removed in 0..12_usize, inserted in "[ -~\n→é\u{200b}]{0,6}|\\PC{0,4}|[0-9]{1,24}(ms|s|%|min)?") {
+    fn invalid_design_text_gives_an_error_with_a_source_position(
+        text in arb_design(),
+        place in any::<Index>(),
+        removed in 0..12_usize,
+        inserted in "[ -~\n→é\u{200b}]{0,6}|\\PC{0,4}|[0-9]{1,24}(ms|s|%|min)?"
+    ) {
         let at = place.index(text.len());
         let text = format!("{}{inserted}{}", &text[..at], &text[text.len().min(at + removed)..]);
         match Design::parse(&text) {

@@ -165,7 +165,11 @@ impl Guard {
 
     /// Returns the number of versions that agree with `answer`.
     pub fn votes_for(&self, answer: &Numbers, config: &Config) -> usize {
-        let agrees = |it: &&VersionAttempt| matches!(it, VersionAttempt::Answered(other) if config.answers_agree(answer, other));
+        let agrees = |it: &&VersionAttempt| {
+            matches!(
+                it, VersionAttempt::Answered(other) if config.answers_agree(answer, other)
+            )
+        };
         self.attempts.iter().filter(agrees).count()
     }
 

@@ -149,7 +149,9 @@ proptest! {
 
     /// Any program that parses goes through every lowering pass, and no pass may panic.
     #[test]
-    fn a_program_with_a_deleted_line_runs_or_reports_an_error_line(case in any::<prop::sample::Index>(), cut in any::<prop::sample::Index>()) {
+    fn a_program_with_a_deleted_line_runs_or_reports_an_error_line(
+        case in any::<prop::sample::Index>(), cut in any::<prop::sample::Index>()
+    ) {
         let idioms: Vec<_> = parse_cases(include_str!("idioms.txt")).collect();
         let text = case.get(&idioms).1.split("-- output").next().unwrap();
         let mut lines: Vec<&str> = text.lines().collect();

@@ -62,7 +62,11 @@ fn an_incomplete_walked_part_is_rejected() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default() })]
+    #![
+        proptest_config(
+            ProptestConfig { rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default() }
+        )
+    ]
 
     #[test]
     fn an_accepted_press_continues_an_earlier_one(text in "(press: A\ndo: x\npoint: y\n((from|after): [0-3é]s?\n)?){1,4}") {

@@ -40,7 +40,9 @@ impl FigurePage {
 
         let preview_end = figure.preview.last().map_or(figure.start, |scene| scene.time);
         html! {
-            <main class="figure" data-playing={self.is_running().to_string()} data-changed={figure.is_changed().to_string()}
+            <main class="figure" data-playing={self.is_running().to_string()} data-changed={
+                figure.is_changed().to_string()
+            }
                 data-lab={figure.session.lab().id} data-end={(preview_end.0 / 1_000).to_string()}>
                 <h1 class="unseen">{ figure.session.lab().title }</h1>
                 if figure.has_picture() { { self.render_picture() } }
@@ -55,7 +57,9 @@ impl FigurePage {
                     </div>
                 }
                 <div class="figure-bar">
-                    <span class="figure-progress" ~style={progress}>{ icon_button("figure-play", icon, name, toggle) }</span>
+                    <span class="figure-progress" ~style={progress}>
+                        { icon_button("figure-play", icon, name, toggle) }
+                    </span>
                     { self.render_caption() }
                     { icon_button("figure-reset", Icon::Undo, tr!("Undo my changes"), reset) }
                 </div>
@@ -163,8 +167,14 @@ impl FigurePage {
             if self.figure.is_changed() || self.rejection.is_some() { "polite" } else { "off" };
         html! {
             <div class="figure-captions">
-                <p class={classes!("figure-say", self.rejection.is_some().then_some("is-fault"))} aria-live={live}>{ render_prose(&text) }</p>
-                <>{ for self.figure.captions().map(|text| html! { <p aria-hidden="true">{ render_prose(translate(text)) }</p> }) }</>
+                <p class={classes!("figure-say", self.rejection.is_some().then_some("is-fault"))} aria-live={live}>
+                    { render_prose(&text) }
+                </p>
+                <>
+                    { for self.figure.captions().map(|text| html! {
+                        <p aria-hidden="true">{ render_prose(translate(text)) }</p>
+                    }) }
+                </>
             </div>
         }
     }
@@ -240,7 +250,12 @@ fn render_logs(logs: &Logs) -> Html {
     html! {
         <table class="figure-logs">
             <caption>{ tr!("Shade: term. Dashed: not known to be committed.") }</caption>
-            <thead><tr><th scope="col">{ tr!("position in a log" => "Index") }</th><>{ for (0..COLUMNS_MAX).map(render_heading) }</></tr></thead>
+            <thead>
+                <tr>
+                    <th scope="col">{ tr!("position in a log" => "Index") }</th>
+                    <>{ for (0..COLUMNS_MAX).map(render_heading) }</>
+                </tr>
+            </thead>
             <tbody>{ for logs.table.rows.iter().zip(&logs.states).map(render_row) }</tbody>
         </table>
     }
@@ -263,13 +278,23 @@ fn render_chart(chart: &Chart) -> Html {
     let top = format_metric(&Metric { value: chart.top, ..chart.metric.clone() });
     html! {
         <div class="figure-chart">
-            <p><span>{ capitalized(translate(chart.metric.name)) }</span><b class="number">{ format_metric(&chart.metric) }</b></p>
+            <p>
+                <span>{ capitalized(translate(chart.metric.name)) }</span>
+                <b class="number">{ format_metric(&chart.metric) }</b>
+            </p>
             <div class="figure-levels" aria-hidden="true"><span>{ top }</span><span>{ "0" }</span></div>
-            <svg class="trend" viewBox={format!("0 0 {CHART_SIZE} {CHART_SIZE}")} preserveAspectRatio="none" aria-hidden="true">
+            <svg
+                class="trend"
+                viewBox={format!("0 0 {CHART_SIZE} {CHART_SIZE}")}
+                preserveAspectRatio="none"
+                aria-hidden="true"
+            >
                 <path class="area" d={area} />
                 <path class="line" d={line} />
             </svg>
-            <div class="figure-times" aria-hidden="true"><span>{ label(from) }</span><span>{ label(from + chart.window) }</span></div>
+            <div class="figure-times" aria-hidden="true">
+                <span>{ label(from) }</span><span>{ label(from + chart.window) }</span>
+            </div>
         </div>
     }
 }

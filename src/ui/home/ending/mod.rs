@@ -40,7 +40,9 @@ pub fn Ending(props: &EndingProps) -> Html {
         <section class="card path-ending" aria-labelledby="path-ending-title">
             <header>
                 <span class="is-good">{ Icon::Check.html() }</span>
-                <h3 id="path-ending-title" tabindex="-1">{ tr!("You have finished “{path}”", path = translate(path.title)) }</h3>
+                <h3 id="path-ending-title" tabindex="-1">
+                    { tr!("You have finished “{path}”", path = translate(path.title)) }
+                </h3>
             </header>
             { lazy_view(chunks, move || CONTENTS.get()(path, progress.clone())) }
         </section>

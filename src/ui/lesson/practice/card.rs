@@ -25,11 +25,15 @@ pub fn render(state: &Practice, page: &LessonProps, link: &Link) -> Html {
     html! {
         <section class="lesson-card" role={state.wording.is_none().then_some("main")} aria-label={tr!("Be the node")}>
             if state.classroom.is_some() {
-                <header class="lesson-head"><b>{ tr!("Be the node") }</b>{ classroom::header_buttons(&link.callback(Msg::Press)) }</header>
+                <header class="lesson-head">
+                    <b>{ tr!("Be the node") }</b>{ classroom::header_buttons(&link.callback(Msg::Press)) }
+                </header>
             }
             { task_page::render_learner(page) }
             <p class="steps">
-                for index in 0..total { <i class={classes!((index < position).then_some("done"), (index == position).then_some("now"))} /> }
+                for index in 0..total {
+                    <i class={classes!((index < position).then_some("done"), (index == position).then_some("now"))} />
+                }
                 <span class="eyebrow">{ tr!("{number} of {total}", number = total.min(position + 1)) }</span>
             </p>
             { match state.question().zip(state.wording.as_ref()) {
@@ -77,7 +81,11 @@ fn on_press(link: &Link, msg: impl Fn() -> Msg + 'static) -> Callback<MouseEvent
 }
 
 fn next_button(link: &Link) -> Html {
-    html! { <button type="button" class="button main" onclick={on_press(link, || Msg::Press(ClassroomMsg::Next))}>{ tr!("Next") }{ Icon::Arrow.html() }</button> }
+    html! {
+        <button type="button" class="button main" onclick={on_press(link, || Msg::Press(ClassroomMsg::Next))}>
+            { tr!("Next") }{ Icon::Arrow.html() }
+        </button>
+    }
 }
 
 fn render_choices(state: &Practice, question: &Question, link: &Link) -> Html {
@@ -91,20 +99,38 @@ fn render_choices(state: &Practice, question: &Question, link: &Link) -> Html {
             <h2 id="lesson-heading" tabindex="-1" aria-describedby="knowledge">{ tr!("What do you do?") }</h2>
             <p>{ translate(question.decision.policy) }</p>
             if state.classroom.is_none() && state.turns[state.position].index.is_none() {
-                <p class="soft">{ tr!("This question is about another rule, and does not count towards your score.") }</p>
+                <p class="soft">
+                    { tr!("This question is about another rule, and does not count towards your score.") }
+                </p>
             }
             if let Some(votes) = render_votes(state, link) { { votes } } else {
                 <div class="decisions">
                     for (index, label) in state.wording.iter().flat_map(|it| &it.choices).enumerate() {
-                        <button type="button" class="offer" aria-keyshortcuts={(index + 1).to_string()} onclick={on_press(link, move || Msg::Answer(index))}>
+                        <button
+                            type="button"
+                            class="offer"
+                            aria-keyshortcuts={(index + 1).to_string()}
+                            onclick={on_press(link, move || Msg::Answer(index))}
+                        >
                             <span>{ label }</span><kbd aria-hidden="true">{ index + 1 }</kbd>
                         </button>
                     }
                 </div>
             }
-            if state.shows_rules { <pre class="deciding-rule open" lang="en">{ rules.map(|it| it.code.join("\n")).into_iter().collect::<Vec<_>>().join("\n") }</pre> }
+            if state.shows_rules {
+                <pre class="deciding-rule open" lang="en">
+                    { rules.map(|it| it.code.join("\n")).into_iter().collect::<Vec<_>>().join("\n") }
+                </pre>
+            }
             <nav class="lesson-ways" aria-label={tr!("Lesson navigation")}>
-                <button type="button" class="button quiet" aria-expanded={state.shows_rules.to_string()} onclick={link.callback(|_| Msg::ToggleRules)}>{ toggle }</button>
+                <button
+                    type="button"
+                    class="button quiet"
+                    aria-expanded={state.shows_rules.to_string()}
+                    onclick={link.callback(|_| Msg::ToggleRules)}
+                >
+                    { toggle }
+                </button>
                 if state.classroom.is_some() { { next_button(link) } }
             </nav>
         </>
@@ -122,7 +148,11 @@ fn render_answer(
         return html! {};
     };
 
-    let show = |stage, label: &str| html! { <button type="button" class="button quiet" onclick={on_press(link, move || Msg::Show(stage))}>{ label }</button> };
+    let show = |stage, label: &str| {
+        html! {
+            <button type="button" class="button quiet" onclick={on_press(link, move || Msg::Show(stage))}>{ label }</button>
+        }
+    };
     // The mistake's title states its rule, which a look-alike does not show.
     let title = if state.is_harmless_mistake() {
         // Translators: the learner's choice is right in other situations.
@@ -140,7 +170,9 @@ fn render_answer(
                 if let Some(votes) = render_votes(state, link) { { votes } } else {
                     <dl class="outcome">
                         <div><dt>{ tr!("You chose") }</dt><dd>{ render_mark(is_right) }{ said }</dd></div>
-                        if !is_right { <div><dt>{ tr!("Correct answer") }</dt><dd>{ render_mark(true) }{ so }</dd></div> }
+                        if !is_right {
+                            <div><dt>{ tr!("Correct answer") }</dt><dd>{ render_mark(true) }{ so }</dd></div>
+                        }
                     </dl>
                 }
                 <p class="result">{ tr!("{clause}.", clause = capitalized_unless_name(because)) }</p>
@@ -156,8 +188,17 @@ fn render_answer(
                 } else if !state.is_harmless_mistake() {
                     { show(state.stage_of_answer(), tr!("See what happens")) }
                 }
-                <button type="button" class="button quiet rule-toggle" aria-expanded={state.shows_rules.to_string()} onclick={link.callback(|_| Msg::ToggleRules)}>{ tr!("The rule") }</button>
-                if is_right && question.trap.is_some() && state.stage == Stage::CorrectRun { { show(Stage::BothRuns, tr!("What if I had not?")) } }
+                <button
+                    type="button"
+                    class="button quiet rule-toggle"
+                    aria-expanded={state.shows_rules.to_string()}
+                    onclick={link.callback(|_| Msg::ToggleRules)}
+                >
+                    { tr!("The rule") }
+                </button>
+                if is_right
+                    && question.trap.is_some()
+                    && state.stage == Stage::CorrectRun { { show(Stage::BothRuns, tr!("What if I had not?")) } }
                 { next_button(link) }
             </nav>
         </>
@@ -194,9 +235,15 @@ fn render_score(
 
     html! {
         <>
-            <h2 id="lesson-heading" tabindex="-1">{ tr!("You applied {points} of {total} rules", total = mistakes.len()) }</h2>
+            <h2 id="lesson-heading" tabindex="-1">
+                { tr!("You applied {points} of {total} rules", total = mistakes.len()) }
+            </h2>
             <p>{ tr!("A rule counts if both of its answers were right.") }</p>
-            <ul class="applied">for it in mistakes { <li><b>{ translate(it.title) }</b>{ for state.results(it).into_iter().map(render_mark) }</li> }</ul>
+            <ul class="applied">
+                for it in mistakes {
+                    <li><b>{ translate(it.title) }</b>{ for state.results(it).into_iter().map(render_mark) }</li>
+                }
+            </ul>
             if !unseen.is_empty() {
                 <h3 class="eyebrow">{ tr!("Not practised yet") }</h3>
                 <ul class="applied soft">for it in unseen { <li>{ translate(it.title) }</li> }</ul>
@@ -207,7 +254,13 @@ fn render_score(
                     <a class="button quiet" href={format!("#{again}")}>{ tr!("Another round") }</a>
                     { crate::sequence::next_link(Item::Practice(lab.id), "button main") }
                 } else if learner.is_some() || task_page::is_homework(exercise) {
-                    <button type="button" class="button main" onclick={on_press(link, || Msg::Submission(LessonMsg::SetSubmitDialogOpen(true)))}>{ tr!("Submit your work") }</button>
+                    <button
+                        type="button"
+                        class="button main"
+                        onclick={on_press(link, || Msg::Submission(LessonMsg::SetSubmitDialogOpen(true)))}
+                    >
+                        { tr!("Submit your work") }
+                    </button>
                 }
             </nav>
         </>

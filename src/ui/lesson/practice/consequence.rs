@@ -132,9 +132,12 @@ impl PageHost for Replay {
         let mistake = self.props.question.mistake;
         let node = self.props.page.lab.node_in_sentence(self.props.question.facts.me);
         let Some(visible) = self.harm else {
-            return Some(
-                html! { <><p class="say">{ tr!("This is how the run goes on if {node} decides correctly.") }</p>{ stage(0) }</> },
-            );
+            return Some(html! {
+                <>
+                    <p class="say">{ tr!("This is how the run goes on if {node} decides correctly.") }</p>
+                    { stage(0) }
+                </>
+            });
         };
 
         let (condition, harm) = translate(mistake.harm).trim_end_matches('*').split_once('*')?;
@@ -152,9 +155,19 @@ impl PageHost for Replay {
             .zip(verdicts)
             .zip([Icon::Cross, Icon::Check])
             .enumerate();
-        let sides = sides.map(|(side, ((name, verdict), icon))| (name, html! {
-            <><p class={classes!("fate", (now < self.stop_time()).then_some("pending"))}>{ icon.html() }{ verdict }</p>{ stage(side) }</>
-        }));
+        let sides = sides.map(|(side, ((name, verdict), icon))| {
+            (
+                name,
+                html! {
+                    <>
+                        <p class={classes!("fate", (now < self.stop_time()).then_some("pending"))}>
+                            { icon.html() }{ verdict }
+                        </p>
+                        { stage(side) }
+                    </>
+                },
+            )
+        });
 
         Some(html! {
             <>
@@ -177,14 +190,24 @@ fn BothRuns(BothRunsProps { sides }: &BothRunsProps) -> Html {
     let chosen = use_state(|| 0);
     let switch = sides.iter().enumerate().map(|(side, (name, _))| {
         let choose = chosen.setter();
-        html! { <button type="button" aria-pressed={(side == *chosen).to_string()} onclick={move |_| choose.set(side)}>{ *name }</button> }
+        html! {
+            <button type="button" aria-pressed={(side == *chosen).to_string()} onclick={move |_| choose.set(side)}>
+                { *name }
+            </button>
+        }
     });
 
     html! {
         <div class="both-runs">
             <div class="segments">{ for switch }</div>
             for (side, (name, body)) in sides.iter().enumerate() {
-                <section class={classes!((side == *chosen).then_some("shown"))} data-side={side.to_string()} aria-label={*name}><h2>{ *name }</h2>{ body.clone() }</section>
+                <section
+                    class={classes!((side == *chosen).then_some("shown"))}
+                    data-side={side.to_string()}
+                    aria-label={*name}
+                >
+                    <h2>{ *name }</h2>{ body.clone() }
+                </section>
             }
         </div>
     }

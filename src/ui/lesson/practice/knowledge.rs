@@ -15,7 +15,9 @@ use crate::widgets::{Icon, render_logo_link};
 /// Renders the top bar and, until the round has ended, what the node knows. No player exists yet that could reveal more.
 pub fn render(page: &LessonProps, shown: Option<(&Question, &Wording)>, menu: Html) -> Html {
     let lab = page.lab;
-    let label = html! { <><b>{ tr!("Be the node") }</b>{ " " }<span>{ translate(lab.title) }</span>{ Icon::Down.html() }</> };
+    let label = html! {
+        <><b>{ tr!("Be the node") }</b>{ " " }<span>{ translate(lab.title) }</span>{ Icon::Down.html() }</>
+    };
     html! {
         <>
             <header class="bar">
@@ -25,7 +27,12 @@ pub fn render(page: &LessonProps, shown: Option<(&Question, &Wording)>, menu: Ht
                     <Menu class="picker" button="button" {label}><Picker {lab} /></Menu>
                 }
                 <span class="spread" />
-                { main_menu(&page.settings, &page.set_settings, html! { <>{ menu }<hr /></> }, crate::manual::link("practice", "item")) }
+                { main_menu(
+                    &page.settings,
+                    &page.set_settings,
+                    html! { <>{ menu }<hr /></> },
+                    crate::manual::link("practice", "item")
+                ) }
             </header>
             { shown.map(|(question, wording)| render_facts(question, wording)) }
         </>
@@ -37,7 +44,9 @@ fn render_facts(question: &Question, Wording { facts, kind, others, say, .. }: &
     let node = lab.node_in_sentence(facts.me);
     let fields = |fields: &[(&'static str, String)]| {
         html! {
-            <dl>for (label, value) in fields { <div><dt>{ *label }</dt><dd>{ lab.with_node_names(value) }</dd></div> }</dl>
+            <dl>
+                for (label, value) in fields { <div><dt>{ *label }</dt><dd>{ lab.with_node_names(value) }</dd></div> }
+            </dl>
         }
     };
 
@@ -48,10 +57,18 @@ fn render_facts(question: &Question, Wording { facts, kind, others, say, .. }: &
             <div class="known">
                 <div class="outlines" aria-hidden="true">
                     if let Some(from) = facts.from { <i class="sender">{ from.to_string() }</i> }
-                    if !others.is_empty() { <span><small>{ tr!("state unknown") }</small>for id in others { <i>{ id.to_string() }</i> }</span> }
+                    if !others.is_empty() {
+                        <span>
+                            <small>{ tr!("state unknown") }</small>for id in others { <i>{ id.to_string() }</i> }
+                        </span>
+                    }
                 </div>
                 <div class="arriving">
-                    <p><b>{ translate(question.decision.event) }</b>{ " " }<span lang="en">{ (*kind != question.decision.event).then_some(*kind) }</span></p>
+                    <p>
+                        <b>{ translate(question.decision.event) }</b>
+                        { " " }
+                        <span lang="en">{ (*kind != question.decision.event).then_some(*kind) }</span>
+                    </p>
                     { fields(&facts.event) }
                 </div>
                 <div class="remembered">
@@ -60,7 +77,13 @@ fn render_facts(question: &Question, Wording { facts, kind, others, say, .. }: &
                     if let Some((title, tiles)) = &facts.panel {
                         <div class="known-panel">
                             <p>{ title }</p>
-                            <ol>for [value, detail, caption] in tiles { <li><small>{ caption }</small>{ " " }<span><b>{ value }</b>{ " " }{ detail }</span></li> }</ol>
+                            <ol>
+                                for [value, detail, caption] in tiles {
+                                    <li>
+                                        <small>{ caption }</small>{ " " }<span><b>{ value }</b>{ " " }{ detail }</span>
+                                    </li>
+                                }
+                            </ol>
                         </div>
                     }
                 </div>

@@ -224,9 +224,15 @@ impl Component for Practice {
         let link = ctx.link();
         let menu = html! {
             <>
-                { MenuItem::new(Icon::Send, tr!("Submit")).into_button(link.callback(|_| Msg::Submission(LessonMsg::SetSubmitDialogOpen(true)))) }
+                {
+                    MenuItem::new(Icon::Send, tr!("Submit"))
+                        .into_button(link.callback(|_| Msg::Submission(LessonMsg::SetSubmitDialogOpen(true))))
+                }
                 if !is_framed() && page.learner.is_none() {
-                    { MenuItem::new(Icon::Share, tr!("Share, embed or package")).into_link(&assign_hash(page.exercise)) }
+                    {
+                        MenuItem::new(Icon::Share, tr!("Share, embed or package"))
+                            .into_link(&assign_hash(page.exercise))
+                    }
                     { classroom::menu_item() }
                 }
             </>
@@ -246,16 +252,38 @@ impl Component for Practice {
                 let key =
                     format!("{} {shows_mistake} {}", self.position, page.settings.language_changes);
 
-                html! { <Consequence {key} page={page.clone()} question={question.clone()} end={wording.end} {shows_mistake} {is_own} {menu} /> }
+                html! {
+                    <Consequence
+                        {key}
+                        page={page.clone()}
+                        question={question.clone()}
+                        end={wording.end}
+                        {shows_mistake}
+                        {is_own}
+                        {menu}
+                    />
+                }
             }
         };
 
         html! {
-            <div class={classes!("lesson", "practice", shown.is_none().then_some("ended"), self.classroom.as_ref().map(Classroom::css_classes), is_framed().then_some("framed"))}>
+            <div
+                class={classes!(
+                    "lesson",
+                    "practice",
+                    shown.is_none().then_some("ended"),
+                    self.classroom.as_ref().map(Classroom::css_classes),
+                    is_framed().then_some("framed")
+                )}
+            >
                 { card::render(self, page, link) }
                 <div class="lesson-player locked">{ beside }</div>
-                if self.is_submitting { { submit_dialog(&self.store, self.work.clone(), link.callback(Msg::Submission)) } }
-                if self.classroom.as_ref().is_some_and(|it| it.shows_qr_code) { { classroom::qr_code_dialog(&link.callback(Msg::Press)) } }
+                if self.is_submitting {
+                    { submit_dialog(&self.store, self.work.clone(), link.callback(Msg::Submission)) }
+                }
+                if self.classroom.as_ref().is_some_and(|it| it.shows_qr_code) {
+                    { classroom::qr_code_dialog(&link.callback(Msg::Press)) }
+                }
             </div>
         }
     }

@@ -37,18 +37,34 @@ pub fn render_actions(state: &OnCallPage, dashboard: &Dashboard, send: &Callback
 
     html! {
         <>
-            <h2 id="actions-title" tabindex="-1">{ node.map_or(tr!("What do you do?").into(), |node| tr!("Act on {node}")) }</h2>
+            <h2 id="actions-title" tabindex="-1">
+                { node.map_or(tr!("What do you do?").into(), |node| tr!("Act on {node}")) }
+            </h2>
             if let Some(order) = running {
                 <p class="in-progress">
-                    <span>{ tr!("In progress until {time}: {action}", time = dashboard.time_of_day(order.done_at), action = dashboard.actions[order.action].0) }</span>
-                    <button type="button" class="button small" onclick={on_click(send, Msg::CancelAction)}>{ tr!("Cancel") }</button>
+                    <span>
+                        { tr!(
+                            "In progress until {time}: {action}",
+                            time = dashboard.time_of_day(order.done_at),
+                            action = dashboard.actions[order.action].0
+                        ) }
+                    </span>
+                    <button type="button" class="button small" onclick={on_click(send, Msg::CancelAction)}>
+                        { tr!("Cancel") }
+                    </button>
                 </p>
             }
             if let Some(node) = node {
                 { list(Some(node), None) }
-                if node != node.group() { { list(Some(node.group()), Some(tr!("For all servers of {part}", part = node.group()))) } }
-                if has_replica_actions(node) { <p class="soft small">{ tr!("To act on one server, select it above the charts.") }</p> }
-                if state.focus.node.is_none() { <p class="soft small">{ tr!("To act on another part, select it on the map.") }</p> }
+                if node != node.group() {
+                    { list(Some(node.group()), Some(tr!("For all servers of {part}", part = node.group()))) }
+                }
+                if has_replica_actions(node) {
+                    <p class="soft small">{ tr!("To act on one server, select it above the charts.") }</p>
+                }
+                if state.focus.node.is_none() {
+                    <p class="soft small">{ tr!("To act on another part, select it on the map.") }</p>
+                }
             }
             { list(None, node.map(|_| tr!("For the whole system").into())) }
         </>
@@ -93,14 +109,28 @@ fn render_action(
     let toggle = on_click(send, Msg::Focus(FocusMsg::Action((!is_open).then_some(index))));
     html! {
         <div key={index}>
-            <button type="button" class={classes!("operation", running.map(|_| "running"))} aria-expanded={is_open.to_string()} onclick={toggle}>
+            <button
+                type="button"
+                class={classes!("operation", running.map(|_| "running"))}
+                aria-expanded={is_open.to_string()}
+                onclick={toggle}
+            >
                 { icon.html() }<span>{ label }</span>{ " " }<small>{ aside }</small>
             </button>
             if is_open {
                 <div class="operation-details">
-                    <p id="operation-details">{ render_prose(&translate_text(&state.briefing.actions[index].description)) }{ " " }<span class="soft">{ timing }</span></p>
-                    <button type="button" class="button main" aria-describedby="operation-details" disabled={state.is_over() || dashboard.is_action_in_progress}
-                        onclick={on_click(send, Msg::StartAction(index))}>{ tr!("button that starts an action" => "Start") }</button>
+                    <p id="operation-details">
+                        { render_prose(&translate_text(&state.briefing.actions[index].description)) }
+                        { " " }
+                        <span class="soft">{ timing }</span>
+                    </p>
+                    <button type="button" class="button main" aria-describedby="operation-details" disabled={
+                        state.is_over() || dashboard.is_action_in_progress
+                    }
+                        onclick={on_click(send, Msg::StartAction(index))}>{ tr!(
+                            "button that starts an action" => "Start"
+                        ) }
+                    </button>
                 </div>
             }
         </div>

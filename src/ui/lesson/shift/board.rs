@@ -47,7 +47,9 @@ pub fn render_board(state: &OnCallPage, dashboard: &Dashboard, look: &Callback<F
     html! {
         <>
             if names.len() > 1 && !has_only_map {
-                <div class="segments dashboards" role="group" aria-label={tr!("Dashboard")}>{ for names.iter().enumerate().map(tab) }</div>
+                <div class="segments dashboards" role="group" aria-label={tr!("Dashboard")}>
+                    { for names.iter().enumerate().map(tab) }
+                </div>
             }
             { body }
         </>
@@ -55,7 +57,11 @@ pub fn render_board(state: &OnCallPage, dashboard: &Dashboard, look: &Callback<F
 }
 
 fn render_segment(label: &str, is_chosen: bool, msg: FocusMsg, look: &Callback<FocusMsg>) -> Html {
-    html! { <button type="button" aria-pressed={is_chosen.to_string()} onclick={look.reform(move |_| msg)}>{ label }</button> }
+    html! {
+        <button type="button" aria-pressed={is_chosen.to_string()} onclick={look.reform(move |_| msg)}>
+            { label }
+        </button>
+    }
 }
 
 impl OnCallPage {
@@ -100,11 +106,23 @@ impl Investigation<'_> {
                             </div>
                         }
                     </header>
-                    { Charts { recorder, part, node, cursor, format_time, on_move: look.reform(FocusMsg::Cursor) }.render() }
+                    {
+                        Charts {
+                            recorder, part, node, cursor, format_time, on_move: look.reform(FocusMsg::Cursor)
+                        }.render()
+                    }
                     if minute < last {
-                        <p class="chart-note is-doubt">{ tr!("You have chosen {chosen}. It is now {now}.", chosen = format_time(minute + 1), now = format_time(last + 1)) }</p>
+                        <p class="chart-note is-doubt">
+                            { tr!(
+                                "You have chosen {chosen}. It is now {now}.",
+                                chosen = format_time(minute + 1),
+                                now = format_time(last + 1)
+                            ) }
+                        </p>
                     } else {
-                        <p class="chart-note soft">{ tr!("A request counts when it arrives, and its error and latency when it ends. The alert also counts late requests that are still waiting.") }</p>
+                        <p class="chart-note soft">
+                            { tr!("A request counts when it arrives, and its error and latency when it ends. The alert also counts late requests that are still waiting.") }
+                        </p>
                     }
                 </section>
                 { self.render_traces(minute) }
@@ -141,9 +159,17 @@ impl Investigation<'_> {
             <div class="card design-charts requests">
                 <section class="traces" aria-labelledby="traces-title">
                     <header>
-                        <h2 id="traces-title">{ tr!("Requests at {time}", time = dashboard.time_of_day(minute as u64 + 1)) }</h2>
+                        <h2 id="traces-title">
+                            { tr!("Requests at {time}", time = dashboard.time_of_day(minute as u64 + 1)) }
+                        </h2>
                         if state.focus.pinned.is_some() {
-                            <button type="button" class="link" onclick={look.reform(|_| FocusMsg::Cursor(CursorMove::Pin(None)))}>{ tr!("Show the latest") }</button>
+                            <button
+                                type="button"
+                                class="link"
+                                onclick={look.reform(|_| FocusMsg::Cursor(CursorMove::Pin(None)))}
+                            >
+                                { tr!("Show the latest") }
+                            </button>
                         } else {
                             <span class="soft">{ tr!("Choose another minute in a chart.") }</span>
                         }

@@ -114,15 +114,21 @@ fn CauseForm(CauseFormProps { text, parts, causes, send }: &CauseFormProps) -> H
     html! {
         <form class="lesson-ask" {onsubmit}>
             if !parts.is_empty() {
-                <fieldset class="suspects"><legend>{ render_prose(text) }</legend><>{ for parts.iter().map(offer_part) }</></fieldset>
+                <fieldset class="suspects">
+                    <legend>{ render_prose(text) }</legend><>{ for parts.iter().map(offer_part) }</>
+                </fieldset>
             }
             if parts.is_empty() || part.is_some() {
                 <fieldset>
-                    <legend>{ render_prose(&part.map_or(text.clone(), |part| tr!("What happened at {part}?"))) }</legend>
+                    <legend>
+                        { render_prose(&part.map_or(text.clone(), |part| tr!("What happened at {part}?"))) }
+                    </legend>
                     <>{ for causes.iter().filter(|it| it.part == part).map(offer_cause) }</>
                 </fieldset>
             }
-            <button type="submit" class="button main" disabled={chosen.is_none()}>{ tr!("Answer, and go to the debrief") }</button>
+            <button type="submit" class="button main" disabled={chosen.is_none()}>
+                { tr!("Answer, and go to the debrief") }
+            </button>
         </form>
     }
 }

@@ -95,18 +95,24 @@ fn render_chart(
                 <span>{ &series.title }</span>{ " " }
                 <span class={classes!("reading", is_bad.then_some("is-fault"))}>
                     { series.format_latest() }{ " " }
-                    if let Some(usual) = series.baseline { <small>{ tr!("usually {value}", value = series.format_value(usual)) }</small> }
+                    if let Some(usual) = series.baseline {
+                        <small>{ tr!("usually {value}", value = series.format_value(usual)) }</small>
+                    }
                 </span>
             </figcaption>
             <div class="plot-area" aria-hidden="true">
                 for value in [0, top / 2, top] {
-                    <p class="level" ~style={up(value)}><span>{ if value == 0 { "0".into() } else { series.format_value(value) } }</span></p>
+                    <p class="level" ~style={up(value)}>
+                        <span>{ if value == 0 { "0".into() } else { series.format_value(value) } }</span>
+                    </p>
                 }
                 for minute in tick_minutes(dashboard, end) {
                     <time ~style={across(minute)}>{ dashboard.time_of_day(minute) }</time>
                 }
                 for (index, order) in done {
-                    <p class="order" ~style={across(order.done_at)}>if numbers_actions { <span>{ index + 1 }</span> }</p>
+                    <p class="order" ~style={across(order.done_at)}>
+                        if numbers_actions { <span>{ index + 1 }</span> }
+                    </p>
                 }
                 { render_plot(line_and_area_paths(&series.values, end, top)) }
                 if let Some((value, label)) = &series.reference_line {

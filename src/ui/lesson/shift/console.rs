@@ -46,14 +46,24 @@ pub fn render_console(
                 { task_page::render_learner(props) }
             </section>
             <section class="desk-messages">
-                { segmented_control(tr!("Messages"), feeds.iter().copied(), &feed, &send.reform(|it| Msg::Focus(FocusMsg::Feed(it)))) }
+                { segmented_control(
+                    tr!("Messages"), feeds.iter().copied(), &feed, &send.reform(|it| Msg::Focus(FocusMsg::Feed(it)))
+                ) }
                 // The channel stays in the DOM while the logs are shown, so that a screen reader announces new
                 // messages.
-                <div class={classes!((feed != Feed::Channel).then_some("unseen"))} role="log" aria-label={tr!("Incident channel")}>
+                <div
+                    class={classes!((feed != Feed::Channel).then_some("unseen"))}
+                    role="log"
+                    aria-label={tr!("Incident channel")}
+                >
                     { render_messages(dashboard, &channel, tr!("No messages yet.")) }
                 </div>
                 if feed == Feed::Changes { { render_messages(dashboard, &changes, "") } }
-                if feed == Feed::Logs { <div class="log-lines">{ render_messages(dashboard, &dashboard.logs, tr!("The logs are quiet.")) }</div> }
+                if feed == Feed::Logs {
+                    <div class="log-lines">
+                        { render_messages(dashboard, &dashboard.logs, tr!("The logs are quiet.")) }
+                    </div>
+                }
             </section>
         </aside>
     }
@@ -69,7 +79,9 @@ fn render_messages(
         html! {
             <li key={index}>
                 <time>{ dashboard.time_of_day(message.at) }</time>
-                <span>if !message.from.is_empty() { <b>{ lead_in(message.author()) }</b> }{ render_prose(&message.text) }</span>
+                <span>
+                    if !message.from.is_empty() { <b>{ lead_in(message.author()) }</b> }{ render_prose(&message.text) }
+                </span>
             </li>
         }
     };

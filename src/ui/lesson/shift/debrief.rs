@@ -58,9 +58,24 @@ pub fn DebriefPage(props: &DebriefProps) -> Html {
         let failed = run.failed_percent.iter().copied().map(Some).collect::<Vec<_>>();
         let is_good = run.duration.is_none() || run.end == Some(ShiftEnd::Restored);
         html! {
-            <button type="button" class="run-summary" aria-pressed={(*shown == Some(index)).to_string()} onclick={move |_| show.set(Some(index))}>
-                <span><b>{ *name }</b>{ " " }<span class={if is_good { "is-good" } else { "is-fault" }}>{ run.describe_result() }</span>{ " " }
-                    <small>{ tr!("Worst minute: {percent} % not served", percent = run.failed_percent.iter().max().unwrap_or(&0)) }</small></span>
+            <button
+                type="button"
+                class="run-summary"
+                aria-pressed={(*shown == Some(index)).to_string()}
+                onclick={move |_| show.set(Some(index))}
+            >
+                <span>
+                    <b>{ *name }</b>
+                    { " " }
+                    <span class={if is_good { "is-good" } else { "is-fault" }}>{ run.describe_result() }</span>
+                    { " " }
+                    <small>
+                        { tr!(
+                            "Worst minute: {percent} % not served",
+                            percent = run.failed_percent.iter().max().unwrap_or(&0)
+                        ) }
+                    </small>
+                </span>
                 { render_plot(line_and_area_paths(&failed, end, 100)) }
             </button>
         }
@@ -76,21 +91,44 @@ pub fn DebriefPage(props: &DebriefProps) -> Html {
                 { render_cause_verdict(lesson, props.chosen_cause) }
                 { props.review.clone() }
                 <h3>{ tr!("Replay what you could not see") }</h3>
-                <div class="run-summaries" role="group" aria-label={tr!("The run in the player")}>{ for runs.iter().enumerate().map(row) }</div>
+                <div class="run-summaries" role="group" aria-label={tr!("The run in the player")}>
+                    { for runs.iter().enumerate().map(row) }
+                </div>
                 if let Some(index) = *shown {
-                    <p>{ tr!("The timeline shows the clock of the shift. Durations are not scaled: one second in the picture or under “Look inside” is one minute on that clock.") }</p>
+                    <p>
+                        { tr!("The timeline shows the clock of the shift. Durations are not scaled: one second in the picture or under “Look inside” is one minute on that clock.") }
+                    </p>
                     <p class="row">
-                        <button type="button" class="button" onclick={move |_| { hide.set(None); browser::focus("#lesson-heading"); }}>{ tr!("Back to the dashboards") }</button>
-                        if !is_framed() { <a class="button" href={lab_link(runs[index].1, right_cause(lesson))}>{ tr!("Change this run in the lab") }</a> }
+                        <button
+                            type="button"
+                            class="button"
+                            onclick={move |_| { hide.set(None); browser::focus("#lesson-heading"); }}
+                        >
+                            { tr!("Back to the dashboards") }
+                        </button>
+                        if !is_framed() {
+                            <a class="button" href={lab_link(runs[index].1, right_cause(lesson))}>
+                                { tr!("Change this run in the lab") }
+                            </a>
+                        }
                     </p>
                 }
-                if outage.has_counterfactual() { <p><b>{ tr!("The better design.") }{ " " }</b>{ render_prose(&translate_text(&outage.counterfactual.text)) }</p> }
+                if outage.has_counterfactual() {
+                    <p>
+                        <b>{ tr!("The better design.") }{ " " }</b>
+                        { render_prose(&translate_text(&outage.counterfactual.text)) }
+                    </p>
+                }
                 { render_incident_report(&outage.report) }
                 { render_navigation(props, send) }
             </section>
             if let Some(index) = *shown {
-                <RunReplay key={index} page={page.clone()} run={runs[index].1.clone()} cause={right_cause(lesson).to_string()}
-                    dashboard={props.dashboard.clone()} has_actions={index == 0} menu={menu_items(page, props.can_submit, send)} />
+                <RunReplay key={index} page={page.clone()} run={runs[index].1.clone()} cause={
+                    right_cause(lesson).to_string()
+                }
+                    dashboard={props.dashboard.clone()} has_actions={index == 0} menu={menu_items(
+                        page, props.can_submit, send
+                    )} />
             } else {
                 { props.board.clone() }
             }
@@ -105,10 +143,21 @@ pub fn menu_items(page: &LessonProps, can_submit: bool, send: &Callback<Msg>) ->
     let share = Callback::from(move |_: MouseEvent| browser::navigate(&assign_hash(exercise)));
     html! {
         <>
-            if can_submit { { MenuItem::new(Icon::Send, tr!("Submit")).into_button(on_click(send, Msg::SetDialog(Some(Dialog::Submit)))) } }
+            if can_submit {
+                {
+                    MenuItem::new(Icon::Send, tr!("Submit"))
+                        .into_button(on_click(send, Msg::SetDialog(Some(Dialog::Submit))))
+                }
+            }
             if !is_framed() && !task_page::is_homework(exercise) {
-                { MenuItem::new(Icon::Link, tr!("Copy a link to this outage")).into_button(on_click(send, Msg::CopyOutageLink)) }
-                { MenuItem::new(Icon::Link, tr!("Copy a link to your shift")).into_button(on_click(send, Msg::CopyLink)) }
+                {
+                    MenuItem::new(Icon::Link, tr!("Copy a link to this outage"))
+                        .into_button(on_click(send, Msg::CopyOutageLink))
+                }
+                {
+                    MenuItem::new(Icon::Link, tr!("Copy a link to your shift"))
+                        .into_button(on_click(send, Msg::CopyLink))
+                }
                 { MenuItem::new(Icon::Share, tr!("Share, embed or package")).into_button(share) }
             }
         </>
@@ -130,10 +179,20 @@ fn render_cause_verdict(lesson: &Lesson, chosen_cause: Option<usize>) -> Html {
         <div class={classes!("lesson-ask", if is_right { "right" } else { "wrong" })}>
             <h3>{ icon.html() }{ words }</h3>
             <dl class="outcome">
-                <div><dt>{ tr!("You said") }</dt><dd>{ chosen_cause.map(|choice| render_prose(&translate_text(&choice.text))) }</dd></div>
-                if !is_right { <div><dt>{ tr!("The cause") }</dt><dd>{ right.map(|choice| render_prose(&translate_text(&choice.text))) }</dd></div> }
+                <div>
+                    <dt>{ tr!("You said") }</dt>
+                    <dd>{ chosen_cause.map(|choice| render_prose(&translate_text(&choice.text))) }</dd>
+                </div>
+                if !is_right {
+                    <div>
+                        <dt>{ tr!("The cause") }</dt>
+                        <dd>{ right.map(|choice| render_prose(&translate_text(&choice.text))) }</dd>
+                    </div>
+                }
             </dl>
-            if let Some(reply) = chosen_cause.and_then(|choice| choice.but.as_ref()).filter(|_| !is_right) { <p>{ render_prose(&translate_text(reply)) }</p> }
+            if let Some(reply) = chosen_cause.and_then(|choice| choice.but.as_ref()).filter(|_| !is_right) {
+                <p>{ render_prose(&translate_text(reply)) }</p>
+            }
             <>{ for question.answer.iter().map(|text| html! { <p>{ render_prose(&translate_text(text)) }</p> }) }</>
         </div>
     }
@@ -162,7 +221,11 @@ fn render_incident_report(report: &IncidentReport) -> Html {
             { paragraphs(&report.model_differences) }
             if !is_framed() && !report.labs.is_empty() {
                 <h3>{ tr!("Learn the mechanism") }</h3>
-                <p class="row">for lab in labs { <a class="button" href={format!("#{}", lab_hash(lab.id))}>{ translate(lab.title) }</a> }</p>
+                <p class="row">
+                    for lab in labs {
+                        <a class="button" href={format!("#{}", lab_hash(lab.id))}>{ translate(lab.title) }</a>
+                    }
+                </p>
             }
         </>
     }
@@ -174,14 +237,20 @@ fn render_navigation(props: &DebriefProps, send: &Callback<Msg>) -> Html {
     let next = if !is_framed() { later.nth(1) } else { None };
     html! {
         <nav class="lesson-ways" aria-label={tr!("After the debrief")}>
-            <button type="button" class="button quiet" onclick={on_click(send, Msg::RestartShift)}>{ tr!("Try again") }</button>
+            <button type="button" class="button quiet" onclick={on_click(send, Msg::RestartShift)}>
+                { tr!("Try again") }
+            </button>
             if props.can_submit && (props.page.learner.is_some() || task_page::is_homework(props.page.exercise)) {
-                <button type="button" class="button" onclick={on_click(send, Msg::SetDialog(Some(Dialog::Submit)))}>{ tr!("Submit your work") }</button>
+                <button type="button" class="button" onclick={on_click(send, Msg::SetDialog(Some(Dialog::Submit)))}>
+                    { tr!("Submit your work") }
+                </button>
             }
             if let Some(route) = page_me::incident_route(1) {
                 <a class="button main" href={format!("#{route}")}>{ tr!("Next incident") }{ Icon::Arrow.html() }</a>
             } else if let Some(next) = next {
-                <a class="button main" href={format!("#{}", learn_hash(next.exercise.id))}>{ tr!("Next outage") }{ Icon::Arrow.html() }</a>
+                <a class="button main" href={format!("#{}", learn_hash(next.exercise.id))}>
+                    { tr!("Next outage") }{ Icon::Arrow.html() }
+                </a>
             }
         </nav>
     }

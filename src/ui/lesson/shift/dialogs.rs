@@ -88,7 +88,11 @@ fn render_runbook(outage: &Outage, has_par: bool) -> Html {
             <h3>{ tr!("Your job") }</h3>
             <p>{ join_sentences(&[goal.as_str(), rules]) }</p>
             <p>{ tr!("One minute on the clock is one simulated second. Rates and response times are not scaled.") }</p>
-            if has_par { <p>{ tr!("Look before you act: needless actions cost points, and so does using much of the budget.") }</p> }
+            if has_par {
+                <p>
+                    { tr!("Look before you act: needless actions cost points, and so does using much of the budget.") }
+                </p>
+            }
             <form method="dialog"><button class="button main">{ tr!("To the dashboards") }</button></form>
         </div>
     }
@@ -120,14 +124,22 @@ fn render_hints(outage: &Outage, revealed: usize, send: &Callback<Msg>) -> Html 
             html! { <li class="revealed" tabindex="-1"><p>{ text }</p></li> }
         }
         std::cmp::Ordering::Equal => {
-            html! { <li><button type="button" class="button" onclick={on_click(send, Msg::RevealHint)}>{ label }</button></li> }
+            html! {
+                <li>
+                    <button type="button" class="button" onclick={on_click(send, Msg::RevealHint)}>{ label }</button>
+                </li>
+            }
         }
         std::cmp::Ordering::Greater => html! { <li class="soft">{ label }</li> },
     };
 
     let rungs: Vec<Html> = hints.chain(solution).enumerate().map(rung).collect();
     html! {
-        if rungs.is_empty() { <p>{ tr!("This outage has no hints.") }</p> } else { <ol class="hints" aria-label={tr!("Hints")}>{ for rungs }</ol> }
+        if rungs.is_empty() {
+            <p>{ tr!("This outage has no hints.") }</p>
+        } else {
+            <ol class="hints" aria-label={tr!("Hints")}>{ for rungs }</ol>
+        }
     }
 }
 
@@ -137,13 +149,20 @@ fn render_readings_table(dashboard: &Dashboard) -> Html {
             let value = series.values[minute as usize - 1];
             html! { <td>{ value.map_or(tr!("no data").into(), |value| series.format_value(value)) }</td> }
         };
-        html! { <tr><th scope="row">{ dashboard.time_of_day(minute) }</th>{ for dashboard.charts.iter().map(cell) }</tr> }
+        html! {
+            <tr><th scope="row">{ dashboard.time_of_day(minute) }</th>{ for dashboard.charts.iter().map(cell) }</tr>
+        }
     };
 
     html! {
         <div class="readings" tabindex="0" role="region" aria-label={tr!("Readings, newest first")}>
             <table>
-                <thead><tr><th scope="col">{ tr!("time of day" => "Time") }</th>{ for dashboard.charts.iter().map(|series| html! { <th scope="col">{ &series.title }</th> }) }</tr></thead>
+                <thead>
+                    <tr>
+                        <th scope="col">{ tr!("time of day" => "Time") }</th>
+                        { for dashboard.charts.iter().map(|series| html! { <th scope="col">{ &series.title }</th> }) }
+                    </tr>
+                </thead>
                 <tbody>{ for (1..=dashboard.now).rev().map(row) }</tbody>
             </table>
         </div>

@@ -30,9 +30,20 @@ impl MapView<'_> {
         let rows = parts.iter().map(|part| self.row(part) + 1).max().unwrap_or(1);
         let calls = parts.iter().flat_map(|to| self.map.callers(to.id).map(move |from| (from, to)));
         html! {
-            <div class="system-map" role="group" aria-label={tr!("The system. Select a part to see its charts and actions.")}>
-                <div class={classes!((rows > 1 && columns <= 4).then_some("compact"))} ~style={format!("--columns:{columns};--rows:{rows}")}>
-                    <svg viewBox={format!("0 0 {} {}", columns * CELL - GAP, rows * CELL)} preserveAspectRatio="none" aria-hidden="true">
+            <div
+                class="system-map"
+                role="group"
+                aria-label={tr!("The system. Select a part to see its charts and actions.")}
+            >
+                <div
+                    class={classes!((rows > 1 && columns <= 4).then_some("compact"))}
+                    ~style={format!("--columns:{columns};--rows:{rows}")}
+                >
+                    <svg
+                        viewBox={format!("0 0 {} {}", columns * CELL - GAP, rows * CELL)}
+                        preserveAspectRatio="none"
+                        aria-hidden="true"
+                    >
                         { for calls.map(|(from, to)| self.render_call(from, to)) }
                     </svg>
                     <>{ for parts.iter().map(|part| self.render_card(part)) }</>
@@ -66,7 +77,9 @@ impl MapView<'_> {
 
         let is_troubled = self.status(to).1
             || has_failed_call(from, to.id, self.recorder, self.recorder.seconds() - 1);
-        html! { <g class={classes!(is_troubled.then_some("troubled"))}><path d={d.clone()} /><path class="dots" {d} /></g> }
+        html! {
+            <g class={classes!(is_troubled.then_some("troubled"))}><path d={d.clone()} /><path class="dots" {d} /></g>
+        }
     }
 
     /// Returns the most important measurement of a part, and whether it is bad.
@@ -110,13 +123,17 @@ impl MapView<'_> {
         };
 
         html! {
-            <button type="button" aria-pressed={(id == self.selected).to_string()} onclick={self.look.reform(move |_| FocusMsg::Node(id))}
+            <button type="button" aria-pressed={(id == self.selected).to_string()} onclick={self.look.reform(
+                move |_| FocusMsg::Node(id)
+            )}
                 ~style={format!("--column:{};--row:{}", part.depth, self.row(part))}>
                 <b>{ id.to_string() }</b>{ " " }<small>{ kind }</small>{ " " }
                 <span>{ tr!("{requests} req/s") }</span>{ " " }
                 <span class={classes!(is_bad.then_some("is-fault"))}>{ status }</span>
                 // Translators: a verb: this part calls those parts.
-                if !callees.is_empty() { { " " }<span class="callees">{ tr!("calls {parts}", parts = callees.join(", ")) }</span> }
+                if !callees.is_empty() {
+                    { " " }<span class="callees">{ tr!("calls {parts}", parts = callees.join(", ")) }</span>
+                }
             </button>
         }
     }

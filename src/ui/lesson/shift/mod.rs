@@ -50,7 +50,9 @@ chunk! {
     /// The chunk with the on-call page and the generator of incidents.
     pub SHIFT: ShiftChunk = ShiftChunk {
         outage: |(key, props)| html! { <OnCallPage {key} ..props /> },
-        page_me: |lab, settings, set_settings| html! { <page_me::PageMe key={browser::hash()} {lab} {settings} {set_settings} /> },
+        page_me: |lab,
+        settings,
+        set_settings| html! { <page_me::PageMe key={browser::hash()} {lab} {settings} {set_settings} /> },
     }, in shift
 }
 

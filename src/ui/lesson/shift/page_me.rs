@@ -188,10 +188,20 @@ impl Component for PageMe {
             PageMe::Playing(exercise) => {
                 let render =
                     |(key, props): (String, LessonProps)| html! { <OnCallPage {key} ..props /> };
-                return html! { <TaskPage exercise={*exercise} lab={*lab} settings={settings.clone()} set_settings={set_settings.clone()} {render} /> };
+                return html! {
+                    <TaskPage
+                        exercise={*exercise}
+                        lab={*lab}
+                        settings={settings.clone()}
+                        set_settings={set_settings.clone()}
+                        {render}
+                    />
+                };
             }
             PageMe::Generating(..) => html! {
-                <div class="later" role="status"><p>{ tr!("Playing incidents to find a fair one…") }</p><div class="later-bar" aria-hidden="true" /></div>
+                <div class="later" role="status">
+                    <p>{ tr!("Playing incidents to find a fair one…") }</p><div class="later-bar" aria-hidden="true" />
+                </div>
             },
             PageMe::Choosing(error) => {
                 html! { <>{ render_error(error.as_deref()) }<IncidentForm {language_changes} lab={*lab} /></> }
@@ -205,7 +215,9 @@ impl Component for PageMe {
             <>
                 <header class="bar">{ render_logo_link("#/".into()) }</header>
                 <main class="page page-me">
-                    <h1>{ if query_param("write").is_some() { tr!("Make this an outage") } else { tr!("Page me") } }</h1>
+                    <h1>
+                        { if query_param("write").is_some() { tr!("Make this an outage") } else { tr!("Page me") } }
+                    </h1>
                     { body }
                 </main>
             </>
@@ -234,7 +246,9 @@ fn note_last_outage(is_edited: bool) {
 }
 
 fn render_error(why: Option<&str>) -> Html {
-    html! { if let Some(why) = why { <p class="notice" role="alert">{ tr!("{clause}.", clause = capitalized(why)) }</p> } }
+    html! {
+        if let Some(why) = why { <p class="notice" role="alert">{ tr!("{clause}.", clause = capitalized(why)) }</p> }
+    }
 }
 
 #[derive(Properties, PartialEq)]
@@ -261,7 +275,13 @@ fn IncidentForm(IncidentFormProps { lab, .. }: &IncidentFormProps) -> Html {
         let choose = state.setter();
         html! {
             <label class="offer">
-                <input type="radio" {name} checked={**state == value} onchange={move |_: Event| choose.set(value.into())} /><span>{ translate(label) }</span>
+                <input
+                    type="radio"
+                    {name}
+                    checked={**state == value}
+                    onchange={move |_: Event| choose.set(value.into())}
+                />
+                <span>{ translate(label) }</span>
             </label>
         }
     };
@@ -273,20 +293,46 @@ fn IncidentForm(IncidentFormProps { lab, .. }: &IncidentFormProps) -> Html {
             if let Some(route) = last_outage.filter(|route| !route.is_empty()) {
                 <p><a class="button" href={format!("#{route}")}>{ tr!("Continue your last outage") }</a></p>
             }
-            <p>{ if is_writing { tr!("Start from a generated incident, and then edit its file.") } else { tr!("Something will break. Find it with the map, the charts and the traces, restore the service, and name the cause.") } }</p>
+            <p>
+                {
+                    if is_writing {
+                        tr!("Start from a generated incident, and then edit its file.")
+                    } else {
+                        tr!("Something will break. Find it with the map, the charts and the traces, restore the service, and name the cause.")
+                    }
+                }
+            </p>
             if query_param("text").is_some() {
                 <p>{ tr!("The incident happens in your own design.") }</p>
             } else {
-                <fieldset class="suspects"><legend>{ tr!("Design") }</legend><>{ for DESIGNS.iter().map(|it| offer("design", &design, *it)) }</></fieldset>
+                <fieldset class="suspects">
+                    <legend>{ tr!("Design") }</legend>
+                    <>{ for DESIGNS.iter().map(|it| offer("design", &design, *it)) }</>
+                </fieldset>
                 <a href={format!("#{}", lab_hash(lab.id))}>{ tr!("Build your own design") }</a>
             }
-            <fieldset><legend>{ tr!("Level") }</legend><>{ for LEVELS.map(|it| offer("level", &level, it)) }</></fieldset>
+            <fieldset>
+                <legend>{ tr!("Level") }</legend><>{ for LEVELS.map(|it| offer("level", &level, it)) }</>
+            </fieldset>
             <label class="field">
                 <span>{ tr!("Incident number") }</span>
-                <input type="number" required=true min="0" max={u32::MAX.to_string()} value={(*number).clone()} oninput={move |event: InputEvent| set_number.set(browser::target_value(&event))} />
+                <input
+                    type="number"
+                    required=true
+                    min="0"
+                    max={u32::MAX.to_string()}
+                    value={(*number).clone()}
+                    oninput={move |event: InputEvent| set_number.set(browser::target_value(&event))}
+                />
             </label>
-            <p class="soft">{ tr!("The same design, level and number give the same incident, so a team can play one link and compare.") }</p>
-            <button type="submit" class="button main">{ Icon::Pager.html() }{ if is_writing { tr!("Write the file") } else { tr!("Page me") } }</button>
+            <p class="soft">
+                { tr!(
+                    "The same design, level and number give the same incident, so a team can play one link and compare."
+                ) }
+            </p>
+            <button type="submit" class="button main">
+                { Icon::Pager.html() }{ if is_writing { tr!("Write the file") } else { tr!("Page me") } }
+            </button>
         </form>
     }
 }
@@ -316,8 +362,18 @@ fn OutageEditor(OutageEditorProps { lab, text: given, .. }: &OutageEditorProps) 
             <StoredTextArea label={tr!("Outage file")} rows=22 given={given.clone()} {on_change} />
             { render_error(error.as_deref()) }
             <p class="row">
-                <button type="button" class="button" onclick={move |_| files::download_text("outage.txt", "text/plain", &file)}>{ tr!("Download the file") }</button>
-                if error.is_none() { <a class="button main" target="_blank" href={format!("#{}", custom_lesson_hash(&text))}>{ tr!("Play it in a new tab") }</a> }
+                <button
+                    type="button"
+                    class="button"
+                    onclick={move |_| files::download_text("outage.txt", "text/plain", &file)}
+                >
+                    { tr!("Download the file") }
+                </button>
+                if error.is_none() {
+                    <a class="button main" target="_blank" href={format!("#{}", custom_lesson_hash(&text))}>
+                        { tr!("Play it in a new tab") }
+                    </a>
+                }
             </p>
         </>
     }

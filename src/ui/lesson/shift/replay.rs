@@ -126,12 +126,26 @@ pub fn RunReplay(props: &RunReplayProps) -> Html {
             <footer class="timeline">
                 <p>
                     <b>{ tr!("{time}: what you could not see") }</b>{ " " }
-                    { minute.checked_sub(1).and_then(|it| run.failed_percent.get(it as usize)).map(|percent| tr!("{percent} % not served")) }
+                    {
+                        minute.checked_sub(1)
+                            .and_then(|it| run.failed_percent.get(it as usize))
+                            .map(|percent| tr!("{percent} % not served"))
+                    }
                 </p>
-                <button type="button" class="button main" onclick={control.reform(|_| PlaybackMsg::Toggle)}>{ icon.html() }{ word }</button>
+                <button type="button" class="button main" onclick={control.reform(|_| PlaybackMsg::Toggle)}>
+                    { icon.html() }{ word }
+                </button>
                 <div>
                     <div aria-hidden="true">{ render_traffic_track(&dashboard) }</div>
-                    <input type="range" min="0" max={track_minutes(&dashboard).to_string()} value={minute.to_string()} aria-label={tr!("Time of the replay")} aria-valuetext={time} {oninput} />
+                    <input
+                        type="range"
+                        min="0"
+                        max={track_minutes(&dashboard).to_string()}
+                        value={minute.to_string()}
+                        aria-label={tr!("Time of the replay")}
+                        aria-valuetext={time}
+                        {oninput}
+                    />
                 </div>
             </footer>
         </div>

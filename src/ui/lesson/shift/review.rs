@@ -107,7 +107,15 @@ pub fn render_review(state: &OnCallPage, dashboard: &Dashboard, send: &Callback<
             ActionEffect::Harmed(_) => "is-fault",
             _ => "soft",
         };
-        html! { <li><time>{ dashboard.time_of_day(review.at) }</time>{ " " }<b>{ translate_text(&review.label) }</b>{ " " }<span class={tone}>{ review.describe(dashboard.start_minute) }</span></li> }
+        html! {
+            <li>
+                <time>{ dashboard.time_of_day(review.at) }</time>
+                { " " }
+                <b>{ translate_text(&review.label) }</b>
+                { " " }
+                <span class={tone}>{ review.describe(dashboard.start_minute) }</span>
+            </li>
+        }
     };
 
     let actions = match reviewed_actions(state) {
@@ -118,7 +126,11 @@ pub fn render_review(state: &OnCallPage, dashboard: &Dashboard, send: &Callback<
         Some(reviews) => html! {
             <>
                 <ol class="reviews">{ for reviews.iter().map(row) }</ol>
-                <p class="soft small">{ tr!("These replays continue for up to 10 min after your shift, so they can cost more than it did.") }</p>
+                <p class="soft small">
+                    { tr!(
+                        "These replays continue for up to 10 min after your shift, so they can cost more than it did."
+                    ) }
+                </p>
             </>
         },
     };
@@ -134,13 +146,24 @@ pub fn render_review(state: &OnCallPage, dashboard: &Dashboard, send: &Callback<
         <>
             <p class="row">
                 if let Some(run) = idle_run {
-                    <a class="button" href={lab_link(run, right_cause(&state.lesson))}>{ Icon::Sliders.html() }{ tr!("Fix the design and replay") }</a>
+                    <a class="button" href={lab_link(run, right_cause(&state.lesson))}>
+                        { Icon::Sliders.html() }{ tr!("Fix the design and replay") }
+                    </a>
                 }
-                <button type="button" class="button" disabled={reviewed_actions(state).is_none()} onclick={on_click(send, Msg::CopyPostMortem)}>{ Icon::Copy.html() }{ tr!("Copy post-mortem") }</button>
+                <button
+                    type="button"
+                    class="button"
+                    disabled={reviewed_actions(state).is_none()}
+                    onclick={on_click(send, Msg::CopyPostMortem)}
+                >
+                    { Icon::Copy.html() }{ tr!("Copy post-mortem") }
+                </button>
             </p>
             <h3>
                 { tr!("What you did") }
-                if let Some((points, all)) = state.review.as_ref().and_then(|it| it.points) { { " " }<span class="points">{ tr!("Recorded score: {points} of {all}") }</span> }
+                if let Some((points, all)) = state.review.as_ref().and_then(|it| it.points) {
+                    { " " }<span class="points">{ tr!("Recorded score: {points} of {all}") }</span>
+                }
             </h3>
             { render_par(state) }
             { render_first_look(state, dashboard) }
@@ -187,7 +210,9 @@ fn render_par(state: &OnCallPage) -> Option<Html> {
         <>
             <ul class="goals">{ for reached.into_iter().zip(texts).map(goal) }</ul>
             if !free.is_empty() {
-                <p class="soft small">{ tr!("These actions do not count: {actions}.", actions = format_list(&free)) }</p>
+                <p class="soft small">
+                    { tr!("These actions do not count: {actions}.", actions = format_list(&free)) }
+                </p>
             }
         </>
     })

@@ -40,17 +40,37 @@ pub fn render_footer(state: &OnCallPage, dashboard: &Dashboard, send: &Callback<
     let pace_name = speeds().into_iter().find(|(ms, _)| *ms == pace).map_or("", |(_, name)| name);
     html! {
         <footer class="timeline">
-            if state.system.is_none() && state.debrief.is_none() { <div class="stories"><div>{ render_fault_chain(dashboard, state.shift.counts_jobs()) }</div></div> }
+            if state.system.is_none() && state.debrief.is_none() {
+                <div class="stories"><div>{ render_fault_chain(dashboard, state.shift.counts_jobs()) }</div></div>
+            }
             <div class="playback" data-playing={is_playing.to_string()}>
                 <div class="transport">
-                    <button type="button" class="button main play" disabled={is_over} onclick={on_click(send, Msg::SetPlaying(!is_playing))}>{ icon.html() }{ word }</button>
-                    <button type="button" class="button quiet" disabled={is_over} onclick={on_click(send, Msg::Skip(skip))}>{ Icon::Step.html() }{ tr!("Skip {skip} min") }</button>
+                    <button
+                        type="button"
+                        class="button main play"
+                        disabled={is_over}
+                        onclick={on_click(send, Msg::SetPlaying(!is_playing))}
+                    >
+                        { icon.html() }{ word }
+                    </button>
+                    <button
+                        type="button"
+                        class="button quiet"
+                        disabled={is_over}
+                        onclick={on_click(send, Msg::Skip(skip))}
+                    >
+                        { Icon::Step.html() }{ tr!("Skip {skip} min") }
+                    </button>
                 </div>
                 <div class="band" aria-hidden="true">
                     <p class="band-names"><span>{ tr!("served") }</span><span>{ tr!("not served") }</span></p>
                     { render_traffic_track(dashboard) }
                 </div>
-                <Menu class="pace end up" name={tr!("Pace: {pace_name}")} label={html! { <>{ pace_name }{ Icon::Down.html() }</> }}>
+                <Menu
+                    class="pace end up"
+                    name={tr!("Pace: {pace_name}")}
+                    label={html! { <>{ pace_name }{ Icon::Down.html() }</> }}
+                >
                     { for speeds().map(pace_item) }
                 </Menu>
             </div>
@@ -89,7 +109,9 @@ fn render_fault_chain(dashboard: &Dashboard, counts_jobs: bool) -> Html {
     )| {
         html! {
             <li class={classes!(reached.is_some().then_some("reached"))}><span>
-                <span class={classes!("sign", if reached.is_some() { tone } else { "pending" })}>{ Icon::for_fault_stage(stage).html() }</span>
+                <span class={classes!("sign", if reached.is_some() { tone } else { "pending" })}>
+                    { Icon::for_fault_stage(stage).html() }
+                </span>
                 <b>{ title }</b>{ " " }<small>{ reached.unwrap_or(otherwise.into()) }</small>
             </span></li>
         }
@@ -152,9 +174,14 @@ pub fn render_traffic_track(dashboard: &Dashboard) -> Html {
                 <span class="marker paged" ~style={across(*minute)}>{ Icon::Pager.html() }{ tr!("Paged") }</span>
             }
             for (index, order) in dashboard.issued_actions.iter().enumerate() {
-                <span class={classes!("marker", (order.done_at > dashboard.now).then_some("ahead"))} ~style={across(order.done_at.min(end - 1))} title={dashboard.actions[order.action].0.clone()}>
+                <span
+                    class={classes!("marker", (order.done_at > dashboard.now).then_some("ahead"))}
+                    ~style={across(order.done_at.min(end - 1))}
+                    title={dashboard.actions[order.action].0.clone()}
+                >
                     { index + 1 }
-                    if index + 1 == dashboard.issued_actions.len() && order.done_at * 4 < end * 3 { <span>{ &dashboard.actions[order.action].0 }</span> }
+                    if index + 1 == dashboard.issued_actions.len()
+                        && order.done_at * 4 < end * 3 { <span>{ &dashboard.actions[order.action].0 }</span> }
                 </span>
             }
             <b class="present" ~style={across(dashboard.now)}><span>{ dashboard.time_of_day(dashboard.now) }</span></b>

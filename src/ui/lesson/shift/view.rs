@@ -24,7 +24,11 @@ pub fn render_page(state: &OnCallPage, ctx: &Context<OnCallPage>) -> Html {
     let props = ctx.props();
     let send = ctx.link().callback(|msg| msg);
     let Some(dashboard) = &state.dashboard else {
-        return html! { <div class="later" role="status"><p>{ tr!("Loading the dashboards…") }</p><div class="later-bar" aria-hidden="true" /></div> };
+        return html! {
+            <div class="later" role="status">
+                <p>{ tr!("Loading the dashboards…") }</p><div class="later-bar" aria-hidden="true" />
+            </div>
+        };
     };
 
     let evidence = html! {
@@ -49,7 +53,18 @@ pub fn render_page(state: &OnCallPage, ctx: &Context<OnCallPage>) -> Html {
         let board = html! { <>{ evidence }{ footer }{ dialogs::current_dialog(state, dashboard, &send) }</> };
         return html! {
             <>
-                <DebriefPage {key} {page} {lesson} {debrief} {chosen_cause} {can_submit} {review} {board} dashboard={dashboard.clone()} send={send.clone()} />
+                <DebriefPage
+                    {key}
+                    {page}
+                    {lesson}
+                    {debrief}
+                    {chosen_cause}
+                    {can_submit}
+                    {review}
+                    {board}
+                    dashboard={dashboard.clone()}
+                    send={send.clone()}
+                />
                 { render_notice(state, &send) }
                 { dialogs::submit_dialog(state, &send) }
             </>
@@ -70,7 +85,9 @@ pub fn render_page(state: &OnCallPage, ctx: &Context<OnCallPage>) -> Html {
 
 fn render_top_bar(state: &OnCallPage, props: &LessonProps, send: &Callback<Msg>) -> Html {
     let opens = |dialog| on_click(send, Msg::SetDialog(Some(dialog)));
-    let label = html! { <><b>{ tr!("On call") }</b>{ " " }<span>{ translate(props.exercise.title) }</span>{ Icon::Down.html() }</> };
+    let label = html! {
+        <><b>{ tr!("On call") }</b>{ " " }<span>{ translate(props.exercise.title) }</span>{ Icon::Down.html() }</>
+    };
     let item = |it: &'static catalogue::OutageEntry| {
         let item = MenuItem::new(Icon::Pager, translate(it.exercise.title))
             .with_description(translate(it.setting));
@@ -87,13 +104,21 @@ fn render_top_bar(state: &OnCallPage, props: &LessonProps, send: &Callback<Msg>)
             { MenuItem::new(Icon::Table, tr!("The charts as a table")).into_button(opens(Dialog::Table)) }
             { menu_items(props, state.debrief.is_some() && state.record.submission().is_some(), send) }
             if !state.record.is_committed() {
-                { MenuItem::new(Icon::Reset, tr!("Start the shift again")).into_button(on_click(send, Msg::RestartShift)) }
+                {
+                    MenuItem::new(Icon::Reset, tr!("Start the shift again"))
+                        .into_button(on_click(send, Msg::RestartShift))
+                }
             }
             <hr />
         </>
     };
 
-    let reference = html! { if !is_framed() { { crate::manual::link("outages", "item") }{ MenuItem::new(Icon::Book, tr!("Glossary")).into_link("/glossary") } } };
+    let reference = html! {
+        if !is_framed() {
+            { crate::manual::link("outages", "item") }
+            { MenuItem::new(Icon::Book, tr!("Glossary")).into_link("/glossary") }
+        }
+    };
     let is_over = state.is_over();
     html! {
         <header class="bar">
@@ -102,16 +127,26 @@ fn render_top_bar(state: &OnCallPage, props: &LessonProps, send: &Callback<Msg>)
             } else {
                 { render_logo_link("#/".into()) }
                 <Menu class="picker" button="button" {label}>
-                    { MenuItem::new(Icon::Spark, tr!("Page me")).with_description(tr!("A generated incident")).into_link(PAGE_ME_HASH) }
+                    {
+                        MenuItem::new(Icon::Spark, tr!("Page me"))
+                            .with_description(tr!("A generated incident"))
+                            .into_link(PAGE_ME_HASH)
+                    }
                     <>{ for catalogue::outages().into_iter().map(item) }</>
                 </Menu>
             }
             <span class="spread" />
-            <button type="button" class="button quiet only-roomy" onclick={opens(Dialog::Runbook)}>{ Icon::Book.html() }{ tr!("Runbook") }</button>
-            <button type="button" class="button quiet only-roomy" onclick={opens(Dialog::Hints)}>{ Icon::Bulb.html() }{ tr!("Hint") }</button>
+            <button type="button" class="button quiet only-roomy" onclick={opens(Dialog::Runbook)}>
+                { Icon::Book.html() }{ tr!("Runbook") }
+            </button>
+            <button type="button" class="button quiet only-roomy" onclick={opens(Dialog::Hints)}>
+                { Icon::Bulb.html() }{ tr!("Hint") }
+            </button>
             { main_menu(&props.settings, &props.set_settings, items, reference) }
             if !is_over {
-                <button type="button" class="button raised" onclick={opens(Dialog::Cause)}>{ Icon::Flag.html() }{ tr!("Name the cause") }</button>
+                <button type="button" class="button raised" onclick={opens(Dialog::Cause)}>
+                    { Icon::Flag.html() }{ tr!("Name the cause") }
+                </button>
             }
         </header>
     }
@@ -163,7 +198,9 @@ fn render_alert(state: &OnCallPage, dashboard: &Dashboard, send: &Callback<Msg>)
             <div><p class="eyebrow">{ eyebrow }</p><h1 class="say" id="shift-title" tabindex="-1">{ title }</h1></div>
             <div class="budget">
                 <p class="eyebrow">{ tr!("Error budget") }</p>
-                <p><b>{ budget_left(state) }</b>{ " " }<small>{ budget_forecast(dashboard, state.is_over()) }</small></p>
+                <p>
+                    <b>{ budget_left(state) }</b>{ " " }<small>{ budget_forecast(dashboard, state.is_over()) }</small>
+                </p>
             </div>
             if state.debrief.is_none() { { render_next_step(state, send) } }
         </section>
@@ -176,12 +213,18 @@ fn render_next_step(state: &OnCallPage, send: &Callback<Msg>) -> Html {
         if state.is_over() {
             <p class="row">
                 if state.shift.end() != Some(ShiftEnd::Restored) && !state.record.is_committed() {
-                    <button type="button" class="button raised" onclick={on_click(send, Msg::RestartShift)}>{ Icon::Reset.html() }{ tr!("Try again") }</button>
+                    <button type="button" class="button raised" onclick={on_click(send, Msg::RestartShift)}>
+                        { Icon::Reset.html() }{ tr!("Try again") }
+                    </button>
                 }
-                <button type="button" class="button main" onclick={opens(Dialog::Cause)}>{ Icon::Flag.html() }{ tr!("Name the cause") }</button>
+                <button type="button" class="button main" onclick={opens(Dialog::Cause)}>
+                    { Icon::Flag.html() }{ tr!("Name the cause") }
+                </button>
             </p>
         } else if !state.is_acknowledged {
-            <button type="button" class="button main" onclick={opens(Dialog::Runbook)}>{ tr!("Read the runbook") }</button>
+            <button type="button" class="button main" onclick={opens(Dialog::Runbook)}>
+                { tr!("Read the runbook") }
+            </button>
         }
     }
 }
@@ -245,11 +288,18 @@ fn render_status_strip(state: &OnCallPage, dashboard: &Dashboard, send: &Callbac
     html! {
         <section class="shift-status" aria-label={tr!("Status")}>
             <p>
-                <b class={if dashboard.is_failing { "is-fault" } else { "is-good" }}>{ tr!("{percent} % not served", percent = failed_percent(dashboard)) }</b>{ " " }
+                <b class={if dashboard.is_failing { "is-fault" } else { "is-good" }}>
+                    { tr!("{percent} % not served", percent = failed_percent(dashboard)) }
+                </b>
+                { " " }
                 <small>{ tr!("{minutes} of budget left", minutes = budget_left(state)) }</small>
             </p>
-            <button type="button" class="button" onclick={on_click(send, Msg::JumpTo("#shift-title"))}>{ tr!("Charts") }</button>
-            <button type="button" class="button" onclick={on_click(send, Msg::JumpTo("#actions-title"))}>{ tr!("Actions") }</button>
+            <button type="button" class="button" onclick={on_click(send, Msg::JumpTo("#shift-title"))}>
+                { tr!("Charts") }
+            </button>
+            <button type="button" class="button" onclick={on_click(send, Msg::JumpTo("#actions-title"))}>
+                { tr!("Actions") }
+            </button>
         </section>
     }
 }
@@ -260,7 +310,9 @@ fn render_notice(state: &OnCallPage, send: &Callback<Msg>) -> Html {
             if let Some(notice) = &state.notice {
                 <div class="notice plain">
                     <p>{ notice }</p>
-                    { icon_button("button small square quiet", Icon::Cross, tr!("Dismiss"), on_click(send, Msg::SetNotice(None))) }
+                    { icon_button(
+                        "button small square quiet", Icon::Cross, tr!("Dismiss"), on_click(send, Msg::SetNotice(None))
+                    ) }
                 </div>
             }
         </div>

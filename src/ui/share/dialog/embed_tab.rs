@@ -54,19 +54,34 @@ impl ShareDialog {
         html! {
             <>
                 <div class="share-options">
-                    { render_select(ctx, tr!("How much of the page"), (Ui::ALL, ui_label), self.embed.ui, ShareMsg::Ui) }
+                    { render_select(
+                        ctx, tr!("How much of the page"), (Ui::ALL, ui_label), self.embed.ui, ShareMsg::Ui
+                    ) }
                     { render_select(ctx, tr!("Colours"), (Theme::ALL, theme_label), self.embed.theme, ShareMsg::Theme) }
                     <label class="field"><span>{ tr!("Height in pixels") }</span>
-                        <input type="text" inputmode="numeric" class="number" value={self.height.clone()} oninput={height} />
+                        <input
+                            type="text"
+                            inputmode="numeric"
+                            class="number"
+                            value={self.height.clone()}
+                            oninput={height}
+                        />
                     </label>
                 </div>
                 { checkboxes(ctx, tr!("Parts"), (Part::ALL, part_label), &self.embed.panels, ShareMsg::TogglePanel) }
-                { checkboxes(ctx, tr!("Allowed actions"), (Action::ALL, action_label), &self.embed.actions, ShareMsg::ToggleAction) }
+                { checkboxes(
+                    ctx,
+                    tr!("Allowed actions"),
+                    (Action::ALL, action_label),
+                    &self.embed.actions,
+                    ShareMsg::ToggleAction
+                ) }
                 <label class="check">
                     <input type="checkbox" checked={self.embed.lock} onchange={lock} />{ tr!("View only") }
                 </label>
                 <label class="check">
-                    <input type="checkbox" checked={self.is_figure} onchange={figure} />{ tr!("Only the picture, in a loop") }
+                    <input type="checkbox" checked={self.is_figure} onchange={figure} />
+                    { tr!("Only the picture, in a loop") }
                 </label>
                 { self.platform_menu(ctx) }
                 <p class="soft small" lang="en">{ how }</p>
@@ -112,7 +127,9 @@ impl ShareDialog {
                 <label class="field"><span>{ tr!("Task for the learner") }</span>
                     <input value={task.clone()} oninput={set_task} />
                 </label>
-                <div class="row">{ file::render_package_button(share, file::Exercise { title, task, link, hash }) }</div>
+                <div class="row">
+                    { file::render_package_button(share, file::Exercise { title, task, link, hash }) }
+                </div>
             </fieldset>
         }
     }
@@ -126,7 +143,9 @@ impl ShareDialog {
             <label class="field"><span>{ tr!("Paste into") }</span>
                 <select {onchange}>
                     { for names.enumerate().map(|(index, name)| html! {
-                        <option lang="en" value={index.to_string()} selected={index == self.snippet_index}>{ name }</option>
+                        <option lang="en" value={index.to_string()} selected={index == self.snippet_index}>
+                            { name }
+                        </option>
                     }) }
                 </select>
             </label>
@@ -212,7 +231,9 @@ fn checkboxes<T: Copy + PartialEq + 'static>(
             <>{ for all.iter().enumerate().map(|(index, (value, _))| {
                 let onchange = ctx.link().callback(move |event: Event| msg(index, browser::is_checked(&event)));
                 html! {
-                    <label class="check"><input type="checkbox" checked={chosen.contains(value)} {onchange} />{ words(*value) }</label>
+                    <label class="check">
+                        <input type="checkbox" checked={chosen.contains(value)} {onchange} />{ words(*value) }
+                    </label>
                 }
             }) }</>
         </fieldset>

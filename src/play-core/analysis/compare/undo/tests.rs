@@ -100,7 +100,13 @@ fn redo_stops_at_an_action_evicted_from_any_run_history() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 48, rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default() })]
+    #![
+        proptest_config(
+            ProptestConfig {
+                cases: 48, rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default()
+            }
+        )
+    ]
 
     /// The actions happen at arbitrary times, including times in the past and times at which the lab's timer fires.
     #[test]
