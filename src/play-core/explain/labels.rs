@@ -4,7 +4,7 @@ use faultline_kit::words::{comma_list, format_list, kind_in_words, kind_label};
 use faultline_kit::{Lab, LabelKey, Param};
 use faultline_sim::language::{self, translate};
 use faultline_sim::view::Envelope;
-use faultline_sim::{Input, MessageLabel, Metric, MsgId, NodeId, Span, Topic, msg, tr, trn};
+use faultline_sim::{Input, MessageLabel, Metric, NodeId, Span, Topic, msg, tr, trn};
 
 use crate::explain::narrate::capitalized_unless_name;
 use crate::explain::words::{field_name, format_percent, kind_name, timer_name};
