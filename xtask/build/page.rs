@@ -39,6 +39,11 @@ pub const JS_MODULE_FILES: [&str; 3] = ["page.js", "loader.js", "chunks.js"];
 /// File name of the service worker's script.
 pub const SERVICE_WORKER_SCRIPT: &str = "sw.js";
 
+/// The flags that link the quick page. Function names would be two fifths of it, and slow down wasm-bindgen. That tool
+/// needs the list of features.
+pub const QUICK_LINK_FLAGS: [&str; 2] =
+    ["-Cstrip=symbols", "-Clink-arg=--keep-section=target_features"];
+
 /// How the page is compiled.
 #[derive(Clone, Copy, PartialEq)]
 pub enum BuildProfile {
@@ -67,15 +72,15 @@ pub fn bundle_boot_script() -> Result<String> {
 /// Compiles the page with all labs, and returns the path of the wasm for wasm-bindgen.
 pub fn compile(profile: BuildProfile) -> Result<PathBuf> {
     setup::ensure_wasm_target()?;
-    let (cargo_profile, flags): (_, &[&str]) = match profile {
+    let (cargo_profile, feature, flags): (_, _, &[&str]) = match profile {
         // The splitter needs the relocations to find out which parts of the code refer to each other.
-        BuildProfile::Split => ("page", &["--features=split", "--", "-Clink-arg=--emit-relocs"]),
-        BuildProfile::Quick => ("serve", &["--features=page"]),
+        BuildProfile::Split => ("page", "split", &["-Clink-arg=--emit-relocs"]),
+        BuildProfile::Quick => ("serve", "page", &QUICK_LINK_FLAGS),
     };
 
     let mut build = cargo_command();
     build.args(["rustc", "--package", "faultline", "--bin", BINARY_NAME, "--target", WASM_TARGET]);
-    run(build.args(["--profile", cargo_profile]).args(flags))?;
+    run(build.args(["--profile", cargo_profile, "--features", feature, "--"]).args(flags))?;
     Ok(target_dir().join(WASM_TARGET).join(cargo_profile).join(BINARY_NAME).with_extension("wasm"))
 }
 

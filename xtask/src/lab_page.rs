@@ -4,6 +4,7 @@
 //! dependencies, and compile the shared crates again.
 
 use anyhow::{Context, Result, bail};
+use faultline_build::page::QUICK_LINK_FLAGS;
 use faultline_build::setup::{self, WASM_TARGET};
 use faultline_build::shell::{cargo_command, read_lines, repo_root, run, target_dir};
 use faultline_build::sources;
@@ -50,14 +51,8 @@ pub fn compile(lab: &str) -> Result<PathBuf> {
     )?;
 
     let mut link = Command::new("rustc");
-    link.arg(main).args([
-        "--edition=2024",
-        "--target",
-        WASM_TARGET,
-        "-Cstrip=debuginfo",
-        &ui,
-        &own,
-    ]);
+    link.arg(main).args(["--edition=2024", "--target", WASM_TARGET, &ui, &own]);
+    link.args(QUICK_LINK_FLAGS);
     // The second folder has the procedural macros.
     for platform in [WASM_TARGET, ""] {
         link.arg("-L").arg(target_dir().join(platform).join("serve/deps"));
