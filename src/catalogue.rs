@@ -60,7 +60,9 @@ pub use faultline_workbench as workbench;
 macro_rules! every_lab {
     ($with:ident) => {
         $with! {
-            progression prevention redundancy versions replication raid ecc generals pbft bulkhead breaker request retry heartbeat health phi swim detectors toggle shed supervisor checkpoint saga bully raft workbench system clocks conflicts shards commit paxos queue
+            progression prevention redundancy versions replication raid ecc generals pbft bulkhead breaker request
+            retry heartbeat health phi swim detectors toggle shed supervisor checkpoint saga bully raft workbench
+            system clocks conflicts shards commit paxos queue
         }
     };
 }

@@ -7,7 +7,7 @@ use faultline_play_core::analysis::compare::Comparison;
 use faultline_play_core::explain::headline::leader;
 use faultline_play_core::explain::labels::with_quotation_marks;
 use faultline_play_core::explain::moments::Moment;
-use faultline_play_core::explain::story::{NextMove, Story};
+use faultline_play_core::explain::story::Story;
 use faultline_play_core::explain::words::SceneExt;
 use faultline_play_core::script::{comments, condition_errors};
 use faultline_play_core::share::link::CUT;
@@ -58,7 +58,8 @@ impl Controller {
         let is_at_stop = controller.is_at_story_stop();
         if is_at_stop {
             controller.show_story_stop();
-        } else if !controller.options().is_exercise {
+        } else if !controller.options().is_exercise && controller.story_bar().is_none() {
+            // A lesson and a story introduce themselves.
             controller.announce_suggestion();
         }
 
@@ -126,11 +127,7 @@ impl Controller {
             let role = scene.node(node).map_or("", |node| translate(node.view.role));
             tr!("Kill the {role}, {node}, and see what happens.")
         } else {
-            let first = match self.story_bar().map(|bar| bar.next) {
-                Some(NextMove::Press(button)) => Some(button),
-                _ => self.offered_actions(0).0.into_iter().next(),
-            };
-            match first {
+            match self.offered_actions(0).0.first() {
                 Some(first) => tr!("Press Play. Then try this: “{action}”.", action = first.label),
                 None => tr!("Press Play. Then kill a node and see what happens.").to_string(),
             }

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use faultline_play_core::analysis::compare::Move;
 use faultline_play_core::explain::announce::Level;
-use faultline_play_core::explain::moments::{Moment, Source};
+use faultline_play_core::explain::moments::{self, Moment};
 use faultline_play_core::explain::words::format_clock;
 use faultline_play_core::{Halt, RunId};
 use faultline_sim::language::{join_sentences, translate};
@@ -241,13 +241,9 @@ impl Controller {
         self.notifier.announce(tr!("Playing."));
     }
 
-    /// Prepares the announcements of what happens next. The lesson itself tells the outcome.
+    /// Prepares the announcements of what happens next. The card has the captions and the outcome.
     fn narrate(&mut self, span: Span) {
-        let session = self.runs.sides()[0].session();
-        let now = session.clock();
-        let moments = self.displays[0].moments.up_to(session, now + span).iter();
-        let events = moments.filter(|it| it.time >= now && it.source != Source::Outcome);
-        self.notifier.untold = events.cloned().collect();
+        self.notifier.untold = moments::events(self.session(0), self.runs.clock() + span);
     }
 
     fn pause_and_say_so(&mut self) {

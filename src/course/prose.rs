@@ -1,8 +1,7 @@
 //! The connection between a run and the text around its frame: the values that the text shows, and the parts that it
 //! highlights.
 
-use faultline_kit::Lab;
-use faultline_kit::Param;
+use faultline_kit::{Lab, Param};
 use faultline_play_core::Session;
 use faultline_play_core::explain::labels;
 use faultline_play_core::explain::words::format_metric;

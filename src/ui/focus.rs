@@ -7,6 +7,7 @@ use std::cell::{Cell, RefCell};
 
 use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, Event, FocusOptions, HtmlElement, KeyboardEvent};
 
 use crate::browser;
@@ -72,9 +73,18 @@ pub fn settle() {
 
     if AWAITS_PAGE.get() {
         focus_heading();
-    } else if browser::focus_is_lost() || browser::focus_is_in(":disabled") {
-        focus_replacement();
+    } else if is_focus_unusable() {
+        // A component that renders later in this update may know a better place.
+        spawn_local(async {
+            if is_focus_unusable() {
+                focus_replacement();
+            }
+        });
     }
+}
+
+fn is_focus_unusable() -> bool {
+    browser::focus_is_lost() || browser::focus_is_in(":disabled")
 }
 
 fn focus_heading() {

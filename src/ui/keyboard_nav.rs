@@ -1,7 +1,5 @@
 //! Keyboard navigation on the stage and keyboard actions on the selection, shared by all pages with a stage.
 
-use yew::prelude::{Callback, MouseEvent};
-
 use faultline_controller::Message;
 use faultline_draw::stage::Request;
 use faultline_draw::{Ring, Seat};
@@ -12,7 +10,6 @@ use faultline_sim::{Condition, Input, NodeId, Scene, msg, tr};
 
 use super::browser;
 use super::dock::{cut_both_directions, drop_request_input, isolation_inputs};
-use super::keys::Command;
 use super::state::{Msg, Selection, SelectionMsg};
 
 /// The inputs for a shortcut, or a message that explains why it does not apply.
@@ -147,14 +144,6 @@ pub fn nearest_node(ring: &Ring, selection: Selection, (x, y): (f64, f64)) -> Op
 /// Returns the node with this 1-based number. Clients come after the servers.
 pub fn node_by_number(scene: &Scene, number: u8) -> Option<Selection> {
     scene.nodes.get(usize::from(number) - 1).map(|node| Selection::Node(node.id))
-}
-
-/// Selects a part of a picture. If a key or a screen reader has pressed it, the focus goes on to its actions.
-pub fn select_on_click(target: Selection, event: &MouseEvent, dispatch: &Callback<Msg>) {
-    dispatch.emit(SelectionMsg::Select(target).into());
-    if event.detail() == 0 {
-        dispatch.emit(Msg::Key(Command::FocusActions));
-    }
 }
 
 /// Returns the node or the link whose button has the focus.

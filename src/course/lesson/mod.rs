@@ -76,8 +76,7 @@ pub mod submission;
 mod validation;
 mod view;
 
-use faultline_play_core::script::ActionWords;
-use faultline_play_core::script::{Condition, Script};
+use faultline_play_core::script::{ActionWords, Condition, Script};
 use faultline_sim::{NodeId, Span, Time};
 use serde::{Deserialize, Serialize};
 

@@ -55,8 +55,7 @@ mod verdict;
 use std::fmt;
 use std::str::FromStr;
 
-use faultline_kit::catalogue;
-use faultline_kit::{Definition, Lab, Listing, Setup};
+use faultline_kit::{Definition, Lab, Listing, Setup, catalogue};
 use faultline_sim::{Input, NodeId, Span, StepIndex, Time};
 
 pub use action::{Names, Template};

@@ -265,9 +265,9 @@ mod tests {
 
     #[test]
     fn the_help_describes_exactly_the_verbs() {
-        let described: Vec<_> = action_verbs().map(Verb::from_word).collect();
-        assert!(described.iter().all(Option::is_some), "{described:?}");
-        assert!(Verb::ALL.iter().all(|verb| described.contains(&Some(*verb))), "{described:?}");
+        let others: Vec<_> = action_verbs().filter(|it| Verb::from_word(it).is_none()).collect();
+        assert_eq!(others, ["expect", "say", "stop"]);
+        assert!(Verb::ALL.iter().all(|verb| action_verbs().any(|it| it == verb.word())));
     }
 
     #[test]

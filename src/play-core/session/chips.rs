@@ -17,8 +17,7 @@ use super::{
     UndoTarget,
 };
 use crate::explain::press::Press;
-use crate::script::ActionWords;
-use crate::script::{Action, TIME_MAX, Template};
+use crate::script::{Action, ActionWords, TIME_MAX, Template};
 use crate::session::history::Recorded;
 use crate::{Problem, ProblemKind};
 

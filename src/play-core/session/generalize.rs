@@ -1,7 +1,6 @@
 //! Generalizes a run into a script that also works with other seeds and settings.
 
-use crate::script::ActionWords;
-use crate::script::{Action, Condition, Line, Script, Trigger, read_action};
+use crate::script::{Action, ActionWords, Condition, Line, Script, Trigger, read_action};
 use crate::session::history::Recorded;
 use faultline_sim::{Input, NodeId, Time};
 

@@ -3,8 +3,7 @@
 use yew::prelude::*;
 
 use faultline_course::course::Item;
-use faultline_kit::catalogue;
-use faultline_kit::{Lab, Scenario};
+use faultline_kit::{Lab, Scenario, catalogue};
 use faultline_sim::language::translate;
 use faultline_sim::{tr, trn};
 

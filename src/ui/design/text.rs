@@ -8,8 +8,7 @@ use faultline_kit::design::TextError;
 use faultline_sim::tr;
 
 use super::DesignContext;
-use crate::state::Copied;
-use crate::state::{Edit, Msg, NotifyMsg};
+use crate::state::{Copied, Edit, Msg, NotifyMsg};
 use crate::store::{self, Draft, OtherVersion};
 use crate::text::is_same_text;
 use crate::widgets::render_prose;

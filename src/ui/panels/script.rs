@@ -9,8 +9,7 @@ use faultline_play_core::explain::labels;
 use faultline_play_core::explain::words::format_clock;
 use faultline_sim::tr;
 
-use crate::state::Copied;
-use crate::state::{Dialog, MarkerMsg, Msg, NotifyMsg, PanelMsg};
+use crate::state::{Copied, Dialog, MarkerMsg, Msg, NotifyMsg, PanelMsg};
 use crate::widgets::Icon;
 
 /// Properties of [`Script`].

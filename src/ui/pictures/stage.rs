@@ -21,12 +21,11 @@ use faultline_sim::language::translate;
 use faultline_sim::{Input, Scene, tr};
 
 use crate::browser;
-use crate::keyboard_nav::select_on_click;
 use crate::link_targets::render_link_targets;
 use crate::number::decimal;
 use crate::state::{
     Edit, Msg, PartitionDraft, PartitionEdit, Selection, SelectionMsg, name_with_group,
-    with_run_name,
+    select_on_click, with_run_name,
 };
 use crate::text::DELIVERY_TIP;
 

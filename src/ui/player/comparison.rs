@@ -7,8 +7,7 @@ use faultline_play_core::share::embed::{Frame, SNIPPETS};
 use crate::browser;
 use crate::chunk::{AnyChunk, LOAD_ERROR_MESSAGE};
 use crate::route::compare_hash;
-use crate::state::Copied;
-use crate::state::{ComparisonMsg, Dialog, Msg, NotifyMsg};
+use crate::state::{ComparisonMsg, Copied, Dialog, Msg, NotifyMsg};
 
 use super::{COMPARE, Player, Redraw};
 

@@ -8,8 +8,7 @@ use faultline_sim::tr;
 use crate::browser;
 use crate::chunk::{AnyChunk, LOAD_ERROR_MESSAGE};
 use crate::share::SHARE;
-use crate::state::Copied;
-use crate::state::{Msg, NoticeMsg, NotifyMsg, Tab};
+use crate::state::{Copied, Msg, NoticeMsg, NotifyMsg, Tab};
 
 use super::{COMPARE, Player};
 

@@ -6,8 +6,7 @@ use faultline_sim::{tr, trn};
 use yew::prelude::{Html, MouseEvent, html};
 
 use super::ShareData;
-use crate::state::Copied;
-use crate::state::{Msg, NotifyMsg};
+use crate::state::{Copied, Msg, NotifyMsg};
 
 /// URLs shorter than this many characters work everywhere.
 const SHORT_URL_CHARS: usize = 500;

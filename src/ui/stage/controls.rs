@@ -16,9 +16,10 @@ use faultline_sim::language::{join_sentences, translate};
 use faultline_sim::view::Flight;
 use faultline_sim::{Condition, Input, MsgId, NodeId, Scene, tr};
 
-use crate::keyboard_nav::select_on_click;
 use crate::number::decimal;
-use crate::state::{Edit, Msg, PartitionEdit, Selection, SelectionMsg, name_with_group};
+use crate::state::{
+    Edit, Msg, PartitionEdit, Selection, SelectionMsg, name_with_group, select_on_click,
+};
 use crate::text::DELIVERY_TIP;
 
 use super::nodes::NodeViewData;

@@ -3,8 +3,12 @@
 mod log_row;
 mod messages;
 
+use yew::prelude::{Callback, MouseEvent};
+
 use faultline_controller::join_phrases;
 use faultline_sim::{NodeId, tr};
+
+use crate::keys::Command;
 
 pub use faultline_controller::{
     ComparisonMsg, Direction, Edit, Finding, MarkerMsg, NewRun, NoticeMsg, PartitionDraft,
@@ -106,5 +110,13 @@ pub fn name_with_group(node: &str, letter: Option<char>) -> String {
         Some('–') => tr!("{node}, no group: reaches both sides"),
         Some(group) => tr!("{node}, group {group}"),
         None => node.into(),
+    }
+}
+
+/// Selects a part of a picture. If a key or a screen reader has pressed it, the focus goes on to its actions.
+pub fn select_on_click(target: Selection, event: &MouseEvent, dispatch: &Callback<Msg>) {
+    dispatch.emit(SelectionMsg::Select(target).into());
+    if event.detail() == 0 {
+        dispatch.emit(Msg::Key(Command::FocusActions));
     }
 }

@@ -5,8 +5,7 @@ use yew::prelude::{Component, Context, Event, Html, html};
 use faultline_course::course::{
     Heading, TEXT, Week, allowed_week_counts, challenges_of, lessons_of, schedule, sections,
 };
-use faultline_kit::Listing;
-use faultline_kit::catalogue;
+use faultline_kit::{Listing, catalogue};
 
 use crate::browser::target_value;
 use crate::route::teach_hash;

@@ -5,8 +5,7 @@ use yew::prelude::{Callback, Html, MouseEvent, Properties, SubmitEvent, componen
 use faultline_draw::{ActionField, FieldKind, GROUPS, action_fields, action_text};
 use faultline_kit::Lab;
 use faultline_play_core::explain::labels::with_quotation_marks;
-use faultline_play_core::script::Verb;
-use faultline_play_core::script::{ACTS, Line, Trigger, read_line, values};
+use faultline_play_core::script::{ACTS, Line, Trigger, Verb, read_line, values};
 use faultline_play_core::{Chip, ChipEdit};
 use faultline_sim::{Time, tr};
 

@@ -5,8 +5,7 @@ use yew::prelude::{Callback, Html, MouseEvent, Properties, SubmitEvent, componen
 use faultline_controller::Shared;
 use faultline_kit::Lab;
 use faultline_play_core::explain::words::{SceneExt, format_span};
-use faultline_play_core::script::Verb;
-use faultline_play_core::script::values;
+use faultline_play_core::script::{Verb, values};
 use faultline_sim::view::{SceneNode, SceneTimer};
 use faultline_sim::{Condition, Input, MsgId, Scene, tr};
 

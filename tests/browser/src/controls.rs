@@ -47,7 +47,7 @@ impl fmt::Display for Control {
 
 /// Returns whether a control matches a pattern.
 ///
-/// `Play` matches that exact name, `Node 3…` matches a prefix, and `slider:Speed` also requires that role.
+/// `Play` matches that exact name, `n3…` matches a prefix, and `slider:Speed` also requires that role.
 pub(crate) fn matches_pattern(control: &Control, pattern: &str) -> bool {
     let (role, name) = match pattern.split_once(':') {
         Some((role, name)) if CONTROL_ROLES.contains(&role) => (Some(role), name),
@@ -57,7 +57,8 @@ pub(crate) fn matches_pattern(control: &Control, pattern: &str) -> bool {
         Some(beginning) => control.name.starts_with(beginning),
         None => control.name == name,
     };
-    named && role.is_none_or(|role| role == control.role)
+    // A page's heading can have the focus, and often the name of a button.
+    named && control.role != "heading" && role.is_none_or(|role| role == control.role)
 }
 
 /// The roles that count as controls. Any other focusable element counts too.

@@ -63,5 +63,6 @@ fn the_events_that_answer_a_prediction_are_announced_once_and_in_order() {
             heard.find(it)
         });
         assert!(places.is_sorted(), "{heard}");
+        assert!(!heard.contains("A timeout ends the waiting"), "the card tells the answer");
     }
 }

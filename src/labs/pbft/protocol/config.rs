@@ -1,7 +1,6 @@
 //! Parameters of the lab, and the quorum sizes derived from them.
 
-use faultline_kit::Param;
-use faultline_kit::{params, seeded_bug};
+use faultline_kit::{Param, params, seeded_bug};
 use faultline_sim::{NodeId, Span, tr};
 
 use super::variants::Flaw;

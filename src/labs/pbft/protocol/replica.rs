@@ -8,8 +8,7 @@ use faultline_sim::{Cx, NodeId, Span, exactly};
 
 use super::certificate::{Checkpoint, PreparedCertificate};
 use super::lies::LieTable;
-use super::log::ReplicaState;
-use super::log::Votes;
+use super::log::{ReplicaState, Votes};
 use super::message::{Account, Command, Digest, Fault, Msg, Request, Timer, Vote};
 use super::node::Node;
 use super::rules::reasons;

@@ -462,9 +462,9 @@ fn node_labels_show_membership_status() {
         let node = &played.scene.nodes[number - 1];
         (NodeCard::new(&played.scene, node).role, node_name(&played.scene, node))
     };
-    assert_eq!(labels(1), ("leader".into(), "Node 1, leader, term 1, votes, up".into()));
-    assert_eq!(labels(4), ("learner".into(), "Node 4, follower, term 1, learns, up".into()));
-    assert_eq!(labels(5), ("outside".into(), "Node 5, follower, term 0, outside, up".into()));
+    assert_eq!(labels(1), ("leader".into(), "n1, leader, term 1, votes, up".into()));
+    assert_eq!(labels(4), ("learner".into(), "n4, follower, term 1, learns, up".into()));
+    assert_eq!(labels(5), ("outside".into(), "n5, follower, term 0, outside, up".into()));
 
     let fixed = play_script("lab raft seed=1 nodes=3 clients=0\n", "50ms stop");
     assert!(

@@ -1,10 +1,8 @@
 //! The lab's parameters, and the settings derived from them.
 
 use faultline_kit::backoff::{Backoff, BackoffPolicy, Jitter};
-use faultline_kit::budget;
-use faultline_kit::params;
 use faultline_kit::path::{self, Arrivals, Capacity, Plan, Work, params, validate};
-use faultline_kit::{Param, SWITCH, seeded_bug};
+use faultline_kit::{Param, SWITCH, budget, params, seeded_bug};
 use faultline_sim::{Latency, LinkSettings, NodeId, Span, tr};
 
 use super::mechanism::RetryPolicy;

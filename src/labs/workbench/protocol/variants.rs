@@ -3,8 +3,7 @@
 use std::sync::Arc;
 
 use faultline_kit::config::ParamValue;
-use faultline_kit::variants;
-use faultline_kit::{Setup, VariantKind, Witness};
+use faultline_kit::{Setup, VariantKind, Witness, variants};
 
 use super::config::ProgramClass;
 

@@ -160,6 +160,14 @@ pub fn walk(session: &Session, end: Time) -> Vec<Moment> {
     scanner.found
 }
 
+/// Returns what happens from the playhead up to `end`, without the script's captions and without an outcome.
+pub fn events(session: &Session, end: Time) -> Vec<Moment> {
+    let mut scanner = Scanner::with_captions(session, session.clock(), Some(end), false);
+    scanner.scan(end, |_| false);
+    scanner.found.retain(|it| it.source != Source::Outcome);
+    scanner.found
+}
+
 impl Moment {
     /// Returns whether this tells a rule's decision, which no headline of the same instant does.
     pub fn has_decision(&self) -> bool {

@@ -17,6 +17,8 @@ use crate::{CHANGE_MAX, MarkKind, Recorded, STEPS_PER_MOVE_MAX, Session};
 
 pub(super) struct Scanner {
     copy: Session,
+    /// Whether the script's captions replace the news of their instants.
+    tells_captions: bool,
     /// The time of the action with which the scan began, or zero.
     pub start: Time,
     /// The time beyond which the run is not played, if any.
@@ -49,8 +51,18 @@ struct SinceAction {
 
 impl Scanner {
     pub fn new(session: &Session, start: Time, end: Option<Time>) -> Scanner {
+        Scanner::with_captions(session, start, end, true)
+    }
+
+    pub fn with_captions(
+        session: &Session,
+        start: Time,
+        end: Option<Time>,
+        tells_captions: bool,
+    ) -> Scanner {
         let mut scanner = Scanner {
             copy: session.copy(),
+            tells_captions,
             start,
             end,
             found: Vec::new(),
@@ -157,7 +169,9 @@ impl Scanner {
             self.note_news(time);
         }
         self.tell_violations(violations);
-        if let Some(caption) = sentences::caption(&self.copy) {
+        if self.tells_captions
+            && let Some(caption) = sentences::caption(&self.copy)
+        {
             self.add(News::new(time, Source::Caption, caption));
         }
 

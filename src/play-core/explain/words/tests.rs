@@ -21,11 +21,11 @@ fn node_label_includes_role_and_faults() {
     scene.nodes[0].suspects = vec![NodeId::server(3)];
     assert_eq!(
         node_name(&scene, &scene.nodes[2]),
-        "Node 3, follower, term 4, paused, clock +0.5 %, cut from n1, suspected by n1"
+        "n3, follower, term 4, paused, clock +0.5 %, cut from n1, suspected by n1"
     );
-    assert_eq!(node_name(&scene, &scene.nodes[1]), "Node 2, follower, term 4, up");
+    assert_eq!(node_name(&scene, &scene.nodes[1]), "n2, follower, term 4, up");
     scene.nodes[1].condition = Condition::Down;
-    assert_eq!(node_name(&scene, &scene.nodes[1]), "Node 2, term 4, crashed");
+    assert_eq!(node_name(&scene, &scene.nodes[1]), "n2, term 4, crashed");
 }
 
 #[test]
@@ -33,11 +33,11 @@ fn link_label_states_which_directions_are_cut() {
     let mut scene = scene(3);
     let a = NodeId::server(1);
     let b = NodeId::server(2);
-    assert_eq!(link_name(&scene, a, b), "Link 1 to 2, open");
+    assert_eq!(link_name(&scene, a, b), "Link n1 to n2, open");
     cut_link(&mut scene, 2, 1);
-    assert_eq!(link_name(&scene, a, b), "Link 1 to 2, cut from 2 to 1");
+    assert_eq!(link_name(&scene, a, b), "Link n1 to n2, cut from n2 to n1");
     cut_link(&mut scene, 1, 2);
-    assert_eq!(link_name(&scene, a, b), "Link 1 to 2, cut both ways");
+    assert_eq!(link_name(&scene, a, b), "Link n1 to n2, cut both ways");
 }
 
 /// Partitions the first `first` nodes from the others, and records the fault as `what`.

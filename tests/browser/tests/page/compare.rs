@@ -4,7 +4,7 @@ use browser::Page;
 
 /// Returns the number of live nodes in a run that consider themselves leader.
 fn leader_count(page: &Page, run: &str) -> usize {
-    let is = |name: &str| name.starts_with(&format!("{run}, node ")) && name.contains(", leader,");
+    let is = |name: &str| name.starts_with(&format!("{run}, n")) && name.contains(", leader,");
     let up = |name: &str| !name.contains("crashed");
     page.controls().iter().filter(|control| is(&control.name) && up(&control.name)).count()
 }
@@ -19,9 +19,9 @@ fn wait_until_ready(page: &Page) {
 fn wait_for_crash(page: &Page, name: &str, node: u8) {
     let look = format!(
         "[...document.querySelectorAll('button[data-node]')].some(spot => \
-         spot.ariaLabel.startsWith('{name} {node},') && spot.ariaLabel.includes('crashed'))"
+         spot.ariaLabel.startsWith('{name}, n{node},') && spot.ariaLabel.includes('crashed'))"
     );
-    page.wait_until(&format!("{name} {node} to be down"), &look);
+    page.wait_until(&format!("{name}, n{node} to be down"), &look);
 }
 
 fn clock_text(page: &Page) -> String {
@@ -47,7 +47,7 @@ fn four_forked_runs_are_shown_with_their_first_differences() {
     page.choose_menu_item("Experiments", "Show my runs side by side");
     wait_until_ready(&page);
     for (run, node) in [("First run", 5), ("Second run", 4), ("Third run", 3), ("Fourth run", 2)] {
-        wait_for_crash(&page, &format!("{run}, node"), node);
+        wait_for_crash(&page, run, node);
     }
 
     page.click("Look inside");
@@ -133,7 +133,7 @@ fn actions_in_a_comparison_carry_over_to_the_lab() {
     assert!(text.contains("Verdicts") && text.contains("Invariants"), "{text}");
     page.click("corrected, n2,…");
     page.click("Kill n2");
-    wait_for_crash(&page, "corrected, node", 2);
+    wait_for_crash(&page, "corrected", 2);
 
     let script = page.text_of("[aria-label=Script]");
     assert_eq!(script.matches("crash n2").count(), 2, "in each run: {script}");
@@ -241,7 +241,7 @@ fn every_shortcut_in_the_help_works_in_a_comparison() {
     assert!(focused().starts_with("Raft, c1,"), "{}", focused());
 
     page.press_key("ArrowRight");
-    assert!(focused().starts_with("Raft, node "), "{}", focused());
+    assert!(focused().starts_with("Raft, n"), "{}", focused());
     page.press_key("2");
     page.press_key("Enter");
     assert_eq!(focused(), "Kill n2");
@@ -347,7 +347,7 @@ fn action_applies_to_both_runs_and_rejections_are_reported_per_run(page: &Page) 
     page.click("Raft, n2,…");
     page.click("Kill n2");
     for run in ["Bully", "Raft"] {
-        wait_for_crash(page, &format!("{run}, node"), 2);
+        wait_for_crash(page, run, 2);
     }
 
     page.click("Raft, c1,…");

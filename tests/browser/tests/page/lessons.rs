@@ -119,7 +119,7 @@ fn a_task_plays_each_action_and_waits_for_the_next_without_a_verdict() {
 
     for follower in ["n4", "n3", "n2"] {
         page.eval(&format!("document.querySelector('[data-node={follower}]').click()"));
-        act(&follower.replace('n', "Kill node "));
+        act(&format!("Kill {follower}"));
         act("c1 writes x = 5");
     }
     page.wait_for_text("Goal reached: ");

@@ -60,7 +60,7 @@ fn raft_split_brain_narration_matches_the_saved_transcript() {
     assert_eq!(announcements, written, "FAULTLINE_UPDATE=1 regenerates it");
 
     // The announcements include the most important events.
-    for part in ["The network is partitioned", "becomes leader", "All links are healed"] {
+    for part in ["are cut off from", "becomes leader", "healed"] {
         assert!(announcements.contains(part), "{part} is not announced:\n{announcements}");
     }
 

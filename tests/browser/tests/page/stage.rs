@@ -75,6 +75,8 @@ fn no_node_moves_when_faults_are_injected() {
             page.choose_theme(theme);
             page.goto(crate::RAFT_AFTER_ELECTION);
             page.wait_until("the stage", "document.querySelector('.stage-picture .node')");
+            // This brings back a talk's controls.
+            page.press_key("Tab");
             page.wait_for_next_frame();
 
             let before = page.eval(NODE_POSITIONS_JS);

@@ -4,8 +4,7 @@ use faultline_play_core::script::action::{ParseError, ParseResult, Word};
 use faultline_play_core::script::parse::{
     end_column, error_at_column, join_words, parse_line_leniently,
 };
-use faultline_play_core::script::{Action, Trigger, suggest, values};
-use faultline_play_core::script::{ActionWords, Verb};
+use faultline_play_core::script::{Action, ActionWords, Trigger, Verb, suggest, values};
 
 use super::LessonParser;
 use crate::lesson::parsing::criterion::parse_criterion_and_text;
@@ -44,10 +43,16 @@ impl LessonParser<'_> {
         for act in text.split(',').map(str::trim).filter(|act| !act.is_empty()) {
             let (word, arguments) = act.split_once(' ').unwrap_or((act, ""));
             let word = if word == "kill" { "crash" } else { word };
-            let Some(action) = ActionWords::parse(&format!("{word} {arguments}")) else {
+            if !suggest::action_verbs().any(|known| known == word) {
                 let near = suggest::nearest_match(word, suggest::action_verbs());
                 let near = near.map_or(String::new(), |near| format!("; did you mean `{near}`?"));
                 return error_at_column(first.column, format!("`{word}` is not an action{near}"));
+            }
+
+            // A script has further actions, such as `stop`, which no control offers.
+            let Some(action) = ActionWords::parse(&format!("{word} {arguments}")) else {
+                allowed.push(act.into());
+                continue;
             };
 
             let param = action.arguments_from(0);
