@@ -303,6 +303,8 @@ pub enum LessonCommand {
     Predict(usize),
     /// Runs the script to its end, where the answer is visible.
     SkipToAnswer,
+    /// Returns to the position at which the task was solved. Unlike a user's seek, this announces no event.
+    ShowSolved(StepIndex),
     /// Plays the learner's try at the automatic pace.
     PlayToVerdict,
     /// Pauses and renders again, because the current lesson card has changed.

@@ -401,18 +401,28 @@ pub fn close_dialog(event: &Event) {
     }
 }
 
-/// Opens a `<dialog>` as a modal, and moves the focus to its `autofocus` field, or else to the dialog itself. With the
-/// focus on anything else, Orca in Firefox does not say the dialog's name.
+/// Opens a `<dialog>` as a modal, which moves the focus to its `autofocus` field, or else to its heading.
 pub fn open_dialog(element: &Element) {
-    if let Some(dialog) = element.dyn_ref::<HtmlDialogElement>()
-        && !dialog.open()
+    /// Orca ignores a move of the focus that reaches it together with the page becoming inert.
+    const HEADING_DELAY_MS: u32 = 400;
+
+    let Some(dialog) = element.dyn_ref::<HtmlDialogElement>().filter(|it| !it.open()) else {
+        return;
+    };
+    // Fails only if the dialog is not attached to the document.
+    move_focus(|| dialog.show_modal().is_ok());
+
+    if !focus_is_in("[autofocus]")
+        && let Ok(Some(heading)) = dialog.query_selector("h2")
     {
-        // Fails only if the dialog is not attached to the document.
-        move_focus(|| dialog.show_modal().is_ok());
-        if !focus_is_in("[autofocus]") {
-            let _ = dialog.set_attribute("tabindex", "-1");
-            try_focus(dialog);
-        }
+        let first = focused_element();
+        let focus_heading = move || {
+            if focused_element() == first {
+                let _ = heading.set_attribute("tabindex", "-1");
+                try_focus(&heading);
+            }
+        };
+        gloo_timers::callback::Timeout::new(HEADING_DELAY_MS, focus_heading).forget();
     }
 }
 

@@ -217,7 +217,7 @@ impl Host for LessonHost {
         match lesson.solved_position() {
             Some(_) if was_solved => {}
             Some(position) if position < session.position() => {
-                self.send(PlaybackMsg::ToStep(position))
+                self.send(LessonCommand::ShowSolved(position))
             }
             Some(_) => self.send(PlaybackMsg::SetPlaying(false)),
             None => {}

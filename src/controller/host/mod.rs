@@ -174,6 +174,9 @@ impl Controller {
                 self.playback.pace.make_automatic();
                 self.toggle_play();
             }
+            LessonCommand::ShowSolved(position) => {
+                self.return_to_paused_lab().seek_step(position);
+            }
             LessonCommand::SkipToAnswer => {
                 self.return_to_paused_lab().follow_script(REPLAY_MAX);
             }

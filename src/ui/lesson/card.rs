@@ -217,7 +217,7 @@ fn pending_prediction(question: &QuestionView, chosen: usize, link: &Link) -> Ht
         <div class="lesson-ask">
             <p class="asked-of">{ render_prose(&question.text) }</p>
             <p>{ hints::lead_in(tr!("You predict")) }<strong>{ render_prose(&question.offers[chosen].0) }</strong></p>
-            <p id="lesson-pending" role="note" tabindex="-1">{ tr!("Now watch what happens.") }</p>
+            <p id="lesson-pending" role="heading" aria-level="3" tabindex="-1">{ tr!("Now watch what happens.") }</p>
             <button type="button" class="button" {onclick}>{ tr!("Go to the answer") }</button>
         </div>
     }
@@ -376,7 +376,7 @@ fn missed_goal_view(missed: &MissedGoal, lesson: &Lesson) -> Html {
     let explanation = lesson.explanation(None);
     let explanation = explanation.as_deref();
     html! { <>
-        <p id="lesson-missed" role="note" tabindex="-1" aria-describedby="lesson-result">
+        <p id="lesson-missed" role="heading" aria-level="3" tabindex="-1" aria-describedby="lesson-result">
             <strong>{ hints::lead_in(tr!("This goal was not reached")) }</strong>
             { render_prose(&tr!("“{text}”", text = missed.goal)) }
         </p>

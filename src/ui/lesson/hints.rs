@@ -21,7 +21,7 @@ pub fn hint_list(task: &TaskView, lesson: &Lesson, link: &Scope<Lesson>) -> Html
         let label = if is_pointer { tr!("Show me where to look") } else { tr!("Give me a hint") };
         match task.hints.get(index) {
             Some(text) => {
-                html! { <li class="revealed"><p role="note" tabindex="-1">{ render_prose(text) }</p></li> }
+                revealed(index, &tr!("Hint {number}", number = index + 1), render_prose(text))
             }
             None if task.solution.is_some() => html! {},
             None if index == next => html! {
@@ -40,10 +40,7 @@ pub fn hint_list(task: &TaskView, lesson: &Lesson, link: &Scope<Lesson>) -> Html
         <ol class="hints" aria-label={tr!("Hints")}>
             <>{ for (0..task.hint_count).map(hint_item) }</>
             if let Some(steps) = &task.solution {
-                <li class="revealed"><p role="note" tabindex="-1">
-                    <b>{ tr!("A solution.") }{ " " }</b>
-                    { join_sentences(&[list_steps(steps).as_str(), tr!("This counts as shown, not as solved.")]) }
-                </p></li>
+                { revealed(task.hint_count, tr!("A solution."), render_solution(steps)) }
             } else if task.has_solution && next == task.hint_count {
                 <li><button type="button" class="button" onclick={show}>{ tr!("Show me how") }</button></li>
             } else if task.has_solution {
@@ -51,6 +48,24 @@ pub fn hint_list(task: &TaskView, lesson: &Lesson, link: &Scope<Lesson>) -> Html
             }
         </ol>
     }
+}
+
+/// Renders a hint. Its heading takes the focus, because a screen reader reads only the first line of a focused paragraph.
+fn revealed(index: usize, title: &str, text: Html) -> Html {
+    let id = format!("hint-{index}");
+    html! {
+        <li class="revealed">
+            <h3 class="unseen" tabindex="-1" aria-describedby={id.clone()}>{ title }</h3>
+            <p {id}>{ text }</p>
+        </li>
+    }
+}
+
+fn render_solution(steps: &[String]) -> Html {
+    html! { <>
+        <b aria-hidden="true">{ tr!("A solution.") }{ " " }</b>
+        { join_sentences(&[list_steps(steps).as_str(), tr!("This counts as shown, not as solved.")]) }
+    </> }
 }
 
 /// Writes each step of a solution as a sentence.

@@ -503,7 +503,7 @@ impl Lesson {
 
 /// Selector of the card's heading.
 const HEADING_SELECTOR: &str = "#lesson-heading";
-const LAST_HINT_SELECTOR: &str = ".hints > :nth-last-child(1 of .revealed) > p";
+const LAST_HINT_SELECTOR: &str = ".hints > :nth-last-child(1 of .revealed) > h3";
 const PENDING_SELECTOR: &str = "#lesson-pending";
 
 fn is_being_checked(task: &TaskView) -> bool {

@@ -261,6 +261,8 @@ impl Player {
         }
         let was_playing = self.controller.playback().is_playing();
         self.send(0, PlaybackMsg::Interrupt);
+        // Chromium would speak the last announcement again when the dialog closes.
+        self.announcement.1 = Default::default();
         if self.panels.dialog.replace(dialog).is_none() {
             self.panels.resume_on_close = was_playing;
             self.panels.previously_focused = browser::focused_element();

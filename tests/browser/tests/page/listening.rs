@@ -78,14 +78,16 @@ fn a_lesson_is_heard_from_its_task_to_a_prediction() {
 
     go_to(&page, "Give me a hint");
     page.press_key("Enter");
-    assert_heard(&page, &["focus: A call fails if it gets no answer"]);
+    assert_heard(&page, &["focus: Hint 1 A call fails if it gets no answer"]);
 
-    go_to(&page, "Pause the service");
+    go_to(&page, "Service…");
+    page.press_key("Enter");
+    assert_heard(&page, &["focus: Pause"]);
     page.press_key("Enter");
     assert_heard(
         &page,
         &[
-            "said: The service pauses.",
+            "said: The service is paused.",
             "focus: Goal reached: Make the breaker open. The threads filled up",
         ],
     );
@@ -94,13 +96,13 @@ fn a_lesson_is_heard_from_its_task_to_a_prediction() {
     page.press_key("Enter");
     assert_heard(&page, &["focus: After the fault"]);
 
-    page.tab_to("Serving users as usual");
+    page.tab_to("Nothing, until somebody restarts it");
     page.press_key("Space");
     go_to(&page, "That is my answer");
     page.press_key("Enter");
     assert_heard(
         &page,
-        &["said: The service pauses.", "focus: Not quite What happened: Answering calls"],
+        &["said: The service is paused.", "focus: Not quite What happened: Answering calls"],
     );
 }
 
