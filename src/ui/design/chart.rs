@@ -200,16 +200,20 @@ impl Charts<'_> {
                         { if has_names && node == part.id { tr!("overall {when}") } else { when.clone() } }
                     </span>
                 </p>
-                <div role="slider" tabindex="0" aria-label={tr!("{title} of {node}")} aria-valuetext={format!(
-                    "{reading} {when}"
-                )}
-                    aria-valuemin={
-                        (seconds.start + 1).to_string()
-                    } aria-valuemax={seconds.end.to_string()} aria-valuenow={(cursor + 1).to_string()}
+                <div
+                    role="slider"
+                    tabindex="0"
+                    aria-label={tr!("{title} of {node}")}
+                    aria-valuetext={format!("{reading} {when}")}
+                    aria-valuemin={(seconds.start + 1).to_string()}
+                    aria-valuemax={seconds.end.to_string()}
+                    aria-valuenow={(cursor + 1).to_string()}
                     ~style={format!("--across:{across:.4};--up:{up:.4}")}
                     {onpointermove}
                     {onpointerdown}
-                    {onpointerleave} onkeydown={self.on_key()}>
+                    {onpointerleave}
+                    onkeydown={self.on_key()}
+                >
                     <small>{ measure.unit.format(top) }</small>
                     <svg viewBox={format!("0 0 {length} 100")} preserveAspectRatio="none" aria-hidden="true">
                         { for paths(false).chain(paths(true)) }

@@ -57,11 +57,17 @@ pub fn Panel(PanelProps { editor, previous, run }: &PanelProps) -> Html {
         };
 
         html! {
-            <button type="button" class="tab" role="tab" {id} aria-selected={
-                is_chosen.to_string()
-            } aria-controls="design-panel"
-                tabindex={if is_chosen { "0" } else { "-1" }} onclick={move |_| clicked.set(index)}
-                {onkeydown}>{ translate(word) }
+            <button
+                type="button"
+                class="tab"
+                role="tab"
+                {id}
+                aria-selected={is_chosen.to_string()}
+                aria-controls="design-panel"
+                tabindex={if is_chosen { "0" } else { "-1" }}
+                onclick={move |_| clicked.set(index)}
+                {onkeydown}
+            >{ translate(word) }
             </button>
         }
     };

@@ -141,16 +141,20 @@ impl Component for TextEditor {
                 }
                 <div class="design-source">
                     <div aria-hidden="true">{ for (1..).zip(self.text.split('\n')).map(line) }</div>
-                    <textarea aria-label={tr!("Design as text")} aria-invalid={
-                        error.is_some().to_string()
-                    } aria-describedby="design-error"
-                        maxlength={MAX_TEXT_LENGTH} spellcheck="false" autocapitalize="off" autocomplete="off" value={
-                            self.text.clone()
-                        }
+                    <textarea
+                        aria-label={tr!("Design as text")}
+                        aria-invalid={error.is_some().to_string()}
+                        aria-describedby="design-error"
+                        maxlength={MAX_TEXT_LENGTH}
+                        spellcheck="false"
+                        autocapitalize="off"
+                        autocomplete="off"
+                        value={self.text.clone()}
                         oninput={
-                            ctx.link().callback(|event: InputEvent| TextMsg::Edited(browser::target_value(&event)))
-                        }
-                        onblur={ctx.link().callback(|_| TextMsg::Apply)} />
+                                ctx.link().callback(|event: InputEvent| TextMsg::Edited(browser::target_value(&event)))
+                            }
+                        onblur={ctx.link().callback(|_| TextMsg::Apply)}
+                    />
                 </div>
                 <div id="design-error" role="status">
                     if let Some(TextError { line, column, message }) = &error {

@@ -113,10 +113,16 @@ pub fn Dock(props: &DockProps) -> Html {
     let style = least_height.borrow().map(|height| format!("min-height:{}px", px(height)));
 
     html! {
-        <div class={classes!("dock", mode)} ~style={
-            style.unwrap_or_default()
-        } data-room={props.layout.id()} data-dock="" data-stage="" role="group" aria-label={tr!("Actions")}
-            {onpointerover}>
+        <div
+            class={classes!("dock", mode)}
+            ~style={style.unwrap_or_default()}
+            data-room={props.layout.id()}
+            data-dock=""
+            data-stage=""
+            role="group"
+            aria-label={tr!("Actions")}
+            {onpointerover}
+        >
             { content }
             if mode == "busy" && props.has_left_story && props.groups.is_none() { { props.story_button() } }
         </div>

@@ -95,13 +95,20 @@ pub fn CustomStage(props: &CustomStageProps) -> Html {
     };
 
     html! {
-        <div class={classes!(
-            "stage",
-            "parts-stage",
-            is_whole.then_some("is-whole"),
-            faultline_picture::subject_of(&props.scene).map(|_| "has-drawing")
-        )} data-stage="" ref={props.node_ref.clone()} role="group"
-            aria-label={with_run_name(&props.run_name, tr!("Stage"))} ~style={high} {onclick}>
+        <div
+            class={classes!(
+                "stage",
+                "parts-stage",
+                is_whole.then_some("is-whole"),
+                faultline_picture::subject_of(&props.scene).map(|_| "has-drawing")
+            )}
+            data-stage=""
+            ref={props.node_ref.clone()}
+            role="group"
+            aria-label={with_run_name(&props.run_name, tr!("Stage"))}
+            ~style={high}
+            {onclick}
+        >
             <div class="parts-sheet" ~style={sheet}>
             <svg class="parts-picture" width={size.0.clone()} height={size.1.clone()}
                 viewBox={format!("0 0 {} {}", size.0, size.1)} aria-hidden="true">
@@ -161,6 +168,9 @@ impl CustomStageProps {
         };
         let name = name_with_group(name.as_ref().unwrap_or(words), letter);
 
+        // A message in flight would vanish under Tab, so only its key leads there.
+        let tabindex = (hit.is_some() && !waits).then_some("-1");
+
         let is_editing_partition = self.groups.is_some();
         let is_card = node.is_some() && area.width().min(area.height()) >= CARD_SIDE_MIN;
         let picture = self.picture.clone();
@@ -181,12 +191,21 @@ impl CustomStageProps {
         });
 
         html! {
-            <button type="button" class={classes!(
-                "part-spot", is_card.then_some("is-card")
-            )} key={format!("{}-{}", key.0, key.1)} ~style={style}
-            {onclick} data-node={node} data-link={link} data-hit={hit}
+            <button
+                type="button"
+                class={classes!("part-spot", is_card.then_some("is-card"))}
+                key={format!("{}-{}", key.0, key.1)}
+                ~style={style}
+                {tabindex}
+                {onclick}
+                data-node={node}
+                data-link={link}
+                data-hit={hit}
                 data-tip={waits.then_some(translate(DELIVERY_TIP))}
-                aria-label={with_run_name(&self.run_name, &name)} aria-pressed={selected.to_string()} {title}>
+                aria-label={with_run_name(&self.run_name, &name)}
+                aria-pressed={selected.to_string()}
+                {title}
+            >
                 if let Some(letter) = letter {
                     <b
                         class={classes!("group-letter", format!("group-{letter}"))}
@@ -200,8 +219,13 @@ impl CustomStageProps {
 
     /// Renders one button for each link that has no control yet, for keyboards and screen readers.
     fn link_buttons(&self) -> Vec<Html> {
-        let links = self.picture.links().iter().filter(|((a, b), _)| {
-            self.picture.touches.iter().all(|it| it.touch != ClickAction::Link(*a, *b))
+        // The selected link keeps its button, and so the focus, even when the picture stops drawing it.
+        let selected = self.selected_link();
+        let links = selected.iter().chain(self.picture.links()).filter(|((a, b), _)| {
+            let is_link = |it: &Target| {
+                [ClickAction::Link(*a, *b), ClickAction::Link(*b, *a)].contains(&it.touch)
+            };
+            !self.picture.touches.iter().any(is_link)
         });
         let paths: BTreeMap<_, _> =
             links.map(|link @ ((a, b), _)| ((a.min(b), a.max(b)), link)).collect();
@@ -212,17 +236,30 @@ impl CustomStageProps {
             let style = format!("left:{}px;top:{}px", decimal(middle.x, 0), decimal(middle.y, 0));
             let dispatch = self.dispatch.clone();
             html! {
-                <button type="button" class="part-spot part-link" key={format!(
-                    "{pair:?}"
-                )} ~style={style} data-link={format!("{a}-{b}")}
-                    aria-label={with_run_name(&self.run_name, &name)} aria-pressed={
-                        self.selection.is_link(a, b).to_string()
-                    }
-                    onclick={move |event| click(&ClickAction::Link(a, b), &event, &dispatch)} />
+                <button
+                    type="button"
+                    class="part-spot part-link"
+                    key={format!("{pair:?}")}
+                    ~style={style}
+                    data-link={format!("{a}-{b}")}
+                    aria-label={with_run_name(&self.run_name, &name)}
+                    aria-pressed={self.selection.is_link(a, b).to_string()}
+                    onclick={move |event| click(&ClickAction::Link(a, b), &event, &dispatch)}
+                />
             }
         };
 
         paths.into_iter().map(button).collect()
+    }
+
+    /// Returns the selected link, as a straight line between its nodes.
+    fn selected_link(&self) -> Option<DrawnLink> {
+        let Selection::Link(a, b) = self.selection else { return None };
+        let centre = |node| {
+            let target = self.picture.touches.iter().find(|it| it.touch == ClickAction::Node(node));
+            Some(target?.area.centre())
+        };
+        Some(((a, b), vec![centre(a)?, centre(b)?]))
     }
 
     /// Renders a focusable ring around the selected request, if `target` contains that request.

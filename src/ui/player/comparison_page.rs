@@ -20,12 +20,16 @@ impl Player {
         let count = self.views.len();
 
         html! {
-            <div key={format!("runs {}", ctx.props().settings.language_changes)} class={yew::classes!(
-                "compare", "lab", (self.window_state.layout == crate::state::Layout::Phone).then_some("is-phone")
-            )} data-layout={self.window_state.layout.id()} data-count={count.to_string()} data-inside={
-                self.panels.is_side_panel_open.to_string()
-            }
-                data-playing={self.controller.playback().is_playing().to_string()}>
+            <div
+                key={format!("runs {}", ctx.props().settings.language_changes)}
+                class={yew::classes!(
+                    "compare", "lab", (self.window_state.layout == crate::state::Layout::Phone).then_some("is-phone")
+                )}
+                data-layout={self.window_state.layout.id()}
+                data-count={count.to_string()}
+                data-inside={self.panels.is_side_panel_open.to_string()}
+                data-playing={self.controller.playback().is_playing().to_string()}
+            >
                 { self.render_top_bar(ctx, self.comparison_bar_content(comparison_state)) }
                 <main class="compare-main">
                     <h1 class="unseen">{ self.comparison_title() }</h1>

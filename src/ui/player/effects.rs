@@ -22,7 +22,7 @@ use super::{Player, Redraw, RunView};
 const EXPLORES_KEY: &str = "explores";
 const HINT_KEY: &str = "selection-hint";
 
-const STORY_BUTTON: &str = ".story-button";
+pub(super) const STORY_BUTTON: &str = ".story-button";
 
 pub fn stored_preferences() -> Preferences {
     Preferences {

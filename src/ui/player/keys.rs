@@ -16,6 +16,7 @@ use crate::state::{
 };
 use crate::{browser, keyboard_nav, remote};
 
+use super::effects::STORY_BUTTON;
 use super::{Player, Redraw};
 
 /// Selectors of the regions that F6 cycles through in a lab, in order.
@@ -278,7 +279,11 @@ impl Player {
                 self.controller.selection().selected_run,
                 SelectionMsg::Select(Selection::Nothing),
             );
-            browser::focus("#region-transport");
+            if self.controller.story_bar().is_some() {
+                self.pending_focus = Some(STORY_BUTTON.into());
+            } else {
+                browser::focus("#region-transport");
+            }
             return;
         }
 

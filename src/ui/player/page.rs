@@ -52,13 +52,19 @@ impl Player {
         let is_printed = self.saved_screen_layout.is_some();
 
         html! {
-            <div key={ctx.props().settings.language_changes} class={classes!(
-                "lab",
-                (self.window_state.layout == Layout::Phone).then_some("is-phone"),
-                self.controller.followed_story().map(|_| "in-story")
-            )} data-side="0" {onpointerover}
-            {onfocusin} data-layout={self.window_state.layout.id()}
-                data-playing={self.controller.playback().is_moving().to_string()}>
+            <div
+                key={ctx.props().settings.language_changes}
+                class={classes!(
+                    "lab",
+                    (self.window_state.layout == Layout::Phone).then_some("is-phone"),
+                    self.controller.followed_story().map(|_| "in-story")
+                )}
+                data-side="0"
+                {onpointerover}
+                {onfocusin}
+                data-layout={self.window_state.layout.id()}
+                data-playing={self.controller.playback().is_moving().to_string()}
+            >
                 { self.render_top_bar(ctx, self.lab_bar_content()) }
                 { self.render_workbench() }
                 <main class="work">

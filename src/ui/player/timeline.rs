@@ -63,12 +63,14 @@ impl Player {
                     if self.controller.plays_by_move() {
                         { self.with_lazy_views(|views| (views.move_track)(self)) }
                     } else {
-                        <Track scale={self.timeline_scale()} clock={self.clock.clone()} bands={
-                            bands.collect::<Vec<_>>()
-                        }
-                            moments={
-                                self.controller.ticks().map(|it| it.1.clone()).unwrap_or_default()
-                            } markers={self.timeline_markers()} dispatch={self.dispatch(0)} />
+                        <Track
+                            scale={self.timeline_scale()}
+                            clock={self.clock.clone()}
+                            bands={bands.collect::<Vec<_>>()}
+                            moments={self.controller.ticks().map(|it| it.1.clone()).unwrap_or_default()}
+                            markers={self.timeline_markers()}
+                            dispatch={self.dispatch(0)}
+                        />
                         if let Some(button) = self.render_story_button() {
                             { button }
                         } else {

@@ -171,10 +171,15 @@ fn kill_or_restart_button(context: &ButtonContext, view: &NodeViewData) -> Html 
     );
 
     html! {
-        <button key={view.id.to_string()} type="button" class="spot node-spot" ~style={style} {onclick}
-            aria-label={join_sentences(
-                &[&*tr!("{clause}.", clause = action), &view.accessible_name]
-            )} title={action.clone()} />
+        <button
+            key={view.id.to_string()}
+            type="button"
+            class="spot node-spot"
+            ~style={style}
+            {onclick}
+            aria-label={join_sentences(&[&*tr!("{clause}.", clause = action), &view.accessible_name])}
+            title={action.clone()}
+        />
     }
 }
 

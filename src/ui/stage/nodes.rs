@@ -190,12 +190,14 @@ fn caption_line(view: &NodeViewData, line: &CaptionLine) -> Html {
         Anchor::End => "end",
     };
     html! {
-        <text class={classes!(
-            "node-words", line.is_title.then_some("title")
-        )} text-anchor={anchor} fill={line.paint.css()}
-            x={px(
-                line.at.x - view.position.x
-            )} y={px(line.at.y - view.position.y)} font-size={px(line.size)}>{ &line.text }
+        <text
+            class={classes!("node-words", line.is_title.then_some("title"))}
+            text-anchor={anchor}
+            fill={line.paint.css()}
+            x={px(line.at.x - view.position.x)}
+            y={px(line.at.y - view.position.y)}
+            font-size={px(line.size)}
+        >{ &line.text }
         </text>
     }
 }

@@ -231,16 +231,21 @@ impl Markers {
 
         let drop = edit.reform(|_: PointerEvent| MarkerMsg::Release);
         html! {
-            <button type="button" class={classes!(
-                class, chip.ahead.then_some("ahead"), chip.refused.as_ref().map(|_| "refused")
-            )}
-                data-chip={index.to_string()} data-step={chip.step.map(|step| step.to_string())}
-                aria-label={name.clone()} title={fault.map_or(
-                    name, |it| it.label(self.lab)
-                )} tabindex={if is_tab_stop { "0" } else { "-1" }}
+            <button
+                type="button"
+                class={classes!(class, chip.ahead.then_some("ahead"), chip.refused.as_ref().map(|_| "refused"))}
+                data-chip={index.to_string()}
+                data-step={chip.step.map(|step| step.to_string())}
+                aria-label={name.clone()}
+                title={fault.map_or(name, |it| it.label(self.lab))}
+                tabindex={if is_tab_stop { "0" } else { "-1" }}
                 onclick={edit.reform(move |_: MouseEvent| MarkerMsg::Click(index))}
                 onfocus={edit.reform(move |_: FocusEvent| MarkerMsg::Focus(index))}
-                {onpointerdown} {onpointermove} onpointerup={drop.clone()} onpointercancel={drop}>
+                {onpointerdown}
+                {onpointermove}
+                onpointerup={drop.clone()}
+                onpointercancel={drop}
+            >
                 { fault.map_or_else(|| icon.html(), render_fault_number) }{ " " }{ text }
                 if is_wide && self.can_drag {
                     { Icon::Grip.html() }

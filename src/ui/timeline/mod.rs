@@ -70,10 +70,13 @@ pub fn Transport(props: &TransportProps) -> Html {
             <button type="button" class="button main play" onclick={toggle} disabled={props.is_preparing}>
                 { icon.html() }<span>{ word }</span>
             </button>
-            <button type="button" class="button quiet step-back" onclick={go(
-                Direction::Back
-            )} aria-label={tr!("Step back")}
-                disabled={props.is_preparing || props.is_at_start}>
+            <button
+                type="button"
+                class="button quiet step-back"
+                onclick={go(Direction::Back)}
+                aria-label={tr!("Step back")}
+                disabled={props.is_preparing || props.is_at_start}
+            >
                 { Icon::Back.html() }{ tr!("playback button" => "Back") }
             </button>
             <button type="button" class="button quiet step" onclick={go(Direction::Forward)}

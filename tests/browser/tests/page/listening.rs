@@ -72,6 +72,31 @@ fn a_story_a_crash_and_a_dialog_are_each_heard_once() {
 }
 
 #[test]
+fn a_picture_keeps_the_focus_on_a_healed_link_and_lets_it_leave() {
+    let page = Page::open("#/lab/bully");
+    page.tab_to("n1…");
+    for key in ["1", "l", "c", "c"] {
+        page.press_key(key);
+    }
+    assert!(page.focused_control().unwrap().name.starts_with("Link n"));
+
+    page.press_key("Escape");
+    page.wait_until(
+        "the story",
+        "document.activeElement.matches('.story-button, #region-transport')",
+    );
+
+    page.goto("#/lab/bully?seed=1&at=3");
+    page.wait_until("a message", "document.querySelector('button[data-hit]')");
+    assert_eq!(
+        page.eval(
+            "[...document.querySelectorAll('button[data-hit]')].some(it => it.tabIndex >= 0)"
+        ),
+        false
+    );
+}
+
+#[test]
 fn a_lesson_is_heard_from_its_task_to_a_prediction() {
     let page = listen_to("#/learn/hang-up-early");
     assert_heard(&page, &["focus: A service hangs"]);
