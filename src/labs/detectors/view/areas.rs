@@ -28,7 +28,7 @@ const WIDE: Areas = Areas {
     row_count: 7,
     caption: Some(xywh(2.0, 2.0, 1372.0, 77.0)),
     title_height: 52.0,
-    nodes: xywh(1.0, 79.0, 122.0, 62.0),
+    nodes: xywh(7.0, 79.0, 121.0, 62.0),
     node: xywh(130.0, 82.0, 56.0, 56.0),
     trace: xywh(216.0, 74.0, 862.0, 54.0),
     earlier: xywh(358.0, 56.0, 270.0, 466.0),
@@ -68,7 +68,7 @@ const UPRIGHT: Areas = Areas {
 
 const WIDE_WITH_FEW_ROWS: Areas = Areas {
     caption: Some(xywh(2.0, 46.0, 250.0, 100.0)),
-    nodes: xywh(1.0, 181.0, 122.0, 62.0),
+    nodes: xywh(7.0, 181.0, 121.0, 62.0),
     node: xywh(130.0, 184.0, 56.0, 56.0),
     trace: xywh(216.0, 123.0, 862.0, 120.0),
     earlier: xywh(358.0, 102.0, 270.0, 390.0),
