@@ -82,7 +82,7 @@ impl Drop for ServerProcess {
 fn assert_raft_replaces_its_leader(server: &ServerProcess) {
     let leader = |page: &Page| {
         let leader = page.controls().into_iter().find(|control| control.name.contains(", leader,"));
-        leader.map(|control| control.name.split([' ', ',']).nth(1).unwrap().to_owned())
+        leader.map(|control| control.name.split(['n', ',']).nth(1).unwrap().to_owned())
     };
     let page = Page::blank();
     page.goto_url(&format!("{}#/lab/raft", server.url));
