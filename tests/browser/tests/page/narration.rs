@@ -20,7 +20,8 @@ fn record_transcript(page: &Page, keys: &str) -> String {
         "(() => {
             const caption = document.querySelector('.caption');
             globalThis.said = [];
-            const heard = () => said.push(caption.textContent);
+            // Opening a dialog empties the caption, which says nothing.
+            const heard = () => caption.textContent && said.push(caption.textContent);
             new MutationObserver(heard).observe(caption, { childList: true, subtree: true, characterData: true });
         })()",
     );
