@@ -283,10 +283,13 @@ impl RunView {
     }
 
     /// Records the stage's size. Returns whether it changed.
-    pub fn resize_stage(&mut self, size: (f64, f64)) -> bool {
-        if size.0 < 1.0 || size.1 < 1.0 {
+    pub fn resize_stage(&mut self, (width, height): (f64, f64)) -> bool {
+        if width < 1.0 || (height < 1.0 && !self.measured.0) {
             return false;
         }
+
+        // A dock that was laid out for a wider stage can take all the height, until it learns the new width.
+        let size = (width, if height < 1.0 { self.stage_size.1 } else { height });
         let known = std::mem::replace(&mut self.measured.0, true);
         std::mem::replace(&mut self.stage_size, size) != size || !known
     }

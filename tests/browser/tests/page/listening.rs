@@ -157,3 +157,17 @@ fn double_zoom_enlarges_the_picture_and_shows_the_task() {
         it.getBoundingClientRect().left + 9, it.getBoundingClientRect().bottom - 9)))(document.querySelector('.asked-of'))";
     assert_eq!(page.eval(is_in_view), true);
 }
+
+#[test]
+fn the_picture_survives_a_window_that_shrinks_at_once() {
+    let page = Page::blank();
+    page.set_viewport_size(1440, 900);
+    page.goto("#/lab/system");
+    page.wait_for_control("Explore");
+
+    page.set_viewport_size(800, 600);
+    page.wait_until(
+        "a narrow picture with room",
+        "(it => it.clientWidth < 800 && it.clientHeight > 100)(document.querySelector('.stage'))",
+    );
+}
