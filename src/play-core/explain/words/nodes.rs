@@ -4,7 +4,7 @@ use faultline_kit::Lab;
 use faultline_kit::words::format_list;
 use faultline_sim::language::translate;
 use faultline_sim::view::SceneNode;
-use faultline_sim::{Condition, NodeId, Scene, Span, tr};
+use faultline_sim::{Condition, Field, NodeId, Scene, Span, Value, tr};
 
 use super::format::format_percent;
 use super::scene::SceneExt;
@@ -21,8 +21,11 @@ pub fn spoken_name(id: NodeId) -> String {
 
 /// Returns the name and value of the node's badge field: `term 4`.
 pub fn role_badge(node: &SceneNode) -> Option<String> {
-    let field = node.view.fields.iter().find(|field| field.name == node.view.badge)?;
-    Some(super::describe_field(field.name, &field.value))
+    badge_field(node).map(|field| super::describe_field(field.name, &field.value))
+}
+
+fn badge_field(node: &SceneNode) -> Option<&Field> {
+    node.view.fields.iter().find(|field| field.name == node.view.badge)
 }
 
 /// Returns a short label for each abnormal state of a node: `paused`, `slow by 50 ms`.
@@ -76,8 +79,10 @@ pub fn describe_node(lab: &Lab, scene: &Scene, node: &SceneNode) -> String {
     if node.condition != Condition::Down && !repeats_name {
         add(role);
     }
-    if let Some(badge) = role_badge(node) {
-        add(&badge);
+    // Words in a field are the vocabulary of scripts, and do not read as part of a name.
+    let is_worded = |field: &&Field| matches!(field.value, Value::Word(_) | Value::Text(_));
+    if let Some(field) = badge_field(node).filter(|field| !is_worded(field)) {
+        add(&super::describe_field(field.name, &field.value));
     }
 
     if let Some(standing) = node.standing {
