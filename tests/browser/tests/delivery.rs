@@ -110,19 +110,25 @@ fn assert_installs(name: &str, arguments: &[&str], sources: &Path) {
 }
 
 #[test]
-fn a_fresh_clone_serves_the_playground() {
+fn a_fresh_clone_serves_all_labs_and_then_one_from_the_same_build() {
     let clone = fresh_clone("serve");
     assert_raft_replaces_its_leader(&ServerProcess::start(&mut command_in_folder(
         &clone,
         "cargo xtask serve",
     )));
+    assert_one_lab_reloads_and_reports_failures(&clone);
+
+    let folder = clone.join("target/wasm32-unknown-unknown/serve/deps");
+    let files = faultline_build::page::file_names(&folder).unwrap();
+    let builds = |name| {
+        files.iter().filter(|file| file.starts_with(name) && file.ends_with(".rlib")).count()
+    };
+    assert_eq!(["libfaultline_sim-", "libfaultline_ui-", "libyew-"].map(builds), [1, 1, 1]);
     fs::remove_dir_all(clone).unwrap();
 }
 
-#[test]
-fn single_lab_dev_server_reloads_on_edit_and_reports_build_failures() {
-    let clone = fresh_clone("serve-lab");
-    let server = ServerProcess::start(&mut command_in_folder(&clone, "cargo xtask serve request"));
+fn assert_one_lab_reloads_and_reports_failures(clone: &Path) {
+    let server = ServerProcess::start(&mut command_in_folder(clone, "cargo xtask serve request"));
     let page = Page::blank();
     page.set_timeout(Duration::from_secs(300));
     page.goto_url(&server.url);
@@ -136,17 +142,8 @@ fn single_lab_dev_server_reloads_on_edit_and_reports_build_failures() {
     page.wait_until("the new title", "document.title.startsWith('Edited')");
     page.click("Step");
 
-    let compiled =
-        faultline_build::page::file_names(&clone.join("target/wasm32-unknown-unknown/serve/deps"));
-    let is_compiled = |name| compiled.iter().flatten().any(|file| file.starts_with(name));
-    assert_eq!(
-        ["libfaultline_request", "libfaultline_raft", "libmonty"].map(is_compiled),
-        [true, false, false]
-    );
     // The page's polling of `status.json` may fail while a rebuild replaces the files.
     assert!(page.console_errors().iter().all(|error| error.contains("status.json")));
-    drop((page, server));
-    fs::remove_dir_all(clone).unwrap();
 }
 
 #[test]
