@@ -54,6 +54,8 @@ pub struct RunDisplay {
     pub(crate) moments: Moments,
     /// The moment at which the latest move has stopped, with its run and position.
     moment: Option<(RunId, StepIndex, Moment)>,
+    /// The first step that no moment has told yet. It is never beyond the playhead.
+    first_untold: StepIndex,
 }
 
 impl RunDisplay {
@@ -69,11 +71,13 @@ impl RunDisplay {
             presses: Shared::new(Presses::default()),
             moments: Moments::default(),
             moment: None,
+            first_untold: 0,
         }
     }
 
     /// Makes a moment's sentence the headline for as long as the session stays where it is.
     pub(crate) fn show_moment(&mut self, session: &Session, moment: Option<Moment>) {
+        self.first_untold = session.position();
         self.moment = moment.map(|it| (session.run_id(), session.position(), it));
     }
 
@@ -84,16 +88,18 @@ impl RunDisplay {
 
     /// Returns the moment for a first *Step*, which neither passes over a decision nor repeats the headline.
     pub(crate) fn first_moment(&mut self, session: &Session) -> Moment {
-        // A node may have reacted in the very instant of the learner's action.
+        // A node may have reacted in the very instant of the learner's action. The rest of that instant has been told, as
+        // "n3 votes for n5" at a stop and "The link between n1 and n2 is cut" after it.
+        // Case: `a_step_after_actions_at_a_stop_tells_only_the_new_reaction`.
         let now = session.clock();
         let has_acted =
             session.inputs().last().is_some_and(|it| it.time == now && !it.is_scripted());
         if has_acted
             && let Some(moment) = self.moments.up_to(session, now).last()
             && moment.time == now
-            && moment.has_decision()
+            && let Some(reaction) = moment.decisions_from(self.first_untold)
         {
-            return moment.clone();
+            return reaction;
         }
 
         let next = self.moments.next(session);
@@ -168,6 +174,7 @@ impl Controller {
 
         let here = (session.run_id(), session.position(), session.clock());
         display.moment.take_if(|(run, position, it)| (*run, *position, it.time) != here);
+        display.first_untold = display.first_untold.min(session.position());
 
         if hides_answer {
             let prompt = tr!("The run is paused, so make your prediction.");

@@ -33,9 +33,13 @@ impl Expression {
         }
     }
 
-    /// Returns the claim's argument, if the expression is just a placeholder.
+    /// Returns the claim's argument, if the expression is just its name, with or without braces.
     pub fn argument<'a>(&self, claim: &'a Claim) -> Option<&'a Fact> {
-        if let Expression::Argument(name) = self { claim.argument(name) } else { None }
+        match self {
+            Expression::Argument(name) => claim.argument(name),
+            Expression::Call(name, arguments) if arguments.is_empty() => claim.argument(name),
+            _ => None,
+        }
     }
 
     pub fn holds(&self, claim: &Claim, facts: &Facts) -> Result<bool, String> {

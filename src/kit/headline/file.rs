@@ -254,6 +254,15 @@ mod tests {
     }
 
     #[test]
+    fn the_count_may_name_its_argument_without_braces() {
+        let file = HeadlineFile::parse(
+            "[down]\npriority: calm\ncount: nodes\nsay: {nodes} are down.\nsay-one: {nodes} is down.\ntrue: down({nodes})",
+        );
+        let claim = claim!(down, nodes = vec![NodeId::server(1)]);
+        assert_eq!(file.unwrap().entries[0].say(&claim).text, "n1 is down.");
+    }
+
+    #[test]
     fn a_malformed_entry_is_reported_with_its_line() {
         for (text, line) in [
             ("say: Early.", 1),

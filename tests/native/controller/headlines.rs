@@ -162,3 +162,80 @@ fn neither_an_action_nor_a_step_leaves_the_headline_as_it_was() {
 
     assert!(found.is_empty(), "{found:#?}");
 }
+
+#[test]
+fn a_step_after_actions_at_a_stop_tells_only_the_new_reaction() {
+    let mut player = Player::open("/lab/raft?seed=1&at=60", STILL);
+    let ids = |player: &Player| -> Vec<&str> {
+        player.controller.display(0).moment().unwrap().topics.iter().map(|it| it.id).collect()
+    };
+    player.act("crash n4");
+    for _ in 0..3 {
+        player.step(Direction::Forward);
+    }
+    assert_eq!(ids(&player), ["grant_vote"]);
+    let stop = player.session().clock();
+
+    for action in ["partition n1 | n2", "heal all", "restart n4"] {
+        player.act(action);
+    }
+    player.step(Direction::Forward);
+    assert_eq!(ids(&player), ["begin_as_follower"]);
+    assert_eq!(player.session().clock(), stop);
+
+    player.act("partition n1 | n2");
+    player.step(Direction::Forward);
+    assert!(player.session().clock() > stop);
+}
+
+#[test]
+fn a_step_never_repeats_a_sentence_of_its_own_instant() {
+    let runs =
+        [("raft", "n4", "n1 | n2"), ("bully", "n5", "n1 | n2"), ("breaker", "s1", "g1 | s1")];
+    let mut found = Vec::new();
+    for (lab, node, groups) in runs {
+        for (seed, steps) in (1..=effort(2, 10)).flat_map(|seed| (1..=3).map(move |it| (seed, it)))
+        {
+            let mut player = Player::open(&format!("/lab/{lab}?seed={seed}"), STILL);
+            player.send(PlaybackMsg::Seek(Time(1_000_000)));
+            let sentences = |player: &Player| -> Vec<(Time, String)> {
+                let text = player.controller.display(0).headline.get().claim();
+                let sentences = text.split_terminator('.').map(|it| it.trim().to_owned());
+                sentences.map(|it| (player.session().clock(), it)).collect()
+            };
+
+            let actions = [
+                format!("crash {node}"),
+                format!("partition {groups}"),
+                format!("restart {node}"),
+                "heal all".to_owned(),
+            ];
+            let mut told = Vec::new();
+            for action in actions {
+                player.act(&action);
+                told.extend(sentences(&player));
+                for _ in 0..steps {
+                    player.step(Direction::Forward);
+                    let new = sentences(&player);
+                    let repeated = new.iter().filter(|it| told.contains(*it));
+                    found
+                        .extend(repeated.map(|it| format!("{lab}, seed {seed}, {action}: {it:?}")));
+                    told.extend(new);
+                }
+            }
+        }
+    }
+
+    assert!(found.is_empty(), "{found:#?}");
+}
+
+#[test]
+fn one_cut_link_is_not_told_as_a_node_that_is_cut_off() {
+    let mut player = Player::open("/lab/raft?seed=1", STILL);
+    player.send(PlaybackMsg::Seek(Time(100_000)));
+    player.act("partition n1 | n2");
+
+    let headline = player.controller.display(0).headline.get();
+    assert_eq!(headline.id, "cut_off");
+    assert_eq!(headline.claim(), "The link between n1 and n2 is cut.");
+}

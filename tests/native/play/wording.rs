@@ -184,6 +184,19 @@ fn without_requests_nobody_is_served_or_counted() {
 }
 
 #[test]
+fn the_name_of_a_fault_calls_one_cut_link_a_link() {
+    for (action, name) in [
+        ("partition n1 | n2", "link between n1 and n2 cut"),
+        ("partition n1 | n2 n3", "n1 cut off from n2 and n3"),
+    ] {
+        let session = session_after(&script(&format!("lab raft; 1s {action}; 2s stop")));
+        let faults = Fault::all(session.setup(), &session.scene(), &Presses::of(&session));
+        let names: Vec<_> = faults.iter().map(|it| it.description(session.lab())).collect();
+        assert_eq!(names, [name]);
+    }
+}
+
+#[test]
 fn only_the_failure_is_red_and_it_is_not_called_an_error() {
     let walk = walk_of("lab breaker; 1s fault s1 failing 100%; 3s command s1 mend; 8s stop");
     let red = walk.iter().filter(|it| it.headline.emphasis() == Emphasis::Failure);

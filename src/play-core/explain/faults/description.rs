@@ -64,6 +64,7 @@ fn describe_one(lab: &Lab, input: &Input) -> String {
 
 fn describe_partition(groups: &[Vec<NodeId>]) -> String {
     match groups.iter().map(Vec::as_slice).collect::<Vec<_>>()[..] {
+        [[a], [b]] => tr!("link between {a} and {b} cut"),
         [[node], others] | [others, [node]] => match others.len() {
             ..3 => tr!("{node} cut off from {others}", others = format_list(others)),
             count => {

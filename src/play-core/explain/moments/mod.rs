@@ -27,6 +27,7 @@ use serde::Serialize;
 use crate::explain::headline::CheckedHeadline;
 use crate::explain::story::Caption;
 use crate::{CHANGE_MAX, RunId, Session};
+use news::News;
 use scanner::Scanner;
 
 pub(crate) use decisions::sentence_lines;
@@ -99,6 +100,8 @@ pub struct Moment {
     pub headline: CheckedHeadline,
     /// The subject of each sentence, in order.
     pub topics: Vec<Topic>,
+    /// The sentences of rules, including a node's reaction to an action.
+    decisions: Vec<News>,
 }
 
 /// Finds the moments around a session's playhead. It plays a copy, so the session's future stays open.
@@ -169,12 +172,6 @@ pub fn events(session: &Session, end: Time) -> Vec<Moment> {
 }
 
 impl Moment {
-    /// Returns whether this tells a rule's decision, which no headline of the same instant does.
-    pub fn has_decision(&self) -> bool {
-        let is_reaction = |it: &Topic| it.source == Source::Action && it.id != "action";
-        self.topics.iter().any(|it| it.source == Source::Decision || is_reaction(it))
-    }
-
     /// Returns the moment of the script's captions at the playhead, if there are any.
     pub fn caption(session: &Session) -> Option<Moment> {
         Some(Moment::new(session.clock(), Source::Caption, sentences::caption(session)?))
@@ -200,6 +197,6 @@ impl Moment {
 
     fn new(time: Time, source: Source, headline: CheckedHeadline) -> Moment {
         let topics = vec![Topic { source, id: headline.id, reason: None }];
-        Moment { time, source, headline, topics }
+        Moment { time, source, headline, topics, decisions: Vec::new() }
     }
 }

@@ -10,6 +10,7 @@ use crate::explain::headline::CheckedHeadline;
 pub const WORDS_MAX: usize = 20;
 
 /// One sentence about an instant.
+#[derive(Clone, Debug, PartialEq)]
 pub(super) struct News {
     pub time: Time,
     pub topic: Topic,
@@ -36,6 +37,13 @@ impl Moment {
     pub fn word_count(&self) -> usize {
         let text = self.headline.claim();
         word_count(text) + text.chars().filter(|it| is_ideographic(*it)).count() / 2
+    }
+
+    /// Returns only the decisions that the nodes have made from this step on, if there are any.
+    pub fn decisions_from(&self, step: StepIndex) -> Option<Moment> {
+        let later = self.decisions.iter().filter(|it| it.steps.last() >= Some(&step));
+        let later: Vec<News> = later.cloned().collect();
+        (!later.is_empty()).then(|| compose(&later))
     }
 }
 
@@ -64,5 +72,6 @@ fn compose(instant: &[News]) -> Moment {
         source: main.topic.source,
         headline: main.headline.among(&parts),
         topics: told.iter().map(|it| it.topic).collect(),
+        decisions: instant.iter().filter(|it| !it.steps.is_empty()).cloned().collect(),
     }
 }
