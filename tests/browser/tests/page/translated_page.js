@@ -2,6 +2,9 @@
 (() => {
   // These quote a protocol's messages, timers and rules, which stay English, in a text that cannot hold markup.
   const QUOTES_PROTOCOL = ".message-spot, .caption[role=status], :is(.slant, .point) > title";
+  // A dialog is rendered first, and opened in a later step.
+  const UNSETTLED = "#loading, .later[role=status], [aria-busy=true], dialog:not([open])";
+  const DIALOGS_IN_MENUS = 8;
   const texts = new Map();
   const all = (selector) => [...document.querySelectorAll(selector)];
   const find = (selector) => all(selector).find((it) => it.checkVisibility() && !it.disabled);
@@ -21,8 +24,9 @@
     const end = performance.now() + 60_000;
     do {
       if (performance.now() > end) throw new Error(`timed out waiting for ${what}`);
-      await new Promise(requestAnimationFrame);
-    } while (!isReady() || all("#loading, .later[role=status], [aria-busy=true]").length);
+      // After a slow render, Yew leaves the rest of its work to a timer, which can fire after the next frame.
+      await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+    } while (!isReady() || all(UNSETTLED).length);
   }
 
   async function waitFor(selector) {
@@ -48,11 +52,16 @@
   }
 
   async function closeDialog() {
-    // A dialog can open late. The page learns of its closing through an event, which must not hit the next dialog.
-    await waitUntil("the dialog's removal", () => {
-      find("dialog")?.close();
-      return !all("dialog").length;
-    });
+    find("dialog")?.close();
+    // The page learns of this through an event, which must not hit the next dialog.
+    await waitUntil("the dialog's removal", () => !all("dialog").length);
+    await look();
+  }
+
+  async function setMenu(button, isOpen) {
+    const isSet = () => button.ariaExpanded === String(isOpen);
+    if (!isSet()) button.click();
+    await waitUntil(`a menu to ${isOpen ? "open" : "close"}`, isSet);
     await look();
   }
 
@@ -65,8 +74,7 @@
   async function exploreMenu(button) {
     let dialogs = 0;
     for (let index = 0; ; index++) {
-      if (button.ariaExpanded !== "true") button.click();
-      await look();
+      await setMenu(button, true);
       const items = button.parentElement.querySelectorAll("button.item:not(.languages *)");
       if (index >= items.length) break;
       if (!items[index].checkVisibility()) continue;
@@ -79,7 +87,7 @@
       }
       await closeDialog();
     }
-    button.click();
+    await setMenu(button, false);
     return dialogs;
   }
 
@@ -90,12 +98,11 @@
       if (button.matches(".bar :not(.picker) > *")) {
         dialogs += await exploreMenu(button);
       } else {
-        button.click();
-        await look();
-        button.click();
+        await setMenu(button, true);
+        await setMenu(button, false);
       }
     }
-    if (dialogs < 5) throw new Error(`only ${dialogs} dialogs opened`);
+    if (dialogs < DIALOGS_IN_MENUS) throw new Error(`only ${dialogs} dialogs opened`);
   }
 
   async function lesson() {
@@ -123,6 +130,7 @@
 
   async function shift() {
     await press(".pager .main");
+    await look("dialog");
     await closeDialog();
     await press(".operation");
     await press("[aria-describedby=operation-details]");
