@@ -24,6 +24,10 @@ const DEFAULT_TIMEOUT: Duration = Duration::from_secs(45);
 const IS_SETTLED_JS: &str =
     "!document.querySelector('#loading, .later[role=status], [aria-busy=true]')";
 
+/// An expression that keeps the page from saving an offline copy.
+const NO_OFFLINE_COPY_JS: &str =
+    "void (navigator.serviceWorker && (navigator.serviceWorker.register = () => Promise.reject()))";
+
 /// A page in a browser that no other test uses at the same time.
 ///
 /// Dropping the page fails an otherwise passing test if the console has errors and [`Page::console_errors`] was never
@@ -74,8 +78,17 @@ impl Page {
     /// Navigates to a route and waits until it has loaded. Unlike with [`Page::goto_url`], the page saves no offline
     /// copy, which would download the whole site during every long test.
     pub fn goto(&self, route: &str) {
+        // On a busy machine, the copy begins before a script can be run from outside. Only Chromium runs one earlier.
+        let early_script = (self.browser == Browser::Chromium).then(|| {
+            let script = json!({ "source": NO_OFFLINE_COPY_JS });
+            self.send_cdp_command("Page.addScriptToEvaluateOnNewDocument", script)
+        });
         self.goto_url(&format!("{}{route}", base_url()));
-        self.eval("void (navigator.serviceWorker && (navigator.serviceWorker.register = () => Promise.reject()))");
+        if let Some(id) = early_script {
+            self.send_cdp_command("Page.removeScriptToEvaluateOnNewDocument", id);
+        }
+
+        self.eval(NO_OFFLINE_COPY_JS);
         self.wait_until_settled();
     }
 
