@@ -189,9 +189,33 @@ fn a_step_after_actions_at_a_stop_tells_only_the_new_reaction() {
 }
 
 #[test]
+fn a_reaction_is_told_even_if_a_later_moment_was_told_before() {
+    let mut player = Player::open("/lab/raft?seed=1", STILL);
+    player.send(PlaybackMsg::Seek(Time(3_000_000)));
+    player.act("crash n1");
+    player.step(Direction::Forward);
+
+    player.send(PlaybackMsg::Seek(Time(1_000_000)));
+    player.act("crash n4");
+    player.act("restart n4");
+    player.step(Direction::Forward);
+
+    let moment = player.controller.display(0).moment().unwrap();
+    let ids: Vec<_> = moment.topics.iter().map(|it| it.id).collect();
+    assert_eq!(ids, ["begin_as_follower"]);
+    assert_eq!(moment.time, Time(1_000_000));
+}
+
+#[test]
 fn a_step_never_repeats_a_sentence_of_its_own_instant() {
-    let runs =
-        [("raft", "n4", "n1 | n2"), ("bully", "n5", "n1 | n2"), ("breaker", "s1", "g1 | s1")];
+    let runs = [
+        ("raft", "n4", "n1 | n2"),
+        ("bully", "n5", "n1 | n2"),
+        ("breaker", "s1", "g1 | s1"),
+        ("retry", "d1", "s1 | d1"),
+        ("shed", "s1", "c1 | s1"),
+        ("detectors", "n1", "n2 | m1"),
+    ];
     let mut found = Vec::new();
     for (lab, node, groups) in runs {
         for (seed, steps) in (1..=effort(2, 10)).flat_map(|seed| (1..=3).map(move |it| (seed, it)))
