@@ -89,7 +89,8 @@ export function loader(part, mainExports) {
       hasLoaded = true;
     } catch (error) {
       downloads.delete(part);
-      console.error(error);
+      // Removing a frame cancels its downloads. It runs no more timers, so its host's console stays clean.
+      setTimeout(() => console.error(error));
     }
     const table = /** @type {WebAssembly.Table} */ (mainExports().__indirect_function_table);
     table.get(callback)(data, hasLoaded);

@@ -102,6 +102,32 @@ fn moving_or_reconfiguring_the_element_preserves_the_run() {
 }
 
 #[test]
+fn removing_the_element_during_a_download_logs_no_error() {
+    // Below the fold, the frame downloads nothing yet.
+    let page =
+        open_host_page("<fault-line lab=\"bully\" style=\"margin-top: 200vh\"></fault-line>");
+    page.wait_until("the frame's own origin", "!lab.querySelector('iframe').contentDocument");
+    page.eval_in_frame(
+        "void (globalThis.requested = new Promise((done) => {
+            const realFetch = fetch;
+            globalThis.fetch = (url, ...rest) => {
+                if (!String(url).endsWith('/bully.wasm')) return realFetch(url, ...rest);
+                // The download lasts until the browser cancels it. The program waits for it by the time it draws.
+                const look = () => document.querySelector('.later') ? done() : setTimeout(look, 20);
+                look();
+                return new Promise((_, reject) => addEventListener('pagehide', () => reject(new TypeError('cancelled'))));
+            };
+        }))",
+    );
+    page.eval("lab.scrollIntoView()");
+    page.eval_in_frame("requested");
+
+    page.eval("lab.remove()");
+    page.wait_for_next_frame();
+    assert_eq!(page.console_errors(), [""; 0]);
+}
+
+#[test]
 fn theme_height_and_title_change_without_recreating_the_iframe() {
     let page =
         open_host_page("<fault-line lab=\"bully\" run=\"seed=1\" theme=\"light\"></fault-line>");
