@@ -151,11 +151,13 @@ fn a_failed_lab_download_is_reported_and_can_be_retried() {
     );
     page.eval("location.hash = '#/lab/bully'");
     page.wait_for_text("This part could not be fetched");
-    assert!(!page.console_errors().is_empty(), "the error is on the console, too");
 
     page.send_cdp_command("Network.setBlockedURLs", serde_json::json!({ "urls": [] }));
     page.click("Try again");
     page.click("Step");
+
+    let errors = page.console_errors();
+    assert!(errors.iter().any(|it| it.contains("TypeError: Failed to fetch")), "{errors:?}");
 }
 
 #[test]
