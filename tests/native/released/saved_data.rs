@@ -25,10 +25,10 @@ use serde_json::Value;
 
 use super::{expected_digest, run_digest};
 
-const RELEASES: [&str; 4] = ["f98ab79d", "2a7ccc9b", "5994bf03", "5b1c6d75"];
+const RELEASES: [&str; 5] = ["f98ab79d", "2a7ccc9b", "5994bf03", "5b1c6d75", "f50af13d7"];
 
 /// The submissions whose programs take seconds to replay. Only the full suite grades them.
-const SLOW_SUBMISSIONS: [&str; 11] = [
+const SLOW_SUBMISSIONS: [&str; 13] = [
     "broadcast-ten-times",
     "linearizable-store",
     "one-leader-per-term",
@@ -37,6 +37,8 @@ const SLOW_SUBMISSIONS: [&str; 11] = [
     "raft-late-vote",
     "reliable-broadcast",
     "retry-full-jitter",
+    "retry-no-pause-on-timeout",
+    "retry-solution-with-a-comment",
     "store-no-write-back",
     "survive-a-lost-coordinator",
     "two-phase-commit",
@@ -102,7 +104,7 @@ fn released_links_replay_identically() {
 #[test]
 fn released_homework_links_open_their_task() {
     let links = read_links("homework.tsv");
-    assert_eq!(links.len(), 8 + 4 + 3 + 3);
+    assert_eq!(links.len(), 8 + 4 + 3 + 3 + 3);
     for (path, query, sum) in links {
         let (name, value) = pairs(&query).remove(0);
         let (id, text) = match (path.strip_prefix("/learn/"), name.as_str()) {
@@ -119,7 +121,7 @@ fn released_homework_links_open_their_task() {
 #[test]
 fn released_shift_links_replay_identically() {
     let links = read_links("shifts.tsv");
-    assert_eq!(links.len(), 8 + 3 + 1 + 1);
+    assert_eq!(links.len(), 8 + 3 + 1 + 1 + 1);
     for (path, query, released) in links {
         let link = ShiftLink::read(&pairs(&query)).unwrap().unwrap();
         let text = lesson::text_of(path.strip_prefix("/learn/").unwrap()).unwrap();
@@ -133,7 +135,7 @@ fn released_shift_links_replay_identically() {
 #[test]
 fn released_scripts_and_designs_replay_identically() {
     let files = RELEASES.map(|release| read_folders(release, &["scripts", "designs"])).concat();
-    assert_eq!(files.len(), 37 + 41 + 37 + 37);
+    assert_eq!(files.len(), 37 + 41 + 37 + 37 + 37);
     for (name, text) in files {
         let script: Script = text.parse().unwrap_or_else(|error| panic!("{name}: {error}"));
         assert_eq!(script.to_string(), text);
@@ -180,7 +182,7 @@ fn released_json_export_replays_identically_and_keeps_its_fields() {
 #[test]
 fn released_tasks_start_and_remain_known_to_the_grader() {
     let files = RELEASES.map(|release| read_folders(release, &["lessons", "outages"])).concat();
-    assert_eq!(files.len(), 101 + 27 + 12 + 34);
+    assert_eq!(files.len(), 101 + 27 + 12 + 34 + 6);
     for (id, text) in files {
         let [released, today] = [text.as_str(), lesson::text_of(&id).unwrap()]
             .map(|text| LessonRef::new(Some(&id), text));
@@ -234,7 +236,7 @@ fn released_submissions_get_the_same_marks() {
 #[test]
 fn the_grader_knows_the_checksum_of_every_released_task() {
     let tables =
-        ["2a7ccc9b", "5994bf03", "5b1c6d75"].map(|release| read_file(release, "tasks.tsv"));
+        ["2a7ccc9b", "5994bf03", "5b1c6d75", "f50af13d7"].map(|it| read_file(it, "tasks.tsv"));
     for row in tables.iter().flat_map(|table| table.lines().skip(1)) {
         let (id, sum) = row.split_once('\t').unwrap();
         let today = LessonRef::new(Some(id), lesson::text_of(id).unwrap());
@@ -257,9 +259,9 @@ fn a_released_incident_and_markdown_page_pass_their_checks() {
 /// A submission has only the numbers of its answers, so a round must keep its questions.
 #[test]
 fn released_rounds_keep_their_questions_and_answers() {
-    let tables = ["5994bf03", "5b1c6d75"].map(|release| read_file(release, "rounds.tsv"));
+    let tables = ["5994bf03", "5b1c6d75", "f50af13d7"].map(|it| read_file(it, "rounds.tsv"));
     let rows: Vec<_> = tables.iter().flat_map(|table| table.lines().skip(1)).collect();
-    assert_eq!(rows.len(), 6 + 6);
+    assert_eq!(rows.len(), 6 + 6 + 6);
     for row in rows {
         let (link, released) = row.split_once('\t').unwrap();
         let round = Round::read(link.replace('/', " ").trim(), ALL, None).unwrap();
@@ -269,10 +271,10 @@ fn released_rounds_keep_their_questions_and_answers() {
 }
 
 #[test]
-fn released_incident_links_generate_the_same_task_below_level_3() {
-    let tables = ["5994bf03", "5b1c6d75"].map(|release| read_file(release, "incidents.tsv"));
+fn released_incident_links_generate_the_same_task_unless_it_was_corrected() {
+    let tables = ["5994bf03", "5b1c6d75", "f50af13d7"].map(|it| read_file(it, "incidents.tsv"));
     let rows: Vec<_> = tables.iter().flat_map(|table| table.lines().skip(1)).collect();
-    assert_eq!(rows.len(), 2 + 2);
+    assert_eq!(rows.len(), 2 + 2 + 2);
     for row in rows {
         let (link, released) = row.split_once('\t').unwrap();
         let query: BTreeMap<_, _> = pairs(link.split_once('?').unwrap().1).into_iter().collect();
@@ -282,7 +284,7 @@ fn released_incident_links_generate_the_same_task_below_level_3() {
         let incident = generate(&design, level, query["number"].parse().unwrap()).finish().unwrap();
         // The page says that the answers of level 3 were corrected.
         let is_same = LessonRef::new(None, &incident.text).sum == released;
-        assert_eq!(is_same, query["level"] != "3", "{link}");
+        assert_eq!(is_same, query["level"] != "3" || query["v"] == "4", "{link}");
         // It also warns about a `v=2` link to a corrected incident.
         assert!(query["v"] != "2" || !incident.is_corrected, "{link}");
     }
