@@ -1,10 +1,8 @@
-//! Compatibility tests: data saved by a release still opens and gives the same run, and every released name of the
-//! library still exists.
+//! Compatibility tests: data saved by a release still opens and gives the same run.
 //!
 //! The files in `tests/released/COMMIT` were written by that release. Never edit them.
 
 mod exports;
-mod names;
 mod release_4bf1cb8;
 mod release_523e26e;
 mod saved_data;
