@@ -7,13 +7,13 @@ use std::path::{Path, PathBuf};
 
 use serde::Serialize;
 
-use faultline_course::lesson::is_lesson;
 use faultline_course::lesson::submission::{
     AttemptPolicy, ClassList, FILE_MAX, FILE_TOO_LARGE, GradebookError, GradebookOptions, Grading,
-    Row, csv_with_times, gradebook_with, is_hidden_path, questions_csv, time_of_row,
+    Row, csv_with_times, gradebook_with, is_hidden_path, questions_csv, read_lesson_file,
+    time_of_row,
 };
 
-use super::{ExitStatus, GradeArgs, progress, read_text};
+use super::{ExitStatus, GradeArgs, progress};
 
 /// A submission's line of the `--json` output.
 #[derive(Serialize)]
@@ -74,7 +74,8 @@ pub(super) fn grade(args: &GradeArgs, out: &mut impl Write) -> io::Result<ExitSt
     }
 
     let as_claimed = rows.iter().filter(|row| row.is_as_claimed).count();
-    let mut is_complete = as_claimed == rows.len();
+    let ungraded = rows[..received].iter().filter(|row| row.points.is_none()).count();
+    let mut is_complete = as_claimed == rows.len() && ungraded == 0;
     if args.json {
         for (index, row) in rows.iter().enumerate() {
             serde_json::to_writer(&mut *out, &JsonRow { row, time: time_of_row(&times, index) })?;
@@ -108,6 +109,7 @@ pub(super) fn grade(args: &GradeArgs, out: &mut impl Write) -> io::Result<ExitSt
         out.write_all(report.book.csv.as_bytes())?;
         report.book.remarks.iter().for_each(|remark| eprintln!("{remark}"));
         report.tasks.iter().for_each(|task| eprintln!("graded task: {task}"));
+        report.columns.iter().for_each(|column| eprintln!("filled column: {column}"));
         is_complete &= report.is_complete;
     } else {
         let table =
@@ -117,6 +119,9 @@ pub(super) fn grade(args: &GradeArgs, out: &mut impl Write) -> io::Result<ExitSt
 
     // Print the summary to standard error, because the table on standard output may be redirected into a file.
     eprintln!("{as_claimed} of {received} submissions match their replay");
+    if ungraded > 0 {
+        eprintln!("files and submissions without a grade: {ungraded}");
+    }
     if rows.len() > received {
         eprintln!(
             "students on the class list who were assigned no submission: {}",
@@ -135,33 +140,40 @@ pub(super) fn grade(args: &GradeArgs, out: &mut impl Write) -> io::Result<ExitSt
 /// for each `--lesson` file that is not a lesson.
 fn read_files(args: &GradeArgs, grading: &mut Grading) -> Vec<String> {
     let mut errors = Vec::new();
-    let class = args.class.as_ref().and_then(|file| fs::canonicalize(file).ok());
+    for file in &args.lesson {
+        match read_bytes(Path::new(file)).and_then(|bytes| read_lesson_file(file, &bytes)) {
+            Ok(text) => grading.add_lesson(&text),
+            Err(why) => errors.push(format!("{file}: {why}")),
+        }
+    }
+
+    let own_files: Vec<PathBuf> =
+        args.class.iter().chain(&args.lesson).flat_map(fs::canonicalize).collect();
+    let class = args.class.as_ref().map(Path::new);
     for path in &args.files {
         let files = list_files(Path::new(path)).unwrap_or_else(|error| {
             errors.push(format!("cannot read {path}: {error}"));
             Vec::new()
         });
 
-        // The class list may lie in a folder of submissions. If it is named, it contains some itself.
-        for file in files.iter().filter(|file| {
-            class.is_none() || *file == Path::new(path) || fs::canonicalize(file).ok() != class
-        }) {
+        // The teacher's files may lie among the submissions. A class list that is named twice contains some itself.
+        let is_own = |file: &Path| {
+            fs::canonicalize(file).is_ok_and(|it| own_files.contains(&it))
+                && !(file == Path::new(path)
+                    && class.is_some_and(|class| is_same_file(class, file)))
+        };
+        for file in files.iter().filter(|file| !is_own(file)) {
             match read_bytes(file) {
                 Ok(bytes) => grading.add_file(&file.to_string_lossy(), &bytes),
                 Err(why) => grading.add_ungradable(&file.to_string_lossy(), String::new(), why),
             }
         }
     }
-
-    // A named lesson comes last, so that its key replaces that of a copy among the submissions.
-    for file in &args.lesson {
-        match read_text(file) {
-            Ok(text) if is_lesson(&text) => grading.add_lesson(&text),
-            Ok(_) => errors.push(format!("{file}: a lesson begins with `lesson` and its title")),
-            Err(why) => errors.push(why),
-        }
-    }
     errors
+}
+
+fn is_same_file(one: &Path, other: &Path) -> bool {
+    fs::canonicalize(one).ok() == fs::canonicalize(other).ok()
 }
 
 fn read_bytes(file: &Path) -> Result<Vec<u8>, String> {
@@ -173,7 +185,8 @@ fn read_bytes(file: &Path) -> Result<Vec<u8>, String> {
 
 /// Reads at most one byte more than `limit`.
 fn read_start(file: &Path, limit: u64) -> Result<Vec<u8>, String> {
-    let mut bytes = Vec::new();
+    let size = file.metadata().map_or(0, |it| it.len().min(limit));
+    let mut bytes = Vec::with_capacity(size as usize + 1);
     let read = if file == Path::new("-") {
         io::stdin().lock().take(limit + 1).read_to_end(&mut bytes)
     } else {

@@ -247,17 +247,17 @@ struct GradeArgs {
     /// Files with submissions, or folders of them; `-` reads standard input
     #[arg(required = true)]
     files: Vec<String>,
-    /// A lesson or challenge that you wrote yourself; may be repeated
+    /// A lesson or challenge that you wrote yourself: the key for its task. May be repeated
     #[arg(long, value_name = "FILE")]
     lesson: Vec<String>,
-    /// The class list: one name per line, or a CSV table from Moodle, Canvas, Brightspace, Sakai or GitHub Classroom,
-    /// or your own with a column of names. Students without a submission are listed
+    /// The class list: one name per line, or a CSV table from Moodle, Canvas, Brightspace or Sakai, or your own
+    /// with a column of names. Students without a submission are listed
     #[arg(long, value_name = "FILE")]
     class: Option<String>,
     /// Write one line per student, with the points of their best or last attempt; with --class, fill in that sheet
     #[arg(long, value_parser = ["best", "last"], value_name = "ATTEMPT", conflicts_with_all = ["json", "questions"])]
     gradebook: Option<String>,
-    /// With --gradebook: the id or title of a task to grade; may be repeated
+    /// With --gradebook: the id of a task to grade, or its title or first words; may be repeated
     #[arg(long, value_name = "TASK", requires = "gradebook")]
     task: Vec<String>,
     /// With --gradebook and --class: the column that gets one grade for the tasks, such as "Homework 3"
@@ -413,10 +413,12 @@ const GRADE_HELP: &str = "\
 Reads text files, zip archives, form exports (CSV), emails, mailboxes, HTML and Word documents of up to 256 MiB each. \
 The table has one row for each submission, and one for each file, email or form row that contains none. Each \
 submission is replayed: its answers, goals and seeds come from the replay, and its digest must match the replay's. \
+An edited submission gets no grade, only a note with the points of its replay. A lesson among the submissions is \
+never used as a key. \
 Two submissions count as equal if they have the same actions at the same times. This checks work, not identity: in \
 a short task two people may honestly do the same.
 
-Exit status: 0 all submissions match their replay; 1 a submission was edited, is unreadable, is missing or could \
+Exit status: 0 all submissions match their replay; 1 a submission differs from it, has no grade, is missing or could \
 not be assigned; 2 a named file, lesson, task or column is missing, or the sheet cannot be filled in.";
 
 const WORKSHEET_HELP: &str = "\

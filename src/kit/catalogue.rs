@@ -193,6 +193,7 @@ macro_rules! challenges {
 }
 
 /// Declares [`Lab::earlier`]: `earlier! { "two-bosses" from "523e26e"; }` reads `earlier/two-bosses.523e26e.txt`.
+/// That text names the releases that had it in a line such as `released 0.1.0`.
 #[macro_export]
 macro_rules! earlier {
     ($($id:literal from $release:literal;)*) => {

@@ -1,6 +1,5 @@
-//! Stores newer settings in released types, and recognizes released texts.
+//! Stores newer settings in released types.
 
-use faultline_kit::Lab;
 use faultline_sim::Time;
 
 use super::programs::random_faults::Recovery;
@@ -23,23 +22,5 @@ impl Assignment {
 
     pub(super) fn set_recovery(&mut self, Recovery { within, first_run }: Recovery) {
         self.variations.push(Variation::Delay(Time(NEVER.saturating_add(first_run)), within));
-    }
-}
-
-/// The rules by which an earlier assignment is graded. The numbers are the values of the workbench's `legacy`.
-#[derive(Clone, Copy, PartialEq)]
-pub(crate) enum ReleasedRules {
-    Before030 = 1,
-    Before050 = 2,
-}
-
-/// Returns the rules for a built-in text of an earlier release, or `None` for any other text.
-pub(super) fn released_rules(text: &str, labs: &[&Lab]) -> Option<ReleasedRules> {
-    labs.iter().flat_map(|lab| lab.earlier).find(|(_, earlier)| *earlier == text)?;
-    // 0.3.0 gave the assignments their `missed` lines.
-    if text.contains("\nmissed ") {
-        Some(ReleasedRules::Before050)
-    } else {
-        Some(ReleasedRules::Before030)
     }
 }

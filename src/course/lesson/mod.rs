@@ -29,6 +29,7 @@
 //! | `challenge` | replaces `lesson` for a single task without steps |
 //! | `seed from name` | derives the seed from the learner's name, so that each learner gets a different run |
 //! | `homework SUM` | the solutions were removed from the text with this checksum; see [`without_solutions`] |
+//! | `released 0.3.0 0.4.0` | the releases that had this archived text; an assignment is judged by the rules of the last |
 //! | `lab …` | starts a run, as in a script; a lesson may have several |
 //! | `say TEXT` | a paragraph; `{leader}` is replaced by the node that has this role at the time |
 //! | `ask TEXT` | pauses the run until the learner has chosen an answer |
@@ -71,6 +72,7 @@ pub mod paper;
 mod parsing;
 mod playing;
 mod programs;
+mod release;
 mod saved;
 pub mod submission;
 mod validation;
@@ -101,6 +103,7 @@ pub use playing::{LessonPlayer, Move};
 pub use programs::assignment::{Assignment, Version, learner_program};
 pub use programs::checks::{AssignmentChecks, CheckReport, ChecksView, Failure, GoalReport};
 pub use programs::variation::Variation;
+pub use release::Release;
 pub use saved::SavedState;
 pub use validation::claims::{check, condition_errors, warnings};
 pub use validation::fairness::{GuessingStrategy, giveaway_warnings, shuffled_order};

@@ -443,7 +443,8 @@ impl LessonPlayer {
         self.displayed_failed_goal = None;
 
         // An earlier visit may have saved the solution as the learner's own program.
-        self.recorder.begin(shows_solution || program.is_some_and(|text| given.is_solution(text)));
+        let is_copy = |text| given.is_solution(text) || given.is_copy_of_solution(text);
+        self.recorder.begin(shows_solution || program.is_some_and(is_copy));
         let card = &self.card;
         let mut session = open_session(card, None)?;
         self.texts = card_texts(card, &session);

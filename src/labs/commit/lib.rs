@@ -84,7 +84,6 @@ pub static LAB: Lab = Lab {
     ],
     scenarios: content::SCENARIOS,
     lessons: content::LESSONS,
-    earlier: content::EARLIER,
     challenges: content::CHALLENGES,
     labels: &[
         ("node=o1", "Transfer service | the transfer service"),

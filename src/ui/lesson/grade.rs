@@ -4,7 +4,9 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{DragEvent, File};
 use yew::html::Scope;
-use yew::prelude::{Callback, Component, Context, Event, Html, MouseEvent, SubmitEvent, html};
+use yew::prelude::{
+    Callback, Component, Context, Event, Html, MouseEvent, NodeRef, SubmitEvent, html,
+};
 
 use faultline_controller::Shared;
 use faultline_course::lesson::submission::{
@@ -19,6 +21,7 @@ use crate::jobs::{JobRunner, TaskFn, TaskKind};
 use crate::{browser, labs};
 
 use super::assign::AssignForm;
+use super::grade_keys::OwnLessons;
 use super::grade_tables::{grades_table, missed_questions};
 use super::gradebook::GradebookForm;
 
@@ -44,7 +47,10 @@ fn page(_: ()) -> Html {
 struct GradingView {
     /// The class list, or the error from reading it.
     class_list: Option<Result<ClassList, String>>,
+    class_input: NodeRef,
     allows_teams: bool,
+    /// The texts of the lessons that the teacher has named, in that order.
+    lessons: Vec<String>,
     grading: Grading,
     rows: Vec<Row>,
     /// Time of the last table update, in milliseconds on the page's clock.
@@ -59,7 +65,10 @@ enum GradeMsg {
         file: String,
         bytes: Result<Vec<u8>, String>,
     },
+    AddLesson(String),
+    RemoveLesson(String),
     SetClassList(Result<Vec<u8>, String>),
+    RemoveClassList,
     AllowTeams(bool),
     Advance,
     /// The download of the labs for the next submission has finished. Holds `false` if the download failed.
@@ -75,7 +84,9 @@ impl Component for GradingView {
     fn create(ctx: &Context<GradingView>) -> GradingView {
         GradingView {
             class_list: None,
+            class_input: NodeRef::default(),
             allows_teams: false,
+            lessons: Vec::new(),
             grading: Grading::default(),
             rows: Vec::new(),
             rendered_at: 0.0,
@@ -92,6 +103,26 @@ impl Component for GradingView {
                     Err(why) => self.grading.add_ungradable(&file, String::new(), why),
                 }
                 self.advance(ctx);
+            }
+            GradeMsg::AddLesson(text) => {
+                self.grading.add_lesson(&text);
+                self.lessons.retain(|it| *it != text);
+                self.lessons.push(text);
+                self.advance(ctx);
+            }
+            GradeMsg::RemoveLesson(text) => {
+                self.grading.remove_lesson(&text);
+                self.lessons.retain(|it| *it != text);
+                self.advance(ctx);
+            }
+            GradeMsg::RemoveClassList => {
+                if let Some(input) = self.class_input.cast::<web_sys::HtmlInputElement>() {
+                    input.set_value("");
+                    // The button that has the focus disappears.
+                    _ = input.focus();
+                }
+                self.class_list = None;
+                self.update_rows();
             }
             GradeMsg::Advance => return self.advance(ctx),
             GradeMsg::LabFetched(is_loaded) => {
@@ -116,9 +147,10 @@ impl Component for GradingView {
                 self.update_rows();
             }
             GradeMsg::Clear => {
-                let class_list = self.class_list.take();
-                let allows_teams = self.allows_teams;
-                *self = GradingView { class_list, allows_teams, ..GradingView::create(ctx) };
+                self.runner.cancel();
+                self.grading = Grading::default();
+                self.lessons.iter().for_each(|text| self.grading.add_lesson(text));
+                self.update_rows();
             }
         }
         true
@@ -145,6 +177,11 @@ impl Component for GradingView {
                 <section class="stack">
                     <h2>{ "Grade submissions" }</h2>
                     { self.upload_form(ctx) }
+                    <OwnLessons
+                        lessons={self.lessons.clone()}
+                        on_add={ctx.link().callback(GradeMsg::AddLesson)}
+                        on_remove={ctx.link().callback(GradeMsg::RemoveLesson)}
+                    />
                     { self.render_results(ctx) }
                 </section>
                 <p><a href="#/">{ "All labs" }</a></p>
@@ -244,7 +281,7 @@ impl GradingView {
 
         html! {
             <div class="grade-in" {ondrop}>
-                <p>{ "Drop files or a folder here, or choose them: the archive from Moodle or Canvas, a form’s CSV export, emails, Word documents or text files, up to 256 MiB each. If you wrote the lesson yourself, add its file here too, or paste its text below." }</p>
+                <p>{ "Drop files or a folder here, or choose them: the archive from Moodle, Canvas, Brightspace or Sakai, a form’s CSV export, emails, Word documents or text files, up to 256 MiB each." }</p>
                 <div class="row">
                     <label class="field">
                         <span>{ "Files" }</span><input type="file" multiple=true onchange={onchange.clone()} />
@@ -254,8 +291,13 @@ impl GradingView {
                     </label>
                     <label class="field">
                         <span>{ "Class list (optional)" }</span>
-                        <input type="file" accept=".csv,.tsv,.txt" onchange={onclass} />
+                        <input type="file" accept=".csv,.tsv,.txt" onchange={onclass} ref={self.class_input.clone()} />
                     </label>
+                    if self.class_list.is_some() {
+                        <button type="button" class="button quiet" onclick={ctx.link().callback(|_| GradeMsg::RemoveClassList)}>
+                            { "Remove the class list" }
+                        </button>
+                    }
                 </div>
                 if self.class_list().is_some() {
                     <label class="check">
@@ -298,7 +340,9 @@ impl GradingView {
         let state = if done < of {
             format!("Replaying: {done} of {of}")
         } else {
-            format!("{matching} of {of} match their replay.")
+            let ungraded = self.rows.iter().take(of).filter(|row| row.points.is_none()).count();
+            let ungraded = (ungraded > 0).then(|| format!(" Without a grade: {ungraded}."));
+            format!("{matching} of {of} match their replay.{}", ungraded.unwrap_or_default())
         };
 
         html! {
@@ -345,6 +389,6 @@ async fn read_files(mut files: Vec<(String, File)>, link: Scope<GradingView>) {
     }
 }
 
-async fn read_with_size_limit(file: &File) -> Result<Vec<u8>, String> {
+pub(super) async fn read_with_size_limit(file: &File) -> Result<Vec<u8>, String> {
     if file.size() > FILE_MAX as f64 { Err(FILE_TOO_LARGE.into()) } else { read_bytes(file).await }
 }

@@ -28,7 +28,7 @@ pub fn GradebookForm(GradebookFormProps { graded, times }: &GradebookFormProps) 
     let (rows, class) = &**graded;
     let chosen = use_state(GradebookOptions::default);
     let titles: BTreeSet<&String> =
-        rows.iter().filter(|row| row.points.is_some()).map(|row| &row.task).collect();
+        rows.iter().filter(|row| row.replay_points.is_some()).map(|row| &row.task).collect();
     let columns = class.as_ref().map(ClassList::grade_columns).unwrap_or_default();
     // Another class list may have been chosen since the column was.
     let mut options = (*chosen).clone();
@@ -91,6 +91,9 @@ pub fn GradebookForm(GradebookFormProps { graded, times }: &GradebookFormProps) 
             </label>
             if let Err(why) = &report {
                 <p class="notice" role="alert">{ format!("The gradebook cannot be written: {why}.") }</p>
+            }
+            if let Some(report) = report.as_ref().ok().filter(|it| !it.columns.is_empty()) {
+                <p role="status">{ format!("The grades go into “{}”.", report.columns.join("”, “")) }</p>
             }
             if !remarks.is_empty() {
                 <details open=true>

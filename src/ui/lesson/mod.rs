@@ -13,6 +13,7 @@ mod classroom;
 mod custom;
 mod ending;
 mod grade;
+mod grade_keys;
 mod grade_tables;
 mod gradebook;
 mod guide;

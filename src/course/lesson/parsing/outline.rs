@@ -4,6 +4,7 @@ use faultline_play_core::script::parse::{join_prose, join_words};
 use faultline_play_core::script::{clean, lab_of, values};
 
 use crate::bullet::strip_bullet;
+use crate::lesson::Release;
 use crate::practice::{self, Request};
 
 /// The metadata of a lesson or challenge.
@@ -21,6 +22,8 @@ pub struct Outline {
     pub seed_from_name: bool,
     /// The checksum of the full text, if this text is homework with the solutions removed.
     pub homework: Option<String>,
+    /// The releases that had this text, if it is an archived one.
+    pub releases: Vec<Release>,
     /// The ids of the labs that the lesson uses, in order of appearance.
     pub labs: Vec<&'static str>,
 }
@@ -51,6 +54,9 @@ pub fn outline(text: &str) -> Outline {
             "minutes" => outline.minutes = values::whole(&join_words(rest)).unwrap_or_default(),
             "seed" => outline.seed_from_name = true,
             "homework" => outline.homework = rest.first().map(|sum| sum.text.to_string()),
+            "released" => {
+                outline.releases.extend(rest.iter().flat_map(|it| it.text.parse::<Release>()))
+            }
             "lab" => {
                 if let Ok(lab) = lab_of(&format!("lab {}", join_words(rest)))
                     && !outline.labs.contains(&lab.id)

@@ -21,11 +21,11 @@ use faultline_sim::Span;
 use super::criterion::parse_criterion_and_text;
 use super::suggestions;
 use crate::bullet::strip_bullet;
-use crate::lesson::{Card, Criterion, GoalExplanations, Lesson, STEPS_MAX};
+use crate::lesson::{Card, Criterion, GoalExplanations, Lesson, Release, STEPS_MAX};
 use crate::practice::{self, Round};
 
 /// The keywords that begin a lesson line, as opposed to a script line.
-pub(crate) const LESSON_KEYWORDS: [&str; 31] = [
+pub(crate) const LESSON_KEYWORDS: [&str; 32] = [
     "lesson",
     "challenge",
     "minutes",
@@ -55,6 +55,7 @@ pub(crate) const LESSON_KEYWORDS: [&str; 31] = [
     "recap",
     "missed",
     "homework",
+    "released",
     "vary",
     "adversary",
 ];
@@ -170,10 +171,11 @@ pub(crate) fn read_with_all_errors(
     }
 
     let explanations = std::mem::take(&mut parser.explanations);
+    let last_release = parser.last_release;
     let lesson = parser.finish_program().and_then(|()| parser.finish());
     let mut lesson = lesson.map_err(|error| vec![missing(error)])?;
-    if let Some(rules) = crate::lesson::compat::released_rules(text, labs) {
-        lesson.cards.iter_mut().for_each(|card| card.use_released_rules(rules));
+    if let Some(release) = last_release {
+        lesson.cards.iter_mut().for_each(|card| card.use_released_rules(release));
     }
     Ok((lesson, explanations))
 }
@@ -186,6 +188,8 @@ struct LessonParser<'a> {
     labs: &'a [&'static Lab],
     lesson: Option<Lesson>,
     explanations: GoalExplanations,
+    /// The last of the releases that had this text, if it is an archived one.
+    last_release: Option<Release>,
     /// The line number at which each step began.
     step_line_numbers: Vec<usize>,
     /// The current line number.
@@ -237,6 +241,15 @@ impl LessonParser<'_> {
             }
             "seed" => self.parse_seed(rest, first),
             "homework" => text_after_keyword(words).map(drop),
+            "released" => {
+                text_after_keyword(words)?;
+                for word in rest {
+                    let release =
+                        word.text.parse().or_else(|why: &str| error_at_column(word.column, why))?;
+                    self.last_release = self.last_release.max(Some(release));
+                }
+                Ok(())
+            }
             "lab" => self.begin_run(words),
             "step" => self.begin_step(words),
             "say" | "ask" | "answer" | "try" => {

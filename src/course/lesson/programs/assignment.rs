@@ -4,8 +4,8 @@ use faultline_kit::{Run, Setup};
 use faultline_play_core::script::{self, Condition};
 use faultline_sim::{Span, Time, tr};
 
-use crate::lesson::compat::ReleasedRules;
-use crate::lesson::{Card, Criterion, Goal, Prompt, Task, Variation};
+use super::similarity::is_copy;
+use crate::lesson::{Card, Criterion, Goal, Prompt, Release, Task, Variation};
 
 /// Prefix of the comment lines that carry an assignment's starting program below the learner's. The lab evaluates the
 /// invariants in these lines. As part of the program's text, they also reach scripts, links and workers.
@@ -151,20 +151,25 @@ impl Card {
 
     /// Makes an assignment from an earlier release run by the rules of that release, so that its submissions keep their
     /// marks.
-    pub(crate) fn use_released_rules(&mut self, rules: ReleasedRules) {
+    pub(crate) fn use_released_rules(&mut self, release: Release) {
         let Prompt::Try(Task { assignment: Some(assignment), meanwhile, .. }) = &mut self.then
         else {
             return;
         };
 
-        // The release that introduced `vary` used it in every assignment, and also made skipped faults fail a run.
-        if rules == ReleasedRules::Before030 {
-            assignment.allows_skipped_faults = assignment.variations.is_empty();
-        }
+        // The values of the workbench's `legacy`: `on` and `partly`.
+        let legacy = if release <= Release::V0_2 {
+            1
+        } else if release <= Release::V0_4 {
+            2
+        } else {
+            return;
+        };
 
+        assignment.allows_skipped_faults = release == Release::V0_1;
         for setup in [&mut self.script.setup, &mut meanwhile.setup] {
             if setup.lab().param("legacy").is_some() {
-                setup.set_param("legacy", rules as u64).expect("it has a value for each release");
+                setup.set_param("legacy", legacy).expect("it has a value for each release");
             }
         }
     }
@@ -187,6 +192,14 @@ impl Card {
             return false;
         }
         self.solution().is_some_and(|solution| solution.trim() == text.trim())
+    }
+
+    /// Returns whether `text` is a solution that is too long to be met by chance, apart from its comments and names.
+    pub(crate) fn is_copy_of_solution(&self, text: &str) -> bool {
+        let setup = &self.script.setup;
+        let start = setup.program().unwrap_or_default();
+        let solution = self.solution().filter(|_| setup.lab().designer.is_none());
+        solution.is_some_and(|solution| is_copy(text, solution, &start))
     }
 }
 

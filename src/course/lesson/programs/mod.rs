@@ -4,4 +4,5 @@ pub(super) mod assignment;
 pub(super) mod check_run;
 pub(super) mod checks;
 pub(super) mod random_faults;
+mod similarity;
 pub(super) mod variation;

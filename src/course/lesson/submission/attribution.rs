@@ -190,10 +190,17 @@ impl ClassList {
             return only(self.by_id.get(&row.id));
         };
         if self.platform != Some(platform) {
-            let students = self.by_file_name.get(&squash(name));
+            let mut students = self.by_file_name.get(&squash(name));
+            if let owner @ [index] = self.by_id.get(number)
+                && platform == Platform::Sakai
+                && students.contains(index)
+            {
+                students = owner;
+            }
+
             // Any file name may look like one from Canvas, and an anonymous one from Moodle names nobody.
             let is_a_name = !students.is_empty()
-                || platform == Platform::Moodle && squash(name) != MOODLE_ANONYMOUS_NAME;
+                || platform != Platform::Canvas && squash(name) != MOODLE_ANONYMOUS_NAME;
             return match only(students) {
                 Sender::Unknown if is_a_name && !is_name_in_file_name(&row.name, name) => {
                     Sender::Stranger(name)

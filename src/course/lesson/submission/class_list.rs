@@ -12,7 +12,7 @@ use super::intake::uploader::Platform;
 use super::names::{bare_name, loose_name_key, name_key, squash, squashed_spellings, to_nfc};
 use columns::{Columns, find_header, find_unknown_header, is_personal, platform_of};
 
-pub(super) use columns::{find_column, is_points_row};
+pub(super) use columns::{find_column, is_computed, is_points_row};
 
 /// The [`name_key`] of the account that Canvas adds to a course for the teacher's *Student View*.
 const CANVAS_TEST_STUDENT: &str = "test student";
@@ -229,8 +229,8 @@ impl ClassList {
             let header = &headers[column];
 
             // Canvas marks the totals that it computes as "(read only)".
-            let is_computed =
-                maximums.and_then(|row| row.get(column)).is_some_and(|cell| cell.starts_with('('));
+            let maximum = maximums.and_then(|row| row.get(column));
+            let is_computed = is_computed(header) || maximum.is_some_and(|it| it.starts_with('('));
             match self.platform {
                 Some(Platform::Moodle) if find_column(headers, &["grade"]).is_some() => {
                     header.trim().eq_ignore_ascii_case("grade")

@@ -61,6 +61,8 @@ pub struct GradebookReport {
     pub book: Gradebook,
     /// The titles of the graded tasks.
     pub tasks: Vec<String>,
+    /// The headers of the class list's columns that were filled in.
+    pub columns: Vec<String>,
     /// Whether every student has a mark, and no submission is disputed between students.
     pub is_complete: bool,
 }
@@ -77,6 +79,8 @@ pub enum GradebookError {
     NoClassList,
     /// The name matches no column that can take grades, or several. Also holds the headers of all such columns.
     UnknownColumn(String, Vec<String>),
+    /// The name matches only this column, which the platform computes and does not import.
+    ComputedColumn(String),
     /// The Moodle assignment is graded with a scale instead of points.
     Scale,
     /// The sheet or the options have this text where a maximum grade belongs.
@@ -88,7 +92,7 @@ impl fmt::Display for GradebookError {
         match self {
             GradebookError::UnknownTask(task, submitted) => write!(
                 f,
-                "no submission is for a task called “{task}”; the submitted tasks are: {}",
+                "“{task}” must name exactly one task; the submitted tasks are: {}",
                 quoted(submitted)
             ),
             GradebookError::UndecidedTask(tasks) => write!(
@@ -101,6 +105,10 @@ impl fmt::Display for GradebookError {
                 f,
                 "“{column}” must name exactly one column for grades; the class list has: {}",
                 quoted(columns)
+            ),
+            GradebookError::ComputedColumn(header) => write!(
+                f,
+                "Brightspace does not import the column “{header}”: export the grades again with “Points grade” selected"
             ),
             GradebookError::Scale => f.write_str(
                 "this Moodle assignment is graded with a scale, which has no points: set its grade type to Point and \
@@ -158,10 +166,13 @@ pub fn gradebook_with(
     let mismatch = class.and_then(|class| class.mismatch(rows));
     let mut remarks: Vec<String> =
         mismatch.into_iter().chain(noted.map(|row| remark(row, &row.note))).collect();
-    let (csv, is_complete) = match class {
+    let (csv, columns, is_complete) = match class {
         Some(class) => sheet::fill_in(class, &mut marks, &mut remarks)?,
         None if options.column.is_some() => return Err(GradebookError::NoClassList),
-        None => table::write(&marks, &mut remarks),
+        None => {
+            let (csv, is_complete) = table::write(&marks, &mut remarks);
+            (csv, Vec::new(), is_complete)
+        }
     };
 
     for row in rows.iter().filter(|row| row.points.is_some()) {
@@ -177,7 +188,7 @@ pub fn gradebook_with(
     let mut seen = BTreeSet::new();
     remarks.retain(|remark| seen.insert(remark.clone()));
     let tasks = marks.tasks.into_keys().collect();
-    Ok(GradebookReport { book: Gradebook { csv, remarks }, tasks, is_complete })
+    Ok(GradebookReport { book: Gradebook { csv, remarks }, tasks, columns, is_complete })
 }
 
 fn remark(row: &Row, note: &str) -> String {
@@ -194,6 +205,9 @@ fn named_tasks(
         let most = submitted.entry(row.task.clone()).or_default();
         *most = points.of.max(*most);
     }
+    for (row, points) in rows.iter().filter_map(|row| Some((row, row.replay_points?))) {
+        submitted.entry(row.task.clone()).or_insert(points.of);
+    }
     if options.tasks.is_empty() {
         return Ok(submitted);
     }
@@ -204,8 +218,13 @@ fn named_tasks(
         let exact = submitted.get_key_value(title);
         let similar = submitted.iter().find(|(task, _)| slug(task) == slug(title));
         let mut found: Vec<_> = exact.or(similar).into_iter().collect();
-        if found.is_empty() {
-            found.extend(submitted.iter().filter(|(task, _)| names_round(name, task)));
+        if found.is_empty() && listed(name).is_none() {
+            found.extend(submitted.iter().filter(|(task, _)| begins_title(name, task)));
+        }
+
+        // Each student may have a round of their own, but first words must not select several lessons by accident.
+        if found.len() > 1 && found.iter().any(|(task, _)| Request::read(task).is_err()) {
+            found.clear();
         }
 
         if !found.is_empty() {
@@ -220,10 +239,10 @@ fn named_tasks(
     Ok(tasks)
 }
 
-/// Returns whether `task` is a round of *Be the node* whose line or title begins with the words of `name`.
-fn names_round(name: &str, task: &str) -> bool {
+/// Returns whether a task's title, or the line of a round of *Be the node*, begins with the words of `name`.
+fn begins_title(name: &str, task: &str) -> bool {
     let begins = |text: &str| format!("{}-", slug(text)).starts_with(&format!("{}-", slug(name)));
-    Request::read(task).is_ok_and(|round| begins(task) || begins(&round.title()))
+    begins(task) || begins(&column_title(task))
 }
 
 /// Returns the title of a task's column. It differs from the task only for a round, which is known by its line.
@@ -269,8 +288,8 @@ impl Marks<'_> {
         let mut by_count: BTreeMap<Reverse<usize>, Vec<String>> = BTreeMap::new();
         let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
         for rows in students {
-            let graded = rows.iter().filter(|row| row.points.is_some());
-            for task in graded.map(|row| row.task.as_str()).collect::<BTreeSet<_>>() {
+            let replayed = rows.iter().filter(|row| self.tasks.contains_key(&row.task));
+            for task in replayed.map(|row| row.task.as_str()).collect::<BTreeSet<_>>() {
                 *counts.entry(task).or_default() += 1;
             }
         }

@@ -1,7 +1,7 @@
 //! Submissions: texts that record a learner's work in a lesson, with everything needed to replay it.
 //!
 //! ```text
-//! [Faultline 0.6.0 hand-in]
+//! [Faultline 0.7.0 hand-in]
 //! [name: Ada Lovelace]
 //! [time: 2027-01-15T09:30:00Z]
 //! [lesson: leader-in-the-minority 8f3a21c0] The leader in the minority
@@ -15,14 +15,15 @@
 //! [question 1: answer 3] Right: Two of them.
 //!
 //! [right answers: 1 of 4] [goals: 0 of 3] [seeds: 0 of 2]
-//! [digest: 1f2e3d4c5b6a7988]
+//! [digest: 1f2e3d4c5b6a7988 9c0b7859]
 //! ```
 //!
 //! Only the parts in brackets are parsed; the rest is for human readers. A submission therefore survives being wrapped,
 //! quoted, stripped of its line breaks or surrounded by other text.
 //!
 //! A [`Replay`] repeats the recorded work. The score in the text is itself computed by a replay, so an unmodified
-//! submission always matches. A replay verifies the work, but not the identity of its author.
+//! submission always matches. The checksum after the digest reveals an edit even if the lesson or the simulation has
+//! been corrected since. Neither verifies the identity of the author.
 
 mod attribution;
 mod class_list;
@@ -55,7 +56,7 @@ pub use gradebook::{
     gradebook_with,
 };
 pub use grading::{Grading, GradingOutput, GradingTask};
-pub use intake::{FILE_MAX, FILE_TOO_LARGE, decode_text, is_hidden_path};
+pub use intake::{FILE_MAX, FILE_TOO_LARGE, decode_text, is_hidden_path, read_lesson_file};
 #[doc(hidden)]
 pub use names::is_seed_of_spelling;
 pub use names::{SEEDS_TRIED, for_name, name_seed_error, name_seed_error_with};
@@ -117,7 +118,8 @@ fn slug(title: &str) -> String {
 }
 
 /// Computes a lesson's checksum. The checksum ignores what a word processor may change, such as spacing, case and
-/// bullets. It also ignores hints and other help, so adding them keeps earlier submissions valid.
+/// bullets. It also ignores hints and other help, so adding them keeps earlier submissions valid, and the line
+/// `released` that a text gains when it is archived.
 fn lesson_checksum(text: &str) -> String {
     // Work on a generated incident is stored and submitted under the checksum of its released wording.
     let text = text.replace(&format!("\nask {QUESTION}"), &format!("\nask {RELEASED_QUESTION}"));
@@ -127,7 +129,9 @@ fn lesson_checksum(text: &str) -> String {
         let first = crate::bullet::strip_bullet(&line.words())
             .first()
             .map(|word| word.text.trim_end_matches(':').to_lowercase());
-        if first.is_some_and(|first| super::guidance::HELP_KEYWORDS.contains(&first.as_str())) {
+        let is_ignored =
+            |it: &str| it == "released" || super::guidance::HELP_KEYWORDS.contains(&it);
+        if first.as_deref().is_some_and(is_ignored) {
             continue;
         }
         let words: String = line.words().iter().map(|word| word.text).collect();

@@ -30,7 +30,7 @@ pub fn submit_program(name: &str, key: Key, program: &str) -> Result<(String, Fr
 
     let limit = open_session(&edited, None)?.clock() + task.time.unwrap_or(DEFAULT_RUN_TIME);
     let mut tried = TaskWork {
-        was_shown: card.is_solution(&program),
+        was_shown: card.is_solution(&program) || card.is_copy_of_solution(&program),
         program: Some(program),
         until: latest_goal_deadline(task).unwrap_or(limit),
         ..TaskWork::default()

@@ -1,7 +1,7 @@
 //! Replays a learner's work in a lesson to compute its score: right answers, goals reached and seeds passed.
 
 use std::cell::OnceCell;
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 use std::hash::Hasher;
 use std::rc::Rc;
 
@@ -13,6 +13,7 @@ use faultline_sim::{Digest, Span, Time};
 use serde::{Deserialize, Serialize};
 
 use super::LessonRef;
+use super::revision::answered_choices;
 use super::work::{CardWork, TaskWork, TimedAction, Work};
 use crate::lesson::judging::judge::{
     AnswerKey, Attempt, action_filter, answer_key, latest_goal_deadline, open_session,
@@ -118,16 +119,20 @@ pub struct Replay {
     task_points: Fraction,
     /// The first error that stopped one of the learner's programs.
     pub(super) program_error: Option<ProgramError>,
+    /// The points that copies of a solution have earned without being marked as shown, if there are such copies.
+    pub(super) copied_points: Option<u64>,
+    /// The choice for each question's card, as numbered in the text that the learner had.
+    submitted_choices: BTreeMap<usize, usize>,
 }
 
 impl Replay {
     /// Prepares to replay `work` against the lesson in `key`.
     pub fn new(key: Rc<Key>, work: Work) -> Replay {
-        Replay::of_version(&key.about.sum, key.clone(), work)
+        Replay::of_version(&key.about.sum, &work, key.clone(), work.clone())
     }
 
-    /// Like [`Replay::new`], for work that was done in the lesson's version with this checksum.
-    pub(super) fn of_version(sum: &str, key: Rc<Key>, work: Work) -> Replay {
+    /// Like [`Replay::new`], for work that was `submitted` in the lesson's version with this checksum.
+    pub(super) fn of_version(sum: &str, submitted: &Work, key: Rc<Key>, work: Work) -> Replay {
         let mut score = Score::default();
         let mut task_points = Fraction::default();
         for card in &key.lesson.cards {
@@ -156,6 +161,8 @@ impl Replay {
             timed_actions: Vec::new(),
             task_points,
             program_error: None,
+            copied_points: None,
+            submitted_choices: answered_choices(submitted).collect(),
         }
     }
 
@@ -170,12 +177,6 @@ impl Replay {
             }
             Err(why) => Some(Err(why)),
         }
-    }
-
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `advance`")]
-    pub fn go_on(&mut self) -> Option<Result<Score, String>> {
-        self.advance()
     }
 
     /// Returns the digest that the work has if the key counts this many answers as right.
@@ -309,8 +310,12 @@ impl Replay {
                 self.program_error = self.program_error.take().or_else(|| replay.program_error());
                 self.score.goals.got += reached;
                 self.score.seeds.got += seeds;
-                if matches!(done, Some(CardWork::Tried(tried)) if !tried.was_shown) {
-                    self.task_points.got += replay.task.points(reached, seeds);
+                if let Some(CardWork::Tried(tried @ TaskWork { was_shown: false, .. })) = done {
+                    let points = replay.task.points(reached, seeds);
+                    self.task_points.got += points;
+                    if tried.program.as_ref().is_some_and(|it| card.is_copy_of_solution(it)) {
+                        *self.copied_points.get_or_insert(0) += points;
+                    }
                 }
 
                 self.digest.write(replay.session.digest().as_bytes());
@@ -341,7 +346,7 @@ impl Replay {
                 };
                 self.score.answers.got += u64::from(right);
                 self.digest.write_u64(self.card_index as u64);
-                self.digest.write_u64(*choice as u64);
+                self.digest.write_u64(self.submitted_choices[&self.card_index] as u64);
             }
             _ => {}
         }

@@ -1,18 +1,23 @@
-//! Grades work with a lesson that the teacher has corrected since.
+//! Compares answers by their words: with a lesson that the teacher has corrected since, and with their own numbers.
 
 use faultline_play_core::script::{Action, Script, Trigger};
 use serde::{Deserialize, Serialize};
 
 use super::text::without_brackets;
 use super::{CardWork, Key, Submission, Work};
-use crate::lesson::{Card, Lesson, Prompt};
+use crate::lesson::{Card, Lesson, Offers, Prompt};
 
 /// The most characters of a choice that are compared.
 const CHOICE_CHARS_MAX: usize = 300;
 
-/// The words of a choice, in lower case and each followed by a space. In a submission, other words may follow them.
+/// The text beside an answer.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(super) struct ChoiceText(String);
+pub(super) struct ChoiceText {
+    /// The words of the choice, in lower case and each followed by a space. In a submission, other words may follow.
+    words: String,
+    /// Whether the submission calls the answer right, if it says so.
+    is_right: Option<bool>,
+}
 
 /// A quoted copy of a submission is the same submission, whatever has happened to the text outside its brackets.
 impl PartialEq for ChoiceText {
@@ -24,47 +29,104 @@ impl PartialEq for ChoiceText {
 impl ChoiceText {
     fn new(text: &str) -> ChoiceText {
         let words = text.split_whitespace().flat_map(|word| word.chars().chain([' ']));
-        ChoiceText(
-            without_brackets(&words.take(CHOICE_CHARS_MAX).collect::<String>()).to_lowercase(),
-        )
+        let words = without_brackets(&words.take(CHOICE_CHARS_MAX).collect::<String>());
+        ChoiceText { words: words.to_lowercase(), is_right: None }
     }
 
     /// Reads `Right: Two of them.`
     pub fn after_answer(text: &str) -> ChoiceText {
-        ChoiceText::new(text.split_once(':').unwrap_or_default().1)
+        let (verdict, words) = text.split_once(':').unwrap_or_default();
+        let is_right = match verdict.trim() {
+            "Right" => Some(true),
+            "Wrong" => Some(false),
+            _ => None,
+        };
+        ChoiceText { is_right, ..ChoiceText::new(words) }
+    }
+
+    fn begins_with(&self, choice: &ChoiceText) -> bool {
+        self.words.starts_with(&choice.words)
     }
 
     /// Returns the choice with these words, or else the one at the same position if only a typo differs.
     fn find(&self, choices: &[ChoiceText], position: usize) -> Option<usize> {
-        let same = (0..choices.len()).filter(|at| self.0.starts_with(&choices[*at].0));
-        same.max_by_key(|at| choices[*at].0.len()).or_else(|| {
-            let ChoiceText(now) = choices.get(position)?;
-            let before = &self.0[..self.0.floor_char_boundary(now.len())];
+        let same = (0..choices.len()).filter(|at| self.begins_with(&choices[*at]));
+        same.max_by_key(|at| choices[*at].words.len()).or_else(|| {
+            let now = &choices.get(position)?.words;
+            let before = &self.words[..self.words.floor_char_boundary(now.len())];
             (strsim::osa_distance(before, now) <= now.chars().count() / 3).then_some(position)
         })
     }
 }
 
-/// Returns the work with each answer moved to its choice in another version, or `None` if that asks other questions.
+/// Returns the index of each answered question's card, with the index of the choice.
+pub(super) fn answered_choices(work: &Work) -> impl Iterator<Item = (usize, usize)> {
+    work.iter().filter_map(|(card, done)| match done {
+        CardWork::Answered(choice) => Some((*card, *choice)),
+        CardWork::Tried(_) => None,
+    })
+}
+
+fn offered_choices(key: &Key, card: usize) -> Vec<ChoiceText> {
+    (0..).map_while(|at| Some(ChoiceText::new(key.choice(card, at)?.0))).collect()
+}
+
+/// Returns the words of each answer in the text that the student had.
+pub(super) fn choice_texts(work: &Work, key: &Key) -> Option<Vec<ChoiceText>> {
+    let text = |(card, choice)| Some(ChoiceText::new(key.choice(card, choice)?.0));
+    answered_choices(work).map(text).collect()
+}
+
+/// Returns the work with each answer moved to the choice with its text in another version, or `None` if that asks other
+/// questions.
 pub(super) fn with_revised_choices(
     submission: &Submission,
     work: &Work,
+    texts: &[ChoiceText],
     key: &Key,
 ) -> Option<Work> {
     let questions = key.lesson.cards.iter().filter(|it| matches!(it.then, Prompt::Ask(_))).count();
-    let mut work = work.clone();
-    let mut texts = submission.choice_texts.iter();
-    for (card, done) in &mut work {
-        if let CardWork::Answered(choice) = done {
-            let choices = (0..).map_while(|at| Some(ChoiceText::new(key.choice(*card, at)?.0)));
-            *choice = texts.next()?.find(&choices.into_iter().collect::<Vec<_>>(), *choice)?;
-        }
+    let mut revised = work.clone();
+    let mut texts = texts.iter();
+    for (card, choice) in answered_choices(work) {
+        let choice = texts.next()?.find(&offered_choices(key, card), choice)?;
+        revised.insert(card, CardWork::Answered(choice));
     }
 
-    (questions as u64 == submission.claims.answers.of).then_some(work)
+    (questions as u64 == submission.claims.answers.of).then_some(revised)
 }
 
-/// Returns whether two versions of a lesson have the same runs and tasks, whatever their words and their key.
+/// Describes how the words beside the answers contradict their numbers or their total, if they do. `key` is that of the
+/// student's own text.
+pub(super) fn contradicted_answer(
+    submission: &Submission,
+    work: &Work,
+    key: Option<&Key>,
+) -> Option<String> {
+    let texts = &submission.choice_texts;
+    let has_other_words = |((card, choice), text): ((usize, usize), &ChoiceText)| {
+        // The rules that a question offers come from its run, and so may differ between releases.
+        let key = key.filter(|key| {
+            matches!(&key.lesson.cards[card].then, Prompt::Ask(it) if matches!(it.offers, Offers::Choices(_)))
+        })?;
+        let choices = offered_choices(key, card);
+        let other = choices.iter().position(|it| text.begins_with(it))?;
+
+        (!text.begins_with(choices.get(choice)?)).then(|| {
+            format!("answer {} stands beside the words of answer {}", choice + 1, other + 1)
+        })
+    };
+
+    answered_choices(work).zip(texts).find_map(has_other_words).or_else(|| {
+        let right: u64 = texts.iter().map(|it| it.is_right.map(u64::from)).sum::<Option<_>>()?;
+        let claimed = submission.claims.answers.got;
+        (right != claimed)
+            .then(|| format!("it calls {right} of its answers right, but its total is {claimed}"))
+    })
+}
+
+/// Returns whether two versions of a lesson have the same runs and tasks, whatever their words, their key and their
+/// goals' conditions.
 pub(super) fn has_same_runs(one: &Lesson, other: &Lesson) -> bool {
     let is_same_card = |(one, other): (&Card, &Card)| {
         is_same_run(&one.script, &other.script)
@@ -75,11 +137,7 @@ pub(super) fn has_same_runs(one: &Lesson, other: &Lesson) -> bool {
                     is_same_run(&one.meanwhile, &other.meanwhile)
                         && (&one.allowed, one.acts, one.time)
                             == (&other.allowed, other.acts, other.time)
-                        && one
-                            .goals
-                            .iter()
-                            .map(|it| &it.proof)
-                            .eq(other.goals.iter().map(|it| &it.proof))
+                        && one.goals.len() == other.goals.len()
                 }
                 _ => false,
             }

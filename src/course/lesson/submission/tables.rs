@@ -1,12 +1,14 @@
 //! The result tables, by submission and by question, and their CSV export.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::{DateTime, SecondsFormat};
 use faultline_sim::language::fill;
 use faultline_sim::language::markup::AuthorText;
 use serde::{Deserialize, Serialize};
 
+use super::intake::uploader::Uploader;
+use super::names::name_key;
 use super::replay::{Answer, Fraction, Score};
 use crate::practice::Request;
 
@@ -36,8 +38,10 @@ pub struct Row {
     pub file: String,
     /// The student's platform id or email address. Empty if neither is known.
     pub id: String,
-    /// See [`Replay::points`](super::Replay::points). `None` if part of the work cannot be graded.
+    /// The grade: see [`Replay::points`](super::Replay::points). `None` if the teacher has to decide it.
     pub points: Option<Fraction>,
+    /// The points that the replay earns, even if the submission gets no grade.
+    pub replay_points: Option<Fraction>,
     /// Whether the submission was made with another version of the lesson or of Faultline, so that its digest cannot be
     /// verified.
     pub is_other_version: bool,
@@ -57,10 +61,30 @@ impl Row {
             Some(_) => "wrong",
         }
     }
+
+    /// Returns what one student's rows share: the platform's id, or else the name. An email address is not used,
+    /// because several students' work may be forwarded from it.
+    pub(super) fn student(&self) -> String {
+        match Uploader::with_number(&self.file, &self.id) {
+            Some(uploader) => format!("{} {}", uploader.number, uploader.name),
+            None => name_key(&self.name),
+        }
+    }
 }
 
 pub(super) fn add_note(row: &mut Row, note: &str) {
     row.note = if row.note.is_empty() { note.into() } else { format!("{}; {note}", row.note) };
+}
+
+/// Takes a row's grade away, and notes the reason and the points that its replay earns.
+pub(super) fn withhold(row: &mut Row, why: &str) {
+    row.answers_given.clear();
+    match row.points.take() {
+        Some(Fraction { got, of }) => {
+            add_note(row, &format!("no grade, although its replay earns {got} of {of}: {why}"));
+        }
+        None => add_note(row, why),
+    }
 }
 
 const SUBMISSION_COLUMNS: [&str; 19] = [
@@ -117,9 +141,7 @@ fn submission_table(rows: &[Row]) -> Vec<Vec<String>> {
         let score = row.score.as_ref();
         let mut cells =
             vec![escape_formula(&row.name), escape_formula(&row.task), number(row.seed_of_name)];
-        cells.extend(share(
-            score.map(|it| it.answers).filter(|_| row.points.is_some() || !row.is_other_version),
-        ));
+        cells.extend(share(score.map(|it| it.answers)));
         cells.extend(
             share(score.map(|it| it.goals)).into_iter().chain(share(score.map(|it| it.seeds))),
         );
@@ -159,22 +181,31 @@ pub struct QuestionRow {
     pub most_common_wrong_answer: String,
 }
 
-/// Returns statistics for each answered question, sorted by descending share of wrong answers.
+/// Returns statistics for each answered question, sorted by descending share of wrong answers. Of a student's
+/// several submissions, the first that answers a question counts.
 pub fn questions(rows: &[Row]) -> Vec<QuestionRow> {
     /// The number of answers to a question, and how often each wrong answer was given.
     type AnswerCounts<'a> = (usize, BTreeMap<&'a str, usize>);
 
     let mut counts: BTreeMap<(String, &str), AnswerCounts<'_>> = BTreeMap::new();
-    for (row, answer) in
-        rows.iter().flat_map(|row| row.answers_given.iter().map(move |answer| (row, answer)))
-    {
+    let mut seen = BTreeSet::new();
+    for row in rows.iter().filter(|row| !row.answers_given.is_empty()) {
         // All rounds of a lab ask about the same mistakes.
         let task =
             Request::read(&row.task).map_or(row.task.clone(), |it| format!("practice {}", it.lab));
-        let (answered, mistakes) = counts.entry((task, &answer.question)).or_default();
-        *answered += 1;
-        if !answer.is_right {
-            *mistakes.entry(&answer.choice).or_default() += 1;
+        let student = row.student();
+
+        // One submission may answer several questions with the same text.
+        let answers = row.answers_given.iter();
+        let answers = answers.map(|it| ((student.clone(), task.clone(), &it.question), it));
+        let first: Vec<_> = answers.filter(|(key, _)| !seen.contains(key)).collect();
+        for (key, answer) in first {
+            let (answered, mistakes) = counts.entry((task.clone(), &answer.question)).or_default();
+            *answered += 1;
+            if !answer.is_right {
+                *mistakes.entry(&answer.choice).or_default() += 1;
+            }
+            seen.insert(key);
         }
     }
 

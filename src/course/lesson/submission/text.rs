@@ -3,19 +3,21 @@
 
 use std::collections::BTreeMap;
 use std::fmt;
+use std::hash::Hasher;
 
 use chrono::{DateTime, SecondsFormat};
 use faultline_play_core::script::{clean, read_line, values};
 use faultline_play_core::share::link::packed::{Unpacked, pack, unpack};
-use faultline_sim::Time;
+use faultline_sim::{Digest, Time};
 use serde::{Deserialize, Serialize};
 
 use super::LessonRef;
+use super::grading::verdict::newer_version_note;
 use super::intake::read_documents;
 use super::replay::{Fraction, Key, Score};
 use super::revision::ChoiceText;
 use super::work::{CardWork, TaskWork, TimedAction, Work};
-use crate::lesson::{Lesson, Prompt};
+use crate::lesson::{Lesson, Prompt, Release};
 use crate::outage::IssuedAction;
 
 /// Maximum length of a name, in characters.
@@ -56,6 +58,8 @@ pub struct Submission {
     pub(super) time: Option<i64>,
     /// The text after each answer, which begins with the words of the choice.
     pub(super) choice_texts: Vec<ChoiceText>,
+    /// The checksum that follows the digest, or an empty string. See [`Submission::expected_seal`].
+    pub(super) seal: String,
 }
 
 /// A submission that could not be parsed.
@@ -154,7 +158,10 @@ pub fn write(name: &str, key: &Key, work: &Work, score: &Score) -> String {
         }
     }
 
-    text.push_str(&format!("[digest: {digest}]\n"));
+    let unsealed = find_in_plain(&format!("{text}[digest: {digest}]")).pop().and_then(Result::ok);
+    let seal = unsealed.map(|it| it.expected_seal()).unwrap_or_default();
+    text.push_str(&format!("[digest: {digest} {seal}]\n"));
+
     for done in work.values() {
         if let CardWork::Tried(TaskWork { program: Some(program), .. }) = done {
             text.push_str("\nA copy of the program to read. The packed one above is graded.\n");
@@ -310,11 +317,12 @@ fn bracketed_fields(text: &str) -> impl Iterator<Item = (String, &str)> {
 
 /// Joins the lines of a text, removing email quote markers and Markdown escapes.
 fn strip_quoting(text: &str) -> String {
-    let lines = clean::lines(text).map(|line| {
+    let mut joined = String::with_capacity(text.len());
+    for line in clean::lines(text) {
         let line = line.text.trim_start_matches(|c: char| c == '>' || c.is_whitespace());
-        line.replace('\\', "")
-    });
-    lines.collect::<Vec<_>>().join(" ")
+        joined.extend(line.split('\\').chain([" "]));
+    }
+    joined
 }
 
 /// Parses one submission, one bracketed field at a time.
@@ -333,7 +341,8 @@ impl SubmissionParser {
     }
 
     fn parse_field(&mut self, fact: &str, lower: &str, after: &str) -> Result<(), String> {
-        let Submission { name, about, claims, done, time, choice_texts, .. } = &mut self.submission;
+        let Submission { name, about, claims, done, time, choice_texts, seal, .. } =
+            &mut self.submission;
         let value = |what: &str| {
             let rest = lower.strip_prefix(what)?.trim_start();
             Some(rest.strip_prefix(':').unwrap_or(rest).trim())
@@ -383,7 +392,9 @@ impl SubmissionParser {
         } else if let Some(share) = value("seeds") {
             claims.seeds = parse_fraction(share).ok_or_else(unknown)?;
         } else if let Some(digest) = value("digest") {
+            let (digest, checksum) = digest.split_once(' ').unwrap_or((digest, ""));
             claims.digest = digest.to_string();
+            *seal = checksum.to_string();
             self.has_seen_digest = true;
         } else if lower.starts_with(|c: char| c.is_ascii_digit() || c == '@') {
             done.push(WorkEntry::Act { words: fact.to_string(), joined: false });
@@ -405,7 +416,10 @@ impl SubmissionParser {
         };
 
         match self.error.or(missing.map(str::to_string)) {
-            Some(why) => Err(InvalidSubmission { name: name.clone(), why }),
+            Some(why) => {
+                let why = newer_version_note(&self.submission).unwrap_or(why);
+                Err(InvalidSubmission { name: name.clone(), why })
+            }
             None => Ok(self.submission),
         }
     }
@@ -424,6 +438,37 @@ fn parse_fraction(text: &str) -> Option<Fraction> {
 }
 
 impl Submission {
+    /// Returns the version in the header, if it is a version number.
+    pub(super) fn release(&self) -> Option<Release> {
+        self.version.parse().ok()
+    }
+
+    /// Returns whether the submission has a seal, or a version that always writes one.
+    pub(super) fn is_sealed(&self) -> bool {
+        !self.seal.is_empty() || self.release() >= Some(Release::V0_7)
+    }
+
+    pub(super) fn has_valid_seal(&self) -> bool {
+        self.seal == self.expected_seal()
+    }
+
+    /// Returns the checksum of the version, the work and the totals. Unlike the digest, it needs no replay, so it tells
+    /// an edit from a corrected lesson or simulation. It ignores the name and any punctuation that may change in transit.
+    fn expected_seal(&self) -> String {
+        let Score { answers, goals, seeds, digest } = &self.claims;
+        let texts = [&self.version, &self.about.sum, digest].map(String::clone);
+
+        let mut seal = Digest::default();
+        for text in texts.into_iter().chain(self.done.iter().map(WorkEntry::to_string)) {
+            let kept = text.bytes().filter(|it| it.is_ascii_alphanumeric() || b".|".contains(it));
+            kept.chain([b' ']).for_each(|it| seal.write_u8(it.to_ascii_lowercase()));
+        }
+
+        let totals = [answers, goals, seeds].into_iter().flat_map(|it| [it.got, it.of]);
+        totals.chain(self.about.seed).for_each(|it| seal.write_u64(it));
+        seal.text()[..8].into()
+    }
+
     /// Returns the number of tasks whose solution the learner viewed.
     pub fn shown_how(&self) -> usize {
         let is_shown = |fact: &&WorkEntry| matches!(fact, WorkEntry::Task { was_shown: true, .. });

@@ -16,12 +16,13 @@ use crate::hint::Hint;
 use script::{KeywordLine, split_outage_lines};
 
 /// The keywords that begin an outage line, as opposed to a script line.
-const KEYWORDS: [&str; 38] = [
+const KEYWORDS: [&str; 39] = [
     "outage",
     "minutes",
     "seed",
     "seeds",
     "homework",
+    "released",
     "clock",
     "goal",
     "budget",

@@ -20,6 +20,3 @@ pub const CHALLENGES: &[Exercise] = faultline_kit::challenges! {
     "money-from-nothing": "Money from nothing", 4 minutes;
     "frozen-without-a-crash": "Frozen without a crash", 3 minutes;
 };
-
-pub const EARLIER: &[(&str, &str)] =
-    faultline_kit::earlier! { "the-price-of-yes" from "2a7ccc9b"; };

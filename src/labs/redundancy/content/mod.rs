@@ -27,7 +27,6 @@ pub const CHALLENGES: &[Exercise] = faultline_kit::challenges! {
 
 pub const EARLIER: &[(&str, &str)] = faultline_kit::earlier! {
     "as-much-as-they-can-bear" from "523e26e";
-    "as-much-as-they-can-bear" from "f98ab79d";
     "a-spare-that-is-no-spare" from "523e26e";
     "a-spare-that-is-no-spare" from "f98ab79d";
 };

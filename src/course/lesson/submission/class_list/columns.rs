@@ -212,6 +212,12 @@ pub(super) fn is_personal(header: &str) -> bool {
             && !header.contains(|c: char| c.is_ascii_digit())
 }
 
+/// Returns whether this is the header of a column that Brightspace computes from the points, and does not import.
+pub fn is_computed(header: &str) -> bool {
+    let kinds = [" Weighted Grade", " Scheme Symbol", " Numerator", " Denominator"];
+    kinds.iter().any(|kind| header.contains(kind))
+}
+
 /// Recognizes Moodle's grading worksheet and Canvas's gradebook export. Moodle's gradebook export is neither: its
 /// *ID number* is not the number in a file name.
 pub(super) fn platform_of(headers: &[String], rows: &[Vec<String>]) -> Option<Platform> {

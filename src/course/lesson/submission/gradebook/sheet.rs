@@ -1,13 +1,14 @@
 //! Fills marks into the sheet of a class list.
 
-use super::super::class_list::{ClassList, find_column, is_points_row};
+use super::super::class_list::{ClassList, find_column, is_computed, is_points_row};
 use super::super::intake::uploader::Platform;
 use super::super::tables::{escape_formula, write_csv};
 use super::super::{Fraction, Row};
 use super::header::HeaderFormat;
 use super::{GradebookError, Marks, Maximum, conflicts, share};
 
-/// Returns the sheet as CSV, and whether it is [complete](super::GradebookReport::is_complete).
+/// Returns the sheet as CSV, the headers of the filled columns, and whether it is
+/// [complete](super::GradebookReport::is_complete).
 ///
 /// A named column, or the grade column of a Moodle worksheet, gets one grade for all tasks. Otherwise each task has its
 /// own column, which is added if it is missing.
@@ -15,7 +16,7 @@ pub(super) fn fill_in(
     class: &ClassList,
     marks: &mut Marks<'_>,
     remarks: &mut Vec<String>,
-) -> Result<(String, bool), GradebookError> {
+) -> Result<(String, Vec<String>, bool), GradebookError> {
     let attributions: Vec<_> = marks.rows.iter().map(|row| class.attribute(row)).collect();
     let mut is_complete = attributions.iter().all(|found| found.disputed.is_empty());
     let mut credits = vec![Vec::new(); class.students.len()];
@@ -25,9 +26,12 @@ pub(super) fn fill_in(
 
     let mut students: Vec<Vec<&Row>> = Vec::new();
     for (index, student) in class.students.iter().enumerate() {
-        let (rows, notes) = conflicts::resolve(index, &student.name, &credits[index]);
+        let (mut rows, notes) = conflicts::resolve(index, &student.name, &credits[index]);
         is_complete &= notes.is_empty();
         remarks.extend(notes.iter().map(|note| format!("{}: {note}", student.name)));
+
+        let credited = credits[index].iter().map(|(row, _)| *row);
+        rows.extend(credited.filter(|row| row.points.is_none() && !row.task.is_empty()));
         students.push(rows);
     }
 
@@ -53,9 +57,17 @@ pub(super) fn fill_in(
         let points = marks.of_student(rows, &mut notes);
         remarks.extend(notes.iter().map(|note| format!("{}: {note}", student.name)));
         is_complete &= student.is_doubtful && rows.is_empty() || points.iter().any(Option::is_some);
+
+        // A task whose grade the teacher has to decide must not count as 0 in a grade for several tasks.
+        let is_undecided = |(task, points): (&String, &Option<Fraction>)| {
+            points.is_none() && rows.iter().any(|row| row.task == *task)
+        };
+        let undecided: Vec<bool> = marks.tasks.keys().zip(&points).map(is_undecided).collect();
+
         for (column, tasks) in &columns {
             let points = &points[tasks.clone()];
             if points.iter().any(Option::is_some)
+                && !undecided[tasks.clone()].contains(&true)
                 && !sheet.write_grade(student.row_index, *column, points)?
                 && *column < sheet.headers.len()
                 && !unscaled.contains(column)
@@ -69,7 +81,10 @@ pub(super) fn fill_in(
         let header = &sheet.headers[column];
         format!("{header}: the sheet gives no maximum above 0, so the points are not scaled; set one with --out-of, or “Out of” on the page")
     }));
-    Ok((write_csv(class.sheet.separator, sheet.into_rows()), is_complete))
+
+    let headers = &sheet.rows[class.header_row];
+    let filled = columns.iter().map(|(column, _)| headers[*column].trim().to_string()).collect();
+    Ok((write_csv(class.sheet.separator, sheet.into_rows()), filled, is_complete))
 }
 
 /// A copy of the class list's sheet.
@@ -132,9 +147,15 @@ impl<'a> Sheet<'a> {
         let Some(name) = name else { return Ok(self.moodle_columns.map(|(grade, _)| grade)) };
 
         let mut columns = self.columns_called(name);
+        let start = format!("{} ", name.trim().to_lowercase());
+        let is_named = |header: &str| format!("{header} ").to_lowercase().starts_with(&start);
         if columns.is_empty() {
-            let start = format!("{} ", name.trim().to_lowercase());
-            columns = self.columns_where(|header| header.to_lowercase().starts_with(&start));
+            columns = self.columns_where(is_named);
+        }
+
+        let computed = self.headers.iter().find(|it| is_computed(it) && is_named(it.trim()));
+        if let ([], Some(header)) = (&columns[..], computed) {
+            return Err(GradebookError::ComputedColumn(header.clone()));
         }
 
         match columns[..] {

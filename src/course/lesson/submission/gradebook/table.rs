@@ -56,7 +56,7 @@ pub(super) fn write(marks: &Marks<'_>, remarks: &mut Vec<String>) -> (String, bo
 /// Groups rows by id, and by whatever else is needed to tell the people with that id apart.
 fn rows_by_person(rows: &[Row]) -> BTreeMap<(&str, String), Vec<&Row>> {
     let person = |row: &Row| match Uploader::with_number(&row.file, &row.id) {
-        Some(Uploader { platform: Platform::Moodle, name, .. }) => name_key(name),
+        Some(Uploader { platform, name, .. }) if platform != Platform::Canvas => name_key(name),
         None if !row.id.is_empty() && !row.id.contains('@') => String::new(),
         // Several students' work may be forwarded from one email address, and any file name may look like one from
         // Canvas.

@@ -6,66 +6,62 @@ use faultline_kit::catalogue;
 use faultline_play_core::jobs::{Job, Task, pause};
 use serde::{Deserialize, Serialize};
 
-use super::{Fingerprint, Grading, LessonRef, PendingSubmission, Row};
+use super::keys::required_labs;
+use super::{BuiltInText, Fingerprint, Grading, Keys, NamedLesson, PendingSubmission, Row};
 
 thread_local! {
-    /// The grader of the last task on this thread. It is kept so that its answer keys can be reused: computing an
-    /// answer key takes longer than most replays do.
-    static LAST_GRADER: RefCell<Grading> = RefCell::default();
+    /// The keys of the last task on this thread. Computing an answer key takes longer than most replays do.
+    static LAST_KEYS: RefCell<Keys> = RefCell::default();
 }
 
 /// The replay of one submission.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 pub struct GradingTask {
     pending: PendingSubmission,
-    /// The teacher's lessons that the submission may belong to.
-    custom_lessons: Vec<(LessonRef, String)>,
+    /// The teacher's lessons for the submission's task.
+    lessons: Vec<NamedLesson>,
 }
 
-/// The output of a [`GradingTask`]. It is empty if the submission's lesson has not been supplied.
+/// The result for one submission, before it is compared with the others.
 #[derive(Serialize, Deserialize)]
-pub struct GradingOutput(Option<(Row, Fingerprint)>);
+pub struct GradingOutput {
+    pub(super) row: Row,
+    pub(super) fingerprint: Fingerprint,
+    /// The built-in text by which it was marked, if any.
+    pub(super) text: Option<BuiltInText>,
+}
+
+impl From<Row> for GradingOutput {
+    fn from(row: Row) -> GradingOutput {
+        GradingOutput { row, fingerprint: Fingerprint::default(), text: None }
+    }
+}
 
 impl Task for GradingTask {
     type Output = GradingOutput;
 
     fn labs(&self) -> Vec<&'static str> {
-        self.pending.required_labs(&self.custom_lessons)
+        required_labs(&self.pending.submission.about, &self.lessons)
     }
 
     async fn run(self) -> GradingOutput {
-        let last = LAST_GRADER.take();
-        let answer_keys = if last.custom_lessons == self.custom_lessons {
-            last.answer_keys
-        } else {
-            Default::default()
-        };
-
-        let mut grading = Grading {
-            custom_lessons: self.custom_lessons,
-            answer_keys,
-            waiting: [self.pending].into(),
-            ..Grading::default()
-        };
+        let mut keys = LAST_KEYS.take();
+        keys.lessons = self.lessons;
+        let mut grading = Grading { keys, waiting: [self.pending].into(), ..Grading::default() };
 
         let labs = catalogue::labs();
         while grading.advance(&labs) {
             pause().await;
         }
 
-        let row = grading.rows.pop_first().map(|(_, row)| row);
-        // Drop the answer keys for seeds derived from names. Each such key applies to one student only, so these keys
-        // would accumulate without being reused.
-        grading.answer_keys.retain(|(_, seed), _| seed.is_none());
-        LAST_GRADER.set(grading);
-        GradingOutput(row)
+        grading.keys.forget_personal_keys();
+        LAST_KEYS.set(grading.keys);
+        grading.results.into_values().next().expect("every submission gets a result")
     }
 
     fn output_after_panic(&self) -> Option<GradingOutput> {
-        let row = self
-            .pending
-            .ungraded_row("Faultline failed while replaying it: please report this".into());
-        Some(GradingOutput(Some((row, Fingerprint::default()))))
+        let note = "Faultline failed while replaying it: please report this";
+        Some(self.pending.ungraded_row(note.into()).into())
     }
 }
 
@@ -75,12 +71,7 @@ impl Job for Grading {
 
     fn upcoming(&self) -> impl Iterator<Item = GradingTask> {
         let task = |pending: &PendingSubmission| GradingTask {
-            custom_lessons: self
-                .custom_lessons
-                .iter()
-                .filter(|(own, _)| pending.may_belong_to(own))
-                .cloned()
-                .collect(),
+            lessons: self.keys.lessons_for(&pending.submission.about).cloned().collect(),
             pending: pending.clone(),
         };
 
@@ -90,10 +81,9 @@ impl Job for Grading {
             .take_while(|task| task.labs().iter().all(|lab| catalogue::find(lab).is_some()))
     }
 
-    fn accept(&mut self, GradingOutput(row): GradingOutput) {
-        match (self.waiting.pop_front(), row) {
-            (Some(pending), Some(row)) => _ = self.rows.insert(pending.number, row),
-            (pending, _) => self.awaiting_lesson.extend(pending),
+    fn accept(&mut self, output: GradingOutput) {
+        if let Some(pending) = self.waiting.pop_front() {
+            self.results.insert(pending.number, output);
         }
     }
 }

@@ -12,7 +12,8 @@ use serde::{Deserialize, Serialize};
 
 use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
 
-use uploader::{Platform, Uploader};
+use crate::lesson::is_lesson;
+use uploader::{Platform, Uploader, is_sakai_boilerplate};
 
 /// Maximum size of an input file, in bytes.
 pub const FILE_MAX: u64 = 256 << 20;
@@ -46,32 +47,33 @@ pub struct DocumentSource {
 }
 
 impl DocumentSource {
-    /// Returns the source of a file, including the student if the path follows Moodle's or Canvas's naming scheme.
+    /// Returns the source of a file, including the student if the path follows a platform's naming scheme.
     pub fn from_path(path: &str) -> DocumentSource {
         let (name, id) = match Uploader::of_path(path) {
-            Some(Uploader { platform: Platform::Moodle, name, number }) => (name, number),
             Some(Uploader { platform: Platform::Canvas, number, .. }) => ("", number),
+            Some(Uploader { name, number, .. }) => (name, number),
             None => ("", ""),
         };
         DocumentSource { place: path.into(), id: id.into(), name: name.into() }
     }
 
     /// Returns the source of a nested file. The nested file belongs to the same student as the enclosing file, unless
-    /// `path` identifies another student. Inside a student's upload to Moodle, the student chose the paths, so they
+    /// `path` identifies another student. Inside a student's upload, the student chose the paths, so they
     /// identify nobody.
     fn nested(&self, path: &str) -> DocumentSource {
         let own = DocumentSource::from_path(path);
         let place = format!("{}/{path}", self.place);
-        if own.id.is_empty() || self.is_moodle_upload() {
+        if own.id.is_empty() || self.is_upload() {
             DocumentSource { place, ..self.clone() }
         } else {
             DocumentSource { place, ..own }
         }
     }
 
-    fn is_moodle_upload(&self) -> bool {
+    /// Returns whether the file is certain to be a student's upload to a platform.
+    fn is_upload(&self) -> bool {
         Uploader::with_number(&self.place, &self.id)
-            .is_some_and(|it| it.platform == Platform::Moodle)
+            .is_some_and(|it| it.platform != Platform::Canvas)
     }
 
     fn single_document(&self, text: Result<String, String>) -> Vec<Document> {
@@ -85,13 +87,34 @@ pub fn is_hidden_path(path: &str) -> bool {
     path.split(['/', '\\']).any(|part| is_hidden(part) || part == "__MACOSX")
 }
 
-/// Returns the documents in a file. The result is empty only if the file is a table that Faultline itself writes.
+/// Returns the documents in a file. The result is empty only if Faultline or a platform has written the file.
 pub fn read_documents(path: &str, bytes: &[u8]) -> Vec<Document> {
     let source = DocumentSource::from_path(path);
     if bytes.len() as u64 > FILE_MAX {
         return source.single_document(Err(FILE_TOO_LARGE.into()));
     }
-    DocumentReader { unpack_budget: UNPACKED_MAX, depth: 0 }.read(&source, bytes)
+
+    let mut documents =
+        DocumentReader { unpack_budget: UNPACKED_MAX, depth: 0 }.read(&source, bytes);
+    documents.retain(|Document { source, text }| {
+        !text.as_ref().is_ok_and(|text| is_sakai_boilerplate(&source.place, text))
+    });
+    documents
+}
+
+/// Returns the text of a lesson that the teacher has saved as plain text, or in a word processor.
+pub fn read_lesson_file(path: &str, bytes: &[u8]) -> Result<String, String> {
+    let plain = decode_text(bytes);
+    if is_lesson(&plain) {
+        return Ok(plain.into());
+    }
+
+    // An archive of submissions is named by mistake, and may contain a student's lesson.
+    match read_documents(path, bytes).pop().filter(|it| it.source.place == path).map(|it| it.text) {
+        Some(Ok(text)) if is_lesson(&text) => Ok(text),
+        Some(Err(why)) => Err(why),
+        Some(Ok(_)) | None => Err("a lesson begins with `lesson` and its title".into()),
+    }
 }
 
 /// Tracks the remaining size budget and the nesting depth while one file is read.

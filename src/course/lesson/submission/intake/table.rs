@@ -132,7 +132,7 @@ pub fn documents_from_form_rows(source: &DocumentSource, text: &str) -> Vec<Docu
         .map(|(index, (row, text))| {
             let id = row
                 .iter()
-                .find(|cell| !source.is_moodle_upload() && is_email_address(cell))
+                .find(|cell| !source.is_upload() && is_email_address(cell))
                 .map_or_else(|| source.id.clone(), |it| it.trim().to_lowercase());
             let place = format!("{}, row {}", source.place, index + 1);
             Document { source: DocumentSource { place, id, ..source.clone() }, text: Ok(text) }
