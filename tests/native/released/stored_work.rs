@@ -4,6 +4,9 @@
 //! my progress*. `shop.txt` is that release's default design, which Zoë has edited.
 //!
 //! The `storage.json` of 5994bf03 has a success in *Four of five* that the challenge no longer allows.
+//!
+//! In the files of f50af13d7, Zoë has begun a task of each kind. Its `suspend_data.tsv` has the state that a course
+//! package gave to a SCORM platform, for a lesson and for a program.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -12,7 +15,7 @@ use faultline::labs::ALL;
 use faultline::sim::Span;
 use faultline_course::course::{Item, Record};
 use faultline_course::lesson::submission::{
-    self, CardWork, Change, LessonRef, Replay, find_in_plain, saved_work, write,
+    self, CardWork, Change, LessonRef, Replay, Work, find_in_plain, saved_work, write,
 };
 use faultline_course::lesson::{self, LessonPlayer, Move, Prompt, SavedState};
 use faultline_course::store::{Assignment, Key, Store, Transfer};
@@ -206,4 +209,88 @@ fn a_stored_answer_counts_only_for_the_question_that_it_answered() {
         assert_eq!(Vec::from_iter(restored.work), [(1, CardWork::Answered(2))]);
         assert_eq!(restored.change, Some(Change::Task));
     }
+}
+
+// ---- f50af13d7 ----
+
+const RAFT_LESSON: &str = "leader-in-the-minority";
+const PROGRAM: &str = "one-recovery-per-crash";
+const ROUND: &str = "practice raft longer-log-wins two-votes number=1";
+
+/// Opens a built-in task or a round as the page does. All of its stored work must count.
+fn open_task(store: &mut Store, id: &str, assignment: Assignment) -> Work {
+    let text = lesson::text_of(id).unwrap_or(id);
+    let about = LessonRef::new(lesson::listed(id).map(|it| it.id), text);
+    let id = if id == ROUND { format!("{}-{}", about.id, about.sum) } else { id.into() };
+    let task = Rc::new(submission::Key::new(about, lesson::read(text, ALL).unwrap()));
+
+    let (_, restored) = store.read_work(store.desk(), Key::answers(&id, assignment), &task);
+    assert_eq!(restored.change, None, "{id}");
+    restored.work
+}
+
+fn describe(work: &Work) -> Vec<String> {
+    let describe = |(card, done): (&usize, &CardWork)| match done {
+        CardWork::Answered(choice) => format!("{card}: choice {choice}"),
+        CardWork::Tried(it) => format!(
+            "{card}: {} moves{}{}",
+            it.acts.len() + it.orders.len(),
+            if it.program.is_some() { ", program" } else { "" },
+            if it.was_reached { ", reached" } else { "" }
+        ),
+    };
+    work.iter().map(describe).collect()
+}
+
+#[test]
+fn each_kind_of_released_task_opens_whole_from_the_storage_and_from_an_import() {
+    let storage = include_str!("../../released/f50af13d7/storage.json");
+    let mut stored = open(SavedState(serde_json::from_str(storage).unwrap()));
+    assert_eq!(stored.name().as_deref(), Some("Ben Okafor"));
+    assert_eq!(describe(&open_task(&mut stored, RAFT_LESSON, Assignment::Free)), ["1: choice 2"]);
+    stored.set_name("Zoë Müller");
+
+    let progress = include_str!("../../released/f50af13d7/progress.txt");
+    let mut imported = open(SavedState::default());
+    assert!(imported.import(&Transfer::read(progress).unwrap().unwrap()));
+
+    for mut store in [stored, imported] {
+        for (id, assignment, expected) in [
+            (RAFT_LESSON, Assignment::Free, &["0: 4 moves, reached", "1: choice 0"][..]),
+            ("nobody-leads", Assignment::Free, &["0: 1 moves"]),
+            ("what-goes-first", Assignment::Homework, &["0: 1 moves, reached"]),
+            ("outage-1", Assignment::Free, &["0: 1 moves"]),
+            (ROUND, Assignment::Free, &["0: choice 0", "1: choice 1"]),
+            (PROGRAM, Assignment::Free, &["0: 0 moves, program"]),
+            ("calm-the-storm", Assignment::Free, &["0: 0 moves, program"]),
+        ] {
+            assert_eq!(describe(&open_task(&mut store, id, assignment)), expected, "{id}");
+        }
+
+        let get = |key| store.get(store.desk(), &key).unwrap();
+        let program = get(Key::program(PROGRAM, None, 0));
+        assert!(program.starts_with("# Zoë ran this\nclass"));
+        assert_eq!(get(Key::draft("workbench", &program)), format!("# not run yet\n{program}"));
+        assert!(get(Key::program("calm-the-storm", None, 0)).contains("queue=100"));
+    }
+}
+
+#[test]
+fn the_state_of_a_released_package_opens_whole() {
+    let open_state = |id: &str| {
+        let mut rows = include_str!("../../released/f50af13d7/suspend_data.tsv").lines();
+        let state = rows.find_map(|row| row.strip_prefix(id)?.strip_prefix('\t')).unwrap();
+        Store::for_one_learner(Box::new(Rc::new(RefCell::new(SavedState::decode(state).unwrap()))))
+    };
+
+    let lesson = open_task(&mut open_state(RAFT_LESSON), RAFT_LESSON, Assignment::Free);
+    assert_eq!(describe(&lesson), ["0: 4 moves, reached", "1: choice 0"]);
+
+    let mut store = open_state(PROGRAM);
+    assert_eq!(
+        describe(&open_task(&mut store, PROGRAM, Assignment::Free)),
+        ["0: 0 moves, program"]
+    );
+    let program = store.get(store.desk(), &Key::program(PROGRAM, None, 0)).unwrap();
+    assert!(program.starts_with("# from the package\n"));
 }
