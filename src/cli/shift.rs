@@ -123,7 +123,7 @@ pub(super) fn guessing_warnings(lesson: &lesson::Lesson) -> Vec<ScriptError> {
             "the strategy “{}” meets par without a diagnosis: add or reorder actions, or lower `par`",
             strategy.name()
         );
-        ScriptError { line: 1, column: 1, message }
+        ScriptError::new(1, 1, message)
     };
 
     Strategy::ALL.iter().filter(meets_par).map(warning).collect()

@@ -54,7 +54,7 @@ fn render_worksheet(args: &WorksheetArgs) -> Result<String, String> {
 
     let edition = if args.key { Edition::Key } else { Edition::Sheet };
     let body = written(&lesson, link.as_deref(), edition).map_err(|(line, message)| {
-        format_located_error(name, &ScriptError { line, column: 1, message })
+        format_located_error(name, &ScriptError::new(line, 1, message))
     })?;
     Ok(document(&lesson, &body))
 }

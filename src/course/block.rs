@@ -264,7 +264,7 @@ impl Block {
 }
 
 pub(crate) fn error_in_line(line: usize, message: String) -> ScriptError {
-    ScriptError { line, column: 1, message }
+    ScriptError::new(line, 1, message)
 }
 
 fn block_option_names() -> Vec<&'static str> {

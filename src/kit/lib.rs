@@ -75,6 +75,7 @@ mod running;
 mod scenario;
 pub mod scene;
 mod seeded_bug;
+mod serial;
 mod setup;
 #[doc(hidden)]
 pub mod syntax;
@@ -99,6 +100,7 @@ pub use roles::NodeRole;
 pub use run::{Run, run_until};
 pub use running::Running;
 pub use scenario::{Formula, Scenario, Study};
+pub use serial::Serial;
 pub use setup::{Setup, check_live_param};
 pub use variants::{Variant, VariantKind, Witness};
 

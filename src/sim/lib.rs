@@ -109,6 +109,7 @@ pub mod panel;
 pub mod practice;
 pub mod program;
 pub mod protocol;
+pub mod quotation;
 pub mod requests;
 pub mod rng;
 #[doc(hidden)]

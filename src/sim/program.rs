@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
 
+use crate::quotation::abridge;
 use crate::{NodeId, SharedVec, Time};
 
 /// The programs of all nodes at one moment.
@@ -67,7 +68,7 @@ pub struct OutputLine {
 impl ProgramError {
     /// Returns an error with a line but no traceback.
     pub fn at(line: usize, message: String) -> ProgramError {
-        ProgramError { message, frames: vec![Frame { line, function: None }] }
+        ProgramError { message: abridge(&message), frames: vec![Frame { line, function: None }] }
     }
 
     /// Returns the innermost line.

@@ -274,6 +274,7 @@ pub struct Cx<'a, P: Protocol> {
     pub(super) seed: u64,
     /// Total number of random values that this node has drawn.
     pub(super) draw_count: &'a mut u64,
+    pub(super) restart_count: u64,
     pub(super) step: StepIndex,
     pub(super) world_time: Time,
     /// The origin of the request that the triggering message or timer belongs to.
@@ -375,6 +376,11 @@ impl<P: Protocol> Cx<'_, P> {
     /// method does not advance the node's random stream.
     pub fn unique(&self) -> u64 {
         self.step
+    }
+
+    /// Returns how often this node has been restarted. Use it where a real node would read its boot id.
+    pub fn restart_count(&self) -> u64 {
+        self.restart_count
     }
 
     /// Returns the current point in the handling of the request that this step works for.

@@ -268,7 +268,6 @@ pub struct Scene {
     /// The outcomes of the clients' requests.
     pub requests: RequestHistory,
     /// Damage that remains after the service has resumed, such as lost writes.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub damage: Option<String>,
     /// The invariants that have been violated so far.
     pub violations: Vec<Violation>,

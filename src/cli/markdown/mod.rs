@@ -65,7 +65,7 @@ fn fence_warning(code: &CodeBlock) -> Option<ScriptError> {
     } else {
         return None;
     };
-    Some(ScriptError { line: code.fence_line, column: 1, message })
+    Some(ScriptError::new(code.fence_line, 1, message))
 }
 
 /// Returns the lines inside elements of the class `no-faultline`, whose blocks the page leaves as code.
@@ -96,7 +96,7 @@ pub fn check(markdown: &str) -> Report {
     let mut report = Report { block_count: blocks.len(), errors: Vec::new(), warnings };
     if markdown.contains('\0') {
         let message = "this is not a text file; save the page as Markdown in UTF-8".to_owned();
-        report.errors.push(ScriptError { line: 1, column: 1, message });
+        report.errors.push(ScriptError::new(1, 1, message));
         return report;
     }
     if markdown.len() > TEXT_MAX || blocks.len().max(references.len()) > ITEMS_MAX {
@@ -104,7 +104,7 @@ pub fn check(markdown: &str) -> Report {
             "a page may have at most {mebibytes} MiB, {ITEMS_MAX} blocks and {ITEMS_MAX} references to them; split it",
             mebibytes = TEXT_MAX >> 20
         );
-        report.errors.push(ScriptError { line: 1, column: 1, message });
+        report.errors.push(ScriptError::new(1, 1, message));
         return report;
     }
 
@@ -112,7 +112,7 @@ pub fn check(markdown: &str) -> Report {
         let message =
             "this block is not shown; close the fence above it, or put a blank line before it"
                 .into();
-        report.errors.push(ScriptError { line, column: 1, message });
+        report.errors.push(ScriptError::new(line, 1, message));
     }
     let mut figures = Figures::default();
     for code in &blocks {
@@ -126,7 +126,7 @@ pub fn check(markdown: &str) -> Report {
         {
             let before = &prose[..tag.offset];
             let column = 1 + before.chars().rev().take_while(|c| *c != '\n').count();
-            report.errors.push(ScriptError { line: before.split('\n').count(), column, message });
+            report.errors.push(ScriptError::new(before.split('\n').count(), column, message));
         }
     }
     report.errors.sort_by_key(|error| error.line);
@@ -150,7 +150,7 @@ fn check_block<'a>(code: &'a CodeBlock, figures: &mut Figures<'a>, report: &mut 
             && figures.by_id.insert(id.to_owned(), is_valid.then_some(code.text.as_str())).is_some()
         {
             let message = format!("an earlier block already has the id `{id}`; choose another id");
-            errors.push(ScriptError { line: 1, column: 1, message });
+            errors.push(ScriptError::new(1, 1, message));
             figures.by_id.insert(id.to_owned(), None);
         }
     } else {
@@ -166,10 +166,8 @@ fn run(block: &Block) -> Result<Vec<ScriptError>, ScriptError> {
     let steps = if block.is_figure() { figure::RUN_STEPS_MAX } else { STEPS_MAX };
     let outcome =
         run_script(&block.text.parse::<Script>()?, Limits { steps, ..Limits::default() })?;
-    let to_error = |Problem { line, time, message, .. }: Problem| ScriptError {
-        line,
-        column: 1,
-        message: format!("at {time}: {message}"),
+    let to_error = |Problem { line, time, message, .. }: Problem| {
+        ScriptError::new(line, 1, format!("at {time}: {message}"))
     };
     Ok(outcome.problems.into_iter().chain(outcome.late).map(to_error).collect())
 }

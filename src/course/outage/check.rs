@@ -153,5 +153,5 @@ fn plans_that_must_fail(outage: &Outage, par: Option<Par>) -> Vec<(Plan, &'stati
 }
 
 fn error_at_line(line: usize, message: impl Into<String>) -> ScriptError {
-    ScriptError { line, column: 1, message: message.into() }
+    ScriptError::new(line, 1, message)
 }

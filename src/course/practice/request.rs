@@ -46,7 +46,7 @@ fn words(text: &str) -> impl Iterator<Item = (String, (usize, usize))> {
 }
 
 pub(super) fn error_at((line, column): (usize, usize), message: String) -> ScriptError {
-    ScriptError { line, column, message }
+    ScriptError::new(line, column, message)
 }
 
 impl Request {

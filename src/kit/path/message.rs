@@ -1,9 +1,12 @@
 //! The messages, timers, commands and faults of the request path.
 
 use std::fmt;
+use std::hash::{Hash, Hasher};
 use std::str::FromStr;
 
 use faultline_sim::{Message, Ppm, Span, msg, tr};
+
+use crate::Serial;
 
 /// Re-exported here for compatibility with version 0.1.
 #[doc(hidden)]
@@ -14,8 +17,21 @@ pub use crate::Nothing;
 pub struct CallId(pub u64);
 
 /// The idempotency key of a user's request. It is the same along the whole path and in every attempt.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Key(pub u64);
+
+impl Key {
+    /// Returns the key as the number that learners see.
+    pub fn serial(self) -> Serial {
+        Serial(self.0)
+    }
+}
+
+impl Hash for Key {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        self.serial().hash(state);
+    }
+}
 
 /// A request's class, such as a dependency, a priority or a feature. The lab defines what the number means.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -147,7 +163,7 @@ impl fmt::Display for CallId {
 
 impl fmt::Display for Key {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "request {}", self.0)
+        write!(f, "request {}", self.serial())
     }
 }
 

@@ -9,7 +9,7 @@ use super::node::{
     ARRIVAL_DEADLINES, JOBS_MAX, PathNode, UNIT_INTERVAL_RESOLUTION, to_unit_interval,
 };
 use super::rule::reasons;
-use crate::fire;
+use crate::{Serial, fire};
 
 /// The state of a client's users. With closed arrivals, each user sends a request, waits for the answer, thinks, and
 /// repeats.
@@ -131,7 +131,7 @@ impl<M: Mechanism> PathNode<M> {
             return;
         }
 
-        let key = Key(self.next_job_id * 100 + u64::from(self.me.number()));
+        let key = Key(Serial::start(cx).0 + self.next_job_id * 100 + u64::from(self.me.number()));
         let job = Job {
             key,
             class,

@@ -49,11 +49,7 @@ pub fn review(text: &str, labs: &[&'static Lab]) -> Result<Reviewed, ScriptError
 /// Finds the lines of `script` that cannot run as written. `text` is the source that `script` was parsed from. The
 /// script's setup may have been changed after parsing.
 pub fn find(script: &Script, text: &str) -> Result<Vec<Finding>, ScriptError> {
-    let run = started_run(&script.setup).map_err(|message| ScriptError {
-        line: 1,
-        column: 1,
-        message,
-    })?;
+    let run = started_run(&script.setup).map_err(|message| ScriptError::new(1, 1, message))?;
 
     let mut timeline = TimingChecker::default();
     let mut findings = Vec::new();
@@ -106,7 +102,7 @@ pub fn find(script: &Script, text: &str) -> Result<Vec<Finding>, ScriptError> {
             .or(late);
 
         if let Some(ParseError { column, message }) = found {
-            let error = ScriptError { line: line.number, column, message };
+            let error = ScriptError::new(line.number, column, message);
             findings.push(Finding { error, is_fatal });
         }
         if timeline.record_stop(line) {
@@ -202,7 +198,7 @@ pub fn condition_errors(script: &Script) -> Vec<ScriptError> {
     let Ok(run) = started_run(&script.setup) else { return Vec::new() };
     let error = |line: &Line| {
         let (_, message) = condition_error(line, script.setup.lab(), &*run)?;
-        Some(ScriptError { line: line.number, column: 1, message })
+        Some(ScriptError::new(line.number, 1, message))
     };
     script.lines.iter().filter_map(error).collect()
 }

@@ -56,6 +56,7 @@ use std::fmt;
 use std::str::FromStr;
 
 use faultline_kit::{Definition, Lab, Listing, Setup, catalogue};
+use faultline_sim::quotation::abridge;
 use faultline_sim::{Input, NodeId, Span, StepIndex, Time};
 
 pub use action::{Names, Template};
@@ -241,27 +242,27 @@ impl Script {
 
 /// Parses a single action without a trigger, such as `crash leader`.
 pub fn read_action(text: &str, lab: &'static Lab) -> Result<Action, String> {
-    parse::parse_single_action(text, lab)
+    parse::parse_single_action(text, lab).map_err(|message| abridge(&message))
 }
 
 /// Parses an action into a representative input, with an arbitrary node in place of each selector.
 pub fn any_input(text: &str, lab: &'static Lab) -> Result<Input, String> {
-    parse::parse_representative_input(text, lab)
+    parse::parse_representative_input(text, lab).map_err(|message| abridge(&message))
 }
 
 /// Parses a single condition, such as `not agreed`.
 pub fn read_condition(text: &str, lab: &'static Lab) -> Result<Condition, String> {
-    parse::parse_single_condition(text, lab)
+    parse::parse_single_condition(text, lab).map_err(|message| abridge(&message))
 }
 
 /// Sets a setup's `seed`, `variant` or a parameter, by name.
 pub fn choose(setup: &mut Setup, name: &str, value: &str) -> Result<(), String> {
-    setup::apply_setting(setup, name, value)
+    setup::apply_setting(setup, name, value).map_err(|message| abridge(&message))
 }
 
 /// Applies settings written as in a script's first line: `nodes=5 variant=as-printed`.
 pub fn change_setup(setup: &mut Setup, text: &str) -> Result<(), String> {
-    setup::change_setup(setup, text)
+    setup::change_setup(setup, text).map_err(|message| abridge(&message))
 }
 
 impl Line {
@@ -325,7 +326,7 @@ pub fn comments(text: &str) -> Vec<(usize, String)> {
 
 /// Parses a single line, with its trigger and action. The result has line number 1.
 pub fn read_line(text: &str, lab: &'static Lab) -> Result<Line, String> {
-    parse::parse_single_line(text, lab)
+    parse::parse_single_line(text, lab).map_err(|message| abridge(&message))
 }
 
 impl FromStr for Script {
@@ -419,6 +420,13 @@ impl fmt::Display for Action {
 impl From<Input> for Action {
     fn from(input: Input) -> Action {
         Action::Input(Template::from(input))
+    }
+}
+
+impl ScriptError {
+    /// Creates an error whose message repeats at most a line of the input.
+    pub fn new(line: usize, column: usize, message: impl Into<String>) -> ScriptError {
+        ScriptError { line, column, message: abridge(&message.into()) }
     }
 }
 

@@ -198,7 +198,7 @@ impl ScriptPlayer {
 }
 
 pub fn start_run(script: &Script) -> Result<Box<dyn Run>, ScriptError> {
-    script.setup.start().map_err(|message| ScriptError { line: 1, column: 1, message })
+    script.setup.start().map_err(|message| ScriptError::new(1, 1, message))
 }
 
 /// Returns the time at which the run ends unless another line runs first.

@@ -3,6 +3,7 @@
 use faultline_kit::catalogue;
 use faultline_kit::{Definition, Lab, Listing};
 use faultline_sim::NodeId;
+use faultline_sim::quotation::abridge;
 
 use super::action::{ParseError, Word};
 use super::parse::join_words;
@@ -11,6 +12,9 @@ use super::{ACTS, design, values};
 /// Homoglyphs: an alphabet, its letters that look Latin, and the Latin letters that they resemble.
 const HOMOGLYPHS: [(&str, &str, &str); 2] =
     [("Cyrillic", "асеорхуіјѕһԁ", "aceopxyijshd"), ("Greek", "ονικραετυ", "ovikpaetu")];
+
+/// No name is longer than this, so a longer word is not compared with any.
+const NAME_BYTES_MAX: usize = 200;
 
 /// Common synonyms for actions, each with the script verb to suggest.
 const VERB_SYNONYMS: &[(&str, &str)] = &[
@@ -32,6 +36,10 @@ const VERB_SYNONYMS: &[(&str, &str)] = &[
 
 /// Returns the known word closest to `word`, ignoring case, dashes and spaces, and allowing up to two typos.
 pub fn nearest_match<'a>(word: &str, known: impl Iterator<Item = &'a str>) -> Option<&'a str> {
+    if word.len() > NAME_BYTES_MAX {
+        return None;
+    }
+
     let typed = normalize_name(word);
     let max_distance = match typed.chars().count() {
         0..=2 => 0,
@@ -83,14 +91,13 @@ pub fn lab_named(name: &str) -> Result<&'static Listing, String> {
             catalogue::listing().iter().find(|lab| [lab.id, lab.title].contains(&near))
         });
 
-        let name: String = name.chars().take(30).collect();
-        match near {
+        abridge(&match near {
             Some(lab) => format!("there is no lab `{name}`; did you mean `{}`?", lab.id),
             None => {
                 let ids: Vec<&str> = catalogue::listing().iter().map(|lab| lab.id).collect();
                 format!("there is no lab `{name}`; there are {}", ids.join(", "))
             }
-        }
+        })
     })
 }
 

@@ -99,6 +99,7 @@ impl<P: Model> Handlers<P> {
             seed: 0,
             draw_count: &mut 0,
             step: 0,
+            restart_count: 0,
             world_time: Time::ZERO,
             origin: Time::ZERO,
             effects: &mut effects,

@@ -275,6 +275,7 @@ impl Core {
 
         self.set_condition(slot, Condition::Up);
         self.slots[slot].busy_until = self.now;
+        self.slots[slot].restart_count += 1;
         self.call_handler(nodes, slot, HandlerCall::Start);
         match crashed_by {
             Some(fault)

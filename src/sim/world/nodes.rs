@@ -172,6 +172,7 @@ impl<P: Protocol> ProtocolNodes<P> {
             seed: core.seed,
             draw_count: &mut core_slot.random_draws,
             step: core.last_step.index,
+            restart_count: core_slot.restart_count,
             world_time: core.now,
             origin: core.origin,
             effects: &mut self.effects,

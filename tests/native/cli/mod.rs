@@ -71,6 +71,13 @@ fn a_long_python_expression_runs_with_a_small_main_stack() {
 }
 
 #[test]
+fn the_json_result_has_a_damage_field_without_damage() {
+    let output = run_faultline(&["run", "-", "--json"], "lab request seed=1\n1s stop\n");
+    let end = json_lines(&output).pop().unwrap();
+    assert_eq!(end["end"]["scene"].get("damage"), Some(&Value::Null));
+}
+
+#[test]
 fn the_json_result_has_the_headline() {
     let output =
         run_faultline(&["run", "-", "--json"], "lab request seed=1\n1s crash s1\n6s stop\n");

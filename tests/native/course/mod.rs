@@ -4,6 +4,7 @@ mod attribution;
 mod blocks;
 mod class_lists;
 mod ending;
+mod goals;
 mod grade;
 mod gradebook;
 mod guidance;

@@ -13,6 +13,7 @@ mod export;
 mod fault_search;
 mod goals;
 mod headline;
+mod huge_inputs;
 mod jumps;
 mod links;
 pub mod moments;

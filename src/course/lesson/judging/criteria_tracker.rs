@@ -1,5 +1,7 @@
 //! Evaluates criteria that depend on a run's history, by observing its steps.
 
+use std::collections::BTreeSet;
+
 use faultline_kit::{Lab, Run};
 use faultline_play_core::script::Predicate;
 use faultline_sim::{Cause, NodeId, Span, Step, Time};
@@ -10,7 +12,7 @@ use crate::lesson::Criterion;
 pub struct CriteriaTracker {
     statuses: Vec<CriterionStatus>,
     /// The rules that each node has fired since the last action.
-    fired_rules: Vec<(NodeId, &'static str)>,
+    fired_rules: BTreeSet<(NodeId, &'static str)>,
     last_action_at: Time,
     /// The time at which the question was asked. A `took` criterion is measured from this time.
     asked_at: Time,
@@ -56,7 +58,7 @@ impl CriteriaTracker {
         let statuses = criteria.map(status).collect();
         let mut watch = CriteriaTracker {
             statuses,
-            fired_rules: Vec::new(),
+            fired_rules: BTreeSet::new(),
             last_action_at: since,
             asked_at: since,
             counts_reached_goals: false,

@@ -7,7 +7,9 @@ use faultline_play_core::analysis::search::DesignTrial;
 use faultline_play_core::explain::placeholders::expand_placeholders;
 use faultline_play_core::script::run::{PlaybackEvent, ScriptPlayer};
 use faultline_play_core::script::{Action, ActionWords, Script, condition_errors};
-use faultline_play_core::{ActionFilter, Halt, Limits, ProblemKind, Recorded, RunId, Session};
+use faultline_play_core::{
+    ActionFilter, Halt, Limits, ProblemKind, Recorded, RunId, STEPS_MAX, Session,
+};
 use faultline_sim::language::{in_english, translate};
 use faultline_sim::{Input, NodeId, Span, StepIndex, Time, tr};
 
@@ -49,7 +51,10 @@ pub struct AnswerOption {
 /// Plays a card's run up to the answer and evaluates the choices. Fails if a trigger never fires.
 pub fn answer_key(card: &Card, question: &Question) -> Result<AnswerKey, String> {
     let asked = script_end(&card.script)?;
-    let mut player = start_player(&question.until)?;
+    // A run that is not recorded reaches its step limit several times sooner.
+    script_end(&question.until)?;
+
+    let mut player = start_player(&question.until, true)?;
     let no_choices = Vec::new();
     let choices = match &question.offers {
         Offers::Choices(choices) => choices,
@@ -158,19 +163,28 @@ fn rule_options(
 
 /// Returns the time and position at which a script reaches its final `stop`.
 pub fn script_end(script: &Script) -> Result<(Time, StepIndex), String> {
-    let mut player = start_player(script)?;
+    let mut player = start_player(script, false)?;
     while player.advance().is_some() {}
     let run = finished_run(player, script)?;
     Ok((run.now(), run.next_step()))
 }
 
-fn start_player(script: &Script) -> Result<ScriptPlayer, String> {
-    ScriptPlayer::new(script, Limits::default(), true).map_err(|why| why.message)
+/// Starts a run that may be as long as a session's.
+fn start_player(script: &Script, is_recorded: bool) -> Result<ScriptPlayer, String> {
+    let limits = Limits { steps: STEPS_MAX, ..Limits::default() };
+    ScriptPlayer::new(script, limits, is_recorded).map_err(|why| why.message)
 }
 
 /// Returns the finished run, or an error if it did not follow its script.
 fn finished_run(player: ScriptPlayer, script: &Script) -> Result<Box<dyn Run>, String> {
     let outcome = player.finish();
+    if outcome.steps >= STEPS_MAX {
+        return Err(format!(
+            "the run reaches its limit of {STEPS_MAX} steps at {}: let it end sooner",
+            outcome.time
+        ));
+    }
+
     // An invalid `expect` line is reported by `check`, and does not keep a saved lesson from opening.
     let is_invalid = |line| condition_errors(script).iter().any(|it| it.line == line);
 

@@ -115,7 +115,7 @@ pub(crate) fn read_with_all_errors(
 
     let mut errors = Vec::new();
     let mut is_skipping = false;
-    let missing = |(line, message)| ScriptError { line, column: 1, message };
+    let missing = |(line, message)| ScriptError::new(line, 1, message);
     let too_long = || {
         missing((
             1,

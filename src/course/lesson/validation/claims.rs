@@ -141,7 +141,7 @@ fn check_spotlights_and_buttons(card: &Card) -> Vec<ScriptError> {
 }
 
 fn error_at_line(line: usize, message: impl Into<String>) -> ScriptError {
-    ScriptError { line, column: 1, message: message.into() }
+    ScriptError::new(line, 1, message)
 }
 
 fn check_question(card: &Card, question: &Question) -> Vec<ScriptError> {

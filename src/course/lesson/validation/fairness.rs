@@ -117,7 +117,7 @@ pub fn giveaway_warnings(lesson: &Lesson) -> Vec<ScriptError> {
             () => return None,
         };
 
-        Some(ScriptError { line: choices[right].line, column: 1, message })
+        Some(ScriptError::new(choices[right].line, 1, message))
     };
 
     lesson.cards.iter().filter_map(warning).collect()

@@ -52,7 +52,7 @@ impl OutageFile {
     /// Checks that each dashboard and each list of actions fits on the page.
     pub(super) fn check_layout(&self) -> Result<(), ScriptError> {
         let briefing = &self.briefing;
-        let error = |line, message| Err(ScriptError { line, column: 1, message });
+        let error = |line, message| Err(ScriptError::new(line, 1, message));
         for (index, chart) in self.outage.charts.iter().enumerate().skip(CHARTS_PER_DASHBOARD_MAX) {
             if briefing.dashboard_of(index)
                 == briefing.dashboard_of(index - CHARTS_PER_DASHBOARD_MAX)

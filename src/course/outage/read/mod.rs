@@ -74,7 +74,7 @@ const DEFAULT_BUDGET_SECONDS: u64 = 43;
 /// Parses an outage file that uses any of `labs`.
 pub(crate) fn read(text: &str, labs: &[&'static Lab]) -> Result<OutageFile, ScriptError> {
     let parts = split_outage_lines(text, labs)?;
-    let at_lab = |message| ScriptError { line: parts.lab_line, column: 1, message };
+    let at_lab = |message| ScriptError::new(parts.lab_line, 1, message);
     let mut run = parts.setup.start().map_err(at_lab)?;
     while run.next_at() == Some(Time::ZERO) {
         run.skip();
@@ -82,7 +82,7 @@ pub(crate) fn read(text: &str, labs: &[&'static Lab]) -> Result<OutageFile, Scri
 
     let mut file = OutageFile::new(parts.setup, parts.hidden_lines, run.scene());
     for entry in &parts.keyword_lines {
-        let located = |message| ScriptError { line: entry.line, column: entry.column, message };
+        let located = |message| ScriptError::new(entry.line, entry.column, message);
         file.read_entry(entry).map_err(located)?;
     }
 
@@ -90,12 +90,12 @@ pub(crate) fn read(text: &str, labs: &[&'static Lab]) -> Result<OutageFile, Scri
     for entry in
         parts.keyword_lines.iter().filter(|it| matches!(it.keyword, "solution" | "attempt"))
     {
-        let located = |message| ScriptError { line: entry.line, column: entry.column, message };
+        let located = |message| ScriptError::new(entry.line, entry.column, message);
         file.read_plan(entry).map_err(located)?;
     }
 
     file.check_layout()?;
-    file.finish().map_err(|message| ScriptError { line: 1, column: 1, message: message.into() })
+    file.finish().map_err(|message| ScriptError::new(1, 1, message))
 }
 
 /// The contents of an outage file: the outage, its metadata and the question about its cause.

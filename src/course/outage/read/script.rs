@@ -47,7 +47,7 @@ pub(super) fn split_outage_lines(
 ) -> Result<OutageLines, ScriptError> {
     if text.len() > TEXT_MAX || clean::lines(text).count() > LINES_MAX {
         let message = format!("the outage is too long: at most {LINES_MAX} lines and 200 kB");
-        return Err(ScriptError { line: 1, column: 1, message });
+        return Err(ScriptError::new(1, 1, message));
     }
 
     // Give the extracted script one line for each line of the file, so that script errors report the file's line
@@ -57,7 +57,7 @@ pub(super) fn split_outage_lines(
     let mut lab_line = None;
     for line in clean::lines(text) {
         let words = line.words();
-        let error = |column, message| Err(ScriptError { line: line.number, column, message });
+        let error = |column, message| Err(ScriptError::new(line.number, column, message));
         let (first, rest) = match strip_bullet(&words) {
             [first, rest @ ..] if line.program_line().is_none() => (first, rest),
             _ => {
@@ -164,7 +164,7 @@ fn assign_script_lines(
 
 /// Converts a line's time to an absolute one, and stores that time in `previous`.
 fn with_absolute_time(line: Line, previous: &mut Time) -> Result<Line, ScriptError> {
-    let error = |message: String| Err(ScriptError { line: line.number, column: 1, message });
+    let error = |message: String| Err(ScriptError::new(line.number, 1, message));
     let time = match line.trigger {
         Trigger::At(time) if time < *previous => {
             return error("this time is earlier than that of the line before it".into());

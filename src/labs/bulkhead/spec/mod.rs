@@ -369,7 +369,7 @@ fn check_queue_wait_limit(world: &PathWorld, gateway: &PathNode<Bulkheads>) -> R
             "begun-in-time",
             tr!(
                 "work on request {number} started after a wait of {time}",
-                number = job.key.0,
+                number = job.key.serial(),
                 time = now.since(job.came)
             ),
         ),

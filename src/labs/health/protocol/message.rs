@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use faultline_kit::{Message, Syntax};
+use faultline_kit::{Message, Serial, Syntax};
 use faultline_sim::{NodeId, tr};
 
 /// The kind of health check.
@@ -76,29 +76,29 @@ pub enum Msg {
     },
     /// A query to the database.
     Query {
-        token: u64,
+        token: Serial,
     },
     /// The database's reply. `ok` is false if it refused the connection.
     Rows {
-        token: u64,
+        token: Serial,
         ok: bool,
     },
     /// `GET /health`. `depth` is this check's position in the chain of checks that caused it.
     Health {
-        token: u64,
+        token: Serial,
         depth: u64,
     },
     Status {
-        token: u64,
+        token: Serial,
         code: u64,
     },
     /// Asks a server for its CPU usage. Only the course's checker sends this, in `get_cpu_usage()`.
     Usage {
-        token: u64,
+        token: Serial,
     },
     /// The result of `get_cpu_usage()`, or `None` if it raised an exception.
     Used {
-        token: u64,
+        token: Serial,
         cpu: Option<u64>,
     },
     Restart {

@@ -10,7 +10,7 @@
 //! * `import requests` and `check_business_logic` exist unless a parameter removes them.
 //! * `trigger_alert` notifies the operator. An exception ends the loop.
 
-use faultline_kit::{NodeRole, fire};
+use faultline_kit::{NodeRole, Serial, fire};
 use faultline_sim::{Cx, NodeId, Time, exactly};
 
 use super::message::{Command, Fault, Msg, PageOutcome, Timer};
@@ -29,7 +29,7 @@ pub struct PrintedChecker {
     phase: CheckPhase,
     /// Whether a check of the current service has failed. The remaining checks still run.
     pub has_failed_check: bool,
-    request_token: u64,
+    request_token: Serial,
     next_server_index: usize,
 }
 
@@ -123,7 +123,7 @@ impl PrintedChecker {
             service_index: 0,
             phase: CheckPhase::Sleep,
             has_failed_check: false,
-            request_token: now.0,
+            request_token: Serial(now.0),
             next_server_index: 0,
         }
     }
@@ -141,7 +141,7 @@ impl PrintedChecker {
         self.service_index = index;
         self.phase = CheckPhase::Database;
         self.has_failed_check = false;
-        self.request_token += 1;
+        self.request_token.advance();
         fire!(cx, PrintedDatabase, node = self.services[index].node);
         cx.send(DATABASE, Msg::Query { token: self.request_token });
     }
@@ -166,7 +166,7 @@ impl PrintedChecker {
         }
 
         self.phase = CheckPhase::Dependency(index);
-        self.request_token += 1;
+        self.request_token.advance();
         fire!(cx, PrintedGet, dependency);
         cx.send(dependency, Msg::Health { token: self.request_token, depth: 1 });
         cx.set_timer(Timer::Get, exactly(cx.config().check_timeout()));
@@ -192,7 +192,7 @@ impl PrintedChecker {
 
     fn request_cpu_usage(&mut self, cx: &mut Cx<'_, Node>) {
         self.phase = CheckPhase::CpuUsage;
-        self.request_token += 1;
+        self.request_token.advance();
         let node = self.services[self.service_index].node;
         fire!(cx, PrintedAskUsage, node);
         cx.send(node, Msg::Usage { token: self.request_token });

@@ -1,6 +1,6 @@
 //! A server, which serves pages and answers health checks.
 
-use faultline_kit::{NodeRole, fire};
+use faultline_kit::{NodeRole, Serial, fire};
 use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
 use super::message::{Command, Fault, Msg, PageOutcome, Probe, Timer, expected_check_answer};
@@ -25,7 +25,7 @@ pub struct Server {
     /// Sequence number of the latest restart order.
     last_restart_order: u64,
     pending_work: Vec<PendingWork>,
-    last_token: u64,
+    last_token: Serial,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,7 +40,7 @@ pub enum ProcessState {
 /// A request or check that is waiting for the server's dependencies.
 #[derive(Clone, Copy, Debug)]
 struct PendingWork {
-    token: u64,
+    token: Serial,
     kind: WorkKind,
     started_at: Time,
     /// Number of dependencies that have not answered yet.
@@ -54,7 +54,7 @@ struct PendingWork {
 enum WorkKind {
     Page { number: u64 },
     Check { round: u64, probe: Probe },
-    Health { from: NodeId, token: u64, depth: u64 },
+    Health { from: NodeId, token: Serial, depth: u64 },
 }
 
 /// Maximum depth of cascading checks, so that a cycle of checks ends.
@@ -168,7 +168,7 @@ impl Server {
             started_at: since,
             last_restart_order: 0,
             pending_work: Vec::new(),
-            last_token: 0,
+            last_token: Serial::start(cx),
         }
     }
 
@@ -208,7 +208,7 @@ impl Server {
         }
 
         for work in std::mem::take(&mut self.pending_work) {
-            cx.cancel_timer(Timer::Work(work.token));
+            cx.cancel_timer(Timer::Work(work.token.count()));
         }
         self.last_restart_order = number;
         self.state = ProcessState::Starting;
@@ -263,7 +263,7 @@ impl Server {
         cx.send(BALANCER, Msg::Checked { round, probe, ok, answer });
     }
 
-    fn on_database_reply(&mut self, token: u64, ok: bool, cx: &mut Cx<'_, Node>) {
+    fn on_database_reply(&mut self, token: Serial, ok: bool, cx: &mut Cx<'_, Node>) {
         let Some(index) = self.pending_work.iter().position(|work| work.token == token) else {
             return fire!(cx, IgnoreLate::Dependency);
         };
@@ -312,7 +312,13 @@ impl Server {
         others
     }
 
-    fn on_health_request(&mut self, from: NodeId, token: u64, depth: u64, cx: &mut Cx<'_, Node>) {
+    fn on_health_request(
+        &mut self,
+        from: NodeId,
+        token: Serial,
+        depth: u64,
+        cx: &mut Cx<'_, Node>,
+    ) {
         let passes_on = cx.config().is_printed() || cx.config().has(Flaw::PassesChecksOn);
         if !passes_on || depth >= MAX_CHECK_CASCADE_DEPTH {
             fire!(cx, AnswerForItself::Server, from);
@@ -331,7 +337,7 @@ impl Server {
         }
     }
 
-    fn on_dependency_status(&mut self, token: u64, code: u64, cx: &mut Cx<'_, Node>) {
+    fn on_dependency_status(&mut self, token: Serial, code: u64, cx: &mut Cx<'_, Node>) {
         let Some(index) = self.pending_work.iter().position(|work| work.token == token) else {
             return fire!(cx, IgnoreLate::Dependency);
         };
@@ -348,7 +354,8 @@ impl Server {
 
     /// Handles the timeout of pending work.
     fn on_work_timeout(&mut self, token: u64, cx: &mut Cx<'_, Node>) {
-        let Some(index) = self.pending_work.iter().position(|work| work.token == token) else {
+        let Some(index) = self.pending_work.iter().position(|work| work.token.count() == token)
+        else {
             return;
         };
 
@@ -408,9 +415,8 @@ impl Server {
         kind: WorkKind,
         needs_database: bool,
         cx: &mut Cx<'_, Node>,
-    ) -> u64 {
-        self.last_token += 1;
-        let token = self.last_token;
+    ) -> Serial {
+        let token = self.last_token.advance();
         let started_at = cx.now();
         let database_ok = !needs_database;
         self.pending_work.push(PendingWork {
@@ -422,13 +428,13 @@ impl Server {
             database_ok,
         });
 
-        cx.set_timer(Timer::Work(token), exactly(cx.config().query_timeout()));
+        cx.set_timer(Timer::Work(token.count()), exactly(cx.config().query_timeout()));
         token
     }
 
     fn remove_pending_work(&mut self, index: usize, cx: &mut Cx<'_, Node>) -> PendingWork {
         let work = self.pending_work.remove(index);
-        cx.cancel_timer(Timer::Work(work.token));
+        cx.cancel_timer(Timer::Work(work.token.count()));
         work
     }
 }

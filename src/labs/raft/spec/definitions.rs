@@ -77,6 +77,10 @@ pub static INVARIANTS: &[Definition] = &[
 /// Conditions that can become true or false during a run.
 pub static GOALS: &[Definition] = &[
     Definition { name: "agreed", means: "A live majority of all servers follows one live leader." },
+    Definition {
+        name: "leader-has-majority",
+        means: "A live majority follows one live leader, which can exchange messages with a majority.",
+    },
     Definition { name: "one-leader", means: "Exactly one live server believes it is leader." },
     Definition { name: "no-leader", means: "No live server believes it is leader." },
     Definition {

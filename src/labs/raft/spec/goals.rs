@@ -17,6 +17,10 @@ pub(crate) fn evaluate_goal(spec: &RaftSpec, goal: &str, world: &World<Node>) ->
     let leaders = || live_servers(world).filter(|(_, server)| server.is_leader()).count();
     Some(match goal {
         "agreed" => spec.has_agreed_leader(),
+        "leader-has-majority" => {
+            let mut leader = live_servers(world).filter(|(id, _)| Some(*id) == spec.leader());
+            spec.has_agreed_leader() && leader.any(|(id, it)| reaches_majority(world, id, it))
+        }
         "one-leader" => leaders() == 1,
         "no-leader" => leaders() == 0,
         "two-believe" => leaders() > 1,
@@ -39,6 +43,11 @@ pub(crate) fn evaluate_goal(spec: &RaftSpec, goal: &str, world: &World<Node>) ->
         }),
         _ => return spec.job_monitor().holds(goal, world),
     })
+}
+
+pub(crate) fn reaches_majority(world: &World<Node>, id: NodeId, server: &Server) -> bool {
+    let is_connected = |peer: &NodeId| world.reaches(id, *peer) && world.reaches(*peer, id);
+    server.members.is_quorum(server.members.all_voters().iter().filter(is_connected).collect())
 }
 
 fn is_split_vote(world: &World<Node>) -> bool {

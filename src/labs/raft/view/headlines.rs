@@ -8,7 +8,7 @@ use faultline_sim::{Claim, Condition, NodeId, Outcome, RequestLog, Time, UserSta
 use crate::protocol::node::{Node, Role, Server, ServerSet};
 use crate::protocol::variants::Flaw;
 use crate::spec::RaftSpec;
-use crate::spec::goals::live_servers;
+use crate::spec::goals::{live_servers, reaches_majority};
 
 pub(crate) fn claims(spec: &RaftSpec, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
     if world.now() == Time::ZERO && world.nodes().count() < world.roster().ids().len() {
@@ -274,11 +274,6 @@ fn can_win(world: &World<Node>, candidate: NodeId, server: &Server, votes: Serve
     let breaks_voting_rules =
         world.config().has(Flaw::TwoVotes) || world.config().has(Flaw::VotesFromThePast);
     breaks_voting_rules || server.members.is_quorum(votes.union(supporters))
-}
-
-fn reaches_majority(world: &World<Node>, id: NodeId, server: &Server) -> bool {
-    let is_connected = |peer: &NodeId| world.reaches(id, *peer) && world.reaches(*peer, id);
-    server.members.is_quorum(server.members.all_voters().iter().filter(is_connected).collect())
 }
 
 /// Returns the servers that were leaders when they crashed or were paused.

@@ -35,10 +35,11 @@ pub fn facts(view: &Viewpoint<PathNode<Retrier>>) -> Option<Facts> {
         }
         (_, Some(Timer::Work)) if node.jobs.len() == 1 && keys.len() <= KEYS_MAX => {
             let job = node.jobs.values().next()?;
-            let tiles = keys.iter().map(|key| [key.0.to_string(), String::new(), String::new()]);
+            let tiles =
+                keys.iter().map(|key| [key.serial().to_string(), String::new(), String::new()]);
             Some(
                 view.facts("execute")
-                    .event(tr!("Idempotency key"), job.key.0)
+                    .event(tr!("Idempotency key"), job.key.serial().to_string())
                     .event(tr!("Attempt"), job.attempt)
                     .panel(tr!("Keys of the requests that you have executed"), tiles),
             )

@@ -482,7 +482,7 @@ fn check_calls(world: &RetryWorld, id: NodeId) -> Result<(), Broken> {
             let why = tr!(
                 "{id} makes attempt {attempt} for request {number}",
                 attempt = request.attempt,
-                number = request.key.0
+                number = request.key.serial()
             );
             return violation("attempts-bounded", why);
         }
@@ -490,7 +490,7 @@ fn check_calls(world: &RetryWorld, id: NodeId) -> Result<(), Broken> {
         if request.attempt > 1 && !id.is_client() && !config.each_layer {
             return violation(
                 "one-layer-retries",
-                tr!("{id} retries request {number}", number = request.key.0),
+                tr!("{id} retries request {number}", number = request.key.serial()),
             );
         }
     }

@@ -108,13 +108,13 @@ impl Mechanism for Shedder {
             };
         }
 
-        if let Some(k) = cx.config().throttle_multiplier() {
-            let share = self.throttle.drop_probability(k);
-            self.throttle.record_request(now);
-            if share > 0 && cx.pick(1_000_000) < share {
-                fire!(cx, HoldBack, percent = share / 10_000);
-                return Step::Answer(Outcome::Refused);
-            }
+        // Requests are counted even while throttling is off, like accepts, so that it can be turned on at any time.
+        let share =
+            cx.config().throttle_multiplier().map_or(0, |k| self.throttle.drop_probability(k));
+        self.throttle.record_request(now);
+        if share > 0 && cx.pick(1_000_000) < share {
+            fire!(cx, HoldBack, percent = share / 10_000);
+            return Step::Answer(Outcome::Refused);
         }
         call(SERVICE)
     }

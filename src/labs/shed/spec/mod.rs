@@ -314,7 +314,7 @@ impl AdmissionLog {
         {
             let why = tr!(
                 "work on request {number} started after a wait of {time}",
-                number = job.key.0,
+                number = job.key.serial(),
                 time = now.since(job.came)
             );
             return violation("served-fresh", why);

@@ -51,7 +51,7 @@ pub fn node_view(node: &Node) -> NodeView {
             role: msg!("client"),
             look: Look::Client,
             badge: msg!("field" => "rounds"),
-            fields: vec![Field::new("rounds", client.rounds_sent)],
+            fields: vec![Field::new("rounds", client.last_round.count())],
         },
     }
 }

@@ -1,6 +1,6 @@
 //! A machine and the process that it runs.
 
-use faultline_kit::{NodeRole, fire};
+use faultline_kit::{NodeRole, Serial, fire};
 use faultline_sim::{Cx, NodeId, Time, exactly, tr};
 
 use super::message::{Command, Fault, Incarnation, Msg, Timer};
@@ -286,7 +286,7 @@ impl Host {
 
     // ---- Requests ----
 
-    fn on_request(&mut self, client: NodeId, number: u64, cx: &mut Cx<'_, Node>) {
+    fn on_request(&mut self, client: NodeId, number: Serial, cx: &mut Cx<'_, Node>) {
         match self.process {
             Some(Process { state: ProcessState::Ready, partner_incarnation: tie, .. }) => {
                 let index = usize::from(self.me.number()) - 1;
@@ -312,7 +312,7 @@ impl Host {
         }
     }
 
-    fn serve_request(&self, client: NodeId, number: u64, cx: &mut Cx<'_, Node>) {
+    fn serve_request(&self, client: NodeId, number: Serial, cx: &mut Cx<'_, Node>) {
         fire!(cx, ServeRequest, number, client);
         cx.send(client, Msg::Reply { number, served: true });
     }

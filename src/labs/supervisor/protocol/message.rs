@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use faultline_kit::{Message, Syntax};
+use faultline_kit::{Message, Serial, Syntax};
 use faultline_sim::{NodeId, Span};
 
 /// Identifies one start of a process. The supervisor assigns increasing numbers.
@@ -45,22 +45,22 @@ pub enum Msg {
     },
     /// A client's request to a process, which answers with `Reply`.
     Request {
-        number: u64,
+        number: Serial,
     },
     Reply {
-        number: u64,
+        number: Serial,
         served: bool,
     },
     /// A process calls its session partner on behalf of a client. `Answer` reports whether the partner still knows the
     /// session.
     Call {
         client: NodeId,
-        number: u64,
+        number: Serial,
         incarnation: Incarnation,
     },
     Answer {
         client: NodeId,
-        number: u64,
+        number: Serial,
         known: bool,
     },
 }

@@ -1,6 +1,6 @@
 //! The lab's node type, and its two simple nodes: the client and the operator.
 
-use faultline_kit::{NodeRole, fire, roles};
+use faultline_kit::{NodeRole, Serial, fire, roles};
 use faultline_sim::{Cx, LinkSettings, NodeId, NodeView, Panel, Protocol, Span, exactly};
 
 use super::config::Config;
@@ -37,8 +37,8 @@ pub struct Operator {
 /// The client, which periodically sends a request to every process.
 #[derive(Clone, Debug)]
 pub struct Client {
-    /// Number of rounds of requests sent.
-    pub rounds_sent: u64,
+    /// The number of the latest round of requests.
+    pub last_round: Serial,
     /// The latest reply from each process.
     pub last_replies: Vec<ProcessReply>,
 }
@@ -47,7 +47,7 @@ pub struct Client {
 #[derive(Clone, Copy, Debug)]
 pub struct ProcessReply {
     pub from: NodeId,
-    pub request_number: u64,
+    pub request_number: Serial,
     pub was_served: bool,
 }
 
@@ -98,7 +98,7 @@ impl Protocol for Node {
             ('o', _) => Node::Operator(Operator { last_escalation: 0 }),
             _ => {
                 cx.set_timer(Timer::Ask, Span::ZERO..cx.config().request);
-                Node::Client(Client { rounds_sent: 0, last_replies: Vec::new() })
+                Node::Client(Client { last_round: Serial::start(cx), last_replies: Vec::new() })
             }
         }
     }
@@ -184,8 +184,7 @@ impl NodeRole<Node> for Client {
 
 impl Client {
     fn send_requests(&mut self, cx: &mut Cx<'_, Node>) {
-        self.rounds_sent += 1;
-        let number = self.rounds_sent;
+        let number = self.last_round.advance();
         fire!(cx, AskService, number);
         for worker in cx.all('w').to_vec() {
             cx.send(worker, Msg::Request { number });

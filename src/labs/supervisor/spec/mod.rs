@@ -7,7 +7,7 @@ pub mod outage;
 use std::ops::Range;
 use std::rc::Rc;
 
-use faultline_kit::{Definition, goals};
+use faultline_kit::{Definition, Serial, goals};
 use faultline_picture::{Drawing, drawing};
 use faultline_sim::panel::{Mark, Scale};
 use faultline_sim::stage::Stage;
@@ -244,12 +244,12 @@ impl Spec<Node> for SupervisorSpec {
         let asks = world.fired().any(|rule| rule == Rule::AskService);
         let count = self.workers.len() as u64;
         for (index, worker) in self.workers.iter().enumerate() {
-            let id = |number: u64| number * count + index as u64;
+            let id = |number: Serial| number.0 * count + index as u64;
             let is_starting =
                 worker.last_served_at.is_none() && self.served_recently(worker, world);
             if asks && !is_starting {
                 log.send(
-                    Request::new(id(client.rounds_sent), request_timeout(world))
+                    Request::new(id(client.last_round), request_timeout(world))
                         .client(index)
                         .gives_up(),
                 );
@@ -489,7 +489,7 @@ impl SupervisorSpec {
         if world.fired().any(|rule| rule == Rule::AskService) {
             for worker in &mut self.workers {
                 let unanswered =
-                    std::mem::replace(&mut worker.pending_request, client.rounds_sent) > 0;
+                    std::mem::replace(&mut worker.pending_request, client.last_round.0) > 0;
                 self.failed_requests += u64::from(unanswered);
             }
         }
@@ -501,7 +501,7 @@ impl SupervisorSpec {
         };
 
         let worker = self.workers.iter_mut().find(|worker| worker.node == from);
-        if let Some(worker) = worker.filter(|worker| worker.pending_request == number) {
+        if let Some(worker) = worker.filter(|worker| worker.pending_request == number.0) {
             worker.pending_request = 0;
             if served {
                 worker.last_served_at = Some(now);

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use faultline_kit::Syntax;
+use faultline_kit::{Serial, Syntax};
 use faultline_sim::{Message, NodeId};
 
 /// A member's status, as another member sees it.
@@ -48,10 +48,10 @@ pub struct Msg {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum MessageKind {
     /// A probe, to be acknowledged with the same sequence number.
-    Ping(u64),
-    Ack(u64),
+    Ping(Serial),
+    Ack(Serial),
     /// Asks the receiver to probe the given node. The number is the sequence number of the sender's own probe.
-    PingReq(u64, NodeId),
+    PingReq(Serial, NodeId),
     /// Tells the receiver that the sender is up. Only the all-to-all detector sends heartbeats.
     Heartbeat,
 }

@@ -4,7 +4,7 @@ use faultline_kit::detection::beat::Beat;
 use faultline_kit::detection::pairs::Opinion;
 use faultline_kit::detection::suspicion::Suspicion;
 use faultline_kit::detection::{next_beat_within, remaining_wait};
-use faultline_kit::{fire, seeded_bug};
+use faultline_kit::{Serial, fire, seeded_bug};
 use faultline_sim::{
     Cx, Field, LinkSettings, Look, NodeId, NodeView, Protocol, Time, exactly, msg,
 };
@@ -28,9 +28,9 @@ pub struct Node {
     probe: Option<Probe>,
     /// Probes sent on behalf of other members, each as (this node's sequence number, the requester, the requester's
     /// sequence number).
-    relayed_probes: Vec<(u64, NodeId, u64)>,
+    relayed_probes: Vec<(Serial, NodeId, Serial)>,
     /// Sequence number of the last ping.
-    last_sequence_number: u64,
+    last_sequence_number: Serial,
     /// Number of periods since the last attempt to reach a failed member.
     periods_since_ping_to_failed: u64,
     /// Updates to gossip, each with the number of times it has been sent.
@@ -53,7 +53,7 @@ pub struct Member {
 #[derive(Clone, Copy, Debug)]
 struct Probe {
     target: NodeId,
-    sequence_number: u64,
+    sequence_number: Serial,
 }
 
 /// State that survives a crash. The incarnation is saved so that a restarted node can override earlier claims about
@@ -100,7 +100,7 @@ impl Protocol for Node {
             probe_order: Vec::new(),
             probe: None,
             relayed_probes: Vec::new(),
-            last_sequence_number: 0,
+            last_sequence_number: Serial::start(cx),
             periods_since_ping_to_failed: 0,
             gossip_queue: Vec::new(),
             timer_settings: cx.config().timer_settings(),
@@ -267,8 +267,7 @@ impl Node {
         }
 
         if let Some(target) = self.next_target(cx) {
-            self.last_sequence_number += 1;
-            let number = self.last_sequence_number;
+            let number = self.last_sequence_number.advance();
             self.probe = Some(Probe { target, sequence_number: number });
             fire!(cx, Probe, target);
             self.send_with_gossip(target, MessageKind::Ping(number), cx);
@@ -319,17 +318,17 @@ impl Node {
 
         let index = cx.pick(failed.len() as u64) as usize;
         let target = failed[index];
-        self.last_sequence_number += 1;
+        let number = self.last_sequence_number.advance();
         fire!(cx, Knock, target);
-        self.send_with_gossip(target, MessageKind::Ping(self.last_sequence_number), cx);
+        self.send_with_gossip(target, MessageKind::Ping(number), cx);
     }
 
-    fn on_ping(&mut self, from: NodeId, number: u64, cx: &mut Cx<'_, Node>) {
+    fn on_ping(&mut self, from: NodeId, number: Serial, cx: &mut Cx<'_, Node>) {
         fire!(cx, Answer, from);
         self.send_with_gossip(from, MessageKind::Ack(number), cx);
     }
 
-    fn on_ack(&mut self, from: NodeId, number: u64, cx: &mut Cx<'_, Node>) {
+    fn on_ack(&mut self, from: NodeId, number: Serial, cx: &mut Cx<'_, Node>) {
         if self.probe.is_some_and(|probe| probe.sequence_number == number) {
             self.probe = None;
             cx.cancel_timer(Timer::Answer);
@@ -370,12 +369,11 @@ impl Node {
     fn on_ping_req(
         &mut self,
         from: NodeId,
-        requester_number: u64,
+        requester_number: Serial,
         target: NodeId,
         cx: &mut Cx<'_, Node>,
     ) {
-        self.last_sequence_number += 1;
-        let number = self.last_sequence_number;
+        let number = self.last_sequence_number.advance();
         if self.relayed_probes.len() == RELAYED_PROBES_MAX {
             self.relayed_probes.remove(0);
         }
@@ -402,7 +400,10 @@ impl Node {
             fire!(cx, IgnoreOldNews::Heartbeat, from);
             let incarnation = self.incarnation;
             let updates = vec![update];
-            return cx.send(from, Msg { kind: MessageKind::Ping(0), incarnation, updates });
+            return cx.send(
+                from,
+                Msg { kind: MessageKind::Ping(Serial::default()), incarnation, updates },
+            );
         }
 
         member.last_heartbeat = cx.now();

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use faultline_kit::Serial;
 use faultline_sim::world::StepKind;
 use faultline_sim::{Condition, NodeId, Span, Time, World};
 
@@ -44,7 +45,7 @@ pub enum PingResult {
 pub struct IndirectProbe {
     pub prober: NodeId,
     pub target: NodeId,
-    sequence_number: u64,
+    sequence_number: Serial,
     started_at: Time,
     /// The members that were asked to probe the target, each with a flag that says whether it has forwarded the
     /// target's answer.

@@ -83,6 +83,14 @@ fn a_coordinator_that_saves_only_its_last_decision_fails_with_some_seed() {
 }
 
 #[test]
+fn a_program_that_raises_an_exception_by_its_expired_name_fails() {
+    let report = report("retry-without-harm", include_str!("programs/retry-raises-after-loop.py"));
+    let error =
+        report.main_failure().and_then(|it| it.error.as_ref()).expect("it stops").to_string();
+    assert!(error.starts_with("line 9: UnboundLocalError"), "{error}");
+}
+
+#[test]
 fn a_program_fails_the_goal_that_measures_its_harm() {
     for (id, program, goal) in [
         ("retry-without-harm", include_str!("programs/retry-no-pause-on-timeout.py"), 4),

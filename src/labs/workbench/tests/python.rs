@@ -90,6 +90,8 @@ fn python_errors_include_a_line_number() {
         ("x = [1]\nwhile True:\n    x = x + x", "line 3: MemoryError: "),
         ("x = [1]\nwhile True:\n    x.extend(x)", "line 3: MemoryError: "),
         ("x = 'a'\nwhile True:\n    x = f'{x}{x}'", "line 3: MemoryError: "),
+        ("random.randint(0.15, 0.3)", "line 1: ValueError: non-integer arg 1"),
+        ("try:\n    1 / 0\nexcept Exception as e:\n    [][0]\n    x = 1", "line 4: IndexError"),
         ("import math\nmath.log(0)", "line 2: ValueError: "),
         ("from time import (\n  sleep,\n)\n1 / 0", "line 4: ZeroDivisionError"),
         ("time.sleep(1e300)", "none"),
@@ -105,6 +107,22 @@ fn python_errors_include_a_line_number() {
     let wrong: Vec<_> =
         results.iter().filter(|(_, expected, error)| !error.starts_with(expected)).collect();
     assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn programs_that_are_deep_once_lowered_stop_with_a_short_error() {
+    let programs = [
+        format!("with {}a:\n    pass", "a,".repeat(30_000)),
+        format!("print({})", "**a,".repeat(18_000)),
+        format!("class A:\n{} def f(): pass", " @a\n".repeat(18_000)),
+        format!("x = (1 {})", "for a,b in c ".repeat(6_000)),
+        format!("import {}", "a".repeat(90_000)),
+    ];
+
+    for text in programs {
+        let error = program_error(&text);
+        assert!(error.starts_with("line ") && error.len() < 700, "{}: {error}", &text[..20]);
+    }
 }
 
 #[test]

@@ -107,7 +107,7 @@ impl Batch {
         seeds: u64,
         limits: Limits,
     ) -> Result<Batch, ScriptError> {
-        let refuse = |message| ScriptError { line: 1, column: 1, message };
+        let refuse = |message| ScriptError::new(1, 1, message);
         if seeds == 0 || seeds > SEEDS_MAX {
             return Err(refuse(tr!("the number of seeds must be from 1 to {SEEDS_MAX}")));
         }
@@ -147,7 +147,7 @@ impl Batch {
         let mut setups = vec![script.setup.clone()];
         setups.extend(others);
         let all = sweep.setups(&setups);
-        let mut all = all.map_err(|message| ScriptError { line: 1, column: 1, message })?;
+        let mut all = all.map_err(|message| ScriptError::new(1, 1, message))?;
         let others = all.split_off(1);
         let script = Script { setup: all.swap_remove(0), ..script };
         let batch = Batch::new(script, others, measures, seeds, limits)?;

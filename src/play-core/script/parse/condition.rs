@@ -66,15 +66,12 @@ pub(super) fn parse_condition(
     };
 
     match first.text {
-        "not" => match parse_condition(&words[1..], end_column(&words[..1]), lab)? {
-            Condition::Sent { .. } | Condition::Not(_) => {
-                error_at_column(words[1].column, "expected a goal or a selector after `not`")
+        "not" => match words.get(1) {
+            Some(next) if ["not", "sent"].contains(&next.text) => {
+                error_at_column(next.column, "expected a goal or a selector after `not`")
             }
-            inner @ (Condition::Means(..)
-            | Condition::MeansSome(_)
-            | Condition::Goal(_)
-            | Condition::Verdict(_)
-            | Condition::Shows(..)) => Ok(Condition::Not(Box::new(inner))),
+            _ => parse_condition(&words[1..], end_column(&words[..1]), lab)
+                .map(|inner| Condition::Not(Box::new(inner))),
         },
         "sent" => MessagePattern::parse(words, |name| parse_party(name, lab)).map(compat::sent),
         _ => parse_declared_condition(words, lab).or_else(|error| {

@@ -78,7 +78,7 @@ pub(super) fn parse_script(text: &str, labs: &[&'static Lab]) -> Result<Script, 
             }
             Some(Script { digest: Some(_), .. }) => {
                 let message = "nothing may follow the digest".to_string();
-                return Err(ScriptError { line: number, column: first.column, message });
+                return Err(ScriptError::new(number, first.column, message));
             }
             Some(script) => {
                 // Look for `digest` in the first two words, because a list marker such as `-` may precede it.
@@ -115,11 +115,7 @@ fn finish_script(
             && let Err(error) = (designer.check)(&text)
         {
             let (line, indent) = program.origins[error.line.clamp(1, program.origins.len()) - 1];
-            return Err(ScriptError {
-                line,
-                column: indent + error.column,
-                message: error.message,
-            });
+            return Err(ScriptError::new(line, indent + error.column, error.message));
         }
 
         script.setup.set_program(&text).map_err(error_at_start)?;
@@ -127,7 +123,7 @@ fn finish_script(
 
     let Some(error) = action_error else { return Ok(script) };
     let message = design::fill_in_part(&error.message, &script.setup).unwrap_or(error.message);
-    Err(ScriptError { message, ..error })
+    Err(ScriptError::new(error.line, error.column, message))
 }
 
 /// The lines of a script that belong to its program or design.
@@ -146,12 +142,12 @@ impl ProgramLines {
 }
 
 fn error_at_start(message: String) -> ScriptError {
-    ScriptError { line: 1, column: 1, message }
+    ScriptError::new(1, 1, message)
 }
 
 impl ParseError {
     pub fn on_line(self, line: usize) -> ScriptError {
-        ScriptError { line, column: self.column, message: self.message }
+        ScriptError::new(line, self.column, self.message)
     }
 }
 

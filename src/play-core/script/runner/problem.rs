@@ -1,6 +1,7 @@
 //! The ways in which a run can deviate from its script.
 
 use faultline_kit::Run;
+use faultline_sim::quotation::abridge;
 use faultline_sim::{StepIndex, Time};
 use serde::Serialize;
 
@@ -44,5 +45,5 @@ pub(super) fn problem_at_position(
     message: String,
     run: &dyn Run,
 ) -> Problem {
-    Problem { kind, line, step: run.next_step(), time: run.now(), message }
+    Problem { kind, line, step: run.next_step(), time: run.now(), message: abridge(&message) }
 }

@@ -24,6 +24,7 @@ use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use crate::share::embed::Embed;
 use faultline_kit::{Lab, Scenario, Setup};
 use faultline_sim::language::translate;
+use faultline_sim::quotation::abridge;
 use faultline_sim::{Span, StepIndex, msg, tr, trn};
 
 use crate::script::{
@@ -294,6 +295,7 @@ impl Link {
             reading.link.digest = None;
         }
         reading.drop_lines_after_stop();
+        reading.notices.iter_mut().for_each(|notice| *notice = abridge(notice));
         reading
     }
 }

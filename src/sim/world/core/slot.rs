@@ -12,6 +12,7 @@ pub struct Slot {
     pub id: NodeId,
     /// Whether the node has ever started.
     pub started: bool,
+    pub restart_count: u64,
     pub condition: Condition,
     /// The pending timers. `Nodes` stores their kinds at the same indices.
     pub timers: Vec<PendingTimer>,
@@ -73,6 +74,7 @@ impl Slot {
         Slot {
             id,
             started: false,
+            restart_count: 0,
             condition: Condition::Up,
             timers: Vec::new(),
             clock: Clock::default(),

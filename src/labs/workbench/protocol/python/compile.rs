@@ -5,6 +5,7 @@ use std::cell::{OnceCell, RefCell};
 use std::collections::VecDeque;
 use std::rc::Rc;
 
+use faultline_sim::quotation::abridge;
 use monty::MontyRun;
 use monty_types::{AssertMessageAnnotations, CompileOptions, MontyException};
 use ruff_python_ast::Stmt;
@@ -182,7 +183,7 @@ fn map_error(error: &MontyException, lines: &[(usize, usize)], end: usize) -> Fa
         " and no __dict__ for setting new attributes",
         "; keep the value in a variable, a dictionary or an object of your own class",
     );
-    Failure { frames, message: super::truncate_text(&message, 1_000) }
+    Failure { frames, message: abridge(&message) }
 }
 
 /// Returns a warning if a function's name is probably a misspelling of a function that the runtime calls, such as

@@ -1,5 +1,4 @@
-//! Parses a learner's source. Expression depth is limited, so that the recursive passes that follow cannot overflow the
-//! stack.
+//! Parses a learner's source. Its depth is limited, so that the recursive passes that follow cannot overflow the stack.
 
 use ruff_python_ast::token::TokenKind;
 use ruff_python_ast::{Stmt, Suite};
@@ -11,6 +10,9 @@ use super::lower::syntax::{AstNode, inspect_all};
 
 /// Maximum number of operators on any path from the root of an expression's syntax tree to a leaf.
 const OPERATOR_CHAIN_MAX: usize = 400;
+
+/// Maximum depth of nested blocks, as in CPython.
+const NESTED_BLOCKS_MAX: usize = 100;
 
 /// The offsets at which the lines of a text begin.
 pub struct LineIndex(Vec<usize>);
@@ -30,10 +32,7 @@ impl LineIndex {
 /// Parses a program. Names that start with two underscores are mangled as Python does for private names, so that they
 /// cannot collide with the runtime's names.
 pub fn parse(text: &str) -> Result<(Suite, LineIndex), Failure> {
-    if let Some(line) = find_overlong_expression(text) {
-        let message = "SyntaxError: this expression is too long; split it into several statements";
-        return Err(Failure::at(line, message.into()));
-    }
+    check_depth(text)?;
 
     let read = |text: &str| {
         parse_module(text).map_err(|error| {
@@ -76,41 +75,73 @@ pub fn parse(text: &str) -> Result<(Suite, LineIndex), Failure> {
     Ok((read(&renamed)?.into_suite(), LineIndex::new(&renamed)))
 }
 
-/// Returns the line of the first expression whose syntax tree may be too deep. The parser only limits the nesting of
-/// brackets, not chains of operators.
-fn find_overlong_expression(text: &str) -> Option<usize> {
+/// The operators inside an open bracket, or in a statement outside all brackets.
+#[derive(Default)]
+struct Level {
+    /// Number of operators since the last comma.
+    current: usize,
+    /// Maximum number of operators between any two earlier commas.
+    longest: usize,
+    /// Whether a `for` awaits its `in`. A comma between them ends no expression.
+    is_in_target: bool,
+}
+
+/// Fails at the first line whose syntax tree may be too deep. The parser does not limit what only becomes deep when
+/// it is lowered: chains of operators, clauses of a generator, and items of a `with`.
+fn check_depth(text: &str) -> Result<(), Failure> {
     let mut lexer = lexer::lex(text, Mode::Module);
-    // For each open bracket: the number of operators since the last comma, and the maximum number between any two
-    // earlier commas.
-    let mut levels = vec![(0, 0)];
+    let mut levels = vec![Level::default()];
     let mut line = 1;
+
+    // How many blocks each open indentation and the latest statement open. Each item of a `with` opens one.
+    let mut indentations = Vec::new();
+    let mut opened_blocks = 1;
+    let mut is_with = false;
 
     loop {
         let token = lexer.next_token();
         let depth = levels.len() - 1;
+        let level = &mut levels[depth];
         match token {
-            TokenKind::EndOfFile => return None,
+            TokenKind::EndOfFile => return Ok(()),
             TokenKind::Newline => {
-                levels = vec![(0, 0)];
+                levels = vec![Level::default()];
                 line += 1;
+                is_with = false;
             }
             TokenKind::NonLogicalNewline => line += 1,
-            TokenKind::Lpar | TokenKind::Lsqb | TokenKind::Lbrace => levels.push((1, 0)),
+            TokenKind::Indent => indentations.push(std::mem::replace(&mut opened_blocks, 1)),
+            TokenKind::Dedent => _ = indentations.pop(),
+            TokenKind::With => (is_with, opened_blocks) = (true, 1),
+            TokenKind::Lpar | TokenKind::Lsqb | TokenKind::Lbrace => {
+                levels.push(Level { current: 1, ..Level::default() })
+            }
             TokenKind::Rpar | TokenKind::Rsqb | TokenKind::Rbrace if depth > 0 => {
-                let (last, most) = levels.remove(depth);
-                levels[depth - 1].0 += last.max(most).max(1);
+                let closed = levels.remove(depth);
+                levels[depth - 1].current += closed.current.max(closed.longest).max(1);
             }
+            TokenKind::Comma if level.is_in_target => {}
             TokenKind::Comma | TokenKind::Semi => {
-                levels[depth] = (0, levels[depth].0.max(levels[depth].1));
+                level.longest = level.longest.max(std::mem::take(&mut level.current));
+                opened_blocks += usize::from(is_with && depth <= 1);
             }
-            _ if token.is_operator() || token.is_keyword() => levels[depth].0 += 1,
+            _ if token.is_operator() || token.is_keyword() => {
+                level.current += 1;
+                if matches!(token, TokenKind::For | TokenKind::In) {
+                    level.is_in_target = token == TokenKind::For;
+                }
+            }
             _ => {}
         }
 
+        let error = |problem| Err(Failure::at(line, format!("SyntaxError: {problem}")));
+        if indentations.iter().sum::<usize>() + opened_blocks > NESTED_BLOCKS_MAX {
+            return error("too many nested blocks; move some of them into a function");
+        }
         if levels.len() > OPERATOR_CHAIN_MAX
-            || levels.iter().map(|level| level.0).sum::<usize>() > OPERATOR_CHAIN_MAX
+            || levels.iter().map(|level| level.current).sum::<usize>() > OPERATOR_CHAIN_MAX
         {
-            return Some(line);
+            return error("this expression is too long; split it into several statements");
         }
     }
 }

@@ -7,7 +7,7 @@ use super::facts::ProgramFacts;
 use super::operators::{lower_slices, operator_method_name};
 use super::syntax::{
     TemporaryNames, call_expr, expr_from_template, name_expr, rewrite_statements,
-    stmts_from_template, string_expr,
+    stmts_from_template, string_expr, unbound_variable,
 };
 
 pub fn lower(body: &mut Suite, facts: &ProgramFacts, temporaries: &TemporaryNames) {
@@ -51,9 +51,29 @@ pub fn lower(body: &mut Suite, facts: &ProgramFacts, temporaries: &TemporaryName
                 lowered.origin = it.range;
                 lowered.lower_assignment(*it.name, name_expr("__builtin_object"));
             }
+            Stmt::FunctionDef(mut it) => {
+                mark_unbound_locals(&mut it.body);
+                lowered.body.push(Stmt::FunctionDef(it));
+            }
             _ => lowered.body.push(stmt),
         }
         lowered.body
+    });
+}
+
+/// Makes a function's deleted local variables raise `UnboundLocalError` instead of `NameError`.
+fn mark_unbound_locals(body: &mut Suite) {
+    let mut globals = Vec::new();
+    rewrite_statements(body, &mut |mut stmt, _| {
+        globals.extend(stmt.as_global_stmt().into_iter().flat_map(|it| it.names.clone()));
+
+        let is_local = |name: &str| globals.iter().all(|global| global.as_str() != name);
+        if unbound_variable(&stmt).is_some_and(is_local)
+            && let Stmt::Assign(it) = &mut stmt
+        {
+            *it.value = name_expr("__UNBOUND");
+        }
+        [stmt].into()
     });
 }
 

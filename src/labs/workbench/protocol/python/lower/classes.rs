@@ -27,7 +27,7 @@ fn lower_method(mut function: StmtFunctionDef, temporaries: &TemporaryNames) -> 
     let origin = function.range;
     let own = name_expr(&function.name);
     let mut lowered = Suite::new();
-    let mut decorated = own.clone();
+    let mut applied = Vec::new();
 
     let decorators = std::mem::take(&mut function.decorator_list);
     // `@x.setter` has to be evaluated before `def x` replaces the property.
@@ -40,12 +40,13 @@ fn lower_method(mut function: StmtFunctionDef, temporaries: &TemporaryNames) -> 
             std::slice::from_ref(&decorator.expression),
             vec![],
         ));
-        decorated = call_expr(&variable, [decorated]);
+        applied.push(name_expr(&variable));
     }
 
     lowered.push(Stmt::FunctionDef(function));
     if !decorators.is_empty() {
-        lowered.extend(stmts_from_template(origin, "_0 = _1", &[own, decorated], vec![]));
+        let parts = [own, list_expr(applied)];
+        lowered.extend(stmts_from_template(origin, "_0 = __decorated(_0, _1)", &parts, vec![]));
     }
     lowered
 }

@@ -40,12 +40,13 @@ fn merge_handlers(stmt: &mut StmtTry, temporaries: &TemporaryNames) {
     let error = temporaries.fresh_name();
     let mut cases = Vec::new();
     for ExceptHandler::ExceptHandler(handler) in std::mem::take(&mut stmt.handlers) {
-        let mut body = Suite::new();
+        let mut body = handler.body;
         if let Some(bound) = &handler.name {
             let parts = [store_target(bound), name_expr(&error)];
-            body = stmts_from_template(handler.range, "_0 = _1", &parts, vec![]);
+            let template = "_0 = _1\ntry: BLOCK0\nfinally: _0 = __DELETED";
+            body = stmts_from_template(handler.range, template, &parts, vec![body]);
         }
-        body.extend(handler.body);
+
         let class =
             handler.type_.map_or_else(|| name_expr("__native_BaseException"), |class| *class);
         cases.push((handler.range, Some(call_expr("__matches", [name_expr(&error), class])), body));

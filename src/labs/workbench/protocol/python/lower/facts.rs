@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use ruff_python_ast::{Expr, ExprContext, Parameters, Stmt};
 
 use super::imports::PRELOADED_MODULES;
-use super::syntax::{AstNode, inspect_all};
+use super::syntax::{AstNode, inspect_all, unbound_variable};
 use crate::protocol::python::library;
 
 type Names = BTreeSet<String>;
@@ -149,6 +149,8 @@ impl ProgramFacts {
     }
 
     fn add_statement(&mut self, stmt: &Stmt) {
+        self.deleted_variables.extend(unbound_variable(stmt).map(str::to_string));
+
         match stmt {
             Stmt::FunctionDef(function) => {
                 let is_decorated = !function.decorator_list.is_empty();

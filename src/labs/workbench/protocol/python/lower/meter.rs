@@ -7,7 +7,7 @@ use super::iteration::comprehension_clauses;
 use super::syntax::{
     AstNode, as_identifier, expr_from_template, inspect, inspect_own_expressions,
     is_generated_name, nested_blocks, rewrite_expressions, rewrite_statements, stmts_from_template,
-    take_expr,
+    take_expr, unbound_variable,
 };
 use crate::protocol::python::source::LineIndex;
 
@@ -29,7 +29,7 @@ pub fn insert_line_tracking(body: &mut Suite, lines: &LineIndex) {
         });
 
         let mut marked = Suite::new();
-        if is_marked && !in_class {
+        if is_marked && !in_class && unbound_variable(&stmt).is_none() {
             let template = format!("__line[0] = {}", lines.line_number(stmt.start()));
             marked = stmts_from_template(stmt.range(), &template, &[], vec![]);
         }

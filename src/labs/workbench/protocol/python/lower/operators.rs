@@ -5,7 +5,7 @@ use ruff_python_ast::{CmpOp, Expr, ExprCompare, Keyword, Operator, Stmt, Suite, 
 use super::facts::ProgramFacts;
 use super::iteration::comprehension_clauses;
 use super::syntax::{
-    TemporaryNames, call_expr, expr_from_template, name_expr, rewrite_expressions,
+    TemporaryNames, call_expr, expr_from_template, list_expr, name_expr, rewrite_expressions,
     rewrite_statements, string_expr, take_expr, wrap_in_call,
 };
 
@@ -99,15 +99,12 @@ fn meter_collection_literal(expr: &mut Expr) {
             let is_unpacked = |keyword: &Keyword| keyword.arg.is_none();
             let (unpacked, named): (Vec<_>, Vec<_>) =
                 std::mem::take(&mut it.arguments.keywords).into_iter().partition(is_unpacked);
-            let merged = unpacked.into_iter().reduce(|mut first, second| {
-                first.value = call_expr("__or", [take_expr(&mut first.value), second.value]);
-                first
-            });
 
             it.arguments.keywords.extend(named);
-            if let Some(mut merged) = merged {
-                wrap_in_call(&mut merged.value, "__made");
-                it.arguments.keywords.push(merged);
+            if let Some(first) = unpacked.first().cloned() {
+                let value =
+                    call_expr("__merged", [list_expr(unpacked.into_iter().map(|it| it.value))]);
+                it.arguments.keywords.push(Keyword { value, ..first });
             }
         }
         _ => {}

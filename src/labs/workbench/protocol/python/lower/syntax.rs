@@ -35,6 +35,13 @@ pub fn as_identifier(expr: &Expr) -> Option<&str> {
     expr.as_name_expr().map(|name| name.id.as_str())
 }
 
+/// Returns the variable that a generated statement unbinds, if it is such a statement.
+pub fn unbound_variable(stmt: &Stmt) -> Option<&str> {
+    let assign = stmt.as_assign_stmt()?;
+    let is_unbinding = matches!(as_identifier(&assign.value), Some("__DELETED" | "__UNBOUND"));
+    as_identifier(&assign.targets[0]).filter(|_| is_unbinding)
+}
+
 /// Builds a reference to a variable.
 pub fn name_expr(id: &str) -> Expr {
     Expr::Name(ExprName {

@@ -18,14 +18,22 @@ def uniform(a, b):
     return a + (b - a) * random()
 
 
+def _whole(number, name):
+    if number != int(number):
+        raise ValueError(f"non-integer {name} for randrange()")
+    return int(number)
+
+
 def randint(a, b):
+    a = _whole(a, "arg 1")
+    b = _whole(b, "stop")
     if b < a:
         raise ValueError(f"empty range for randint({a}, {b})")
     return a + int(random() * (b - a + 1))
 
 
 def randrange(*bounds):
-    numbers = range(*bounds)
+    numbers = range(*[_whole(bound, name) for bound, name in zip(bounds, ["arg 1", "stop", "step"])])
     if len(numbers) == 0:
         raise ValueError("empty range for randrange()")
     return choice(numbers)

@@ -22,6 +22,9 @@ def __builtin_round(number, ndigits=None):
     result = __special(number, "__round__", *([] if ndigits is None else [ndigits]))
     if result is not NotImplemented:
         return result
+    if type(number) is float and type(ndigits) is int and ndigits >= 0:
+        # The interpreter scales the number first, which loses its last digits.
+        return float(f"{number:.{min(ndigits, 400)}f}")
     return round(number) if ndigits is None else round(number, max(-1300, min(ndigits, 1300)))
 
 

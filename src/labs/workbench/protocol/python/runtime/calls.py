@@ -227,6 +227,13 @@ __CONSTRUCTORS = {
 }
 
 
+# Applies a method's decorators, innermost first.
+def __decorated(method, decorators):
+    for decorator in decorators:
+        method = decorator(method)
+    return method
+
+
 # Takes the place of a function until its `def` has run.
 def __undefined(name):
     def fail(*args, **kwargs):

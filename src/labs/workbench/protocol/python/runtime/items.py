@@ -77,13 +77,16 @@ def __delitem(owner, key):
         raise TypeError(f"'{kind.__name__}' object doesn't support item deletion")
 
 
-# The value of a variable or attribute after `del`.
+# The value of a global variable or an attribute after `del`, and that of a local variable.
 __DELETED = []
+__UNBOUND = []
 
 
 def __defined(value, name):
     if value is __DELETED:
         raise NameError(f"name '{name}' is not defined")
+    if value is __UNBOUND:
+        raise UnboundLocalError(f"cannot access local variable '{name}' where it is not associated with a value")
     return value
 
 

@@ -20,10 +20,20 @@ def __operator(name, apply):
     def operate(a, b):
         if type(a) in __NUMBERS and type(b) in __NUMBERS:
             result = apply(a, b)
-            return result if -4611686018427387904 < result < 4611686018427387904 else __made(result)
+            return result if -4611686018427387904 < result < 4611686018427387904 else __large(result, name, a, b)
         return __operate(name, apply, a, b)
 
     return operate
+
+
+# Checks a large result of an operator on two numbers. The interpreter turns what overflows into infinity.
+def __large(result, name, a, b):
+    if type(result) is float:
+        if max([__bit_length(it) if type(it) is int else 0 for it in (a, b)]) > 1024 and float in (type(a), type(b)):
+            raise OverflowError("int too large to convert to float")
+        if name == "pow" and result - result != 0 and a - a == b - b:
+            raise OverflowError("Numerical result out of range")
+    return __made(result)
 
 
 def __operate(name, apply, a, b):
@@ -118,6 +128,14 @@ def __update(name, operate, a, b):
         a.extend(result) if kind is list else a.update(result)
         return a
     return result
+
+
+# Merges the `**` arguments of a call.
+def __merged(mappings):
+    merged = mappings[0]
+    for mapping in mappings[1:]:
+        merged = __or(merged, mapping)
+    return __made(merged)
 
 
 def __extend(items, more):
