@@ -103,7 +103,7 @@ impl Package<'_> {
         let texts = [
             (
                 "imsmanifest.xml",
-                manifests::scorm_manifest(&self.name(), self.title, &units, &shared),
+                manifests::scorm_manifest(&self.name(), self.title, &units[0], &shared),
             ),
             ("cmi5.xml", manifests::cmi5_manifest(&self.name(), self.title, &units)),
             ("tincan.xml", manifests::tincan_manifest(&units[0])),

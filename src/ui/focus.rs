@@ -1,7 +1,8 @@
 //! The rules of the keyboard focus: it is never lost, and never taken.
 //!
 //! A new page gives it to its heading. If its element disappears, it goes to the nearest control. Any later move of the
-//! page is only [offered](offer), and fails if the user has moved the focus since they last pressed something.
+//! page is only [offered](offer), and fails if the user has moved the focus since they last pressed something, is
+//! typing, or has opened a menu.
 
 use std::cell::{Cell, RefCell};
 
@@ -17,6 +18,11 @@ const HEADINGS: [&str; 2] = ["#lesson-heading", "h1"];
 
 const CONTROLS: &str =
     ":is(a[href], button, input, select, textarea):not(:disabled, [tabindex='-1'])";
+
+const TEXT_FIELDS: &str =
+    "input:is([type=text], [type=number], [type=search]), textarea, .cm-content";
+
+const OPEN_MENU: &str = ".menu-anchor > .menu";
 
 thread_local! {
     /// The element that last got the keyboard focus, followed by its ancestors.
@@ -43,7 +49,10 @@ pub fn listen() -> [EventListener; 4] {
         }),
         on("keydown", |event| {
             let key = event.dyn_ref::<KeyboardEvent>().map(KeyboardEvent::key).unwrap_or_default();
-            if key == "F6" || key.starts_with("Arrow") && browser::focus_is_in(".stage") {
+            if key == "F6"
+                || key.starts_with("Arrow") && browser::focus_is_in(".stage")
+                || key.len() == 1 && browser::focus_is_in(TEXT_FIELDS)
+            {
                 HAS_USER_MOVED.set(true);
             } else if key == "Enter" || key.len() == 1 {
                 HAS_USER_MOVED.set(false);
@@ -56,7 +65,13 @@ pub fn listen() -> [EventListener; 4] {
 
 /// Moves the focus to the first match of a selector, unless the user has moved it. Returns whether it did.
 pub fn offer(selector: &str) -> bool {
-    !HAS_USER_MOVED.get() && browser::focus(selector)
+    !HAS_USER_MOVED.get() && give(selector)
+}
+
+/// Moves the focus to the first match of a selector, unless that would close an open menu. Returns whether it did.
+pub fn give(selector: &str) -> bool {
+    let is_in_menu = || browser::query_selector(&format!("{OPEN_MENU} :is({selector})")).is_some();
+    (browser::query_selector(OPEN_MENU).is_none() || is_in_menu()) && browser::focus(selector)
 }
 
 /// Notes that a new page is opening, which may have to be downloaded first.

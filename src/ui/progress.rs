@@ -5,8 +5,8 @@ use faultline_course::store::{Assignment, Key};
 
 use super::{browser, store};
 
-/// The value of a mark, and the position of a finished lesson.
-pub const DONE: &str = "done";
+/// The value of a mark.
+const DONE: &str = "done";
 
 /// Returns the path that the learner has chosen, or the first one. A build with only one lab has no paths.
 pub fn path() -> &'static Path {
@@ -38,9 +38,9 @@ pub fn load() -> Record {
     let mut record = Record::default();
     record.latest = store::get(&Key::latest());
     for id in Record::items().map(Item::id) {
-        let position = store::get(&Key::position(&id, Assignment::Free));
-        let is_done = position.as_deref() == Some(DONE) || store::get(&Key::done(&id)).is_some();
-        let step = position.and_then(|it| it.parse().ok()).unwrap_or_default();
+        let position = store::get(&Key::position(&id, Assignment::Free)).unwrap_or_default();
+        let Place { is_done, step } = Place::of_position(&position);
+        let is_done = is_done || store::get(&Key::done(&id)).is_some();
         record.mastered.extend(store::get(&Key::mastered(&id)).map(|_| id.clone()));
         record.places.extend((is_done || step > 0).then_some((id, Place { is_done, step })));
     }
@@ -72,4 +72,19 @@ pub fn practice_result(lab: &str, mistake: &str) -> Option<bool> {
 
 pub fn set_practice_result(lab: &str, mistake: &str, is_right: bool) {
     store::warn_unless(store::note(&Key::practice(lab, mistake), &is_right.to_string()));
+}
+
+/// Returns the route of the round that the learner has begun in a lab, and not finished.
+pub fn unfinished_round(lab: &str) -> Option<String> {
+    store::get(&Key::unfinished_round(lab))
+}
+
+/// Notes whether the learner has finished the round with this route, which they have begun.
+pub fn note_round(lab: &str, route: &str, is_finished: bool) {
+    let key = Key::unfinished_round(lab);
+    if !is_finished {
+        store::note(&key, route);
+    } else if store::get(&key).as_deref() == Some(route) {
+        store::with(|store| store.remove_note(store.desk(), &key));
+    }
 }

@@ -169,6 +169,22 @@ pub fn is_framed() -> bool {
     browser::hash().starts_with("/embed/")
 }
 
+/// The parameter that opens a lesson at the card with this number. It is the only one in its route.
+const CARD_PARAM: &str = "?card=";
+
+/// Returns the route that opens a lesson at the card with this index.
+pub fn card_hash(id: &str, card: usize) -> String {
+    format!("{}{CARD_PARAM}{}", learn_hash(id), card + 1)
+}
+
+/// Returns the index of the card that the address names, and removes it so that a reload does not return there.
+pub fn take_card_param() -> Option<usize> {
+    let hash = browser::hash();
+    let (route, number) = hash.split_once(CARD_PARAM)?;
+    browser::replace_hash(route);
+    number.split('&').next()?.parse::<usize>().ok()?.checked_sub(1)
+}
+
 /// Returns the route of a lesson.
 pub fn learn_hash(id: &str) -> String {
     format!("/learn/{id}")

@@ -2,7 +2,7 @@
 
 use std::cell::{Cell, Ref, RefCell, RefMut};
 
-use faultline_course::lesson::{ActionPlayback, CardView, Guidance, LessonPlayer, Move};
+use faultline_course::lesson::{ActionPlayback, CardView, Guidance, LessonPlayer, Move, Screen};
 use faultline_play_core::{ActionFilter, Rhythm, Session};
 use faultline_sim::{Span, StepIndex};
 
@@ -35,6 +35,8 @@ pub struct LessonHost {
     /// Whether a new run has been sent to the controller but has not replaced the previous run yet.
     is_replacing_session: Cell<bool>,
     card: RefCell<Option<CardView>>,
+    /// The screen when the card was last reported.
+    screen: RefCell<Screen>,
     /// Whether the next update reports the card even if it is unchanged.
     must_report_card: Cell<bool>,
     /// The position at which the card's run was loaded.
@@ -51,7 +53,7 @@ pub struct LessonHost {
 
 impl LessonHost {
     /// Creates the host of a lesson whose current card has this run. It calls `on_card` whenever the card's contents
-    /// change, and `on_program` when the learner has run a program.
+    /// or a paused run change, and `on_program` when the learner has run a program.
     pub fn new(
         lesson: LessonPlayer,
         session: Session,
@@ -64,6 +66,7 @@ impl LessonHost {
             sender: RefCell::new(None),
             is_replacing_session: Cell::new(false),
             card: RefCell::new(None),
+            screen: RefCell::default(),
             must_report_card: Cell::new(false),
             start_position: Cell::new(0),
             try_stage: Cell::new(TryStage::Untouched),
@@ -205,7 +208,7 @@ impl Host for LessonHost {
         }
     }
 
-    fn on_update(&self, session: &mut Session, _is_playing: bool) {
+    fn on_update(&self, session: &mut Session, is_playing: bool) {
         // Ignore the placeholder run with which the player starts, and a run that is being replaced.
         if self.sender.borrow().is_none() || self.is_replacing_session.get() {
             return;
@@ -257,7 +260,9 @@ impl Host for LessonHost {
         let is_at_action = session.inputs().last().is_some_and(|it| it.time == session.clock());
         let is_released = !is_at_action && self.is_holding_run.take();
         let is_changed = is_new_stage || is_released || self.card().as_ref() != Some(&card);
-        if self.must_report_card.take() || is_changed {
+        let has_new_screen = !is_playing && *self.screen.borrow() != lesson.screen();
+        if self.must_report_card.take() || is_changed || has_new_screen {
+            self.screen.replace(lesson.screen());
             self.card.replace(Some(card.clone()));
             (self.on_card)(card);
         }

@@ -22,7 +22,20 @@ pub struct Place {
     pub step: usize,
 }
 
+/// The stored position of a finished task.
+const DONE: &str = "done";
+
 impl Place {
+    /// Reads a task's stored position, whose first line is `done` or the index of a step.
+    pub fn of_position(position: &str) -> Place {
+        let line = position.lines().next().unwrap_or_default();
+        Place { is_done: line == DONE, step: line.parse().unwrap_or_default() }
+    }
+
+    pub(crate) fn to_position(self) -> String {
+        if self.is_done { DONE.into() } else { self.step.to_string() }
+    }
+
     pub(super) fn add(&mut self, other: Place) {
         self.is_done |= other.is_done;
         self.step = self.step.max(other.step);

@@ -4,6 +4,8 @@ mod display;
 mod jobs;
 mod pacing;
 mod review;
+pub(super) mod round;
+pub(super) mod shift;
 mod work;
 
 use std::cell::OnceCell;
@@ -15,7 +17,7 @@ use faultline_play_core::explain::placeholders::expand_placeholders;
 use faultline_play_core::script::{Condition, Script, Trigger};
 use faultline_play_core::{ActionFilter, Session};
 use faultline_sim::language::translate;
-use faultline_sim::{Input, Span, Time, tr};
+use faultline_sim::{Input, Span, StepIndex, Time, tr};
 
 use super::guidance::Spotlight;
 use super::judging::judge::{
@@ -24,8 +26,8 @@ use super::judging::judge::{
 };
 use super::judging::trial::SeedTest;
 use super::programs::checks::AssignmentChecks;
-use super::submission::{CardWork, Work, WorkRecorder};
-use super::{Card, Lesson, Prompt, Task};
+use super::submission::{CardWork, TaskWork, Work, WorkRecorder};
+use super::{Card, Lesson, Prompt, Screen, Task};
 
 pub use pacing::ActionPlayback;
 
@@ -43,17 +45,18 @@ pub struct LessonPlayer {
     recorder: WorkRecorder,
     /// The program that the learner last ran for each assignment, by card index.
     programs: BTreeMap<usize, String>,
-    /// The choice made for each question in this visit, by card index. It is restored when the learner returns to the
-    /// card.
-    answers: BTreeMap<usize, usize>,
+    /// The answer or the moves that each card shows when it opens.
+    shown: Work,
+    /// Whether the summary is shown in place of the last card.
+    shows_ending: bool,
+    /// The position and the time of the run on display, unless it is at its end.
+    playhead: Option<(StepIndex, Time)>,
     /// Whether the learner's first answer to each question was correct, by card index.
     first_answer_results: BTreeMap<usize, bool>,
-    /// The cards whose questions have been answered correctly in this visit.
-    right_answers: BTreeSet<usize>,
+    /// The cards whose questions have been answered correctly at a later try.
+    corrected: BTreeSet<usize>,
     /// The only cards that are visited while the learner tries missed questions again.
     review: Option<Vec<usize>>,
-    /// The work of an earlier visit on the cards that have not been opened since.
-    earlier_work: Work,
     /// The elements that the card highlights, followed by the elements that each hint highlights.
     spotlights: Vec<Spotlight>,
     /// The number of hints that the learner has asked for on this card.
@@ -104,17 +107,23 @@ pub enum Move {
 impl LessonPlayer {
     /// Starts the lesson at the step with this zero-based index. Returns the player and the session to display.
     pub fn begin(lesson: Lesson, step: usize) -> Result<(LessonPlayer, Session), String> {
-        LessonPlayer::resume(lesson, step, BTreeMap::new())
+        let screen = Screen::default().at_step(&lesson, step);
+        LessonPlayer::resume(lesson, BTreeMap::new(), Work::new(), screen)
     }
 
-    /// Like `begin`, but restores the [programs](LessonPlayer::programs) of an earlier visit.
+    /// Continues an earlier visit, given its [programs](LessonPlayer::programs), its graded work and its
+    /// [screen](LessonPlayer::screen).
     pub fn resume(
         lesson: Lesson,
-        step: usize,
         programs: BTreeMap<usize, String>,
+        work: Work,
+        screen: Screen,
     ) -> Result<(LessonPlayer, Session), String> {
-        let card_index = lesson.cards.iter().position(|card| card.step >= step).unwrap_or(0);
-        let recorder = WorkRecorder::default();
+        let card_index = screen.card.min(lesson.cards.len() - 1);
+        let first_answer_results = work::answer_results(&lesson, &work);
+        let mut recorder = WorkRecorder::default();
+        recorder.work = work;
+
         let card = lesson.cards[card_index].clone();
         let lesson = Rc::new(lesson);
         let mut playing = LessonPlayer {
@@ -126,13 +135,14 @@ impl LessonPlayer {
             phase: Phase::Reading,
             recorder,
             programs,
-            answers: BTreeMap::new(),
-            first_answer_results: BTreeMap::new(),
-            right_answers: BTreeSet::new(),
-            review: None,
-            earlier_work: Work::new(),
+            shown: screen.shown,
+            shows_ending: false,
+            playhead: None,
+            first_answer_results,
+            corrected: screen.corrected,
+            review: screen.review,
             spotlights: Vec::new(),
-            hints_revealed: 0,
+            hints_revealed: screen.hints,
             is_showing_solution: false,
             checks: None,
             displayed_failed_goal: None,
@@ -142,7 +152,12 @@ impl LessonPlayer {
             task_tempo: Span::ZERO,
         };
 
-        let session = playing.open_card(false)?;
+        let mut session = playing.reopen_card()?;
+        if let Some(playhead) = screen.playhead {
+            session.back_to(playhead);
+            playing.follow(&session);
+        }
+        playing.show_ending(screen.shows_ending);
         Ok((playing, session))
     }
 
@@ -152,6 +167,8 @@ impl LessonPlayer {
             Move::Next | Move::Back => {
                 let Some(index) = self.neighbour(to) else { return Ok(None) };
                 self.card_index = index;
+                self.hints_revealed = 0;
+                return self.reopen_card().map(Some);
             }
             Move::Failed if self.checks.is_some() => {
                 let goal = self.checks.as_ref().and_then(|it| it.report.view(None).explained_goal);
@@ -177,19 +194,31 @@ impl LessonPlayer {
             Move::Again | Move::ShowHow => {}
         }
 
-        let is_new_card = matches!(to, Move::Next | Move::Back);
-        self.hints_revealed = if is_new_card { 0 } else { self.hints_revealed };
         let mut session = self.open_card(to == Move::ShowHow)?;
-        if is_new_card {
-            self.replay_answer(&mut session);
-            self.replay_moves(&mut session);
-        }
-
         if let (Move::ShowHow, Some(task)) = (to, self.task()) {
             let solution = task.solution.clone();
             perform_all(&solution, &mut session).map_err(|(_, why)| why)?;
         }
         Ok(Some(session))
+    }
+
+    /// Returns to the first card, and clears all cards. The graded work stays. Returns the new session to display.
+    pub fn start_over(&mut self) -> Result<Option<Session>, String> {
+        self.shown.clear();
+        self.review = None;
+        self.card_index = 0;
+        self.hints_revealed = 0;
+        self.go(Move::Again)
+    }
+
+    /// Shows the summary in place of the last card, or returns to that card.
+    pub fn show_ending(&mut self, is_shown: bool) {
+        self.shows_ending = is_shown && self.neighbour(Move::Next).is_none();
+    }
+
+    /// Returns whether the summary is shown in place of the last card.
+    pub fn shows_ending(&self) -> bool {
+        self.shows_ending
     }
 
     /// Restarts the assignment with the learner's program. Returns the new session to display.
@@ -249,16 +278,16 @@ impl LessonPlayer {
             Phase::AwaitingAnswer(key) if choice < key.options.len() => {
                 let took = key.time_to_answer;
                 self.continue_to_answer(until, session);
-                self.answers.insert(self.card_index, choice);
 
                 // Record the choice by its index in the lesson's text, not in the shuffled order.
                 let choice = key.display_order[choice];
                 self.recorder.answered(self.card_index, choice);
-                self.right_answers
-                    .extend(key.correct_indexes.contains(&choice).then_some(self.card_index));
+                self.shown.insert(self.card_index, CardWork::Answered(choice));
                 if let Some(CardWork::Answered(first)) = self.recorder.work.get(&self.card_index) {
-                    self.first_answer_results
-                        .insert(self.card_index, key.correct_indexes.contains(first));
+                    let was_right = key.correct_indexes.contains(first);
+                    let is_corrected = !was_right && key.correct_indexes.contains(&choice);
+                    self.first_answer_results.insert(self.card_index, was_right);
+                    self.corrected.extend(is_corrected.then_some(self.card_index));
                 }
 
                 self.phase = Phase::PlayingToAnswer(key, choice);
@@ -305,6 +334,7 @@ impl LessonPlayer {
 
         self.phase = phase;
         self.end_work_at_limit();
+        self.note_run(session);
         changed
     }
 
@@ -330,6 +360,9 @@ impl LessonPlayer {
                 let more = !seed_test.is_over();
                 self.phase = if seed_test.passed_seeds == seed_test.total_seeds {
                     self.recorder.reached(self.card_index);
+                    if let Some(CardWork::Tried(moves)) = self.shown.get_mut(&self.card_index) {
+                        moves.was_reached = true;
+                    }
                     Phase::GoalsReached(attempt)
                 } else {
                     Phase::TestingSeeds(attempt, seed_test)
@@ -406,15 +439,6 @@ impl LessonPlayer {
 
     // ---- internals ----
 
-    /// Plays the current question to its outcome, if it has been answered before.
-    fn replay_answer(&mut self, session: &mut Session) {
-        if let Some(&choice) = self.answers.get(&self.card_index) {
-            self.choose(choice, session);
-            session.follow_script(faultline_play_core::REPLAY_MAX);
-            self.follow(session);
-        }
-    }
-
     /// Lets the session follow a question's whole script, from which the answer key was computed. A trigger directly
     /// after the question can match events that the card's run has already passed, so the run is then played again.
     fn continue_to_answer(&self, script: Script, session: &mut Session) {
@@ -457,6 +481,11 @@ impl LessonPlayer {
             .map(|targets| Spotlight::new(targets, session.run()))
             .collect();
 
+        let solution = TaskWork { was_shown: true, ..TaskWork::default() };
+        self.shown.remove(&self.card_index);
+        self.shown.extend(shows_solution.then_some((self.card_index, CardWork::Tried(solution))));
+        self.shows_ending = false;
+        self.playhead = None;
         self.is_showing_solution = shows_solution;
         self.judged_at = None;
         self.phase = match &card.then {

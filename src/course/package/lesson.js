@@ -1,5 +1,6 @@
 // Opens a lesson in a frame, and records its score and its state in a learning management system.
-// `lms.js` documents the record interface that `scorm.js` and `xapi.js` implement.
+// `lms.js` documents the record interface that `scorm.js` and `xapi.js` implement. A page with a list of tasks
+// keeps them all in one record, through `course.js`.
 
 /**
  * @typedef {"incomplete" | "completed" | "passed" | "failed"} Verdict
@@ -12,7 +13,7 @@
  * @property {boolean} hasPassed
  * @property {string[]} [languages]
  * @property {string} [returnUrl]
- * @property {(state: string) => void} keep
+ * @property {(state: string) => boolean} keep
  * @property {(score: { met: number, of: number }, verdict: Verdict) => boolean} grade
  * @property {() => Promise<void>} commit
  * @property {() => unknown} end
@@ -26,10 +27,20 @@
 
   /** @param {string} id */
   const element = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
-  /** @typedef {{ withLanguages: (url: string, records: LearnerRecord[]) => string }} Helpers */
+  /**
+   * @typedef {object} Helpers
+   * @property {(url: string, records: LearnerRecord[]) => string} withLanguages
+   * @property {(record: LearnerRecord, list: HTMLSelectElement) => LearnerRecord & import("./course.js").Course} courseRecord
+   */
   const scripts = /** @type {Record<string, () => LearnerRecord | null> & Helpers} */ (/** @type {unknown} */ (window));
 
-  let records = [scripts.scormRecord(), scripts.xapiRecord()].filter((record) => record !== null);
+  const list = document.querySelector("select");
+  const scorm = scripts.scormRecord();
+  const course = list && scorm && scripts.courseRecord(scorm, list);
+  /** @type {LearnerRecord[]} */
+  let records = (list ? [course] : [scorm, scripts.xapiRecord()]).filter((record) => record !== null);
+  /** The data of the current task: its `src`, and its pass `mark`. */
+  const task = () => (list?.selectedOptions[0] ?? document.body).dataset;
   /** @type {HTMLIFrameElement | undefined} */
   let frame;
   /** @type {Score | undefined} */
@@ -42,11 +53,13 @@
   let isUnsent = false;
   /** Whether the course refused to start the visit. */
   let isRefused = false;
+  /** Whether the course has the latest state. */
+  let isKept = true;
   let timer = 0;
 
   /** @param {string} state */
   function openLesson(state) {
-    const source = scripts.withLanguages(document.body.dataset.src ?? "", records);
+    const source = scripts.withLanguages(task().src ?? "", records);
     // A page opened from disk has no origin that `postMessage` could target.
     const origin = location.protocol === "file:" ? "*" : location.origin;
     const query = new URLSearchParams({ origin, ...(state && { state }) });
@@ -55,6 +68,16 @@
     frame.src = `${source}${source.includes("?") ? "&" : "?"}${query}`;
     [score, opening] = [undefined, ""];
     document.body.append(frame);
+  }
+
+  /** Opens the current task with its stored state. */
+  function openTask() {
+    const state = records.map((record) => record.run).find(Boolean) ?? "";
+    // The learner may have switched tasks before this one's score was known.
+    hasActed = Boolean(course && state);
+    isKept = true;
+    openLesson(state);
+    show();
   }
 
   /**
@@ -66,7 +89,7 @@
     if (score.of === 0) return "completed";
     if (score.points / score.of < mark) return "failed";
     // The package's own mark also requires a solved outage. cmi5 forbids "failed" with a score that reaches the mark.
-    return score.solved === false && mark === Number(document.body.dataset.mark) ? "incomplete" : "passed";
+    return score.solved === false && mark === Number(task().mark) ? "incomplete" : "passed";
   }
 
   /**
@@ -86,7 +109,7 @@
   async function commit() {
     clearTimeout(timer);
     timer = 0;
-    if (hasEnded || !hasActed || records.length === 0) return;
+    if (hasEnded || !(hasActed || course) || records.length === 0) return;
     try {
       await Promise.all(records.map((record) => record.commit()));
       if (isUnsent) element("trouble").textContent = "";
@@ -100,9 +123,35 @@
     show();
   }
 
+  /**
+   * Sets a status. Setting the same text would make a screen reader announce it again.
+   * @param {HTMLElement} target
+   * @param {string} text
+   */
+  function say(target, text) {
+    if (target.textContent !== text) target.textContent = text;
+  }
+
+  function showStorage() {
+    const dropped = (course?.dropped() ?? []).map((index) => list?.options[index].value).join(", ");
+    const warning = tr("Your course has no room for your latest work. Your points count, but to keep the work, choose Menu, then Submit.");
+    const note = tr("Your course has no more room for the answers of these passed tasks, but keeps their points: {tasks}");
+    say(element("unkept"), isKept ? dropped && note.replace("{tasks}", () => dropped) : warning);
+  }
+
+  function showCourse() {
+    if (!list) return;
+    for (const option of list.options) say(option, `${course?.isPassed(option.index) ? "✓ " : ""}${option.value}`);
+    if (course) say(element("total"), tr("All tasks: {percent} %.").replace("{percent}", `${course.total()}`));
+    element("next").hidden = !score?.finished || list.selectedIndex === list.length - 1;
+  }
+
   function show() {
-    if (!score) return;
-    const mark = records[0]?.mark ?? Number(document.body.dataset.mark);
+    showStorage();
+    showCourse();
+    element("again").hidden = !score?.finished;
+    if (!score) return say(element("result"), "");
+    const mark = records[0]?.mark ?? Number(task().mark);
     const judged = records.some((record) => record.hasPassed) ? "passed" : verdict(mark);
     const unsolved = score.finished && score.solved === false ? tr("Not passed yet: restore the service and name the cause.") : "";
     const words = {
@@ -113,10 +162,7 @@
     };
     const isLost = (isUnsent || isRefused) && ["passed", "completed"].includes(judged);
     const points = tr("{points} of {total} points.").replace("{points}", `${score.points}`).replace("{total}", `${score.of}`);
-    const text = `${points} ${isLost ? tr("Your result is not recorded.") : words[judged]}`.trim();
-    // Setting the same text would make a screen reader announce it again.
-    if (element("result").textContent !== text) element("result").textContent = text;
-    element("again").hidden = !score.finished;
+    say(element("result"), `${points} ${isLost ? tr("Your result is not recorded.") : words[judged]}`.trim());
   }
 
   async function end() {
@@ -130,7 +176,7 @@
     if (source !== frame?.contentWindow || data?.ns !== "faultline" || data.type !== "progress") return;
     opening ||= data.state;
     hasActed ||= data.state !== opening;
-    if (hasActed) for (const record of records) record.keep(data.state);
+    if (hasActed) isKept = records.map((record) => record.keep(data.state)).every(Boolean);
     score = data.score ?? score;
     if (grade(false)) commit();
     else timer ||= setTimeout(commit, COMMIT_MS);
@@ -141,6 +187,11 @@
   // A page restored from the back/forward cache has already ended its visit, so start a new visit.
   addEventListener("pageshow", ({ persisted }) => persisted && location.reload());
   element("again").onclick = () => openLesson("");
+  element("next").onclick = () => {
+    if (list) list.selectedIndex += 1;
+    openTask();
+  };
+  list?.addEventListener("change", openTask);
 
   (async () => {
     const isAlone = records.length === 0;
@@ -164,6 +215,6 @@
       await end();
       location.assign(returnUrl ?? "");
     };
-    openLesson(records.map((record) => record.run).find(Boolean) ?? "");
+    openTask();
   })();
 })();

@@ -1,7 +1,10 @@
-//! Packages lessons and challenges. Each has its own page and result, and all share one copy of the program.
+//! Packages lessons and challenges, which share one copy of the program.
+//!
+//! With cmi5, each has its own page and result. With SCORM, one page lists them all and reports their total.
 
 use faultline_play_core::share::export::zip;
 use faultline_sim::language::markup::escape_html;
+use faultline_sim::tr;
 
 use super::manifests::{self, LaunchableUnit};
 use super::{JS_FILES, LICENCES_FILE, PROGRAM_FILE, fill_template, name_with_digest};
@@ -71,27 +74,67 @@ impl Lessons {
     fn build_zip(&self, site_files: &[(&str, &[u8])]) -> Vec<u8> {
         let units: Vec<LaunchableUnit> = self.items.iter().enumerate().map(manifest_unit).collect();
         let [scorm, xapi, _] = JS_FILES;
-        let scripts = [scorm, xapi, ("lesson.js", include_str!("lesson.js"))];
+        let scripts = [
+            scorm,
+            xapi,
+            ("course.js", include_str!("course.js")),
+            ("lesson.js", include_str!("lesson.js")),
+        ];
         let mut shared: Vec<&str> = scripts.map(|(name, _)| name).into();
         shared.extend(site_files.iter().map(|(name, _)| *name));
 
-        let mut texts = vec![
-            (
-                "imsmanifest.xml",
-                manifests::scorm_manifest(&self.name(), &self.title, &units, &shared),
-            ),
-            ("cmi5.xml", manifests::cmi5_manifest(&self.name(), &self.title, &units)),
-        ];
-
-        if let [unit] = &units[..] {
+        let mut texts =
+            vec![("cmi5.xml", manifests::cmi5_manifest(&self.name(), &self.title, &units))];
+        let total = self.total_unit();
+        let scorm_unit = if let [unit] = &units[..] {
             texts.push(("tincan.xml", manifests::tincan_manifest(unit)));
-        }
+            unit
+        } else {
+            texts.push((&total.href, launch_page(&total, "", self.task_list())));
+            shared.extend(units.iter().map(|unit| unit.href.as_str()));
+            &total
+        };
+        texts.push((
+            "imsmanifest.xml",
+            manifests::scorm_manifest(&self.name(), &self.title, scorm_unit, &shared),
+        ));
 
         let pages = self.items.iter().zip(&units);
-        texts.extend(pages.map(|(item, unit)| (unit.href.as_str(), launch_page(item, unit))));
+        texts.extend(pages.map(|(item, unit)| {
+            (unit.href.as_str(), launch_page(unit, &item.hash, String::new()))
+        }));
         let files = texts.iter().map(|(name, text)| (*name, text.as_bytes()));
         let files = files.chain(scripts.map(|(name, text)| (name, text.as_bytes())));
         zip(files.chain(site_files.iter().copied()))
+    }
+
+    /// Returns the unit that contains all items.
+    fn total_unit(&self) -> LaunchableUnit {
+        let name = self.name();
+        LaunchableUnit {
+            title: self.title.clone(),
+            href: "index.html".into(),
+            scorm_ids: (name.clone(), format!("{name}-page")),
+            pass_mark: None,
+            name,
+        }
+    }
+
+    /// Returns the markup with which the learner chooses an item.
+    fn task_list(&self) -> String {
+        let option = |item: &Item| {
+            format!(
+                "        <option value=\"{title}\" data-mark=\"{:.1}\" data-src=\"{PROGRAM_FILE}#{}\">{title}</option>\n",
+                item.pass_mark(),
+                escape_html(&item.hash),
+                title = escape_html(&item.title)
+            )
+        };
+        format!(
+            "      <select aria-label=\"{}\">\n{}      </select>\n      <p role=\"status\" id=\"total\"></p>\n",
+            escape_html(tr!("Task")),
+            self.items.iter().map(option).collect::<String>()
+        )
     }
 }
 
@@ -106,12 +149,14 @@ fn manifest_unit((index, item): (usize, &Item)) -> LaunchableUnit {
     }
 }
 
-fn launch_page(item: &Item, unit: &LaunchableUnit) -> String {
+/// Returns the page that opens the task with this `hash`, or else one from `task_list`.
+fn launch_page(unit: &LaunchableUnit, hash: &str, task_list: String) -> String {
     let fields = [
-        ("{title}", escape_html(&item.title)),
+        ("{title}", escape_html(&unit.title)),
         ("{name}", unit.name.clone()),
         ("{mark}", format!("{:.1}", unit.pass_mark.unwrap_or(1.0))),
-        ("{hash}", escape_html(&item.hash)),
+        ("{hash}", escape_html(hash)),
+        ("{tasks}", task_list),
     ];
     fill_template(PAGE_TEMPLATE, &fields)
 }

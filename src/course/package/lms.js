@@ -6,7 +6,7 @@
 //
 //   open()                      starts the visit, after which `run`, `mark`, `counts`, `hasPassed` and
 //                               `returnUrl` are available
-//   keep(run)                   stores the run, as a string
+//   keep(run)                   stores the run, as a string; returns false if the LMS has no room for it
 //   grade({met, of}, verdict)   stores the grade: "incomplete", "completed", "passed" or "failed"; returns
 //                               whether the record changed
 //   commit()                    sends the stored data; fails if the LMS rejects it
@@ -17,8 +17,8 @@ const tr = (english) => new URLSearchParams(document.documentElement.dataset.tex
 
 const frame = document.querySelector("iframe");
 const goals = [...document.querySelectorAll("#goals li")];
-/** The status lines for the learner's result and for recording errors. */
-const [result, trouble] = document.querySelectorAll("[role=status]");
+/** The status lines for the learner's result, for recording errors, and for a run that is not stored. */
+const [result, trouble, unkept] = document.querySelectorAll("[role=status]");
 const back = document.querySelector("#back");
 
 /** Maximum delay before changes are sent. Each commit is a request, which blocks the page in some systems. */
@@ -129,9 +129,11 @@ async function sendRecords() {
 function take(isLast) {
   // Merely viewing the run of an earlier visit is not a new attempt.
   const taking = run === found || !hasActed ? [] : records;
+  const isKept = taking.map((record) => record.keep(run)).every(Boolean);
+  const warning = isKept ? "" : tr("Your course has no room for this run. Your result counts, but your next visit resumes from an earlier point.");
+  if (unkept.textContent !== warning) unkept.textContent = warning;
   const news = taking.map((record) => {
     const judged = verdict(record.mark);
-    record.keep(run);
     // The learner can retry goals that were missed, so report a failure only when the learner leaves.
     return record.grade(reached(), judged === "failed" && !isLast ? "incomplete" : judged);
   });

@@ -16,41 +16,17 @@ pub struct LaunchableUnit {
     pub pass_mark: Option<f64>,
 }
 
-/// Returns `imsmanifest.xml`. All units use the `shared` files.
-pub fn scorm_manifest(
-    name: &str,
-    title: &str,
-    units: &[LaunchableUnit],
-    shared: &[&str],
-) -> String {
+/// Returns `imsmanifest.xml`. It has one item, so that every grading method of an LMS gives the same grade.
+pub fn scorm_manifest(name: &str, title: &str, unit: &LaunchableUnit, shared: &[&str]) -> String {
     let name = escape_html(name);
     let title = escape_html(title);
-    // Omit `masteryscore`: some systems use it to fail learners who leave halfway. The package reports the status
-    // itself.
-    let item = |LaunchableUnit { scorm_ids: (item, resource), title, .. }: &LaunchableUnit| {
-        format!(
-            r#"      <item identifier="{item}" identifierref="{resource}">
-        <title>{}</title>
-      </item>
-"#,
-            escape_html(title)
-        )
-    };
-
-    let resource = |LaunchableUnit { scorm_ids: (_, resource), href, .. }: &LaunchableUnit| {
-        format!(
-            r#"    <resource identifier="{resource}" type="webcontent" adlcp:scormtype="sco" href="{href}">
-      <file href="{href}"/>
-      <dependency identifierref="program"/>
-    </resource>
-"#
-        )
-    };
-
-    let items: String = units.iter().map(item).collect();
-    let resources: String = units.iter().map(resource).collect();
+    let LaunchableUnit { scorm_ids: (item, resource), href, .. } = unit;
+    let item_title = escape_html(&unit.title);
     let files: String =
         shared.iter().map(|name| format!("      <file href=\"{name}\"/>\n")).collect();
+
+    // Omit `masteryscore`: some systems use it to fail learners who leave halfway. The package reports the status
+    // itself.
     format!(
         r#"<?xml version="1.0" encoding="UTF-8"?>
 <manifest identifier="faultline-{name}" version="1.2"
@@ -63,10 +39,17 @@ pub fn scorm_manifest(
   <organizations default="course">
     <organization identifier="course">
       <title>{title}</title>
-{items}    </organization>
+      <item identifier="{item}" identifierref="{resource}">
+        <title>{item_title}</title>
+      </item>
+    </organization>
   </organizations>
   <resources>
-{resources}    <resource identifier="program" type="webcontent" adlcp:scormtype="asset">
+    <resource identifier="{resource}" type="webcontent" adlcp:scormtype="sco" href="{href}">
+      <file href="{href}"/>
+      <dependency identifierref="program"/>
+    </resource>
+    <resource identifier="program" type="webcontent" adlcp:scormtype="asset">
 {files}    </resource>
   </resources>
 </manifest>

@@ -1,8 +1,5 @@
 // SCORM 1.2: the LMS provides an `API` object on an ancestor window (run-time §3.3.6.1).
 
-/** Maximum length of a stored run, in characters (run-time §3.4.4.2). */
-const SUSPEND_DATA_MAX = 4096;
-
 /** Finds the SCORM API among the ancestors of this window and of its opener. */
 function scormApi() {
   for (const start of [window, window.opener]) {
@@ -39,6 +36,8 @@ function scormRecord() {
   const counts = !["browse", "review"].includes(get("core.lesson_mode"));
   let score = Number(get("core.score.raw")) || 0;
   const mark = get("student_data.mastery_score");
+  /** The latest run that the LMS has kept. */
+  let kept = get("suspend_data");
 
   function setStatus(value) {
     if (status !== value) set("core.lesson_status", (status = value));
@@ -56,7 +55,7 @@ function scormRecord() {
   return {
     counts,
     mark: mark === "" || !(Number(mark) >= 0) ? Number(document.body.dataset.mark ?? 1) : Number(mark) / 100,
-    run: get("suspend_data"),
+    run: kept,
     get hasPassed() {
       return status === "passed";
     },
@@ -65,9 +64,13 @@ function scormRecord() {
     },
 
     keep(run) {
-      // If the serialized run exceeds the size limit, do not store it. The record then keeps the last run that was
-      // within the limit.
-      if (run.length <= SUSPEND_DATA_MAX) set("suspend_data", run);
+      if (run === kept) return true;
+      // An LMS must keep 4,096 characters (run-time §3.4.4.2), and most keep more. Some cut a longer value silently.
+      const isAccepted = String(api.LMSSetValue("cmi.suspend_data", run)) !== "false";
+      const stored = get("suspend_data");
+      if (isAccepted && stored === run) kept = run;
+      else if (stored !== kept) api.LMSSetValue("cmi.suspend_data", kept);
+      return run === kept;
     },
 
     grade({ met, of }, verdict) {

@@ -28,6 +28,16 @@ const SCRIPT_TEXTS: &[&str] = &[
     msg!("{points} of {total} points."),
     msg!("This visit can't be recorded. Open the lesson from your course again."),
     msg!("Review: your result won't change. To try again, start a new attempt."),
+    msg!(
+        "Your course has no room for this run. Your result counts, but your next visit resumes from an earlier point."
+    ),
+    msg!(
+        "Your course has no room for your latest work. Your points count, but to keep the work, choose Menu, then Submit."
+    ),
+    msg!(
+        "Your course has no more room for the answers of these passed tasks, but keeps their points: {tasks}"
+    ),
+    msg!("All tasks: {percent} %."),
 ];
 
 /// Returns the template fields that depend on the language.
@@ -41,6 +51,7 @@ pub(super) fn fields() -> Vec<(&'static str, String)> {
         ("{texts}", escape_html(&pairs.join("&").replace('+', "%2B"))),
         ("{back}", escape_html(tr!("Back to the course"))),
         ("{again}", escape_html(tr!("Start over"))),
+        ("{next}", escape_html(tr!("Next task"))),
     ]
 }
 

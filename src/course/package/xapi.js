@@ -209,9 +209,9 @@ function xapiRecord() {
     },
 
     keep(run) {
-      if (kept.run === run) return;
+      isKept &&= kept.run === run;
       kept.run = run;
-      isKept = false;
+      return true;
     },
 
     grade({ met, of }, verdict) {

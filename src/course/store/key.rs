@@ -79,6 +79,11 @@ impl Key {
         Key::new(Kind::Note, format!("practice-{lab}-{mistake}"))
     }
 
+    /// The route of the round of *Be the node* that the learner has begun in a lab, until it is finished.
+    pub fn unfinished_round(lab: &str) -> Key {
+        Key::new(Kind::Note, format!("practice-{lab}"))
+    }
+
     /// The name that a frame's last submission had.
     pub fn submitted_name() -> Key {
         Key::new(Kind::Note, "name".into())
@@ -89,13 +94,9 @@ impl Key {
         Key::new(Kind::Answers, format!("lesson-{task}{}", assignment.suffix()))
     }
 
-    /// The place at which a task resumes.
+    /// The screen with which a task resumes.
     pub fn position(task: &str, assignment: Assignment) -> Key {
-        if assignment == Assignment::Free {
-            Key::new(Kind::Note, format!("lesson-{task}"))
-        } else {
-            Key::new(Kind::Note, format!("lesson-{task}{}-step", assignment.suffix()))
-        }
+        Key::answers(task, assignment).position_of_answers()
     }
 
     /// The program or design that last ran on a card. An assigned task has its own, under the learner's name.
@@ -156,6 +157,11 @@ impl Key {
         let name =
             self.name.replacen(&format!("@{name}"), &format!("@{}", owner()?.to_lowercase()), 1);
         Some(Key::new(self.kind, name))
+    }
+
+    pub(super) fn position_of_answers(&self) -> Key {
+        let free = self.name.strip_suffix(Assignment::Free.suffix());
+        Key::new(Kind::Note, free.map_or_else(|| format!("{}-step", self.name), String::from))
     }
 
     pub(super) fn versions(&self) -> Key {

@@ -5,6 +5,7 @@
 //! | `key` | names each thing that is stored |
 //! | `learners` | gives each name a [`Desk`] of its own |
 //! | `answers` | merges two tabs' answers |
+//! | `task` | keeps a task's screen beside its answers |
 //! | `memory` | holds what the storage has refused |
 //! | `released` | moves what earlier releases stored |
 //! | `transfer` | writes a desk as text, and reads it on another computer |
@@ -18,12 +19,14 @@ mod learners;
 mod memory;
 mod released;
 mod review;
+mod task;
 mod transfer;
 
 pub use key::{Assignment, Key};
 pub use learners::Desk;
 pub use memory::Storage;
 pub use review::{LessonReview, Mistakes};
+pub use task::StoredTask;
 pub use transfer::Transfer;
 
 use key::Kind;
@@ -99,6 +102,12 @@ impl Store {
     pub fn note(&mut self, desk: Desk, key: &Key, value: &str) -> bool {
         debug_assert_eq!(key.kind(), Kind::Note);
         self.memory.set(&self.place(desk, key), value)
+    }
+
+    /// Removes a mark or a position.
+    pub fn remove_note(&mut self, desk: Desk, key: &Key) {
+        debug_assert_eq!(key.kind(), Kind::Note);
+        self.memory.remove(&self.place(desk, key));
     }
 
     /// Reads answers or a text, in order to change them.

@@ -18,6 +18,8 @@ pub struct LessonReview {
     pub recap: Vec<String>,
     /// The mistakes in the learner's stored work.
     pub mistakes: Mistakes,
+    /// Index of the first card with a mistake.
+    pub first_mistake: Option<usize>,
 }
 
 /// The reasons to repeat a lesson.
@@ -40,10 +42,11 @@ impl LessonReview {
         let recap = lesson.recap.iter().map(|line| displayed(lab, line)).collect();
 
         let about = LessonRef::new(Some(listed.id), text);
-        let mistakes = Assignment::ALL
+        let (mistakes, first_mistake) = Assignment::ALL
             .into_iter()
-            .find_map(|assignment| Mistakes::stored(&about, &lesson, assignment, store));
-        Some(LessonReview { lesson: listed, recap, mistakes: mistakes.unwrap_or_default() })
+            .find_map(|assignment| Mistakes::stored(&about, &lesson, assignment, store))
+            .unwrap_or_default();
+        Some(LessonReview { lesson: listed, recap, mistakes, first_mistake })
     }
 
     /// Returns whether the stored work gives a reason to repeat the lesson.
@@ -53,13 +56,14 @@ impl LessonReview {
 }
 
 impl Mistakes {
-    /// Counts the mistakes in the stored work. Returns `None` if no work counts in today's lesson.
+    /// Counts the mistakes in the stored work, and finds the card of the first. Returns `None` if no work counts in
+    /// today's lesson.
     fn stored(
         about: &LessonRef,
         lesson: &Lesson,
         assignment: Assignment,
         store: &Store,
-    ) -> Option<Mistakes> {
+    ) -> Option<(Mistakes, Option<usize>)> {
         let place = Key::answers(&about.id, assignment);
         let latest = store.get(store.desk(), &place)?;
 
@@ -69,6 +73,7 @@ impl Mistakes {
         let work = restore(&key, Some(&latest), &store.versions(store.desk(), &place)).work;
 
         let mut mistakes = Mistakes::default();
+        let mut first = None;
         for (&card, done) in &work {
             match done {
                 CardWork::Answered(choice) => {
@@ -77,7 +82,8 @@ impl Mistakes {
                 }
                 CardWork::Tried(it) => mistakes.shown_solutions += usize::from(it.was_shown),
             }
+            first = first.or((mistakes != Mistakes::default()).then_some(card));
         }
-        (!work.is_empty()).then_some(mistakes)
+        (!work.is_empty()).then_some((mistakes, first))
     }
 }

@@ -10,8 +10,8 @@
 use faultline_play_core::script::{TEXT_MAX, TEXT_MAX_LABEL};
 use faultline_sim::tr;
 
-use super::key::checksum;
-use super::{Key, Store};
+use super::key::{Kind, checksum};
+use super::{Key, Store, answers};
 use crate::course::{Path, Record};
 use crate::lesson::SavedState;
 use crate::lesson::submission::normalize_name;
@@ -121,6 +121,17 @@ impl Store {
         for (key, value) in &work.contents {
             self.add(desk, key, value);
         }
+
+        // A task opens as it was left in the other browser, unless this one has work that the other lacked.
+        for (key, value) in work.contents.iter().filter(|(key, _)| key.kind() == Kind::Answers) {
+            let position_key = key.position_of_answers();
+            if let Some((_, position)) = work.contents.iter().find(|it| it.0 == position_key)
+                && answers::are_same(self.get(desk, key).as_deref(), Some(value))
+            {
+                self.note(desk, &position_key, position);
+            }
+        }
+
         if !had_name {
             learners.current = desk;
         }

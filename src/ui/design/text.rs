@@ -33,7 +33,7 @@ pub struct TextProps {
 pub struct TextEditor {
     text: String,
     draft: Draft,
-    can_store: bool,
+    is_saved: bool,
     debounce_timer: Option<Timeout>,
     _listeners: [EventListener; 4],
 }
@@ -60,7 +60,7 @@ impl Component for TextEditor {
         TextEditor {
             text: draft.text().into(),
             draft,
-            can_store: store::with(|store| store.can_store()),
+            is_saved: !store::with(|store| store.has_unsaved_work()),
             debounce_timer: None,
             _listeners: store::on_change(move || link.send_message(TextMsg::StoreChanged)),
         }
@@ -90,7 +90,7 @@ impl Component for TextEditor {
         match msg {
             TextMsg::StoreChanged => self.text = self.draft.text().into(),
             TextMsg::Edited(text) => {
-                self.can_store &= self.draft.save(&text);
+                self.is_saved &= self.draft.save(&text);
                 self.text = text;
                 let link = ctx.link().clone();
                 self.debounce_timer = Some(Timeout::new(TYPING_DEBOUNCE_MS, move || {
@@ -134,7 +134,7 @@ impl Component for TextEditor {
             .reform(move |_: MouseEvent| Msg::Notify(NotifyMsg::Copy(text.clone(), Copied::Text)));
         html! {
             <div class="design-text">
-                if !self.can_store {
+                if !self.is_saved {
                     <p class="notice" role="alert">
                         { tr!("This browser cannot store your edits here. Copy the text to keep it.") }
                     </p>

@@ -54,7 +54,7 @@ pub fn render_card(
 
     // The summary of a single task, or beside an editor, shares the task's card.
     let is_at_end =
-        lesson.shows_ending || view.steps == 1 || view.task.iter().any(|it| is_program(&it));
+        lesson.shows_ending() || view.steps == 1 || view.task.iter().any(|it| is_program(&it));
     let ending = if is_at_end && class.is_none() { view.ending.as_ref() } else { None };
     let CardView { step, steps, heading, texts, .. } = view;
     let header = html! {
@@ -76,22 +76,24 @@ pub fn render_card(
                 { ending::render_summary(
                     ending,
                     *steps == 1,
-                    lesson.shows_ending,
-                    lesson.guide.host.has_missed_questions().then(|| link.callback(|_| LessonMsg::Review))
+                    lesson.shows_ending(),
+                    lesson.guide.host.has_missed_questions().then(|| link.callback(|_| LessonMsg::Review)),
+                    // A package has its own button, which also begins a new attempt.
+                    (lesson.shows_ending() && !is_framed()).then(|| link.callback(|_| LessonMsg::StartOver))
                 ) }
-            } else if lesson.shows_ending {
+            } else if lesson.shows_ending() {
                 { classroom::render_recap(&lesson.recap) }
             }
             { match class {
                 Some(class) => classroom::render_navigation(
-                    view, class, lesson.shows_ending, &link.callback(LessonMsg::Classroom)
+                    view, class, lesson.shows_ending(), &link.callback(LessonMsg::Classroom)
                 ),
                 None => render_navigation(exercise, lesson, ending.is_some(), link),
             } }
         </>
     };
 
-    if lesson.shows_ending {
+    if lesson.shows_ending() {
         return html! { <section class="lesson-card" aria-label={tr!("Lesson")}>{ header }{ footer }</section> };
     }
     if let Some(task) = view.task.as_ref().filter(is_program) {
@@ -297,6 +299,9 @@ fn task_view(task: &TaskView, lab: &'static Lab, lesson: &Lesson, link: &Link) -
         progress.map(|it| tr!("{label}: {value}", label = tr!("Goal reached"), value = it.text));
 
     let is_open = !done && task.missed.is_none() && task.seeds.is_none() && task.trouble.is_none();
+    // A design stays as it is, so there is nothing to try again once it passes.
+    let has_begun = stage != TryStage::Untouched || !is_open;
+    let can_try_again = has_begun && !(done && task.is_assignment) || task.solution.is_some();
     html! {
         <div class="lesson-ask">
             <div
@@ -356,7 +361,7 @@ fn task_view(task: &TaskView, lab: &'static Lab, lesson: &Lesson, link: &Link) -
             }
             <>{ for task.done.iter().map(|text| html! { <p>{ render_prose(text) }</p> }) }</>
             if done { { render_description(task.done.clone()) } }
-            if !done && (stage != TryStage::Untouched || !is_open) || task.solution.is_some() {
+            if can_try_again {
                 <button
                     type="button"
                     class={classes!("button", (task.missed.is_some() && !can_continue).then_some("main"))}
@@ -446,7 +451,7 @@ fn render_navigation(
     let view = &lesson.card;
     let go = |to: Move| link.callback(move |_: MouseEvent| LessonMsg::Navigate(to));
     let show_ending = |shows| link.callback(move |_: MouseEvent| LessonMsg::ShowEnding(shows));
-    let back = if lesson.shows_ending { show_ending(false) } else { go(Move::Back) };
+    let back = if lesson.shows_ending() { show_ending(false) } else { go(Move::Back) };
     let next = if view.is_last { show_ending(true) } else { go(Move::Next) };
     let submit = link.callback(|_: MouseEvent| LessonMsg::SetSubmitDialogOpen(true));
 

@@ -1,5 +1,7 @@
 //! Classroom mode: large text, support for a presenter remote, and a show of hands before and after peer discussion.
 
+use std::collections::BTreeMap;
+
 use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
@@ -25,14 +27,22 @@ const CLASSROOM_PARAMS: &str = "class=on&theme=projector";
 const POSITION_PARAM: &str = "slide=";
 const ENDING: &str = "end";
 
-/// Classroom state for the current card.
+/// The show of hands on one question.
 #[derive(Default)]
-pub struct Classroom {
+struct Poll {
     /// Votes per answer, before and after the discussion.
     votes: [Vec<u32>; 2],
-    pub has_discussed: bool,
-    /// Whether the task's solution has been shown.
-    pub has_seen_solution: bool,
+    has_discussed: bool,
+}
+
+/// The state of classroom mode.
+#[derive(Default)]
+pub struct Classroom {
+    /// Index of the current card.
+    card: usize,
+    poll: Poll,
+    /// The polls of the other cards, by index.
+    other_polls: BTreeMap<usize, Poll>,
     /// Whether the run and its outcome are hidden.
     pub is_run_hidden: bool,
     /// Whether the QR code of the lesson's link is shown.
@@ -139,6 +149,29 @@ fn message_for_key(event: &KeyboardEvent, has_open_question: bool) -> Option<Cla
 }
 
 impl Classroom {
+    pub fn at_card(card: usize) -> Classroom {
+        Classroom { card, ..Classroom::default() }
+    }
+
+    /// Follows the class to a card, which shows the votes with which it was left.
+    pub fn go_to(&mut self, card: usize) {
+        if card != self.card {
+            let poll = self.other_polls.remove(&card).unwrap_or_default();
+            self.other_polls.insert(self.card, std::mem::replace(&mut self.poll, poll));
+            self.card = card;
+            self.is_run_hidden = false;
+        }
+    }
+
+    /// Starts the discussion and the second round of voting.
+    pub fn discuss(&mut self) {
+        self.poll.has_discussed = true;
+    }
+
+    pub fn has_discussed(&self) -> bool {
+        self.poll.has_discussed
+    }
+
     /// Returns the CSS classes for classroom mode.
     pub fn css_classes(&self) -> &'static str {
         if self.is_run_hidden { "in-class hushed" } else { "in-class" }
@@ -160,7 +193,7 @@ impl Classroom {
     /// Sets an answer's vote count in the current round to `hands`, or adds one vote if `hands` is `None`. Ignores
     /// answers that do not exist.
     fn record_votes(&mut self, question: &QuestionView, answer: usize, hands: Option<u32>) {
-        let round = &mut self.votes[usize::from(self.has_discussed)];
+        let round = &mut self.poll.votes[usize::from(self.poll.has_discussed)];
         round.resize(question.offers.len(), 0);
         if let Some(counted) = round.get_mut(answer) {
             *counted = hands.unwrap_or(*counted + 1);
@@ -168,16 +201,16 @@ impl Classroom {
     }
 
     fn votes(&self, round: usize, answer: usize) -> u32 {
-        self.votes[round].get(answer).copied().unwrap_or(0)
+        self.poll.votes[round].get(answer).copied().unwrap_or(0)
     }
 
     pub fn has_voted(&self, round: usize) -> bool {
-        self.votes[round].iter().any(|hands| *hands > 0)
+        self.poll.votes[round].iter().any(|hands| *hands > 0)
     }
 
     /// Returns the index of the answer with the most votes in the latest round.
     pub fn most_voted(&self) -> usize {
-        let round = &self.votes[usize::from(self.has_voted(1))];
+        let round = &self.poll.votes[usize::from(self.has_voted(1))];
         let most = round.iter().max().copied().unwrap_or(0);
         round.iter().position(|hands| *hands == most).unwrap_or(0)
     }
@@ -204,7 +237,7 @@ pub fn question_view(question: &QuestionView, class: &Classroom, link: &Link) ->
         }
     });
 
-    let now = match (outcome, is_open, class.has_discussed) {
+    let now = match (outcome, is_open, class.has_discussed()) {
         (Some(_), ..) => "",
         (None, false, _) => tr!("Now watch what happens."),
         (None, true, false) => tr!("Which is it? Raise your hands."),
@@ -229,7 +262,7 @@ pub fn question_view(question: &QuestionView, class: &Classroom, link: &Link) ->
 
 /// Renders an answer's votes: the counts of finished rounds, and an input field for the current round.
 fn vote_counts(class: &Classroom, answer: usize, is_open: bool, link: &Link) -> Html {
-    let now = usize::from(class.has_discussed);
+    let now = usize::from(class.has_discussed());
     let oninput = link.reform(move |event: yew::InputEvent| {
         ClassroomMsg::SetVotes(answer, browser::target_value(&event).trim().parse().unwrap_or(0))
     });
@@ -290,11 +323,15 @@ pub fn next_action(
         _ if shows_ending => None,
         Some(question) if question.chosen.is_none() => {
             // The class discusses a question only once, and only after the first round of voting.
-            let talks = !class.has_discussed && class.has_voted(0);
+            let talks = !class.has_discussed() && class.has_voted(0);
             Some(if talks { PresenterAction::Discuss } else { PresenterAction::Reveal })
         }
         Some(question) if question.outcome.is_none() => Some(PresenterAction::SkipToOutcome),
-        _ if !view.is_done && !class.has_seen_solution => Some(PresenterAction::ShowSolution),
+        _ if !view.is_done
+            && view.task.iter().any(|it| it.has_solution && it.solution.is_none()) =>
+        {
+            Some(PresenterAction::ShowSolution)
+        }
         _ => Some(PresenterAction::NextCard),
     }
 }

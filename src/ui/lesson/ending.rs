@@ -15,6 +15,7 @@ pub fn render_summary(
     is_challenge: bool,
     is_step: bool,
     review: Option<Callback<MouseEvent>>,
+    start_over: Option<Callback<MouseEvent>>,
 ) -> Html {
     let LessonSummary {
         recap,
@@ -51,6 +52,9 @@ pub fn render_summary(
             if right < questions { <p class="small">{ tr!("The score counts only your first answers.") }</p> }
             if !recap.is_empty() {
                 <ul>{ for recap.iter().map(|line| html! { <li>{ render_prose(line) }</li> }) }</ul>
+            }
+            if let Some(onclick) = start_over {
+                <button type="button" class="button quiet" {onclick}>{ tr!("Start over") }</button>
             }
         </section>
     }

@@ -66,6 +66,12 @@ impl Guide {
         self.host.retranslate();
     }
 
+    /// Shows the summary in place of the last card, or returns to that card.
+    pub fn show_ending(&self, is_shown: bool) {
+        self.host.lesson_mut().show_ending(is_shown);
+        self.host.send(LessonCommand::Refresh);
+    }
+
     /// Returns the lab of the current card. A lesson may use several.
     pub fn lab(&self) -> &'static Lab {
         self.host.lesson().lab()

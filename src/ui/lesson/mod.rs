@@ -39,10 +39,11 @@ use faultline_course::course::Item;
 use faultline_course::lesson::submission::LessonRef;
 use faultline_course::lesson::{
     self, CardView, GoalExplanations, LessonCheck, LessonPlayer, LessonSource, Listed, MissedGoal,
-    Move, TaskView,
+    Move, Screen, TaskView,
 };
 use faultline_course::practice::is_request;
 use faultline_kit::Lab;
+use faultline_play_core::Session;
 use faultline_play_core::jobs::run_serialized;
 use faultline_play_core::script::values;
 use faultline_sim::{Input, StepIndex, tr};
@@ -60,7 +61,7 @@ use super::settings::Settings;
 use super::state::{Edit, Msg, NoticeMsg, NotifyMsg, PanelMsg, PlaybackMsg, Tab};
 use super::widgets::Icon;
 use super::widgets::menu::MenuItem;
-use crate::route::is_framed;
+use crate::route::{is_framed, take_card_param};
 
 use classroom::{Classroom, ClassroomMsg, PresenterAction};
 use custom::lesson_text;
@@ -147,8 +148,6 @@ pub struct Lesson {
     is_submitting: bool,
     /// The current card's contents.
     card: CardView,
-    /// Whether the summary is shown in place of the last card.
-    shows_ending: bool,
     /// The recap for a class, which need not solve the last task.
     recap: Vec<String>,
     /// The first mistake in the conditions of a teacher's lesson.
@@ -184,6 +183,8 @@ pub enum LessonMsg {
     Navigate(Move),
     /// Asks the missed questions again.
     Review,
+    /// Returns to the first step, and clears all cards.
+    StartOver,
     /// Moves from the last card to the summary, or back.
     ShowEnding(bool),
     /// Plays the learner's try to its verdict.
@@ -206,6 +207,10 @@ pub enum LessonMsg {
 }
 
 impl Lesson {
+    fn shows_ending(&self) -> bool {
+        self.guide.host.lesson().shows_ending()
+    }
+
     /// Returns the lesson's explanation of the goal with this index, or else of the missed goal.
     fn explanation(&self, goal: Option<usize>) -> Option<String> {
         let text = self.explanations.get(&self.guide.host.lesson().goal_line(goal)?)?;
@@ -239,30 +244,29 @@ impl Component for Lesson {
 
         let source = LessonSource { text: text.into(), seed: about.seed };
         let work_store = WorkStore::new(ctx.props(), about, lesson.clone());
-        let work = work_store.load();
+        let (work, mut screen) = work_store.load();
+        if classroom::is_enabled() {
+            let last = lesson.cards.len() - 1;
+            screen = match classroom::stored_position(lesson.cards[last].step) {
+                (_, true) => Screen { card: last, shows_ending: true, ..Screen::default() },
+                (step, false) => Screen::default().at_step(&lesson, step),
+            };
+        } else if let Some(card) = take_card_param() {
+            screen = screen.at_card(card);
+        }
+
         let programs = load_programs(ctx.props(), &lesson.cards);
-        let in_class = classroom::is_enabled()
-            .then(|| classroom::stored_position(lesson.cards.last().map_or(0, |it| it.step)));
-        let step = in_class.map(|(step, _)| step).or_else(|| stored_step(ctx.props(), &lesson));
-        let (mut playing, mut session) = LessonPlayer::resume(lesson, step.unwrap_or(0), programs)
+        let (mut playing, session) = LessonPlayer::resume(lesson, programs, work, screen)
             .unwrap_or_else(|why| panic!("{}: {why}", exercise.id));
         playing.pace_like(with_solutions);
-        playing.restore(work);
-        if (step.is_some() || learner.is_some()) && !classroom::is_enabled() {
-            playing.show_restored_answers(&mut session);
-        }
         let view = playing.card_view(&session);
-        let shows_ending = match in_class {
-            Some((_, is_at_end)) => is_at_end,
-            None => store.shows_ending.get() && view.ending.is_some(),
-        };
+        let class = classroom::is_enabled().then(|| Classroom::at_card(playing.card_index()));
         let link = ctx.link().clone();
         let on_change =
             Callback::from(move |view| link.send_message(LessonMsg::CardChanged(Box::new(view))));
         let items = menu_items(ctx);
         let guide =
             Rc::new(Guide::new(exercise, store.clone(), items, playing, session, on_change));
-        let class = classroom::is_enabled().then(Classroom::default);
         let _key_listener = class.is_some().then(|| {
             let guide = guide.clone();
             classroom::listen_for_presenter_keys(
@@ -275,7 +279,6 @@ impl Component for Lesson {
             work_store: Rc::new(work_store),
             is_submitting: false,
             card: view,
-            shows_ending,
             awaits_translation: false,
             explanations,
             recap,
@@ -325,15 +328,11 @@ impl Component for Lesson {
                 }
             }
             LessonMsg::ShowEnding(shows) => {
-                self.shows_ending = shows;
+                self.guide.show_ending(shows);
                 self.pending_focus = Some(HEADING_SELECTOR);
             }
-            LessonMsg::Review => {
-                self.selected_answer = None;
-                self.shows_ending = false;
-                self.pending_focus = Some(HEADING_SELECTOR);
-                self.guide.host.navigate(LessonPlayer::review);
-            }
+            LessonMsg::Review => self.leave_ending(LessonPlayer::review),
+            LessonMsg::StartOver => self.leave_ending(LessonPlayer::start_over),
             LessonMsg::RunToVerdict => self.guide.host.run_to_verdict(),
             LessonMsg::RevealHint => self.guide.host.reveal_hint(),
             LessonMsg::SetParam(name, typed) => {
@@ -390,13 +389,12 @@ impl Component for Lesson {
     }
 
     fn rendered(&mut self, ctx: &Context<Lesson>, _first: bool) {
-        ctx.props().store.shows_ending.set(self.shows_ending);
         if self.slice_timer.is_none() && self.card.task.as_ref().is_some_and(is_being_checked) {
             self.slice_timer = Some(schedule_slice(ctx));
         }
         if self.classroom.is_some() {
             classroom::fit_card_text();
-            classroom::store_position((!self.shows_ending).then_some(self.card.step));
+            classroom::store_position((!self.shows_ending()).then_some(self.card.step));
         }
 
         if let Some(selector) = self.pending_focus.take() {
@@ -420,11 +418,9 @@ impl Lesson {
             return;
         }
 
-        self.shows_ending &= self.card.ending.is_some() || self.classroom.is_some();
         let focus = focus_target_after_change(&was, &self.card);
         match &mut self.classroom {
-            Some(class) if focus == Some(HEADING_SELECTOR) => *class = Classroom::default(),
-            Some(_) => {}
+            Some(class) => class.go_to(self.guide.host.lesson().card_index()),
             // Save work only outside classroom mode: a class's answers belong to no learner.
             None => self.save_progress(ctx.props()),
         }
@@ -447,9 +443,16 @@ impl Lesson {
         self.pending_focus = focus.or(self.pending_focus);
     }
 
-    /// Stores the step and the work, and starts to report the score.
+    fn leave_ending(&mut self, go: fn(&mut LessonPlayer) -> Result<Option<Session>, String>) {
+        self.selected_answer = None;
+        self.pending_focus = Some(HEADING_SELECTOR);
+        self.guide.host.navigate(go);
+    }
+
+    /// Stores the work and the screen, and starts to report the score.
     fn save_progress(&mut self, props: &LessonProps) {
-        self.work_store.save(&self.guide.learner_work(), &position_of(&self.card));
+        let screen = self.guide.host.lesson().screen();
+        self.work_store.save(&self.guide.learner_work(), &screen);
         let task = if self.card.steps == 1 { self.card.task.as_ref() } else { None };
         self.score_report = ScoreReport::start(
             || self.work_store.replay(self.guide.learner_work()),
@@ -460,7 +463,7 @@ impl Lesson {
         let item = Item::Task(props.exercise);
         progress::note(
             item,
-            counts_as_done(&self.card),
+            screen.is_finished,
             item.has_questions()
                 && self.card.ending.as_ref().is_some_and(|it| it.solved_tasks == it.task_count)
                 && !self.guide.host.has_missed_questions(),
@@ -469,34 +472,32 @@ impl Lesson {
 
     /// Handles a message in classroom mode.
     fn handle_classroom_message(&mut self, msg: ClassroomMsg) {
+        let shows_ending = self.shows_ending();
         let Some(class) = &mut self.classroom else { return };
         let question = self.card.question.as_ref();
         let open = question.filter(|question| question.chosen.is_none());
 
         match msg {
-            ClassroomMsg::Back if self.shows_ending => self.shows_ending = false,
+            ClassroomMsg::Back if shows_ending => self.guide.show_ending(false),
             ClassroomMsg::Back => self.guide.host.go_to_card(Move::Back),
-            ClassroomMsg::Next => {
-                match classroom::next_action(&self.card, class, self.shows_ending) {
-                    Some(PresenterAction::Discuss) => class.has_discussed = true,
-                    Some(PresenterAction::Reveal) => {
-                        self.guide.host.send(LessonCommand::Predict(class.most_voted()))
-                    }
-                    Some(PresenterAction::SkipToOutcome) => {
-                        self.guide.host.send(LessonCommand::SkipToAnswer)
-                    }
-                    Some(PresenterAction::ShowSolution) => {
-                        class.has_seen_solution = true;
-                        self.guide.host.go_to_card(Move::ShowHow);
-                        self.guide.host.send(PlaybackMsg::SetPlaying(true));
-                    }
-                    Some(PresenterAction::NextCard) if self.card.is_last => {
-                        self.shows_ending = true
-                    }
-                    Some(PresenterAction::NextCard) => self.guide.host.go_to_card(Move::Next),
-                    None => {}
+            ClassroomMsg::Next => match classroom::next_action(&self.card, class, shows_ending) {
+                Some(PresenterAction::Discuss) => class.discuss(),
+                Some(PresenterAction::Reveal) => {
+                    self.guide.host.send(LessonCommand::Predict(class.most_voted()))
                 }
-            }
+                Some(PresenterAction::SkipToOutcome) => {
+                    self.guide.host.send(LessonCommand::SkipToAnswer)
+                }
+                Some(PresenterAction::ShowSolution) => {
+                    self.guide.host.go_to_card(Move::ShowHow);
+                    self.guide.host.send(PlaybackMsg::SetPlaying(true));
+                }
+                Some(PresenterAction::NextCard) if self.card.is_last => {
+                    self.guide.show_ending(true)
+                }
+                Some(PresenterAction::NextCard) => self.guide.host.go_to_card(Move::Next),
+                None => {}
+            },
             msg => class.handle(msg, open),
         }
     }
@@ -592,27 +593,4 @@ fn assign_hash(exercise: &Listed) -> String {
     } else {
         format!("/grade?task={}", exercise.id)
     }
-}
-
-/// Returns whether the exercise counts as done. A challenge counts only if the learner solved it, not if its solution
-/// was shown.
-fn counts_as_done(view: &CardView) -> bool {
-    view.ending
-        .as_ref()
-        .is_some_and(|ending| view.steps > 1 || ending.solved_tasks == ending.task_count)
-}
-
-/// Returns the step at which to resume. A finished lesson begins again, but assigned work opens at its end, where it is
-/// submitted.
-fn stored_step(props: &LessonProps, lesson: &lesson::Lesson) -> Option<usize> {
-    let position = props.store.position()?;
-    if position == progress::DONE && props.learner.is_some() {
-        lesson.cards.last().map(|card| card.step)
-    } else {
-        position.parse().ok()
-    }
-}
-
-fn position_of(view: &CardView) -> String {
-    if counts_as_done(view) { progress::DONE.into() } else { (view.step - 1).to_string() }
 }

@@ -62,7 +62,7 @@ pub fn SavePackageButton(
 pub fn CourseExportForm() -> Html {
     let count = use_state(|| DEFAULT_TERM_WEEKS);
     let week = use_state(|| None::<usize>);
-    let is_homework = use_state(|| false);
+    let is_homework = use_state(|| true);
     let plan = schedule(*count);
     let chosen = week.and_then(|index| Some((index, plan.get(index)?)));
     let (title, weeks) = match chosen {
@@ -115,13 +115,8 @@ pub fn CourseExportForm() -> Html {
                 { "Without solutions" }
             </label>
             <p class="row">
-                <span>{ format!("{} tasks, each with its own score.", lessons.items.len()) }</span>
+                <span>{ format!("{} tasks, which count equally towards the grade.", lessons.items.len()) }</span>
                 <SavePackageButton lessons={lessons.clone()} label="Save them for a course" />
-            </p>
-            <p class="notice plain">
-                {
-                    "In Moodle, set the activity’s “Grading method” to “Learning objects”, which counts the passed tasks. With the default, “Highest grade”, one solved task earns full marks."
-                }
             </p>
         </div>
     }

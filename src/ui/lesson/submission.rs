@@ -8,10 +8,10 @@ use yew::prelude::{
 };
 
 use faultline_controller::Shared;
-use faultline_course::lesson::Lesson;
 use faultline_course::lesson::submission::{
     Key, LessonRef, Replay, Work, normalize_name, saved_work, with_time, write,
 };
+use faultline_course::lesson::{Lesson, Screen};
 use faultline_course::store;
 use faultline_sim::tr;
 
@@ -28,7 +28,7 @@ use super::{LessonMsg, LessonProps};
 /// Stores a learner's work on one lesson.
 pub struct WorkStore {
     grading_key: Rc<Key>,
-    pub task: Shared<TaskStore>,
+    task: Shared<TaskStore>,
     /// The learner's name, if the lesson requires one.
     learner_name: Option<String>,
     on_not_you: Callback<()>,
@@ -44,13 +44,14 @@ impl WorkStore {
         }
     }
 
-    /// Loads the stored work that counts in the current version of the lesson.
-    pub fn load(&self) -> Work {
-        self.task.read_work(&self.grading_key)
+    /// Loads the stored work that counts in the current version of the lesson, and the screen with which it was left.
+    pub fn load(&self) -> (Work, Screen) {
+        self.task.read(&self.grading_key)
     }
 
-    pub fn save(&self, work: &Work, position: &str) {
-        self.task.save(&self.format(work), position);
+    pub fn save(&self, work: &Work, screen: &Screen) {
+        let name = self.learner_name.as_deref().unwrap_or_default();
+        self.task.save(name, &self.grading_key, work, screen);
     }
 
     pub fn replay(&self, work: Work) -> Replay {

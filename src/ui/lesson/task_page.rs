@@ -6,6 +6,7 @@ use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
 use faultline_controller::Shared;
+use faultline_course::course::Place;
 use faultline_course::lesson::submission::{
     CardWork, Change, Submission, for_name, is_seed_of_spelling, normalize_name,
 };
@@ -21,7 +22,7 @@ use crate::state::Msg;
 use crate::store::name::{self, NameChoice};
 use crate::text::with_markup;
 use crate::widgets::render_dialog;
-use crate::{browser, progress, store};
+use crate::{browser, store};
 
 use super::custom::lesson_text;
 use super::task_store::{self, TaskStore, with_store};
@@ -215,9 +216,6 @@ impl TaskPage {
         let owner = if is_homework(exercise) || !is_framed() { learner.as_ref() } else { None };
         let store =
             TaskStore::new(exercise.id, assignment_of(exercise), owner.map(|it| it.name.clone()));
-        if let Screen::Task { store: earlier, .. } = &self.screen {
-            store.continue_from(earlier);
-        }
 
         if learner.is_some() && !is_framed() {
             name::confirm_for(exercise.id);
@@ -361,7 +359,7 @@ fn must_ask_identity(props: &TaskPageProps, learner: &Learner) -> bool {
         Some(matches!(answers.work(&lesson).ok()?.get(&last)?, CardWork::Answered(_)))
     };
     let position = store::get(&Key::position(exercise.id, assignment_of(exercise)));
-    position.as_deref() == Some(progress::DONE) || has_last_answer() == Some(true)
+    position.is_some_and(|it| Place::of_position(&it).is_done) || has_last_answer() == Some(true)
 }
 
 fn stored_answers(TaskPageProps { exercise, .. }: &TaskPageProps) -> Option<Submission> {

@@ -4,8 +4,8 @@ use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use faultline_course::lesson::SavedState;
 use faultline_course::lesson::submission::{self, Change, Work};
+use faultline_course::lesson::{SavedState, Screen};
 use faultline_course::store::{Assignment, Desk, Entry, Key, Store};
 
 use crate::route::{is_framed, query_param};
@@ -41,10 +41,7 @@ pub fn frame_state() -> String {
     FRAME_STATE.with(|state| state.borrow().encode())
 }
 
-/// The position of a task that has not begun.
-const START: &str = "0";
-
-/// One learner's answers, position and programs in one task.
+/// One learner's answers, screen and programs in one task.
 pub struct TaskStore {
     id: &'static str,
     assignment: Assignment,
@@ -55,10 +52,6 @@ pub struct TaskStore {
     answers: RefCell<Option<Entry>>,
     programs: RefCell<BTreeMap<usize, Entry>>,
     change: Cell<Option<Change>>,
-    /// Whether the stored position belongs to work that no longer counts.
-    is_position_stale: Cell<bool>,
-    /// Whether the page shows the lesson's summary. This is not stored.
-    pub shows_ending: Cell<bool>,
 }
 
 impl TaskStore {
@@ -76,14 +69,7 @@ impl TaskStore {
             answers: RefCell::default(),
             programs: RefCell::default(),
             change: Cell::default(),
-            is_position_stale: Cell::default(),
-            shows_ending: Cell::default(),
         }
-    }
-
-    /// Stays on the summary if the same learner's task opens again, for example under a corrected name.
-    pub fn continue_from(&self, earlier: &TaskStore) {
-        self.shows_ending.set(earlier.desk == self.desk && earlier.shows_ending.get());
     }
 
     /// Returns whether the browser has another learner now, or another tab has changed what this page has read.
@@ -96,15 +82,13 @@ impl TaskStore {
         })
     }
 
-    /// Returns the stored work that counts in the task.
-    pub fn read_work(&self, task: &Rc<submission::Key>) -> Work {
-        let (entry, restored) =
-            with_store(|store| store.read_work(self.desk, self.answers_key(), task));
+    /// Returns the stored work that counts in the task, and the screen with which the task was left.
+    pub fn read(&self, task: &Rc<submission::Key>) -> (Work, Screen) {
+        let stored = with_store(|store| store.read_task(self.desk, self.answers_key(), task));
 
-        self.answers.replace(Some(entry));
-        self.change.set(restored.change);
-        self.is_position_stale.set(restored.is_latest_stale);
-        restored.work
+        self.answers.replace(Some(stored.entry));
+        self.change.set(stored.change);
+        (stored.work, stored.screen)
     }
 
     /// Returns why some of the work that was read no longer counts.
@@ -112,32 +96,12 @@ impl TaskStore {
         self.change.get()
     }
 
-    pub fn position(&self) -> Option<String> {
-        if self.is_position_stale.get() {
-            return None;
-        }
-        with_store(|store| store.get(self.desk, &self.position_key()))
-    }
-
-    /// Stores the answers. The position follows only if it belongs to all answers that are now stored.
-    pub fn save(&self, answers: &str, position: &str) {
+    /// Stores the work of the learner with this name, and the screen.
+    pub fn save(&self, name: &str, task: &submission::Key, work: &Work, screen: &Screen) {
         let mut entry = self.answers.borrow_mut();
         let entry =
             entry.get_or_insert_with(|| Entry::assumed(self.desk, self.answers_key(), None));
-        let is_saved = with_store(|store| {
-            let is_saved = store.write(entry, answers);
-            // A task that is merely open stores no position, so that it cannot hide an imported one.
-            let is_unopened = position == START
-                && !is_framed()
-                && store.get(self.desk, &self.position_key()).is_none();
-            if is_unopened || store.is_outdated(entry) {
-                is_saved
-            } else {
-                store.note(self.desk, &self.position_key(), position)
-            }
-        });
-
-        store::warn_unless(is_saved);
+        store::warn_unless(with_store(|store| store.write_task(entry, name, task, work, screen)));
     }
 
     /// Returns the programs by the index of their card. With `starts_from_free`, an assigned task that has none for a
@@ -190,7 +154,7 @@ impl TaskStore {
 
     /// Deletes the work and these drafts, unless the work has a name.
     pub fn start_over(&self, mut drafts: Vec<Key>) {
-        drafts.extend([self.answers_key(), self.position_key()]);
+        drafts.extend([self.answers_key(), Key::position(self.id, self.assignment)]);
         drafts.extend(self.programs.borrow().values().map(|it| it.key().clone()));
         with_store(|store| store.start_over(self.desk, &drafts));
     }
@@ -201,9 +165,5 @@ impl TaskStore {
 
     fn answers_key(&self) -> Key {
         Key::answers(self.id, self.assignment)
-    }
-
-    fn position_key(&self) -> Key {
-        Key::position(self.id, self.assignment)
     }
 }

@@ -69,7 +69,7 @@ enum Tab {
 struct Editor {
     text: String,
     draft: Draft,
-    /// Whether the browser has stored the latest edit or, before any, has room for one.
+    /// Whether the browser has stored the latest edit.
     is_saved: bool,
     tab: Tab,
     container: NodeRef,
@@ -114,7 +114,7 @@ impl Component for Editor {
         let mut editor = Editor {
             text: String::new(),
             draft: Draft::of(&ctx.props().setup),
-            is_saved: store::with(|store| store.can_store()),
+            is_saved: !store::with(|store| store.has_unsaved_work()),
             tab: Tab::Code,
             container: NodeRef::default(),
             codemirror: None,
@@ -301,7 +301,7 @@ impl Component for Editor {
             </div>
             <OtherVersion keys={last_text::keys_of_editor(&self.draft, setup)} text={self.text.clone()}
                 on_switch={ctx.link().callback(EditorMsg::Switched)} class="editor-notice" />
-            if !self.matches_running_program(setup) || !self.is_saved {
+            if !self.matches_running_program(setup) {
                 <p class={if self.is_saved { "editor-notice is-draft" } else { "editor-notice is-unsaved" }}>
                     if self.is_saved {
                         <span>{ tr!("Your edits are saved, but not running yet.") }</span>
@@ -310,11 +310,9 @@ impl Component for Editor {
                             { tr!("This browser cannot store your edits here. Use Save to keep a copy.") }
                         </span>
                     }
-                    if !self.matches_running_program(setup) {
-                        <button type="button" class="button small quiet" onclick={on(|| EditorMsg::Revert)}>
-                            { tr!("Discard edits") }
-                        </button>
-                    }
+                    <button type="button" class="button small quiet" onclick={on(|| EditorMsg::Revert)}>
+                        { tr!("Discard edits") }
+                    </button>
                 </p>
             }
         </> }

@@ -10,6 +10,7 @@ mod markers;
 mod playback;
 mod player;
 mod random_messages;
+mod reopening;
 mod story;
 mod talks;
 mod tasks;

@@ -75,7 +75,7 @@ impl Player {
         (Player::hosted(&path, &[], Some(host.clone()), environment), host)
     }
 
-    fn hosted(
+    pub fn hosted(
         path: &str,
         query: &[(String, String)],
         host: Option<Rc<dyn Host>>,

@@ -77,6 +77,9 @@ fn a_lesson_is_to_be_repeated_for_wrong_first_answers_and_shown_solutions() {
         let review = LessonReview::new(lesson, ALL, &store).unwrap();
         assert_eq!(review.mistakes, mistakes, "{assignment:?}");
         assert_eq!(review.should_repeat(), wrong_answers + shown_solutions > 0);
+        // The lesson begins with a task, and then asks a question.
+        let first = if shown_solutions > 0 { Some(0) } else { (wrong_answers > 0).then_some(1) };
+        assert_eq!(review.first_mistake, first);
     }
 }
 

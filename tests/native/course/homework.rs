@@ -69,7 +69,7 @@ fn saved_state_round_trips_and_truncated_state_is_rejected() {
 }
 
 #[test]
-fn lms_package_has_one_item_per_task_and_a_shared_app() {
+fn a_package_has_one_scorm_item_for_the_total_and_one_cmi5_unit_per_task() {
     let item = |id: &str| Item {
         title: format!("<{id}> & co"),
         hash: format!("/embed/learn/{id}"),
@@ -99,12 +99,9 @@ fn lms_package_has_one_item_per_task_and_a_shared_app() {
     assert_eq!(listed, names);
     assert_eq!(
         values(&manifest, "item", "identifierref"),
-        values(&manifest, "resource", "identifier")[..3]
+        values(&manifest, "resource", "identifier")[..1]
     );
-    assert_eq!(
-        values(&manifest, "resource", "href"),
-        ["item-1.html", "item-2.html", "item-3.html"]
-    );
+    assert_eq!(values(&manifest, "resource", "href"), ["index.html"]);
     assert_eq!(values(&file("cmi5.xml"), "au", "masteryScore"), ["0.6", "0.6", "1.0"]);
 
     let page = file("item-2.html");

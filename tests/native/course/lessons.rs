@@ -340,23 +340,6 @@ fn missed_questions_are_asked_until_they_are_right_and_the_work_keeps_the_first_
 }
 
 #[test]
-fn a_later_visit_repeats_the_moves_of_an_unfinished_task() {
-    let visit = || LessonPlayer::begin(load_lesson("nobody-leads"), 0).unwrap();
-    let (mut player, mut session) = visit();
-    let (mut later, mut restored) = visit();
-    session.play_for(Span::from_ms(130), 100_000);
-    session.act_from_text("partition n1 n2 | n3 n4 n5").unwrap();
-    session.play_for(Span::from_ms(400), 100_000);
-    player.follow(&session);
-    later.restore(player.record().work.clone());
-    later.show_restored_answers(&mut restored);
-    assert_eq!(
-        (restored.digest(), &later.record().work),
-        (session.digest(), &player.record().work)
-    );
-}
-
-#[test]
 fn a_question_is_valid_with_one_right_choice_or_cancelled_with_all() {
     let errors = |choices: [&str; 3]| {
         let [a, b, c] = choices;

@@ -23,27 +23,6 @@ fn challenges() -> impl Iterator<Item = (Lesson, Task)> {
     lessons.filter_map(with_task).step_by(effort(6, 1))
 }
 
-#[test]
-fn a_resumed_lesson_shows_the_earlier_answer() {
-    let lesson = read(text_of("leader-in-the-minority").unwrap(), ALL).unwrap();
-    let step = lesson.cards.iter().find(|card| matches!(card.then, Prompt::Ask(_))).unwrap().step;
-    let at_question = || {
-        let (mut player, mut session) = LessonPlayer::begin(lesson.clone(), step).unwrap();
-        while player.card_view(&session).question.is_none() {
-            session = player.go(Move::Next).unwrap().unwrap();
-        }
-        (player, session)
-    };
-
-    let (mut player, mut session) = at_question();
-    player.choose(1, &mut session).unwrap();
-    let (mut resumed, mut session) = at_question();
-    resumed.restore(player.record().work.clone());
-    resumed.show_restored_answers(&mut session);
-    let question = resumed.card_view(&session).question.unwrap();
-    assert_eq!((question.chosen, question.outcome.is_some()), (Some(1), true));
-}
-
 /// Performs the actions, and plays in frames until the try is judged. `fixed` is the simulated time per frame, if the
 /// pace is not automatic. Returns the state of each goal, the real time that the verdict took, and the recorded work.
 fn judge(

@@ -9,16 +9,17 @@
 //! package gave to a SCORM platform, for a lesson and for a program.
 
 use std::cell::RefCell;
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use faultline::labs::ALL;
 use faultline::sim::Span;
 use faultline_course::course::{Item, Record};
 use faultline_course::lesson::submission::{
-    self, CardWork, Change, LessonRef, Replay, Work, find_in_plain, saved_work, write,
+    self, CardWork, Change, LessonRef, Replay, find_in_plain, saved_work, write,
 };
-use faultline_course::lesson::{self, LessonPlayer, Move, Prompt, SavedState};
-use faultline_course::store::{Assignment, Key, Store, Transfer};
+use faultline_course::lesson::{self, LessonPlayer, Move, Prompt, SavedState, Screen, ShiftRecord};
+use faultline_course::store::{Assignment, Key, Store, StoredTask, Transfer};
 
 const STORAGE: &str = include_str!("../../released/5b1c6d75/storage.json");
 const PROGRESS: &str = include_str!("../../released/5b1c6d75/progress.txt");
@@ -118,8 +119,9 @@ fn finish(store: &mut Store, id: &str, assignment: Assignment) -> (Option<Change
     let task = Rc::new(submission::Key::new(LessonRef::new(Some(id), text), lesson.clone()));
     let (mut entry, restored) = store.read_work(store.desk(), Key::answers(id, assignment), &task);
 
-    let (mut player, mut session) = LessonPlayer::begin(lesson.clone(), 0).unwrap();
-    player.restore(restored.work);
+    let (mut player, mut session) =
+        LessonPlayer::resume(lesson.clone(), BTreeMap::new(), restored.work, Screen::default())
+            .unwrap();
     for card in &lesson.cards {
         match &card.then {
             Prompt::Read => {}
@@ -218,18 +220,18 @@ const PROGRAM: &str = "one-recovery-per-crash";
 const ROUND: &str = "practice raft longer-log-wins two-votes number=1";
 
 /// Opens a built-in task or a round as the page does. All of its stored work must count.
-fn open_task(store: &mut Store, id: &str, assignment: Assignment) -> Work {
+fn open_task(store: &mut Store, id: &str, assignment: Assignment) -> StoredTask {
     let text = lesson::text_of(id).unwrap_or(id);
     let about = LessonRef::new(lesson::listed(id).map(|it| it.id), text);
     let id = if id == ROUND { format!("{}-{}", about.id, about.sum) } else { id.into() };
     let task = Rc::new(submission::Key::new(about, lesson::read(text, ALL).unwrap()));
 
-    let (_, restored) = store.read_work(store.desk(), Key::answers(&id, assignment), &task);
-    assert_eq!(restored.change, None, "{id}");
-    restored.work
+    let stored = store.read_task(store.desk(), Key::answers(&id, assignment), &task);
+    assert_eq!(stored.change, None, "{id}");
+    stored
 }
 
-fn describe(work: &Work) -> Vec<String> {
+fn describe(StoredTask { work, .. }: &StoredTask) -> Vec<String> {
     let describe = |(card, done): (&usize, &CardWork)| match done {
         CardWork::Answered(choice) => format!("{card}: choice {choice}"),
         CardWork::Tried(it) => format!(
@@ -267,6 +269,14 @@ fn each_kind_of_released_task_opens_whole_from_the_storage_and_from_an_import() 
             assert_eq!(describe(&open_task(&mut store, id, assignment)), expected, "{id}");
         }
 
+        let mut open = |id| open_task(&mut store, id, Assignment::Free);
+        assert_eq!([RAFT_LESSON, ROUND].map(|id| open(id).screen.card), [2, 2]);
+        let challenge = open("nobody-leads");
+        assert_eq!(challenge.screen.shown, challenge.work);
+        let shift = open("outage-1");
+        let (orders, until) = ShiftRecord::resume(shift.work, shift.screen).current_shift();
+        assert_eq!((orders[0].at, until), (20, 24));
+
         let get = |key| store.get(store.desk(), &key).unwrap();
         let program = get(Key::program(PROGRAM, None, 0));
         assert!(program.starts_with("# Zoë ran this\nclass"));
@@ -284,6 +294,7 @@ fn the_state_of_a_released_package_opens_whole() {
     };
 
     let lesson = open_task(&mut open_state(RAFT_LESSON), RAFT_LESSON, Assignment::Free);
+    assert_eq!((lesson.screen.card, &lesson.screen.shown), (1, &lesson.work));
     assert_eq!(describe(&lesson), ["0: 4 moves, reached", "1: choice 0"]);
 
     let mut store = open_state(PROGRAM);
@@ -293,4 +304,13 @@ fn the_state_of_a_released_package_opens_whole() {
     );
     let program = store.get(store.desk(), &Key::program(PROGRAM, None, 0)).unwrap();
     assert!(program.starts_with("# from the package\n"));
+}
+
+#[test]
+fn a_released_finished_lesson_opens_at_its_summary() {
+    let mut store = open(SavedState::default());
+    store.note(store.desk(), &Key::position(RAFT_LESSON, Assignment::Free), "done");
+
+    let screen = open_task(&mut store, RAFT_LESSON, Assignment::Free).screen;
+    assert_eq!((screen.card, screen.shows_ending), (6, true));
 }

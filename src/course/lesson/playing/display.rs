@@ -22,9 +22,6 @@ impl LessonPlayer {
     /// Returns the view of the current card. `session` must be the session on display.
     pub fn card_view(&self, session: &Session) -> CardView {
         let card = &self.lesson.cards[self.card_index];
-        let is_done =
-            matches!(self.phase, Phase::Reading | Phase::Answered(..) | Phase::GoalsReached(_));
-        let is_last = self.neighbour(Move::Next).is_none();
         CardView {
             title: translate(&self.lesson.title).into(),
             step: card.step + 1,
@@ -33,11 +30,11 @@ impl LessonPlayer {
             texts: self.texts.clone(),
             question: self.question_view(),
             task: self.task_view(session),
-            is_done,
+            is_done: self.is_card_done(),
             is_first: self.neighbour(Move::Back).is_none(),
-            is_last,
+            is_last: self.neighbour(Move::Next).is_none(),
             panel: card.panel,
-            ending: (is_last && is_done).then(|| self.final_summary()),
+            ending: self.ending(),
         }
         .with_node_names(session.lab())
     }
@@ -98,6 +95,22 @@ impl LessonPlayer {
         }
     }
 
+    /// Returns whether the task counts as done. A challenge does only if the learner has solved it without its solution.
+    pub fn is_finished(&self) -> bool {
+        let is_lesson = self.lesson.steps.len() > 1;
+        self.ending().is_some_and(|it| is_lesson || it.solved_tasks == it.task_count)
+    }
+
+    fn is_card_done(&self) -> bool {
+        matches!(self.phase, Phase::Reading | Phase::Answered(..) | Phase::GoalsReached(_))
+    }
+
+    /// Returns the summary, once the learner has reached it.
+    fn ending(&self) -> Option<LessonSummary> {
+        let is_last = self.neighbour(Move::Next).is_none();
+        (self.shows_ending || is_last && self.is_card_done()).then(|| self.final_summary())
+    }
+
     fn final_summary(&self) -> LessonSummary {
         let count = |is_it: fn(&Prompt) -> bool| {
             self.lesson.cards.iter().filter(|card| is_it(&card.then)).count()
@@ -156,8 +169,12 @@ impl LessonPlayer {
         };
 
         let goals = task.goals.iter().zip(attempt.reached_goals());
-        let goals =
-            goals.map(|(goal, is_reached)| GoalView { text: goal.text.clone(), is_reached });
+        // Moves after the success do not take it back.
+        let is_solved = reached && task.assignment.is_none();
+        let goals = goals.map(|(goal, is_reached)| GoalView {
+            text: goal.text.clone(),
+            is_reached: is_reached || is_solved,
+        });
         let trouble = match attempt.exceeded_limits(session) {
             _ if reached || seed_test.is_some() => None,
             (0, false) => None,

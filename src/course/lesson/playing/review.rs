@@ -11,7 +11,7 @@ impl LessonPlayer {
         let is_missed = |index: &usize| {
             matches!(self.lesson.cards[*index].then, Prompt::Ask(_))
                 && self.first_answer_results.get(index) != Some(&true)
-                && !self.right_answers.contains(index)
+                && !self.corrected.contains(index)
         };
         (0..self.lesson.cards.len()).filter(is_missed).collect()
     }
@@ -20,7 +20,7 @@ impl LessonPlayer {
     pub fn review(&mut self) -> Result<Option<Session>, String> {
         let missed = self.missed_questions();
         let Some(&first) = missed.first() else { return Ok(None) };
-        self.answers.clear();
+        self.shown.retain(|card, _| !missed.contains(card));
         self.card_index = first;
         self.review = Some(missed);
         self.go(Move::Again)

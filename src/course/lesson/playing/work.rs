@@ -6,11 +6,11 @@ use faultline_play_core::script::Trigger;
 use faultline_play_core::{Halt, REPLAY_MAX, Session};
 use faultline_sim::Time;
 
-use super::LessonPlayer;
+use super::{LessonPlayer, Phase};
 use crate::lesson::judging::judge::{answer_key, script_end};
 use crate::lesson::programs::check_run::DEFAULT_DURATION;
 use crate::lesson::submission::{CardWork, TaskWork, Work, WorkRecorder};
-use crate::lesson::{Card, Prompt};
+use crate::lesson::{Lesson, Prompt, Screen};
 
 impl LessonPlayer {
     /// Returns the learner's work so far, for submitting or saving.
@@ -70,75 +70,83 @@ impl LessonPlayer {
         work
     }
 
-    /// Restores the work of an earlier visit, and evaluates its answers for the final score.
-    pub fn restore(&mut self, work: Work) {
-        for (&card_index, done) in &work {
-            if let (
-                CardWork::Answered(choice),
-                Some(card @ Card { then: Prompt::Ask(question), .. }),
-            ) = (done, self.lesson.cards.get(card_index))
-            {
-                self.first_answer_results.extend(
-                    answer_key(card, question)
-                        .map(|key| (card_index, key.correct_indexes.contains(choice))),
-                );
-            }
+    /// Returns the state of the page, from which the lesson can [resume](LessonPlayer::resume).
+    pub fn screen(&self) -> Screen {
+        Screen {
+            card: self.card_index,
+            shows_ending: self.shows_ending,
+            is_finished: self.is_finished(),
+            shown: self.shown.clone(),
+            hints: self.hints_revealed,
+            playhead: self.playhead,
+            review: self.review.clone(),
+            corrected: self.corrected.clone(),
         }
-
-        self.recorder.work = work;
     }
 
-    /// Shows the questions up to the current step as answered, with the [restored](LessonPlayer::restore) answers.
-    /// The current task gets its moves back, and so does each unfinished one when it opens.
-    pub fn show_restored_answers(&mut self, session: &mut Session) {
-        for (&index, done) in &self.recorder.work {
-            if let (CardWork::Answered(choice), Some(card)) = (done, self.lesson.cards.get(index))
-                && let Prompt::Ask(question) = &card.then
-                && card.step <= self.card.step
-                && let Ok(key) = answer_key(card, question)
-            {
-                let shown = key.display_order.iter().position(|it| it == choice);
-                self.answers.extend(shown.map(|shown| (index, shown)));
-            }
-        }
-
-        self.replay_answer(session);
-        self.earlier_work = self.recorder.work.clone();
-        self.replay_moves(session);
-        self.earlier_work.retain(|_, it| matches!(it, CardWork::Tried(it) if !it.was_reached));
-    }
-
-    /// Repeats the moves that an earlier visit made in the current task.
-    pub(super) fn replay_moves(&mut self, session: &mut Session) {
-        let Some(CardWork::Tried(TaskWork {
-            was_shown: false, program: None, acts, until, ..
-        })) = self.earlier_work.remove(&self.card_index)
-        else {
+    /// Notes the moves and the playhead of the run on display. A program's run always opens at its start.
+    pub(super) fn note_run(&mut self, session: &Session) {
+        let is_other_run =
+            matches!(&self.phase, Phase::TestingSeeds(_, test) if test.failure_was_shown);
+        if is_other_run || self.task().is_some_and(|task| task.assignment.is_some()) {
             return;
-        };
-
-        let play_to = |session: &mut Session, time: Time| {
-            if time > session.clock() {
-                session.play_for(time.since(session.clock()), REPLAY_MAX);
-            }
-        };
-
-        for action in acts {
-            match action.line.trigger {
-                Trigger::Before(step) => {
-                    while session.seek_step(step.min(REPLAY_MAX)).halt == Halt::Busy {}
-                }
-                Trigger::At(time) => play_to(session, time),
-                _ => return,
-            }
-
-            if action.apply(session).is_err() {
-                return;
-            }
         }
 
-        play_to(session, until);
-        self.follow(session);
+        let is_rewound = (session.position(), session.clock()) != session.end();
+        self.playhead = is_rewound.then(|| (session.position(), session.clock()));
+        if self.task().is_none() {
+            return;
+        }
+
+        let was_shown = self.is_showing_solution;
+        let was_reached = matches!(self.phase, Phase::GoalsReached(_));
+        match TaskWork::of(session, &self.card.script.setup, was_shown) {
+            None if !was_shown && !was_reached => self.shown.remove(&self.card_index),
+            moves => {
+                let moves = TaskWork { was_reached, was_shown, ..moves.unwrap_or_default() };
+                self.shown.insert(self.card_index, CardWork::Tried(moves))
+            }
+        };
+    }
+
+    /// Opens the current card with the answer or the moves with which it was left.
+    pub(super) fn reopen_card(&mut self) -> Result<Session, String> {
+        let shown = self.shown.remove(&self.card_index);
+        self.card = self.lesson.cards[self.card_index].clone();
+        let was_shown = matches!(&shown, Some(CardWork::Tried(it)) if it.was_shown);
+        let mut session = self.open_card(was_shown && self.has_solution())?;
+
+        match (shown, &self.phase) {
+            (Some(CardWork::Answered(choice)), Phase::AwaitingAnswer(key)) => {
+                if let Some(offer) = key.display_order.iter().position(|it| *it == choice) {
+                    self.choose(offer, &mut session);
+                    session.follow_script(REPLAY_MAX);
+                    self.follow(&session);
+                }
+            }
+            (Some(CardWork::Tried(moves)), Phase::Attempting(_))
+                if moves.was_shown == self.is_showing_solution =>
+            {
+                let is_complete = repeat_moves(&moves, &mut session);
+                self.follow(&session);
+                if moves.was_reached && is_complete {
+                    self.skip_to_success();
+                    self.note_run(&session);
+                }
+            }
+            _ => {}
+        }
+        Ok(session)
+    }
+
+    /// Shows the task as solved, without testing the other seeds again.
+    fn skip_to_success(&mut self) {
+        self.phase = match std::mem::replace(&mut self.phase, Phase::Reading) {
+            Phase::Attempting(attempt) | Phase::TestingSeeds(attempt, _) => {
+                Phase::GoalsReached(attempt)
+            }
+            other => other,
+        };
     }
 
     /// If the attempt was judged at the time limit, truncates the recorded work at that time, so that a replay gets the
@@ -150,4 +158,42 @@ impl LessonPlayer {
             tried.until = tried.until.min(limit);
         }
     }
+}
+
+/// Returns whether each of the answers is right, by card index.
+pub(super) fn answer_results(lesson: &Lesson, work: &Work) -> BTreeMap<usize, bool> {
+    let result = |(&index, done): (&usize, &CardWork)| {
+        let card = lesson.cards.get(index)?;
+        let (CardWork::Answered(choice), Prompt::Ask(question)) = (done, &card.then) else {
+            return None;
+        };
+        Some((index, answer_key(card, question).ok()?.correct_indexes.contains(choice)))
+    };
+    work.iter().filter_map(result).collect()
+}
+
+/// Repeats a learner's moves, and plays as far as they did. Returns false if the run rejects a move.
+fn repeat_moves(moves: &TaskWork, session: &mut Session) -> bool {
+    let play_to = |session: &mut Session, time: Time| {
+        if time > session.clock() {
+            session.play_for(time.since(session.clock()), REPLAY_MAX);
+        }
+    };
+
+    for action in &moves.acts {
+        match action.line.trigger {
+            Trigger::Before(step) => {
+                while session.seek_step(step.min(REPLAY_MAX)).halt == Halt::Busy {}
+            }
+            Trigger::At(time) => play_to(session, time),
+            _ => return false,
+        }
+
+        if action.apply(session).is_err() {
+            return false;
+        }
+    }
+
+    play_to(session, moves.until);
+    true
 }

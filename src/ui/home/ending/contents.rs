@@ -11,7 +11,7 @@ use faultline_sim::language::translate;
 use faultline_sim::{tr, trn};
 
 use crate::chunk::loading_view;
-use crate::route::course_hash;
+use crate::route::{card_hash, course_hash};
 use crate::widgets::{Icon, render_prose};
 use crate::{labs, store};
 
@@ -119,17 +119,18 @@ fn render_repeat_link(review: &LessonReview, progress: &Record) -> Html {
 
     let note = notes.into_iter().flatten().reduce(|first, second| tr!("{first}, {second}"));
     let icon = if progress.is_mastered(item) { Icon::Check } else { Icon::Restart };
-    render_item_link(item, icon, &note.unwrap_or_default())
+    let href = format!("#{}", card_hash(review.lesson.id, review.first_mistake.unwrap_or(0)));
+    render_item_link(item, href, icon, &note.unwrap_or_default())
 }
 
 fn render_challenge_link(item: Item) -> Html {
     let minutes = item.minutes().unwrap_or_default();
-    render_item_link(item, Icon::Flag, &tr!("Challenge, {minutes} min"))
+    render_item_link(item, item.address(), Icon::Flag, &tr!("Challenge, {minutes} min"))
 }
 
-fn render_item_link(item: Item, icon: Icon, note: &str) -> Html {
+fn render_item_link(item: Item, href: String, icon: Icon, note: &str) -> Html {
     let lab = item.lab().map_or("", |lab| translate(lab.title));
-    render_link(item.address(), icon, item.title(), format!("{lab} · {note}"))
+    render_link(href, icon, item.title(), format!("{lab} · {note}"))
 }
 
 fn render_path_link(path: &Path, progress: &Record) -> Html {

@@ -20,8 +20,8 @@ use crate::widgets::{Icon, render_prose};
 type Link = Scope<Practice>;
 
 pub fn render(state: &Practice, page: &LessonProps, link: &Link) -> Html {
-    let position = state.position;
-    let total = state.turns.len();
+    let position = state.player.position();
+    let total = state.player.turns().len();
     html! {
         <section class="lesson-card" role={state.wording.is_none().then_some("main")} aria-label={tr!("Be the node")}>
             if state.classroom.is_some() {
@@ -38,7 +38,7 @@ pub fn render(state: &Practice, page: &LessonProps, link: &Link) -> Html {
             </p>
             { match state.question().zip(state.wording.as_ref()) {
                 None => render_score(state, page, link),
-                Some((question, _)) if state.chosen(position).is_none() => render_choices(state, question, link),
+                Some((question, _)) if state.player.chosen(position).is_none() => render_choices(state, question, link),
                 Some((question, wording)) => render_answer(state, question, wording, link),
             } }
         </section>
@@ -49,7 +49,7 @@ pub fn render(state: &Practice, page: &LessonProps, link: &Link) -> Html {
 pub fn class_question(state: &Practice) -> Option<QuestionView> {
     let question = state.question()?;
     let choices = &state.wording.as_ref()?.choices;
-    let chosen = state.chosen(state.position);
+    let chosen = state.player.chosen(state.player.position());
     let outcome = chosen.map(|it| Outcome {
         is_right: it == question.answer,
         said: choices.get(it).cloned().unwrap_or_default(),
@@ -98,7 +98,7 @@ fn render_choices(state: &Practice, question: &Question, link: &Link) -> Html {
         <>
             <h2 id="lesson-heading" tabindex="-1" aria-describedby="knowledge">{ tr!("What do you do?") }</h2>
             <p>{ translate(question.decision.policy) }</p>
-            if state.classroom.is_none() && state.turns[state.position].index.is_none() {
+            if state.classroom.is_none() && state.player.turns()[state.player.position()].index.is_none() {
                 <p class="soft">
                     { tr!("This question is about another rule, and does not count towards your score.") }
                 </p>

@@ -13,9 +13,10 @@ use yew::prelude::*;
 
 use faultline_controller::Shared;
 use faultline_course::course::Item;
-use faultline_course::lesson::Lesson;
-use faultline_course::lesson::submission::{CardWork, LessonRef, Work};
-use faultline_course::practice::{Book, MISTAKES_MAX, Mistake, Question, Round, Turn, Wording};
+use faultline_course::lesson::submission::LessonRef;
+use faultline_course::lesson::{Lesson, RoundPlayer};
+use faultline_course::practice::{Book, MISTAKES_MAX, Mistake, Question, Round, Wording, line_of};
+use faultline_kit::Lab;
 use faultline_sim::tr;
 
 use super::classroom::{self, Classroom, ClassroomMsg};
@@ -38,7 +39,8 @@ chunk! {
 #[derive(Clone, Copy)]
 pub struct PracticeChunk(pub fn((String, LessonProps)) -> Html);
 
-/// Generates the round. An address that names only the lab first moves on to a round with the mistakes that are due.
+/// Generates the round. An address that names only the lab first moves on to the learner's unfinished round,
+/// or else to a new one with the mistakes that are due.
 #[component]
 fn Opening(page: &LessonProps) -> Html {
     let round = use_memo((), |()| {
@@ -56,15 +58,12 @@ fn Opening(page: &LessonProps) -> Html {
             );
         }
 
-        let mut due = Book::of(lab).mistakes;
-        due.sort_by_cached_key(|it| match progress::practice_result(lab.id, it.id) {
-            Some(false) => 0,
-            None => 1,
-            Some(true) => 2 + random(),
-        });
-
-        let ids: String = due.iter().take(MISTAKES_MAX).flat_map(|it| ["/", it.id]).collect();
-        let route = format!("{path}{ids}/number={}{query}", random());
+        let is_valid = |route: &String| {
+            let line = route.strip_prefix('/').and_then(line_of).unwrap_or_default();
+            !classroom::is_enabled() && Round::read(&line, &[lab], None).is_ok()
+        };
+        let unfinished = progress::unfinished_round(lab.id).filter(is_valid);
+        let route = unfinished.unwrap_or_else(|| new_round_route(lab, path)) + query;
         Timeout::new(0, move || browser::redirect(&route)).forget();
         None
     });
@@ -80,6 +79,18 @@ fn Opening(page: &LessonProps) -> Html {
     }
 }
 
+fn new_round_route(lab: &'static Lab, path: &str) -> String {
+    let mut due = Book::of(lab).mistakes;
+    due.sort_by_cached_key(|it| match progress::practice_result(lab.id, it.id) {
+        Some(false) => 0,
+        None => 1,
+        Some(true) => 2 + random(),
+    });
+
+    let ids: String = due.iter().take(MISTAKES_MAX).flat_map(|it| ["/", it.id]).collect();
+    format!("{path}{ids}/number={}", random())
+}
+
 fn random() -> u32 {
     (js_sys::Math::random() * 100_000.0) as u32
 }
@@ -93,13 +104,9 @@ struct PracticeProps {
 struct Practice {
     round: Shared<Round>,
     store: Rc<WorkStore>,
-    /// The first answer to each question, by its index in the round.
-    work: Work,
-    /// The answer to the question that is not graded, if the round has one. It is not stored.
-    ungraded_answer: Option<usize>,
-    turns: Vec<Turn>,
-    /// The question's position in `turns`, or the number of questions at the end.
-    position: usize,
+    player: RoundPlayer,
+    /// The round's route, unless it is assigned, embedded or played by a class.
+    free_route: Option<String>,
     /// The words of the question, or `None` at the end.
     wording: Option<Shared<Wording>>,
     stage: Stage,
@@ -141,28 +148,22 @@ impl Component for Practice {
         let store = Rc::new(WorkStore::new(&ctx.props().page, about, Lesson::from_round(round)));
         let classroom = classroom::is_enabled().then(Classroom::default);
 
-        let work = if classroom.is_some() { Work::new() } else { store.load() };
-        let turns = round.turns();
+        let (work, screen) = if classroom.is_some() { Default::default() } else { store.load() };
+        let player = RoundPlayer::resume(round, work, screen);
         let position = match classroom {
-            Some(_) => classroom::stored_position(turns.len()).0,
-            None => {
-                let order = round.asking_order();
-                let answered = order.iter().take_while(|index| work.contains_key(index)).count();
-                let stored = store.task.position().and_then(|it| it.parse().ok()).unwrap_or(0);
-
-                let mut graded = (0..turns.len()).filter(|it| turns[*it].index.is_some());
-                graded.nth(answered.min(stored)).unwrap_or(turns.len())
-            }
+            Some(_) => classroom::stored_position(player.turns().len()).0,
+            None => player.position(),
         };
+
+        let path = browser::hash().split('?').next().unwrap_or_default().to_string();
+        let is_free = learner.is_none() && classroom.is_none() && path.starts_with("/practice/");
 
         let _keys = classroom::listen_for_presenter_keys(|| true, ctx.link().callback(Msg::Press));
         let mut practice = Practice {
             round: round.clone(),
             store,
-            work,
-            ungraded_answer: None,
-            turns,
-            position,
+            player,
+            free_route: is_free.then_some(path),
             wording: None,
             stage: Stage::Question,
             shows_rules: false,
@@ -191,12 +192,16 @@ impl Component for Practice {
                 self.needs_focus = true;
             }
             (Msg::ToggleRules, _) => self.shows_rules = !self.shows_rules,
-            (Msg::Press(ClassroomMsg::Back), _) => self.go_to(self.position.saturating_sub(1)),
-            (Msg::Press(ClassroomMsg::Next), _) if open.is_none() => self.go_to(self.position + 1),
+            (Msg::Press(ClassroomMsg::Back), _) => {
+                self.go_to(self.player.position().saturating_sub(1))
+            }
+            (Msg::Press(ClassroomMsg::Next), _) if open.is_none() => {
+                self.go_to(self.player.position() + 1)
+            }
             (Msg::Press(ClassroomMsg::Next), Some(class))
-                if class.has_voted(0) && !class.has_discussed =>
+                if class.has_voted(0) && !class.has_discussed() =>
             {
-                class.has_discussed = true
+                class.discuss()
             }
             (Msg::Press(ClassroomMsg::Next), Some(class)) => {
                 ctx.link().send_message(Msg::Answer(class.most_voted()))
@@ -248,9 +253,13 @@ impl Component for Practice {
             Some((question, wording)) => {
                 let shows_mistake = self.stage == Stage::BothRuns;
                 let is_own = self.classroom.is_none()
-                    && question.trap.map(|it| it.choice) == self.chosen(self.position);
-                let key =
-                    format!("{} {shows_mistake} {}", self.position, page.settings.language_changes);
+                    && question.trap.map(|it| it.choice)
+                        == self.player.chosen(self.player.position());
+                let key = format!(
+                    "{} {shows_mistake} {}",
+                    self.player.position(),
+                    page.settings.language_changes
+                );
 
                 html! {
                     <Consequence
@@ -279,7 +288,7 @@ impl Component for Practice {
                 { card::render(self, page, link) }
                 <div class="lesson-player locked">{ beside }</div>
                 if self.is_submitting {
-                    { submit_dialog(&self.store, self.work.clone(), link.callback(Msg::Submission)) }
+                    { submit_dialog(&self.store, self.player.work().clone(), link.callback(Msg::Submission)) }
                 }
                 if self.classroom.as_ref().is_some_and(|it| it.shows_qr_code) {
                     { classroom::qr_code_dialog(&link.callback(Msg::Press)) }
@@ -301,25 +310,21 @@ impl Component for Practice {
 
 impl Practice {
     fn question(&self) -> Option<&Question> {
-        self.turns.get(self.position).map(|it| &it.question)
-    }
-
-    fn chosen(&self, position: usize) -> Option<usize> {
-        let Some(index) = self.turns.get(position)?.index else { return self.ungraded_answer };
-        let CardWork::Answered(choice) = self.work.get(&index)? else { return None };
-        Some(*choice)
+        self.player.turns().get(self.player.position()).map(|it| &it.question)
     }
 
     /// Returns whether each answer so far about a mistake was right.
     fn results(&self, mistake: &Mistake) -> Vec<bool> {
-        let questions = self.turns.iter().map(|it| &it.question);
+        let questions = self.player.turns().iter().map(|it| &it.question);
         let asked = questions.enumerate().filter(|(_, it)| it.mistake == *mistake);
-        asked.filter_map(|(position, it)| Some(self.chosen(position)? == it.answer)).collect()
+        asked
+            .filter_map(|(position, it)| Some(self.player.chosen(position)? == it.answer))
+            .collect()
     }
 
     /// Returns the stage that follows from the answer. A class sees the mistake even if most have avoided it.
     fn stage_of_answer(&self) -> Stage {
-        match (self.chosen(self.position), self.question().and_then(|it| it.trap)) {
+        match (self.player.chosen(self.player.position()), self.question().and_then(|it| it.trap)) {
             (None, _) => Stage::Question,
             (Some(choice), Some(trap)) if choice == trap.choice || self.classroom.is_some() => {
                 Stage::BothRuns
@@ -331,7 +336,9 @@ impl Practice {
 
     /// Returns whether the answer is wrong, but no run shows what follows from it.
     fn is_harmless_mistake(&self) -> bool {
-        let Some((question, choice)) = self.question().zip(self.chosen(self.position)) else {
+        let Some((question, choice)) =
+            self.question().zip(self.player.chosen(self.player.position()))
+        else {
             return false;
         };
         let has_run =
@@ -340,15 +347,9 @@ impl Practice {
     }
 
     fn answer(&mut self, choice: usize) {
-        let is_open = |it: &&Question| {
-            choice < it.decision.choices.len() && self.chosen(self.position).is_none()
-        };
-        let Some(mistake) = self.question().filter(is_open).map(|it| it.mistake) else { return };
-
-        if let Some(index) = self.turns[self.position].index {
-            self.work.insert(index, CardWork::Answered(choice));
-        } else {
-            self.ungraded_answer = Some(choice);
+        let Some(mistake) = self.question().map(|it| it.mistake) else { return };
+        if !self.player.answer(choice) {
+            return;
         }
 
         if let [first, second] = self.results(&mistake)[..]
@@ -364,7 +365,7 @@ impl Practice {
 
             progress::note(
                 Item::Practice(lab.id),
-                self.work.len() == self.round.questions.len(),
+                self.player.work().len() == self.round.questions.len(),
                 is_mastered,
             );
         }
@@ -372,9 +373,9 @@ impl Practice {
     }
 
     fn go_to(&mut self, position: usize) {
-        self.position = position.min(self.turns.len());
+        self.player.go_to(position);
         self.wording = self.question().map(|it| Shared::new(it.wording()));
-        self.classroom = self.classroom.as_ref().map(|_| Classroom::default());
+        self.classroom.iter_mut().for_each(|class| class.go_to(self.player.position()));
         self.show_and_save();
     }
 
@@ -383,14 +384,19 @@ impl Practice {
         self.shows_rules = false;
         self.needs_focus = true;
         if self.classroom.is_some() {
-            return classroom::store_position(Some(self.position + 1));
+            return classroom::store_position(Some(self.player.position() + 1));
         }
 
-        // The stored position, like the stored work, counts only graded questions.
-        let passed = self.turns[..self.position].iter().filter(|it| it.index.is_some()).count();
-        self.store.save(&self.work, &passed.to_string());
-        let is_finished = self.work.len() == self.round.questions.len();
-        self._report =
-            ScoreReport::start(|| self.store.replay(self.work.clone()), is_finished, false);
+        self.store.save(self.player.work(), self.player.screen());
+        if let Some(route) = self.free_route.as_ref().filter(|_| !self.player.work().is_empty()) {
+            progress::note_round(self.round.request.lab, route, self.question().is_none());
+        }
+
+        let is_finished = self.player.work().len() == self.round.questions.len();
+        self._report = ScoreReport::start(
+            || self.store.replay(self.player.work().clone()),
+            is_finished,
+            false,
+        );
     }
 }

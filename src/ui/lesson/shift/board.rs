@@ -29,7 +29,7 @@ pub fn render_board(state: &OnCallPage, dashboard: &Dashboard, look: &Callback<F
             Investigation { state, dashboard, map, recorder, look }.render()
         }
         _ => {
-            let mut hints = state.outage.hints.iter().take(state.hints_revealed).rev();
+            let mut hints = state.outage.hints.iter().take(state.hints_revealed()).rev();
             let shown: Vec<usize> = (0..dashboard.charts.len())
                 .filter(|it| briefing.dashboard_of(*it) == open)
                 .collect();

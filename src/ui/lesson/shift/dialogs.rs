@@ -37,7 +37,7 @@ pub fn current_dialog(state: &OnCallPage, dashboard: &Dashboard, send: &Callback
         Some(Dialog::Hints) => render_dialog(
             tr!("Hints"),
             &close,
-            render_hints(&state.outage, state.hints_revealed, send),
+            render_hints(&state.outage, state.hints_revealed(), send),
         ),
         Some(Dialog::Table) => {
             render_dialog(tr!("The charts as a table"), &close, render_readings_table(dashboard))
@@ -52,7 +52,7 @@ pub fn current_dialog(state: &OnCallPage, dashboard: &Dashboard, send: &Callback
 /// Returns the submission dialog, if it is open. The submission reveals whether the answer is right, so only the
 /// debrief offers it.
 pub fn submit_dialog(state: &OnCallPage, send: &Callback<Msg>) -> Html {
-    let Some((store, work)) = state.record.submission() else {
+    let Some((store, work)) = state.submission() else {
         return html! {};
     };
     if state.dialog != Some(Dialog::Submit) {

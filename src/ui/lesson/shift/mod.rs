@@ -13,7 +13,6 @@ mod dialogs;
 mod focus;
 mod map;
 mod page_me;
-mod record;
 mod replay;
 mod review;
 mod timeline;
@@ -26,8 +25,8 @@ use gloo_events::EventListener;
 use gloo_timers::callback::{Interval, Timeout};
 use yew::prelude::{Callback, Component, Context, Html, html};
 
-use faultline_course::lesson::submission::LessonRef;
-use faultline_course::lesson::{self, Lesson};
+use faultline_course::lesson::submission::{LessonRef, Work};
+use faultline_course::lesson::{self, Lesson, ShiftRecord};
 use faultline_course::outage::{
     Briefing, Dashboard, Debrief, OnCallShift, Outage, ShiftEnd, ShiftLink, SystemMap,
 };
@@ -39,11 +38,11 @@ use faultline_sim::tr;
 use super::report::ScoreReport;
 use super::submission::WorkStore;
 use super::{LessonProps, custom, task_page};
-use crate::browser;
 use crate::chunk::chunk;
+use crate::route::is_framed;
 use crate::settings::Settings;
+use crate::{browser, progress};
 use focus::{Focus, FocusMsg};
-use record::ShiftRecord;
 use review::Review;
 
 chunk! {
@@ -86,6 +85,8 @@ pub struct OnCallPage {
     /// The dashboard, or `None` while the shift is still being replayed up to the minute at which it opens.
     dashboard: Option<Dashboard>,
     record: ShiftRecord,
+    /// Storage for the learner's work, or `None` for a shift opened from a shared link, which is not saved.
+    store: Option<Rc<WorkStore>>,
     /// While a saved shift is being replayed: the minute at which the replay stops, and the timer for the replay's next
     /// time slice.
     catching_up: Option<(u64, Timeout)>,
@@ -95,8 +96,6 @@ pub struct OnCallPage {
     is_acknowledged: bool,
     dialog: Option<Dialog>,
     focus: Focus,
-    /// Number of hints revealed so far. The final hint is the solution.
-    hints_revealed: usize,
     debrief: Option<Rc<Debrief>>,
     review: Option<Review>,
     /// Feedback on the user's last request, such as "link copied".
@@ -179,8 +178,11 @@ impl Component for OnCallPage {
         let outage = Rc::new(*lesson.outage.clone().expect("the text is an outage"));
         // A shift opened from a shared link is only practice: it must not replace the learner's own work.
         let store = link.is_none().then(|| WorkStore::new(ctx.props(), about, lesson.clone()));
-        let (record, saved) = ShiftRecord::open(exercise.id, store);
-        let (orders, until) = link.map(|link| (link.issued_actions, link.now)).unwrap_or(saved);
+        let (work, screen) = store.as_ref().map(WorkStore::load).unwrap_or_default();
+        let record = ShiftRecord::resume(work, screen);
+        let (orders, until) =
+            link.map_or_else(|| record.current_shift(), |link| (link.issued_actions, link.now));
+        let is_acknowledged = !orders.is_empty() || store.is_some() && until > 0;
         let shift = OnCallShift::replay(outage.clone(), &orders)
             .expect("reading the outage has started it");
         let link = ctx.link().clone();
@@ -194,13 +196,13 @@ impl Component for OnCallPage {
             shift,
             dashboard: None,
             record,
+            store: store.map(Rc::new),
             catching_up: Some((until, schedule_slice(ctx))),
             ticker: None,
             ms_per_minute: speeds()[1].0,
-            is_acknowledged: !orders.is_empty(),
+            is_acknowledged,
             dialog: None,
             focus: Focus::default(),
-            hints_revealed: 0,
             debrief: None,
             notice,
             pending_focus: None,
@@ -252,22 +254,20 @@ impl Component for OnCallPage {
             }
             Msg::Commit => {
                 self.record.commit(&self.shift);
+                self.save();
                 self.pending_focus = Some("dialog input");
                 self.send_progress();
             }
             Msg::Review => return self.review.as_mut().is_some_and(|it| it.advance(ctx.link())),
             Msg::CopyPostMortem => review::copy_post_mortem(self, ctx.link()),
             Msg::RevealHint => self.reveal_hint(),
-            Msg::SubmitCause(choice) => {
-                self.record.record_chosen_cause(choice, &self.shift);
-                self.open_debrief(ctx);
-            }
+            Msg::SubmitCause(choice) => self.name_cause(ctx, choice),
             Msg::RestartShift => self.restart_shift(ctx),
             Msg::CopyLink => self.copy_link(ctx),
             Msg::CopyOutageLink => copy_route(ctx, &outage_route(ctx.props())),
             Msg::SetNotice(notice) => self.notice = notice,
             Msg::ClearStoredWork => {
-                self.record.delete();
+                self.store.iter().for_each(|store| store.start_over());
                 browser::reload();
             }
         }
@@ -291,12 +291,39 @@ impl Component for OnCallPage {
             browser::open_dialog(&dialog);
         }
         if let Some(selector) = self.pending_focus.take() {
-            browser::focus(selector);
+            crate::focus::give(selector);
         }
     }
 }
 
 impl OnCallPage {
+    fn save(&self) {
+        if let Some(store) = &self.store {
+            store.save(self.record.work(), self.record.screen());
+        }
+    }
+
+    /// Returns the work to submit, and its store.
+    fn submission(&self) -> Option<(&Rc<WorkStore>, Work)> {
+        Some((self.store.as_ref()?, self.record.work().clone()))
+    }
+
+    /// Returns the number of hints revealed so far. The final hint is the solution.
+    fn hints_revealed(&self) -> usize {
+        self.record.screen().hints
+    }
+
+    fn name_cause(&mut self, ctx: &Context<OnCallPage>, choice: usize) {
+        self.record.name_cause(choice);
+        self.save();
+
+        let is_solved = self.shift.end() == Some(ShiftEnd::Restored) && self.record.is_solved();
+        if is_solved && self.store.is_some() && !is_framed() {
+            progress::mark_done(ctx.props().exercise.id);
+        }
+        self.open_debrief(ctx);
+    }
+
     /// Returns whether the shift has ended, or the learner has ended it to name the cause.
     fn is_over(&self) -> bool {
         self.shift.end().is_some() || self.record.is_committed()
@@ -336,7 +363,11 @@ impl OnCallPage {
         }
 
         self.dashboard = Some(self.shift.dashboard());
-        if self.record.is_in_debrief() { self.open_debrief(ctx) } else { self.send_progress() }
+        if self.record.chosen_cause().is_some() {
+            self.open_debrief(ctx)
+        } else {
+            self.send_progress()
+        }
     }
 
     fn set_playing(&mut self, ctx: &Context<OnCallPage>, is_playing: bool) {
@@ -352,7 +383,8 @@ impl OnCallPage {
 
     /// Saves the shift and updates the dashboard. Stops playback if the shift has ended.
     fn on_shift_changed(&mut self) {
-        self.record.save(&self.shift);
+        self.record.follow(&self.shift);
+        self.save();
         self.update_recorder();
         self.dashboard = Some(self.shift.dashboard());
         if self.shift.end().is_some() {
@@ -364,17 +396,14 @@ impl OnCallPage {
 
     fn reveal_hint(&mut self) {
         let title =
-            self.outage.hints.get(self.hints_revealed).and_then(|hint| hint.spotlight.first());
+            self.outage.hints.get(self.hints_revealed()).and_then(|hint| hint.spotlight.first());
         if let Some(chart) = self.outage.charts.iter().position(|it| Some(&it.title) == title) {
             self.focus.dashboard = self.briefing.dashboard_of(chart);
         }
 
-        self.hints_revealed += 1;
-        if self.hints_revealed > self.outage.hints.len()
-            && self.shift.end() != Some(ShiftEnd::Restored)
-        {
-            self.record.mark_solution_shown(&self.shift);
-        }
+        self.record.reveal_hint(self.outage.hints.len(), &self.shift);
+        self.save();
+        self.send_progress();
         self.pending_focus = Some("dialog .hints > .revealed:nth-last-child(1 of .revealed)");
     }
 
@@ -393,6 +422,7 @@ impl OnCallPage {
     fn restart_shift(&mut self, ctx: &Context<OnCallPage>) {
         self.shift = OnCallShift::new(self.outage.clone()).expect("this outage has started before");
         self.record.restart(&self.shift);
+        self.save();
         self.dashboard = None;
         self.debrief = None;
         self.ticker = None;
@@ -415,7 +445,9 @@ impl OnCallPage {
     /// Reports the state and the score to the embedding page.
     fn send_progress(&mut self) {
         let has_missed = self.shift.end().is_some_and(|end| end != ShiftEnd::Restored);
-        self.score_report = self.record.start_score_report(self.debrief.is_some(), has_missed);
+        self.score_report = self.submission().and_then(|(store, work)| {
+            ScoreReport::start(|| store.replay(work), self.debrief.is_some(), has_missed)
+        });
     }
 }
 

@@ -38,7 +38,7 @@ pub struct Review {
 
 impl Review {
     pub fn start(state: &OnCallPage, link: &Scope<OnCallPage>) -> Review {
-        let grading = state.record.submission().map(|(store, work)| store.replay(work));
+        let grading = state.submission().map(|(store, work)| store.replay(work));
         let mut review = Review {
             replays: review_actions(&state.shift),
             grading,

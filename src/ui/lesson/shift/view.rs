@@ -47,7 +47,7 @@ pub fn render_page(state: &OnCallPage, ctx: &Context<OnCallPage>) -> Html {
         let lesson = state.lesson.clone();
         let chosen_cause = state.record.chosen_cause();
         let page = props.clone();
-        let can_submit = state.record.submission().is_some();
+        let can_submit = state.submission().is_some();
         let review = review::render_review(state, dashboard, &send);
 
         let board = html! { <>{ evidence }{ footer }{ dialogs::current_dialog(state, dashboard, &send) }</> };
@@ -102,7 +102,7 @@ fn render_top_bar(state: &OnCallPage, props: &LessonProps, send: &Callback<Msg>)
                 { MenuItem::new(Icon::Bulb, tr!("Hint")).into_button(opens(Dialog::Hints)) }
             </div>
             { MenuItem::new(Icon::Table, tr!("The charts as a table")).into_button(opens(Dialog::Table)) }
-            { menu_items(props, state.debrief.is_some() && state.record.submission().is_some(), send) }
+            { menu_items(props, state.debrief.is_some() && state.submission().is_some(), send) }
             if !state.record.is_committed() {
                 {
                     MenuItem::new(Icon::Reset, tr!("Start the shift again"))

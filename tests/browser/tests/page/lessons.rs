@@ -179,6 +179,12 @@ fn classroom_mode_supports_two_voting_rounds_with_a_presentation_remote() {
     assert_eq!(page.eval(votes), "before 1after 0,before 2after 0,before 0after 17");
     assert_eq!(page.eval("document.querySelectorAll('.vote.reached').length"), 1);
 
+    page.press_key("PageDown");
+    page.wait_for_text("Your own cut");
+    page.press_key("PageUp");
+    page.wait_for_text("Both n1 and n5");
+    assert_eq!(page.eval(votes), "before 1after 0,before 2after 0,before 0after 17");
+
     // The outcome can be hidden, but the question stays visible.
     let is_seen = "getComputedStyle(document.querySelector('.result')).visibility";
     page.press_key("B");

@@ -221,3 +221,90 @@ fn a_task_says_that_it_has_changed_since_the_stored_attempt() {
     page.wait_for_text("This task has changed");
     assert!(submission_text(&page, "O'Brien, Jr.").contains("[goals: 0 of 2]"));
 }
+
+#[test]
+fn a_challenge_keeps_its_moves_across_a_reload() {
+    let page = Page::open("#/learn/nobody-leads");
+    page.wait_for_text("Leave five healthy servers");
+    page.click("n1…");
+    page.press_key("p");
+    page.press_key("Shift+P");
+    page.wait_for_text("This goal was not reached");
+    page.click("Give me a hint");
+    let screen = || (page.timeline_actions(), page.text_of(".clock"), page.text_of(".lesson-card"));
+    let left = screen();
+    assert_eq!(left.0.len(), 1);
+
+    page.reload();
+    page.wait_for_text("A leader needs three of the five");
+    assert_eq!(screen(), left);
+
+    page.click("Try again");
+    page.reload();
+    page.wait_for_text("A leader needs three of the five");
+    assert_eq!(page.timeline_actions(), [""; 0]);
+}
+
+#[test]
+fn a_lesson_keeps_its_first_answer_and_its_summary_until_it_starts_over() {
+    let page = Page::open(&format!("#{}", lesson_route().replace("&homework=1", "")));
+    answer(&page, "The lowest");
+    page.reload();
+    page.wait_for_text("Not quite");
+
+    page.click("Next");
+    answer(&page, "The others");
+    page.click("Next");
+    page.reload();
+    page.wait_for_text("1 of 2 predictions right");
+
+    page.click("Start over");
+    page.reload();
+    page.wait_for_control("The lowest");
+}
+
+#[test]
+fn a_link_to_a_card_opens_it_once() {
+    let page = Page::open("#/learn/leader-in-the-minority?card=2");
+    answer(&page, "Only n1");
+    page.click("Next");
+    page.reload();
+    page.wait_for_text("Your own cut");
+}
+
+#[test]
+fn a_labs_practice_resumes_the_unfinished_round() {
+    let round = "#/practice/raft/longer-log-wins/number=1";
+    let page = Page::open(round);
+    page.click("Refuse the vote");
+    page.click("Next");
+    page.goto("#/about");
+    page.goto("#/practice/raft");
+    page.wait_for_text("does not count towards your score");
+    assert_eq!(page.route(), round);
+
+    for _ in 0..2 {
+        page.press_key("1");
+        page.click("Next");
+    }
+    page.click("Another round");
+    page.wait_until("another round", "/(\\/[a-z-]+){4}\\/number=/.test(location.hash)");
+}
+
+#[test]
+fn a_check_that_ends_leaves_an_open_menu_alone() {
+    let page = Page::open("#/learn/what-goes-first");
+    page.wait_for_text("all features stay on");
+    // The menu opens as soon as the check is shown, however fast the computer is.
+    page.eval(
+        "void new MutationObserver((_, observer) => { \
+           if (!document.body.textContent.includes('with other random seeds')) return; \
+           observer.disconnect(); \
+           document.querySelector('.bar .menu-anchor.end > button').click(); \
+         }).observe(document.body, { childList: true, subtree: true, characterData: true })",
+    );
+    page.set_value("Turns off first", "worth-per-ms");
+    page.wait_for_text("what gives the least value for the time it takes");
+    page.wait_for_next_frame();
+    assert!(page.has_control("Submit"));
+}

@@ -226,6 +226,11 @@ fn a_draft_survives_viewing_and_running_the_solution() {
     page.click("Run my code");
     page.wait_for_text("Act on the change from alive to dead");
     page.reload();
+    page.click("Back to my program");
+    page.wait_until(
+        "the draft",
+        "document.querySelector('.cm-content')?.textContent.includes('# mine')",
+    );
     assert!(editor_text(&page).starts_with("# mine"), "{}", editor_text(&page));
 }
 

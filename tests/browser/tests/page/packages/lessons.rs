@@ -6,7 +6,7 @@ use faultline::play::embed::package::{Item, Lessons};
 use faultline::play::lesson::without_solutions;
 use serde_json::{Value, json};
 
-use super::{COURSE_PAGE_HTML, FilesByName, Learner, unzip};
+use super::{COURSE_PAGE_HTML, FilesByName, Learner, SCORM_PLAYER_HTML, unzip};
 
 const CUSTOM_LESSON_TEXT: &str = "lesson Majorities\nlab raft seed=1 load=0\nstep Five\nwhen agreed: ask How many of five?\n\
     right Three\nwrong Two\nanswer More than half.\nstep Seven\nask How many of seven?\n\
@@ -110,29 +110,121 @@ fn scorm_lesson_can_be_resumed_and_passed_after_a_failed_attempt() {
 }
 
 #[test]
-fn multi_item_package_stores_a_separate_result_per_item() {
+fn a_package_with_several_tasks_resumes_each_and_reports_their_mean() {
     let items = vec![
         custom_lesson(),
         built_in_item("quick-back", true),
         built_in_item("leader-in-the-minority", false),
     ];
     let learner = Learner::with_scorm_again_runtime(items);
-    learner.open_item(2, "shows only under high load");
+    learner.page.eval("visit('index.html')");
+    learner.submit_answer("Three");
+    learner.wait_for_text("1 of 2 points.");
+    learner.choose_task(1);
     learner.click("Send test traffic");
     learner.wait_for_text("5 of 5 points. Passed.");
     learner.leave_package();
 
-    learner.open_item(3, "How many can fail?");
+    let core = "stored['index.html'].core";
+    let result = learner.page.eval(&format!("[{core}.lesson_status, {core}.score.raw]"));
+    assert_eq!(result, json!(["incomplete", "50"]));
+
+    learner.page.eval("visit('index.html')");
+    learner.wait_for_text("5 of 5 points. Passed.");
+    learner.choose_task(0);
+    learner.wait_for_lesson_text("You were right");
+}
+
+/// A lesson that reports its opening state, and then whatever the test tells it to.
+const MOCK_LESSON_HTML: &str = r#"<!doctype html><title>lesson</title><script>
+  const opening = new URLSearchParams(location.hash.split("?")[1]).get("state") ?? "new";
+  window.report = (state, points) =>
+    parent.postMessage({ ns: "faultline", type: "progress", state, score: { points, of: 4, finished: points === 4 } }, "*");
+  report(opening, 0);
+  window.opened = opening;
+</script>"#;
+
+impl Learner {
+    fn with_mock_lessons(ids: &[&str]) -> Learner {
+        let items = ids.iter().map(|id| built_in_item(id, true)).collect();
+        let lessons = Lessons { title: "Week 1".into(), items };
+        Learner::new(SCORM_PLAYER_HTML, unzip(lessons.zip(MOCK_LESSON_HTML.as_bytes())))
+    }
+
+    /// Waits for the mock lesson, and returns the length of the state with which it has opened.
+    fn opening_length(&self) -> Value {
+        self.page.wait_until("the lesson", "frames[0]?.frames[0]?.opened");
+        self.page.eval("frames[0].frames[0].opened.length")
+    }
+
+    /// Lets the mock lesson report a state of this length, and a score that is new on the page.
+    fn report(&self, length: usize, points: u32) {
+        self.opening_length();
+        self.page.eval(&format!("frames[0].frames[0].report('x'.repeat({length}), {points})"));
+        self.wait_for_text(&format!("{points} of 4 points."));
+    }
+
+    fn storage_notice(&self) -> String {
+        let text = self.page.eval("frames[0].document.querySelector('#unkept').textContent");
+        text.as_str().expect("it is a string").into()
+    }
+
+    fn choose_task(&self, index: usize) {
+        self.page.eval(&format!(
+            "(list => (list.selectedIndex = {index}, list.dispatchEvent(new Event('change'))))\
+             (frames[0].document.querySelector('select'))"
+        ));
+    }
+}
+
+#[test]
+fn a_long_state_is_kept_if_the_platform_can_and_the_learner_is_told_if_not() {
+    for cuts_state in [false, true] {
+        let learner = Learner::with_mock_lessons(&["program"]);
+        learner
+            .page
+            .eval(&format!("(stateMax = 5000, cutsState = {cuts_state}, visit('item-1.html'))"));
+        learner.report(4_106, 1);
+        assert_eq!(learner.storage_notice(), "");
+        learner.report(6_000, 2);
+        assert!(learner.storage_notice().contains("no room for your latest work"));
+        learner.leave_package();
+        assert_eq!(learner.stored_value("core.score.raw"), "50");
+
+        learner.page.eval("visit('item-1.html')");
+        assert_eq!(learner.opening_length(), 4_106);
+        learner.report(6_000, 2);
+        learner.report(100, 3);
+        assert_eq!(learner.storage_notice(), "");
+    }
+}
+
+#[test]
+fn a_course_reports_its_total_and_says_what_the_platform_cannot_keep() {
+    let learner = Learner::with_mock_lessons(&["first", "second", "third", "fourth"]);
+    let result = || ["core.lesson_status", "core.score.raw"].map(|it| learner.stored_value(it));
+    learner.page.eval("(stateMax = 4096, visit())");
+    learner.report(2_000, 4);
+    assert_eq!(result(), ["incomplete", "25"]);
+
+    learner.choose_task(1);
+    learner.report(3_000, 2);
+    assert!(learner.storage_notice().ends_with("keeps their points: first"));
+    learner.choose_task(2);
+    learner.report(3_000, 1);
+    assert!(learner.storage_notice().contains("no room for your latest work"));
     learner.leave_package();
-    learner.open_item(1, "How many of five?");
-    learner.submit_answer("Three");
-    learner.wait_for_text("1 of 2 points.");
-    learner.leave_package();
-    let results = [1, 2, 3].map(|number| learner.stored_result(number));
-    assert_eq!(
-        json!(results),
-        json!([["incomplete", "50"], ["passed", "100"], ["incomplete", ""]])
-    );
+    assert_eq!(result(), ["incomplete", "43"]);
+
+    learner.page.eval("visit()");
+    learner.wait_for_text("All tasks: 43 %.");
+    learner.choose_task(1);
+    assert_eq!(learner.opening_length(), 3_000);
+    for index in 1..4 {
+        learner.choose_task(index);
+        learner.report(10, 4);
+    }
+    assert_eq!(result(), ["passed", "100"]);
 }
 
 #[test]
