@@ -93,7 +93,7 @@ function addPrintedParts() {
     const isEnglish = /^en/i.test(figure.closest("[lang]")?.getAttribute("lang") || "en");
     const link = Object.assign(create("a", "", isEnglish ? `Live version: ${href}` : href), { href });
     const shapes = (figure.dataset.state !== "ready" && stills.get(figure)) || [];
-    figure.append(create("div", "faultline-print", ...shapes.map(draw), link));
+    figure.append(create("div", "faultline-print", ...shapes.map(draw), location.protocol === "file:" ? "" : link));
   }
 }
 

@@ -121,7 +121,7 @@ export! { [faultline_play]
     }
     /// Encodes a complete, reproducible run in a URL fragment.
     module link {
-        items Arrival CUT HASH_MAX Link LinkActions Look READABLE_MAX Reader Reading SPEEDS encode is_packed opened_at
+        items Arrival CUT HASH_MAX Link LinkActions Look READABLE_MAX Reader Reading SPEEDS encode is_packed
             other_version pairs place read_actions seal unpack unseal;
         aliases LinkActions as Acts, read_actions as read_acts;
     }

@@ -12,6 +12,7 @@ use faultline_play_core::analysis::compare::{
     Comparison, Difference, Divergence, Figure, Kind, Request, Side, Sweep,
 };
 use faultline_play_core::script::read_with;
+use faultline_play_core::share::link::Playhead;
 use faultline_sim::language::join_sentences;
 use faultline_sim::{Span, Time, tr};
 
@@ -248,7 +249,9 @@ impl Controller {
     fn run_slice(&mut self) {
         let Some(comparison) = &mut self.comparison else { return };
         if comparison.is_preparing {
-            comparison.is_preparing = !self.runs.prepare(STEPS_PER_SLICE);
+            let is_ready = self.runs.prepare(STEPS_PER_SLICE)
+                && extend_to_playheads(&mut self.runs, &comparison.request);
+            comparison.is_preparing = !is_ready;
             if !comparison.is_preparing {
                 self.seek_to_divergence();
             }
@@ -280,13 +283,29 @@ impl Controller {
             Kind::Setups | Kind::Labs(_) => named.or(divergence).or(difference),
         };
         let time = time.unwrap_or(Time::ZERO);
+        let playheads = comparison.request.playheads.clone();
 
         if self.runs.designs().is_some() {
             self.playback = Playback::new(Pace::new(DESIGN_SPEED), (0, Time::ZERO));
         }
         self.playback.initial_position = (0, time);
         self.runs.go_to(time);
+        self.show_playheads(&playheads);
         self.notifier.announce(tr!("The runs are ready. Press Play, or step through them."));
+    }
+
+    /// Shows each run's exact moment. An action may have left some events of the present instant to come.
+    fn show_playheads(&mut self, playheads: &[Playhead]) {
+        let now = self.runs.clock();
+        for (side, at) in playheads.iter().enumerate().take(self.displays.len()) {
+            let session = self.runs.session(side);
+            let instant = session.marks().between(now, now);
+            if instant.contains(&at.step) {
+                session.seek_exactly((at.step, now));
+            }
+            self.refresh(false);
+            self.show_linked_sentence(side, at);
+        }
     }
 
     /// Starts the background runs that fill in the table comparing a pair of labs.
@@ -300,6 +319,17 @@ impl Controller {
         }
         self.effects.extend([Effect::Focus(FocusTarget::MeasuredTable), Effect::RequestTimeSlice]);
     }
+}
+
+/// Runs a time slice towards a link's playheads, which may lie beyond the prepared runs. Returns whether that is done.
+fn extend_to_playheads(runs: &mut Comparison, request: &Request) -> bool {
+    let Some(time) = request.at.filter(|_| !request.playheads.is_empty()) else {
+        return true;
+    };
+    let has_arrived = runs.seek(time, STEPS_PER_SLICE);
+
+    let mut sides = runs.sides().iter().zip(&request.playheads);
+    has_arrived || sides.any(|(side, at)| side.session().position() > at.step)
 }
 
 fn initial_playback() -> Playback {

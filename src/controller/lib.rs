@@ -9,7 +9,7 @@
 //!
 //! | module | concern |
 //! |---|---|
-//! | `open`, `request` | starting from a URL |
+//! | `open`, `request`, `links` | starting from a URL; the links to what is shown |
 //! | `playback`, `pace`, `travel` | playing and seeking; speeds; moves to a moment |
 //! | `editing`, `markers`, `partition`, `new_run` | actions and undo; past actions; the partition editor; other scripts |
 //! | `story` | the lab's story |
@@ -25,6 +25,7 @@ mod descriptions;
 mod display;
 mod editing;
 mod host;
+mod links;
 mod markers;
 pub mod messages;
 mod new_run;
@@ -49,6 +50,7 @@ pub use comparison::ComparisonState;
 pub use descriptions::{join_phrases, to_sentence};
 pub use display::{PacedHeadline, RunDisplay, SOLVED_HEADLINE};
 pub use host::{FrameHost, Host, HostOptions, LessonHost, Sender, Tab, TryStage};
+pub use links::SavedRun;
 pub use markers::Markers;
 pub use messages::*;
 pub use new_run::{Finding, NewRun, StartPosition};

@@ -1,5 +1,6 @@
 //! Creates a controller for a lab's URL.
 
+use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use faultline_kit::words::capitalized;
@@ -11,7 +12,7 @@ use faultline_play_core::explain::story::Story;
 use faultline_play_core::explain::words::SceneExt;
 use faultline_play_core::script::{comments, condition_errors};
 use faultline_play_core::share::link::CUT;
-use faultline_play_core::{Script, Session};
+use faultline_play_core::{Origin, RunId, Script, Session};
 use faultline_sim::language::{join_sentences, translate};
 use faultline_sim::{Latency, Span, Time, msg, tr, trn};
 
@@ -19,7 +20,7 @@ use crate::playback::DIGEST_MISMATCH_MESSAGE;
 use crate::story::StoryState;
 use crate::{
     Controller, Effect, Environment, Host, HostOptions, LabRequest, Pace, Playback, Preferences,
-    RunDisplay, Toast,
+    RunDisplay, SavedRun, Toast,
 };
 
 /// Notice shown when a link points to a position beyond the part of the run that is simulated when the lab opens.
@@ -35,13 +36,18 @@ impl Controller {
     ) -> (Controller, Vec<Effect>) {
         let is_mismatch = request.script.as_deref().is_some_and(has_digest_mismatch);
         let has_opening = request.story.is_bare() && host.is_none();
-        let mut session = start_session(request, has_opening, is_mismatch);
-        let story = StoryState::new(request.story, &mut session, host.as_deref(), preferences);
+        let mut session = start_session(request, has_opening, is_mismatch, host.is_none());
+        let story = StoryState::new(request, &mut session, host.as_deref(), preferences);
+        session.restore_runs(request.saved_runs.iter().filter_map(start_saved_run).collect());
         let notices = notices_for(request, &session, is_mismatch);
         let scenario = request.scenario.and_then(|id| session.lab().scenario(id));
 
-        let mut playback =
-            Playback::new(initial_pace(request, &session), (session.position(), session.clock()));
+        // Reset takes back the learner's actions, so it returns to no later than the first.
+        let here = (session.position(), session.clock());
+        let own = session.inputs().find(|it| !it.is_scripted() && !request.own_actions.is_empty());
+        let start = own.map_or(here, |it| here.min((it.step, it.time)));
+
+        let mut playback = Playback::new(initial_pace(request, &session), start);
         playback.has_warned_of_mismatch = is_mismatch;
 
         let mut controller =
@@ -61,6 +67,10 @@ impl Controller {
         } else if !controller.options().is_exercise && controller.story_bar().is_none() {
             // A lesson and a story introduce themselves.
             controller.announce_suggestion();
+        }
+
+        if let Some(at) = &request.position {
+            controller.show_linked_sentence(0, at);
         }
 
         if request.position.is_none()
@@ -154,7 +164,7 @@ fn notices_for(request: &LabRequest, session: &Session, is_mismatch: bool) -> Ve
         notices.extend(request.version_warning.clone());
     }
 
-    if request.position > Some(session.position()) {
+    if request.position.as_ref().is_some_and(|at| at.step > session.position()) {
         notices.push(translate(POSITION_AHEAD_MESSAGE).to_string());
     }
     notices
@@ -193,27 +203,48 @@ fn summarize_notices(notices: &[String]) -> String {
 
 /// Creates the requested session and seeks to its initial position. If `is_mismatch` is true, the link's digest no
 /// longer matches the run. The digest is then dropped, so that new links describe the current run.
-fn start_session(request: &LabRequest, has_opening: bool, is_mismatch: bool) -> Session {
+fn start_session(
+    request: &LabRequest,
+    has_opening: bool,
+    is_mismatch: bool,
+    has_own_actions: bool,
+) -> Session {
     if has_opening && let Ok(session) = Story::opening(request.setup.lab(), request.setup.seed) {
         return session;
     }
 
     let session = match request.script.as_deref() {
-        Some(script) if is_mismatch => {
-            let today = Script { digest: None, ..script.clone() };
-            Session::play_script(&today).map_err(|why| why.message)
-        }
-        Some(script) => Session::play_script(script).map_err(|why| why.message),
+        Some(script) if is_mismatch => play(&Script { digest: None, ..script.clone() }, &[]),
+        Some(script) if has_own_actions => play(script, &request.own_actions),
+        Some(script) => play(script, &[]),
         None => Session::new(request.setup.clone()),
     };
 
     let mut session = session.unwrap_or_else(|why| panic!("a validated URL does not start: {why}"));
-    match request.position {
-        Some(at) => session.seek_far(at),
+    match &request.position {
+        Some(at) => at.seek(&mut session),
         None if request.script.is_some() => drop(session.seek_time(Time::ZERO)),
         None => session.run_until_healthy(),
     }
     session
+}
+
+/// Starts a script, with the learner's own actions as such if they can be repeated.
+fn play(script: &Script, own: &[RangeInclusive<usize>]) -> Result<Session, String> {
+    let resumed = if own.is_empty() { None } else { Session::with_own_actions(script, own) };
+    resumed.map_or_else(|| Session::play_script(script).map_err(|why| why.message), Ok)
+}
+
+/// Returns an entry for [`Session::restore_runs`], unless its run does not start.
+fn start_saved_run(run: &SavedRun) -> Option<(RunId, Option<Origin>, Option<Session>)> {
+    let Some(link) = &run.link else { return Some((run.id, run.origin.clone(), None)) };
+    let mut session = match link.script() {
+        Some(script) => play(&script, &link.own_actions).ok()?,
+        None => Session::new(link.setup.clone()).ok()?,
+    };
+
+    link.at.as_ref()?.seek(&mut session);
+    Some((run.id, run.origin.clone(), Some(session)))
 }
 
 /// Maximum number of steps replayed to check a link's digest on opening. A longer run is checked when playback reaches

@@ -1,13 +1,17 @@
 //! The meaning of a lab's URL.
 
+use std::ops::RangeInclusive;
+
 use faultline_kit::{Lab, Setup};
 use faultline_play_core::Script;
 use faultline_play_core::explain::story::StoryAddress;
 use faultline_play_core::script::read_with;
-use faultline_play_core::share::link::{Link, Look, Reader, Reading, other_version, read_actions};
-use faultline_sim::{StepIndex, tr};
+use faultline_play_core::share::link::{
+    Link, Look, Playhead, Reader, Reading, other_version, read_actions,
+};
+use faultline_sim::StepIndex;
 
-use crate::Shared;
+use crate::{SavedRun, Shared};
 
 /// The part that a lab's story has in an address.
 #[derive(Clone, Copy, PartialEq)]
@@ -40,8 +44,12 @@ pub struct LabRequest {
     pub scenario: Option<&'static str>,
     /// The script to follow: the actions in the URL, or the scenario's script if the URL has no actions.
     pub script: Option<Shared<Script>>,
-    /// The position to open at.
-    pub position: Option<StepIndex>,
+    /// The moment to open at.
+    pub position: Option<Playhead>,
+    /// The script's actions that were the learner's.
+    pub own_actions: Vec<RangeInclusive<usize>>,
+    /// The list of runs from before a reload, which is not part of the URL.
+    pub saved_runs: Vec<SavedRun>,
     /// Display options.
     pub display_options: Look,
     /// Position at which to panic deliberately, for testing the crash screen.
@@ -58,22 +66,19 @@ impl LabRequest {
         let (own, run): (Vec<_>, Vec<_>) = query.iter().cloned().partition(|(name, _)| {
             // These parameters do not describe the run, so they are handled separately.
             ["fail", "theme", "v", "fuzz", "fuzzboard"].contains(&name.as_str())
-                || StoryAddress::PARAMS.contains(&name.as_str())
         });
         let reader = Reader { acts: read_actions, script: read_with };
-        let Reading { link, mut notices } = Link::read_by(reader, lab, &run).startable();
-        let script = link.script().or_else(|| link.story(reader, &run));
+        let Reading { link, notices } = Link::read_by(reader, lab, &run).startable();
+        let script = link.script().or_else(|| link.scenario_script(reader, &run));
         let fail = own.iter().find(|(name, _)| name == "fail");
 
-        let is_bare =
-            run.iter().all(|(name, _)| ["lang", "speed", "view"].contains(&name.as_str()));
-        let address = own.iter().find_map(|(name, value)| StoryAddress::read(name, value));
-        if address.is_none() && own.iter().any(|(name, _)| name == "stop") {
-            notices.push(tr!("the story's stop must be a number, such as `stop=3`").into());
-        }
+        let is_bare = run.iter().all(|(name, _)| {
+            ["lang", "speed", "view"].contains(&name.as_str())
+                || StoryAddress::PARAMS.contains(&name.as_str())
+        });
 
         LabRequest {
-            story: match address {
+            story: match link.story {
                 Some(StoryAddress::Stop(number)) if is_bare => StoryRequest::BeginAt(number),
                 Some(address) => StoryRequest::Resume(address),
                 None if is_bare => StoryRequest::Begin,
@@ -83,6 +88,8 @@ impl LabRequest {
             setup: link.setup,
             scenario: link.scenario,
             position: link.at,
+            own_actions: link.own_actions,
+            saved_runs: Vec::new(),
             display_options: link.look,
             panic_at: fail.and_then(|(_, step)| step.parse().ok()),
             version_warning: other_version(query),

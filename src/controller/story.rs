@@ -10,7 +10,9 @@ use faultline_sim::{Time, tr};
 
 use crate::playback::Driver;
 use crate::travel::Purpose;
-use crate::{Controller, Direction, Effect, FocusTarget, Host, Selection, StoryMsg, StoryRequest};
+use crate::{
+    Controller, Direction, Effect, FocusTarget, Host, LabRequest, Selection, StoryMsg, StoryRequest,
+};
 
 /// How long *Play* stays at a stop: a fixed time, and a time for each word.
 const HOLD_MS: f64 = 1_000.0;
@@ -37,11 +39,12 @@ pub struct StoryState {
 impl StoryState {
     /// Finds the story's position for a URL. If that names only a stop, the session goes there.
     pub fn new(
-        request: StoryRequest,
+        LabRequest { story: request, position, .. }: &LabRequest,
         session: &mut Session,
         host: Option<&dyn Host>,
         mut preferences: Preferences,
     ) -> StoryState {
+        let request = *request;
         // In a frame with a fixed setup, the story ends before its first new run, unless the URL asks for a stop.
         let may_restart = matches!(request, StoryRequest::BeginAt(_))
             || host.is_none_or(|host| host.options().offers_setup);
@@ -53,7 +56,12 @@ impl StoryState {
         let progress = match request {
             StoryRequest::BeginAt(stop @ 1..) => open_at(stop, session),
             StoryRequest::Resume(address) if host.is_none() => {
-                StoryProgress::resume(address, session)
+                let has_time = position.as_ref().is_some_and(|it| it.time.is_some());
+                let progress = StoryProgress::resume(address, session);
+                if let Some(progress) = progress.as_ref().filter(|_| !has_time) {
+                    progress.restore_clock(session);
+                }
+                progress
             }
             // A written story would replace the run that the URL asks for.
             StoryRequest::None | StoryRequest::Resume(_) if story.is_written() => None,
@@ -134,6 +142,12 @@ impl Controller {
     pub fn story_caption(&self) -> Option<&Caption> {
         let is_told = self.playback.story_travel().is_some() || self.is_at_story_stop();
         self.story_progress()?.stop().caption.as_ref().filter(|_| is_told)
+    }
+
+    /// Returns the number of the written stop that the story is playing to.
+    pub(crate) fn approached_stop(&self) -> Option<usize> {
+        self.playback.story_travel().and(self.story_caption())?;
+        self.story_progress().map(StoryProgress::position)
     }
 
     /// Returns the dock's actions, and whether the first one continues the story.

@@ -17,7 +17,9 @@ use faultline_kit::Lab;
 use faultline_play_core::analysis::compare::pairs::find_pair;
 use faultline_play_core::script::{self, Script, ScriptError};
 use faultline_play_core::share::embed::{Embed, Ui};
-use faultline_play_core::share::link::{Link, Reader, encode, pairs, read_actions, unpack};
+use faultline_play_core::share::link::{
+    Link, Playhead, Reader, encode, pairs, read_actions, unpack,
+};
 
 use crate::lesson::{self, Button};
 use crate::practice;
@@ -35,7 +37,7 @@ const FIGURE_OPTIONS: [&str; 4] = ["loop", "show", "chart", "sliders"];
 /// The options that name built-in content, in place of a text.
 const CONTENT_OPTIONS: [&str; 3] = ["learn", "compare", "lab"];
 /// The remaining options that are not frame options.
-const OTHER_OPTIONS: [&str; 6] = ["caption", "title", "height", "remember", "run", "view"];
+const OTHER_OPTIONS: [&str; 7] = ["caption", "title", "height", "remember", "run", "view", "at"];
 
 /// The kind of content in a block.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -166,7 +168,7 @@ impl Block {
 
         let link = reading.link;
         let reader = Reader { acts: read_actions, script: script::read_with };
-        let script = link.script().or_else(|| link.story(reader, &query));
+        let script = link.script().or_else(|| link.scenario_script(reader, &query));
         Ok(script.unwrap_or(Script { setup: link.setup, lines: Vec::new(), digest: None }))
     }
 
@@ -198,7 +200,8 @@ impl Block {
     }
 
     fn frame_query(&self) -> Vec<(String, String)> {
-        let options = self.options.iter().filter(|it| Embed::knows(&it.name) || it.name == "view");
+        let is_passed_on = |name: &str| Embed::knows(name) || ["view", "at"].contains(&name);
+        let options = self.options.iter().filter(|it| is_passed_on(&it.name));
         options.map(|it| (it.name.clone(), it.value.clone())).collect()
     }
 
@@ -337,6 +340,9 @@ fn check_option(BlockOption { name, value, .. }: &BlockOption) -> Result<(), Str
         ("ui", "figure") | ("loop", "0" | "1") | ("remember", "on" | "off") => return Ok(()),
         ("ui", ui) if Ui::ALL.iter().all(|(_, word)| *word != ui) => {
             "one of figure, std, full, min, none"
+        }
+        ("at", _) if Playhead::read(value).is_none() => {
+            "the value of a link's `at`, such as 54@1300"
         }
         ("loop", _) => "0 or 1",
         ("remember", _) => "on or off",

@@ -9,6 +9,8 @@ use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::{JsCast, JsValue, closure::Closure};
 use web_sys::{Document, Element, Event, HtmlDialogElement, HtmlElement, KeyboardEvent, Window};
 
+use faultline_sim::tr;
+
 use crate::link_language;
 
 /// Whether the code runs in a browser. This is false while the build renders the front page as static HTML.
@@ -47,10 +49,22 @@ pub fn navigate(hash: &str) {
 /// Replaces the hash in the address bar without notifying listeners or adding a history entry.
 pub fn replace_hash(hash: &str) {
     let hash = link_language::keep_language(hash);
+    let state = history_state().unwrap_or(JsValue::NULL);
     if let Ok(history) = window().history() {
         // Fails if the URL is too long or updates are too frequent. A later call can still succeed.
-        let _ = history.replace_state_with_url(&JsValue::NULL, "", Some(&format!("#{hash}")));
+        let _ = history.replace_state_with_url(&state, "", Some(&format!("#{hash}")));
     }
+}
+
+/// Returns the data of the current history entry.
+pub fn history_state() -> Option<JsValue> {
+    if IS_BROWSER { window().history().ok()?.state().ok() } else { None }
+}
+
+/// Sets the data of the current history entry, which the browser keeps across a reload.
+pub fn set_history_state(state: &JsValue) {
+    // Fails like `replace_hash`.
+    let _ = window().history().and_then(|history| history.replace_state(state, ""));
 }
 
 /// Like [`replace_hash`], but the browser's Back returns to the previous hash.
@@ -63,6 +77,7 @@ pub fn push_hash(hash: &str) {
 
 /// Goes to another route in place of the current one, so that Back skips the current one.
 pub fn redirect(hash: &str) {
+    set_history_state(&JsValue::NULL);
     replace_hash(hash);
     // Neither call fails with a valid name.
     let _ = Event::new("hashchange").and_then(|it| window().dispatch_event(&it));
@@ -74,17 +89,26 @@ pub fn reload() {
     let _ = window().location().reload();
 }
 
-/// Returns the page's absolute URL with the given hash.
-pub fn absolute_url(hash: &str) -> String {
-    let href = window().location().href().unwrap_or_default();
-    let base = href.split('#').next().unwrap_or_default();
-    format!("{base}#{hash}")
+/// Resolves a relative URL such as `#/lab/raft` to an address that can be given to other people.
+///
+/// A page that was opened from a disk has none: its path is useless elsewhere, and usually contains the user's name.
+pub fn public_url(relative: &str) -> Result<String, NoPublicUrl> {
+    let page = window().location().href().unwrap_or_default();
+    let url = web_sys::Url::new_with_base(relative, &page).map_err(|_| NoPublicUrl)?;
+    if url.protocol() == "file:" { Err(NoPublicUrl) } else { Ok(url.href()) }
 }
 
-/// Resolves a relative path against the page's URL.
-pub fn resolve_url(path: &str) -> String {
-    let page = window().location().href().unwrap_or_default();
-    web_sys::Url::new_with_base(path, &page).map_or_else(|_| path.to_string(), |url| url.href())
+/// The reason why there is no [`public_url`].
+#[derive(Clone, Copy, PartialEq)]
+pub struct NoPublicUrl;
+
+impl NoPublicUrl {
+    /// Returns the explanation for the user, with what to do instead.
+    pub fn advice(self) -> &'static str {
+        tr!(
+            "Faultline is open from a file on this computer, so it has no address that others can open. Share a file instead, or open Faultline from a website."
+        )
+    }
 }
 
 /// Returns whether this is the full site, which has a landing page per lab, rather than the single-file build. Only the

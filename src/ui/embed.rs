@@ -34,7 +34,7 @@ use super::player::{self, COMPARE, PlayerUrl};
 use super::route::{Query, compare_hash, query_hash};
 use super::settings::{Settings, Theme};
 use super::share::SHARE;
-use super::state::{Export, Msg, NotifyMsg, PanelMsg, PlaybackMsg};
+use super::state::{Msg, NotifyMsg, PanelMsg, PlaybackMsg};
 use super::widgets::Icon;
 
 pub use block::BLOCK;
@@ -249,7 +249,7 @@ impl Frame {
 
     /// Wraps a page in the frame's header. `route` is the route that opens the same run outside the frame.
     fn render_with_header(self: &Rc<Frame>, route: &str, page: Html) -> Html {
-        let open = browser::absolute_url(route);
+        let open = format!("#{route}");
         let drawer = self.options.ui != Ui::Full;
         let frame = self.clone();
         let open_drawer = Callback::from(move |_: MouseEvent| {
@@ -291,7 +291,8 @@ impl Frame {
         let Some(link) = link.filter(|_| !self.content.is_comparison && SHARE.is_loaded()) else {
             return;
         };
-        self.send_to_player(Msg::Export(Export::Url(Callback::from(move |url: String| {
+        self.send_to_player(Msg::Notify(NotifyMsg::RequestLink(Callback::from(move |moment| {
+            let url = format!("#{}", (SHARE.get().route)(&moment));
             // Cannot fail: `href` is a valid attribute name.
             let _ = link.set_attribute("href", &url);
         }))));

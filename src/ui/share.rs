@@ -10,13 +10,14 @@ mod widgets;
 
 use faultline_course::package::Lessons;
 use faultline_draw::slides::{Slide, caption_series, has_captions, moment_series, series};
+use faultline_kit::Setup;
 use faultline_play_core::Session;
 use faultline_play_core::share::link::{Link, Look};
-use faultline_sim::{StepIndex, Time, tr};
+use faultline_sim::{Time, tr};
 use web_sys::File;
 use yew::prelude::{Callback, Html, html};
 
-use super::browser;
+use super::browser::{self, NoPublicUrl};
 use super::chunk::chunk;
 use super::state::{Export, Msg};
 pub use deck::DeckSources;
@@ -52,11 +53,11 @@ pub struct ShareChunk {
     /// Returns the shortest route for a link.
     pub route: fn(&Link) -> String,
     /// Returns the absolute URL to share for a link.
-    pub share_url: fn(&Link) -> String,
+    pub share_url: fn(&Link) -> Result<String, NoPublicUrl>,
     /// Renders a link as a QR code for printing.
     pub print_view: fn(&Link) -> Html,
     /// Renders a URL as a QR code, or as text if it is too long.
-    pub qr_code: fn(&str) -> Html,
+    pub qr_code: fn(Result<String, NoPublicUrl>) -> Html,
     /// Saves a package of lessons. On failure, passes an error message to the callback.
     pub save_lessons: fn(Lessons, Callback<String>),
     /// Renders the form that moves a learner's progress and work.
@@ -72,12 +73,14 @@ pub enum Imported {
 /// The share dialog's input.
 #[derive(Clone, PartialEq)]
 pub struct ShareData {
+    /// A link to the present moment.
+    pub moment_link: Link,
     /// A link to the whole run, with its past and future actions and its expectations.
     pub full_link: Link,
     /// The current display options that differ from the defaults.
     pub display_options: Look,
-    /// The run's current position.
-    pub position: StepIndex,
+    /// The run's setup.
+    pub setup: Setup,
     /// The time range that the diagram shows.
     pub window: (Time, Time),
     /// A link to the run without the user's actions.
@@ -116,29 +119,26 @@ fn export(session: &mut Session, request: Export) {
                 found => found.map_err(|why| why.to_string()),
             })
         }
-        Export::Url(_) if session.is_untouched() => {}
-        Export::Url(reply) => {
-            let here = Link::of_script(&session.shared(), Some(session.position()));
-            reply.emit(browser::absolute_url(&here.share_route()));
-        }
     }
 }
 
 /// Returns the URL to share. On the full site it points to the lab's landing page, which provides a link preview and
 /// redirects to the run. Elsewhere the URL points to the current page.
-fn share_url(link: &Link) -> String {
+fn share_url(link: &Link) -> Result<String, NoPublicUrl> {
     let route = link.share_route();
     if !browser::is_full_site() {
-        return browser::absolute_url(&route);
+        return browser::public_url(&format!("#{route}"));
     }
     let (lab, run) = route.split_once('?').unwrap_or((&route, ""));
     let run = if run.is_empty() { String::new() } else { format!("#{run}") };
-    browser::resolve_url(&format!("{}/{run}", lab.trim_start_matches('/')))
+    browser::public_url(&format!("{}/{run}", lab.trim_start_matches('/')))
 }
 
 /// Renders a link for printing: as a QR code, or as text if it is too long.
 fn print_view(link: &Link) -> Html {
     html! {
-        <section class="paper-link"><h2>{ tr!("The same run") }</h2>{ qr_code_or_text(&share_url(link)) }</section>
+        if let url @ Ok(_) = share_url(link) {
+            <section class="paper-link"><h2>{ tr!("The same run") }</h2>{ qr_code_or_text(url) }</section>
+        }
     }
 }

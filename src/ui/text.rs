@@ -9,6 +9,26 @@ pub fn is_same_text(one: &str, other: &str) -> bool {
     one.trim_end().lines().map(str::trim_end).eq(other.trim_end().lines().map(str::trim_end))
 }
 
+/// Returns `edited`, which was made from `base`, with the lines that `changed` has removed from and added to `base`.
+pub fn merge_lines(base: &str, edited: &str, changed: &str) -> String {
+    let has = |text: &str, line: &str| text.lines().any(|it| it == line);
+    let mut lines: Vec<&str> =
+        edited.lines().filter(|it| !has(base, it) || has(changed, it)).collect();
+
+    let mut next = 0;
+    for line in changed.lines().filter(|it| !it.trim().is_empty()) {
+        match lines.iter().position(|it| *it == line) {
+            Some(index) => next = index + 1,
+            None if has(base, line) => {}
+            None => {
+                lines.insert(next, line);
+                next += 1;
+            }
+        }
+    }
+    lines.join("\n") + "\n"
+}
+
 /// Translates `template`, and replaces each `{name}` in it with the part of that name.
 pub fn with_markup(template: &str, parts: &[(&str, Html)]) -> Html {
     let mut pieces = Vec::new();
@@ -29,3 +49,14 @@ pub fn language_of(english: &str) -> Option<&'static str> {
 
 /// The tip at a waiting message on the stage.
 pub const DELIVERY_TIP: &str = msg!("Click to deliver");
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn merging_keeps_the_lines_of_both_edits() {
+        let merged = merge_lines("a\nb 1\nc\nd", "a\nb 1\ntypo\nc", "a\nb 2\nc\nd\ne");
+        assert_eq!(merged, "a\nb 2\ntypo\nc\ne\n");
+    }
+}

@@ -109,6 +109,7 @@ pub use programs::variation::Variation;
 pub use release::Release;
 pub use saved::SavedState;
 pub use screen::Screen;
+pub use validation::assigning::ErrorCheck;
 pub use validation::claims::{check, condition_errors, warnings};
 pub use validation::fairness::{GuessingStrategy, giveaway_warnings, shuffled_order};
 pub use view::{CardView, GoalView, MissedGoal, Outcome, QuestionView, SeedsView, TaskView};

@@ -2,9 +2,9 @@
 
 use faultline_kit::Lab;
 use faultline_play_core::Script;
-use faultline_play_core::explain::story::StoryAddress;
+use faultline_play_core::explain::moments::SentenceKey;
 use faultline_play_core::explain::words::{describe_node, format_clock};
-use faultline_play_core::share::link::Link;
+use faultline_play_core::share::link::{Link, Playhead};
 use faultline_sim::language::join_sentences;
 use faultline_sim::tr;
 
@@ -29,19 +29,22 @@ pub struct Page {
     pub description: String,
     /// The simulated time.
     pub time: String,
-    /// The address of the live run at this stop, unless it is too long.
+    /// The address of the live run at this stop, unless there is none or it is too long.
     pub url: Option<String>,
 }
 
-/// Returns a page for each stop of a lab's story. `page_url` is the address of Faultline, up to and including its `#`.
-pub fn of_story(lab: &'static Lab, page_url: &str) -> Result<Vec<Page>, String> {
+/// Returns the URL of a route, or `None` if Faultline has no address that others can open.
+pub type UrlOf<'a> = &'a dyn Fn(&str) -> Option<String>;
+
+/// Returns a page for each stop of a lab's story.
+pub fn of_story(lab: &'static Lab, url_of: UrlOf) -> Result<Vec<Page>, String> {
     let slides = story_series(lab)?;
-    let url = |stop| format!("{page_url}/lab/{}?{}", lab.id, StoryAddress::Stop(stop));
+    let url = |stop| url_of(&Link::of_stop(lab, stop).share_route());
     Ok((1..).zip(&slides).map(|(stop, slide)| Page::new(slide, url(stop))).collect())
 }
 
 /// Returns a page for each caption of a run. Without captions, it has a page for each moment of its walk.
-pub fn of_run(script: &Script, page_url: &str) -> Result<Vec<Page>, String> {
+pub fn of_run(script: &Script, url_of: UrlOf) -> Result<Vec<Page>, String> {
     let series = if has_captions(script) { caption_series(script) } else { moment_series(script) };
     let (slides, count) = series.map_err(|why| why.to_string())?;
     if count == 0 {
@@ -55,7 +58,13 @@ pub fn of_run(script: &Script, page_url: &str) -> Result<Vec<Page>, String> {
     }
 
     let url = |slide: &Slide| {
-        format!("{page_url}{}", Link::of_script(script, Some(slide.position)).share_route())
+        let sentence = if has_captions(script) { SentenceKey::Caption } else { SentenceKey::Slide };
+        let at = Playhead {
+            step: slide.position,
+            time: Some(slide.scene.time),
+            sentence: Some(sentence),
+        };
+        url_of(&Link { at: Some(at), ..Link::of_script(script, None) }.share_route())
     };
     Ok(slides.iter().map(|slide| Page::new(slide, url(slide))).collect())
 }
@@ -66,7 +75,7 @@ pub fn link_text() -> &'static str {
 }
 
 impl Page {
-    fn new(slide: &Slide, url: String) -> Page {
+    fn new(slide: &Slide, url: Option<String>) -> Page {
         let (title, _) = slide.sentences();
         let description = describe(slide);
         Page {
@@ -75,7 +84,7 @@ impl Page {
             svg: image::stage_only(slide, &description),
             description,
             time: format_clock(slide.scene.time),
-            url: (url.len() <= URL_LENGTH_MAX).then_some(url),
+            url: url.filter(|url| url.len() <= URL_LENGTH_MAX),
         }
     }
 }

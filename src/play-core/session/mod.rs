@@ -20,6 +20,7 @@ mod moves;
 mod origins;
 mod outcome;
 mod pacing;
+mod restore;
 mod runs;
 pub(crate) mod samples;
 mod seek;

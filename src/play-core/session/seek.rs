@@ -219,6 +219,22 @@ impl Session {
         }
     }
 
+    /// Like [`seek_far`](Session::seek_far), and then moves the clock as near to `time` as it gets without a step.
+    pub fn seek_exactly(&mut self, (position, time): (StepIndex, Time)) {
+        self.seek_far(position);
+        if self.position() != position {
+            return;
+        }
+
+        let time = time.max(self.marks().time_at(position));
+        self.move_to_computed(position, time);
+        if self.step_if_due(time) {
+            let due = self.clock();
+            self.move_to_step(position);
+            self.run.wait_until(due);
+        }
+    }
+
     /// Advances until the system works and every server's beliefs are correct, so that the user first sees a working system
     /// to break. A system that works from the start is advanced by one second. So that a lab's own picture is not
     /// empty, its run is also advanced to the first answer, by at most ten seconds. A cluster with clients runs a little

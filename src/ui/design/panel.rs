@@ -16,6 +16,7 @@ use super::{DesignContext, RunSoFar, wiring};
 use crate::browser;
 use crate::chunk::lazy_view;
 use crate::state::{ComparisonMsg, Msg, Selection, SelectionMsg};
+use crate::store::Draft;
 use crate::widgets::Icon;
 
 /// The properties of a [`Panel`].
@@ -38,6 +39,11 @@ const TABS: [(&str, &str); 3] =
 pub fn Panel(PanelProps { editor, previous, run }: &PanelProps) -> Html {
     let chosen = use_state_eq(|| 0);
     let form = editor.form();
+    let shown = use_mut_ref(|| editor.setup.clone()).replace(editor.setup.clone());
+    if shown.program() != editor.setup.program() {
+        Draft::of(&shown).move_to(&mut Draft::of(&editor.setup));
+    }
+
     *use_mut_ref(|| None).borrow_mut() = Some(wiring::listen(editor));
 
     let tab = |index: usize| {

@@ -58,7 +58,7 @@ fn open(block: &Rc<Block>, lab: &'static Lab) -> Result<Html, String> {
         block.script(lab).map_err(describe)?;
     }
 
-    let url = browser::absolute_url(&block.route().map_err(describe)?);
+    let url = format!("#{}", block.route().map_err(describe)?);
     // Replacing the URL adds nothing to the host page's history. It fails only while the page is closing.
     let _ = browser::window().location().replace(&url);
     Ok(Html::default())

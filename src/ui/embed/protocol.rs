@@ -5,7 +5,7 @@ use faultline_play_core::analysis::compare::Move;
 use faultline_play_core::share::embed::messages::{
     Grade, HostRequest, Notice, Request, RequestError, Verb, statement,
 };
-use faultline_play_core::share::link::Link;
+use faultline_play_core::share::link::{Link, Playhead};
 use faultline_play_core::{ExpectationResult, Session};
 use faultline_sim::Time;
 use faultline_sim::faults::StageChange;
@@ -58,7 +58,8 @@ impl Channel {
 
 /// Returns a link to the run's current state, in the form that `setState` accepts.
 fn state_link(session: &Session) -> String {
-    Link::of_script(&session.resumable(), Some(session.position())).short_hash()
+    Link { at: Some(Playhead::of(session)), ..Link::of_script(&session.resumable(), None) }
+        .short_hash()
 }
 
 impl Frame {
@@ -69,7 +70,9 @@ impl Frame {
 
     /// Sends an xAPI statement whose object is the given route.
     fn send_statement_about(&self, route: &str, verb: Verb, grade: Option<Grade>) {
-        let statement = statement(verb, &browser::absolute_url(route), &self.content.title, grade);
+        let id = browser::public_url(&format!("#{route}"));
+        let id = id.unwrap_or_else(|_| format!("urn:faultline:page#{route}"));
+        let statement = statement(verb, &id, &self.content.title, grade);
         self.channel.notify(&Notice::Xapi { statement });
     }
 

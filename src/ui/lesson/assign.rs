@@ -1,24 +1,26 @@
 //! The form with which a teacher assigns a lesson or a challenge as a link, a frame or a course package.
 
+use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::{Component, Context, Event, Html, MouseEvent, html};
 
 use faultline_course::lesson::submission::SEEDS_TRIED;
 use faultline_course::lesson::{
-    LessonCheck, Listed, NameSeedCheck, is_lesson, listed, outline, text_of, without_solutions,
+    ErrorCheck, LessonCheck, Listed, NameSeedCheck, is_lesson, listed, outline, text_of,
+    without_solutions,
 };
 use faultline_course::package::{Item, Lessons};
 use faultline_course::practice;
 use faultline_kit::catalogue;
 use faultline_play_core::share::embed::{Frame, SNIPPETS};
 
-use crate::browser::{self, is_checked, target_value};
+use crate::browser::{self, NoPublicUrl, is_checked, target_value};
 use crate::chunk::{AnyChunk, LOAD_ERROR_MESSAGE};
 use crate::jobs::{JobRunner, TaskKind};
 use crate::labs;
 use crate::route::{custom_lesson_hash, learn_hash, query_param};
 use crate::store::StoredTextArea;
-use crate::widgets::Icon;
+use crate::widgets::{Icon, render_prose};
 
 use super::packages::SavePackageButton;
 
@@ -28,17 +30,32 @@ const CUSTOM_LESSON_VALUE: &str = "own";
 /// The height of a lesson's frame, in pixels.
 const FRAME_HEIGHT: u32 = 720;
 
+/// How long typing must pause before the teacher's text is checked, in milliseconds.
+const TYPING_PAUSE_MS: u32 = 500;
+
 pub struct AssignForm {
     task: &'static Listed,
     /// Text of the teacher's own lesson, which replaces `task` if present.
     custom_text: Option<String>,
     /// That text before the teacher's edits.
     given_text: String,
+    text_state: TextState,
     is_homework: bool,
     name_seeds: NameSeedState,
     status: &'static str,
     seed_check: Option<NameSeedCheck>,
     runner: JobRunner<LessonCheck>,
+}
+
+/// State of the check of the teacher's text. Only a valid text gets a link.
+enum TextState {
+    Valid,
+    /// The check starts when this timer ends, and the labs have been downloaded.
+    Waiting {
+        _timer: Timeout,
+    },
+    Checking(ErrorCheck),
+    Invalid(Vec<String>),
 }
 
 /// State of the option that derives each learner's seed from their name.
@@ -57,9 +74,11 @@ pub enum AssignMsg {
     EditCustomText(String),
     SetHomework(bool),
     SetNameSeeds(bool),
-    /// The lab's download has finished; `true` if it succeeded.
-    LabFetched(bool),
-    AdvanceSeedCheck,
+    /// The typing has paused.
+    CheckText,
+    /// The download of the labs of this `custom_text` has finished; `true` if it succeeded.
+    LabsFetched(Option<String>, bool),
+    AdvanceCheck,
     Copy,
     Copied(bool),
 }
@@ -72,20 +91,22 @@ impl Component for AssignForm {
         let task =
             query_param("task").and_then(|id| listed(&id)).unwrap_or(&catalogue::lessons()[0]);
         let custom_text = query_param("script");
-        custom_text.iter().for_each(|text| check_requested_name_seeds(text, ctx));
-        AssignForm {
+        let mut form = AssignForm {
             task,
             given_text: custom_text.clone().unwrap_or_default(),
-            custom_text,
-            is_homework: false,
+            custom_text: None,
+            text_state: TextState::Valid,
+            is_homework: true,
             name_seeds: NameSeedState::Off,
             status: "",
             seed_check: None,
             runner: JobRunner::new(
                 TaskKind::Lesson,
-                ctx.link().callback(|()| AssignMsg::AdvanceSeedCheck),
+                ctx.link().callback(|()| AssignMsg::AdvanceCheck),
             ),
-        }
+        };
+        form.set_text(custom_text, ctx);
+        form
     }
 
     fn update(&mut self, ctx: &Context<AssignForm>, msg: AssignMsg) -> bool {
@@ -94,62 +115,29 @@ impl Component for AssignForm {
         match msg {
             AssignMsg::SelectTask(id) => {
                 self.task = listed(&id).unwrap_or(self.task);
-                self.name_seeds = NameSeedState::Off;
-                self.custom_text =
-                    practice::line_of(&id).or((id == CUSTOM_LESSON_VALUE).then(String::new));
-                self.given_text = self.custom_text.clone().unwrap_or_default();
+                let text = practice::line_of(&id).or((id == CUSTOM_LESSON_VALUE).then(String::new));
+                self.given_text = text.clone().unwrap_or_default();
+                self.set_text(text, ctx);
             }
-            AssignMsg::EditCustomText(text) => {
-                check_requested_name_seeds(&text, ctx);
-                self.custom_text = Some(text);
-                self.name_seeds = NameSeedState::Off;
-            }
+            AssignMsg::EditCustomText(text) => self.set_text(Some(text), ctx),
             AssignMsg::SetHomework(is_on) => self.is_homework = is_on,
             AssignMsg::SetNameSeeds(false) => self.name_seeds = NameSeedState::Off,
             AssignMsg::SetNameSeeds(true) => {
                 self.name_seeds = NameSeedState::Checking(0);
                 self.seed_check = None;
-                let link = ctx.link().clone();
-                let labs = match &self.custom_text {
-                    Some(text) => labs::of_lesson(text),
-                    None => labs::find(self.task.lab).into_iter().collect(),
-                };
-                spawn_local(async move {
-                    let mut is_loaded = !labs.is_empty();
-                    for lab in labs {
-                        is_loaded &= lab.is_loaded() || lab.fetch().await;
-                    }
-                    link.send_message(AssignMsg::LabFetched(is_loaded));
-                });
+                self.fetch_labs(ctx);
             }
-            AssignMsg::LabFetched(true) => {
-                self.seed_check = self
-                    .custom_text
-                    .as_deref()
-                    .or_else(|| text_of(self.task.id))
-                    .map(NameSeedCheck::new);
-                ctx.link().send_message(AssignMsg::AdvanceSeedCheck);
+            AssignMsg::CheckText => self.fetch_labs(ctx),
+            AssignMsg::LabsFetched(text, _) if text != self.custom_text => return false,
+            AssignMsg::LabsFetched(_, is_loaded) => {
+                self.start_check(is_loaded);
+                self.advance_check();
             }
-            AssignMsg::LabFetched(false) => {
-                self.name_seeds = NameSeedState::Unsupported(LOAD_ERROR_MESSAGE.into())
-            }
-            AssignMsg::AdvanceSeedCheck => {
-                let (NameSeedState::Checking(_), Some(check)) =
-                    (&self.name_seeds, &mut self.seed_check)
-                else {
-                    self.runner.cancel();
-                    return false;
-                };
-
-                self.name_seeds = if self.runner.drive(check) {
-                    NameSeedState::Checking(check.passed_seeds)
-                } else {
-                    check.error.clone().map_or(NameSeedState::On, NameSeedState::Unsupported)
-                };
-            }
+            AssignMsg::AdvanceCheck => self.advance_check(),
             AssignMsg::Copy => {
+                let Ok(url) = self.url("") else { return false };
                 let link = ctx.link().clone();
-                browser::copy_to_clipboard(&self.url(), move |done| {
+                browser::copy_to_clipboard(&url, move |done| {
                     link.send_message(AssignMsg::Copied(done))
                 });
             }
@@ -169,7 +157,6 @@ impl Component for AssignForm {
         let write = ctx.link().callback(AssignMsg::EditCustomText);
         let homework =
             ctx.link().callback(|event: Event| AssignMsg::SetHomework(is_checked(&event)));
-        let copy = ctx.link().callback(|_: MouseEvent| AssignMsg::Copy);
 
         let options = |kind: &'static str, list: Vec<&'static Listed>| {
             let option = move |listed: &'static Listed| {
@@ -215,10 +202,17 @@ impl Component for AssignForm {
                         on_change={write}
                     />
                 }
-                if self.lab_id().is_none() {
+                if self.custom_text.as_deref().is_some_and(|text| !is_lesson(text)) {
                     <p class="soft">
                         { "Paste a text that begins with “lesson”, “challenge” or “outage” and has a “lab” line." }
                     </p>
+                } else if let TextState::Invalid(errors) = &self.text_state {
+                    <div class="notice" role="alert">
+                        <p>{ "Correct the text to get a link:" }</p>
+                        <ul>{ for errors.iter().map(|error| html! { <li>{ render_prose(error) }</li> }) }</ul>
+                    </div>
+                } else if !matches!(self.text_state, TextState::Valid) {
+                    <p role="status">{ "Checking the text…" }</p>
                 } else {
                 <label class="check">
                     <input type="checkbox" checked={self.is_homework} onchange={homework} />
@@ -237,19 +231,7 @@ impl Component for AssignForm {
                         { format!("Trying the task with other seeds: {done} of {}", SEEDS_TRIED.len()) }
                     </p>
                 } else {
-                <label class="field"><span>{ "The link for your learners" }</span>
-                    <input type="text" readonly=true value={self.url()} />
-                </label>
-                <p class="row">
-                    <button type="button" class="button" onclick={copy}>
-                        { Icon::Copy.html() }{ "Copy the link" }
-                    </button>
-                    <SavePackageButton lessons={self.course_package()} label="Save for a course" />
-                    <span role="status">{ self.status }</span>
-                </p>
-                <label class="field"><span>{ "HTML that embeds it in a course page" }</span>
-                    <textarea rows="3" readonly=true value={self.embed_html()} />
-                </label>
+                    { self.render_ways_to_assign(ctx) }
                 }
                 }
             </div>
@@ -257,14 +239,121 @@ impl Component for AssignForm {
     }
 }
 
-/// Starts the check with other seeds if the teacher's text has the line `seed from name`.
-fn check_requested_name_seeds(text: &str, ctx: &Context<AssignForm>) {
-    if outline(text).seed_from_name {
-        ctx.link().send_message(AssignMsg::SetNameSeeds(true));
-    }
-}
-
 impl AssignForm {
+    /// Chooses the teacher's own text, or the built-in task for `None`, and drops the checks of the previous one.
+    fn set_text(&mut self, text: Option<String>, ctx: &Context<AssignForm>) {
+        self.runner.cancel();
+        self.name_seeds = NameSeedState::Off;
+        self.text_state = if text.is_some() {
+            let link = ctx.link().clone();
+            let check = move || link.send_message(AssignMsg::CheckText);
+            TextState::Waiting { _timer: Timeout::new(TYPING_PAUSE_MS, check) }
+        } else {
+            TextState::Valid
+        };
+        self.custom_text = text;
+    }
+
+    /// Returns the task's text. A built-in one is empty until its lab has been downloaded.
+    fn text(&self) -> &str {
+        self.custom_text.as_deref().or_else(|| text_of(self.task.id)).unwrap_or_default()
+    }
+
+    fn fetch_labs(&self, ctx: &Context<AssignForm>) {
+        let link = ctx.link().clone();
+        let text = self.custom_text.clone();
+        let labs = match &text {
+            Some(text) => labs::of_lesson(text),
+            None => labs::find(self.task.lab).into_iter().collect(),
+        };
+
+        spawn_local(async move {
+            let mut is_loaded = true;
+            for lab in labs {
+                is_loaded &= lab.is_loaded() || lab.fetch().await;
+            }
+            link.send_message(AssignMsg::LabsFetched(text, is_loaded));
+        });
+    }
+
+    /// Starts the check that has waited for the labs.
+    fn start_check(&mut self, is_loaded: bool) {
+        match (&self.text_state, is_loaded) {
+            (TextState::Waiting { .. }, true) => {
+                self.text_state = TextState::Checking(ErrorCheck::new(self.text()))
+            }
+            (TextState::Waiting { .. }, false) => {
+                self.text_state = TextState::Invalid(vec![LOAD_ERROR_MESSAGE.into()]);
+            }
+            (_, true) => self.seed_check = Some(NameSeedCheck::new(self.text())),
+            (_, false) => self.name_seeds = NameSeedState::Unsupported(LOAD_ERROR_MESSAGE.into()),
+        }
+    }
+
+    fn advance_check(&mut self) {
+        match (&mut self.text_state, &self.name_seeds, &mut self.seed_check) {
+            (TextState::Checking(check), ..) => {
+                self.runner.drive(check);
+                match check.errors.take() {
+                    Some(errors) if errors.is_empty() => self.accept_text(),
+                    Some(errors) => self.text_state = TextState::Invalid(errors),
+                    None => {}
+                }
+            }
+            (_, NameSeedState::Checking(_), Some(check)) => {
+                self.name_seeds = if self.runner.drive(check) {
+                    NameSeedState::Checking(check.passed_seeds)
+                } else {
+                    check.error.clone().map_or(NameSeedState::On, NameSeedState::Unsupported)
+                };
+            }
+            _ => self.runner.cancel(),
+        }
+    }
+
+    fn accept_text(&mut self) {
+        self.text_state = TextState::Valid;
+        // The check has tried such a text with other seeds.
+        if outline(self.text()).seed_from_name {
+            self.name_seeds = NameSeedState::On;
+        }
+    }
+
+    fn render_ways_to_assign(&self, ctx: &Context<AssignForm>) -> Html {
+        let package = html! { <SavePackageButton lessons={self.course_package()} label="Save for a course" /> };
+        let (Ok(url), Ok(frame_url)) = (self.url(""), self.url("/embed")) else {
+            return html! {
+                <>
+                    <p class="notice plain" role="status">
+                        { "Faultline is open from a file on this computer, so it has no address that your learners \
+                           can open. Save the task for a course, or open Faultline from a website to get a link." }
+                    </p>
+                    <p class="row">{ package }</p>
+                </>
+            };
+        };
+
+        let copy = ctx.link().callback(|_: MouseEvent| AssignMsg::Copy);
+        let frame = Frame { url: frame_url, title: self.title(), height: FRAME_HEIGHT };
+        html! {
+            <>
+                <label class="field"><span>{ "The link for your learners" }</span>
+                    <input type="text" readonly=true value={url} />
+                </label>
+                <p class="row">
+                    <button type="button" class="button" onclick={copy}>
+                        { Icon::Copy.html() }{ "Copy the link" }
+                    </button>
+                    { package }
+                    <span role="status">{ self.status }</span>
+                </p>
+                <label class="field"><span>{ "HTML that embeds it in a course page" }</span>
+                    <textarea rows="3" readonly=true value={(SNIPPETS[0].write)(&frame)} />
+                </label>
+            </>
+        }
+    }
+
     /// Returns the id of the task's lab, or `None` if the teacher's text is not a lesson yet.
     fn lab_id(&self) -> Option<&'static str> {
         match &self.custom_text {
@@ -295,13 +384,8 @@ impl AssignForm {
         hash
     }
 
-    fn url(&self) -> String {
-        browser::absolute_url(&self.url_hash())
-    }
-
-    fn embed_html(&self) -> String {
-        let url = browser::absolute_url(&format!("/embed{}", self.url_hash()));
-        (SNIPPETS[0].write)(&Frame { url, title: self.title(), height: FRAME_HEIGHT })
+    fn url(&self, prefix: &str) -> Result<String, NoPublicUrl> {
+        browser::public_url(&format!("#{prefix}{}", self.url_hash()))
     }
 
     fn course_package(&self) -> Lessons {

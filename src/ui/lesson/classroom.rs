@@ -393,9 +393,9 @@ pub fn header_buttons(link: &Link) -> Html {
 
 /// Renders a full-screen QR code of the lesson's link.
 pub fn qr_code_dialog(link: &Link) -> Html {
-    let url = browser::absolute_url(&lesson_route(false));
+    let url = browser::public_url(&format!("#{}", lesson_route(false)));
     let close = link.reform(|_: Msg| ClassroomMsg::ShowQrCode(false));
-    let code = lazy_view(vec![&SHARE], move || (SHARE.get().qr_code)(&url));
+    let code = lazy_view(vec![&SHARE], move || (SHARE.get().qr_code)(url.clone()));
     html! { <div class="wall">{ render_dialog(tr!("Take this lesson yourself"), &close, code) }</div> }
 }
 

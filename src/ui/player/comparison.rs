@@ -44,20 +44,17 @@ impl Player {
         names.join(" | ")
     }
 
-    /// Returns the route that reproduces the comparison, with all actions and the current version.
+    /// Returns the route that reproduces the comparison, with all actions and its present moment.
     pub fn comparison_route(&self) -> String {
-        let Some(comparison_state) = self.controller.comparison() else { return String::new() };
-        let (what, opened) = &comparison_state.request.address;
-        let mut query = self.controller.runs().query(opened);
-        query.retain(|(name, _)| name != "v");
-        query.push(("v".to_string(), env!("CARGO_PKG_VERSION").to_string()));
-        compare_hash(what, &query)
+        let address = self.controller.comparison_address();
+        address.map_or_else(String::new, |(path, query)| compare_hash(path, &query))
     }
 
     /// Copies an HTML snippet that embeds the comparison.
     pub fn copy_embed_snippet(&self) {
-        let url = browser::absolute_url(&format!("/embed{}", self.comparison_route()));
-        let frame = Frame { url, title: self.comparison_title(), height: FRAME_HEIGHT };
-        self.copy_to_clipboard(&(SNIPPETS[0].write)(&frame), Copied::Frame);
+        let url = browser::public_url(&format!("#/embed{}", self.comparison_route()));
+        let frame =
+            url.map(|url| Frame { url, title: self.comparison_title(), height: FRAME_HEIGHT });
+        self.copy_if_public(frame.map(|it| (SNIPPETS[0].write)(&it)), Copied::Frame);
     }
 }

@@ -235,19 +235,28 @@ impl Player {
             (None, None) => Link::new(session.setup().clone()),
         };
 
+        // A story's run has its sentences only as a part of the story.
+        let moment_link = self.controller.link(side);
+        let is_in_story = moment_link.stop().is_some()
+            || self.controller.followed_story().is_some_and(|it| it.story().is_written());
+        let story_link = is_in_story.then(|| Link::of_stop(lab, 0));
+
         let theme = ctx.props().settings.theme;
         let window = self.controller.playback().pace.window_start;
         ShareData {
-            full_link: Link::of_script(&session.shared(), None),
+            moment_link,
+            full_link: story_link
+                .clone()
+                .unwrap_or_else(|| Link::of_script(&session.shared(), None)),
             display_options: Look {
                 theme: (theme != Theme::Auto).then(|| theme.id().to_string()),
                 speed: (self.controller.has_automatic_speed() != Some(true))
                     .then(|| SPEEDS[self.controller.playback().pace.speed]),
                 view: self.is_side_panel_visible().then(|| self.panels.tab.id().to_string()),
             },
-            position: session.position(),
+            setup: session.setup().clone(),
             window: (window, window + self.controller.playback().pace.diagram_span()),
-            initial_link,
+            initial_link: story_link.unwrap_or(initial_link),
             title: match scenario {
                 Some(scenario) => tr!(
                     "{label}: {value}",

@@ -12,7 +12,7 @@
 //! | `notifier.rs` | errors in forms, and the clipboard |
 //! | `comparison.rs`, `hosting.rs`, `open.rs` | the comparison chunk; lessons and embedding pages; the URL's request |
 //! | `view.rs`, `panel_data.rs`, `render.rs` | derive the view data from a session, and decide when |
-//! | `url_sync.rs`, `own_text.rs` | update the URL; keep the learner's program or design |
+//! | `url_sync.rs`, `saved_runs.rs`, `own_text.rs` | update the URL; keep the other runs; keep the learner's program or design |
 //!
 //! The other files render: `page.rs` a lab, `comparison_page.rs` a comparison, `print.rs` the print layout, and the
 //! rest their sections.
@@ -36,6 +36,7 @@ mod panel_data;
 mod panels;
 mod print;
 mod render;
+mod saved_runs;
 mod screen;
 mod selection;
 mod side;

@@ -2,10 +2,9 @@
 
 use wasm_bindgen_futures::spawn_local;
 
-use faultline_play_core::share::link::{Link, Look};
 use faultline_sim::tr;
 
-use crate::browser;
+use crate::browser::{self, NoPublicUrl};
 use crate::chunk::{AnyChunk, LOAD_ERROR_MESSAGE};
 use crate::share::SHARE;
 use crate::state::{Copied, Msg, NoticeMsg, NotifyMsg, Tab};
@@ -19,9 +18,11 @@ impl Player {
             NotifyMsg::Copy(text, what) => self.copy_to_clipboard(&text, what),
             NotifyMsg::CopyLink => self.copy_link(),
             NotifyMsg::CopyComparisonLink => {
-                let url = browser::absolute_url(&(COMPARE.get().route)(self));
-                self.copy_to_clipboard(&url, Copied::Link);
+                let url = browser::public_url(&format!("#{}", (COMPARE.get().route)(self)));
+                self.copy_if_public(url, Copied::Link);
             }
+            NotifyMsg::RequestLink(_) if self.session(0).is_untouched() => {}
+            NotifyMsg::RequestLink(reply) => reply.emit(self.controller.link(0)),
             NotifyMsg::CopyComparisonFrame => (COMPARE.get().copy_frame)(self),
         }
     }
@@ -41,8 +42,8 @@ impl Player {
     /// Copies a link to the current position, downloading the share chunk first if necessary.
     fn copy_link(&self) {
         if SHARE.is_loaded() {
-            let link = Link { look: Look::default(), ..self.current_link(self.session(0)) };
-            return self.copy_to_clipboard(&(SHARE.get().share_url)(&link), Copied::Link);
+            let url = (SHARE.get().share_url)(&self.controller.link(0));
+            return self.copy_if_public(url, Copied::Link);
         }
 
         let dispatch = self.dispatch(0);
@@ -55,7 +56,15 @@ impl Player {
         });
     }
 
-    pub fn copy_to_clipboard(&self, text: &str, what: Copied) {
+    /// Copies a text that contains the page's address, or says why there is none.
+    pub fn copy_if_public(&self, text: Result<String, NoPublicUrl>, what: Copied) {
+        match text {
+            Ok(text) => self.copy_to_clipboard(&text, what),
+            Err(why) => self.dispatch(0).emit(NoticeMsg::Error(why.advice().into()).into()),
+        }
+    }
+
+    fn copy_to_clipboard(&self, text: &str, what: Copied) {
         let dispatch = self.dispatch(0);
         let copied = match what {
             Copied::Link => tr!("Link copied."),

@@ -27,7 +27,7 @@ use super::render::{Redraw, RenderThrottle};
 use super::screen::WindowState;
 use super::url_sync::UrlState;
 use super::view::RunView;
-use super::{Player, PlayerProps};
+use super::{Player, PlayerProps, saved_runs};
 
 chunk! {
     /// The chunk with the code that only comparisons need.
@@ -173,12 +173,14 @@ impl Player {
         let host = host.as_ref().map(HostRef::behaviour);
         let environment = environment(browser::now_ms(), settings.announcement_level);
         let (controller, effects) = match request {
-            OpenRequest::Lab(request) => Controller::open_lab(
-                &without_hanging_program(request),
-                host,
-                stored_preferences(),
-                environment,
-            ),
+            OpenRequest::Lab(request) => {
+                let mut request = LabRequest::clone(request);
+                if host.is_none() {
+                    request.saved_runs = saved_runs::load(request.setup.lab());
+                }
+                let request = without_hanging_program(request);
+                Controller::open_lab(&request, host, stored_preferences(), environment)
+            }
             OpenRequest::Comparison(request) => {
                 (COMPARE.get().open_controller)(request, host, environment)
                     .unwrap_or_else(|why| panic!("these runs were checked before: {why}"))
@@ -210,7 +212,7 @@ impl Player {
         Player {
             views: RunView::of_each(&controller),
             panels: Panels::new(controller.session(0)),
-            url_state: UrlState::new(controller.runs().sides()),
+            url_state: UrlState::new(&controller),
             controller,
             suspended_lab: None,
             design_searches: 0,
@@ -236,7 +238,7 @@ impl Player {
 }
 
 /// Returns the request, or the lab's own program instead of one that hung the page on the last visit.
-fn without_hanging_program(request: &LabRequest) -> LabRequest {
+fn without_hanging_program(request: LabRequest) -> LabRequest {
     if request.setup.lab().id == program::LAB
         && let Some(text) = request.setup.written_program()
         && !program::watchdog::try_start_program(text)
@@ -247,8 +249,9 @@ fn without_hanging_program(request: &LabRequest) -> LabRequest {
             scenario: None,
             script: None,
             position: None,
-            ..request.clone()
+            saved_runs: Vec::new(),
+            ..request
         };
     }
-    request.clone()
+    request
 }

@@ -152,7 +152,7 @@ impl Player {
                     <ol>{ for acts.iter().take(MAX_PRINTED_ACTIONS).map(|act| html! { <li>{ act.clone() }</li> }) }</ol>
                     if more > 0 { <p>{ tr!("… and {more} more: the link has them all.") }</p> }
                 </section>
-                if SHARE.is_loaded() { { (SHARE.get().print_view)(&self.current_link(self.session(0))) } }
+                if SHARE.is_loaded() { { (SHARE.get().print_view)(&self.controller.link(0)) } }
             </footer>
         }
     }

@@ -5,20 +5,17 @@
 use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 
-use faultline_play_core::Session;
-use faultline_play_core::analysis::compare::Side;
-use faultline_play_core::explain::story::StoryAddress;
-use faultline_play_core::share::link::{Link, Look, opened_at};
-use faultline_sim::{Span, StepIndex};
+use faultline_controller::Controller;
+use faultline_play_core::RunId;
+use faultline_play_core::share::link::{Link, Look, Playhead};
 
 use crate::browser;
 use crate::chunk::AnyChunk;
-use crate::route::lab_hash;
 use crate::settings::Theme;
 use crate::share::SHARE;
 use crate::state::{BrowserEvent, Msg};
 
-use super::{COMPARE, Player};
+use super::{COMPARE, Player, saved_runs};
 
 /// Delay between an action and the update of the URL, in milliseconds.
 const DELAY_AFTER_ACTION_MS: u32 = 0;
@@ -29,9 +26,10 @@ const DELAY_WHILE_PLAYING_MS: u32 = 1_000;
 const MAX_URL_UPDATE_TIME_FRACTION: f64 = 1.0 / 20.0;
 
 pub struct UrlState {
-    /// The URL hash that the lab was opened with, if all of its parts were valid. This hash is reused until the user
-    /// performs an action.
+    /// The URL hash that the lab was opened with, if all of its parts were valid. It is reused at `initial_playhead`,
+    /// until the user performs an action.
     pub initial_hash: Option<String>,
+    initial_playhead: Playhead,
     /// The display options (theme, speed and panel) in the URL that the lab was opened with.
     pub display_options: Look,
     /// Whether the next update keeps the current URL in the browser's history.
@@ -40,40 +38,44 @@ pub struct UrlState {
     own_hash: String,
     /// The state of each run that the URL currently encodes.
     encoded_runs: Vec<RunSummary>,
+    /// The run that was shown when the others were last stored.
+    stored_run: Option<RunId>,
     /// Timer for the next update, and its delay in milliseconds.
     update_timer: Option<(Timeout, u32)>,
     /// Duration of the last update, in milliseconds.
     last_update_ms: f64,
 }
 
-/// A summary of a run for detecting a stale URL: its id, its number of actions and its position.
-#[derive(Clone, Copy, PartialEq)]
+/// A summary of a run for detecting a stale URL: its id, its number of actions and its moment.
+#[derive(PartialEq)]
 struct RunSummary {
-    run: u32,
+    run: RunId,
     action_count: usize,
-    position: StepIndex,
+    playhead: Playhead,
 }
 
 impl RunSummary {
-    fn from_side(side: &Side) -> RunSummary {
-        let session = side.session();
-        RunSummary {
-            run: session.run_id().0,
-            action_count: session.inputs().len(),
-            position: session.position(),
-        }
+    fn of_each(controller: &Controller) -> Vec<RunSummary> {
+        let summary = |side| RunSummary {
+            run: controller.session(side).run_id(),
+            action_count: controller.session(side).inputs().len(),
+            playhead: controller.playhead(side),
+        };
+        (0..controller.runs().sides().len()).map(summary).collect()
     }
 }
 
 impl UrlState {
     /// Returns the URL state for runs that have just been opened.
-    pub fn new(sides: &[Side]) -> UrlState {
+    pub fn new(controller: &Controller) -> UrlState {
         UrlState {
             initial_hash: None,
+            initial_playhead: controller.playhead(0),
             display_options: Look::default(),
             adds_history_entry: false,
             own_hash: browser::hash(),
-            encoded_runs: sides.iter().map(RunSummary::from_side).collect(),
+            encoded_runs: RunSummary::of_each(controller),
+            stored_run: None,
             update_timer: None,
             last_update_ms: 0.0,
         }
@@ -95,8 +97,7 @@ impl Player {
             return;
         }
 
-        let encoded: Vec<RunSummary> =
-            self.controller.runs().sides().iter().map(RunSummary::from_side).collect();
+        let encoded = RunSummary::of_each(&self.controller);
         if encoded == self.url_state.encoded_runs {
             return;
         }
@@ -149,36 +150,41 @@ impl Player {
         if let Some(hash) = self.current_url_hash() {
             if std::mem::take(&mut self.url_state.adds_history_entry) {
                 browser::push_hash(&hash);
+                self.url_state.stored_run = None;
             } else {
                 browser::replace_hash(&hash);
             }
             self.url_state.own_hash = browser::hash();
-            self.url_state.encoded_runs =
-                self.controller.runs().sides().iter().map(RunSummary::from_side).collect();
+            self.url_state.encoded_runs = RunSummary::of_each(&self.controller);
+            self.store_other_runs();
             self.url_state.last_update_ms = browser::now_ms() - begun;
+        }
+    }
+
+    /// Stores the runs that the URL leaves out. They change only when another run is shown.
+    fn store_other_runs(&mut self) {
+        let shown = self.controller.runs().has_single_side().then(|| self.session(0).run_id());
+        if std::mem::replace(&mut self.url_state.stored_run, shown) != shown {
+            saved_runs::store(&shown.map_or_else(Vec::new, |_| self.controller.saved_runs()));
         }
     }
 
     /// Returns the hash that reproduces the current state, or `None` while the share chunk is still loading.
     fn current_url_hash(&self) -> Option<String> {
-        let [side] = self.controller.runs().sides() else {
+        if !self.controller.runs().has_single_side() {
             return Some((COMPARE.get().route)(self));
-        };
-
-        let session = side.session();
-        let story = self.controller.story_with_bar();
-        if let (Some(story), Some(_)) = (story, self.controller.story_caption()) {
-            return Some(self.stop_hash(story.address()));
+        }
+        if let Some(opened) = &self.url_state.initial_hash
+            && self.session(0).is_untouched()
+            && self.controller.playhead(0) == self.url_state.initial_playhead
+        {
+            return Some(opened.clone());
         }
 
-        if let Some(opened) = &self.url_state.initial_hash
-            && session.is_untouched()
-        {
-            if session.position() == self.controller.playback().initial_position.0 {
-                return Some(opened.clone());
-            } else if story.is_none() {
-                return Some(opened_at(opened, session.position()));
-            }
+        let link =
+            Link { look: self.url_state.display_options.clone(), ..self.controller.address() };
+        if link.lines.is_empty() && link.setup.written_program().is_none() {
+            return Some(link.hash());
         }
 
         if !SHARE.is_loaded() {
@@ -190,28 +196,6 @@ impl Player {
             });
             return None;
         }
-
-        let progress = story.map(|it| format!("&{}", it.address())).unwrap_or_default();
-        Some((SHARE.get().route)(&self.current_link(session)) + &progress)
-    }
-
-    /// Returns the hash of a written stop. Its run is fixed, so it needs none of the actions.
-    fn stop_hash(&self, address: StoryAddress) -> String {
-        let Look { theme, speed, view } = self.url_state.display_options.clone();
-        let options = [("theme", theme), ("speed", speed.map(Span::to_script)), ("view", view)];
-        let options =
-            options.into_iter().filter_map(|(name, value)| Some(format!("&{name}={}", value?)));
-        format!("{}?{address}{}", lab_hash(self.session(0).lab().id), options.collect::<String>())
-    }
-
-    /// Returns a link to a run, with all its actions and its current position.
-    pub fn current_link(&self, session: &Session) -> Link {
-        // A run without actions needs no script.
-        let link = if session.followed().is_none() && session.inputs().len() == 0 {
-            Link::new(session.setup().clone())
-        } else {
-            Link::of_script(&session.shared(), None)
-        };
-        Link { at: Some(session.position()), look: self.url_state.display_options.clone(), ..link }
+        Some((SHARE.get().route)(&link))
     }
 }

@@ -18,6 +18,7 @@ use faultline_sim::{tr, trn};
 use super::png;
 use crate::browser;
 use crate::files::{create_blob, download_blob};
+use crate::link_language::with_language;
 
 /// Pixels per SVG unit, a little more than a projector of 1920 by 1080 shows.
 const PNG_SCALE: f64 = 1.4;
@@ -137,10 +138,17 @@ impl Component for DeckForm {
 
 impl DeckForm {
     fn new(sources: &DeckSources, is_story: bool) -> DeckForm {
-        let page_url = browser::absolute_url("");
+        // The live run has the language of the slides.
+        let url_of = |route: &str| {
+            let route = match browser::root_attribute("lang").filter(|it| it != "en") {
+                Some(tag) => with_language(route, &tag),
+                None => route.into(),
+            };
+            browser::public_url(&format!("#{route}")).ok()
+        };
         let pages = match &sources.run {
-            Some(script) if !is_story => deck::of_run(script, &page_url),
-            _ => deck::of_story(sources.lab, &page_url),
+            Some(script) if !is_story => deck::of_run(script, &url_of),
+            _ => deck::of_story(sources.lab, &url_of),
         };
         DeckForm { is_story, pages: pages.map(Rc::new), progress: Progress::Idle, printed: None }
     }
@@ -166,6 +174,11 @@ impl DeckForm {
                 count,
                 "The deck has {count} slide, with a link to the live run.",
                 "The deck has {count} slides, each with a link to the live run."
+            ),
+            Progress::Idle if browser::public_url("").is_err() => trn!(
+                count,
+                "The deck has {count} slide. For a link to the live run, open Faultline from a website instead of a file.",
+                "The deck has {count} slides. For links to the live run, open Faultline from a website instead of a file."
             ),
             Progress::Idle => trn!(
                 count,

@@ -9,7 +9,9 @@ use faultline_sim::language::translate;
 use faultline_sim::{msg, tr};
 use yew::prelude::{Component, Context, Event, Html, MouseEvent, Properties, html};
 
-use super::widgets::{copy_button, length_notice, qr_code, qr_code_or_text, render_readonly_text};
+use super::widgets::{
+    copy_button, length_notice, qr_code, qr_code_or_text, render_readonly_text, with_url,
+};
 use super::{ShareData, file, share_url};
 use crate::state::Copied;
 use crate::{browser, state};
@@ -49,12 +51,10 @@ impl LinkTarget {
 
     fn link(self, share: &ShareData) -> Link {
         match self {
-            LinkTarget::CurrentMoment => {
-                Link { at: Some(share.position), ..share.full_link.clone() }
-            }
+            LinkTarget::CurrentMoment => share.moment_link.clone(),
             LinkTarget::WithActions => share.full_link.clone(),
             LinkTarget::WithoutActions => share.initial_link.clone(),
-            LinkTarget::SetupOnly => Link::new(share.full_link.setup.clone()),
+            LinkTarget::SetupOnly => Link::new(share.setup.clone()),
         }
     }
 }
@@ -132,11 +132,12 @@ impl Component for ShareDialog {
         }
     }
 
-    fn update(&mut self, _ctx: &Context<ShareDialog>, msg: ShareMsg) -> bool {
+    fn update(&mut self, ctx: &Context<ShareDialog>, msg: ShareMsg) -> bool {
         match msg {
             ShareMsg::ShowTab(tab) => {
-                // A talk begins at the start of its run.
-                if tab == Tab::Present && self.target == LinkTarget::CurrentMoment {
+                // A talk begins at the start of its run, or at the story's stop.
+                let is_at_stop = ctx.props().share.moment_link.stop().is_some();
+                if tab == Tab::Present && self.target == LinkTarget::CurrentMoment && !is_at_stop {
                     self.target = LinkTarget::WithActions;
                 }
                 self.tab = tab;
@@ -277,18 +278,18 @@ impl ShareDialog {
     }
 
     fn render_link_tab(&self, share: &ShareData) -> Html {
-        let url = share_url(&self.chosen_link(share));
-        html! {
-            <>
-                <div class="row">{ copy_button(share, url.clone(), Copied::Link) }{ length_notice(&url) }</div>
-                { render_readonly_text(tr!("web address" => "Link"), &url) }
-            </>
-        }
+        with_url(share_url(&self.chosen_link(share)), |url| {
+            html! {
+                <>
+                    <div class="row">{ copy_button(share, url.clone(), Copied::Link) }{ length_notice(&url) }</div>
+                    { render_readonly_text(tr!("web address" => "Link"), &url) }
+                </>
+            }
+        })
     }
 
     fn render_qr_tab(&self, share: &ShareData) -> Html {
-        let url = share_url(&self.chosen_link(share));
-        match qr_code(&url) {
+        with_url(share_url(&self.chosen_link(share)), |url| match qr_code(&url) {
             Some(code) => html! { <>{ code }{ length_notice(&url) }</> },
             None => html! {
                 <p role="status">
@@ -297,7 +298,7 @@ impl ShareDialog {
                     ) }
                 </p>
             },
-        }
+        })
     }
 
     /// Renders a link for the presenter and a QR code for the audience.
@@ -305,22 +306,26 @@ impl ShareDialog {
         let link = self.target.link(share);
         let run = share_url(&link);
         let theme = Some("projector".to_string());
-        let url =
-            share_url(&Link { look: Look { theme, ..share.display_options.clone() }, ..link });
+        let talk = Link { look: Look { theme, ..share.display_options.clone() }, ..link };
+        let url = share_url(&talk);
+        let href = url.clone().unwrap_or_else(|_| format!("#{}", talk.share_route()));
+
         html! {
             <>
                 <p>
                     { tr!("The link opens this run paused, with large text. The right arrow key or a clicker goes to the next caption or moment, and B blanks the screen.") }
                 </p>
-                { render_readonly_text(tr!("web address" => "Link"), &url) }
+                { with_url(url.clone(), |url| render_readonly_text(tr!("web address" => "Link"), &url)) }
                 <div class="row">
-                    { copy_button(share, url.clone(), Copied::Link) }
-                    <a class="button" href={url} target="_blank" rel="noopener">{ tr!("Open it") }</a>
+                    if let Ok(url) = url { { copy_button(share, url, Copied::Link) } }
+                    <a class="button" {href} target="_blank" rel="noopener">{ tr!("Open it") }</a>
                 </div>
-                <details class="wall">
-                    <summary>{ tr!("Full-screen QR code") }</summary>
-                    { qr_code_or_text(&run) }
-                </details>
+                if run.is_ok() {
+                    <details class="wall">
+                        <summary>{ tr!("Full-screen QR code") }</summary>
+                        { qr_code_or_text(run) }
+                    </details>
+                }
             </>
         }
     }

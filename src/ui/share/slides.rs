@@ -191,7 +191,7 @@ impl SlideExportForm {
         self.is_rendering = true;
         let done = ctx.link().callback(SlidesMsg::Saved);
         let format = FORMATS[self.format_index];
-        let name = ctx.props().share.full_link.setup.lab().id;
+        let name = ctx.props().share.setup.lab().id;
         match &self.series {
             Some((slides, _)) => save_all(name, slides, format, done),
             None => {

@@ -6,6 +6,7 @@ use faultline_sim::{tr, trn};
 use yew::prelude::{Html, MouseEvent, html};
 
 use super::ShareData;
+use crate::browser::NoPublicUrl;
 use crate::state::{Copied, Msg, NotifyMsg};
 
 /// URLs shorter than this many characters work everywhere.
@@ -23,10 +24,6 @@ pub(super) fn render_readonly_text(name: &'static str, text: &str) -> Html {
 pub(super) fn length_notice(url: &str) -> Html {
     let length = url.len();
     let (advice, style) = match length {
-        _ if url.starts_with("file:") => (
-            tr!("this link points to your own disk, so it works only for you"),
-            "color:var(--fault)",
-        ),
         0..SHORT_URL_CHARS => (tr!("short enough to work everywhere"), "color:var(--good)"),
         SHORT_URL_CHARS..HASH_MAX => {
             (tr!("some programs cut off links this long"), "color:var(--fault)")
@@ -62,6 +59,17 @@ pub(super) fn qr_code(text: &str) -> Option<Html> {
     })
 }
 
-pub(super) fn qr_code_or_text(url: &str) -> Html {
-    qr_code(url).unwrap_or_else(|| html! { <p>{ url }</p> })
+pub(super) fn qr_code_or_text(url: Result<String, NoPublicUrl>) -> Html {
+    with_url(url, |url| qr_code(&url).unwrap_or_else(|| html! { <p>{ url }</p> }))
+}
+
+/// Renders something that contains a URL, or else says why there is none.
+pub(super) fn with_url(
+    url: Result<String, NoPublicUrl>,
+    render: impl FnOnce(String) -> Html,
+) -> Html {
+    url.map_or_else(
+        |why| html! { <p class="notice plain" role="status">{ why.advice() }</p> },
+        render,
+    )
 }

@@ -5,6 +5,7 @@ use yew::prelude::Callback;
 use faultline_controller::Message;
 use faultline_draw::slides::{Moments, Slide};
 use faultline_kit::Setup;
+use faultline_play_core::share::link::Link;
 use faultline_play_core::{LogFilter, WhySubject};
 use faultline_sim::{MsgId, StepIndex, Time};
 
@@ -70,6 +71,8 @@ pub enum NotifyMsg {
     Copy(String, Copied),
     /// Copies a link to the current position.
     CopyLink,
+    /// Replies with a link to the current moment, if the user has changed the run.
+    RequestLink(Callback<Link>),
     CopyComparisonLink,
     /// Copies the HTML that embeds the comparison.
     CopyComparisonFrame,
@@ -87,8 +90,6 @@ pub enum Export {
     MomentSlides(Callback<SlideSeries>),
     /// Captures a slide for each `say` line of the script.
     CaptionSlides(Callback<SlideSeries>),
-    /// Replies with a URL of the current moment, if the user has changed the run.
-    Url(Callback<String>),
 }
 
 /// The slides of a run and the number of slides before the list was truncated. On failure, an error message.

@@ -4,7 +4,7 @@ use faultline_course::store::{Entry, Key};
 use faultline_kit::Setup;
 
 use crate::store;
-use crate::text::is_same_text;
+use crate::text::{is_same_text, merge_lines};
 
 /// The text of an editor.
 pub struct Draft {
@@ -50,6 +50,19 @@ impl Draft {
     pub fn set_aside(&mut self) {
         store::with(|store| store.keep_version(store.desk(), self.key(), self.text()));
         self.remove();
+    }
+
+    /// Moves the edits to the draft of another text, so that they stay in the editor when its text is changed elsewhere.
+    pub fn move_to(mut self, other: &mut Draft) {
+        if self.entry.value().is_none() || self.key() == other.key() {
+            return;
+        }
+        if other.entry.value().is_some() {
+            other.set_aside();
+        }
+        if other.save(&merge_lines(&self.base, self.text(), &other.base)) {
+            self.remove();
+        }
     }
 
     /// Reads the edits again if another tab has changed them or the learner. Returns whether it did.

@@ -125,7 +125,8 @@ impl Worksheet {
             Some(exercise) => learn_hash(exercise.id),
             None => paper::link_of(&lesson).share_route(),
         };
-        let sheet = worksheet(&lesson, Some(&browser::absolute_url(&route)), edition)
+        let url = browser::public_url(&format!("#{route}")).ok();
+        let sheet = worksheet(&lesson, url.as_deref(), edition)
             .map_err(|(line, why)| vec![format!("line {line}: {why}")])?;
         Ok(Html::from_html_unchecked(AttrValue::from(sheet)))
     }

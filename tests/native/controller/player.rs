@@ -7,14 +7,14 @@ use std::rc::Rc;
 use faultline::labs::{ALL, find};
 use faultline_controller::{
     ComparisonMsg, Controller, Direction, Edit, Effect, Environment, FrameHost, Host, HostMsg,
-    LabRequest, LessonHost, Message, PlaybackMsg, Preferences, Toast,
+    LabRequest, LessonHost, Message, PlaybackMsg, Preferences, SavedRun, Toast,
 };
 use faultline_course::lesson::{self, LessonPlayer};
 use faultline_play_core::Session;
 use faultline_play_core::analysis::compare::{Move, Request};
 use faultline_play_core::explain::announce::Level;
 use faultline_play_core::share::embed::Embed;
-use faultline_play_core::share::link::{pairs, unpack};
+use faultline_play_core::share::link::{encode, pairs, unpack};
 use faultline_sim::{Condition, Time};
 
 use crate::released::walked_lab;
@@ -50,15 +50,35 @@ pub struct Player {
 impl Player {
     /// Opens a route such as `/lab/raft?seed=1`, `/compare/bully-raft` or `/embed/lab/raft?lock=1`.
     pub fn open(route: &str, environment: Environment) -> Player {
+        Player::open_with_runs(route, Vec::new(), environment)
+    }
+
+    /// Opens the address of this lab again, as a reload does.
+    pub fn reload(&self) -> Player {
+        let route = self.controller.address().share_route();
+        Player::open_with_runs(&route, self.controller.saved_runs(), self.environment)
+    }
+
+    /// Returns the route that *Copy link* gives.
+    pub fn shared_route(&self) -> String {
+        let Some((path, query)) = self.controller.comparison_address() else {
+            return self.controller.link(0).share_route();
+        };
+        let query: Vec<_> =
+            query.iter().map(|(name, it)| format!("{name}={}", encode(it))).collect();
+        format!("/compare/{path}?{}", query.join("&"))
+    }
+
+    fn open_with_runs(route: &str, runs: Vec<SavedRun>, environment: Environment) -> Player {
         let (path, query) = route.split_once('?').unwrap_or((route, ""));
         let (query, _) = unpack(&pairs(query));
         match path.strip_prefix("/embed") {
             Some(path) => {
                 let options = Embed::read(&query);
                 let host = FrameHost::new(options.embed, path.starts_with("/compare/"));
-                Player::hosted(path, &options.rest, Some(Rc::new(host)), environment)
+                Player::hosted(path, &options.rest, runs, Some(Rc::new(host)), environment)
             }
-            None => Player::hosted(path, &query, None, environment),
+            None => Player::hosted(path, &query, runs, None, environment),
         }
     }
 
@@ -72,12 +92,13 @@ impl Player {
         let (lesson, session) = LessonPlayer::begin(lesson, step).unwrap();
         let path = format!("/lab/{}", session.lab().id);
         let host = Rc::new(LessonHost::new(lesson, session, |_| {}, |_| {}));
-        (Player::hosted(&path, &[], Some(host.clone()), environment), host)
+        (Player::hosted(&path, &[], Vec::new(), Some(host.clone()), environment), host)
     }
 
     pub fn hosted(
         path: &str,
         query: &[(String, String)],
+        saved_runs: Vec<SavedRun>,
         host: Option<Rc<dyn Host>>,
         environment: Environment,
     ) -> Player {
@@ -87,7 +108,7 @@ impl Player {
         } else {
             let id = path.strip_prefix("/lab/").unwrap();
             let lab = if id == walked_lab::LAB.id { &walked_lab::LAB } else { find(id).unwrap() };
-            let request = LabRequest::read(lab, query);
+            let request = LabRequest { saved_runs, ..LabRequest::read(lab, query) };
             Controller::open_lab(&request, host.clone(), Preferences::default(), environment)
         };
 

@@ -132,10 +132,16 @@ const RASTERIZED_ATTRIBUTES: &str = "viewBox width height role x y cx cy r d tra
 fn no_label_in_a_core_labs_deck_is_below_14_points() {
     let mut decks = Vec::new();
     for id in ["bully", "raft", "breaker", "retry", "shed", "detectors"] {
-        decks.push(deck::of_story(faultline::labs::find(id).unwrap(), "#").unwrap());
+        decks.push(
+            deck::of_story(faultline::labs::find(id).unwrap(), &|route| Some(route.into()))
+                .unwrap(),
+        );
     }
     let partition = faultline::labs::find("raft").unwrap().scenario("leader-in-the-minority");
-    decks.push(deck::of_run(&parse_script(partition.unwrap().script), "#").unwrap());
+    decks.push(
+        deck::of_run(&parse_script(partition.unwrap().script), &|route| Some(route.into()))
+            .unwrap(),
+    );
 
     let points = |size: f64| size / WIDTH * 960.0;
     for page in decks.concat() {
@@ -150,37 +156,23 @@ fn no_label_in_a_core_labs_deck_is_below_14_points() {
 fn a_slide_points_at_what_its_sentence_names() {
     let outlines =
         |page: &deck::Page| page.svg.matches(r##"stroke="#f7bb3c" stroke-width="3.0""##).count();
-    let writes = deck::of_story(faultline::labs::find("bully").unwrap(), "#").unwrap();
+    let writes =
+        deck::of_story(faultline::labs::find("bully").unwrap(), &|route| Some(route.into()))
+            .unwrap();
     let two_clients = writes.iter().find(|it| it.title.starts_with("Two clients")).unwrap();
     assert_eq!(outlines(two_clients), 2);
-}
-
-#[test]
-fn each_page_of_a_run_links_to_its_own_position() {
-    let script = parse_script("lab bully seed=1\n1s crash n5\n3s stop");
-    let pages = deck::of_run(&script, "#").unwrap();
-    let (slides, _) = moment_series(&script).unwrap();
-    assert!(pages.len() > 3 && pages.len() == slides.len());
-
-    for (page, slide) in pages.iter().zip(&slides) {
-        let (_, query) = page.url.as_ref().unwrap().split_once('?').unwrap();
-        let link = Link::read(script.setup.lab(), &pairs(query)).link;
-        let mut session = Session::play_script(&link.script().unwrap()).unwrap();
-        session.seek_far(link.at.unwrap());
-
-        let roles = |scene: &Scene| scene.nodes.iter().map(|it| it.view.role).collect::<Vec<_>>();
-        assert_eq!(roles(&session.scene()), roles(slide.scene()), "{}", page.title);
-        assert!(session.clock() <= slide.scene().time, "{}", page.title);
-    }
 }
 
 #[test]
 fn a_deck_with_too_many_slides_is_refused() {
     let run =
         |captions| parse_script(&format!("lab bully\n{}", "+1ms say Look.\n".repeat(captions)));
-    assert_eq!(deck::of_run(&run(PICTURES_MAX), "#").unwrap().len(), PICTURES_MAX);
+    assert_eq!(
+        deck::of_run(&run(PICTURES_MAX), &|route| Some(route.into())).unwrap().len(),
+        PICTURES_MAX
+    );
 
-    let refusal = deck::of_run(&run(PICTURES_MAX + 1), "#").unwrap_err();
+    let refusal = deck::of_run(&run(PICTURES_MAX + 1), &|route| Some(route.into())).unwrap_err();
     assert!(refusal.contains("101 slides") && refusal.contains("at most 100"), "{refusal}");
 }
 

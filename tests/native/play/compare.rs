@@ -7,6 +7,7 @@ use faultline::play::{Limits, Script, Session, run_script};
 use faultline::sim::view::Envelope;
 use faultline::sim::{Cause, Input, NodeId, Time};
 use faultline_play_core::analysis::compare::Health;
+use faultline_play_core::share::link::Playhead;
 
 const STEP_BUDGET: u64 = 5_000;
 
@@ -464,11 +465,12 @@ fn comparison_url_includes_actions_applied_after_loading() {
         let request = parse_request(what, &[query]);
         let opened = &request.address.1;
         let mut comparison = prepared_comparison(&request);
-        assert_eq!(&comparison.query(opened), opened, "nothing was done yet");
+        let at = [Playhead::read("0@1500").unwrap()];
+        assert!(comparison.query(opened, &at).starts_with(opened), "nothing was done yet");
 
         comparison.seek(time_from_ms(1_500), STEP_BUDGET);
         comparison.act(0, &[Input::Crash(NodeId::server(2))]);
-        let again = Request::read(what, &comparison.query(opened), labs::ALL).unwrap();
+        let again = Request::read(what, &comparison.query(opened, &at), labs::ALL).unwrap();
         assert!(again.kind == request.kind && again.at == Some(time_from_ms(1_500)), "{what}");
         assert_eq!(again.story, request.story);
 

@@ -77,7 +77,7 @@ fn every_setup_round_trips_through_a_link() {
     for lab in ALL {
         for index in 0..200 {
             let setup = random_setup(lab, &mut Rng::new(2, Purpose::Outside(11), index));
-            assert_round_trip(&Link { at: Some(index), ..Link::new(setup) });
+            assert_round_trip(&Link { at: Some(index.into()), ..Link::new(setup) });
         }
     }
 }
@@ -414,7 +414,7 @@ fn truncation_is_detected_at_every_position() {
             let short = notices.len() == 1 && notices[0].len() < 100;
 
             // If there is no notice, the run must be unchanged. Only the position at which the run opens may be lost.
-            let placed = Link { at: whole.link.at, ..read.clone() };
+            let placed = Link { at: whole.link.at.clone(), ..read.clone() };
             let is_whole = notices.is_empty() && placed == whole.link;
             // Truncating within the first ten characters damages the `sum=` parameter, which is needed to detect
             // truncation. For these positions, the test therefore accepts any notices.
@@ -464,7 +464,7 @@ fn editing_link_parameters_invalidates_the_digest() {
     assert_eq!((edited.link.digest, edited.notices), (None, Vec::new()));
     let moved = parse_possibly_damaged_link(&hash.replace("at=54", "at=7&theme=dark"));
     assert!(
-        moved.link.digest.is_some() && moved.link.at == Some(7),
+        moved.link.digest.is_some() && moved.link.at == Some(7.into()),
         "only what is shown was changed"
     );
 }
@@ -517,7 +517,7 @@ fn run_opened_at_the_final_step_can_continue() {
     let query = "seed=1&think_ms=100&client_timeout_ms=120&f=e@214.258&at=29";
     let link = parse_possibly_damaged_link(&format!("/lab/raft?{query}")).link;
     let mut session = Session::play_script(&link.script().expect("it stops")).expect("it starts");
-    session.seek_far(link.at.expect("the link has a position"));
+    link.at.expect("the link has a position").seek(&mut session);
     assert_eq!(session.position(), 29);
     session.act_from_text("crash n2").expect("n2 is up");
     let moved = session.play_for(Span::from_secs(1), 10_000);

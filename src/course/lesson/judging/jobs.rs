@@ -11,6 +11,7 @@ use serde::{Deserialize, Serialize};
 use super::trial::SeedTest;
 use crate::lesson::programs::check_run::{CheckRun, RunResult};
 use crate::lesson::submission::{SEEDS_TRIED, name_seed_error_with};
+use crate::lesson::validation::assigning;
 use crate::lesson::{Card, Lesson, LessonPlayer, Prompt, SolutionStep};
 use crate::lesson::{outline, read};
 
@@ -63,6 +64,8 @@ pub(crate) enum CheckKind {
     Program(u64, CardSource),
     Design(DesignTrial),
     Lesson(LessonSource),
+    /// Finds the errors of a lesson that is about to be assigned.
+    Errors(Arc<str>),
 }
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
@@ -85,6 +88,7 @@ pub(crate) enum OutcomeKind {
     Design(Vec<u64>),
     /// The lesson's first error.
     Lesson(Option<String>),
+    Errors(Vec<String>),
 }
 
 impl Task for LessonCheck {
@@ -96,6 +100,7 @@ impl Task for LessonCheck {
             | CheckKind::Program(_, CardSource { lesson, .. })
             | CheckKind::Lesson(lesson) => outline(&lesson.text).labs,
             CheckKind::Design(trial) => trial.labs(),
+            CheckKind::Errors(text) => outline(text).labs,
         }
     }
 
@@ -108,6 +113,7 @@ impl Task for LessonCheck {
                 OutcomeKind::Program(card.failures_with_seed_offset(offset).await)
             }
             CheckKind::Design(trial) => OutcomeKind::Design(trial.run().await),
+            CheckKind::Errors(text) => OutcomeKind::Errors(assigning::errors(&text)),
             CheckKind::Lesson(LessonSource { text, seed }) => {
                 OutcomeKind::Lesson(match (LessonSource { text, seed: None }).parse_lesson() {
                     Ok(lesson) => seed

@@ -10,13 +10,14 @@
 //! bully-raft?a=SCRIPT&b=SCRIPT                   a complete script for each of two labs
 //! ```
 //!
-//! `at=1250` is the time to open at, in milliseconds. An unknown parameter produces a notice and stays in the URL.
+//! `at=1250` is the time to open at, in milliseconds, and `at=54@1250,61@1250` has the [`Playhead`] of each side.
+//! An unknown parameter produces a notice and stays in the URL.
 
 use crate::analysis::compare::pairs::{PAIRS, Pair, Story, find_pair};
 use crate::explain::labels::keyword_label;
 use crate::script::{change_setup, choose, no_scenario, read_with, values};
 use crate::share::embed::Embed;
-use crate::share::link::{Arrival, CUT, seal, unseal};
+use crate::share::link::{Arrival, CUT, Playhead, seal, unseal};
 use crate::{RunId, Script, Session};
 use faultline_kit::catalogue;
 use faultline_kit::{Lab, Setup, Variant, VariantKind};
@@ -44,6 +45,8 @@ pub struct Request {
     pub parts: Vec<SideSetup>,
     /// The time to open at. Defaults to where the runs diverge.
     pub at: Option<Time>,
+    /// The exact moment of each side, if the request names it.
+    pub playheads: Vec<Playhead>,
     /// The id of the pair's scenario, if one is used.
     pub story: Option<&'static str>,
     /// One message for each invalid part of the request.
@@ -73,9 +76,13 @@ impl Request {
         };
 
         if let Some(at) = query_value(query, "at") {
-            match values::time(at, "ms") {
-                Ok(at) => request.at = Some(at),
-                Err(_) => request.notices.push(format!("`at={at}` is not a time in ms")),
+            let playheads =
+                at.split(',').map(|it| Playhead::read(it).filter(|it| it.time.is_some()));
+            request.playheads = playheads.collect::<Option<_>>().unwrap_or_default();
+            request.at = request.playheads.iter().filter_map(|it| it.time).max();
+            request.at = request.at.or(values::time(at, "ms").ok());
+            if request.at.is_none() {
+                request.notices.push(format!("`at={at:.30}` is not a time in ms"));
             }
         }
 
@@ -143,6 +150,7 @@ impl Request {
             kind: Kind::Runs,
             parts,
             at,
+            playheads: Vec::new(),
             story: None,
             notices: Vec::new(),
             is_other: false,
@@ -191,6 +199,7 @@ impl Request {
             kind: Kind::Setups,
             parts,
             at: None,
+            playheads: Vec::new(),
             story: None,
             notices: Vec::new(),
             is_other: false,
@@ -200,11 +209,20 @@ impl Request {
 }
 
 impl Comparison {
-    /// Returns the query parameters that reproduce the current runs. Until the learner acts, these are the shorter
-    /// parameters that the comparison was `opened` with.
-    pub fn query(&self, opened: &[(String, String)]) -> Vec<(String, String)> {
+    /// Returns the query parameters that reproduce the current runs at these playheads. Until the learner acts, the
+    /// runs have the shorter parameters that the comparison was `opened` with.
+    pub fn query(
+        &self,
+        opened: &[(String, String)],
+        playheads: &[Playhead],
+    ) -> Vec<(String, String)> {
+        let at = playheads.iter().map(Playhead::to_string).collect::<Vec<_>>();
+        let at = query_pair("at", at.join(","));
         if !self.has_actions() {
-            return opened.to_vec();
+            let (mut query, _) = unseal(opened);
+            query.retain(|(name, _)| name != "at");
+            query.push(at);
+            return if query_value(opened, "sum").is_some() { seal(query) } else { query };
         }
 
         // Keep the scenario or script that a pair of labs shares, and any unknown parameters.
@@ -221,7 +239,6 @@ impl Comparison {
             query_pair(name, script.to_string())
         });
 
-        let at = query_pair("at", self.clock().0.div_ceil(1_000).to_string());
         seal(opened.iter().filter(is_preserved).cloned().chain(scripts).chain([at]).collect())
     }
 }
@@ -311,6 +328,7 @@ fn request_from_scripts(lab: &'static Lab, sides: &[&str]) -> Result<Request, St
         kind,
         parts,
         at: None,
+        playheads: Vec::new(),
         story: None,
         notices: Vec::new(),
         is_other: false,
@@ -505,7 +523,16 @@ fn parse_pair_request(
 
     let kind = Kind::Labs(pair);
     let story = own.is_none().then_some(story.id);
-    Ok(Request { kind, parts, at: None, story, notices, is_other, address: Default::default() })
+    Ok(Request {
+        kind,
+        parts,
+        at: None,
+        playheads: Vec::new(),
+        story,
+        notices,
+        is_other,
+        address: Default::default(),
+    })
 }
 
 /// Parses script lines for a setup. Lines that are invalid in its lab are skipped, with a notice for each.

@@ -106,7 +106,7 @@ impl Comparison {
     pub fn begin_again(&mut self, (position, time): (StepIndex, Time)) -> Option<RunId> {
         if let Some(session) = self.single_session() {
             let kept = session.start_over();
-            session.seek_far(position);
+            session.seek_exactly((position, time));
             return kept;
         }
         while self.undo_in_all().is_some() {}

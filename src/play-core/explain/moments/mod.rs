@@ -15,6 +15,7 @@
 
 mod decisions;
 mod firings;
+mod key;
 mod news;
 mod outcome;
 mod requests;
@@ -31,6 +32,7 @@ use news::News;
 use scanner::Scanner;
 
 pub(crate) use decisions::sentence_lines;
+pub use key::SentenceKey;
 pub use news::WORDS_MAX;
 pub(crate) use sentences::{USER_SENTENCES, harm_sentence};
 
@@ -100,6 +102,8 @@ pub struct Moment {
     pub headline: CheckedHeadline,
     /// The subject of each sentence, in order.
     pub topics: Vec<Topic>,
+    /// The key with which a link names the sentence.
+    pub key: SentenceKey,
     /// The sentences of rules, including a node's reaction to an action.
     decisions: Vec<News>,
 }
@@ -124,7 +128,8 @@ impl Moments {
         scanner.scan(limit, |latest| latest.time > now);
 
         let next = scanner.found.iter().find(|it| now < it.time && it.time <= limit);
-        next.cloned().unwrap_or_else(|| scanner.moment_without_news(now, limit))
+        let quiet = || scanner.moment_without_news(now, limit).with_key(SentenceKey::Quiet(now));
+        next.cloned().unwrap_or_else(quiet)
     }
 
     /// Returns the latest moment before the playhead.
@@ -174,29 +179,36 @@ pub fn events(session: &Session, end: Time) -> Vec<Moment> {
 impl Moment {
     /// Returns the moment of the script's captions at the playhead, if there are any.
     pub fn caption(session: &Session) -> Option<Moment> {
-        Some(Moment::new(session.clock(), Source::Caption, sentences::caption(session)?))
+        let headline = sentences::caption(session)?;
+        Some(Moment::new(session.clock(), Source::Caption, headline).with_key(SentenceKey::Caption))
     }
 
     /// Returns a story's written stop, at which the session is.
-    pub(crate) fn written(session: &Session, caption: &Caption) -> Moment {
+    pub(crate) fn written(session: &Session, number: usize, caption: &Caption) -> Moment {
         Moment::new(session.clock(), Source::Caption, sentences::written(session, caption))
+            .with_key(SentenceKey::Stop(number))
     }
 
     /// Returns the ordinary headline at the playhead as a moment.
     pub(crate) fn headline(session: &Session) -> Moment {
         let headline = CheckedHeadline::of(session.lab(), session.run(), &session.scene());
-        Moment::new(session.clock(), Source::Outcome, headline)
+        let key = SentenceKey::of_headline(&headline, session);
+        Moment::new(session.clock(), Source::Outcome, headline).with_key(key)
     }
 
     /// Returns the single event before the playhead as a moment.
     pub fn last_event(session: &mut Session) -> Option<Moment> {
         let step = session.step_at(session.position().checked_sub(1)?)?;
         let headline = CheckedHeadline::notice("event", &session.sentence(&step));
-        Some(Moment::new(session.clock(), Source::Trace, headline))
+        Some(Moment::new(session.clock(), Source::Trace, headline).with_key(SentenceKey::Event))
     }
 
     fn new(time: Time, source: Source, headline: CheckedHeadline) -> Moment {
         let topics = vec![Topic { source, id: headline.id, reason: None }];
-        Moment { time, source, headline, topics, decisions: Vec::new() }
+        Moment { time, source, headline, topics, key: SentenceKey::Walk, decisions: Vec::new() }
+    }
+
+    fn with_key(self, key: SentenceKey) -> Moment {
+        Moment { key, ..self }
     }
 }

@@ -3,7 +3,7 @@
 use faultline_sim::language::is_ideographic;
 use faultline_sim::{StepIndex, Time};
 
-use super::{Moment, Source, Topic};
+use super::{Moment, SentenceKey, Source, Topic};
 use crate::explain::headline::CheckedHeadline;
 
 /// Maximum number of words in a generated sentence.
@@ -43,7 +43,7 @@ impl Moment {
     pub fn decisions_from(&self, step: StepIndex) -> Option<Moment> {
         let later = self.decisions.iter().filter(|it| it.steps.last() >= Some(&step));
         let later: Vec<News> = later.cloned().collect();
-        (!later.is_empty()).then(|| compose(&later))
+        (!later.is_empty()).then(|| compose(&later).with_key(SentenceKey::Reaction(step)))
     }
 }
 
@@ -72,6 +72,7 @@ fn compose(instant: &[News]) -> Moment {
         source: main.topic.source,
         headline: main.headline.among(&parts),
         topics: told.iter().map(|it| it.topic).collect(),
+        key: SentenceKey::Walk,
         decisions: instant.iter().filter(|it| !it.steps.is_empty()).cloned().collect(),
     }
 }

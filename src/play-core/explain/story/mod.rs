@@ -14,10 +14,11 @@ mod written;
 
 use faultline_kit::{Lab, Setup};
 use faultline_rulebook::keyed::{self, Line};
+use faultline_sim::Span;
 use faultline_sim::language::translate;
 use faultline_sim::stage::SuggestedAction;
 
-use crate::script::change_setup;
+use crate::script::{Action, Line as ScriptLine, Trigger, change_setup};
 use crate::{Script, Session};
 
 pub use figure::{Figure, Measure};
@@ -132,6 +133,23 @@ impl Story {
             visit(&progress, &mut session);
         }
         Ok(())
+    }
+
+    /// Returns the run of a written stop, with its captions, up to that stop. For the opening, it is the first run.
+    pub fn script_to(&self, stop: usize) -> Option<Script> {
+        let Some(index) = stop.checked_sub(1) else { return self.scripts.first().cloned() };
+        let mut stops =
+            self.parts.iter().flat_map(|part| part.captions().iter().map(move |it| (part, it)));
+        let (part, caption) = stops.nth(index)?;
+
+        let mut script = self.scripts[part.script()?].clone();
+        script.lines.retain(|line| line.number <= caption.line);
+        script.lines.push(ScriptLine {
+            number: caption.line + 1,
+            trigger: Trigger::After(Span::ZERO),
+            act: Action::Stop,
+        });
+        Some(script)
     }
 
     /// Returns whether the stops are captions, in runs of the story's own.

@@ -1,7 +1,5 @@
 //! A learner's position in a story, with the run of each stop.
 
-use std::fmt;
-
 use faultline_kit::Setup;
 use faultline_sim::Time;
 use faultline_sim::stage::SuggestedAction;
@@ -83,13 +81,12 @@ impl StoryAddress {
             _ => None,
         }
     }
-}
 
-impl fmt::Display for StoryAddress {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+    /// Returns the name and the value of the query parameter.
+    pub fn param(self) -> (&'static str, String) {
         match self {
-            StoryAddress::Stop(number) => write!(f, "stop={number}"),
-            StoryAddress::Presses(count, time) => write!(f, "presses={count}@{}", time.0),
+            StoryAddress::Stop(number) => ("stop", number.to_string()),
+            StoryAddress::Presses(count, time) => ("presses", format!("{count}@{}", time.0)),
         }
     }
 }
@@ -124,7 +121,7 @@ impl StoryProgress {
     /// Plays the story again as far as an address says. `shown` is the run of the same URL.
     ///
     /// An address from before the story was written names none of its stops, so the story begins at its opening.
-    pub fn resume(address: StoryAddress, shown: &mut Session) -> Option<StoryProgress> {
+    pub fn resume(address: StoryAddress, shown: &Session) -> Option<StoryProgress> {
         let seed = if let StoryAddress::Stop(1..) = address { 1 } else { shown.setup().seed };
         let mut session = Story::opening(shown.lab(), seed).ok()?;
         let story = Story::of(&session);
@@ -147,7 +144,6 @@ impl StoryProgress {
             StoryAddress::Presses(..) => progress.stop_ahead_in(shown).unwrap_or(last),
         };
         progress.reached = progress.current.saturating_sub(progress.is_shown(shown).into());
-        progress.restore_clock(shown);
         progress.follow(shown);
         Some(progress)
     }
@@ -157,8 +153,8 @@ impl StoryProgress {
         self.stops.iter().position(|it| it.is_run_of(session) && it.time >= session.clock())
     }
 
-    /// Moves the clock to the current stop if no event lies between, because a URL has only the position.
-    fn restore_clock(&self, session: &mut Session) {
+    /// Moves the clock to the current stop if no event lies between, for a link that names no time.
+    pub fn restore_clock(&self, session: &mut Session) {
         let time = self.stop().time;
         if self.is_shown(session) && session.next_at().is_none_or(|next| next > time) {
             session.play_through(time.max(session.clock()));
@@ -210,7 +206,7 @@ impl StoryProgress {
     /// Returns the sentence of the current stop, at which the session must be. The opening has none.
     pub fn moment(&self, session: &Session, moments: &mut Moments) -> Option<Moment> {
         match &self.stop().caption {
-            Some(caption) => Some(Moment::written(session, caption)),
+            Some(caption) => Some(Moment::written(session, self.current, caption)),
             None if self.current == 0 => None,
             None if self.is_at_end_of_part() => Some(Moment::headline(session)),
             None => moments.up_to(session, self.stop().time).last().cloned(),

@@ -1,6 +1,7 @@
 //! The code that puts a run into a page that loads `embed.js`, and the set-up lines for each site generator.
 
 use super::Embed;
+use crate::explain::story::Story;
 use crate::script::Script;
 use crate::share::link::Link;
 use faultline_sim::language::markup::escape_html;
@@ -83,14 +84,25 @@ pub fn block_text(link: &Link, embed: &Embed, is_figure: bool) -> String {
         options.retain(|(name, _)| *name == "theme");
         options.extend([("ui", "figure".to_string()), ("loop", "1".to_string())]);
     } else {
-        options.extend(link.at.map(|step| ("step", step.to_string())));
+        options.extend(link.at.as_ref().map(|at| ("at", at.to_string())));
         options.extend(link.look.view.clone().map(|view| ("view", view)));
     }
 
     options.extend(link.look.speed.map(|speed| ("speed", speed.to_script())));
     let options: Vec<String> =
         options.iter().map(|(name, value)| format!(" {name}={value}")).collect();
-    let own = Script { setup: link.setup.clone(), lines: link.lines.clone(), digest: None };
+    let lab = link.setup.lab();
+    if let Some(stop) = link.stop().filter(|_| !is_figure) {
+        return format!("# figure: lab={} run=\"stop={stop}\"{}", lab.id, options.concat());
+    }
+
+    let story = || Story::parse(link.setup.start().ok()?.story(), lab).ok();
+    let own = link.stop().and_then(|stop| story()?.script_to(stop));
+    let own = own.unwrap_or_else(|| Script {
+        setup: link.setup.clone(),
+        lines: link.lines.clone(),
+        digest: None,
+    });
     let script = match link.scenario.and_then(|id| link.setup.lab().scenario(id)) {
         Some(scenario) if link.lines.is_empty() => scenario.script.to_string(),
         _ => own.to_string(),

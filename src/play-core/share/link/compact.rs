@@ -115,7 +115,7 @@ fn encode_input(input: &Input) -> Option<String> {
 }
 
 /// Formats microseconds as milliseconds, without trailing zeros.
-fn format_ms(us: u64) -> String {
+pub(super) fn format_ms(us: u64) -> String {
     let whole = us / 1_000;
     let rest = us % 1_000;
     if rest == 0 {

@@ -7,8 +7,9 @@
 //! The lab, seed, variant and non-default parameters appear by name, so that a teacher can read and edit them. `f=`
 //! holds the script's lines, separated by `~`, with short codes for common actions. If `f=` would be long, it is
 //! replaced by `z=`, which holds the same lines in compressed form. `d=` is the digest of the recorded run. It reveals
-//! whether a later change to the lab's rules has made the link play a different run. `at=` is the position at which the
-//! page opens. `theme`, `speed` and `view` control the display.
+//! whether a later change to the lab's rules has made the link play a different run. `at=` is the [`Playhead`] at which
+//! the page opens, and `stop=` or `presses=` the position in the lab's story. `own=` lists the actions that were the
+//! learner's. `theme`, `speed` and `view` control the display.
 //!
 //! Parsing never fails: each invalid part is skipped with a notice, and the rest is played. All but the shortest links
 //! are enclosed in two [markers](seal), so that truncation is detected.
@@ -16,11 +17,16 @@
 mod compact;
 #[doc(hidden)]
 pub mod packed;
+mod playhead;
 mod seal;
 mod url;
 
+use std::ops::RangeInclusive;
+
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
+use crate::Session;
+use crate::explain::story::StoryAddress;
 use crate::share::embed::Embed;
 use faultline_kit::{Lab, Scenario, Setup};
 use faultline_sim::language::translate;
@@ -28,15 +34,16 @@ use faultline_sim::quotation::abridge;
 use faultline_sim::{Span, StepIndex, msg, tr, trn};
 
 use crate::script::{
-    Action, Line, Script, ScriptError, Trigger, choose, no_scenario, read_with, values,
+    Action, LINES_MAX, Line, Script, ScriptError, Trigger, choose, no_scenario, read_with, values,
 };
 
 use packed::Unpacked;
 use seal::needs_markers;
 
 pub use compact::read as read_actions;
+pub use playhead::Playhead;
 pub use seal::{Arrival, seal, unseal};
-pub use url::{opened_at, other_version, pairs, place};
+pub use url::{other_version, pairs, place};
 
 /// Maximum length, in bytes, up to which a link's encoded actions are left uncompressed.
 pub const READABLE_MAX: usize = 240;
@@ -76,8 +83,12 @@ pub struct Link {
     pub lines: Vec<Line>,
     /// The digest of the recorded run: 16 hexadecimal digits.
     pub digest: Option<String>,
-    /// The position to open at, or `None` for the start.
-    pub at: Option<StepIndex>,
+    /// The moment to open at, or `None` for the start.
+    pub at: Option<Playhead>,
+    /// The position in the lab's story.
+    pub story: Option<StoryAddress>,
+    /// The actions that [were the learner's](Session::own_actions), and stay so after a reload.
+    pub own_actions: Vec<RangeInclusive<usize>>,
     /// Display options.
     pub look: Look,
 }
@@ -94,7 +105,7 @@ pub struct Look {
 }
 
 /// The range of playback speeds that a link may request.
-pub const SPEEDS: std::ops::RangeInclusive<Span> = Span(100)..=Span(60_000_000);
+pub const SPEEDS: RangeInclusive<Span> = Span(100)..=Span(60_000_000);
 
 /// The result of parsing a link.
 #[derive(Clone, Debug, PartialEq)]
@@ -127,6 +138,8 @@ impl Link {
             lines: Vec::new(),
             digest: None,
             at: None,
+            story: None,
+            own_actions: Vec::new(),
             look: Look::default(),
         }
     }
@@ -134,13 +147,40 @@ impl Link {
     /// Creates a link to a script, which opens at position `at` or at the start.
     pub fn of_script(script: &Script, at: Option<StepIndex>) -> Link {
         let Script { setup, lines, digest } = script.clone();
-        Link { lines, digest, at, ..Link::new(setup) }
+        Link { lines, digest, at: at.map(Playhead::from), ..Link::new(setup) }
     }
 
     /// Creates a link to one of a lab's scenarios.
     pub fn of_scenario(lab: &'static Lab, scenario: &Scenario) -> Link {
         let scenario = lab.scenario(scenario.id).map(|scenario| scenario.id);
         Link { scenario, ..Link::new(Setup::new(lab, 1)) }
+    }
+
+    /// Creates a link to a written stop of a lab's story. Its run is fixed, so it needs none of the actions.
+    pub fn of_stop(lab: &'static Lab, number: usize) -> Link {
+        Link { story: Some(StoryAddress::Stop(number)), ..Link::new(Setup::new(lab, 1)) }
+    }
+
+    /// Creates a link to the start of a session's run. It names `scenario`, if the run is still that one.
+    pub fn of_run(session: &Session, scenario: Option<&'static str>) -> Link {
+        let followed = match (session.is_untouched(), session.followed()) {
+            (false, _) => return Link::of_script(&session.shared(), None),
+            (true, None) => return Link::new(session.setup().clone()),
+            (true, Some(script)) => script,
+        };
+
+        let reader = Reader { acts: read_actions, script: read_with };
+        let setups = [Setup::new(session.lab(), 1), session.setup().clone()];
+        let mut named = setups.into_iter().map(|setup| Link { scenario, ..Link::new(setup) });
+        named
+            .find(|it| it.scenario_script(reader, &it.query()).as_ref() == Some(followed))
+            .unwrap_or_else(|| Link::of_script(followed, None))
+    }
+
+    /// Returns the number of the story's stop, if the link has that in place of a run.
+    pub fn stop(&self) -> Option<usize> {
+        let Some(StoryAddress::Stop(number)) = self.story else { return None };
+        (self.at.is_none() && self.scenario.is_none() && self.lines.is_empty()).then_some(number)
     }
 
     /// Returns the link's own script, or `None` if it has no lines.
@@ -154,7 +194,7 @@ impl Link {
 
     /// Returns the script of the link's scenario with the query's settings applied, or `None` if the link has no
     /// scenario. If those settings give an invalid setup, the scenario's original setup is used.
-    pub fn story(&self, reader: Reader, query: &[(String, String)]) -> Option<Script> {
+    pub fn scenario_script(&self, reader: Reader, query: &[(String, String)]) -> Option<Script> {
         let lab = self.setup.lab();
         let scenario = lab.scenario(self.scenario?)?;
         let mut script = (reader.script)(scenario.script, &[lab]).ok()?;
@@ -195,10 +235,10 @@ impl Link {
     }
 
     /// Returns [`Link::short_hash`] for sharing. A link without a digest cannot detect that its run has changed, so
-    /// Faultline's version is appended to such a link.
+    /// Faultline's version is appended to such a link, unless it names a story's stop.
     pub fn share_route(&self) -> String {
         let mut route = self.short_hash();
-        if self.digest.is_none() {
+        if self.digest.is_none() && self.stop().is_none() {
             route.push(if route.contains('?') { '&' } else { '?' });
             route.push_str(concat!("v=", env!("CARGO_PKG_VERSION")));
         }
@@ -217,7 +257,7 @@ impl Link {
         pack: impl Fn(&str, &str) -> Option<(&'static str, String)>,
     ) -> String {
         let mut query = self.query();
-        if needs_markers(&query) {
+        if self.stop().is_none() && needs_markers(&query) {
             query = seal(query);
         }
 
@@ -249,7 +289,7 @@ impl Link {
         };
 
         add("scenario", self.scenario.map(str::to_string));
-        let seed = self.scenario.is_none() || setup.seed != 1;
+        let seed = self.scenario.is_none() && self.stop().is_none() || setup.seed != 1;
         add("seed", seed.then(|| setup.seed.to_string()));
         for param in lab.params {
             let value = setup.param(param.name);
@@ -261,7 +301,11 @@ impl Link {
         add("program", setup.written_program().map(str::to_string));
         add("f", (!self.lines.is_empty()).then(|| compact::write(&self.lines)));
         add("d", self.digest.clone());
-        add("at", self.at.map(|at| at.to_string()));
+        add("own", (!self.own_actions.is_empty()).then(|| write_ranges(&self.own_actions)));
+        add("at", self.at.as_ref().map(Playhead::to_string));
+        if let Some((name, value)) = self.story.map(StoryAddress::param) {
+            add(name, Some(value));
+        }
         add("theme", self.look.theme.clone());
         add("speed", self.look.speed.map(|speed| speed.to_script()));
         add("view", self.look.view.clone());
@@ -364,8 +408,16 @@ impl Reading {
         match name {
             "scenario" => link.scenario = Some(find_scenario(lab, value)?.id),
             "at" => {
-                let at = values::whole(value);
-                link.at = Some(at.map_err(|_| tr!("`at={value}` is not a position"))?);
+                let at = Playhead::read(value);
+                link.at = Some(at.ok_or_else(|| tr!("`at={value}` is not a position"))?);
+            }
+            _ if StoryAddress::PARAMS.contains(&name) && lab.param(name).is_none() => {
+                let why = tr!("the story's stop must be a number, such as `stop=3`");
+                link.story = Some(StoryAddress::read(name, value).ok_or(why)?);
+            }
+            // Without a valid list, the actions are the script's, which gives the same run.
+            "own" if lab.param(name).is_none() => {
+                link.own_actions = read_ranges(value).unwrap_or_default();
             }
             "d" => link.digest = Some(parse_digest(value)?),
             "f" => {
@@ -376,7 +428,8 @@ impl Reading {
             "script" => {
                 let script = (reader.script)(value, &[lab]);
                 let script = script.map_err(|error| tr!("the script: {error}"))?;
-                *link = Link { look: link.look.clone(), ..Link::of_script(&script, link.at) };
+                let Script { setup, lines, digest } = script;
+                *link = Link { setup, lines, digest, scenario: None, ..link.clone() };
             }
             "program" => link.setup.set_program(value)?,
             "theme" => link.look.theme = Some(parse_identifier(name, value)?),
@@ -414,6 +467,23 @@ fn parse_identifier(name: &str, value: &str) -> Result<String, String> {
         return Ok(value);
     }
     Err(format!("`{name}` must be a single word"))
+}
+
+/// Formats ranges as `1,2-4`.
+fn write_ranges(ranges: &[RangeInclusive<usize>]) -> String {
+    let write = |range: &RangeInclusive<usize>| match (range.start(), range.end()) {
+        (first, last) if first == last => first.to_string(),
+        (first, last) => format!("{first}-{last}"),
+    };
+    ranges.iter().map(write).collect::<Vec<_>>().join(",")
+}
+
+fn read_ranges(text: &str) -> Option<Vec<RangeInclusive<usize>>> {
+    let read = |range: &str| {
+        let (first, last) = range.split_once('-').unwrap_or((range, range));
+        Some(first.parse().ok()?..=last.parse().ok().filter(|it| *it <= LINES_MAX)?)
+    };
+    text.split(',').map(read).collect()
 }
 
 fn find_scenario(lab: &'static Lab, id: &str) -> Result<&'static Scenario, String> {

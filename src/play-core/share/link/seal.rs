@@ -16,7 +16,7 @@ const CHECKSUM_PARAM: &str = "sum";
 const END_PARAM: &str = "end";
 
 /// Display parameters, in addition to the [embedding options](Embed::knows).
-const DISPLAY_PARAMS: [&str; 5] = ["at", "view", "v", "fail", "presses"];
+const DISPLAY_PARAMS: [&str; 7] = ["at", "view", "v", "fail", "stop", "presses", "own"];
 
 /// Returns whether a parameter affects only the display. Such parameters are excluded from the checksum.
 fn is_display_param(name: &str) -> bool {

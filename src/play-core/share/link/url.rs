@@ -3,7 +3,7 @@
 use percent_encoding::percent_decode_str;
 
 use crate::script::TEXT_MAX;
-use faultline_sim::{StepIndex, tr};
+use faultline_sim::tr;
 
 use super::seal::Query;
 
@@ -59,18 +59,6 @@ fn percent_decode(text: &str) -> String {
     percent_decode_str(text).decode_utf8_lossy().into_owned()
 }
 
-/// Returns a fragment such as `/lab/raft?seed=42` with its `at` parameter set to this position.
-pub fn opened_at(hash: &str, at: StepIndex) -> String {
-    let (path, query) = hash.split_once('?').unwrap_or((hash, ""));
-    let others = |part: &&str| !part.is_empty() && !part.starts_with("at=");
-    let mut parts: Vec<&str> = query.split('&').filter(others).collect();
-    let at = format!("at={at}");
-    // Insert `at` before the `end` marker, because truncation after the marker goes undetected.
-    let end = parts.iter().position(|part| *part == "end");
-    parts.insert(end.unwrap_or(parts.len()), &at);
-    format!("{path}?{}", parts.join("&"))
-}
-
 /// Returns a warning if the link was made with another version of Faultline.
 pub fn other_version(query: &[(String, String)]) -> Option<String> {
     let (_, version) = query.iter().find(|(name, _)| name == "v")?;
@@ -107,17 +95,6 @@ mod tests {
         let query = pairs("seed=42&f=k1@1000&d=0123");
         assert_eq!(pairs("seed=42&amp;f=k1@1000&amp;d=0123"), query);
         assert_eq!(pairs("seed=42&amp;amp;f=k1@1000&amp;amp;d=0123."), query);
-    }
-
-    #[test]
-    fn opened_at_adds_or_replaces_the_at_query_parameter() {
-        for (hash, expected) in [
-            ("/lab/raft", "/lab/raft?at=7"),
-            ("/lab/raft?seed=4&at=54&theme=dark", "/lab/raft?seed=4&theme=dark&at=7"),
-            ("/lab/raft?sum=0&f=k1@1000&at=54&end&v=1", "/lab/raft?sum=0&f=k1@1000&at=7&end&v=1"),
-        ] {
-            assert_eq!(opened_at(hash, 7), expected);
-        }
     }
 
     #[test]

@@ -466,7 +466,10 @@ fn outage_route(props: &LessonProps) -> String {
 }
 
 fn copy_route(ctx: &Context<OnCallPage>, hash: &str) {
-    let url = browser::absolute_url(hash);
+    let url = match browser::public_url(&format!("#{hash}")) {
+        Ok(url) => url,
+        Err(why) => return ctx.link().send_message(Msg::SetNotice(Some(why.advice().into()))),
+    };
     let link = ctx.link().clone();
     let fallback = tr!("Copy this link: {url}");
     browser::copy_to_clipboard(&url, move |is_copied| {

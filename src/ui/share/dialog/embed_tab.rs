@@ -11,7 +11,7 @@ use yew::prelude::{Context, Event, Html, InputEvent, html};
 use super::{DEFAULT_FRAME_HEIGHT, ShareDialog, ShareMsg};
 use crate::browser;
 use crate::language::with_chosen_language;
-use crate::share::widgets::{copy_button, length_notice, render_readonly_text};
+use crate::share::widgets::{copy_button, length_notice, render_readonly_text, with_url};
 use crate::share::{ShareData, file};
 use crate::state::Copied;
 
@@ -27,21 +27,38 @@ impl ShareDialog {
         let generator =
             self.snippet_index.checked_sub(SNIPPETS.len()).map(|index| &GENERATORS[index]);
         let block = block_text(&link, &self.embed, self.is_figure);
-        let url = if generator.is_some() || self.is_figure {
-            let route = format!("/embed/block?text={}%0A", browser::percent_encode(&block));
-            browser::absolute_url(&with_chosen_language(&route))
+        let route = if generator.is_some() || self.is_figure {
+            with_chosen_language(&format!(
+                "/embed/block?text={}%0A",
+                browser::percent_encode(&block)
+            ))
         } else {
-            browser::absolute_url(&hash)
+            hash.clone()
         };
+        let preview = format!("#{route}");
 
-        let (how, code, copied) = match generator {
-            Some(generator) => (generator.how, generator.wrap(&block), Copied::Code),
-            None => {
-                let snippet = &SNIPPETS[self.snippet_index];
-                let frame =
-                    Frame { url: url.clone(), title: share.title.clone(), height: self.height() };
-                (snippet.how, (snippet.write)(&frame), Copied::Frame)
+        let render_code = |how: &'static str, setup: Html, code: String, length: Html, copied| {
+            html! {
+                <>
+                    <p class="soft small" lang="en">{ how }</p>
+                    { setup }
+                    { render_readonly_text(tr!("Code to paste"), &code) }
+                    { length }
+                    <div class="row">{ copy_button(share, code, copied) }</div>
+                </>
             }
+        };
+        let code = match generator {
+            Some(generator) => with_url(browser::public_url("embed.js"), |url| {
+                let setup = render_readonly_text(tr!("Set-up"), &generator.setup(&url));
+                render_code(generator.how, setup, generator.wrap(&block), html! {}, Copied::Code)
+            }),
+            None => with_url(browser::public_url(&preview), |url| {
+                let snippet = &SNIPPETS[self.snippet_index];
+                let length = length_notice(&url);
+                let frame = Frame { url, title: share.title.clone(), height: self.height() };
+                render_code(snippet.how, html! {}, (snippet.write)(&frame), length, Copied::Frame)
+            }),
         };
 
         let figure =
@@ -84,15 +101,9 @@ impl ShareDialog {
                     { tr!("Only the picture, in a loop") }
                 </label>
                 { self.platform_menu(ctx) }
-                <p class="soft small" lang="en">{ how }</p>
-                if let Some(generator) = generator {
-                    { render_readonly_text(tr!("Set-up"), &generator.setup(&browser::resolve_url("embed.js"))) }
-                }
-                { render_readonly_text(tr!("Code to paste"), &code) }
-                if generator.is_none() { { length_notice(&url) } }
-                <div class="row">{ copy_button(share, code, copied) }</div>
+                { code }
                 { self.render_exercise_form(ctx, share, link, hash) }
-                <iframe class="share-preview" title={tr!("Preview")} src={url} loading="lazy" />
+                <iframe class="share-preview" title={tr!("Preview")} src={preview} loading="lazy" />
             </>
         }
     }

@@ -485,3 +485,27 @@ fn the_result_of_a_story_is_withdrawn_after_an_action() {
     page.click("Restart the transfer service");
     page.wait_until("a description without the result", &format!("!{states_result}"));
 }
+
+#[test]
+fn the_link_of_a_comparison_opens_its_moment() {
+    let page = Page::open("#/compare/bully-raft?story=leader-crash");
+    wait_until_ready(&page);
+    let opening = clock_text(&page);
+    page.click("Step");
+    page.click("Step");
+    let shown = |page: &Page| {
+        (clock_text(page), page.eval("[...document.querySelectorAll('.figure')].map((it) => it.textContent)"))
+    };
+    let moment = shown(&page);
+    assert_ne!(moment.0, opening);
+
+    page.eval("(navigator.clipboard.writeText = async (text) => { window.copied = text; }, 0)");
+    page.choose_menu_item("Share", "Copy link…");
+    page.wait_until("the link", "window.copied");
+    let link = page.eval("copied");
+
+    page.goto_url("about:blank");
+    page.goto_url(link.as_str().expect("the link is a string"));
+    wait_until_ready(&page);
+    assert_eq!(shown(&page), moment);
+}

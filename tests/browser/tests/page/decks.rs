@@ -101,3 +101,12 @@ fn a_saved_picture_has_its_icons_in_place() {
     );
     assert_eq!(darkest, 255);
 }
+
+#[test]
+fn the_links_of_a_deck_have_its_language() {
+    let page = Page::open("#/lab/bully?lang=zh-CN");
+    page.eval("(window.print = () => {}, 0)");
+    page.choose_menu_item("分享", "幻灯片…");
+    page.click("打印幻灯片…");
+    page.wait_until("the link", "document.querySelector('.deck-pages a')?.href.endsWith('?stop=1&lang=zh-CN')");
+}

@@ -192,6 +192,16 @@ fn actions_survive_a_reload_without_adding_history_entries() {
     page.wait_for_action("crash n5");
     assert_eq!((page.text_of("[data-clock]"), page.eval("history.length")), (clock, length));
 
+    // An action in the past saves the earlier run, and a reload keeps both runs.
+    page.step_to_previous_event();
+    page.kill(4);
+    page.wait_until("the new run", "location.hash.includes('k4@')");
+    page.reload();
+    page.wait_for_action("crash n4");
+    assert_eq!(page.eval("document.querySelector('[data-chip]').ariaLabel.includes('scenario')"), false);
+    page.choose_menu_item("Experiments", "First run…");
+    page.wait_until("the earlier run", "!location.hash.includes('k4@')");
+
     // Following a link to the same lab starts the run that the link describes.
     page.eval("location.hash = '#/lab/bully?seed=1'");
     page.wait_until("a new run", "!document.querySelector('[data-chip]')");

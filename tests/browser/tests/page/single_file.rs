@@ -132,3 +132,27 @@ fn a_lesson_with_two_labs_opens_in_the_site_and_the_single_file() {
         assert_eq!(page.console_errors(), Vec::<String>::new());
     }
 }
+
+#[test]
+fn a_page_from_a_disk_gives_out_no_address() {
+    let page = Page::blank();
+    let url = browser::file_url(&single_file_path());
+    let assert_no_address = |advice: &str| {
+        page.wait_for_text(advice);
+        let fields = "[...document.querySelectorAll('input, textarea')].some((it) => it.value.includes('file:'))";
+        assert_eq!(page.eval(&format!("{fields} || !!document.querySelector('.qr')")), false);
+    };
+
+    page.goto_url(&format!("{url}#/lab/bully?seed=1"));
+    page.open_share();
+    for tab in ["tab:Link", "tab:Embed", "tab:QR code", "tab:Present"] {
+        page.click(tab);
+        assert_no_address("open Faultline from a website");
+    }
+
+    for route in ["/teach/bully", "/grade"] {
+        page.goto_url("about:blank");
+        page.goto_url(&format!("{url}#{route}"));
+        assert_no_address("open Faultline from a website");
+    }
+}

@@ -122,6 +122,23 @@ fn a_custom_lesson_is_played_and_submitted() {
 }
 
 #[test]
+fn the_form_gives_a_link_only_for_a_valid_text_and_leaves_out_its_solution() {
+    let text = include_str!("../../../grading/homework-with-seed.txt");
+    let solution = text.lines().position(|it| it.starts_with("solution")).expect("it has one");
+    let link = "[...document.querySelectorAll('input')].find(it => it.value.includes('#/learn'))";
+    let page = Page::open("#/grade");
+    page.set_value("Task", "own");
+
+    page.set_value("Lesson or challenge text", &text.replacen("\nsolution", "\nsolution explode", 1));
+    page.wait_for_text(&format!("line {}, column", solution + 1));
+    assert_eq!(page.eval(&format!("!!{link}")), false);
+
+    page.set_value("Lesson or challenge text", text);
+    page.wait_until("the link", link);
+    assert_eq!(page.eval(&format!("{link}.value.includes('solution')")), false);
+}
+
+#[test]
 fn own_homework_with_a_seed_from_the_name_starts_as_a_link_and_in_a_frame() {
     let page = Page::open("#/grade");
     page.set_value("Task", "own");
@@ -129,7 +146,6 @@ fn own_homework_with_a_seed_from_the_name_starts_as_a_link_and_in_a_frame() {
         "Lesson or challenge text",
         include_str!("../../../grading/homework-with-seed.txt"),
     );
-    page.click("Homework: ask for the learner's name, and show no solutions");
 
     let link =
         "[...document.querySelectorAll('input')].find(it => it.value.endsWith('&seed=name'))";
@@ -220,7 +236,6 @@ fn homework_mode_hides_solutions_and_saves_progress_per_learner() {
     let page = Page::open("#/learn/what-goes-first");
     page.set_viewport_size(1440, 1000);
     page.choose_menu_item("Menu", "Share, embed or package");
-    page.click("Homework: ask for the learner's name, and show no solutions");
 
     let link = "[...document.querySelectorAll('input')].some(it => it.value.endsWith('/learn/what-goes-first?homework=1'))";
     page.wait_until("the link", link);

@@ -101,3 +101,18 @@ fn a_phone_shows_the_form_of_a_tapped_part_and_a_way_back_from_the_comparison() 
     page.click("Back to my design");
     page.wait_for_control("tab:Charts");
 }
+
+#[test]
+fn typed_lines_with_a_mistake_stay_when_a_control_changes_the_design() {
+    let page = Page::open("#/lab/system?seed=1");
+    let text = "document.querySelector('.design-source textarea').value";
+    page.click("tab:Text");
+    page.wait_for_control("Design as text");
+    let typed = format!("{}\nservise mine\n", page.eval(text).as_str().unwrap().trim_end());
+    page.set_value("Design as text", &typed);
+    page.wait_for_text("The picture still shows the last valid design.");
+
+    page.set_value("Load…", "3");
+    page.wait_until("the new load", &format!("{text} !== {typed:?}"));
+    assert!(page.eval(text).as_str().unwrap().contains("servise mine"));
+}
