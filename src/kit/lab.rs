@@ -69,7 +69,7 @@ pub struct Lab {
     /// The outages that are modelled in this lab, declared with [`outages!`](crate::outages!).
     pub outages: Outages,
     /// Earlier released texts of the lessons and challenges that have since been edited, each with the exercise's id.
-    /// Declare them with [`earlier!`](crate::earlier). A submission is graded against the text that the learner used.
+    /// Declare them with [`earlier!`](crate::earlier). Each names its releases in a line such as `released 0.6.0`.
     pub earlier: &'static [(&'static str, &'static str)],
     /// Plain labels for script keywords, as `(key, label)`. The key of a command or a fault is its first word, and its
     /// label may contain `{0}` for the node and `{1}`, `{2}` for the arguments. The key of a choice is `PARAMETER=WORD`.

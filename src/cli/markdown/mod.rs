@@ -110,8 +110,7 @@ pub fn check(markdown: &str) -> Report {
 
     for &line in skipped_fences.difference(&excluded) {
         let message =
-            "this block is not shown; close the fence above it, or put a blank line before it"
-                .into();
+            "this block is not shown; close the fence above it, or put a blank line before it";
         report.errors.push(ScriptError::new(line, 1, message));
     }
     let mut figures = Figures::default();

@@ -206,7 +206,7 @@ impl Page for LessonPage {
         let has_report = Rc::new(Cell::new(false));
         let report = has_report.clone();
         let host = Rc::new(LessonHost::new(lesson, session, move |_| report.set(true), |_| {}));
-        let player = Player::hosted(&path, &[], Some(host.clone()), STILL);
+        let player = Player::hosted(&path, &[], Vec::new(), Some(host.clone()), STILL);
 
         let mut page = LessonPage { tab, player, host, has_report };
         page.settle();
@@ -257,7 +257,7 @@ impl Page for LessonPage {
             shows_ending: self.host.lesson().shows_ending(),
             missed_questions: self.host.lesson().missed_questions(),
             actions: inputs.map(|it| format!("{} {}", it.time, it.input)).collect(),
-            program: session.setup().program().map(String::from),
+            program: session.setup().program().map(|it| it.to_string()),
             playhead: is_run_kept.then(|| (session.position(), session.clock().0)),
             work: is_run_kept.then_some(work),
         }

@@ -3,9 +3,9 @@
 use faultline::labs::ALL;
 use faultline::play::Session;
 use faultline::play::lesson::*;
-use faultline::play::script::Predicate;
 use faultline::sim::Span;
 use faultline_kit::Param;
+use faultline_play_core::script::Predicate;
 
 /// Opens the task on a lesson's card, as the only card.
 fn open_task(lesson: &Lesson, card: &Card) -> (LessonPlayer, Session) {

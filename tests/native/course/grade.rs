@@ -16,6 +16,8 @@ use faultline::play::lesson::{
 use faultline::play::script::{Trigger, read_line};
 use faultline::sim::Span;
 
+use super::intake::grade_by;
+
 /// A challenge that is not built in.
 const CUSTOM_CHALLENGE: &str = "challenge Two left\nminutes 2\nlab raft seed=3 load=0\nwhen agreed: try Leave the servers without a leader.\n\
     allow crash, partition\ngoal not agreed for 1s: Nobody leads.\n\
@@ -201,6 +203,7 @@ fn a_submission_survives_email_programs_and_word_processors() {
 
     let rows = grade_texts(&[&autocorrect(&text)]);
     assert!(rows[0].is_as_claimed && rows.len() == 1, "{rows:?}\n{}", autocorrect(&text));
+    assert_eq!(rows[0].note, "");
 }
 
 #[test]
@@ -213,7 +216,7 @@ fn ungradable_submission_is_reported_with_a_reason() {
         (text.replace("partition n1 n2 | n3 n4 | n5", "crash n1"), "Ada", "does not allow that"),
         (text.replace("[name: Ada]", ""), "", "no name"),
         (text.replace("[task 1", "[task 7"), "Ada", "no task 7"),
-        (text.replace("nobody-leads", "somebody-leads"), "Ada", "add the file of that lesson"),
+        (text.replace("nobody-leads", "somebody-leads"), "Ada", "name it with --lesson"),
         ("Dear teacher, I was ill.".into(), "", "no submission"),
         ("PK\u{3}\u{4}…".into(), "", "Word"),
         (" ".into(), "", "empty"),
@@ -251,7 +254,7 @@ fn a_task_can_derive_its_seed_from_the_student_name() {
         ada.lesson_ref.seed
     );
     let text = ada.solved_submission("Ada Lovelace", 9);
-    let rows = grade_texts(&[CUSTOM_CHALLENGE, &text, &text.replace("Ada Lovelace", "Bob")]);
+    let rows = grade_by(CUSTOM_CHALLENGE, text.clone() + &text.replace("Ada Lovelace", "Bob"));
     assert!(rows[0].is_as_claimed, "{rows:?}");
     assert!(rows[1].note.contains("the seed does not match the name"), "{rows:?}");
     assert_eq!(rows[1].equal_to, ["Ada Lovelace"]);
@@ -259,7 +262,7 @@ fn a_task_can_derive_its_seed_from_the_student_name() {
     let switched = CUSTOM_CHALLENGE.replace("minutes 2\n", "minutes 2\nseed from name\n");
     assert_eq!(check(&switched, ALL), []);
     let text = OpenedLesson::custom_challenge().solved_submission("Ada", 9);
-    let rows = grade_texts(&[&switched, &text]);
+    let rows = grade_by(&switched, &text);
     assert!(rows[0].note.contains("does not come from the name"), "{rows:?}");
     let (_, session) = LessonPlayer::begin(OpenedLesson::custom_challenge().lesson, 0).unwrap();
     let leader = session.find("leader").expect("a leader exists");
@@ -473,18 +476,42 @@ fn copy_with_one_changed_action_is_flagged_as_a_near_duplicate() {
     assert!(rows[1].note.contains("give a different digest"), "{rows:?}");
 }
 
+/// Replaces one character of each bracketed line except the name and the time, and relabels the result.
 #[test]
-fn a_version_mismatch_is_distinguished_from_tampering() {
-    let text = OpenedLesson::built_in("nobody-leads")
-        .solved_submission("Ada", 5)
-        .replace("[digest: ", "[digest: 0");
-    for (from, to, why) in [
-        ("hand-in", "hand-in", "it was changed"),
-        (env!("CARGO_PKG_VERSION"), "0.0.9", "made with Faultline 0.0.9"),
-        ("nobody-leads ", "nobody-leads 0", "another version of this lesson"),
-    ] {
-        let rows = grade_texts(&[&text.replace(from, to)]);
-        assert!(rows[0].note.contains(why), "{rows:?}");
+fn no_edit_gets_a_grade_under_any_version() {
+    let opened = OpenedLesson::built_in("leader-in-the-minority");
+    let text = opened.solved_submission("Ada", 5);
+    assert_eq!(grade_texts(&[&text])[0].note, "");
+
+    let mut edits = Vec::new();
+    for line in text.lines().filter(|it| it.starts_with('[')).skip(2) {
+        let field = line.split_once(']').unwrap().0;
+        let Some(digit) = field.rfind(|c: char| c.is_ascii_digit()) else { continue };
+        let other = if &field[digit..=digit] == "2" { "3" } else { "2" };
+        edits.push(text.replacen(
+            field,
+            &[&field[..digit], other, &field[digit + 1..]].concat(),
+            1,
+        ));
+    }
+
+    assert!(edits.len() > 15, "{text}");
+    let versions = [env!("CARGO_PKG_VERSION"), "0.6.0", "0.1.0", "0.6.1", "9.0.0"];
+    for (edited, version) in edits.iter().zip(versions.iter().cycle()) {
+        let edited = edited.replace(versions[0], version);
+        let row = grade_texts(&[&edited]).remove(0);
+        assert!(row.points.is_none() && !row.note.is_empty(), "{edited}\n{row:?}");
+    }
+}
+
+#[test]
+fn a_newer_version_gets_no_grade_but_the_advice_to_update() {
+    let text = OpenedLesson::built_in("nobody-leads").solved_submission("Ada", 5);
+    let newer = text.replace(env!("CARGO_PKG_VERSION"), "9.0.0");
+    for text in [newer.replace("partition", "divide"), newer.replace("nobody-", "new-"), newer] {
+        let row = grade_texts(&[&text]).remove(0);
+        assert_eq!(row.points, None);
+        assert!(row.note.ends_with("update Faultline and grade again"), "{}", row.note);
     }
 }
 

@@ -10,7 +10,7 @@ use faultline::play::lesson::submission::{
 };
 use faultline::play::lesson::{Prompt, read};
 
-use crate::course::intake::{fixture_path, fixture_text, grade_files, grade_fixtures};
+use crate::course::intake::{fixture_path, fixture_text, grade_by, grade_fixtures};
 
 fn graded_row(name: &str, id: &str, task: &str, got: u64) -> Row {
     let name = name.into();
@@ -158,7 +158,7 @@ fn a_revealed_solution_earns_no_points() {
 }
 
 /// Returns a submission that picks this choice for every question.
-fn quiz_submission(lesson: &str, name: &str, choice: usize) -> String {
+pub fn quiz_submission(lesson: &str, name: &str, choice: usize) -> String {
     let key = Rc::new(Key::new(LessonRef::new(None, lesson), read(lesson, ALL).unwrap()));
     let asks =
         key.lesson.cards.iter().enumerate().filter(|(_, card)| matches!(card.then, Prompt::Ask(_)));
@@ -170,11 +170,10 @@ const QUIZ_LESSON: &str = "lesson Quiz\nlab raft seed=1 load=0\nstep A\nwhen agr
 
 #[test]
 fn question_statistics_report_error_counts_and_the_most_common_wrong_answer() {
-    let all = [("Al", 0), ("Bo", 1), ("Cy", 1)]
+    let all = [("Al", 0), ("Bo", 1), ("Cy", 1), ("Bo", 1)]
         .map(|(name, choice)| quiz_submission(QUIZ_LESSON, name, choice))
         .concat();
-    let found =
-        questions(&grade_files(&[("quiz", QUIZ_LESSON.as_bytes()), ("all", all.as_bytes())]));
+    let found = questions(&grade_by(QUIZ_LESSON, all));
     let found: Vec<_> = found
         .iter()
         .map(|it| {
@@ -189,14 +188,11 @@ fn question_statistics_report_error_counts_and_the_most_common_wrong_answer() {
 fn a_wrong_answer_stays_wrong_if_the_choices_are_swapped() {
     let swapped = QUIZ_LESSON
         .replace("if agreed: Yes\nif not agreed: No", "if not agreed: No\nif agreed: Yes");
-    let row = &grade_files(&[
-        ("quiz", swapped.as_bytes()),
-        ("work", quiz_submission(QUIZ_LESSON, "Bo", 1).as_bytes()),
-    ])[0];
+    let row = &grade_by(&swapped, quiz_submission(QUIZ_LESSON, "Bo", 1))[0];
 
     assert_eq!(
         (row.score.as_ref().unwrap().answers.got, row.points, row.digest_status()),
-        (0, Some(Fraction { got: 0, of: 1 }), "other version")
+        (0, Some(Fraction { got: 0, of: 1 }), "right")
     );
 }
 

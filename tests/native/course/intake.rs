@@ -25,7 +25,17 @@ pub fn fixture_text(name: &str) -> String {
 }
 
 pub fn grade_files(files: &[(&str, &[u8])]) -> Vec<Row> {
+    grade_files_with(&[], files)
+}
+
+/// Grades a text by a lesson that the teacher has named.
+pub fn grade_by(lesson: &str, text: impl AsRef<[u8]>) -> Vec<Row> {
+    grade_files_with(&[lesson], &[("work.txt", text.as_ref())])
+}
+
+pub fn grade_files_with(lessons: &[&str], files: &[(&str, &[u8])]) -> Vec<Row> {
     let mut grading = Grading::default();
+    lessons.iter().for_each(|text| grading.add_lesson(text));
     files.iter().for_each(|(name, bytes)| grading.add_file(name, bytes));
     while grading.advance(ALL) {}
     grading.rows()
@@ -133,13 +143,10 @@ fn file_without_a_submission_produces_an_error_row() {
 #[test]
 fn grading_reports_missing_lessons_and_accepts_reworded_lessons() {
     let alone = &grade_fixtures(&["own-title-hand-in.txt"])[0];
-    assert!(
-        alone.score.is_none() && alone.note.contains("add the file of that lesson"),
-        "{alone:?}"
-    );
+    assert!(alone.score.is_none() && alone.note.contains("name it with --lesson"), "{alone:?}");
 
     for lesson in ["own-title-lesson.txt", "own-title-lesson-reworded.txt"] {
-        let row = &grade_fixtures(&["own-title-hand-in.txt", lesson])[0];
+        let row = &grade_by(&fixture_text(lesson), fixture_text("own-title-hand-in.txt"))[0];
         let score = row.score.as_ref().unwrap();
         assert_eq!(
             (score.goals.got, score.seeds.got, row.digest_status()),

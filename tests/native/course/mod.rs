@@ -10,6 +10,7 @@ mod gradebook;
 mod guidance;
 mod homework;
 pub mod intake;
+mod keys;
 mod lessons;
 mod outages;
 mod plan;

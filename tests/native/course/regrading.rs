@@ -4,7 +4,7 @@ use faultline_course::lesson::submission::{
     AttemptPolicy, ClassList, ClassListError, GradebookOptions, Grading, LessonRef, gradebook_with,
     with_time,
 };
-use faultline_course::lesson::text_of;
+use faultline_course::lesson::{is_lesson, text_of};
 
 const LESSON: &str = include_str!("../../authoring/grading/lesson.txt");
 /// These earn 1 and 8 points. They answer the first question with "About 1 in 6" and "About 1 in 8".
@@ -17,7 +17,11 @@ const ATTEMPTS: [&str; 2] = [
 fn graded(files: &[&str]) -> Grading {
     let mut grading = Grading::default();
     for text in files {
-        grading.add("file.txt", text);
+        if is_lesson(text) {
+            grading.add_lesson(text)
+        } else {
+            grading.add("file.txt", text)
+        }
         while grading.advance(faultline::labs::ALL) {}
     }
     grading
@@ -29,7 +33,7 @@ fn a_smaller_window_no_longer_solves_four_of_five_but_keeps_its_earlier_mark() {
     let lesson = LessonRef::new(Some("four-of-five"), text_of("four-of-five").unwrap());
     let today = earlier.replace("c4cf79ba", &lesson.sum);
 
-    let points = |submission: &str| graded(&[submission]).rows()[0].points.map_or(0, |it| it.got);
+    let points = |submission: &str| graded(&[submission]).rows()[0].replay_points.unwrap().got;
     assert_eq!((points(earlier), points(&today)), (6, 0));
 }
 
@@ -51,17 +55,18 @@ fn a_corrected_lesson_marks_what_the_students_chose() {
         (choices, swapped, Some(vec![2, 7]), true),
         ("minutes 10", "minutes 15", Some(vec![1, 8]), true),
         ("nearly double", "nearly doubled", Some(vec![1, 8]), true),
-        (choices, "wrong About 1 in 6\nright About 1 in 8\n#", Some(vec![1, 8]), false),
+        (choices, "wrong About 1 in 6\nright About 1 in 8\n#", Some(vec![1, 8]), true),
         ("They nearly double", "There are more", None, false),
     ] {
         assert_eq!(marks(&[&edit(old, new)]), (points, is_verified), "{new}");
     }
 
-    for (old, new, points) in
-        [("How many", "How often do", [2, 7]), ("attempts 6", "attempts 5", [1, 8])]
-    {
+    for (old, new, expected) in [
+        ("How many", "How often do", (Some(vec![2, 7]), true)),
+        ("attempts 6", "attempts 5", (None, false)),
+    ] {
         let latest = edit(choices, swapped).replace(old, new);
-        assert_eq!(marks(&[LESSON, &latest]), (Some(points.into()), true), "{new}");
+        assert_eq!(marks(&[LESSON, &latest]), expected, "{new}");
     }
 }
 

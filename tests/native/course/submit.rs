@@ -13,7 +13,7 @@ use faultline::play::lesson::{LessonPlayer, Prompt, read, text_of, without_solut
 use faultline::play::outage::{OnCallShift, Plan};
 use faultline::sim::Span;
 
-use crate::course::intake::{fixture_text, grade_files};
+use crate::course::intake::{fixture_text, grade_by};
 
 const OWN_ASSIGNMENT: &str = "challenge Elect again\nlab workbench seed=1 variant=as-printed nodes=3\n\
     try Replace a crashed leader.\nallow program\n2s crash n3\ngoal agreed from 9s to 10s: All agree.\nsolution variant corrected\n";
@@ -76,8 +76,7 @@ fn every_kind_of_task_starts_and_is_graded_with_every_option() {
             [(false, false), (false, true), (true, false), (true, true)]
         {
             let submission = start_and_submit(id, text, is_homework, has_name_seed);
-            let rows =
-                grade_files(&[("task.txt", text.as_bytes()), ("work.txt", submission.as_bytes())]);
+            let rows = grade_by(text, &submission);
             assert_eq!(
                 (rows[0].digest_status(), rows[0].note.as_str()),
                 ("right", ""),
@@ -92,7 +91,7 @@ fn the_grader_notes_a_seed_with_which_the_teachers_solution_fails() {
     let text = fixture_text("homework-with-seed.txt")
         .replace("solution set slow_ms 1", "solution set slow_ms 100");
     let submission = start_and_submit(None, &text, true, true);
-    let rows = grade_files(&[("task.txt", text.as_bytes()), ("work.txt", submission.as_bytes())]);
+    let rows = grade_by(&text, &submission);
     assert!(rows[0].is_as_claimed && !rows[0].note.is_empty(), "{rows:?}");
 }
 
@@ -126,9 +125,7 @@ fn the_command_line_creates_a_submission_that_earns_its_stated_points() {
         );
 
         let Some(is_full) = is_full else { continue };
-        let row =
-            grade_files(&[("task.txt", OWN_ASSIGNMENT.as_bytes()), ("work.txt", &output.stdout)])
-                .remove(0);
+        let row = grade_by(OWN_ASSIGNMENT, &output.stdout).remove(0);
         assert_eq!((row.name.as_str(), row.digest_status()), (arguments[0], "right"));
         assert_eq!(row.points.map(|it| it.got == it.of), Some(is_full));
         assert_eq!(row.seed_of_name.is_some(), arguments.len() > 1);

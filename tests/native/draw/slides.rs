@@ -4,13 +4,12 @@
 use std::collections::BTreeSet;
 
 use faultline::labs::ALL;
-use faultline::sim::{Scene, Time};
+use faultline::sim::Time;
 use faultline_draw::slides::{
     HEIGHT, Moments, PICTURES_MAX, Picture, Slide, WIDTH, caption_series, captions, deck,
     moment_series, pictures, series,
 };
 use faultline_play_core::explain::moments::walk;
-use faultline_play_core::share::link::{Link, pairs};
 use faultline_play_core::{Limits, Script, Session, watch_script};
 
 fn parse_script(text: &str) -> Script {

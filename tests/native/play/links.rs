@@ -151,7 +151,7 @@ fn link_parameters_override_the_scenario_setup() {
         let query = pairs(&format!("scenario=leader-crash{more}"));
         let link = Link::read(lab, &query).link;
         let reader = Reader { acts: read_actions, script: read_with };
-        link.story(reader, &query).expect("there is such a scenario").setup
+        link.scenario_script(reader, &query).expect("there is such a scenario").setup
     };
 
     let own = story("");

@@ -4,9 +4,7 @@ use faultline::labs::{ALL, Setup};
 use faultline::play::lesson::CHALLENGES;
 use faultline::sim::Span;
 use faultline_course::lesson::submission::{Key, LessonRef, Replay, Work};
-use faultline_course::lesson::{
-    Lesson, LessonPlayer, Move, Prompt, SolutionStep, Task, read, text_of,
-};
+use faultline_course::lesson::{Lesson, LessonPlayer, Prompt, SolutionStep, Task, read, text_of};
 use faultline_play_core::Session;
 use faultline_testkit::effort;
 

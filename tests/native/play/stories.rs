@@ -75,7 +75,7 @@ fn the_stops_survive_any_exploring_and_a_reload() {
             for (number, stop) in (1..).zip(&expected) {
                 assert_eq!(next(&mut progress, &mut session).as_ref(), Some(stop), "{id} {seed}");
                 if rng.below(2) == 0 {
-                    progress = StoryProgress::resume(progress.address(), &mut session).unwrap();
+                    progress = StoryProgress::resume(progress.address(), &session).unwrap();
                     assert_eq!(progress.position(), number, "{id} {seed}");
                 }
 

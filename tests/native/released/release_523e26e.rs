@@ -110,13 +110,15 @@ fn released_submissions_get_the_same_marks() {
         .output()
         .unwrap();
 
-    // Later versions add columns at the end.
+    // Later versions add columns at the end, and a note about an earlier text.
     let cells = |table: &str| -> Vec<Vec<String>> {
         let rows = csv::ReaderBuilder::new()
             .has_headers(false)
             .from_reader(table.as_bytes())
             .into_records();
-        rows.map(|row| row.unwrap().iter().take(15).map(String::from).collect()).collect()
+        rows.map(|row| row.unwrap())
+            .map(|row| (0..13).chain([14]).map(|it| row[it].into()).collect())
+            .collect()
     };
 
     assert_eq!(

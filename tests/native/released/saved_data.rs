@@ -205,7 +205,10 @@ fn changed_marks(release: &str) -> Vec<[String; 2]> {
     let names = names.filter(|name| effort(!SLOW_SUBMISSIONS.contains(&name.as_str()), true));
     let files: Vec<String> = names.map(|name| format!("submissions/{name}.txt")).collect();
     let mut grade = program_in(release);
-    let output = grade.args(["grade", "own"]).args(&files).output();
+    let own = read_folders(release, &["own"])
+        .into_iter()
+        .map(|(name, _)| format!("--lesson=own/{name}.txt"));
+    let output = grade.arg("grade").args(own).args(&files).output();
 
     // Compares the released columns except for the note, whose wording may change.
     let grades = read_file(release, "grades.csv");

@@ -34,6 +34,7 @@ goals! {
     AllJudgedRight: pairs::ALL_JUDGED_RIGHT.means,
     NobodySuspected: "The selected detector suspects no node.",
     NoFalseAlarm: "So far, the selected detector has suspected no node that could be heard.",
+    SettingAccurate: "At its present setting, the selected detector would have raised no false alarm so far.",
     AllAccurate: "So far, no detector has suspected a node that could be heard, at any setting.",
     AllComplete: "Every detector, at every setting, has suspected every node that was down long enough.",
 }
@@ -226,6 +227,10 @@ impl Spec<Node> for DetectorsSpec {
             Goal::AllJudgedRight => self.opinions.all_opinions_correct(world),
             Goal::NobodySuspected => self.opinions.suspected().is_none(),
             Goal::NoFalseAlarm => self.opinions.tally().false_alarms == 0,
+            Goal::SettingAccurate => {
+                let config = world.config();
+                self.scores[instance_index(config.kind, config.setting_index())].false_alarms == 0
+            }
             Goal::AllAccurate => self.scores.iter().all(|score| score.false_alarms == 0),
             Goal::AllComplete => self.scores.iter().all(|score| score.missed_outages == 0),
         })

@@ -123,6 +123,39 @@ fn a_step_reports_every_invariant_that_it_violates_except_by_the_earlier_rules()
 }
 
 #[test]
+fn an_assignment_of_0_5_0_is_marked_by_its_own_rules() {
+    let text = include_str!("../content/earlier/retry-without-harm.5b1c6d75.txt");
+    let key = Key::new(LessonRef::new(None, text), parse(text));
+    let program = include_str!("programs/retry-no-pause-on-timeout.py");
+
+    let points = submit_program("Ada", key, program).unwrap().1;
+    assert_eq!((points.got, points.of), (14, 24));
+}
+
+#[test]
+fn each_archived_assignment_fails_its_own_wrong_programs() {
+    for (id, text) in LAB.earlier {
+        let lesson = parse(text);
+        let Some(assignment) = lesson.cards[0].assignment() else { continue };
+        for attempt in assignment.attempts.iter().take(effort(1, usize::MAX)) {
+            let failure = checks(text, &attempt.text).fail_fast(0..=20).first_failure();
+            assert!(failure.is_some(), "{id}, line {}", attempt.line);
+        }
+    }
+}
+
+#[test]
+fn a_comment_does_not_disguise_the_published_solution() {
+    let text = text_of("two-phase-commit").unwrap().replace("seeds 20\n", "");
+    let lesson = parse(&text);
+    let solution = &lesson.cards[0].assignment().unwrap().solution.as_ref().unwrap().text;
+    let disguised = format!("# My own work\n{solution}");
+
+    let key = Key::new(LessonRef::new(None, &text), lesson.clone());
+    assert_eq!(submit_program("Ben", key, &disguised).unwrap().1.got, 0);
+}
+
+#[test]
 fn an_election_that_shows_no_leader_is_not_judged() {
     let mut script = read_with("lab workbench seed=1\n5s stop", &[&LAB]).unwrap();
     script.setup.set_program(include_str!("programs/bully-without-show.py")).unwrap();

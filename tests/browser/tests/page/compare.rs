@@ -494,7 +494,10 @@ fn the_link_of_a_comparison_opens_its_moment() {
     page.click("Step");
     page.click("Step");
     let shown = |page: &Page| {
-        (clock_text(page), page.eval("[...document.querySelectorAll('.figure')].map((it) => it.textContent)"))
+        (
+            clock_text(page),
+            page.eval("[...document.querySelectorAll('.figure')].map((it) => it.textContent)"),
+        )
     };
     let moment = shown(&page);
     assert_ne!(moment.0, opening);

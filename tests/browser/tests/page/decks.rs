@@ -108,5 +108,8 @@ fn the_links_of_a_deck_have_its_language() {
     page.eval("(window.print = () => {}, 0)");
     page.choose_menu_item("分享", "幻灯片…");
     page.click("打印幻灯片…");
-    page.wait_until("the link", "document.querySelector('.deck-pages a')?.href.endsWith('?stop=1&lang=zh-CN')");
+    page.wait_until(
+        "the link",
+        "document.querySelector('.deck-pages a')?.href.endsWith('?stop=1&lang=zh-CN')",
+    );
 }

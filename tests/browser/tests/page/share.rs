@@ -42,7 +42,9 @@ fn shared_link_restores_the_run_and_playback_position() {
 fn a_frame_and_a_talk_from_a_story_keep_its_stop() {
     let page = Page::open("#/lab/raft?stop=5");
     page.open_share();
-    for (tab, route) in [("tab:Embed", "/embed/lab/raft?stop=5"), ("tab:Present", "stop=5&theme=projector")] {
+    for (tab, route) in
+        [("tab:Embed", "/embed/lab/raft?stop=5"), ("tab:Present", "stop=5&theme=projector")]
+    {
         page.click(tab);
         page.wait_until(route, &format!("{SHARE_TEXT_JS}.includes('{route}')"));
     }

@@ -198,7 +198,10 @@ fn actions_survive_a_reload_without_adding_history_entries() {
     page.wait_until("the new run", "location.hash.includes('k4@')");
     page.reload();
     page.wait_for_action("crash n4");
-    assert_eq!(page.eval("document.querySelector('[data-chip]').ariaLabel.includes('scenario')"), false);
+    assert_eq!(
+        page.eval("document.querySelector('[data-chip]').ariaLabel.includes('scenario')"),
+        false
+    );
     page.choose_menu_item("Experiments", "First run…");
     page.wait_until("the earlier run", "!location.hash.includes('k4@')");
 

@@ -129,7 +129,10 @@ fn the_form_gives_a_link_only_for_a_valid_text_and_leaves_out_its_solution() {
     let page = Page::open("#/grade");
     page.set_value("Task", "own");
 
-    page.set_value("Lesson or challenge text", &text.replacen("\nsolution", "\nsolution explode", 1));
+    page.set_value(
+        "Lesson or challenge text",
+        &text.replacen("\nsolution", "\nsolution explode", 1),
+    );
     page.wait_for_text(&format!("line {}, column", solution + 1));
     assert_eq!(page.eval(&format!("!!{link}")), false);
 

@@ -21,7 +21,7 @@ fn write_submission(text: &str, plan: &str, cause: usize, was_shown: bool) -> St
 
 fn grade_submission(submission: &str) -> Row {
     let mut grading = Grading::default();
-    grading.add("outage.txt", example_text());
+    grading.add_lesson(example_text());
     grading.add("ada.txt", submission);
     while grading.advance(ALL) {}
     grading.rows().remove(0)
