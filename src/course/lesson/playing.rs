@@ -49,7 +49,7 @@ pub struct LessonPlayer {
     shown: Work,
     /// Whether the summary is shown in place of the last card.
     shows_ending: bool,
-    /// The position and the time of the run on display, unless it is at its end.
+    /// The position and the time of the run on display, unless the card opens there anyway.
     playhead: Option<(StepIndex, Time)>,
     /// Whether the learner's first answer to each question was correct, by card index.
     first_answer_results: BTreeMap<usize, bool>,

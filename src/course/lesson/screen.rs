@@ -29,7 +29,7 @@ pub struct Screen {
     pub shown: Work,
     /// Number of hints revealed on the current card.
     pub hints: usize,
-    /// The position and the time of the current card's run, unless it is at its end.
+    /// The position and the time of the current card's run, unless the card opens there anyway.
     pub playhead: Option<(StepIndex, Time)>,
     /// The only cards that are visited while the learner tries missed questions again.
     pub review: Option<Vec<usize>>,

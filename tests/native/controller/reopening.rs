@@ -126,7 +126,7 @@ fn assert_reopens_as_left<P: Page>(text: &str, cases: u32) {
         }
         Ok(())
     });
-    result.unwrap_or_else(|why| panic!("{why}"));
+    result.unwrap_or_else(|why| panic!("{why:?}"));
 }
 
 // ---- lessons, challenges, programs and designs ----

@@ -29,6 +29,8 @@ fn graded(files: &[(&str, &str)]) -> Vec<Row> {
     files
         .iter()
         .flat_map(|(path, author)| grade_files(&[(path, submission_by(author).as_bytes())]))
+        // The note about the task's earlier text would hide those about the author.
+        .map(|row| Row { note: String::new(), ..row })
         .collect()
 }
 

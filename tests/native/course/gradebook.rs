@@ -100,6 +100,7 @@ fn missing_and_unlisted_students_are_reported_for_every_roster_format() {
         "ID\tStudent\tSection\n101\tMuller, Zoe\tA\n5\tAnn Away\tA\n102.0\tLi Lei\tA\n```\n",
     ] {
         let mut rows = grade_fixtures(&["canvas.zip"]);
+        rows.iter_mut().for_each(|row| row.note.clear());
         ClassList::read(list.as_bytes()).unwrap().note_unlisted_students(&mut rows);
         let noted: Vec<_> = rows
             .iter()

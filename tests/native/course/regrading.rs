@@ -33,7 +33,7 @@ fn a_smaller_window_no_longer_solves_four_of_five_but_keeps_its_earlier_mark() {
     let lesson = LessonRef::new(Some("four-of-five"), text_of("four-of-five").unwrap());
     let today = earlier.replace("c4cf79ba", &lesson.sum);
 
-    let points = |submission: &str| graded(&[submission]).rows()[0].replay_points.unwrap().got;
+    let points = |submission: &str| graded(&[submission]).rows()[0].points.map_or(0, |it| it.got);
     assert_eq!((points(earlier), points(&today)), (6, 0));
 }
 

@@ -1,12 +1,21 @@
-//! A setting that is changed just before it first matters must work as if it had been set from the start.
+//! A mechanism that is switched on during a run must not take longer to act, the longer it was off.
+
+use std::collections::BTreeMap;
 
 use faultline::labs::{ALL, Setup};
 use faultline::play::{Limits, Script, watch_script};
-use faultline::sim::{Cause, Input, Step, Time};
-use faultline_kit::{Param, Run};
+use faultline::sim::{Cause, Input, Span, Step, Time};
+use faultline_kit::Run;
 
-/// Number of steps that are compared before the change, and after it.
-const STEPS: usize = 2_500;
+/// The two times at which a setting is changed.
+const EARLY: Time = Time(3_000_000);
+const LATE: Time = Time(15_000_000);
+
+/// How long a run is watched after a change.
+const WATCHED: Span = Span(16_000_000);
+
+/// Maximum number of steps in a run.
+const STEPS_MAX: usize = 80_000;
 
 /// A run that applies a scenario's inputs at their times.
 struct Playback<'a> {
@@ -35,88 +44,86 @@ impl Iterator for Playback<'_> {
     }
 }
 
-/// Returns whether the nodes act alike in two steps. Their reasons and views may name the setting.
-fn act_alike(one: &Step, other: &Step) -> bool {
-    (one.time, one.node, &one.sent, &one.timers, &one.picks)
-        == (other.time, other.node, &other.sent, &other.timers, &other.picks)
-        && one.fired.iter().map(|it| it.rule).eq(other.fired.iter().map(|it| it.rule))
-}
-
-/// Describes the first step in which a late change of `param` to `value` shows that it was late.
-fn difference(
+/// Returns how long after `since` each rule first fires. Returns `None` if the run is invalid or too busy.
+fn delays(
     setup: &Setup,
     inputs: &[(Time, Input)],
-    param: &Param,
+    since: Time,
+) -> Option<BTreeMap<&'static str, Span>> {
+    let mut steps = Playback::start(setup, inputs)?.take(STEPS_MAX);
+    let mut delays = BTreeMap::new();
+    loop {
+        let step = steps.next()?;
+        if step.time > since + WATCHED {
+            return Some(delays);
+        }
+        for firing in step.fired.iter().filter(|_| step.time > since) {
+            delays.entry(firing.rule).or_insert(step.time.since(since));
+        }
+    }
+}
+
+/// Returns the inputs of a scenario that precede both changes.
+fn early_inputs(script: &Script) -> Vec<(Time, Input)> {
+    let mut inputs = Vec::new();
+    let limits = Limits { steps: STEPS_MAX as u64, ..Limits::default() };
+    watch_script(script, limits, &mut |step, _| {
+        if let Cause::Input { input, .. } = &step.cause {
+            inputs.push((step.time, input.clone()));
+        }
+    })
+    .unwrap();
+
+    inputs.retain(|(time, _)| *time < EARLY);
+    inputs
+}
+
+/// Returns how long a change of a setting takes to show, when it is made early and late. Returns `None` if the change
+/// shows in no rule of its own, or if the run is still changing by itself.
+fn times_to_act(
+    setup: &Setup,
+    inputs: &[(Time, Input)],
+    name: &str,
     value: u64,
-) -> Option<String> {
+) -> Option<(Span, Span)> {
+    let usual = delays(setup, inputs, LATE)?;
     let mut chosen = setup.clone();
-    chosen.set_param(param.name, value).ok()?;
-    let start = || Playback::start(&chosen, inputs).zip(Playback::start(setup, inputs));
+    chosen.set_param(name, value).ok()?;
 
-    let (early, late) = start()?;
-    let alike = early.zip(late).take(STEPS).position(|(one, other)| !act_alike(&one, &other))?;
-
-    // Both runs get the input, so that their steps keep the same numbers.
-    let (mut early, mut late) = start()?;
-    for playback in [&mut early, &mut late] {
-        playback.take(alike).for_each(drop);
-        playback.run.apply(&Input::Set(param.name.into(), value)).ok()?;
+    let mut own = delays(&chosen, inputs, LATE)?;
+    own.retain(|rule, delay| !usual.contains_key(rule) && *delay < Span::from_secs(1));
+    if own.is_empty() || delays(setup, inputs, EARLY)?.keys().ne(usual.keys()) {
+        return None;
     }
 
-    let (n, (one, other)) =
-        early.zip(late).take(STEPS).enumerate().find(|(_, (one, other))| !act_alike(one, other))?;
-    Some(format!(
-        "{}={value}, set at {alike} +{n}: {} {:?} {:?} {:?} became {:?} {:?}",
-        param.name,
-        one.time,
-        one.node,
-        one.fired.iter().map(|it| it.rule).collect::<Vec<_>>(),
-        one.timers.iter().map(|it| &it.name).collect::<Vec<_>>(),
-        other.fired.iter().map(|it| it.rule).collect::<Vec<_>>(),
-        other.timers.iter().map(|it| &it.name).collect::<Vec<_>>()
-    ))
-}
-
-/// Returns each of a setting's choices, or a smaller and a greater number.
-fn other_values(param: &Param, usual: u64) -> Vec<u64> {
-    let (least, greatest) = param.range;
-    let mut values = match param.choices {
-        [] => vec![(usual / 3).max(least), (3 * usual).max(greatest.min(100) / 3).min(greatest)],
-        _ => (least..=greatest).collect(),
+    let time_to_act = |time: Time| {
+        let inputs = [inputs, &[(time, Input::Set(name.into(), value))]].concat();
+        let delays = delays(setup, &inputs, time)?;
+        own.keys().map(|rule| *delays.get(rule).unwrap_or(&WATCHED)).min()
     };
-    values.retain(|value| *value != usual);
-    values
+    time_to_act(EARLY).zip(time_to_act(LATE))
 }
 
+/// Each scenario chooses the settings that matter in it. The test takes each away, and sets it again during the run.
 #[test]
-fn a_setting_that_is_changed_before_it_matters_works_as_from_the_start() {
-    for lab in ALL {
-        if std::env::var("LABS").is_ok_and(|it| !it.contains(lab.id)) {
-            continue;
-        }
-        let mut found = std::collections::BTreeSet::new();
-        for scenario in lab.scenarios.iter().step_by(lab.scenarios.len().div_ceil(6)) {
-            let script: Script = scenario.script.parse().unwrap();
-            let mut inputs = Vec::new();
-            let limits = Limits { steps: 2 * STEPS as u64, ..Limits::default() };
-            watch_script(&script, limits, &mut |step, _| {
-                if let Cause::Input { input, .. } = &step.cause {
-                    inputs.push((step.time, input.clone()));
-                }
-            })
-            .unwrap();
+fn a_mechanism_that_is_switched_on_late_acts_as_soon_as_one_that_is_switched_on_early() {
+    let mut slow = Vec::new();
+    for scenario in ALL.iter().flat_map(|lab| lab.scenarios) {
+        let script: Script = scenario.script.parse().unwrap();
+        let lab = script.setup.lab();
+        for param in lab.params.iter().filter(|it| it.live && !it.choices.is_empty()) {
+            let value = script.setup.param(param.name);
+            let mut without = script.setup.clone();
+            if value == param.default || without.set_param(param.name, param.default).is_err() {
+                continue;
+            }
 
-            for param in lab.params.iter().filter(|it| it.live && !it.is_network_switch()) {
-                for value in other_values(param, script.setup.param(param.name)) {
-                    if found.contains(&(param.name, value)) {
-                        continue;
-                    }
-                    if let Some(it) = difference(&script.setup, &inputs, param, value) {
-                        found.insert((param.name, value));
-                        println!("{}/{} {it}", lab.id, scenario.id);
-                    }
-                }
+            let times = times_to_act(&without, &early_inputs(&script), param.name, value);
+            if let Some((early, late)) = times.filter(|it| it.1 > it.0 + Span::from_secs(5)) {
+                slow.push(format!("{}/{} {}: {early}, {late}", lab.id, scenario.id, param.name));
             }
         }
     }
+
+    assert!(slow.is_empty(), "{}", slow.join("\n"));
 }

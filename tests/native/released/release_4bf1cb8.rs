@@ -24,6 +24,7 @@ fn v0_1_links_replay_identically_without_warnings() {
     let mut labs = Vec::new();
     let mut compressed = 0;
     let mut compared = 0;
+    let mut changed = Vec::new();
     for row in table.lines().skip(1) {
         let (address, digests) = row.split_once('\t').expect("a row has two cells");
         let hash = place(&format!("https://example.org/faultline/#{address}"))
@@ -52,9 +53,12 @@ fn v0_1_links_replay_identically_without_warnings() {
         };
 
         let expected: Vec<_> = digests.split(' ').map(expected_digest).collect();
-        assert_eq!(given, expected.join(" "), "{address}");
+        if given != expected.join(" ") {
+            changed.push(format!("{digests}\t{given}\t{address}"));
+        }
     }
 
+    assert!(changed.is_empty(), "{}", changed.join("\n"));
     assert!(ALL.len() >= 13 && compressed >= 13 && compared > 13, "{compressed}, {compared}");
     let released = "bully raft breaker retry bulkhead shed toggle heartbeat health swim phi detectors supervisor";
     assert!(released.split(' ').all(|lab| labs.iter().any(|known| known == lab)));

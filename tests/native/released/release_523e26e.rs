@@ -104,7 +104,7 @@ fn current_lessons_recognize_the_texts_of_the_release() {
 fn released_submissions_get_the_same_marks() {
     let mut grade = Command::new(env!("CARGO_BIN_EXE_faultline"));
     let output = grade
-        .arg("grade")
+        .args(["grade", "--lesson", "submissions/two-left-lesson.txt"])
         .args(list_release_files("submissions"))
         .current_dir(RELEASE_DATA_DIR)
         .output()

@@ -386,6 +386,11 @@ impl Attempt {
         })
     }
 
+    /// Returns whether the run is shown at a later time than the task's beginning.
+    pub(crate) fn has_advanced(&self, session: &Session) -> bool {
+        session.clock() > self.initial_run.now()
+    }
+
     fn time_limit(&self) -> Option<Time> {
         self.task.time.map(|limit| self.initial_run.now() + limit)
     }
@@ -441,7 +446,7 @@ impl Attempt {
             (is_tracked && !is_program)
                 .then(|| missed_goal_reason(session, &goal.proof, status, judged_at))
         });
-        Some(MissedGoal { goal: goal.text.clone(), event, reason })
+        Some(MissedGoal { goal: goal.text.clone(), event: event.filter(|_| is_tracked), reason })
     }
 
     /// Returns the learner's actions as solution steps.

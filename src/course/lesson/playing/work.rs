@@ -92,21 +92,23 @@ impl LessonPlayer {
             return;
         }
 
-        let is_rewound = (session.position(), session.clock()) != session.end();
-        self.playhead = is_rewound.then(|| (session.position(), session.clock()));
-        if self.task().is_none() {
-            return;
+        let mut is_moved = (session.position(), session.clock()) != session.end();
+        if self.task().is_some() {
+            let was_shown = self.is_showing_solution;
+            let was_reached = matches!(self.phase, Phase::GoalsReached(_));
+            let moves = TaskWork::of(session, &self.card.script.setup, was_shown);
+
+            // Only moves record how far the run was played.
+            is_moved |= moves.is_none()
+                && matches!(&self.phase, Phase::Attempting(it) if it.has_advanced(session));
+            self.shown.remove(&self.card_index);
+            if moves.is_some() || was_shown || was_reached {
+                let moves = TaskWork { was_reached, was_shown, ..moves.unwrap_or_default() };
+                self.shown.insert(self.card_index, CardWork::Tried(moves));
+            }
         }
 
-        let was_shown = self.is_showing_solution;
-        let was_reached = matches!(self.phase, Phase::GoalsReached(_));
-        match TaskWork::of(session, &self.card.script.setup, was_shown) {
-            None if !was_shown && !was_reached => self.shown.remove(&self.card_index),
-            moves => {
-                let moves = TaskWork { was_reached, was_shown, ..moves.unwrap_or_default() };
-                self.shown.insert(self.card_index, CardWork::Tried(moves))
-            }
-        };
+        self.playhead = is_moved.then(|| (session.position(), session.clock()));
     }
 
     /// Opens the current card with the answer or the moves with which it was left.

@@ -91,7 +91,7 @@ fn python_errors_include_a_line_number() {
         ("x = [1]\nwhile True:\n    x.extend(x)", "line 3: MemoryError: "),
         ("x = 'a'\nwhile True:\n    x = f'{x}{x}'", "line 3: MemoryError: "),
         ("random.randint(0.15, 0.3)", "line 1: ValueError: non-integer arg 1"),
-        ("try:\n    1 / 0\nexcept Exception as e:\n    [][0]\n    x = 1", "line 4: IndexError"),
+        ("try:\n    1 / 0\nexcept Exception as e:\n    [e][1]\n    x = 1", "line 4: IndexError"),
         ("import math\nmath.log(0)", "line 2: ValueError: "),
         ("from time import (\n  sleep,\n)\n1 / 0", "line 4: ZeroDivisionError"),
         ("time.sleep(1e300)", "none"),

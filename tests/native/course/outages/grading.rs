@@ -53,7 +53,8 @@ fn score_is_computed_by_replaying_the_submission() {
     let honest = write_submission(example_text(), FIXING_ACTION, 0, false);
     assert!(honest.contains(&format!("s] {FIXING_ACTION}\n")), "{honest}");
     let changed = grade_submission(&honest.replace("[action 3 ", "[action 1 "));
-    assert_eq!(points_and_digest_match(&changed), (Some((1, 3)), false), "{}", changed.note);
+    assert_eq!(points_and_digest_match(&changed), (None, false));
+    assert!(changed.note.contains("its replay earns 1 of 3"), "{}", changed.note);
 }
 
 #[test]
