@@ -43,8 +43,14 @@ fn merge_handlers(stmt: &mut StmtTry, temporaries: &TemporaryNames) {
         let mut body = handler.body;
         if let Some(bound) = &handler.name {
             let parts = [store_target(bound), name_expr(&error)];
-            let template = "_0 = _1\ntry: BLOCK0\nfinally: _0 = __DELETED";
-            body = stmts_from_template(handler.range, template, &parts, vec![body]);
+
+            // A further error loses its line in `finally`, unless it is caught first.
+            let further = temporaries.fresh_name();
+            let template = format!(
+                "_0 = _1\ntry: BLOCK0\nexcept __native_BaseException as {further}:\n __caught({further})\n raise\n\
+                 finally: _0 = __DELETED"
+            );
+            body = stmts_from_template(handler.range, &template, &parts, vec![body]);
         }
 
         let class =
