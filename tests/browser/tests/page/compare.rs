@@ -503,7 +503,8 @@ fn the_link_of_a_comparison_opens_its_moment() {
     assert_ne!(moment.0, opening);
 
     page.eval("(navigator.clipboard.writeText = async (text) => { window.copied = text; }, 0)");
-    page.choose_menu_item("Share", "Copy link…");
+    page.click("Share");
+    page.click("Copy a link to this moment");
     page.wait_until("the link", "window.copied");
     let link = page.eval("copied");
 

@@ -65,6 +65,24 @@ fn a_challenge_is_solved_submitted_and_graded() {
 }
 
 #[test]
+fn only_a_lesson_in_its_own_field_is_a_key() {
+    let quiz = include_str!("../../../grading/cases/quiz.txt");
+    let page = Page::open("#/grade");
+    for text in [include_str!("../../../grading/cases/honest-answer.txt"), quiz] {
+        page.set_value("Or paste submissions, one after another", text);
+        page.click("Grade these");
+    }
+    page.wait_for_text("it is a lesson, not a submission");
+    page.wait_for_text("Without a grade: 2.");
+
+    page.click("Or paste your lesson");
+    page.set_value("Your own lesson", quiz);
+    page.click("Use it as the key");
+    page.wait_for_text("Without a grade: 1.");
+    assert_eq!(grade_table_cells(&page)[..3], ["Zoë Müller", "Quiz one", "1 of 1"]);
+}
+
+#[test]
 fn learner_progress_persists_across_reloads_until_deleted() {
     let page = Page::open("#/learn/what-goes-first");
     solve_challenge(&page);
@@ -92,7 +110,7 @@ fn seed_can_be_derived_from_the_learner_name() {
     );
     page.wait_until(
         "the link",
-        "[...document.querySelectorAll('input')].some(it => it.value.endsWith('/learn/nobody-leads?seed=name'))",
+        "[...document.querySelectorAll('input')].some(it => it.value.endsWith('/learn/nobody-leads?seed=name&homework=1'))",
     );
     page.goto("#/learn/nobody-leads?seed=name");
     page.wait_for_text("everybody gets a different run");
