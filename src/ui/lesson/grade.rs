@@ -360,12 +360,10 @@ impl GradingView {
                 }
                 for note in skipped { <p class="soft small">{ note }</p> }
                 { grades_table(&self.rows, &self.grading.times()) }
-                if done == of && mismatch.is_none() {
-                    <GradebookForm
-                        times={self.grading.times()}
-                        graded={Shared::new((self.rows.clone(), class.cloned()))}
-                    />
-                }
+                <GradebookForm
+                    times={self.grading.times()}
+                    graded={(done == of && mismatch.is_none()).then(|| Shared::new((self.rows.clone(), class.cloned())))}
+                />
                 { missed_questions(&self.rows) }
                 <p class="soft small">
                     {

@@ -17,16 +17,18 @@ use crate::widgets::menu::segmented_control;
 
 #[derive(Properties, PartialEq)]
 pub struct GradebookFormProps {
-    /// The graded submissions, and the class list if there is one.
-    pub graded: Shared<(Vec<Row>, Option<ClassList>)>,
+    /// The graded submissions, and the class list if there is one. While there are none, the form is hidden, and keeps
+    /// the teacher's choices.
+    pub graded: Option<Shared<(Vec<Row>, Option<ClassList>)>>,
     /// When each submission was made.
     pub times: Vec<Option<i64>>,
 }
 
 #[component]
 pub fn GradebookForm(GradebookFormProps { graded, times }: &GradebookFormProps) -> Html {
-    let (rows, class) = &**graded;
     let chosen = use_state(GradebookOptions::default);
+    let Some((rows, class)) = graded.as_deref() else { return html! {} };
+
     let titles: BTreeSet<&String> =
         rows.iter().filter(|row| row.replay_points.is_some()).map(|row| &row.task).collect();
     let columns = class.as_ref().map(ClassList::grade_columns).unwrap_or_default();

@@ -116,6 +116,25 @@ fn a_key_that_is_corrected_by_one_character_marks_honest_work() {
 }
 
 #[test]
+fn a_half_corrected_key_gives_no_grade() {
+    let key = case("quiz.txt").replace("right They", "wrong They");
+    let row = grade_by(&key, case("honest-answer.txt")).remove(0);
+    assert_eq!(row.points, None);
+    assert!(row.note.contains("line 5 of your lesson has no right choice"), "{}", row.note);
+}
+
+#[test]
+fn a_wholly_reworded_choice_counts_if_it_is_still_right() {
+    let quiz = case("quiz.txt");
+    let reworded = quiz.replace("They elect a new leader", "An election follows");
+    let reversed = reworded.replace("right An", "wrong An").replace("wrong They", "right They");
+
+    let work = case("honest-answer.txt");
+    let graded = |latest| points(&grade_files_with(&[&quiz, latest], &[("a", work.as_bytes())]));
+    assert_eq!([graded(&reworded), graded(&reversed)], [[Some(1)], [None]]);
+}
+
+#[test]
 fn a_text_that_the_submissions_release_never_had_gives_no_grade() {
     let row = grade_files(&[("work.txt", case("earlier-assignment.txt").as_bytes())]).remove(0);
     assert_eq!((row.points, row.replay_points), (None, Some(Fraction { got: 25, of: 25 })));

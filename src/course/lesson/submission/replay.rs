@@ -51,6 +51,15 @@ impl Key {
         Some(self.answers[card_index].get_or_init(|| in_english(|| answer_key(card, question))))
     }
 
+    /// Returns the line of the first question that has no right choice, if there is one.
+    pub(super) fn unanswerable_line(&self) -> Option<usize> {
+        self.lesson.cards.iter().enumerate().find_map(|(index, card)| {
+            let Prompt::Ask(question) = &card.then else { return None };
+            let answer = self.answer_key_of(index)?.as_ref().ok()?;
+            answer.correct_indexes.is_empty().then_some(question.line)
+        })
+    }
+
     /// Returns the text of a choice and whether it is right. `card_index` identifies the question's card.
     pub fn choice(&self, card_index: usize, choice: usize) -> Option<(&str, bool)> {
         let card_key = self.answer_key_of(card_index)?.as_ref().ok()?;

@@ -78,18 +78,23 @@ pub(super) fn choice_texts(work: &Work, key: &Key) -> Option<Vec<ChoiceText>> {
 }
 
 /// Returns the work with each answer moved to the choice with its text in another version, or `None` if that asks other
-/// questions.
+/// questions. `own_key` is that of the student's text, if it is known.
 pub(super) fn with_revised_choices(
     submission: &Submission,
     work: &Work,
     texts: &[ChoiceText],
     key: &Key,
+    own_key: Option<&Key>,
 ) -> Option<Work> {
     let questions = key.lesson.cards.iter().filter(|it| matches!(it.then, Prompt::Ask(_))).count();
     let mut revised = work.clone();
     let mut texts = texts.iter();
     for (card, choice) in answered_choices(work) {
-        let choice = texts.next()?.find(&offered_choices(key, card), choice)?;
+        // A choice with wholly new words is safe to keep if it is as right or as wrong as before.
+        let is_right = |key: &Key| Some(key.choice(card, choice)?.1);
+        let reworded = || (own_key.and_then(is_right)? == is_right(key)?).then_some(choice);
+
+        let choice = texts.next()?.find(&offered_choices(key, card), choice).or_else(reworded)?;
         revised.insert(card, CardWork::Answered(choice));
     }
 

@@ -80,6 +80,15 @@ fn only_a_lesson_in_its_own_field_is_a_key() {
     page.click("Use it as the key");
     page.wait_for_text("Without a grade: 1.");
     assert_eq!(grade_table_cells(&page)[..3], ["Zoë Müller", "Quiz one", "1 of 1"]);
+
+    // A corrected key keeps the choices for the gradebook.
+    page.set_value("Out of", "20");
+    page.set_value("Your own lesson", &quiz.replace("do?", "do now?"));
+    page.click("Use it as the key");
+    page.wait_for_text("it was marked with your latest key");
+    let out_of = "document.querySelector('[placeholder^=\"The sheet\"]')";
+    page.wait_until("the form", out_of);
+    assert_eq!(page.eval(&format!("{out_of}.value")), "20");
 }
 
 #[test]

@@ -19,7 +19,7 @@ pub(super) const HOW_TO_NAME_A_LESSON: &str =
 const OTHER_ROUND_NOTE: &str =
     "its round has another checksum: it was changed, or made with another version of Faultline";
 pub(super) const UNKNOWN_VERSION_NOTE: &str = "it was made with another version of your lesson: name the file of that version too, before the latest one";
-const UNFIT_NOTE: &str = "it was made with another version of this lesson, whose runs or choices differ from those in your latest file";
+const UNFIT_NOTE: &str = "it was made with another version of this lesson, whose runs or choices differ from those in your latest file, so these points come from the earlier key";
 
 /// A lesson that the teacher has named.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
@@ -203,7 +203,7 @@ fn corrected(submission: &Submission, key: &Rc<Key>, own_key: Option<Rc<Key>>) -
     };
 
     Some(Marking {
-        fitted: with_revised_choices(submission, &work, &texts, key)?,
+        fitted: with_revised_choices(submission, &work, &texts, key, own_key.as_deref())?,
         basis: Basis::Corrected { is_known: own_key.is_some() },
         title: key.lesson.title.clone(),
         key: key.clone(),

@@ -109,7 +109,7 @@ impl Verdict<'_> {
             .then(|| format!("Faultline never had the version {:.20}", submission.version));
         let detail = is_edited.then(|| {
             contradiction.or_else(|| self.difference()).unwrap_or_else(|| {
-                let what = if has_same_digest { "lines give" } else { "actions give" };
+                let what = if has_same_digest { "lines give" } else { "answers and actions give" };
                 format!("its {what} a different digest")
             })
         });
@@ -146,8 +146,16 @@ impl Verdict<'_> {
         Some(why.into())
     }
 
-    /// Returns why the student's text rules out a grade, even if the work is honest.
+    /// Returns why the key or the student's text rules out a grade, even if the work is honest.
     fn doubt(&self) -> Option<String> {
+        if let Basis::Named | Basis::Corrected { .. } = self.marking.basis
+            && let Some(line) = self.marking.key.unanswerable_line()
+        {
+            return Some(format!(
+                "the question in line {line} of your lesson has no right choice: correct it and grade again"
+            ));
+        }
+
         let is_unverified = self.marking.basis == Basis::Corrected { is_known: false }
             && !self.has_same_digest()
             && !self.submission.is_sealed();
