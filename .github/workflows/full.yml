@@ -20,9 +20,6 @@ jobs:
     timeout-minutes: 360
     steps:
       - uses: actions/checkout@v6
-        with:
-          # The part `api` compares with the commits of the releases.
-          fetch-depth: 0
       - run: apt-get update && apt-get install -y --no-install-recommends python3-venv
       - name: Run one part
         run: |

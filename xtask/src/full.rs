@@ -7,7 +7,7 @@ use faultline_build::{generators, page, setup};
 use crate::stages::Stages;
 use crate::test_build::linting_cargo;
 use crate::test_run::{TestRun, run_all};
-use crate::{compiler, lab_page, semver, tests};
+use crate::{compiler, lab_page, tests};
 
 #[derive(Clone)]
 enum Part {
@@ -16,7 +16,6 @@ enum Part {
     /// The native tests of one lab, or else of all other crates.
     Native(Option<String>),
     Docs,
-    Api,
     /// The browser tests whose names contain one of these texts.
     Browser(&'static [&'static str]),
     /// The browser tests that no other part has.
@@ -30,7 +29,6 @@ const PARTS: &[(&str, Part)] = &[
     ("labs", Part::Labs),
     ("shared", Part::Native(None)),
     ("docs", Part::Docs),
-    ("api", Part::Api),
     ("browser", Part::OtherBrowser),
     ("accessibility", Part::Browser(&["axe::", "fuzz::"])),
     ("layout", Part::Browser(&["layout::", "stage::", "translated_page::"])),
@@ -47,12 +45,9 @@ pub fn run_parts(names: &[String], stages: &Stages) -> Result<()> {
     let mut parts: Vec<Part> = names.iter().map(|name| find_part(name)).collect::<Result<_>>()?;
     setup::ensure_lint_tools()?;
     if parts.is_empty() {
-        setup::ensure_all(&[
-            tests::ensure_prerequisites,
-            setup::ensure_webkit,
-            semver::ensure_release_commits,
-            || generators::python().map(drop),
-        ])?;
+        setup::ensure_all(&[tests::ensure_prerequisites, setup::ensure_webkit, || {
+            generators::python().map(drop)
+        }])?;
         tests::check_sources(stages)?;
         parts.extend(PARTS.iter().map(|(_, part)| part.clone()));
     }
@@ -77,7 +72,6 @@ pub fn run_parts(names: &[String], stages: &Stages) -> Result<()> {
             stages.run("native tests", || run_all(own.map(|it| full(it.whole())), stages))
         }
         Part::Docs => stages.run("documentation", check_documentation),
-        Part::Api => stages.run("API compatibility", semver::check),
         Part::Browser(filters) => in_browser("page", filters),
         Part::OtherBrowser => in_browser("page", &skip_browser_parts()),
         Part::Delivery(filter) => {

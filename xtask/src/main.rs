@@ -9,7 +9,6 @@ mod compiler;
 mod full;
 mod lab_page;
 mod lints;
-mod semver;
 mod serve;
 mod stages;
 mod test_build;

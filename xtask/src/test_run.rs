@@ -16,7 +16,7 @@ pub struct TestProgram {
     pub folder: PathBuf,
     pub name: String,
     pub file: PathBuf,
-    /// Whether `cargo test` runs it without being asked to. Browser tests and released labs are not run.
+    /// Whether `cargo test` runs it without being asked to. Browser tests are not run.
     pub is_native: bool,
 }
 

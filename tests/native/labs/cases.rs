@@ -100,7 +100,8 @@ fn released_cases_still_run_and_keep_their_sections() {
         let headings = |text: &str| {
             text.lines().filter(|it| it.starts_with("--- ")).map(String::from).collect::<Vec<_>>()
         };
-        let vocabulary = Vocabulary::of(folder);
+        let vocabulary =
+            Vocabulary::of(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src/labs/request"));
         for (file, released) in cases {
             let today = with_actual_results(&released, &vocabulary);
             assert_eq!(

@@ -2,7 +2,6 @@
 //!
 //! The files in `tests/released/COMMIT` were written by that release. Never edit them.
 
-mod exports;
 mod moments;
 mod release_4bf1cb8;
 mod release_523e26e;

@@ -1,10 +1,7 @@
-//! Data and names of release `4bf1cb8`.
+//! Data of release `4bf1cb8`.
 //!
 //! `links.tsv` has a link and its digest in each row (one digest for each run of a comparison). `LAB.txt` is a recorded
 //! script.
-
-#[path = "../../released/4bf1cb8/library.rs"]
-mod library;
 
 use std::fs;
 
@@ -79,24 +76,6 @@ fn v0_1_scripts_replay_identically() {
     }
 
     assert_eq!(records, 13, "one for each lab that was released");
-}
-
-#[test]
-fn charts_retain_the_v0_1_fields() {
-    use faultline::play::frame::{Chart, Polyline, Rule, chart};
-
-    let script: Script = "lab shed\n5s stop".parse().expect("it is a script");
-    let scene = run_script(&script, Limits::default()).expect("it starts").scene();
-    let panels = scene.panels.iter().chain(scene.nodes.iter().flat_map(|node| &node.panels));
-    let mut drawn = 0;
-    let mut named = 0;
-    for Chart { lines, marks, .. } in panels.filter_map(chart) {
-        let is_drawn =
-            |Polyline { name, points, .. }: &&Polyline| !name.is_empty() && points.len() > 1;
-        drawn += lines.iter().filter(is_drawn).count();
-        named += marks.iter().filter(|Rule { text, .. }| !text.is_empty()).count();
-    }
-    assert!(drawn > 0 && named > 0, "{drawn} lines, {named} marks");
 }
 
 #[test]

@@ -1,3 +1,0 @@
-//! The `Rule` enum, generated from `rules.txt`.
-
-faultline_kit::rules!(Rule in "protocol");
