@@ -2,24 +2,8 @@
 //!
 //! Each lab is a crate that exports one [`Lab`]. To add one, follow [`docs::adding_a_lab`](crate::docs::adding_a_lab).
 
-use faultline_kit::catalogue::Catalogue;
-
-#[doc(hidden)]
-pub use crate::compat::brief;
-#[doc(inline)]
-pub use crate::compat::kit;
-#[doc(hidden)]
-pub use crate::compat::kit::{detection, path};
-#[doc(hidden)]
-pub use faultline_kit::Definition as Claim;
-pub use faultline_kit::{
-    BREAKS, DOWN, Definition, Formula, Lab, LabTopic, Listing, PROGRAM_PLACE, Param, Recipients,
-    RuleText, Rulebook, Run, Running, SWITCH, Scenario, Setup, Study, Variant, VariantKind,
-    Witness, check_live_param, run_until, say_why,
-};
-pub use faultline_play_core::analysis::compare::pairs::{
-    Aspect, Measure, PAIRS, Pair, Story, find_pair,
-};
+use faultline_kit::catalogue::{Catalogue, Listed};
+use faultline_kit::{Lab, Listing};
 
 pub use faultline_breaker as breaker;
 pub use faultline_bulkhead as bulkhead;
@@ -72,7 +56,7 @@ macro_rules! tables {
         /// Every lab, in course order.
         pub static ALL: &[&Lab] = &[$(&$lab::LAB),*];
 
-        pub(crate) static CATALOGUE: Catalogue = faultline_kit::catalogue!($($lab::LAB),*);
+        static CATALOGUE: Catalogue = faultline_kit::catalogue!($($lab::LAB),*);
     };
 }
 
@@ -84,6 +68,12 @@ faultline_kit::register_catalogue!(CATALOGUE);
 
 /// The catalogue entry of every lab, in course order.
 pub static LISTING: &[Listing] = CATALOGUE.listing;
+
+/// Every lesson, in course order.
+pub static LESSONS: &[Listed] = CATALOGUE.lessons;
+
+/// Every challenge, in course order.
+pub static CHALLENGES: &[Listed] = CATALOGUE.challenges;
 
 /// Returns the lab with this id.
 pub fn find(id: &str) -> Option<&'static Lab> {

@@ -1,7 +1,7 @@
 //! Faultline: break distributed systems and watch them recover.
 //!
 //! Real state machines run in a deterministic simulation that can be stepped, rewound, forked and saved as a few
-//! lines of text. This crate combines the workspace's libraries with the catalogue of all labs.
+//! lines of text. This crate is the catalogue of all labs, and re-exports the workspace's main crates.
 //!
 //! ```
 //! use faultline::play::{Limits, Script, run_script};
@@ -15,34 +15,15 @@
 //! Start with [`sim`]: a [`sim::Protocol`] goes in, and [`sim::Step`]s come out. Then read the smallest lab,
 //! [`labs::request`], and [`play::Session`], which moves through time. [`docs`] has the developer's manual.
 
-#[macro_use]
-mod compat;
 #[path = "catalogue.rs"]
 pub mod labs;
 
-#[doc(inline)]
-pub use compat::{draw, play, sim};
-
-#[cfg(not(target_arch = "wasm32"))]
-pub mod cli {
-    //! The command line.
-
-    export! { [faultline_cli]
-        items run;
-        /// `faultline serve`.
-        module serve { items ServeArgs open; }
-        /// A static file server for localhost, with a strict Content Security Policy.
-        module server { items Files POLICY Server Site; }
-    }
-
-    /// The files of the built web page. The list is empty if this binary was built without the page: see `build.rs`.
-    static PAGE: server::Files = include!(concat!(env!("OUT_DIR"), "/page.rs"));
-
-    /// Runs the command given by the program's arguments.
-    pub fn main() -> std::process::ExitCode {
-        run(PAGE)
-    }
-}
+pub use faultline_course as course;
+pub use faultline_draw as draw;
+pub use faultline_kit as kit;
+pub use faultline_picture as picture;
+pub use faultline_play_core as play;
+pub use faultline_sim as sim;
 
 /// The developer's manual.
 pub mod docs {

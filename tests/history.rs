@@ -9,9 +9,9 @@ mod counting;
 mod faults;
 
 use faultline::labs;
-use faultline::play::bench::{LAB, LONG_RUN, long_session};
-use faultline::sim::{Input, Span, Time};
 use faultline_kit::Run;
+use faultline_play_core::diagnostics::bench::{LAB, LONG_RUN, long_session};
+use faultline_sim::{Input, Span, Time};
 use faultline_testkit::effort;
 
 /// Maximum number of steps after a repair, as a multiple of the steps without the fault. It exceeds 1 because some

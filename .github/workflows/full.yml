@@ -13,7 +13,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [labs, shared, docs, api, browser, accessibility, layout, lessons, challenges, generators, serve, install, archive]
+        part: [labs, shared, docs, browser, accessibility, layout, lessons, challenges, generators, serve, install, archive]
     runs-on: ubuntu-latest
     # As root on Debian, the test command installs the browsers itself.
     container: rust:1.95-bookworm

@@ -3,10 +3,10 @@
 use std::hint::black_box;
 use std::time::Instant;
 
-use faultline::labs::{Lab, Setup};
-use faultline::play::search::{Attack, attack};
-use faultline::play::{Halt, Session};
-use faultline::sim::{Input, Span, Time};
+use faultline_kit::{Lab, Setup};
+use faultline_play_core::analysis::search::{Attack, attack};
+use faultline_play_core::{Halt, Session};
+use faultline_sim::{Input, Span, Time};
 
 use crate::counting;
 use crate::faults::{self, Fault, advance_to};

@@ -2,11 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use faultline::labs::{Lab, Setup};
-use faultline::play::search::healing;
-use faultline::sim::{Input, Latency, LinkSettings, NodeId, Ppm, Span, Time};
-use faultline_kit::{Definition, Placeholder, Run};
+use faultline_kit::{Definition, Lab, Placeholder, Run, Setup};
+use faultline_play_core::analysis::search::healing;
 use faultline_play_core::explain::headline::suggested_actions;
+use faultline_sim::{Input, Latency, LinkSettings, NodeId, Ppm, Span, Time};
 
 /// The delay of a slow node or disk.
 const SLOWDOWN: Span = Span::from_ms(300);

@@ -5,7 +5,7 @@ use std::io::{self, Write};
 use std::time::Instant;
 
 use faultline_draw::slides::stage_elements;
-use faultline_draw::stage::{picture, picture_with_names, svg};
+use faultline_picture::{picture, picture_with_names, svg};
 use faultline_play_core::Session;
 use faultline_play_core::explain::headline::{CheckedHeadline, suggested_actions};
 use faultline_sim::{Span, Time};

@@ -10,7 +10,7 @@ use faultline_sim::{Condition, Look, NodeCaption, Scene, Value, language, tr};
 
 use crate::card::{DataMiniature, NodeCard};
 use crate::ring::{Detail, Point, Ring, Seat, Side};
-use crate::stage::{Anchor, Paint, text_metrics};
+use faultline_picture::{Anchor, Paint, text_metrics};
 
 /// The size to which a translated caption may shrink.
 const FONT_SIZE_MIN: f64 = 12.0;

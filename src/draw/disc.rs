@@ -6,9 +6,9 @@ use faultline_sim::view::SceneNode;
 use faultline_sim::{Condition, Look, Scene};
 
 use crate::caption::term_label;
-use crate::stage::text_metrics;
 use crate::{CaptionLine, Detail, LABEL_FONT_SIZE, Label, NodeCard, Rect, Ring, Seat};
 use crate::{caption_with_names, label_of_node};
+use faultline_picture::text_metrics;
 
 /// Minimum radius at which the crown or the votes fit next to a node's name, at the default text size.
 const MIN_RADIUS_FOR_INNER_ICONS: f64 = 21.0;

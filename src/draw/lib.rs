@@ -5,8 +5,7 @@
 //!
 //! | item | draws |
 //! |---|---|
-//! | [`stage`] | a lab's own picture |
-//! | [`Ring`] | the nodes of a lab that has no such picture |
+//! | [`Ring`] | the nodes of a lab that has no picture of its own |
 //! | [`Diagram`], [`sequence`] | messages over time |
 //! | [`Chart`] | panels with axes |
 //! | [`svg`], [`slides`], [`worksheet`] | exports for slides and paper |
@@ -44,13 +43,11 @@ pub mod logs;
 pub mod moves;
 mod panel_summary;
 mod pills;
-pub mod preview;
 pub mod qr;
 mod reader;
 mod ring;
 pub mod sequence;
 pub mod slides;
-pub mod stage;
 pub mod svg;
 pub mod timeline;
 mod traffic;

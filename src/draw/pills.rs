@@ -40,7 +40,7 @@ pub fn pill_rect(at: Point, half: f64, unit: f64) -> Rect {
 
 /// Returns half the width of a pill with this text.
 pub fn pill_half(text: &str) -> f64 {
-    match crate::stage::text_metrics::columns(text) {
+    match faultline_picture::text_metrics::columns(text) {
         0..=2 => 13.5,
         3 => 17.0,
         4 => 21.0,

@@ -12,8 +12,8 @@ use super::disc::fixed_label_areas;
 use super::link_labels::link_notes;
 use super::pills::{Pill, place_pills_with_backlogs};
 use super::ring::{Point, Rect, Ring, Seat, message_path};
-use super::stage::text_metrics;
 use faultline_picture::is_queued;
+use faultline_picture::text_metrics;
 use faultline_play_core::explain::labels;
 use faultline_play_core::explain::words::{SceneExt, format_kind, format_span, initials};
 

@@ -63,7 +63,7 @@ pub mod share;
 #[cfg(test)]
 mod testing;
 
-pub use faultline_rulebook::{listing, sources};
+pub use faultline_rulebook::listing;
 pub use script::run::{Limits, Outcome, run_script, watch_script};
 pub use script::runner::{FIRINGS_MAX, Problem, ProblemKind};
 pub use script::{Script, ScriptError};

@@ -25,7 +25,6 @@ pub mod listing;
 pub mod reasons;
 #[doc(hidden)]
 pub mod sentences;
-pub mod sources;
 
 const EXPECTED_KEYS: &str = "expected `[rule]`, `cite:`, `code:`, `why:`, `say:`, `moment:`, `routine:`, `because:` or indented code";
 

@@ -3,10 +3,12 @@
 use std::any::Any;
 
 use faultline_course::lesson::Spotlight;
-use faultline_draw::stage::{Key, Mark, MarkShape, Picture, Sign, fit_to_area_with_names};
 use faultline_kit::Lab;
-use faultline_picture::{Rect, Subject, subject_of};
+use faultline_picture::{
+    Mark, MarkShape, Picture, Rect, Subject, fit_to_area_with_names, subject_of,
+};
 use faultline_play_core::{STEPS_PER_MOVE_MAX, Script, Session};
+use faultline_sim::stage::{Key, Sign};
 use faultline_sim::{NodeId, Scene};
 
 use crate::ring_marks;

@@ -8,8 +8,8 @@ use yew::LocalServerRenderer;
 use yew::prelude::{Callback, Html, Properties, component, html};
 
 use faultline_draw::slides;
-use faultline_draw::stage::{Paint, fit_to_area, svg};
 use faultline_kit::{Lab, catalogue};
+use faultline_picture::{Paint, fit_to_area, svg};
 use faultline_play_core::explain::headline::CheckedHeadline;
 use faultline_play_core::explain::story::Story;
 use faultline_sim::Scene;

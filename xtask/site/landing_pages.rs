@@ -9,14 +9,15 @@
 //! | `lab/NAME/preview.png` | the image in a link preview |
 
 use anyhow::{Context, Result, anyhow, bail};
-use faultline::draw::slides::{self, Moments, Slide};
-use faultline::draw::stage::text_metrics;
-use faultline::draw::svg::{self, DiagramOptions};
-use faultline::labs::{self, Lab};
-use faultline::play::{Script, Session};
-use faultline::sim::Time;
-use faultline::sim::stage::Priority;
+use faultline::labs;
+use faultline_draw::slides::{self, Moments, Slide};
+use faultline_draw::svg::{self, DiagramOptions};
+use faultline_kit::Lab;
 use faultline_language::markup::{AuthorText, escape_html};
+use faultline_picture::text_metrics;
+use faultline_play_core::{Script, Session};
+use faultline_sim::Time;
+use faultline_sim::stage::Priority;
 use lol_html::html_content::ContentType;
 use lol_html::{RewriteStrSettings, element, rewrite_str};
 use resvg::{tiny_skia, usvg};

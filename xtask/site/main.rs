@@ -160,7 +160,7 @@ fn complete_trunk_build() -> Result<()> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use faultline::labs::kit::VariantKind;
+    use faultline_kit::VariantKind;
     use faultline_rulebook::listing::{self, SourceFile};
     use std::collections::BTreeSet;
 

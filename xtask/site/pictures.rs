@@ -4,12 +4,13 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Result, anyhow};
-use faultline::draw::slides::stage_elements;
-use faultline::labs::{self, Lab};
-use faultline::play::Session;
+use faultline::labs;
 use faultline_build::{font, shell};
+use faultline_draw::slides::stage_elements;
+use faultline_kit::Lab;
 use faultline_language::markup::escape_html;
 use faultline_picture::{Layout, fit_to_area_with_names, svg};
+use faultline_play_core::Session;
 use faultline_play_core::explain::story::{Part, Story};
 
 const HEAD: &str = "<!doctype html><html lang=en><meta charset=utf-8><title>Pictures</title><style>\

@@ -346,7 +346,7 @@ fn series_chart(heading: &str, scale: Scale, lines: &[Line], marks: &[Mark]) -> 
 }
 
 fn text_width(text: &str) -> f64 {
-    crate::stage::text_metrics::columns(text) as f64 * CHAR_WIDTH
+    faultline_picture::text_metrics::columns(text) as f64 * CHAR_WIDTH
 }
 
 /// Places the legend below the chart, where it covers no line.

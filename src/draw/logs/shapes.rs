@@ -8,8 +8,8 @@ use faultline_play_core::explain::words::cropped;
 use faultline_sim::{NodeId, tr};
 
 use super::{COLUMNS_MAX, Cell, LogTable, Logs, Row, ServerState, shortfall_label};
-use crate::stage::{Anchor, Paint, text_metrics};
 use crate::{Point, Rect};
+use faultline_picture::{Anchor, Paint, text_metrics};
 
 /// The least width of an area with large cells.
 const LARGE_TABLE_WIDTH: f64 = 470.0;

@@ -4,7 +4,7 @@ use faultline_play_core::explain::words::SceneExt;
 use faultline_sim::{NodeId, Scene, tr};
 
 use super::{Point, Rect, Ring, message_path};
-use crate::stage::text_metrics;
+use faultline_picture::text_metrics;
 
 /// Maximum number of regions. If a partition has more sides than this, no regions are drawn and each cut link is marked
 /// instead.

@@ -11,8 +11,8 @@ use faultline_sim::{Scene, Step};
 
 use super::shapes::{SvgWriter, TextStyle};
 use super::{HEIGHT, Slide, WIDTH, caption, replace_backticks, ring};
-use crate::stage::{Anchor, picture_with_names, text_metrics};
 use crate::{Point, Rect};
+use faultline_picture::{Anchor, picture_with_names, text_metrics};
 
 /// The areas of a slide. It is 13.33 inches wide, so ten units are six points.
 pub(super) const TITLE: Rect = xywh(36.0, 14.0, 1_528.0, 112.0);

@@ -6,7 +6,6 @@ use std::rc::Rc;
 use super::shapes::{Stroke, SvgWriter, TextStyle, literal_colour};
 use crate::disc::{Content, Disc};
 use crate::logs::{self, Logs, Shape};
-use crate::stage::{Anchor, Paint};
 use crate::{
     FlightPath, LABEL_FONT_SIZE, Point, Rect, Ring, Seat, SingleMessage, label_at, label_rect,
     line, link_notes, loss_label_and_fraction, loss_position, message_path, stage_label, traffic,
@@ -15,6 +14,7 @@ use crate::{
 use faultline_course::lesson::Spotlight;
 use faultline_kit::Lab;
 use faultline_picture::xywh;
+use faultline_picture::{Anchor, Paint};
 use faultline_play_core::explain::words::SceneExt;
 use faultline_sim::view::{Flight, SceneNode};
 use faultline_sim::{Cause, Condition, Look, NodeId, Scene, Step, Time, Topic};

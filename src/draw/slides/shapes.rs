@@ -3,8 +3,8 @@
 
 use std::fmt::{Arguments, Write};
 
-use crate::stage::{Anchor, Box, Mark, MarkShape, Paint, svg};
 use crate::{Point, Rect};
+use faultline_picture::{Anchor, Box, Mark, MarkShape, Paint, svg};
 use faultline_sim::language::markup::escape_html;
 
 /// A stroke: its colour, its width, and its SVG dash array, which is empty for a solid line.

@@ -3,13 +3,13 @@
 use yew::prelude::{Html, MouseEvent, classes, html};
 
 use faultline_controller::join_phrases;
-use faultline_draw::stage::Request;
 use faultline_kit::words::capitalized;
 use faultline_play_core::WhySubject;
 use faultline_play_core::explain::words::SceneExt;
 use faultline_play_core::script::Verb;
 use faultline_play_core::share::embed::options::Action;
 use faultline_sim::language::translate;
+use faultline_sim::stage::Request;
 use faultline_sim::{Condition, Input, LinkSettings, Look, MsgId, NodeId, Ppm, Scene, Span, tr};
 
 use crate::state::{

@@ -13,7 +13,7 @@ use yew::prelude::{Callback, Component, Context, Html, Properties};
 use faultline_controller::{HostMessage, PacedHeadline, Shared};
 use faultline_course::block::Block;
 use faultline_course::figure::Figure;
-use faultline_draw::stage::height_range;
+use faultline_picture::height_range;
 use faultline_play_core::share::embed::Public;
 use faultline_sim::Span;
 

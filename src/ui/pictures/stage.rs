@@ -12,12 +12,12 @@ use yew::prelude::{
 
 use faultline_controller::Shared;
 use faultline_course::lesson::Spotlight;
-use faultline_draw::stage::{ClickAction, Key, Picture, Target};
 use faultline_draw::{Point, Rect};
 use faultline_kit::Lab;
-use faultline_picture::{DrawnLink, point_along};
+use faultline_picture::{DrawnLink, Picture, Target, point_along};
 use faultline_play_core::explain::words::{SceneExt, describe_link, describe_node};
 use faultline_sim::language::translate;
+use faultline_sim::stage::{ClickAction, Key};
 use faultline_sim::{Input, Scene, tr};
 
 use crate::browser;

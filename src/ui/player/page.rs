@@ -5,13 +5,14 @@ use faultline_sim::language::markup::AuthorText;
 use yew::prelude::{Context, Html, MouseEvent, NodeRef, Properties, classes, component, html};
 
 use faultline_course::lesson::Button;
-use faultline_draw::stage::{Priority, SuggestedAction, text_metrics};
 use faultline_kit::{Lab, Param};
+use faultline_picture::text_metrics;
 use faultline_play_core::explain::announce::Level;
 use faultline_play_core::explain::headline::leader;
 use faultline_play_core::explain::story::Story;
 use faultline_play_core::explain::words::format_clock;
 use faultline_sim::language::translate;
+use faultline_sim::stage::{Priority, SuggestedAction};
 use faultline_sim::{Input, Scene, tr};
 
 use crate::diagram::DiagramView;

@@ -3,7 +3,7 @@
 use yew::prelude::{Html, html};
 
 use faultline_course::lesson::Spotlight;
-use faultline_draw::stage::text_metrics;
+use faultline_picture::text_metrics;
 use faultline_play_core::explain::story::{NextMove, Part, Story};
 use faultline_sim::language::markup::AuthorText;
 use faultline_sim::language::{join_sentences, translate};

@@ -7,11 +7,12 @@ use web_sys::Element;
 use yew::prelude::{Callback, NodeRef};
 
 use faultline_controller::{Controller, Shared};
-use faultline_draw::stage::{ClickAction, Picture, fit_to_area_with_names};
 use faultline_draw::{Diagram, DiagramReader, Flow, Ring, streams};
 use faultline_kit::Lab;
+use faultline_picture::{Picture, fit_to_area_with_names};
 use faultline_play_core::Session;
 use faultline_play_core::explain::headline::leader;
+use faultline_sim::stage::ClickAction;
 use faultline_sim::{Cause, Input, NodeId, Scene, Span, Step, StepIndex, Time};
 
 use crate::browser::{self, SizeObserver};

@@ -4,7 +4,7 @@ use yew::prelude::{Html, Properties, component, html};
 
 use faultline_draw::Rect;
 use faultline_draw::logs::{Logs, Shape, describe_row, entries_area, shapes_by_row};
-use faultline_draw::stage::{Anchor, Paint};
+use faultline_picture::{Anchor, Paint};
 use faultline_sim::{NodeId, Scene, tr};
 
 use crate::number::px;

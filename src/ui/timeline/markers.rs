@@ -4,9 +4,9 @@
 use yew::prelude::{Callback, FocusEvent, Html, MouseEvent, PointerEvent, classes, html};
 
 use faultline_controller::{Shared, join_phrases};
-use faultline_draw::stage::text_metrics;
 use faultline_draw::timeline::{ActionEffect, TimeScale, group_overlapping};
 use faultline_kit::Lab;
+use faultline_picture::text_metrics;
 use faultline_play_core::Chip;
 use faultline_play_core::explain::faults::Fault;
 use faultline_play_core::explain::labels;
@@ -18,8 +18,7 @@ use faultline_sim::{Scene, Time, tr};
 use crate::browser;
 use crate::number::px;
 use crate::state::{MarkerMsg, Msg};
-use crate::widgets::Icon;
-use crate::widgets::{filter_map_callback, render_fault_number};
+use crate::widgets::{Icon, filter_map_callback, render_fault_number};
 
 /// Width of an icon-only marker, in pixels at the default text size. `LABEL_PADDING` is the width that a labelled
 /// marker needs in addition to its text.

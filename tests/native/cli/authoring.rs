@@ -2,9 +2,9 @@
 
 use std::path::Path;
 
-use faultline::play::Session;
-use faultline::play::lesson::{self, LessonPlayer};
+use faultline_course::lesson::{self, LessonPlayer};
 use faultline_language::markup::AuthorText;
+use faultline_play_core::Session;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use regex::Regex;

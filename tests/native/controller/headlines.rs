@@ -1,7 +1,7 @@
 //! The headline during playback: a fault is told when it happens, and not again after later news.
 
-use faultline::sim::Time;
 use faultline_controller::{Direction, Edit, PlaybackMsg};
+use faultline_sim::Time;
 use faultline_testkit::effort;
 
 use super::player::{MOVING, Player, STILL};

@@ -2,8 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline::labs::ALL;
-use faultline::play::lesson::{CHALLENGES, LESSONS};
+use faultline::labs::{ALL, CHALLENGES, LESSONS};
 use faultline_controller::{Environment, LessonCommand, LessonHost, PlaybackMsg};
 use faultline_course::course::{Path, lessons_of};
 use faultline_course::lesson::submission::{Key, LessonRef, Replay};

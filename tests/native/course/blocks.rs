@@ -1,16 +1,17 @@
 //! Code blocks of course pages: their options, their errors, and the figures that they describe.
 
 use faultline::labs::{ALL, find};
-use faultline::sim::{Span, Time};
 use faultline_course::block::{self, BLOCK_MAX, Block, Kind, OFFERS_MAX};
 use faultline_course::figure::Figure;
 use faultline_course::lesson;
 use faultline_course::prose::{NAMES_MAX, Prose};
-use faultline_draw::stage::{Key, fit_to_area_with_names, height_range};
+use faultline_picture::{fit_to_area_with_names, height_range};
 use faultline_play_core::Script;
 use faultline_play_core::share::embed::Embed;
 use faultline_play_core::share::embed::generators::{GENERATORS, block_text};
 use faultline_play_core::share::link::{Link, pairs};
+use faultline_sim::stage::Key;
+use faultline_sim::{Span, Time};
 use serde_json::{Value, json};
 
 const MANUAL: &str = include_str!("../../../docs/course_pages.md");

@@ -1,8 +1,8 @@
 //! The goals of the built-in tasks must agree with their words and their pictures.
 
 use faultline::labs::ALL;
-use faultline::play::lesson::{LessonPlayer, read, text_of};
-use faultline::sim::Span;
+use faultline_course::lesson::{LessonPlayer, read, text_of};
+use faultline_sim::Span;
 
 /// Takes one action in a step's task, and returns whether the goals are reached within a minute. The action may have
 /// several inputs.

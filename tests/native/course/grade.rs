@@ -6,15 +6,15 @@ use std::process::{Command, Output};
 use std::rc::Rc;
 
 use faultline::labs::ALL;
-use faultline::play::lesson::submission::{
+use faultline_course::lesson::submission::{
     CardWork, Grading, Key, LessonRef, Replay, Row, Score, TaskWork, TimedAction, Work, find,
     for_name, saved_work, write,
 };
-use faultline::play::lesson::{
+use faultline_course::lesson::{
     Lesson, LessonPlayer, Prompt, SolutionStep, Task, check, read, text_of,
 };
-use faultline::play::script::{Trigger, read_line};
-use faultline::sim::Span;
+use faultline_play_core::script::{Trigger, read_line};
+use faultline_sim::Span;
 
 use super::intake::grade_by;
 
@@ -85,7 +85,7 @@ impl OpenedLesson {
         let acts = steps.iter().map(|deed| {
             time = time + deed.after + Span::from_ms(delay_ms);
             let line = read_line(&format!("0s {}", deed.words), session.lab()).unwrap();
-            let line = faultline::play::script::Line { trigger: Trigger::At(time), ..line };
+            let line = faultline_play_core::script::Line { trigger: Trigger::At(time), ..line };
             TimedAction { line, joined: false }
         });
 

@@ -4,11 +4,11 @@ use std::process::Command;
 use std::rc::Rc;
 
 use faultline::labs::ALL;
-use faultline::play::lesson::submission::{
+use faultline_course::lesson::submission::{
     AttemptPolicy, CardWork, ClassList, Fraction, Key, LessonRef, Replay, Row, Work, gradebook,
     questions, write,
 };
-use faultline::play::lesson::{Prompt, read};
+use faultline_course::lesson::{Prompt, read};
 
 use crate::course::intake::{fixture_path, fixture_text, grade_by, grade_fixtures};
 

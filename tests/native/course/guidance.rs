@@ -1,14 +1,13 @@
 //! Questions cannot be guessed, and lessons give help without giving their answers away.
 
-use faultline::labs::ALL;
-use faultline::play::Session;
-use faultline::play::lesson::paper::{PaperPrompt, PaperQuestion, paper_cards};
-use faultline::play::lesson::submission::{Key, LessonRef, Replay};
-use faultline::play::lesson::{
-    CHALLENGES, GuessingStrategy, LESSONS, Lesson, LessonPlayer, Move, Prompt, check,
-    giveaway_warnings, read, text_of,
+use faultline::labs::{ALL, CHALLENGES, LESSONS};
+use faultline_course::lesson::paper::{PaperPrompt, PaperQuestion, paper_cards};
+use faultline_course::lesson::submission::{Key, LessonRef, Replay};
+use faultline_course::lesson::{
+    GuessingStrategy, Lesson, LessonPlayer, Move, Prompt, check, giveaway_warnings, read, text_of,
 };
-use faultline::sim::{NodeId, Span};
+use faultline_play_core::Session;
+use faultline_sim::{NodeId, Span};
 
 use crate::draw::picture_says;
 
@@ -108,8 +107,8 @@ fn the_page_and_the_worksheet_shuffle_choices_identically() {
             .collect();
 
         assert_eq!(offers, question.choices.iter().map(|it| it.text.clone()).collect::<Vec<_>>());
-        let Prompt::Ask(faultline::play::lesson::Question {
-            offers: faultline::play::lesson::Offers::Choices(written),
+        let Prompt::Ask(faultline_course::lesson::Question {
+            offers: faultline_course::lesson::Offers::Choices(written),
             ..
         }) = &card.then
         else {
@@ -278,7 +277,7 @@ fn selectors_are_accepted_in_place_of_node_ids() {
 }
 
 fn task_solutions(id: &str) -> Vec<(String, Vec<String>)> {
-    let task = |card: faultline::play::lesson::Card| {
+    let task = |card: faultline_course::lesson::Card| {
         let Prompt::Try(task) = card.then else { return None };
         let solution = task.solution.into_iter().map(|step| step.words).collect();
         Some((card.script.setup.lab().id.to_string(), solution))
@@ -312,7 +311,8 @@ fn no_challenge_solution_is_just_the_first_action_button() {
 
 #[test]
 fn programming_assignments_are_listed_under_the_related_lab() {
-    let ids = |lab| faultline::play::course::challenges_of(lab).map(|it| it.id).collect::<Vec<_>>();
+    let ids =
+        |lab| faultline_course::course::challenges_of(lab).map(|it| it.id).collect::<Vec<_>>();
     assert_eq!(ids("raft").last(), Some(&"one-leader-per-term"));
     assert_eq!(ids("workbench"), ["two-winners", "one-crash-too-many"]);
 }
@@ -361,7 +361,7 @@ fn the_result_of_a_task_does_not_depend_on_the_playback_speed() {
 
 #[test]
 fn no_lesson_reveals_the_solution_of_a_challenge() {
-    let repeats = |challenge: &&faultline::play::lesson::Listed| {
+    let repeats = |challenge: &&faultline_course::lesson::Listed| {
         let lessons = LESSONS.iter().filter(|lesson| lesson.lab == challenge.lab);
         let lines: Vec<&str> = lessons.flat_map(|it| text_of(it.id).unwrap().lines()).collect();
         let times_shown = |action: &str| {

@@ -2,12 +2,12 @@
 
 use std::io::{Cursor, Read};
 
-use faultline::labs::ALL;
-use faultline::play::embed::package::{Item, Lessons};
-use faultline::play::lesson::submission::LessonRef;
-use faultline::play::lesson::{
-    CHALLENGES, LESSONS, LessonPlayer, Move, Prompt, SavedState, read, text_of, without_solutions,
+use faultline::labs::{ALL, CHALLENGES, LESSONS};
+use faultline_course::lesson::submission::LessonRef;
+use faultline_course::lesson::{
+    LessonPlayer, Move, Prompt, SavedState, read, text_of, without_solutions,
 };
+use faultline_course::package::{Item, Lessons};
 
 #[test]
 fn homework_keeps_all_lesson_cards_but_omits_solutions() {

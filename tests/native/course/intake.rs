@@ -9,8 +9,8 @@ use std::process::Command;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use faultline::labs::ALL;
-use faultline::play::lesson::submission::{FILE_MAX, Grading, LessonRef, Row, csv, find};
-use faultline::play::lesson::{Offers, Prompt, check, read, warnings};
+use faultline_course::lesson::submission::{FILE_MAX, Grading, LessonRef, Row, csv, find};
+use faultline_course::lesson::{Offers, Prompt, check, read, warnings};
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 use proptest::test_runner::{Config, RngSeed};
@@ -173,7 +173,7 @@ fn many_duplicate_submissions_share_a_group_id_and_truncated_name_list() {
     grading.add("all.txt", &all);
 
     let mut reports = Vec::new();
-    faultline::play::jobs::run(&mut grading, 3, |grading| {
+    faultline_play_core::jobs::run(&mut grading, 3, |grading| {
         reports.push(grading.progress());
         std::ops::ControlFlow::Continue(())
     });

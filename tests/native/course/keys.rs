@@ -2,9 +2,9 @@
 
 use std::process::Command;
 
-use faultline::labs::ALL;
-use faultline::play::lesson::submission::{Fraction, LessonRef, Row};
-use faultline::play::lesson::{CHALLENGES, LESSONS, outline, text_of};
+use faultline::labs::{ALL, CHALLENGES, LESSONS};
+use faultline_course::lesson::submission::{Fraction, LessonRef, Row};
+use faultline_course::lesson::{outline, text_of};
 
 use super::gradebook::quiz_submission;
 use super::intake::{

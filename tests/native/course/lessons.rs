@@ -1,11 +1,11 @@
 //! Plays every lesson to its end, and checks the error messages for invalid lessons.
 
 use faultline::labs::ALL;
-use faultline::play::Session;
+use faultline_play_core::Session;
 
-use faultline::play::lesson::submission::{Key, LessonRef};
-use faultline::play::lesson::*;
-use faultline::sim::Span;
+use faultline_course::lesson::submission::{Key, LessonRef};
+use faultline_course::lesson::*;
+use faultline_sim::Span;
 use faultline_testkit::effort;
 
 fn load_lesson(id: &str) -> Lesson {
@@ -23,7 +23,7 @@ fn every_lesson_matches_its_catalogue_entry() {
     }
 }
 
-fn format_errors(errors: &[faultline::play::ScriptError]) -> String {
+fn format_errors(errors: &[faultline_play_core::ScriptError]) -> String {
     errors.iter().map(|error| format!("{error}\n")).collect()
 }
 

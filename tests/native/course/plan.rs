@@ -2,11 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use faultline::labs::{LISTING, Listing, find};
-use faultline::play::course::*;
-use faultline::play::glossary;
-use faultline::play::lesson::{CHALLENGES, LESSONS};
-use faultline_course::course::{Item, Matches, PATHS, Path, Record, Week, schedule, search};
+use faultline::labs::{CHALLENGES, LESSONS, LISTING, find};
+use faultline_course::course::{Item, Matches, PATHS, Path, Record, Week, schedule, search, *};
+use faultline_kit::Listing;
+use faultline_play_core::explain::glossary;
 
 #[test]
 fn the_course_lists_each_task_once_and_each_section_is_contiguous() {

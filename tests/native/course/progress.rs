@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use faultline::labs::LISTING;
-use faultline::play::course::*;
-use faultline::play::lesson::Listed;
+use faultline_course::course::*;
+use faultline_course::lesson::Listed;
 
 fn task_progress(is_done: bool, step: usize) -> Place {
     Place { is_done, step }

@@ -1,13 +1,12 @@
 //! The reason that a learner gets for a missed goal.
 
-use faultline::labs::ALL;
-use faultline::play::lesson::{CHALLENGES, LESSONS};
-use faultline::sim::{Span, Time};
+use faultline::labs::{ALL, CHALLENGES, LESSONS};
 use faultline_course::lesson::submission::LessonRef;
 use faultline_course::lesson::{
     GoalExplanations, LessonPlayer, Prompt, read, read_with_explanations, text_of,
 };
 use faultline_play_core::explain::headline::CheckedHeadline;
+use faultline_sim::{Span, Time};
 
 const CHALLENGE: &str = "challenge Idle\nlab raft seed=1 load=0\n1s try Stop it.\nallow crash\nlimit 3s\n\
     goal agreed: Somebody leads.\ngoal not agreed for 2s: Nobody leads.\nmissed Three can vote.\nsolution crash n4\n";

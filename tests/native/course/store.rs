@@ -615,7 +615,7 @@ fn work_that_a_release_saved_under_several_names_stays_with_them() {
 fn checksum(text: &str) -> String {
     use std::hash::Hasher;
 
-    let mut digest = faultline::sim::Digest::default();
+    let mut digest = faultline_sim::Digest::default();
     digest.write(text.as_bytes());
     digest.text()
 }

@@ -6,12 +6,12 @@ use std::process::Command;
 use std::rc::Rc;
 
 use faultline::labs::ALL;
-use faultline::play::lesson::submission::{
+use faultline_course::lesson::submission::{
     CardWork, Key, LessonRef, Replay, TaskWork, Work, for_name, write,
 };
-use faultline::play::lesson::{LessonPlayer, Prompt, read, text_of, without_solutions};
-use faultline::play::outage::{OnCallShift, Plan};
-use faultline::sim::Span;
+use faultline_course::lesson::{LessonPlayer, Prompt, read, text_of, without_solutions};
+use faultline_course::outage::{OnCallShift, Plan};
+use faultline_sim::Span;
 
 use crate::course::intake::{fixture_text, grade_by};
 

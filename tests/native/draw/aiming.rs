@@ -2,10 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use faultline::labs::{ALL, Lab};
-use faultline::sim::{NodeId, Scene};
+use faultline::labs::ALL;
 use faultline_draw::Rect;
-use faultline_draw::stage::{ClickAction, Key, fit_to_area_with_names};
+use faultline_kit::Lab;
+use faultline_picture::fit_to_area_with_names;
+use faultline_sim::stage::{ClickAction, Key};
+use faultline_sim::{NodeId, Scene};
 
 use crate::sim::overlapping_faults::session_at;
 

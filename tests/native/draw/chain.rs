@@ -1,13 +1,14 @@
 //! The fault chain: one press is one fault, its steps are in order, and nodes have their names.
 
-use faultline::labs::{ALL, Lab, Setup, heartbeat};
-use faultline::sim::faults::FaultStage;
-use faultline::sim::stage::SuggestedAction;
-use faultline::sim::{Input, Span, Time};
+use faultline::labs::{ALL, heartbeat};
+use faultline_kit::{Lab, Setup};
 use faultline_play_core::explain::chain::{IncidentStep, incident_chain};
 use faultline_play_core::explain::faults::Fault;
 use faultline_play_core::explain::press::Presses;
 use faultline_play_core::{Script, Session};
+use faultline_sim::faults::FaultStage;
+use faultline_sim::stage::SuggestedAction;
+use faultline_sim::{Input, Span, Time};
 
 fn session_at(script: &str, ms: u64) -> Session {
     let mut session = Session::play_script(&script.parse().unwrap()).unwrap();

@@ -1,10 +1,11 @@
 //! The picture, the headline and the settings describe the same moment in the same way.
 
-use faultline::draw::stage::{MarkShape, Sign, picture};
 use faultline::labs::raft;
-use faultline::play::headline::headline;
-use faultline::play::{Script, Session};
-use faultline::sim::{Look, Scene, Time};
+use faultline_picture::{MarkShape, picture};
+use faultline_play_core::explain::headline::headline;
+use faultline_play_core::{Script, Session};
+use faultline_sim::stage::Sign;
+use faultline_sim::{Look, Scene, Time};
 
 fn scene_at(script: &str, ms: u64) -> Scene {
     let script: Script = script.parse().expect("the script is valid");

@@ -1,10 +1,10 @@
 //! Keyboard navigation in the message diagram.
 
-use faultline::draw::*;
-use faultline::labs::{self, Setup};
-use faultline::play::Session;
-use faultline::sim::Time;
-use faultline::sim::{NodeId, StepIndex};
+use faultline::labs;
+use faultline_draw::*;
+use faultline_kit::Setup;
+use faultline_play_core::Session;
+use faultline_sim::{NodeId, StepIndex, Time};
 
 fn bully_session() -> Session {
     let lab = labs::find("bully").expect("there is such a lab");

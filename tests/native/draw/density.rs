@@ -1,10 +1,10 @@
 //! The message diagram when there are too many messages to draw each one.
 
-use faultline::draw::*;
-use faultline::labs::{Setup, raft};
-use faultline::play::MarkKind;
-use faultline::play::Session;
-use faultline::sim::{NodeId, Span, Time};
+use faultline::labs::raft;
+use faultline_draw::*;
+use faultline_kit::Setup;
+use faultline_play_core::{MarkKind, Session};
+use faultline_sim::{NodeId, Span, Time};
 
 #[test]
 fn density_bins_count_every_message_and_are_stable_while_the_window_moves() {

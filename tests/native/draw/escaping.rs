@@ -2,11 +2,11 @@
 
 use std::io::{Cursor, Read};
 
-use faultline::draw::svg::{self, DiagramOptions};
-use faultline::play::embed::package::Package;
-use faultline::sim::Time;
+use faultline_course::package::Package;
 use faultline_draw::slides::{caption_series, pictures};
+use faultline_draw::svg::{self, DiagramOptions};
 use faultline_play_core::{Script, Session};
+use faultline_sim::Time;
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed};
 

@@ -1,9 +1,10 @@
 //! The message rate labels on busy links.
 
-use faultline::draw::*;
+use faultline_draw::*;
 
-use faultline::labs::{Lab, Setup, breaker, toggle};
-use faultline::sim::{NodeId, Scene, Time};
+use faultline::labs::{breaker, toggle};
+use faultline_kit::{Lab, Setup};
+use faultline_sim::{NodeId, Scene, Time};
 
 fn sample_flows(lost: u64) -> Vec<Flow> {
     let node = |letter| NodeId::new(letter, 1);

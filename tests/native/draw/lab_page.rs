@@ -4,11 +4,12 @@ use faultline_draw::sequence::{RowContent, Sequence, SequenceOptions};
 use faultline_draw::timeline::{ActionEffect, TimeScale, group_overlapping, silent_outages};
 use faultline_draw::{Ring, caption, log_rows};
 
-use faultline::labs::{ALL, Setup, raft};
-use faultline::sim::{NodeId, Time};
+use faultline::labs::{ALL, raft};
+use faultline_kit::Setup;
 use faultline_play_core::Session;
 use faultline_play_core::analysis::compare::suggestions::suggestions;
 use faultline_play_core::explain::chain::chain;
+use faultline_sim::{NodeId, Time};
 
 /// Returns a Raft session with seed 1, whose first leader is n4, after running these script lines until `ms`.
 fn raft_session_at(lines: &str, ms: u64) -> Session {

@@ -1,9 +1,9 @@
 //! The legend of the stage.
 
-use faultline::draw::*;
+use faultline_draw::*;
 
-use faultline::play::Session;
-use faultline::sim::{Span, Time};
+use faultline_play_core::Session;
+use faultline_sim::{Span, Time};
 
 #[test]
 fn the_legend_explains_exactly_what_is_on_the_stage() {

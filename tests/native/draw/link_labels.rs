@@ -1,9 +1,8 @@
 //! Labels on links that have their own settings.
 
-use faultline::draw::*;
-use faultline::draw::{Traffic, traffic};
-use faultline::play::Session;
-use faultline::sim::Scene;
+use faultline_draw::{Traffic, traffic, *};
+use faultline_play_core::Session;
+use faultline_sim::Scene;
 
 /// Returns a scene in which three links have custom settings. On one of these links, the settings apply in one
 /// direction only.
@@ -11,7 +10,7 @@ fn scene_with_link_settings() -> Scene {
     let text = "lab raft seed=1 clients=0\n300ms link n1 n2 loss=30%\n0ms link n2 n1 loss=30%\n\
                 0ms link n1 n3 latency=40ms loss=20%\n0ms link n4 n5 duplication=10%\n0ms link n5 n4 loss=5%\n320ms stop\n";
     let mut session = Session::play_script(&text.parse().expect("it is a script")).unwrap();
-    session.seek_time(faultline::sim::Time(310_000));
+    session.seek_time(faultline_sim::Time(310_000));
     session.scene()
 }
 

@@ -1,9 +1,9 @@
 //! Raft's logs by index and term, and the place of its clients during a partition.
 
-use faultline::sim::{NodeId, Scene};
 use faultline_draw::logs::{COLUMNS_MAX, Logs, Shape, column_label, describe_row, shapes};
-use faultline_draw::stage::{Paint, text_metrics};
 use faultline_draw::{Point, Ring, message_path};
+use faultline_picture::{Paint, text_metrics};
+use faultline_sim::{NodeId, Scene};
 
 use crate::sim::overlapping_faults::session_at;
 

@@ -1,10 +1,11 @@
 //! The marks that all labs share stay true under overlapping faults.
 
-use faultline::sim::NodeId;
-use faultline_draw::stage::{Look, MarkShape, Paint, picture};
 use faultline_draw::timeline::silent_outages;
 use faultline_draw::{Ring, shows_suspicion, traffic};
+use faultline_picture::{MarkShape, Paint, picture};
 use faultline_play_core::explain::words::SceneExt;
+use faultline_sim::NodeId;
+use faultline_sim::stage::Look;
 
 use crate::sim::overlapping_faults::session_at;
 

@@ -12,7 +12,6 @@ mod legend;
 mod link_labels;
 mod logs;
 mod marks;
-mod preview;
 mod reader;
 mod shared_rules;
 mod slides;
@@ -20,9 +19,9 @@ mod stage;
 mod streams;
 mod worksheet;
 
-use faultline::labs::Lab;
-use faultline::sim::Scene;
-use faultline_draw::stage::{MarkShape, fit_to_area_with_names};
+use faultline_kit::Lab;
+use faultline_picture::{MarkShape, fit_to_area_with_names};
+use faultline_sim::Scene;
 
 /// Returns whether any text in the wide picture of a scene contains `words`.
 pub fn picture_says(lab: &Lab, scene: &Scene, words: &str) -> bool {

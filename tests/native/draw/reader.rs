@@ -1,11 +1,10 @@
 //! Reading the message diagram from a session.
 
-use faultline::draw::PointKind;
-use faultline::draw::*;
-use faultline::labs::{Setup, breaker, raft, shed};
-use faultline::play::Session;
-use faultline::sim::Time;
-use faultline::sim::{Input, Look, NodeId};
+use faultline::labs::{breaker, raft, shed};
+use faultline_draw::{PointKind, *};
+use faultline_kit::Setup;
+use faultline_play_core::Session;
+use faultline_sim::{Input, Look, NodeId, Time};
 
 fn busy_session() -> Session {
     let mut setup = Setup::new(&breaker::LAB, 1);

@@ -4,13 +4,13 @@
 use std::collections::BTreeSet;
 
 use faultline::labs::ALL;
-use faultline::sim::Time;
 use faultline_draw::slides::{
     HEIGHT, Moments, PICTURES_MAX, Picture, Slide, WIDTH, caption_series, captions, deck,
     moment_series, pictures, series,
 };
 use faultline_play_core::explain::moments::walk;
 use faultline_play_core::{Limits, Script, Session, watch_script};
+use faultline_sim::Time;
 
 fn parse_script(text: &str) -> Script {
     text.parse().expect("it is a script")
@@ -207,7 +207,7 @@ fn each_say_line_gets_one_picture_in_order() {
     let text = "lab raft seed=42\nwhen agreed: say The leader will crash now.\n+100ms crash leader\n+0ms say It is down.\n+500ms stop\n";
     let (slides, count) = caption_series(&parse_script(text)).expect("it starts");
     let is_all_up = |slide: &Slide| {
-        slide.scene().nodes.iter().all(|node| node.condition == faultline::sim::Condition::Up)
+        slide.scene().nodes.iter().all(|node| node.condition == faultline_sim::Condition::Up)
     };
     assert_eq!((slides.iter().map(is_all_up).collect::<Vec<_>>(), count), (vec![true, false], 2));
 

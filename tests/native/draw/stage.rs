@@ -2,19 +2,20 @@
 
 use std::collections::BTreeSet;
 
-use faultline::draw::{Point, Rect};
-use faultline::play::{Script, Session};
-use faultline::sim::{Span, Time};
+use faultline_draw::{Point, Rect};
 use faultline_picture::excerpt::part_keys;
+use faultline_play_core::{Script, Session};
+use faultline_sim::{Span, Time};
 use faultline_testkit::drawn::Drawn;
 use faultline_testkit::pictures::picture_problems;
 
-use faultline::draw::stage::{Key, MarkShape, Picture, Sign, picture, svg};
+use faultline_picture::{MarkShape, Picture, picture, svg};
+use faultline_sim::stage::{Key, Sign};
 
 /// A scene, with a name for failure messages.
 struct NamedScene {
     name: String,
-    scene: faultline::sim::Scene,
+    scene: faultline_sim::Scene,
 }
 
 /// Setups to check in addition to the scenarios: the smallest and the largest setup of each lab, and modes that no
@@ -281,6 +282,6 @@ fn a_client_stays_with_the_side_that_can_answer_it() {
     let script = "lab raft\n1s partition n4 | n1 n2 n3 n5 c1 c2\n2s heal c2 n4".parse().unwrap();
     let mut session = Session::play_script(&script).unwrap();
     session.seek_time(Time(3_000_000));
-    let ring = faultline::draw::Ring::from_scene(&session.scene(), 1_376.0, 520.0, 1.0);
+    let ring = faultline_draw::Ring::from_scene(&session.scene(), 1_376.0, 520.0, 1.0);
     assert_eq!(ring.regions.iter().map(|it| it.nodes.len()).collect::<Vec<_>>(), [1, 6]);
 }

@@ -1,8 +1,8 @@
 //! Message rates on busy links.
 
-use faultline::draw::*;
-use faultline::play::Session;
-use faultline::sim::{NodeId, Time};
+use faultline_draw::*;
+use faultline_play_core::Session;
+use faultline_sim::{NodeId, Time};
 
 #[test]
 fn a_stream_shows_arrival_and_loss_rates_instead_of_single_messages() {

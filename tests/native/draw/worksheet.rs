@@ -1,8 +1,8 @@
 //! Worksheets and their answer keys.
 
-use faultline::draw::worksheet::*;
 use faultline::labs::ALL;
-use faultline::play::lesson::{read, text_of};
+use faultline_course::lesson::{read, text_of};
+use faultline_draw::worksheet::*;
 
 fn worksheet_and_key(text: &str) -> [String; 2] {
     let lesson = read(text, ALL).expect("it is a lesson");

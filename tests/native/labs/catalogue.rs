@@ -3,13 +3,11 @@
 use std::collections::BTreeSet;
 use std::fs;
 
-use faultline::labs::kit::path;
-use faultline::labs::{
-    ALL, Definition, LISTING, Lab, LabTopic, Recipients, Setup, find, run_until,
-};
-use faultline::play::script::lab_named;
-use faultline::play::selftest::{RUNS, setup};
-use faultline::sim::{Input, NodeId, Time};
+use faultline::labs::{ALL, LISTING, find};
+use faultline_kit::{Definition, Lab, LabTopic, Recipients, Setup, path, run_until};
+use faultline_play_core::diagnostics::selftest::{RUNS, setup};
+use faultline_play_core::script::lab_named;
+use faultline_sim::{Input, NodeId, Time};
 use faultline_testkit::{Suite, declarations};
 
 #[test]
@@ -131,8 +129,8 @@ fn every_lab_crate_is_in_the_catalogue_once() {
 #[test]
 fn metric_display_label_does_not_change_the_internal_name() {
     let lab = &faultline::labs::request::LAB;
-    let metrics = faultline::labs::Setup::new(lab, 1).start().unwrap().scene().metrics;
-    let shown = faultline::play::labels::metrics(lab, &metrics);
+    let metrics = faultline_kit::Setup::new(lab, 1).start().unwrap().scene().metrics;
+    let shown = faultline_play_core::explain::labels::metrics(lab, &metrics);
     let names = metrics.iter().zip(&shown).map(|(metric, shown)| (metric.name, shown.name));
     assert_eq!(
         names.filter(|(name, label)| name != label).collect::<Vec<_>>(),
@@ -142,8 +140,8 @@ fn metric_display_label_does_not_change_the_internal_name() {
 
 #[test]
 fn another_policy_replays_the_same_actions_with_another_result() {
-    use faultline::play::Session;
-    use faultline::sim::Time;
+    use faultline_play_core::Session;
+    use faultline_sim::Time;
 
     let script = "lab conflicts seed=1 policy=last-write shop_ms=0".parse().unwrap();
     let mut lossy = Session::play_script(&script).unwrap();

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use faultline::labs::{ALL, Setup};
-use faultline::play::{Limits, Script, watch_script};
-use faultline::sim::{Cause, Input, Span, Step, Time};
-use faultline_kit::Run;
+use faultline::labs::ALL;
+use faultline_kit::{Run, Setup};
+use faultline_play_core::{Limits, Script, watch_script};
+use faultline_sim::{Cause, Input, Span, Step, Time};
 
 /// The two times at which a setting is changed.
 const EARLY: Time = Time(3_000_000);

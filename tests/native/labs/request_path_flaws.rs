@@ -3,10 +3,10 @@
 //! exposes the flaw) on the `as-printed` variant, which runs the course's code.
 
 use faultline::labs;
-use faultline::play::{Limits, Outcome, Script, watch_script};
-use faultline::sim::trace::Cause;
-use faultline::sim::view::Value;
-use faultline::sim::{Input, Span, Step, Time};
+use faultline_play_core::{Limits, Outcome, Script, watch_script};
+use faultline_sim::trace::Cause;
+use faultline_sim::view::Value;
+use faultline_sim::{Input, Span, Step, Time};
 
 /// The run of a flaw's witness script on the `as-printed` variant, which has the course's original code.
 struct WitnessRun {

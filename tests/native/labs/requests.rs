@@ -1,11 +1,11 @@
 //! Actions on a request that a server is processing or has queued.
 
-use faultline::labs::Run;
-use faultline::play::Script;
-use faultline::play::search::run_until;
-use faultline::sim::faults::FaultRecord;
-use faultline::sim::stage::{Look, Request};
-use faultline::sim::{Input, Span, Time};
+use faultline_kit::Run;
+use faultline_play_core::Script;
+use faultline_play_core::analysis::search::run_until;
+use faultline_sim::faults::FaultRecord;
+use faultline_sim::stage::{Look, Request};
+use faultline_sim::{Input, Span, Time};
 
 /// Returns a run with four busy threads and a long queue.
 fn overloaded_run() -> Box<dyn Run> {

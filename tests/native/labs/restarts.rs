@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use faultline::labs::{ALL, Setup};
-use faultline::sim::{Input, NodeId, Step};
-use faultline_kit::Run;
+use faultline::labs::ALL;
+use faultline_kit::{Run, Setup};
+use faultline_sim::{Input, NodeId, Step};
 
 /// Number of steps before the crash, and after the restart.
 const STEPS: usize = 600;

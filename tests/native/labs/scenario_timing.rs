@@ -1,8 +1,8 @@
 //! How long the labs' scenarios take on screen.
 
 use faultline::labs::ALL;
-use faultline::play::{Limits, Script, Session, run_script};
-use faultline::sim::{Span, Time};
+use faultline_play_core::{Limits, Script, Session, run_script};
+use faultline_sim::{Span, Time};
 
 #[test]
 fn scenario_actions_start_within_5s_and_playback_ends_within_60s() {

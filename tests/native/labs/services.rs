@@ -1,9 +1,10 @@
 //! The labs about services: what their scenarios show, and how soon they start.
 
-use faultline::labs::{Lab, find};
-use faultline::play::{Limits, Outcome, Script, Session, run_script};
-use faultline::sim::faults::FaultStage;
-use faultline::sim::{Cause, Latency, Span, Step, Time};
+use faultline::labs::find;
+use faultline_kit::Lab;
+use faultline_play_core::{Limits, Outcome, Script, Session, run_script};
+use faultline_sim::faults::FaultStage;
+use faultline_sim::{Cause, Latency, Span, Step, Time};
 use faultline_testkit::played_script;
 
 /// The labs about services and their callers.
@@ -76,9 +77,9 @@ fn no_scenario_action_waits_for_a_condition() {
 }
 
 /// Continues the run for the longest trouble-free period that is needed to confirm a recovery, and returns the scene.
-fn scene_after_quiet_period(outcome: &faultline::play::Outcome) -> faultline::sim::Scene {
+fn scene_after_quiet_period(outcome: &faultline_play_core::Outcome) -> faultline_sim::Scene {
     let mut run = outcome.run.snapshot();
-    let end = outcome.time + faultline::sim::faults::HOLD_MAX;
+    let end = outcome.time + faultline_sim::faults::HOLD_MAX;
     while run.next_at().is_some_and(|next| next <= end) {
         run.skip();
     }

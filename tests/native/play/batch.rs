@@ -1,10 +1,13 @@
 //! Running one script with many seeds: the measures, and their agreement with single runs.
 
-use faultline::labs::{self, Setup};
-use faultline::play::batch::{Batch, Curves, Measure, Sweep, figures, setup_difference};
-use faultline::play::{Limits, Script, Session, run_script, script};
-use faultline::sim::faults::FaultStage;
-use faultline::sim::{Input, Span, Time};
+use faultline::labs;
+use faultline_kit::Setup;
+use faultline_play_core::analysis::batch::{
+    Batch, Curves, Measure, Sweep, figures, setup_difference,
+};
+use faultline_play_core::{Limits, Script, Session, run_script, script};
+use faultline_sim::faults::FaultStage;
+use faultline_sim::{Input, Span, Time};
 
 /// Crashes the leader and waits for the next one.
 const LEADER_CRASH_SCRIPT: &str =

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use faultline::play::{MarkKind, Script, Session};
-use faultline::sim::{Cause, Step};
+use faultline_play_core::{MarkKind, Script, Session};
+use faultline_sim::{Cause, Step};
 
 fn play(text: &str) -> Session {
     let script: Script = text.replace("; ", "\n").parse().expect(text);

@@ -1,8 +1,9 @@
 //! Tests of stepping forward and back between the state changes of a run.
 
-use faultline::labs::{Setup, raft};
-use faultline::play::Session;
-use faultline::sim::Input;
+use faultline::labs::raft;
+use faultline_kit::Setup;
+use faultline_play_core::Session;
+use faultline_sim::Input;
 
 #[test]
 fn stepping_back_visits_the_same_changes_as_stepping_forward() {

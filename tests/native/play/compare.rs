@@ -1,13 +1,14 @@
 //! Comparisons of runs: where they diverge, and their metrics.
 
-use faultline::labs::{self, PAIRS, Setup, VariantKind, find_pair};
-use faultline::play::compare::{Comparison, Figure, Kind, Request, Sweep};
-use faultline::play::script::read_action;
-use faultline::play::{Limits, Script, Session, run_script};
-use faultline::sim::view::Envelope;
-use faultline::sim::{Cause, Input, NodeId, Time};
-use faultline_play_core::analysis::compare::Health;
+use faultline::labs;
+use faultline_kit::{Setup, VariantKind};
+use faultline_play_core::analysis::compare::pairs::{PAIRS, find_pair};
+use faultline_play_core::analysis::compare::{Comparison, Figure, Health, Kind, Request, Sweep};
+use faultline_play_core::script::read_action;
 use faultline_play_core::share::link::Playhead;
+use faultline_play_core::{Limits, Script, Session, run_script};
+use faultline_sim::view::Envelope;
+use faultline_sim::{Cause, Input, NodeId, Time};
 
 const STEP_BUDGET: u64 = 5_000;
 

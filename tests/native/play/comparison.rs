@@ -1,10 +1,10 @@
 //! The playback and editing controls behave the same for a single run and for a comparison of several runs.
 
-use faultline::labs::{Setup, raft};
-use faultline::play::Session;
-use faultline::play::compare::Request;
-use faultline::play::compare::*;
-use faultline::sim::{Input, NodeId, Span, Time};
+use faultline::labs::raft;
+use faultline_kit::Setup;
+use faultline_play_core::Session;
+use faultline_play_core::analysis::compare::{Request, *};
+use faultline_sim::{Input, NodeId, Span, Time};
 
 fn raft_session() -> Session {
     let mut session = Session::new(Setup::new(&raft::LAB, 1)).unwrap();

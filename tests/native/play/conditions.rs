@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use faultline::labs::{ALL, Lab, Run, Setup};
-use faultline::play::{Limits, ProblemKind, Script, watch_script};
+use faultline::labs::ALL;
+use faultline_kit::{Lab, Run, Setup};
 use faultline_play_core::script::{Predicate, comparison, read_condition, started_run};
+use faultline_play_core::{Limits, ProblemKind, Script, watch_script};
 use faultline_sim::{FieldType, Value};
 
 fn checked(text: &str, lab: &'static Lab, run: &dyn Run) -> Result<Predicate, String> {
@@ -16,7 +17,7 @@ fn checked(text: &str, lab: &'static Lab, run: &dyn Run) -> Result<Predicate, St
 fn field_conditions(run: &dyn Run) -> Vec<String> {
     let mut all = Vec::new();
     let nodes = run.outline().nodes.into_iter();
-    for node in nodes.filter(|it| it.condition != faultline::sim::Condition::Down) {
+    for node in nodes.filter(|it| it.condition != faultline_sim::Condition::Down) {
         for field in node.view.fields {
             match FieldType::of(field.name, &field.value, run.field_types()) {
                 FieldType::Text => {}

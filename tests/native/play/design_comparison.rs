@@ -140,7 +140,7 @@ fn a_comparison_leads_with_damage_that_only_one_design_has() {
 
 #[test]
 fn a_search_describes_only_the_fault_of_its_verdict() {
-    let mut setup = faultline::labs::kit::Setup::new(&LAB, 1);
+    let mut setup = faultline_kit::Setup::new(&LAB, 1);
     setup.set_program(include_str!("rides-design.txt")).unwrap();
     let mut search = (LAB.designer.unwrap().search)(&setup).unwrap();
     while search.advance(1_000_000) {}

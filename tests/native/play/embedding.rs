@@ -1,7 +1,7 @@
 //! The manual and the `<fault-line>` element agree with the messages and options of a frame.
 
-use faultline::play::embed::messages::*;
-use faultline::sim::Time;
+use faultline_play_core::share::embed::messages::*;
+use faultline_sim::Time;
 use serde_json::{Value, json};
 
 const FRAMES_MANUAL: &str = include_str!("../../../docs/frames.md");

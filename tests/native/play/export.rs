@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use faultline::draw::svg::{self, DiagramOptions};
 use faultline::labs::ALL;
-use faultline::play::export::{Exporter, FORMATS, Format, metrics};
-use faultline::play::import::import;
-use faultline::play::{Limits, Script, Session, watch_script};
-use faultline::sim::{Span, Time};
+use faultline_draw::svg::{self, DiagramOptions};
+use faultline_play_core::share::export::{Exporter, FORMATS, Format, metrics};
+use faultline_play_core::share::import::import;
+use faultline_play_core::{Limits, Script, Session, watch_script};
+use faultline_sim::{Span, Time};
 use regex::Regex;
 use serde_json::Value;
 

@@ -1,8 +1,11 @@
 //! The search for failing runs finds known flaws with few actions, and reports when it finds nothing.
 
-use faultline::labs::{Setup, find};
-use faultline::play::search::{Counterexample, Plan, RUNS, Search, Target, applicable_promises};
-use faultline::play::{Limits, Outcome, Script, run_script};
+use faultline::labs::find;
+use faultline_kit::Setup;
+use faultline_play_core::analysis::search::{
+    Counterexample, Plan, RUNS, Search, Target, applicable_promises,
+};
+use faultline_play_core::{Limits, Outcome, Script, run_script};
 
 /// Returns a search plan for the setup in a script's first line.
 fn search_plan(setup: &str, target: &str) -> Plan {
@@ -58,7 +61,10 @@ fn search_finds_a_short_reproducible_counterexample_for_each_known_violation() {
 fn liveness_counterexample_fails_only_the_flawed_variant() {
     let found = find_counterexample("lab ecc variant=no-write-back scrub_ms=0", "all-right");
     assert_eq!(found.is_survived, Some(true));
-    assert_eq!(found.end.since(found.time), faultline::play::search::DEFAULT_FAILURE_DURATION);
+    assert_eq!(
+        found.end.since(found.time),
+        faultline_play_core::analysis::search::DEFAULT_FAILURE_DURATION
+    );
     let flawed = replay_with_variant(&found, "no-write-back");
     assert!(!flawed.holds("all-right") && flawed.problems.is_empty(), "{:?}", flawed.problems);
     assert!(replay_with_variant(&found, "corrected").holds("all-right"), "{found}");
@@ -161,7 +167,8 @@ fn every_lab_declares_valid_guarantees_to_search_against() {
                     && !promise.challenge.ends_with('.')
             );
             if let Some(faultline_kit::Assumption::WithoutSettings(settings)) = promise.assumption {
-                faultline::play::script::change_setup(&mut Setup::new(lab, 1), settings).unwrap();
+                faultline_play_core::script::change_setup(&mut Setup::new(lab, 1), settings)
+                    .unwrap();
             }
         }
     }

@@ -1,8 +1,8 @@
 //! The goals of an embedded exercise, as sentences.
 
 use faultline::labs;
-use faultline::play::embed::goals;
-use faultline::play::script;
+use faultline_play_core::script;
+use faultline_play_core::share::embed::goals;
 
 #[test]
 fn each_graded_expectation_has_a_readable_description() {

@@ -3,14 +3,15 @@
 
 use std::collections::BTreeSet;
 
-use faultline::labs::{ALL, Setup};
-use faultline::sim::{Input, Span, Time};
+use faultline::labs::ALL;
+use faultline_kit::Setup;
 use faultline_kit::headline::HeadlineFile;
 use faultline_play_core::explain::headline::{
     CheckedHeadline, GENERAL_HEADLINES, ServedCount, false_claims, headline, leader,
     suggested_actions,
 };
 use faultline_play_core::{Limits, Script, watch_script};
+use faultline_sim::{Input, Span, Time};
 
 /// The headlines and the served count at the end of a run.
 struct Ending {

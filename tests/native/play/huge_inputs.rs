@@ -1,9 +1,9 @@
 //! Inputs that are huge or deeply nested get a quick and short error.
 
 use faultline::labs::{self, ALL};
-use faultline::play::lesson;
-use faultline::play::link::{self, Link};
-use faultline::play::script::{self, Script};
+use faultline_course::lesson;
+use faultline_play_core::script::{self, Script};
+use faultline_play_core::share::link::{self, Link};
 
 const SCRIPT: &str = "lab raft seed=1 nodes=5\n1s crash n1\nwhen agreed: command c1 put x 1\n\
     +1s link n1 n2 latency=1s\nwhen sent AppendEntries n1 n2: drop it\n+1s expect n2 term > 1";

@@ -1,12 +1,15 @@
 //! A link reproduces the run that it was made from, and parsing a link never fails, whatever its text.
 
-use faultline::labs::{ALL, Lab, Setup, find};
-use faultline::play::link::{self, HASH_MAX, Link, Look, Reader, Reading, pairs, read_actions};
-use faultline::play::script::{Line, read_line, read_with};
-use faultline::play::search::{Attack, attack};
-use faultline::play::{Halt, Limits, Script, Session, run_script};
-use faultline::sim::rng::{Purpose, Rng};
-use faultline::sim::{Span, Time};
+use faultline::labs::{ALL, find};
+use faultline_kit::{Lab, Setup};
+use faultline_play_core::analysis::search::{Attack, attack};
+use faultline_play_core::script::{Line, read_line, read_with};
+use faultline_play_core::share::link::{
+    self, HASH_MAX, Link, Look, Reader, Reading, pairs, read_actions,
+};
+use faultline_play_core::{Halt, Limits, Script, Session, run_script};
+use faultline_sim::rng::{Purpose, Rng};
+use faultline_sim::{Span, Time};
 
 fn parse_link(lab: &'static Lab, hash: &str) -> Reading {
     let (path, query) = hash.split_once('?').unwrap_or((hash, ""));

@@ -1,9 +1,6 @@
 //! The walk of a run. Each lab also has text cases for the facts that its walks must tell.
 
 use faultline::labs;
-use faultline::sim::faults::FaultStage;
-use faultline::sim::rng::{Purpose, Rng};
-use faultline::sim::{Input, Span, Time};
 use faultline_play_core::explain::chain::{IncidentStep, incident_chain};
 use faultline_play_core::explain::faults::Fault;
 use faultline_play_core::explain::headline::suggested_actions;
@@ -12,6 +9,9 @@ use faultline_play_core::explain::press::Presses;
 use faultline_play_core::explain::story::Story;
 use faultline_play_core::script::read_with;
 use faultline_play_core::{Script, Session};
+use faultline_sim::faults::FaultStage;
+use faultline_sim::rng::{Purpose, Rng};
+use faultline_sim::{Input, Span, Time};
 use faultline_testkit::cases::describe_moment;
 use faultline_testkit::effort;
 use serde_json::{Value, json};

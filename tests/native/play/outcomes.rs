@@ -1,12 +1,13 @@
 //! The outcome of a walk explains a failure in terms of the lab's mechanism.
 
-use faultline::labs::{self, Setup};
-use faultline::sim::rng::{Purpose, Rng};
-use faultline::sim::{NodeId, Time};
+use faultline::labs;
+use faultline_kit::Setup;
 use faultline_kit::headline::HeadlineFile;
 use faultline_play_core::explain::headline::false_claims;
 use faultline_play_core::explain::moments::{Source, WORDS_MAX, walk};
 use faultline_play_core::{Script, Session};
+use faultline_sim::rng::{Purpose, Rng};
+use faultline_sim::{NodeId, Time};
 use faultline_testkit::cases::describe_moment;
 use faultline_testkit::effort;
 

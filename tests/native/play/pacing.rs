@@ -1,11 +1,11 @@
 //! The pace of a learner's try.
 
-use faultline::labs::{ALL, Setup};
-use faultline::play::lesson::CHALLENGES;
-use faultline::sim::Span;
+use faultline::labs::{ALL, CHALLENGES};
 use faultline_course::lesson::submission::{Key, LessonRef, Replay, Work};
 use faultline_course::lesson::{Lesson, LessonPlayer, Prompt, SolutionStep, Task, read, text_of};
+use faultline_kit::Setup;
 use faultline_play_core::Session;
+use faultline_sim::Span;
 use faultline_testkit::effort;
 
 /// The real time between two frames.

@@ -3,16 +3,17 @@
 use std::fmt::Debug;
 use std::ops::ControlFlow;
 
-use faultline::labs::{ALL, Setup, find};
-use faultline::play::batch::{Batch, Measure, figures};
-use faultline::play::jobs::{self, Job};
-use faultline::play::lesson::submission::Grading;
-use faultline::play::lesson::{
+use faultline::labs::{ALL, find};
+use faultline_course::lesson::submission::Grading;
+use faultline_course::lesson::{
     LessonPlayer, LessonSource, Move, NameSeedCheck, SolutionCheckJob, TaskView, read, text_of,
 };
-use faultline::play::search::{DesignJob, Plan, Search, Target};
-use faultline::play::{Limits, Script};
-use faultline::sim::Span;
+use faultline_kit::Setup;
+use faultline_play_core::analysis::batch::{Batch, Measure, figures};
+use faultline_play_core::analysis::search::{DesignJob, Plan, Search, Target};
+use faultline_play_core::jobs::{self, Job};
+use faultline_play_core::{Limits, Script};
+use faultline_sim::Span;
 
 #[derive(Clone, Copy, Debug)]
 enum Executor {

@@ -3,10 +3,11 @@
 
 use std::collections::BTreeSet;
 
-use faultline::labs::{ALL, Lab, Param, Run, Setup};
-use faultline::play::{Halt, Limits, Script, Session, run_script, script, watch_script};
-use faultline::sim::rng::{Purpose, Rng};
-use faultline::sim::{Input, Latency, LinkSettings, MsgId, NodeId, Ppm, Scene, Span, Time};
+use faultline::labs::ALL;
+use faultline_kit::{Lab, Param, Run, Setup};
+use faultline_play_core::{Halt, Limits, Script, Session, run_script, script, watch_script};
+use faultline_sim::rng::{Purpose, Rng};
+use faultline_sim::{Input, Latency, LinkSettings, MsgId, NodeId, Ppm, Scene, Span, Time};
 use faultline_testkit::effort;
 
 /// Returns a lab's scenarios and witnesses, each with a name.

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use faultline::labs::{self, ALL, Setup};
-use faultline::sim::rng::{Purpose, Rng};
-use faultline::sim::{Span, Time};
+use faultline::labs::{self, ALL};
 use faultline_course::course::PATHS;
-use faultline_kit::Lab;
+use faultline_kit::{Lab, Setup};
 use faultline_play_core::Session;
 use faultline_play_core::explain::story::{Part, Story, StoryProgress};
+use faultline_sim::rng::{Purpose, Rng};
+use faultline_sim::{Span, Time};
 
 use crate::released::walked_lab;
 

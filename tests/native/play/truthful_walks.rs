@@ -1,11 +1,11 @@
 //! Properties of walks under random actions: commits, violations and recurring failures are reported correctly.
 
 use faultline::labs;
-use faultline::sim::rng::{Purpose, Rng};
-use faultline::sim::{Span, Time};
 use faultline_play_core::Session;
 use faultline_play_core::explain::moments::{Moment, Moments, Source, walk};
 use faultline_play_core::explain::story::Story;
+use faultline_sim::rng::{Purpose, Rng};
+use faultline_sim::{Span, Time};
 use faultline_testkit::cases::describe_moment;
 use faultline_testkit::effort;
 

@@ -13,9 +13,9 @@ use std::fs;
 use std::process::Command;
 
 use faultline::labs::ALL;
-use faultline::play::Script;
-use faultline::play::script::LINES_MAX;
-use faultline::sim::rng::{Purpose, Rng};
+use faultline_play_core::Script;
+use faultline_play_core::script::LINES_MAX;
+use faultline_sim::rng::{Purpose, Rng};
 use serde_json::Value;
 
 const FIXTURE_DIR: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/typed");
@@ -181,7 +181,7 @@ fn a_description_finds_its_message_in_any_case() {
         let script =
             format!("lab paxos network=manual\n+10ms fire p1 ask\n+10ms {action}\n+0ms stop");
         let outcome =
-            faultline::play::run_script(&script.parse().unwrap(), Default::default()).unwrap();
+            faultline_play_core::run_script(&script.parse().unwrap(), Default::default()).unwrap();
         assert_eq!(outcome.problems, []);
         outcome.digest
     };

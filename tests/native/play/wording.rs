@@ -1,7 +1,6 @@
 //! The words for actions and failures, and their colours.
 
 use faultline::labs::ALL;
-use faultline::sim::{Input, Time};
 use faultline_kit::Lab;
 use faultline_play_core::explain::actions::tell_inputs;
 use faultline_play_core::explain::chain::incident_chain;
@@ -13,6 +12,7 @@ use faultline_play_core::explain::moments::{Moment, Source, walk};
 use faultline_play_core::explain::press::Presses;
 use faultline_play_core::explain::words::summary_with_count;
 use faultline_play_core::{Script, Session};
+use faultline_sim::{Input, Time};
 use faultline_testkit::explanation::session_after;
 
 fn script(lines: &str) -> Script {

@@ -10,7 +10,7 @@ mod stored_work;
 mod stories;
 pub mod walked_lab;
 
-use faultline::play::{Limits, Script, run_script};
+use faultline_play_core::{Limits, Script, run_script};
 
 fn run_digest(script: &Script) -> String {
     run_script(script, Limits::default()).expect("it starts").digest

@@ -6,12 +6,12 @@ use std::path::Path;
 use std::process::Command;
 
 use faultline::labs::{ALL, find};
-use faultline::play::Script;
-use faultline::play::course::Progress;
-use faultline::play::import::import;
-use faultline::play::lesson::submission::LessonRef;
-use faultline::play::lesson::{self, LessonPlayer};
-use faultline::play::link::{Link, pairs, unpack};
+use faultline_course::course::Progress;
+use faultline_course::lesson::submission::LessonRef;
+use faultline_course::lesson::{self, LessonPlayer};
+use faultline_play_core::Script;
+use faultline_play_core::share::import::import;
+use faultline_play_core::share::link::{Link, pairs, unpack};
 
 use super::{expected_digest, run_digest};
 

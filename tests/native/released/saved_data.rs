@@ -10,16 +10,15 @@ use std::process::Command;
 use std::rc::Rc;
 
 use faultline::labs::{ALL, find};
-use faultline::play::Script;
-use faultline::play::course::Progress;
-use faultline::play::import::import;
-use faultline::play::lesson::submission::LessonRef;
-use faultline::play::lesson::{self, LessonPlayer};
-use faultline::play::link::{Link, pairs, unpack};
-use faultline::play::outage::{OnCallShift, ShiftLink, unpack_text};
-use faultline_course::course::Record;
+use faultline_course::course::{Progress, Record};
+use faultline_course::lesson::submission::LessonRef;
+use faultline_course::lesson::{self, LessonPlayer};
 use faultline_course::outage::incident::{built_in_design, generate};
+use faultline_course::outage::{OnCallShift, ShiftLink, unpack_text};
 use faultline_course::practice::Round;
+use faultline_play_core::Script;
+use faultline_play_core::share::import::import;
+use faultline_play_core::share::link::{Link, pairs, unpack};
 use faultline_testkit::effort;
 use serde_json::Value;
 

@@ -13,13 +13,13 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use faultline::labs::ALL;
-use faultline::sim::Span;
 use faultline_course::course::{Item, Record};
 use faultline_course::lesson::submission::{
     self, CardWork, Change, LessonRef, Replay, find_in_plain, saved_work, write,
 };
 use faultline_course::lesson::{self, LessonPlayer, Move, Prompt, SavedState, Screen, ShiftRecord};
 use faultline_course::store::{Assignment, Key, Store, StoredTask, Transfer};
+use faultline_sim::Span;
 
 const STORAGE: &str = include_str!("../../released/5b1c6d75/storage.json");
 const PROGRESS: &str = include_str!("../../released/5b1c6d75/progress.txt");

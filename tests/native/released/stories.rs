@@ -2,8 +2,8 @@
 
 use std::fs;
 
-use faultline::labs::{Setup, find};
-use faultline_kit::Lab;
+use faultline::labs::find;
+use faultline_kit::{Lab, Setup};
 use faultline_play_core::Session;
 use faultline_play_core::explain::moments::{Moments, Source};
 use faultline_play_core::explain::press::Presses;

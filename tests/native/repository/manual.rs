@@ -4,11 +4,12 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use faultline::labs::{ALL, find, request};
-use faultline::play::embed::Embed;
-use faultline::play::link::{Link, pairs};
-use faultline::play::script::ACTS;
-use faultline::play::{Limits, Script, lesson, run_script};
+use faultline_course::lesson;
 use faultline_play_core::explain::story::{Part, Story};
+use faultline_play_core::script::ACTS;
+use faultline_play_core::share::embed::Embed;
+use faultline_play_core::share::link::{Link, pairs};
+use faultline_play_core::{Limits, Script, run_script};
 use faultline_testkit::cases::Vocabulary;
 use faultline_testkit::story::written_story_problems;
 use regex::Regex;

@@ -2,11 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use faultline::labs::{ALL, Run, Setup};
-use faultline::play::search::run_until;
-use faultline::play::{Limits, Script, run_script, watch_script};
-use faultline::sim::faults::FaultStage;
-use faultline::sim::{Cause, Input, Look, NodeId, Scene, Span, Time};
+use faultline::labs::ALL;
+use faultline_kit::{Run, Setup};
+use faultline_play_core::analysis::search::run_until;
+use faultline_play_core::{Limits, Script, run_script, watch_script};
+use faultline_sim::faults::FaultStage;
+use faultline_sim::{Cause, Input, Look, NodeId, Scene, Span, Time};
 use faultline_testkit::effort;
 
 /// Plays a script whose lines are separated by semicolons, and returns its last scene.

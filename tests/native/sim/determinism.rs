@@ -1,9 +1,10 @@
 //! The same setup and inputs give the same run. The browser tests check this for the WebAssembly build.
 
-use faultline::labs::{ALL, Run, Setup};
-use faultline::play::search::{Attack, TimedInput, attack, replay};
-use faultline::play::selftest;
-use faultline::sim::{Span, Time};
+use faultline::labs::ALL;
+use faultline_kit::{Run, Setup};
+use faultline_play_core::analysis::search::{Attack, TimedInput, attack, replay};
+use faultline_play_core::diagnostics::selftest;
+use faultline_sim::{Span, Time};
 
 #[test]
 fn the_same_setup_gives_the_same_run() {

@@ -3,8 +3,8 @@
 //! the job's safeguard enabled, the same fault is masked.
 
 use faultline::labs;
-use faultline::play::{Limits, Outcome, Script, run_script};
-use faultline::sim::faults::{FaultRecord, FaultStage};
+use faultline_play_core::{Limits, Outcome, Script, run_script};
+use faultline_sim::faults::{FaultRecord, FaultStage};
 
 /// Plays a lab's scenario with changed parameters.
 fn play_scenario(lab: &str, id: &str, changes: &[(&str, u64)]) -> Outcome {

@@ -1,11 +1,12 @@
 //! Tests of the fault ledger over whole runs: which fault each effect is attributed to, and whether each fault's
 //! recorded stages are accurate.
 
-use faultline::labs::{ALL, Run, Setup};
-use faultline::play::strip::{CellState, strip_row};
-use faultline::play::{Limits, Outcome, Script, Session, run_script, watch_script};
-use faultline::sim::faults::{FaultRecord, FaultStage, SETUP};
-use faultline::sim::{Condition, Look, NodeId, Scene, Step, Time};
+use faultline::labs::ALL;
+use faultline_kit::{Run, Setup};
+use faultline_play_core::explain::strip::{CellState, strip_row};
+use faultline_play_core::{Limits, Outcome, Script, Session, run_script, watch_script};
+use faultline_sim::faults::{FaultRecord, FaultStage, SETUP};
+use faultline_sim::{Condition, Look, NodeId, Scene, Step, Time};
 
 /// Plays a script, and asserts that all of its lines ran and its expectations were met.
 fn run_to_completion(text: &str) -> Outcome {

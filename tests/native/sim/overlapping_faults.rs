@@ -1,9 +1,9 @@
 //! The ledger and the timeline in runs with several faults.
 
-use faultline::play::Session;
-use faultline::sim::Time;
-use faultline::sim::faults::FaultStage::{self, Error};
+use faultline_play_core::Session;
 use faultline_play_core::explain::press::Presses;
+use faultline_sim::Time;
+use faultline_sim::faults::FaultStage::{self, Error};
 
 pub fn session_at(run: &str, ms: u64) -> Session {
     let script = format!("lab {}", run.replace("; ", "\n")).parse().unwrap();

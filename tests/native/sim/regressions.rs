@@ -1,7 +1,7 @@
 //! Regression tests of whole runs.
 
-use faultline::play::{Limits, Script, run_script};
-use faultline::sim::{Span, Time};
+use faultline_play_core::{Limits, Script, run_script};
+use faultline_sim::{Span, Time};
 use faultline_testkit::ranges::problem_without_faults;
 
 /// One server is busy, so its requests go to the others and overload them too. No fault was injected: the load is the

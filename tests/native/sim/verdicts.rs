@@ -1,7 +1,7 @@
 //! Regression tests of verdicts and narration.
 
-use faultline::play::narrate::Narrator;
-use faultline::play::{Limits, Outcome, Script, watch_script};
+use faultline_play_core::explain::narrate::Narrator;
+use faultline_play_core::{Limits, Outcome, Script, watch_script};
 
 use crate::draw::picture_says;
 
@@ -100,8 +100,8 @@ fn system_is_not_reported_healthy_while_many_clients_wait() {
     let (start, _) = script.split_once("+500ms").unwrap();
     let (outcome, _) = play_and_narrate(&format!("{start}550ms expect not recovered\n+0ms stop"));
     let retry = faultline::labs::find("retry").unwrap();
-    let headline = faultline::play::headline::headline(retry, &outcome.scene());
+    let headline = faultline_play_core::explain::headline::headline(retry, &outcome.scene());
     assert_eq!(outcome.problems, []);
-    assert!(faultline::play::strip::concern(&outcome.scene()).is_some());
-    assert!(headline.weight > faultline::sim::stage::Priority::Calm, "{}", headline.text);
+    assert!(faultline_play_core::explain::strip::concern(&outcome.scene()).is_some());
+    assert!(headline.weight > faultline_sim::stage::Priority::Calm, "{}", headline.text);
 }

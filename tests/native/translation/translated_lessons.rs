@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use faultline::labs::ALL;
-use faultline::labs::kit::catalogue;
 use faultline_course::course;
 use faultline_course::lesson::submission::{
     CardWork, Grading, Key, LessonRef, Replay, Score, TaskWork, Work, write,
@@ -13,6 +12,7 @@ use faultline_course::lesson::{
 };
 use faultline_course::outage::incident::{DESIGNS, LAB_ID, Level, built_in_design, generate};
 use faultline_course::outage::{Briefing, OnCallShift, translate_text};
+use faultline_kit::catalogue;
 use faultline_sim::Span;
 use faultline_sim::language::{self, Catalogue};
 use faultline_testkit::effort;

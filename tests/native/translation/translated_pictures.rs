@@ -3,10 +3,9 @@
 
 use std::collections::BTreeMap;
 
-use faultline_draw::stage::{Mark, fit_to_area_with_names};
 use faultline_draw::{Ring, caption_with_names};
 use faultline_kit::{Lab, Setup};
-use faultline_picture::subject_of;
+use faultline_picture::{Mark, fit_to_area_with_names, subject_of};
 use faultline_play_core::explain::story::{Story, StoryProgress};
 use faultline_play_core::{STEPS_PER_MOVE_MAX, Session};
 use faultline_sim::language::{self, Catalogue};

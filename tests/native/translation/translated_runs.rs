@@ -2,12 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use faultline::labs::{ALL, Lab, Setup};
-use faultline_kit::Run;
+use faultline::labs::ALL;
+use faultline_kit::{Lab, Run, Setup};
 use faultline_play_core::explain::chain::incident_chain;
 use faultline_play_core::explain::faults::Fault;
-use faultline_play_core::explain::headline::suggested_actions;
-use faultline_play_core::explain::headline::{CheckedHeadline, ServedCount};
+use faultline_play_core::explain::headline::{CheckedHeadline, ServedCount, suggested_actions};
 use faultline_play_core::explain::press::Presses;
 use faultline_play_core::share::export::{Exporter, Format};
 use faultline_play_core::{Limits, Script, Session, run_script};

@@ -2,8 +2,8 @@
 
 use faultline_draw::disc::Disc;
 use faultline_draw::logs::{Logs, Shape, shapes_by_row};
-use faultline_draw::stage::text_metrics;
 use faultline_draw::{Rect, Ring};
+use faultline_picture::text_metrics;
 use faultline_sim::Scene;
 use faultline_testkit::drawn::Drawn;
 

@@ -1,7 +1,7 @@
 //! Tests that the picture shows only what is true while nodes are stopped, slow or cut off.
 
-use faultline_draw::stage::{Key, MarkShape, ZOOM_MIN, fit_to_area};
-use faultline_sim::stage::{Graph, NodeCard, PartKind, Sign, Tone};
+use faultline_picture::{MarkShape, ZOOM_MIN, fit_to_area};
+use faultline_sim::stage::{Graph, Key, NodeCard, PartKind, Sign, Tone};
 use faultline_testkit::drawn::Drawn;
 use faultline_testkit::pictures::picture_problems;
 

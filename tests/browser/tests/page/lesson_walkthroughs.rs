@@ -8,8 +8,9 @@ use std::fs;
 use std::path::Path;
 
 use browser::Page;
-use faultline::labs::{ALL, Lab};
-use faultline::play::lesson::{CHALLENGES, LESSONS, Listed, Prompt, Task, read, text_of};
+use faultline::labs::{ALL, CHALLENGES, LESSONS};
+use faultline_course::lesson::{Listed, Prompt, Task, read, text_of};
+use faultline_kit::Lab;
 
 use crate::sample::exercises_under_test;
 

@@ -215,7 +215,7 @@ fn classroom_mode_supports_two_voting_rounds_with_a_presentation_remote() {
 fn lesson_cards_fit_a_small_projector_in_classroom_mode() {
     let page = Page::blank();
     page.set_viewport_size(1024, 768);
-    let all = faultline::play::lesson::LESSONS.iter().map(|lesson| lesson.id);
+    let all = faultline::labs::LESSONS.iter().map(|lesson| lesson.id);
     for id in all.filter(|id| crate::sample::is_full_run() || *id == "who-has-the-newest") {
         page.goto(&format!("#/learn/{id}?class=on&theme=projector"));
         page.wait_until("the card", "document.querySelector('.in-class .lesson-card')");

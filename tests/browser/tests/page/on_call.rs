@@ -1,7 +1,7 @@
 //! The on-call exercise, from the alert to the debrief. The outage's cause must stay hidden until the debrief.
 
 use browser::Page;
-use faultline::play::outage::pack_text;
+use faultline_course::outage::pack_text;
 
 const MITIGATION_BUTTON: &str = "Pause checkout, then resume it…";
 const CORRECT_CAUSE: &str = "Retries kept the database overloaded";

@@ -7,8 +7,7 @@ mod lessons;
 
 use browser::Page;
 use course::{FilesByName, MockLms, StoreFault};
-use faultline::play::embed::Package;
-use faultline::play::embed::package::Task;
+use faultline_course::package::{Package, Task};
 use serde_json::{Value, json};
 use std::fs;
 use std::io::{Cursor, Read};

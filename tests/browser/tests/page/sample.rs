@@ -4,8 +4,9 @@
 
 use std::process::Command;
 
-use faultline::labs::{ALL, Lab};
-use faultline::play::lesson::Listed;
+use faultline::labs::ALL;
+use faultline_course::lesson::Listed;
+use faultline_kit::Lab;
 
 /// One lab for each kind of stage: a ring of nodes, a request path, a grid, plots, and a code editor.
 const SAMPLE_LABS: [&str; 5] = ["raft", "shed", "raid", "phi", "workbench"];

@@ -3,9 +3,10 @@
 use std::hash::Hasher;
 
 use browser::Page;
-use faultline::labs::{Setup, find};
-use faultline::play::link::Link;
-use faultline::sim::Digest;
+use faultline::labs::find;
+use faultline_kit::Setup;
+use faultline_play_core::share::link::Link;
+use faultline_sim::Digest;
 
 /// Waits for the editor, and moves the focus into it.
 pub fn focus_editor(page: &Page) {
@@ -326,7 +327,7 @@ fn non_workbench_worksheet_does_not_fetch_the_interpreter() {
     let page = Page::open("#/worksheet");
     page.set_value(
         "The text of your lesson",
-        faultline::play::lesson::text_of("no-answer").unwrap(),
+        faultline_course::lesson::text_of("no-answer").unwrap(),
     );
     page.click("Worksheet");
     page.wait_until("the sheet", "document.querySelector('.ask')");

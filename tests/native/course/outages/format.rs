@@ -3,8 +3,8 @@
 use std::process::Command;
 
 use faultline::labs::ALL;
-use faultline::play::lesson::{check, is_lesson, read};
-use faultline::play::outage::{pack_text, unpack_text};
+use faultline_course::lesson::{check, is_lesson, read};
+use faultline_course::outage::{pack_text, unpack_text};
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed};
 
@@ -18,7 +18,7 @@ fn assert_edit_causes_error(old: &str, new: &str, line: &str, words: &str) {
     let text = example_text().replacen(old, new, 1);
     let number = 1 + text.lines().position(|it| it.starts_with(line)).unwrap();
     let errors = check(&text, ALL);
-    let is_it = |error: &faultline::play::ScriptError| {
+    let is_it = |error: &faultline_play_core::ScriptError| {
         error.line == number && error.message.contains(words)
     };
     assert!(errors.iter().any(is_it), "expected `{words}` on line {number}: {errors:?}");

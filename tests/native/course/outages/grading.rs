@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use faultline::labs::ALL;
-use faultline::play::lesson::submission::{
+use faultline_course::lesson::submission::{
     CardWork, Grading, Key, LessonRef, Replay, Row, TaskWork, Work, write,
 };
-use faultline::play::lesson::{read, without_solutions};
+use faultline_course::lesson::{read, without_solutions};
 
 use super::{FIXING_ACTION, example_text, parse_outage, play_shift};
 

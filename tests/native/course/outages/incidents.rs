@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use faultline::labs::kit::Setup;
 use faultline::labs::{ALL, find};
-use faultline::play::lesson::check;
+use faultline_course::lesson::check;
 use faultline_course::outage::incident::{DESIGNS, Level, built_in_design, generate};
 use faultline_course::outage::{ShiftEnd, Strategy, has_failed_call, silent_replicas};
+use faultline_kit::Setup;
 use faultline_play_core::analysis::tracing::Recorder;
 use faultline_sim::NodeId;
 use faultline_testkit::effort;

@@ -10,8 +10,8 @@ mod shift;
 use std::rc::Rc;
 
 use faultline::labs::ALL;
-use faultline::play::lesson::read;
-use faultline::play::outage::{OnCallShift, Outage, Plan};
+use faultline_course::lesson::read;
+use faultline_course::outage::{OnCallShift, Outage, Plan};
 
 /// The action that ends the example's outage.
 const FIXING_ACTION: &str = "Pause checkout, then resume it";

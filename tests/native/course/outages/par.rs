@@ -3,12 +3,12 @@
 use std::rc::Rc;
 
 use faultline::labs::ALL;
-use faultline::labs::kit::catalogue;
-use faultline::play::lesson::submission::{CardWork, Key, LessonRef, Replay, TaskWork, Work};
-use faultline::play::lesson::{read, text_of};
+use faultline_course::lesson::submission::{CardWork, Key, LessonRef, Replay, TaskWork, Work};
+use faultline_course::lesson::{read, text_of};
 use faultline_course::outage::{
     ActionEffect, OnCallShift, ShiftEnd, Strategy, post_mortem, review_actions,
 };
+use faultline_kit::catalogue;
 
 use super::{documented_text, parse_outage, play_shift, shift_at_alert};
 

@@ -1,10 +1,10 @@
 //! Tests of the rules of an on-call shift.
 
-use faultline::play::link::pairs;
-use faultline::play::outage::{
+use faultline_course::outage::{
     Debrief, IssueActionError, IssuedAction, OnCallShift, ShiftEnd, ShiftLink,
 };
-use faultline::play::{Limits, Script, run_script};
+use faultline_play_core::share::link::pairs;
+use faultline_play_core::{Limits, Script, run_script};
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed};
 

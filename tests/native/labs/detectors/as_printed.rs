@@ -2,8 +2,8 @@
 //! `as-printed` variant, which runs that code, reproduces the numbers quoted for each flaw. The testkit checks that
 //! each witness behaves differently in the flawed variant and in the corrected variant.
 
-use faultline::labs::RuleText;
-use faultline::sim::{Span, Time};
+use faultline_kit::RuleText;
+use faultline_sim::{Span, Time};
 
 use super::{firings, measure_metrics};
 

@@ -1,7 +1,7 @@
 //! All detectors on the same heartbeats and faults, over many seeds.
 
-use faultline::sim::Panel;
-use faultline::sim::panel::Curve;
+use faultline_sim::Panel;
+use faultline_sim::panel::Curve;
 
 use super::run_with_seed;
 

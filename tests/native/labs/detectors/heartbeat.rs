@@ -1,7 +1,7 @@
 //! Tests of heartbeat monitors. Compares measurements over many seeds with closed-form formulas, and checks how a
 //! monitor explains a gap in a node's heartbeats.
 
-use faultline::sim::NodeId;
+use faultline_sim::NodeId;
 
 use super::{firing_reasons, measure_metrics, run_with_seed};
 

@@ -1,7 +1,7 @@
 //! Bully and Raft, with each failure detector monitoring the leader.
 
-use faultline::labs::kit::detection::watch::ALL_DETECTORS;
-use faultline::sim::faults::FaultStage;
+use faultline_kit::detection::watch::ALL_DETECTORS;
+use faultline_sim::faults::FaultStage;
 
 use super::run_with_seed;
 

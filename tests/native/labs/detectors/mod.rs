@@ -10,8 +10,8 @@ mod settings;
 mod swim;
 mod uptime;
 
-use faultline::play::{Limits, Outcome, Script, run_script, watch_script};
-use faultline::sim::Time;
+use faultline_play_core::{Limits, Outcome, Script, run_script, watch_script};
+use faultline_sim::Time;
 
 fn assert_close(actual: f64, expected: f64, tolerance: f64) {
     assert!((actual - expected).abs() <= tolerance, "{actual} is not {expected} ± {tolerance}");

@@ -1,7 +1,7 @@
 //! Phi accrual against its formulas, and against the test suites of Pekko and Cassandra.
 
-use faultline::labs::kit::detection::phi::{Phi, Settings, Shape, phi};
-use faultline::sim::{Span, Time};
+use faultline_kit::detection::phi::{Phi, Settings, Shape, phi};
+use faultline_sim::{Span, Time};
 
 use super::{assert_close, run_with_seed};
 

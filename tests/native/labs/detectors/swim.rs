@@ -1,8 +1,8 @@
 //! SWIM, tested against memberlist's test suite and measured against the paper over many seeds. Memberlist's tests of
 //! membership updates are in the lab's `precedence.rs`.
 
-use faultline::labs::kit::detection::suspicion::{Suspicion, min_timeout, retransmissions};
-use faultline::sim::{NodeId, Span, Time};
+use faultline_kit::detection::suspicion::{Suspicion, min_timeout, retransmissions};
+use faultline_sim::{NodeId, Span, Time};
 
 use super::{assert_close, measure_metrics, run_with_seed};
 

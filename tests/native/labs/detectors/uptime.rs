@@ -1,6 +1,6 @@
 //! The uptime of supervised processes shows that a restart removes the error, but not the fault.
 
-use faultline::sim::Panel;
+use faultline_sim::Panel;
 
 use super::run_with_seed;
 
