@@ -116,12 +116,6 @@ impl Ring {
         self.update_layout(&LayoutStructure::new(nodes), (width, height), unit)
     }
 
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `relayout_for_nodes`")]
-    pub fn renewed(&self, nodes: &[SceneNode], width: f64, height: f64, unit: f64) -> Option<Ring> {
-        self.relayout_for_nodes(nodes, width, height, unit)
-    }
-
     /// Like [`Ring::relayout_for_nodes`], but also returns a new layout when a partition begins or ends.
     pub fn relayout_for_scene(
         &self,

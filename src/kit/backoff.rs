@@ -66,12 +66,6 @@ impl BackoffPolicy {
         }
     }
 
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `nominal_delay`")]
-    pub fn wait(&self, retry: u32) -> Span {
-        self.nominal_delay(retry)
-    }
-
     /// Returns the minimum and maximum delay before retry number `retry`, given the `previous` delay. The delay is
     /// drawn uniformly from this range. With decorrelated jitter, the drawn delay is then limited to the cap.
     pub fn delay_range(&self, retry: u32, previous: Span) -> (Span, Span) {
@@ -96,12 +90,6 @@ impl BackoffPolicy {
             Jitter::Decorrelated => drawn.min(self.cap),
             Jitter::None | Jitter::Additive | Jitter::Equal | Jitter::Full => drawn,
         }
-    }
-
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `sample_delay`")]
-    pub fn draw(&self, retry: u32, before: Span, unit: f64) -> Span {
-        self.sample_delay(retry, before, unit)
     }
 }
 

@@ -140,12 +140,6 @@ impl Lab {
         own.iter().chain((!has_down).then_some(&DOWN))
     }
 
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `all_selectors`")]
-    pub fn words_for_nodes(&self) -> impl Iterator<Item = &'static Definition> + use<> {
-        self.all_selectors()
-    }
-
     /// Returns the variant with this name, if any.
     pub fn variant(&self, name: &str) -> Option<&'static Variant> {
         self.variants.iter().find(|variant| variant.name == name)
@@ -164,12 +158,6 @@ impl Lab {
     /// Returns the parameters named in [`Lab::beside_stage`].
     pub fn tunable_params(&self) -> impl Iterator<Item = &'static Param> {
         self.beside_stage.iter().filter_map(|name| self.param(name))
-    }
-
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `tunable_params`")]
-    pub fn turned(&self) -> impl Iterator<Item = &'static Param> {
-        self.tunable_params()
     }
 
     /// Parses the lab's rules. Panics if `rules.txt` is malformed, which every lab's tests rule out.

@@ -18,6 +18,19 @@ pub enum LabelKey<'a> {
     Choice(&'a str, &'a str),
 }
 
+impl LabelKey<'_> {
+    /// Reads a key as a lab writes it, such as `node=s1`.
+    fn parse(key: &str) -> LabelKey<'_> {
+        match key.split_once('=') {
+            Some(("node", id)) => LabelKey::Node(id),
+            Some(("metric", name)) => LabelKey::Metric(name),
+            Some(("done", keyword)) => LabelKey::Done(keyword),
+            Some((param, word)) => LabelKey::Choice(param, word),
+            None => LabelKey::Action(key),
+        }
+    }
+}
+
 impl Lab {
     /// Returns the English label for a key, if the lab declares one.
     pub fn label(&self, key: LabelKey<'_>) -> Option<&'static str> {
@@ -26,6 +39,6 @@ impl Lab {
 
     /// Returns all labels of the lab.
     pub fn keyed_labels(&self) -> impl Iterator<Item = (LabelKey<'static>, &'static str)> + use<> {
-        self.labels.iter().map(|(key, label)| (crate::compat::label_key(key), *label))
+        self.labels.iter().map(|(key, label)| (LabelKey::parse(key), *label))
     }
 }

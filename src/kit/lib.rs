@@ -51,7 +51,6 @@ pub mod backoff;
 pub mod breaker;
 pub mod budget;
 pub mod catalogue;
-mod compat;
 pub mod config;
 mod definition;
 pub mod design;
@@ -82,8 +81,6 @@ pub mod syntax;
 mod variants;
 pub mod words;
 
-#[allow(deprecated)]
-pub use compat::sorted;
 /// Like `std::concat!`, but also accepts constants such as [`path::RULES`].
 pub use constcat::concat as join;
 pub use definition::{DOWN, Definition};

@@ -202,7 +202,7 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
 
         scene.metrics = spec.metrics(world);
         scene.panels = spec.panels(world);
-        scene.stage = spec.stage_with_requests(world, &self.requests);
+        scene.stage = spec.stage(world);
         if let Some(drawing) = spec.drawing(world, &self.requests) {
             scene.set_drawing(drawing);
         }
@@ -268,15 +268,15 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
     }
 
     fn headlines(&self) -> &'static str {
-        self.spec.headlines()
+        S::CONTENT.headlines
     }
 
     fn tempo(&self) -> Option<Span> {
-        self.spec.tempo()
+        S::CONTENT.tempo
     }
 
     fn story(&self) -> &'static str {
-        self.spec.story()
+        S::CONTENT.story
     }
 
     fn edge_labels(&self, from: NodeId, to: NodeId) -> Vec<String> {

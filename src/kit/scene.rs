@@ -36,9 +36,7 @@ pub fn partition_groups(scene: &Scene) -> Vec<(NodeId, char)> {
     let active = scene.faults.iter().rev().filter(|fault| fault.present);
     let mut partitions = active.filter_map(|fault| match scene.fault_input(fault.id) {
         Some(faultline_sim::Input::Partition(groups)) => Some(groups.clone()),
-        Some(_) => None,
-        // A scene that a released program has built has no inputs.
-        None => parse_partition(&fault.what),
+        _ => None,
     });
 
     let Some(partition) = partitions.find(|groups| groups.concat().len() > 2) else {

@@ -43,7 +43,6 @@ pub fn expand(
 
     let explanation =
         if has_sentence { quote!((String, Vec<(&'static str, String)>)) } else { quote!(String) };
-    let text = if has_sentence { quote!(self.explain().0) } else { quote!(self.explain()) };
     quote! {
         pub enum #rule<'a> { #(#cases),* }
 
@@ -54,13 +53,6 @@ pub fn expand(
             #[inline(always)]
             pub fn explain(self) -> #explanation {
                 match self { #(#arms),* }
-            }
-
-            // Released labs may call it.
-            #[allow(dead_code)]
-            #[inline(always)]
-            pub fn text(self) -> String {
-                #text
             }
         }
     }

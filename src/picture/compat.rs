@@ -12,10 +12,6 @@ pub use crate::fit::{
     fit_to_area_with_names as fit_graph_to_area, height_range as graph_height_range,
 };
 
-/// Does nothing.
-#[deprecated(note = "translated text is always fitted")]
-pub fn enable_text_fitting() {}
-
 /// Returns the parts from which the methods of [`Stage`] answer for a subject.
 pub(crate) fn outline(subject: &dyn Subject) -> Vec<Part> {
     let row = |(name, state)| vec![Part::heading(name), Part::heading(state)];

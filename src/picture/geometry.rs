@@ -132,12 +132,6 @@ impl Rect {
             && other.top < self.bottom
     }
 
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `overlaps`")]
-    pub fn meets(&self, other: &Rect) -> bool {
-        self.overlaps(other)
-    }
-
     /// Returns whether the line segment from `a` to `b` passes through the rectangle.
     pub fn is_crossed(&self, a: Point, b: Point) -> bool {
         let mut part = (0.0_f64, 1.0_f64);

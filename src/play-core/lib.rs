@@ -52,7 +52,6 @@
 //! The script parser and the script runner are public but hidden: `faultline-course` builds lessons on them.
 
 pub mod analysis;
-mod compat;
 pub mod diagnostics;
 pub mod explain;
 pub mod jobs;

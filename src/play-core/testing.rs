@@ -1,13 +1,12 @@
 //! A minimal lab for this crate's tests: nodes that greet their neighbours and count the answers.
 
-use std::borrow::Cow;
 use std::fmt;
 use std::str::FromStr;
 
 use faultline_kit::{Definition, Lab, Param, Run, Running, Setup, Variant, VariantKind};
 use faultline_sim::{
     Belief, Broken, Cx, Field, Latency, LinkSettings, Look, Message, Metric, NodeId, NodeView,
-    Protocol, Roster, Service, Span, Spec, Time, World, exactly,
+    Phrase, Protocol, Roster, Service, Span, Spec, Time, World, exactly,
 };
 
 use super::script::{Script, ScriptError};
@@ -274,9 +273,9 @@ impl Spec<Node> for RingSpec {
         Err(Broken { invariant: "even-handed", why })
     }
 
-    fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
+    fn current_error(&self, world: &World<Node>) -> Option<Phrase> {
         let all = world.nodes().count();
-        (world.living().count() < all).then_some(Cow::Borrowed("a node is down"))
+        (world.living().count() < all).then(|| Phrase::verbatim("a node is down"))
     }
 
     fn service(&self, world: &World<Node>) -> Service {

@@ -367,12 +367,6 @@ impl Panel {
         marks.iter().any(|mark| mark.name == NOW)
     }
 
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `changes_with_clock`")]
-    pub fn tells_the_time(&self) -> bool {
-        self.changes_with_clock()
-    }
-
     /// Returns the panel's heading.
     pub fn title(&self) -> &'static str {
         match self {

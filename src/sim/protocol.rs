@@ -60,9 +60,8 @@ pub trait Protocol: Clone + Debug + 'static {
 
     /// Checks whether a command applies to this node. An error refuses the command with that reason, and nothing
     /// happens.
-    fn accepts_command(me: NodeId, command: &Self::Command) -> Result<(), String> {
-        #[allow(deprecated)]
-        Self::understands(me, command)
+    fn accepts_command(_me: NodeId, _command: &Self::Command) -> Result<(), String> {
+        Ok(())
     }
 
     /// Checks whether a command applies in the node's current state.
@@ -71,31 +70,27 @@ pub trait Protocol: Clone + Debug + 'static {
     }
 
     /// Checks whether a fault applies to this node. An error refuses the fault with that reason, and nothing happens.
-    fn accepts_fault(me: NodeId, fault: &Self::Fault) -> Result<(), String> {
-        #[allow(deprecated)]
-        Self::suffers(me, fault)
+    fn accepts_fault(_me: NodeId, _fault: &Self::Fault) -> Result<(), String> {
+        Ok(())
     }
 
     /// Checks whether a fault applies in the node's current state. For example, the request that the fault targets may
     /// already have left the node.
-    fn accepts_fault_now(&self, fault: &Self::Fault) -> Result<(), String> {
-        #[allow(deprecated)]
-        self.bears(fault)
+    fn accepts_fault_now(&self, _fault: &Self::Fault) -> Result<(), String> {
+        Ok(())
     }
 
     /// Returns whether a lab-specific fault still affects the node, for example by making it slow. While this is true,
     /// the ledger counts the node's lab-specific faults as present. A crash ends those that are not [stored](Protocol::is_stored).
     fn has_active_fault(&self) -> bool {
-        #[allow(deprecated)]
-        self.ails()
+        false
     }
 
     /// Returns whether a fault is dormant: it has no effect until its trigger condition occurs, and it survives
     /// crashes. The node reports when the fault [activates](Cx::activate_dormant_fault) and when the fault is
     /// [cured](Cx::cure_dormant_fault). A node may have several dormant faults at once.
-    fn is_dormant(fault: &Self::Fault) -> bool {
-        #[allow(deprecated)]
-        Self::lies_dormant(fault)
+    fn is_dormant(_fault: &Self::Fault) -> bool {
+        false
     }
 
     /// Returns whether a fault stays latent until the node [activates](Cx::activate_fault) it. Unlike a
@@ -185,39 +180,6 @@ pub trait Protocol: Clone + Debug + 'static {
 
     /// Changes a parameter during the run. The error is a sentence that states the allowed values.
     fn set_param(config: &mut Self::Config, name: &str, value: u64) -> Result<(), String>;
-
-    // Deprecated names from an earlier release. By default, each replacement method calls its deprecated counterpart,
-    // so older implementations keep working.
-
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `accepts_command`")]
-    fn understands(_me: NodeId, _command: &Self::Command) -> Result<(), String> {
-        Ok(())
-    }
-
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `accepts_fault`")]
-    fn suffers(_me: NodeId, _fault: &Self::Fault) -> Result<(), String> {
-        Ok(())
-    }
-
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `accepts_fault_now`")]
-    fn bears(&self, _fault: &Self::Fault) -> Result<(), String> {
-        Ok(())
-    }
-
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `has_active_fault`")]
-    fn ails(&self) -> bool {
-        false
-    }
-
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `is_dormant`")]
-    fn lies_dormant(_fault: &Self::Fault) -> bool {
-        false
-    }
 }
 
 /// Maximum number of rule explanations formatted in one step. A restarting node reapplies its whole log and fires a
@@ -482,21 +444,9 @@ impl<P: Protocol> Cx<'_, P> {
         self.effects.reports().dormant_changes.push((injected_in, false));
     }
 
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `activate_dormant_fault`")]
-    pub fn takes_effect(&mut self, injected_in: StepIndex) {
-        self.activate_dormant_fault(injected_in);
-    }
-
     /// Reports that the dormant fault injected in step `injected_in` is gone from this node.
     pub fn cure_dormant_fault(&mut self, injected_in: StepIndex) {
         self.effects.reports().dormant_changes.push((injected_in, true));
-    }
-
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `cure_dormant_fault`")]
-    pub fn is_cured(&mut self, injected_in: StepIndex) {
-        self.cure_dormant_fault(injected_in);
     }
 
     /// Reports that [latent](Protocol::is_latent) faults of this node have an effect now. This applies to the faults
@@ -537,12 +487,6 @@ impl<P: Protocol> Cx<'_, P> {
     /// is doing harm now, if there is one.
     pub fn report_overload(&mut self) {
         self.effects.reports().reports_overload = true;
-    }
-
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `report_overload`")]
-    pub fn turn_away(&mut self) {
-        self.report_overload();
     }
 
     /// Crashes this node at the end of the step, as when it runs out of memory. It stays down until it is restarted.

@@ -1,6 +1,5 @@
 //! A lab's specification, separate from its nodes: invariants, goals, selectors, and the service that users see.
 
-use std::borrow::Cow;
 use std::fmt;
 
 use serde::Serialize;
@@ -57,8 +56,8 @@ pub trait Spec<P: Protocol>: Clone + 'static {
     /// Describes the current *error*, if any: incorrect internal state that may cause a failure and may outlast that
     /// failure (see [`faults`](super::faults)). It is fine to return `None` during start-up. A violated invariant
     /// counts as an error without being reported here.
-    fn current_error(&self, world: &World<P>) -> Option<Phrase> {
-        self.error(world).map(Phrase::verbatim)
+    fn current_error(&self, _world: &World<P>) -> Option<Phrase> {
+        None
     }
 
     /// Returns the users of the service.
@@ -176,8 +175,8 @@ pub trait Spec<P: Protocol>: Clone + 'static {
 
     /// Returns how many of the served [dependents](Audience::Dependents) are in fact [waiting](UserState::Waiting) or
     /// [idle](UserState::Idle), which the request log cannot see.
-    fn dependents_in(&self, state: UserState, world: &World<P>) -> Option<u32> {
-        crate::compat::dependents_in(self, state, world)
+    fn dependents_in(&self, _state: UserState, _world: &World<P>) -> Option<u32> {
+        None
     }
 
     /// Returns why a learner's program has not reached a goal, or with `None`, why it has served nobody.
@@ -239,39 +238,6 @@ pub trait Spec<P: Protocol>: Clone + 'static {
     /// method only if that state can be large.
     fn snapshot_weight(&self, _world: &World<P>) -> usize {
         0
-    }
-
-    // Superseded methods, which released labs may still implement.
-
-    /// Like [`current_error`](Spec::current_error), for a lab that is not translated.
-    fn error(&self, _world: &World<P>) -> Option<Cow<'static, str>> {
-        None
-    }
-
-    /// No longer called: the [ledger](super::faults::Ledger) records every failure.
-    fn failures(&self) -> Vec<(Time, Time)> {
-        Vec::new()
-    }
-
-    /// Returns [`LabContent::headlines`].
-    fn headlines(&self) -> &'static str {
-        Self::CONTENT.headlines
-    }
-
-    /// Returns [`LabContent::tempo`].
-    fn tempo(&self) -> Option<Span> {
-        Self::CONTENT.tempo
-    }
-
-    /// Returns [`LabContent::story`].
-    fn story(&self) -> &'static str {
-        Self::CONTENT.story
-    }
-
-    /// Like [`stage`](Spec::stage), for a picture that shows how many users are served. Such a count must come from
-    /// `requests`, so that it agrees with the rest of the page.
-    fn stage_with_requests(&self, world: &World<P>, _requests: &RequestLog) -> Stage {
-        self.stage(world)
     }
 }
 

@@ -10,8 +10,6 @@ use faultline_play_core::analysis::search::{
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{Input, Look, Span, Time};
 
-#[allow(deprecated)]
-pub use crate::compat::the_corrected_variant_survives_an_adversary_and_recovers;
 use crate::{Suite, seed_count};
 
 /// Faults specific to servers on a request path.

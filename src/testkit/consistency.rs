@@ -13,8 +13,6 @@ use faultline_play_core::{Limits, Script, watch_script};
 use faultline_sim::faults::{FaultRecord, FaultStage};
 use faultline_sim::{FaultId, Scene, Service, Span, Step, Time};
 
-#[allow(deprecated)]
-pub use crate::compat::all_views_agree_under_random_faults;
 use crate::content::all_scripts;
 use crate::ranges::fault_strip_contradiction;
 use crate::{Suite, effort};

@@ -19,7 +19,6 @@
 pub mod adversary;
 #[doc(hidden)]
 pub mod cases;
-mod compat;
 pub mod consistency;
 pub mod content;
 pub mod coverage;

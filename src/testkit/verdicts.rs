@@ -7,8 +7,6 @@ use faultline_play_core::{Limits, Script, watch_script};
 use faultline_sim::faults::{FaultRecord, FaultStage};
 use faultline_sim::{Cause, Span, Step, Time};
 
-#[allow(deprecated)]
-pub use crate::compat::a_failure_is_reported_exactly_when_clients_are_harmed;
 use crate::{Suite, effort};
 
 /// The faults that every lab's `verdicts.txt` must cover.

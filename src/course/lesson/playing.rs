@@ -409,12 +409,6 @@ impl LessonPlayer {
         longest_hold_time(task).max(part.unwrap_or_default()).max(named)
     }
 
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `time_scale`")]
-    pub fn lasts(&self) -> Span {
-        self.time_scale()
-    }
-
     fn has_solution(&self) -> bool {
         self.card.solution().is_some() || self.task().is_some_and(|task| !task.solution.is_empty())
     }

@@ -64,12 +64,6 @@ impl Beat {
             missed => BeatStatus::Missed(missed),
         }
     }
-
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `classify`")]
-    pub fn news(self, heard: Option<Beat>) -> BeatStatus {
-        self.classify(heard)
-    }
 }
 
 #[cfg(test)]

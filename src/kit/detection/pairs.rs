@@ -375,24 +375,12 @@ impl Pairs {
         self.count_wrong_opinions(world).0 == 0
     }
 
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `all_opinions_correct`")]
-    pub fn all_right<P: Protocol>(&self, world: &World<P>) -> bool {
-        self.all_opinions_correct(world)
-    }
-
     /// Returns the number of wrong opinions and the total number of opinions, among the monitors that are up.
     pub fn count_wrong_opinions<P: Protocol>(&self, world: &World<P>) -> (u32, u32) {
         let up = |pair: &&MonitoringPair| world.condition(pair.watcher) == Some(Condition::Up);
         let all = self.pairs.iter().filter(up);
         let wrong = all.clone().filter(|pair| pair.is_wrong(world)).count();
         (wrong as u32, all.count() as u32)
-    }
-
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `count_wrong_opinions`")]
-    pub fn wrong<P: Protocol>(&self, world: &World<P>) -> (u32, u32) {
-        self.count_wrong_opinions(world)
     }
 
     /// Returns one wrong opinion, if there is any: the monitor, the monitored node, and whether it is suspected.

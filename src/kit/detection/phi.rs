@@ -194,12 +194,6 @@ impl Phi {
         Span(high)
     }
 
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `timeout`")]
-    pub fn patience(&self, threshold: f64, settings: &Settings) -> Span {
-        self.timeout(threshold, settings)
-    }
-
     /// Returns an upper bound on the effective timeout for any history. Every interval is at most `longest`, so the
     /// standard deviation is at most half of `longest`.
     pub fn max_timeout(threshold: f64, settings: &Settings) -> Span {
@@ -210,12 +204,6 @@ impl Phi {
         worst.record(longest.0, &wide);
         let wide = Settings { deviation_min, ..wide };
         worst.timeout(threshold, &wide)
-    }
-
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `max_timeout`")]
-    pub fn patience_max(threshold: f64, settings: &Settings) -> Span {
-        Self::max_timeout(threshold, settings)
     }
 }
 

@@ -42,12 +42,6 @@ impl Suspicion {
         let lasts = |count: u32| Span(timeout_us(count, needed, least, most));
         lasts(self.confirmations())
     }
-
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `timeout`")]
-    pub fn lasts(&self, needed: u32, least: Span, most: Span) -> Span {
-        self.timeout(needed, least, most)
-    }
 }
 
 /// Computes `most − (most − least) · log(count + 1) / log(needed + 1)` in microseconds, but at least `least`. The

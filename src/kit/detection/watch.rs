@@ -129,12 +129,6 @@ impl Watch {
         }
     }
 
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `timeout`")]
-    pub fn patience(&self, detector: Detector, thresholds: &Thresholds) -> Span {
-        self.timeout(detector, thresholds)
-    }
-
     /// Returns an upper bound on a detector's timeout for any history.
     pub fn max_timeout(detector: Detector, thresholds: &Thresholds) -> Span {
         match detector {
@@ -151,12 +145,6 @@ impl Watch {
                 Span((count + 1) * interval)
             }
         }
-    }
-
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `max_timeout`")]
-    pub fn patience_max(detector: Detector, thresholds: &Thresholds) -> Span {
-        Self::max_timeout(detector, thresholds)
     }
 }
 

@@ -13,8 +13,8 @@ use super::facts::Facts;
 use super::sentence::{Sentence, placeholders};
 
 /// The keys of an entry.
-const KEYS: [&str; 10] =
-    ["priority", "say", "say-one", "more", "more-one", "count", "true", "harm", "cause", "lasting"];
+const KEYS: [&str; 9] =
+    ["priority", "say", "say-one", "more", "more-one", "count", "true", "harm", "lasting"];
 
 /// A parsed `headlines.txt`.
 #[derive(Debug, Default)]
@@ -42,8 +42,6 @@ pub struct Entry {
     count: Option<Expression>,
     /// Each `true:` line, with its text. All of them must hold.
     conditions: Vec<(&'static str, Expression)>,
-    /// The nodes whose faults the words name.
-    causes: Vec<Expression>,
 }
 
 /// How a headline that can be shown during a failure says that users are not served.
@@ -137,7 +135,6 @@ impl Entry {
             conditions: all("true")
                 .map(|field| Ok((field.value, expression(field)?)))
                 .collect::<Result<_, String>>()?,
-            causes: all("cause").map(expression).collect::<Result<_, _>>()?,
         };
         let is_checked = |name: &str| {
             all("true").any(|field| placeholders(field.value).any(|checked| checked == name))
@@ -216,19 +213,6 @@ impl Entry {
     /// the condition leaves out.
     pub fn checks(&self, word: &str) -> bool {
         self.conditions.iter().any(|(text, _)| text.contains(word))
-    }
-
-    /// Returns the nodes whose faults the words name as the cause, or `None` if the words give the whole cause, whatever
-    /// the faults are. No headline depends on this.
-    pub fn causes(&self, claim: &Claim, facts: &Facts) -> Option<Vec<NodeId>> {
-        let mut nodes = Vec::new();
-        for cause in self.causes.iter().filter_map(|cause| cause.evaluate(claim, facts).ok()) {
-            if cause == Fact::Flag(true) {
-                return None;
-            }
-            nodes.extend(cause.nodes());
-        }
-        Some(nodes)
     }
 }
 

@@ -95,12 +95,6 @@ impl Storage {
         self.effects.values().filter(|times| **times > 1).count() as u64
     }
 
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `duplicated_tasks`")]
-    pub fn twice(&self) -> u64 {
-        self.duplicated_tasks()
-    }
-
     /// Returns the storage's state for display.
     pub fn view(&self) -> NodeView {
         let node = |of: Option<(u64, NodeId)>| of.map_or(Value::None, |(_, node)| node.into());

@@ -88,12 +88,6 @@ impl LifetimeCount {
         self.current = value;
     }
 
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `observe`")]
-    pub fn see(&mut self, now: u64) {
-        self.observe(now)
-    }
-
     /// Returns the sum over all of the node's incarnations.
     pub fn total(self) -> u64 {
         self.earlier_total + self.current

@@ -34,12 +34,6 @@ impl Health {
             && self.pattern.is_empty()
     }
 
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `is_healthy`")]
-    pub fn is_well(&self) -> bool {
-        self.is_healthy()
-    }
-
     /// Reduces the server to this fraction of its threads.
     pub fn set_capacity(&mut self, left: Ppm) {
         self.lost = Ppm(Ppm::percent(100).0.saturating_sub(left.0));

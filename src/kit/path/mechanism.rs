@@ -35,10 +35,7 @@ pub trait Mechanism: Clone + Debug + 'static {
     fn new(me: NodeId, config: &Self::Config, now: Time) -> Self;
 
     /// Called before every event, so that the mechanism can pick up changed parameters.
-    fn apply_config(&mut self, config: &Self::Config) {
-        #[allow(deprecated)]
-        self.heed(config);
-    }
+    fn apply_config(&mut self, _config: &Self::Config) {}
 
     /// Decides the next step for a request, once the node's own work on it is done. Called again after each wait that
     /// the mechanism requests.
@@ -78,9 +75,8 @@ pub trait Mechanism: Clone + Debug + 'static {
     }
 
     /// Returns the answer for a request that has been queued for longer than [`Config::longest_wait`].
-    fn on_queue_timeout(&mut self, job: &Job<Self::Note>, cx: PathCx<Self>) -> Outcome {
-        #[allow(deprecated)]
-        self.tired(job, cx)
+    fn on_queue_timeout(&mut self, _job: &Job<Self::Note>, _cx: PathCx<Self>) -> Outcome {
+        Outcome::Refused
     }
 
     /// Decides whether a thread stays blocked after its call has timed out. `None` frees the thread. Otherwise the node
@@ -90,10 +86,7 @@ pub trait Mechanism: Clone + Debug + 'static {
     }
 
     /// Called when a request leaves the node, with its outcome.
-    fn on_finish(&mut self, job: &Job<Self::Note>, outcome: Outcome, cx: PathCx<Self>) {
-        #[allow(deprecated)]
-        self.left(job, outcome, cx);
-    }
+    fn on_finish(&mut self, _job: &Job<Self::Note>, _outcome: Outcome, _cx: PathCx<Self>) {}
 
     /// Handles the mechanism's timer, which is named `own` in scripts. `open` lists the calls in progress, oldest
     /// first. Returns the calls that time out now.
@@ -105,11 +98,10 @@ pub trait Mechanism: Clone + Debug + 'static {
     /// instead, if any. That request must be sleeping between two attempts.
     fn sleeper_to_time_out(
         &mut self,
-        jobs: &SequenceMap<u64, Job<Self::Note>>,
-        cx: PathCx<Self>,
+        _jobs: &SequenceMap<u64, Job<Self::Note>>,
+        _cx: PathCx<Self>,
     ) -> Option<u64> {
-        #[allow(deprecated)]
-        self.startle(jobs, cx)
+        None
     }
 
     /// Executes a lab-specific command. `open` lists the calls in progress. Returns the calls to cancel.
@@ -124,15 +116,13 @@ pub trait Mechanism: Clone + Debug + 'static {
     fn fault(&mut self, fault: Self::Fault, cx: PathCx<Self>);
 
     /// Checks whether a command applies to this node. The error gives the reason if it does not.
-    fn accepts_command(me: NodeId, command: &Self::Command) -> Result<(), String> {
-        #[allow(deprecated)]
-        Self::understands(me, command)
+    fn accepts_command(_me: NodeId, _command: &Self::Command) -> Result<(), String> {
+        Ok(())
     }
 
     /// Checks whether a fault applies to this node. The error gives the reason if it does not.
-    fn accepts_fault(me: NodeId, fault: &Self::Fault) -> Result<(), String> {
-        #[allow(deprecated)]
-        Self::suffers(me, fault)
+    fn accepts_fault(_me: NodeId, _fault: &Self::Fault) -> Result<(), String> {
+        Ok(())
     }
 
     /// Returns additional fields for the node's view. Every call must return the same fields in the same order.
@@ -163,45 +153,6 @@ pub trait Mechanism: Clone + Debug + 'static {
     /// Returns the label of a class of requests.
     fn class_word(_class: Class) -> &'static str {
         "request"
-    }
-
-    // Deprecated method names from version 0.1. By default, each new method calls the deprecated method that it
-    // replaces, so that older implementations keep working.
-
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `apply_config`")]
-    fn heed(&mut self, _config: &Self::Config) {}
-
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `on_queue_timeout`")]
-    fn tired(&mut self, _job: &Job<Self::Note>, _cx: PathCx<Self>) -> Outcome {
-        Outcome::Refused
-    }
-
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `on_finish`")]
-    fn left(&mut self, _job: &Job<Self::Note>, _outcome: Outcome, _cx: PathCx<Self>) {}
-
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `sleeper_to_time_out`")]
-    fn startle(
-        &mut self,
-        _jobs: &SequenceMap<u64, Job<Self::Note>>,
-        _cx: PathCx<Self>,
-    ) -> Option<u64> {
-        None
-    }
-
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `accepts_command`")]
-    fn understands(_me: NodeId, _command: &Self::Command) -> Result<(), String> {
-        Ok(())
-    }
-
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `accepts_fault`")]
-    fn suffers(_me: NodeId, _fault: &Self::Fault) -> Result<(), String> {
-        Ok(())
     }
 }
 

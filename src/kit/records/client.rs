@@ -132,12 +132,6 @@ impl Client {
         self.last_read_result
     }
 
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `last_read_result`")]
-    pub fn got(&self) -> Option<(u8, Option<u64>)> {
-        self.last_read_result()
-    }
-
     /// Handles a timer by sending a read, a new write or a retry.
     pub fn on_timer<P: RecordProtocol>(&mut self, timer: ClientTimer, cx: &mut Cx<'_, P>) {
         let settings = P::pace(cx.config());

@@ -77,12 +77,6 @@ impl Truth {
         self.wrong_answers
     }
 
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `wrong_answers`")]
-    pub fn misled(&self) -> u64 {
-        self.wrong_answers()
-    }
-
     /// Records, after a step of the client, whether it is waiting for the answer to a read.
     pub fn client_waits(&mut self, waits: bool, now: Time) {
         self.waiting_since = waits.then(|| self.waiting_since.unwrap_or(now));

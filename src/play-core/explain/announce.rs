@@ -69,12 +69,6 @@ impl Level {
         announced_marks
             .fold(None, |last, (step, _)| Some((step, last.map_or(1, |(_, count)| count + 1))))
     }
-
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `last_announced`")]
-    pub fn told(self, marks: &Marks, steps: Range<StepIndex>) -> Option<(StepIndex, u64)> {
-        self.last_announced(marks, steps)
-    }
 }
 
 /// Rate limiter for announcements. Times are milliseconds on any monotonic clock.
@@ -105,12 +99,6 @@ impl Announcer {
         let before = self.pending.take().map_or(0, |(_, count)| count);
         self.pending = Some((text, before + count));
         self.due(now)
-    }
-
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `queue_events`")]
-    pub fn happened(&mut self, text: String, count: u64, now: u64) -> Option<String> {
-        self.queue_events(text, count, now)
     }
 
     /// Returns whether events are waiting for their announcement.

@@ -12,8 +12,6 @@ use crate::explain::labels::{keyword_in_words, note_with_names};
 use crate::explain::moments::harm_sentence;
 use crate::explain::words::{format_clock, format_span, violated_invariant};
 
-pub use crate::compat::{BlameReview, ChainStep, ShownFault, chain, service_status};
-
 /// One step of an incident's chain.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]

@@ -283,23 +283,11 @@ impl Line {
         matches!(self.act, Action::Expect(_)) && !matches!(self.trigger, Trigger::Every(_))
     }
 
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `is_one_time_expectation`")]
-    pub fn is_look(&self) -> bool {
-        self.is_one_time_expectation()
-    }
-
     /// Returns whether the line is a one-time expectation or caption. Recordings keep these lines in addition to the
     /// inputs.
     pub fn is_expectation_or_caption(&self) -> bool {
         let caption = matches!(self.act, Action::Say(_));
         self.is_one_time_expectation() || caption && !matches!(self.trigger, Trigger::Every(_))
-    }
-
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `is_expectation_or_caption`")]
-    pub fn is_told(&self) -> bool {
-        self.is_expectation_or_caption()
     }
 }
 

@@ -56,12 +56,6 @@ impl Outcome {
         self.problems.is_empty() && self.violations.is_empty()
     }
 
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `is_success`")]
-    pub fn is_well(&self) -> bool {
-        self.is_success()
-    }
-
     /// Returns whether the goal with this name held at the end.
     pub fn holds(&self, goal: &str) -> bool {
         self.goals.iter().any(|(name, holds)| *name == goal && *holds)

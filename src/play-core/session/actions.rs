@@ -45,12 +45,6 @@ impl Session {
         Ok(acted)
     }
 
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `act_from_text`")]
-    pub fn act_in_words(&mut self, words: &str) -> Result<ActionResult, InputError> {
-        self.act_from_text(words)
-    }
-
     /// Resolves an action to an input without applying it. Fails if it is invalid or forbidden.
     pub fn input_of(&self, words: &str) -> Result<Input, InputError> {
         self.resolve_permitted_input(&self.read_input(words)?)
@@ -59,12 +53,6 @@ impl Session {
     /// Checks whether the world would accept an input now, without applying it.
     pub fn check_input(&self, input: &Input) -> Result<(), InputError> {
         self.run.snapshot().apply(input).map(drop)
-    }
-
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `check_input`")]
-    pub fn would_take(&self, input: &Input) -> Result<(), InputError> {
-        self.check_input(input)
     }
 
     /// Returns whether the learner has injected any fault in the current run.

@@ -151,12 +151,6 @@ impl Session {
         Ok(())
     }
 
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `learner_actions`")]
-    pub fn deeds(&mut self) -> Vec<ScheduledAction> {
-        self.learner_actions()
-    }
-
     /// Inserts all of these actions at their times, creating a single new run. An action on a message is applied to the
     /// corresponding message in this run.
     pub fn add_actions(&mut self, actions: Vec<ScheduledAction>) -> Result<EditResult, InputError> {
@@ -167,12 +161,6 @@ impl Session {
         }
         let added = actions.into_iter().map(|action| (action, None)).collect();
         self.rerun_with_edits(&[], added, RunEdit::All(description), RerunKind::Edit)
-    }
-
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `add_actions`")]
-    pub fn add_deeds(&mut self, deeds: Vec<ScheduledAction>) -> Result<EditResult, InputError> {
-        self.add_actions(deeds)
     }
 
     /// Repeats the [learner's actions](Session::learner_actions) in a run that has just been [opened](Session::open_run).

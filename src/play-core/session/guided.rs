@@ -34,12 +34,6 @@ impl Session {
         }
     }
 
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `continue_with`")]
-    pub fn go_on_with(&mut self, script: Script) {
-        self.continue_with(script);
-    }
-
     /// Returns the followed script's latest caption at the current position. `comments` holds the script's comments.
     /// Each comment also becomes a caption when the line below that comment runs.
     pub fn caption<'a>(&'a self, comments: &'a [(usize, String)]) -> Option<&'a str> {

@@ -265,12 +265,6 @@ impl Session {
         self.is_untouched() && self.problems().any(|problem| problem.kind == ProblemKind::Digest)
     }
 
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `has_digest_mismatch`")]
-    pub fn is_another_run(&self) -> bool {
-        self.has_digest_mismatch()
-    }
-
     /// Returns whether the learner has neither acted nor edited the script in the current run.
     pub fn is_untouched(&self) -> bool {
         let altered =

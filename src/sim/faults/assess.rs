@@ -36,9 +36,9 @@ impl Error {
 }
 
 /// Observations of the system at one instant, from which the ledger updates the faults.
-pub struct Findings<'a, Error = Cow<'static, str>> {
+pub struct Findings<'a> {
     /// Description of the incorrect internal state, if any.
-    pub error: Option<Error>,
+    pub error: Option<Phrase>,
     /// Description of the invariant that this step violated, if any.
     pub violated: Option<String>,
     /// The clients' requests and their outcomes.
@@ -76,7 +76,7 @@ impl Ledger {
     /// Assesses the findings at a time between two steps. The next step reports the resulting stage changes.
     pub(crate) fn assess_between_steps(
         &mut self,
-        findings: Findings<'_, Phrase>,
+        findings: Findings<'_>,
         time: Time,
         step: StepIndex,
     ) {
@@ -89,13 +89,13 @@ impl Ledger {
         self.pending_changes.append(&mut changes);
     }
 
-    pub(crate) fn assess(&mut self, findings: Findings<'_, Phrase>, at: RunPoint) {
+    pub(crate) fn assess(&mut self, findings: Findings<'_>, at: RunPoint) {
         let requests = findings.requests;
         self.assess_faults(findings, at);
         self.track_incident(requests, at, Some(at.step));
     }
 
-    fn assess_faults(&mut self, findings: Findings<'_, Phrase>, at: RunPoint) {
+    fn assess_faults(&mut self, findings: Findings<'_>, at: RunPoint) {
         let Findings { error, violated, requests, is_repairing, settle } = findings;
 
         self.is_repairing = is_repairing;

@@ -125,12 +125,6 @@ impl<P: Protocol> World<P> {
         self
     }
 
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `with_config_warning`")]
-    pub fn begin_with(self, wrong: Option<String>) -> World<P> {
-        self.with_config_warning(wrong)
-    }
-
     /// Declares the initial value of each parameter, so that an input that changes nothing is never blamed.
     pub fn declare_settings(&mut self, settings: Vec<(&'static str, u64)>) {
         self.core.ledger.declare_settings(settings);
@@ -454,8 +448,8 @@ impl<P: Protocol> World<P> {
     ) {
         let mut requests = RequestLog::new(Audience::Dependents);
         requests.sample(service, Outcome::Unanswered);
-        self.assess_step(Findings {
-            error,
+        self.assess_last_step(Findings {
+            error: error.map(crate::Phrase::verbatim),
             violated,
             requests: &requests,
             is_repairing: false,
@@ -464,19 +458,19 @@ impl<P: Protocol> World<P> {
     }
 
     /// Tells the log which faults obstructed a request in the last step, and learns from it whether that step sent a
-    /// request. Call this after [`Spec::record`](crate::Spec::record) and before [`assess_step`](World::assess_step).
+    /// request. Call this after [`Spec::record`](crate::Spec::record) and before [`World::assess_last_step`].
     pub fn trace_requests(&mut self, log: &mut RequestLog) {
         self.core.trace_requests(log);
     }
 
     /// Updates the fault stages from the findings after the last step.
-    pub fn assess_last_step(&mut self, findings: Findings<'_, crate::Phrase>) {
+    pub fn assess_last_step(&mut self, findings: Findings<'_>) {
         self.core.ledger.assess(findings, self.core.last_step_position());
     }
 
     /// Updates the fault stages at `time`, which lies between two steps. This is needed when a deadline passes between
     /// steps. The next step reports the changes.
-    pub fn assess_at(&mut self, findings: Findings<'_, crate::Phrase>, time: Time) {
+    pub fn assess_at(&mut self, findings: Findings<'_>, time: Time) {
         self.core.ledger.assess_between_steps(findings, time, self.core.next_step);
     }
 

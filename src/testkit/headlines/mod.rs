@@ -13,10 +13,6 @@ use faultline_play_core::{Limits, Script, watch_script};
 use faultline_sim::faults::FaultRecord;
 use faultline_sim::{Cause, Span, Step, Time};
 
-#[allow(deprecated)]
-pub use crate::compat::{
-    headlines_about_the_past_expire, headlines_are_true_under_overlapping_faults,
-};
 use crate::content::all_scripts;
 use crate::{Suite, effort};
 

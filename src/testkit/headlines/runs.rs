@@ -164,10 +164,7 @@ impl Expected {
 
 /// Reads the lab's `headline_cases.txt`, if it has one. Cargo runs a crate's tests in the crate's folder.
 pub fn cases(lab: &'static Lab) -> Vec<Case> {
-    // A lab that was written for 0.3.0 has the file beside `lib.rs`.
-    let text = fs::read_to_string("tests/headline_cases.txt")
-        .or_else(|_| fs::read_to_string("headline_cases.txt"))
-        .unwrap_or_default();
+    let text = fs::read_to_string("tests/headline_cases.txt").unwrap_or_default();
     let lines = text.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
     let case = |line: &str| {
         let (run, expected) =

@@ -8,7 +8,6 @@ use faultline::labs::{ALL, raft};
 use faultline_kit::Setup;
 use faultline_play_core::Session;
 use faultline_play_core::analysis::compare::suggestions::suggestions;
-use faultline_play_core::explain::chain::chain;
 use faultline_sim::{NodeId, Time};
 
 /// Returns a Raft session with seed 1, whose first leader is n4, after running these script lines until `ms`.
@@ -17,22 +16,6 @@ fn raft_session_at(lines: &str, ms: u64) -> Session {
     let mut session = Session::play_script(&text.parse().unwrap()).unwrap();
     session.seek_time(Time(ms * 1_000));
     session
-}
-
-#[test]
-fn fault_chain_progresses_from_fault_to_error_to_detection() {
-    let reached = |ms| {
-        let scene = raft_session_at("\n1s crash n4", ms).scene();
-        let steps = chain(&raft::LAB, scene.faults.first());
-        assert_eq!(steps[0].detail, "n4 crashed");
-        steps
-            .iter()
-            .filter(|step| step.reached.is_some())
-            .map(|step| step.title)
-            .collect::<Vec<_>>()
-    };
-    assert_eq!(reached(1_010), ["Fault", "Error"]);
-    assert!(reached(3_000).contains(&"Detected"));
 }
 
 #[test]

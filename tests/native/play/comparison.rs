@@ -52,8 +52,8 @@ fn assert_controls_work(mut runs: Comparison) {
     };
     runs.go_to(Time(u64::MAX));
     assert!(made(&runs, &restart) && runs.can_undo() && !runs.can_redo());
-    assert!(runs.undo_last().is_ok() && !made(&runs, &restart));
-    assert!(runs.can_redo() && runs.redo_last().is_ok() && made(&runs, &restart));
+    assert!(runs.undo_edit().is_ok() && !made(&runs, &restart));
+    assert!(runs.can_redo() && runs.redo_edit().is_ok() && made(&runs, &restart));
     runs.begin_again(begin);
     assert!(!made(&runs, &crash));
     assert_eq!(runs.clock(), begin.1);

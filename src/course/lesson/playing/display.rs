@@ -39,12 +39,6 @@ impl LessonPlayer {
         .with_node_names(session.lab())
     }
 
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `card_view`")]
-    pub fn shown(&self, session: &Session) -> CardView {
-        self.card_view(session)
-    }
-
     /// Returns the highlights and buttons that the player must show, and whether it must conceal the outcome.
     pub fn guidance(&self) -> Guidance {
         let lab = self.card.script.setup.lab();

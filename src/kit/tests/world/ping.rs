@@ -1,6 +1,5 @@
 //! A minimal protocol and its spec.
 
-use std::borrow::Cow;
 use std::fmt;
 
 use faultline_sim::*;
@@ -170,9 +169,9 @@ impl Spec<Ping> for PingSpec {
     fn observe(&mut self, _: &World<Ping>) -> Result<(), Broken> {
         Ok(())
     }
-    fn error(&self, world: &World<Ping>) -> Option<Cow<'static, str>> {
+    fn current_error(&self, world: &World<Ping>) -> Option<Phrase> {
         let down = |id: &&NodeId| world.condition(**id) == Some(Condition::Down);
-        world.roster().ids().iter().any(|id| down(&id)).then_some(Cow::Borrowed("a node is down"))
+        world.roster().ids().iter().any(|id| down(&id)).then(|| Phrase::verbatim("a node is down"))
     }
     fn service(&self, world: &World<Ping>) -> Service {
         let failing = world.roster().ids().len() as u32 - world.living().count() as u32;

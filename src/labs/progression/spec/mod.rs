@@ -245,8 +245,9 @@ impl Spec<Node> for ProgressionSpec {
         ]
     }
 
-    fn stage_with_requests(&self, world: &World<Node>, requests: &RequestLog) -> Stage {
-        let service = ServiceView::new(world, requests, &self.history);
+    fn stage(&self, world: &World<Node>) -> Stage {
+        // The actions are the same whether or not an error has reached the users.
+        let service = ServiceView::new(world, false, &self.history);
         Stage { acts: actions::suggested_actions(world, &service), ..Stage::default() }
     }
 

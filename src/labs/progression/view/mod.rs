@@ -105,7 +105,7 @@ pub struct ServiceView {
 impl Shop {
     pub fn new(world: &World<Node>, requests: &RequestLog, history: &ServiceHistory) -> Shop {
         let second = service(world, SPARE_SERVICE);
-        let first = ServiceView::new(world, requests, history);
+        let first = ServiceView::new(world, requests.service().failing > 0, history);
         let refuses = first.progress == FaultProgress::Failure
             && first.measured_kind().effect != FailureEffect::SellsTwice;
         let is_connected = |node| world.reaches(WEBSITE, node) && world.reaches(node, WEBSITE);
@@ -234,16 +234,15 @@ impl Visitor {
 impl ServiceView {
     pub fn new(
         world: &World<Node>,
-        requests: &RequestLog,
+        is_anybody_unserved: bool,
         history: &ServiceHistory,
     ) -> ServiceView {
         let service = service(world, ORDER_SERVICE);
         let config = world.config();
         let hang_cause = service.and_then(|it| it.hang_cause);
-        let failing = requests.service().failing as usize;
         let causes_failure = |defect: &Defect| {
             let kind = defect.fault.kind();
-            let is_refusing = history.has_failed_order && (failing > 0 || config.spare);
+            let is_refusing = history.has_failed_order && (is_anybody_unserved || config.spare);
             match kind.effect {
                 FailureEffect::Hangs => hang_cause == Some(defect.fault),
                 _ if hang_cause.is_some() || !defect.is_error() => false,

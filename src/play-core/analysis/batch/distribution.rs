@@ -47,12 +47,6 @@ impl Distribution {
         self.runs_without_value
     }
 
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `runs_without_value`")]
-    pub fn never(&self) -> usize {
-        self.runs_without_value()
-    }
-
     /// Returns the total number of runs, with or without a value.
     pub fn runs(&self) -> usize {
         self.values.len() + self.runs_without_value

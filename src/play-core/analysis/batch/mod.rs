@@ -71,12 +71,6 @@ impl RunResult {
         let is_nonzero = |value: &Option<u64>| value.is_some_and(|value| value > 0);
         self.values.iter().skip(from).position(is_nonzero).map_or(from, |offset| from + offset)
     }
-
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `first_nonzero_measure`")]
-    pub fn telling(&self, from: usize) -> usize {
-        self.first_nonzero_measure(from)
-    }
 }
 
 /// Returns the lab's metrics at the start of a run with this setup.
@@ -189,12 +183,6 @@ impl Batch {
         self.run_indexes.len()
     }
 
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `total_runs`")]
-    pub fn all(&self) -> usize {
-        self.total_runs()
-    }
-
     /// Returns the results so far, ordered by seed and then by setup.
     pub fn played(&self) -> &[RunResult] {
         &self.results
@@ -220,12 +208,6 @@ impl Batch {
     pub fn distribution(&self, setup: usize, measure: usize) -> Distribution {
         let under = self.results.iter().filter(|result| result.setup == setup);
         Distribution::new(under.map(|result| result.values[measure]))
-    }
-
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `distribution`")]
-    pub fn spread(&self, setup: usize, measure: usize) -> Distribution {
-        self.distribution(setup, measure)
     }
 
     /// Returns the script that reproduces one run of the batch.

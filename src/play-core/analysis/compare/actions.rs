@@ -71,24 +71,12 @@ impl Comparison {
         ActionResults { told: results, changed_past }
     }
 
-    #[doc(hidden)]
-    #[deprecated(note = "use `act`")]
-    pub fn make(&mut self, side: usize, inputs: &[Input]) -> ActionResults {
-        self.act(side, inputs)
-    }
-
     /// Returns each side's name and the actions that the learner has performed on that side, excluding undone actions.
     pub fn learner_actions(&mut self) -> Vec<(String, Vec<ScheduledAction>)> {
         self.sides
             .iter_mut()
             .map(|side| (side.name.clone(), side.session.learner_actions()))
             .collect()
-    }
-
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `learner_actions`")]
-    pub fn deeds(&mut self) -> Vec<(String, Vec<ScheduledAction>)> {
-        self.learner_actions()
     }
 
     /// Returns whether any run contains an action that the learner has performed and not undone.

@@ -107,12 +107,6 @@ impl Comparison {
             .or_else(|| self.first_divergence_since(Time::ZERO))
     }
 
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `first_divergence`")]
-    pub fn parting(&self) -> Option<Divergence> {
-        self.first_divergence()
-    }
-
     fn first_divergence_since(&self, from: Time) -> Option<Divergence> {
         let tracks: Vec<_> = self.sides().iter().map(|side| side.track.outcome_changes()).collect();
         let known = self.sides().iter().map(|side| side.track.computed_until()).min()?;

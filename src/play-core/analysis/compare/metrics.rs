@@ -56,12 +56,6 @@ impl Comparison {
         self.sides().iter().all(leads)
     }
 
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `has_leaders`")]
-    pub fn is_led(&self) -> bool {
-        self.has_leaders()
-    }
-
     /// Returns the metrics up to the current time: first those computed the same way for every lab, then the labs' own.
     pub fn figures(&self) -> Vec<Figure> {
         self.figures_named(|_, metric| metric.name)

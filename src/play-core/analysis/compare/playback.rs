@@ -34,21 +34,9 @@ impl Comparison {
         }
     }
 
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `single_session`")]
-    pub fn alone(&mut self) -> Option<&mut Session> {
-        self.single_session()
-    }
-
     /// Returns whether there is only one side.
     pub fn has_single_side(&self) -> bool {
         self.sides.len() == 1
-    }
-
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `has_single_side`")]
-    pub fn is_alone(&self) -> bool {
-        self.has_single_side()
     }
 
     // ---- navigation ----

@@ -74,7 +74,7 @@ impl Comparison {
             .ok_or_else(|| InputError(tr!("there is nothing to undo").into()))
     }
 
-    /// Reverts the last [`undo_last`](Self::undo_last).
+    /// Reverts the last [`undo_edit`](Self::undo_edit).
     pub fn redo_edit(&mut self) -> Result<Reversal<RunEdit>, InputError> {
         if let Some(session) = self.single_session() {
             let run = session.redo()?;
@@ -85,7 +85,7 @@ impl Comparison {
             .ok_or_else(|| InputError(tr!("there is nothing to redo").into()))
     }
 
-    /// Returns whether [`undo_last`](Self::undo_last) has an action to undo.
+    /// Returns whether [`undo_edit`](Self::undo_edit) has an action to undo.
     pub fn can_undo(&self) -> bool {
         match self.sides.as_slice() {
             [side] => side.session.can_undo(),
@@ -93,7 +93,7 @@ impl Comparison {
         }
     }
 
-    /// Returns whether [`redo_last`](Self::redo_last) has an action to redo. The result is false once any session has
+    /// Returns whether [`redo_edit`](Self::redo_edit) has an action to redo. The result is false once any session has
     /// evicted the run that contains the action, so that an action is never restored in only some of the runs.
     pub fn can_redo(&self) -> bool {
         let sessions = || self.sides.iter().map(|side| &side.session);
@@ -112,30 +112,6 @@ impl Comparison {
         while self.undo_in_all().is_some() {}
         self.go_to(time);
         None
-    }
-
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `undo_last`")]
-    pub fn take_back(&mut self) -> Result<Reversal, InputError> {
-        self.undo_last()
-    }
-
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `redo_last`")]
-    pub fn make_again(&mut self) -> Result<Reversal, InputError> {
-        self.redo_last()
-    }
-
-    #[doc(hidden)]
-    #[deprecated(note = "use `can_undo` and `can_redo`")]
-    pub fn can_reverse(&self) -> (bool, bool) {
-        (self.can_undo(), self.can_redo())
-    }
-
-    #[doc(hidden)]
-    #[deprecated(note = "use `can_undo` and `can_redo`")]
-    pub fn ways_back(&self) -> (bool, bool) {
-        (self.can_undo(), self.can_redo())
     }
 
     /// Returns the index of each side for which `top` finds an action, with that action.

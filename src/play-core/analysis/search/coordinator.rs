@@ -141,12 +141,6 @@ impl Search {
         !self.pending_rounds.is_empty()
     }
 
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `advance`")]
-    pub fn go_on(&mut self, events: u64) -> bool {
-        self.advance(events)
-    }
-
     /// Stops trying new runs. A failure that was already found is still shrunk.
     pub fn stop_exploring(&mut self) {
         if self
@@ -158,24 +152,12 @@ impl Search {
         }
     }
 
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `stop_exploring`")]
-    pub fn wind_up(&mut self) {
-        self.stop_exploring()
-    }
-
     /// Resumes an unsuccessful search with `runs` more runs.
     pub fn resume(&mut self, runs: u64) {
         if self.pending_rounds.is_empty() && self.counterexample.is_none() {
             self.plan.runs = self.runs.saturating_add(runs);
             self.plan_rounds();
         }
-    }
-
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `resume`")]
-    pub fn search_on(&mut self, runs: u64) {
-        self.resume(runs)
     }
 
     /// Returns the counters so far.

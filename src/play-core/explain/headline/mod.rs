@@ -24,7 +24,6 @@ use faultline_sim::{Claim, NodeId, Scene, UserCount, Violation, tr};
 
 use crate::explain::narrate::capitalized_unless_name;
 
-pub use crate::compat::ServedCount;
 pub use actions::suggested_actions;
 pub(crate) use audience::{audience_messages, user_noun};
 pub use count::CountText;
@@ -71,8 +70,6 @@ pub struct CheckedHeadline {
     pub sentence: Sentence,
     /// A supporting sentence with the reason or the numbers. May be empty.
     pub more: String,
-    /// The present faults, if the run has had several.
-    pub other_faults: String,
     nodes: Vec<NodeId>,
     claim_length: usize,
     is_service_sentence: bool,
@@ -130,7 +127,7 @@ impl CheckedHeadline {
         sentence: Sentence,
         more: String,
     ) -> CheckedHeadline {
-        let (added, other_faults, is_service_sentence, is_from_lab) = Default::default();
+        let (added, is_service_sentence, is_from_lab) = Default::default();
         let claim_length = sentence.text.len();
         CheckedHeadline {
             id,
@@ -138,7 +135,6 @@ impl CheckedHeadline {
             priority,
             sentence,
             more,
-            other_faults,
             nodes: Vec::new(),
             claim_length,
             is_service_sentence,
@@ -278,10 +274,7 @@ fn present_state(candidates: &[CheckedHeadline]) -> &CheckedHeadline {
 }
 
 fn candidates(lab: &Lab, run: Option<&dyn Run>, scene: &Scene) -> Vec<CheckedHeadline> {
-    let mut all = true_claims(lab, run, scene, &|entry, claim| in_words(lab, scene, entry, claim));
-    let other_faults = crate::compat::other_faults(lab, scene);
-    all.iter_mut().for_each(|it| it.other_faults.clone_from(&other_faults));
-    all
+    true_claims(lab, run, scene, &|entry, claim| in_words(lab, scene, entry, claim))
 }
 
 fn true_claims(

@@ -5,9 +5,9 @@ use faultline_sim::language::{join_sentences, translate};
 use faultline_sim::{Broken, Condition, Scene, UserCount, tr, trn};
 
 use super::format::format_clock;
-use crate::explain::chain::service_status;
-use crate::explain::headline::{CountText, state_without_requests};
+use crate::explain::headline::{CountText, state_without_requests, user_noun};
 use crate::explain::narrate::capitalized_unless_name;
+use faultline_sim::{Service, language};
 
 /// Returns the invariant whose violation `error` reports, if it reports one of the scene's violations.
 pub(crate) fn violated_invariant(scene: &Scene, error: &str) -> Option<&'static str> {
@@ -26,6 +26,17 @@ pub fn summary(scene: &Scene) -> String {
     match state_without_requests(scene) {
         Some(state) => summarize(scene, &capitalized_unless_name(translate(state))),
         None => summarize(scene, &service_status(&scene.service)),
+    }
+}
+
+/// Summarizes the service that users receive: "0 of 2 clients served".
+fn service_status(service: &Service) -> String {
+    let served = service.total.saturating_sub(service.failing);
+    match service.total {
+        0 if service.failed => tr!("Not served").into(),
+        0 => tr!("No requests").into(),
+        total if language::current().is_some() => tr!("{served} of {total} served"),
+        total => format!("{served} of {total} {} served", user_noun(service).plural),
     }
 }
 

@@ -245,12 +245,6 @@ impl Link {
         route
     }
 
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `share_route`")]
-    pub fn place(&self) -> String {
-        self.share_route()
-    }
-
     /// Formats the fragment. `pack` may replace a parameter with a compressed name and value.
     fn format_fragment(
         &self,

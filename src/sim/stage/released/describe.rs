@@ -177,12 +177,6 @@ impl Part {
         }
     }
 
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `describe`")]
-    pub fn words(&self) -> String {
-        self.describe()
-    }
-
     /// Appends this part's table rows. `parent_title` is the title of the enclosing machine or unit.
     fn append_table_rows(&self, parent_title: &str, rows: &mut Vec<(String, String)>) {
         match &self.what {

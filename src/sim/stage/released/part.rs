@@ -102,12 +102,6 @@ impl Part {
         Part::new(Key::NONE, what)
     }
 
-    #[doc(hidden)]
-    #[deprecated(note = "renamed to `unkeyed`")]
-    pub fn of(what: PartKind) -> Part {
-        Self::unkeyed(what)
-    }
-
     /// Arranges parts in the direction of the flow; see [`PartKind::Along`].
     pub fn along(parts: Vec<Part>) -> Part {
         Part::unkeyed(PartKind::Along(parts))
