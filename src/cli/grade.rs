@@ -34,7 +34,7 @@ struct JsonSummary {
 pub(super) fn grade(args: &GradeArgs, out: &mut impl Write) -> io::Result<ExitStatus> {
     let class = args.class.as_ref().map(|file| {
         read_start(Path::new(file), ClassList::BYTES_MAX)
-            .and_then(|bytes| ClassList::parse(&bytes).map_err(|why| why.to_string()))
+            .and_then(|bytes| ClassList::read(&bytes).map_err(|why| why.to_string()))
             .map_err(|why| format!("{file}: {why}"))
     });
 

@@ -2,10 +2,10 @@
 
 use faultline_kit::{Lab, Setup};
 use faultline_play_core::analysis::search;
-use faultline_play_core::explain::headline::{ServedCount, suggested_actions};
+use faultline_play_core::explain::headline::suggested_actions;
 use faultline_play_core::{STEPS_PER_MOVE_MAX, Session};
 use faultline_sim::rng::{Purpose, Rng};
-use faultline_sim::{Input, Span};
+use faultline_sim::{Input, Span, UserCount};
 
 use crate::drawn::Drawn;
 use crate::effort;
@@ -15,7 +15,7 @@ const MOMENTS_PER_ROUND: usize = 5;
 
 /// Asserts that `holds` is true at 1,000 seeded moments (4,000 in a full run). A failure shows the first few scripts.
 #[track_caller]
-pub fn assert_always(lab: &'static Lab, mut holds: impl FnMut(&Drawn, &ServedCount) -> bool) {
+pub fn assert_always(lab: &'static Lab, mut holds: impl FnMut(&Drawn, &UserCount) -> bool) {
     let mut problems = Vec::new();
     for seed in 0..effort(50, 200) {
         let mut rng = Rng::new(seed, Purpose::Outside(41), 0);
@@ -26,11 +26,11 @@ pub fn assert_always(lab: &'static Lab, mut holds: impl FnMut(&Drawn, &ServedCou
             for _ in 0..MOMENTS_PER_ROUND {
                 session.play_for(Span::from_ms(1 + rng.below(800)), STEPS_PER_MOVE_MAX);
                 let drawn = Drawn::of(&session);
-                let count = ServedCount::new(session.run(), &drawn.scene);
+                let count = session.run().user_count();
                 if !holds(&drawn, &count) {
                     let script = session.script_to_here().to_string().replace('\n', "; ");
                     let texts = drawn.texts().collect::<Vec<_>>().join(" | ");
-                    problems.push(format!("{script}\n  count: {}\n  picture: {texts}", count.text));
+                    problems.push(format!("{script}\n  count: {count:?}\n  picture: {texts}"));
                     break;
                 }
             }
@@ -53,11 +53,11 @@ pub fn assert_counts_agree(lab: &'static Lab, forms: &[&str]) {
             ("{served}", count.served),
             ("{failed}", failed),
             ("{waiting}", count.waiting),
-            ("{total}", count.total),
+            ("{total}", count.total()),
         ];
 
         // Without a running client, the page shows no numbers.
-        count.total == 0
+        count.total() == 0
             || forms.iter().all(|form| {
                 let expected = values
                     .iter()

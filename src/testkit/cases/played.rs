@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use faultline_kit::Lab;
 use faultline_picture::{Mark, MarkShape, Paint};
-use faultline_play_core::explain::headline::{CheckedHeadline, ServedCount};
+use faultline_play_core::explain::headline::CheckedHeadline;
 use faultline_play_core::explain::moments::{self, Moment};
 use faultline_play_core::explain::narrate::Narrator;
 use faultline_play_core::{Limits, Outcome, Script, Session, watch_script};
@@ -83,8 +83,13 @@ impl PlayedCase {
             "faults" => scene.faults.iter().map(describe_fault).collect(),
             "headline" => vec![CheckedHeadline::of(self.lab, run, &scene).id.into()],
             "users" => {
-                let ServedCount { served, waiting, total, .. } = ServedCount::new(run, &scene);
-                vec![format!("{served} of {total} served, {waiting} waiting")]
+                let count = run.user_count();
+                vec![format!(
+                    "{} of {} served, {} waiting",
+                    count.served,
+                    count.total(),
+                    count.waiting
+                )]
             }
             "picture" => wrap(self.drawn().texts()),
             "error" => scene.error.into_iter().collect(),

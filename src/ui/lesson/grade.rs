@@ -142,7 +142,7 @@ impl Component for GradingView {
                 self.update_rows();
             }
             GradeMsg::SetClassList(bytes) => {
-                let parse = |bytes: Vec<u8>| ClassList::parse(&bytes).map_err(|it| it.to_string());
+                let parse = |bytes: Vec<u8>| ClassList::read(&bytes).map_err(|it| it.to_string());
                 self.class_list = Some(bytes.and_then(parse));
                 self.update_rows();
             }

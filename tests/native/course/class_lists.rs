@@ -222,7 +222,7 @@ proptest! {
     #[test]
     fn a_list_gives_the_mark_or_names_a_line(list in arbitrary_list()) {
         let rows = [row_by("Zoë Müller")];
-        let class = ClassList::parse(list.as_bytes()).map_err(|why| why.to_string());
+        let class = ClassList::read(list.as_bytes()).map_err(|why| why.to_string());
         match class.and_then(|class| class.mismatch(&rows).map_or(Ok(class), Err)) {
             Err(why) => prop_assert!(why.contains("line "), "{why}"),
             Ok(class) => {

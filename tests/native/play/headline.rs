@@ -7,16 +7,15 @@ use faultline::labs::ALL;
 use faultline_kit::Setup;
 use faultline_kit::headline::HeadlineFile;
 use faultline_play_core::explain::headline::{
-    CheckedHeadline, GENERAL_HEADLINES, ServedCount, false_claims, headline, leader,
-    suggested_actions,
+    CheckedHeadline, GENERAL_HEADLINES, false_claims, headline, leader, suggested_actions,
 };
 use faultline_play_core::{Limits, Script, watch_script};
-use faultline_sim::{Input, Span, Time};
+use faultline_sim::{Input, Span, Time, UserCount};
 
 /// The headlines and the served count at the end of a run.
 struct Ending {
     candidates: Vec<CheckedHeadline>,
-    count: ServedCount,
+    count: UserCount,
 }
 
 impl Ending {
@@ -28,7 +27,7 @@ impl Ending {
         let scene = run.scene();
         assert_eq!(false_claims(lab, &*run, &scene), [], "{lines}");
         let candidates = CheckedHeadline::candidates(lab, &*run, &scene);
-        Ending { candidates, count: ServedCount::new(&*run, &scene) }
+        Ending { candidates, count: run.user_count() }
     }
 
     fn ids(&self) -> BTreeSet<&'static str> {
@@ -99,8 +98,8 @@ fn every_lab_has_only_checked_headlines() {
 #[test]
 fn users_who_wait_for_a_paused_gateway_count_as_waiting() {
     let ending = Ending::of(PAUSED_GATEWAY);
-    let ServedCount { served, waiting, total, .. } = ending.count;
-    assert!(served == 0 && waiting > 10 && waiting == total, "{:?}", ending.count);
+    let UserCount { served, waiting, .. } = ending.count;
+    assert!(served == 0 && waiting > 10 && waiting == ending.count.total(), "{:?}", ending.count);
     assert!(ending.ids().is_superset(&["waiting", "paused"].into()), "{:?}", ending.ids());
 }
 
@@ -160,5 +159,5 @@ fn a_design_serves_users_before_its_goal_has_judged_a_request() {
     let ending = Ending::of(
         "lab system; | users people; | service web; | people -> web; | goal 99% within 3s; 2500ms stop",
     );
-    assert_eq!((ending.count.total, ending.candidates[0].id), (0, "served"));
+    assert_eq!((ending.count.total(), ending.candidates[0].id), (0, "served"));
 }

@@ -6,7 +6,7 @@ use faultline::labs::ALL;
 use faultline_kit::{Lab, Run, Setup};
 use faultline_play_core::explain::chain::incident_chain;
 use faultline_play_core::explain::faults::Fault;
-use faultline_play_core::explain::headline::{CheckedHeadline, ServedCount, suggested_actions};
+use faultline_play_core::explain::headline::{CheckedHeadline, CountText, suggested_actions};
 use faultline_play_core::explain::press::Presses;
 use faultline_play_core::share::export::{Exporter, Format};
 use faultline_play_core::{Limits, Script, Session, run_script};
@@ -114,9 +114,9 @@ impl Observations {
             self.texts.extend(step.reached.into_iter().flat_map(|it| [it.text, it.when]));
         }
 
-        let count = ServedCount::new(run, &scene);
-        self.facts.push(format!("served: {:?}", (count.served, count.waiting, count.total)));
-        self.texts.insert(count.text);
+        let count = run.user_count();
+        self.facts.push(format!("served: {:?}", (count.served, count.waiting, count.total())));
+        self.texts.extend(CountText::new(&count, &scene.service).map(|it| it.to_string()));
         for action in suggested_actions(lab, &scene) {
             self.facts.push(format!("{:?}", action.inputs));
             self.texts.insert(action.label);

@@ -77,26 +77,43 @@ pub(super) struct Student {
 }
 
 /// The reason why a file is not a [`ClassList`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ClassListError {
     /// The file has too many bytes, lines or cells.
     TooLarge,
     /// The file is a ZIP archive, such as an Excel workbook.
     Archive,
     /// The table has no column of names.
-    NoNameColumn,
+    NoNameColumn {
+        /// The number of the line that was read as the header.
+        line: usize,
+        /// The cells of that line.
+        titles: Vec<String>,
+    },
     /// The list has no students.
     Empty,
 }
 
 impl fmt::Display for ClassListError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            ClassListError::TooLarge => "a class list may have at most 4 MiB, 100,000 lines and two million cells: remove the columns and students that you do not need",
-            ClassListError::Archive => "this is a workbook or an archive: save the class list as CSV",
-            ClassListError::NoNameColumn => "no column has names: call one Name, Full name or Student, or have First name and Last name",
+        let why = match self {
+            ClassListError::TooLarge => {
+                "a class list may have at most 4 MiB, 100,000 lines and two million cells: remove the columns and students that you do not need"
+            }
+            ClassListError::Archive => {
+                "this is a workbook or an archive: save the class list as CSV"
+            }
+            ClassListError::NoNameColumn { line, titles } => {
+                write!(
+                    f,
+                    "line {line} was read as the column titles {}, but ",
+                    quoted_cells(titles)
+                )?;
+                "no column has names: call one Name, Full name or Student, or have First name and Last name"
+            }
             ClassListError::Empty => "the class list has no students",
-        })
+        };
+        f.write_str(why)
     }
 }
 
@@ -108,63 +125,31 @@ impl From<ClassListError> for String {
     }
 }
 
-/// A [`ClassListError`], with the line of the table's header if that is the cause.
-#[doc(hidden)]
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ClassListRefusal {
-    error: ClassListError,
-    header: Option<(usize, Vec<String>)>,
-}
-
-impl fmt::Display for ClassListRefusal {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if let Some((line, titles)) = &self.header {
-            write!(f, "line {line} was read as the column titles {}, but ", quoted_cells(titles))?;
-        }
-        self.error.fmt(f)
-    }
-}
-
-impl From<ClassListError> for ClassListRefusal {
-    fn from(error: ClassListError) -> ClassListRefusal {
-        ClassListRefusal { error, header: None }
-    }
-}
-
 impl ClassList {
     /// The size of the largest class list.
     pub const BYTES_MAX: u64 = 4 << 20;
 
     /// Parses a table with a name column, an anonymous Moodle worksheet, or a text with one name per line.
     pub fn read(bytes: &[u8]) -> Result<ClassList, ClassListError> {
-        ClassList::parse(bytes).map_err(|refusal| refusal.error)
-    }
-
-    /// Like [`ClassList::read`], with an error that names the line.
-    #[doc(hidden)]
-    pub fn parse(bytes: &[u8]) -> Result<ClassList, ClassListRefusal> {
         let has_too_many = |end: u8| bytes.iter().filter(|it| **it == end).count() > LINES_MAX;
         if bytes.len() as u64 > Self::BYTES_MAX || has_too_many(b'\n') || has_too_many(b'\r') {
-            return Err(ClassListError::TooLarge.into());
+            return Err(ClassListError::TooLarge);
         }
         if bytes.starts_with(b"PK\x03\x04") {
-            return Err(ClassListError::Archive.into());
+            return Err(ClassListError::Archive);
         }
 
         let text = decode_text(bytes);
         let mut sheet = Table::read(&text);
         if sheet.rows.iter().any(|row| row.len() > CELLS_MAX / sheet.rows.len()) {
-            return Err(ClassListError::TooLarge.into());
+            return Err(ClassListError::TooLarge);
         }
 
-        let refuse = |error: ClassListError, sheet: &Table, row: usize| ClassListRefusal {
-            error,
-            header: Some((sheet.lines[row], sheet.rows[row].clone())),
-        };
         let header = find_header(&sheet.rows);
         if header.is_none() {
             if let Some(row) = find_unknown_header(&sheet) {
-                return Err(refuse(ClassListError::NoNameColumn, &sheet, row));
+                let titles = sheet.rows[row].clone();
+                return Err(ClassListError::NoNameColumn { line: sheet.lines[row], titles });
             }
             sheet = Table::of_lines("name", &text);
         }
@@ -195,7 +180,7 @@ impl ClassList {
         };
         (header_row + 1..class.sheet.rows.len()).for_each(|row| class.add_student(row));
         class.doubt_totals();
-        if class.students.is_empty() { Err(ClassListError::Empty.into()) } else { Ok(class) }
+        if class.students.is_empty() { Err(ClassListError::Empty) } else { Ok(class) }
     }
 
     /// Sets whether a submission whose name lists several students, such as `Ada Lovelace & Ben Okafor`, counts for all

@@ -50,7 +50,7 @@ use super::{Lesson, Prompt, outline};
 use crate::outage::incident::wording::{QUESTION, RELEASED_QUESTION};
 use crate::practice::{Request, Round};
 
-pub use class_list::{ClassList, ClassListError, ClassListRefusal};
+pub use class_list::{ClassList, ClassListError};
 pub use gradebook::{
     AttemptPolicy, Gradebook, GradebookError, GradebookOptions, GradebookReport, gradebook,
     gradebook_with,

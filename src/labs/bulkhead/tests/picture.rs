@@ -68,7 +68,7 @@ fn the_users_agree_with_the_served_count() {
         let groups = &drawn.subject::<Facts>().dependencies;
         let all_served = groups.iter().all(|it| it.outcome().1 == Tone::Good);
         (count.served > 0 || groups.iter().all(|it| it.users.served == 0))
-            && (count.served == count.total || !all_served)
+            && (count.served == count.total() || !all_served)
     });
 }
 

@@ -254,7 +254,7 @@ impl Subject for Chat {
 mod tests {
     use faultline_picture::MarkShape;
     use faultline_play_core::Session;
-    use faultline_play_core::explain::headline::ServedCount;
+
     use faultline_testkit::drawn::Drawn;
 
     use super::{Chat, Row};
@@ -288,7 +288,7 @@ mod tests {
             "lab clocks seed=654\n1575ms slow n3 200ms\n4472ms partition n3 | n1 n2\n9877ms stop";
         let mut session = Session::play_script(&script.parse().unwrap()).unwrap();
         session.follow_script(10_000);
-        assert_eq!(ServedCount::new(session.run(), &session.scene()).waiting, 0);
+        assert_eq!(session.run().user_count().waiting, 0);
         faultline_testkit::moments::assert_always(&crate::LAB, |drawn, count| {
             let screens = drawn.subject::<Chat>().screens.iter();
             count.waiting as usize <= screens.filter(|it| it.is_waiting && !it.is_failing).count()

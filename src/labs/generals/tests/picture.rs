@@ -113,7 +113,8 @@ fn the_count_leaves_out_only_misled_timed_out_and_undecided_generals() {
         let Facts { generals, misled, .. } = drawn.subject();
         let unserved =
             generals.iter().filter(|it| it.1 == State::TimedOut || misled.contains(&it.0));
-        count.total == 0 || count.served + count.waiting + unserved.count() as u32 == count.total
+        count.total() == 0
+            || count.served + count.waiting + unserved.count() as u32 == count.total()
     });
 }
 

@@ -2,7 +2,7 @@
 
 use faultline_kit::Setup;
 use faultline_picture::{ClickAction, Layout, fit_drawing_to_area};
-use faultline_play_core::explain::headline::ServedCount;
+
 use faultline_play_core::explain::story::Story;
 use faultline_play_core::{Limits, Outcome, Script, run_script};
 use faultline_sim::{Input, Time};
@@ -215,5 +215,5 @@ fn the_headline_includes_an_idle_agent_without_a_quorum() {
 #[test]
 fn a_client_in_the_picture_is_not_counted_as_served_at_its_deadline() {
     let end = play("lab paxos seed=8676; 1353ms crash p1; 5565ms restart p1; 6074ms stop");
-    assert_eq!(ServedCount::new(&*end.run, &end.scene()).served, 1);
+    assert_eq!(end.run.user_count().served, 1);
 }

@@ -101,7 +101,7 @@ fn the_users_agree_with_the_served_count() {
     moments::assert_always(&crate::LAB, |drawn, count| {
         let groups = &drawn.subject::<Release>().groups;
         let failed: u64 = groups.iter().map(|it| it.recent.failed).sum();
-        count.total == 0 || failed == u64::from(drawn.scene.service.failing)
+        count.total() == 0 || failed == u64::from(drawn.scene.service.failing)
     });
 }
 

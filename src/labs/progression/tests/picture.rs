@@ -73,7 +73,7 @@ fn the_users_agree_with_the_served_count() {
     moments::assert_always(&crate::LAB, |drawn, count| {
         let visitors = drawn.subject::<Shop>().visitors;
         let number = |state| visitors.iter().filter(|it| **it == state).count() as u32;
-        count.total == 0
+        count.total() == 0
             || [Visitor::Served, Visitor::Waiting].map(number) == [count.served, count.waiting]
     });
 }

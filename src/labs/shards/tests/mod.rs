@@ -3,7 +3,7 @@
 use faultline_kit::{Run, Running};
 use faultline_play_core::Script;
 use faultline_play_core::analysis::search::{Plan, Search, Target};
-use faultline_play_core::explain::headline::ServedCount;
+
 use faultline_sim::{Input, Span, Time};
 use faultline_testkit::drawn::Drawn;
 use faultline_testkit::pictures::picture_problems;
@@ -277,8 +277,8 @@ fn page_and_picture_serve_nobody_once_the_last_server_has_crashed() {
         run.apply(&crash(server)).unwrap();
     }
     while run.spec().down != ALL_SERVERS && run.now() < Time(9_000_000) && run.skip() {}
-    let count = ServedCount::new(&run, &run.scene());
-    assert_eq!((count.served, count.waiting, count.total), (0, 613, 840));
+    let count = run.user_count();
+    assert_eq!((count.served, count.waiting, count.total()), (0, 613, 840));
     assert!(Cluster::new(run.spec(), run.world()).served.is_empty());
 }
 
