@@ -64,7 +64,6 @@
 //! [`LessonPlayer`] guides a learner through it. `judging` decides whether an answer or a try is right, and `programs`
 //! does so for a program.
 
-mod compat;
 mod guidance;
 mod homework;
 mod judging;
@@ -105,6 +104,7 @@ pub use playing::shift::ShiftRecord;
 pub use playing::{LessonPlayer, Move};
 pub use programs::assignment::{Assignment, Version, learner_program};
 pub use programs::checks::{AssignmentChecks, CheckReport, ChecksView, Failure, GoalReport};
+pub use programs::random_faults::Recovery;
 pub use programs::variation::Variation;
 pub use release::Release;
 pub use saved::SavedState;

@@ -4,6 +4,7 @@ use faultline_kit::{Run, Setup};
 use faultline_play_core::script::{self, Condition};
 use faultline_sim::{Span, Time, tr};
 
+use super::random_faults::Recovery;
 use super::similarity::is_copy;
 use crate::lesson::{Card, Criterion, Goal, Prompt, Release, Task, Variation};
 
@@ -22,6 +23,8 @@ pub struct Assignment {
     pub variations: Vec<Variation>,
     /// How long random faults are injected after the script has ended, in each run with an additional seed.
     pub adversary: Option<Span>,
+    /// The settings of the random schedules, if the assignment has any.
+    pub recovery: Option<Recovery>,
     /// Whether a run can pass even if a scripted fault could not be applied. This is true for the assignment texts of
     /// the first release that had any.
     pub allows_skipped_faults: bool,

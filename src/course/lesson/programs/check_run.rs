@@ -101,10 +101,10 @@ impl CheckRun {
         let assignment = task.assignment.take().unwrap_or_default();
         task.meanwhile.setup.seed += offset;
 
-        let recovery = assignment.recovery().filter(|it| it.applies_to(offset));
+        let recovery = assignment.recovery.filter(|it| it.applies_to(offset));
         let is_varied = offset > 0 && recovery.is_none();
         if is_varied {
-            task = apply_variations(task, &assignment.variations);
+            task = apply_variations(task, assignment);
         }
 
         let after = |time: Time, line: &Line| match line.trigger {

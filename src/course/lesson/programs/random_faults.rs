@@ -42,19 +42,26 @@ fn holds_during(goal: &str, fault: &Input) -> bool {
 }
 
 /// The line `recover within 5s`, which may end in `from run 15`.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Recovery {
+    /// How soon after the last fault the goals must hold.
     pub within: Span,
     /// All runs before this one play the script. They are counted from 1.
     pub first_run: u64,
+    /// The number of `vary` lines above this line.
+    pub variations_before: usize,
 }
 
 impl Recovery {
     /// Parses the words after `recover within`.
-    pub fn parse(words: &str) -> Result<Recovery, String> {
+    pub fn parse(words: &str, variations_before: usize) -> Result<Recovery, String> {
         let words = words.to_lowercase();
         let (span, run) = words.split_once(" from run ").unwrap_or((&words, "1"));
-        Ok(Recovery { within: values::span(span, "")?, first_run: values::whole(run)? })
+        Ok(Recovery {
+            within: values::span(span, "")?,
+            first_run: values::whole(run)?,
+            variations_before,
+        })
     }
 
     /// Returns whether the run with this offset from the assignment's seed has a random schedule.

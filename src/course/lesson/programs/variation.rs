@@ -5,7 +5,7 @@ use faultline_play_core::script::{Trigger, read_condition, read_line, values};
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{NodeId, Span, Time};
 
-use crate::lesson::{Criterion, Task};
+use crate::lesson::{Assignment, Criterion, Task};
 
 /// A `vary` line of an assignment.
 #[derive(Clone, Debug, PartialEq)]
@@ -46,8 +46,8 @@ impl Variation {
     }
 }
 
-/// Returns the task with `variations` applied. The task's seed selects the delays and the node swaps.
-pub(crate) fn apply_variations(mut task: Task, variations: &[Variation]) -> Task {
+/// Returns the task with an assignment's variations applied. The task's seed selects the delays and the node swaps.
+pub(crate) fn apply_variations(mut task: Task, assignment: &Assignment) -> Task {
     let seed = task.meanwhile.setup.seed;
     let lab = task.meanwhile.setup.lab();
     let mut draws = 0;
@@ -58,7 +58,12 @@ pub(crate) fn apply_variations(mut task: Task, variations: &[Variation]) -> Task
     let mut delays = Vec::new();
 
     let mut swaps = Vec::new();
-    for variation in variations {
+    for (index, variation) in assignment.variations.iter().enumerate() {
+        // A `recover` line uses up a draw. The marks of submitted programs depend on that.
+        if assignment.recovery.is_some_and(|it| it.variations_before == index) {
+            below(1);
+        }
+
         match variation {
             Variation::Delay(from, most) => {
                 delays.push((*from, Span::from_ms(below(most.us() / 1_000 + 1))));

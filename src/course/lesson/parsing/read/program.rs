@@ -52,7 +52,10 @@ impl LessonParser<'_> {
 
         match verb {
             "vary" => assignment.variations.push(Variation::parse(words).map_err(invalid)?),
-            "recover" => assignment.set_recovery(Recovery::parse(words).map_err(invalid)?),
+            "recover" => {
+                assignment.recovery =
+                    Some(Recovery::parse(words, assignment.variations.len()).map_err(invalid)?)
+            }
             _ => assignment.adversary = Some(values::span(words, "").map_err(invalid)?),
         }
         Ok(())
