@@ -437,7 +437,7 @@ impl LessonPlayer {
     /// after the question can match events that the card's run has already passed, so the run is then played again.
     fn continue_to_answer(&self, script: Script, session: &mut Session) {
         let next = script.lines.get(self.card.script.lines.len().saturating_sub(1));
-        if let Some(Trigger::Every(_) | Trigger::When(Condition::Sent { .. })) =
+        if let Some(Trigger::Every(_) | Trigger::When(Condition::Sent(_))) =
             next.map(|line| &line.trigger)
             && let Ok(mut replayed) = Session::play_script(&script)
         {

@@ -15,13 +15,13 @@ use super::{Names, Party, Template};
 const LISTED_MAX: usize = 4;
 
 /// A description of messages. An empty part matches every message.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MessagePattern {
-    pub(super) kind: Option<String>,
-    pub(super) from: Party,
-    pub(super) to: Party,
+    pub(crate) kind: Option<String>,
+    pub(crate) from: Party,
+    pub(crate) to: Party,
     /// Consecutive words of the message's content.
-    pub(super) content: String,
+    pub(crate) content: String,
 }
 
 impl MessagePattern {

@@ -27,7 +27,6 @@ mod check;
 pub mod clean;
 #[doc(hidden)]
 pub mod comparison;
-pub(crate) mod compat;
 mod design;
 #[doc(hidden)]
 pub mod message_pattern;
@@ -64,6 +63,7 @@ pub use check::{Finding, Reviewed, check, find, review};
 #[doc(hidden)]
 pub use check::{condition_errors, started_run};
 #[doc(hidden)]
+pub use message_pattern::MessagePattern;
 pub use predicate::Predicate;
 pub use suggest::{lab_named, no_scenario};
 #[doc(hidden)]
@@ -173,22 +173,16 @@ pub enum Trigger {
 #[derive(Clone, Debug, PartialEq)]
 pub enum Condition {
     /// A matching message has just been sent.
-    Sent {
-        /// The kind of message, such as `ClientReply`.
-        kind: String,
-        /// The sender.
-        from: Party,
-        /// The recipient.
-        to: Party,
-    },
-    /// The selector resolves to this node.
-    Means(&'static str, NodeId),
-    /// The selector resolves to any node.
-    MeansSome(&'static str),
-    /// A goal or an invariant of the lab holds.
+    Sent(MessagePattern),
+    /// The selector resolves to this node, or to any node.
+    Role(&'static str, Option<NodeId>),
+    /// A goal of the lab holds.
     Goal(&'static str),
-    /// A node's field compares with a value (`term > 2`), or has any non-empty value (`asks`).
-    Shows(NodeId, String),
+    /// An invariant of the lab has not been violated so far.
+    Invariant(&'static str),
+    /// A field of this node, or else a quantity of the whole run, compares with a value (`term > 2`) or is not empty
+    /// (`asks`). Only a node that has started has fields, so the words are parsed by a [`Predicate`].
+    Comparison(Option<NodeId>, String),
     /// The negation of any condition except `Sent`.
     Not(Box<Condition>),
     /// A condition on the stages of the faults, such as `failure`, or on the outcomes of the clients' requests.
@@ -370,14 +364,13 @@ impl fmt::Display for Trigger {
 impl fmt::Display for Condition {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Condition::Sent { kind, from, to } => {
-                write!(f, "sent {}", compat::message_pattern(kind, *from, *to))
+            Condition::Sent(pattern) => write!(f, "sent {pattern}"),
+            Condition::Role(selector, Some(node)) => write!(f, "{selector} {node}"),
+            Condition::Role(name, None) | Condition::Goal(name) | Condition::Invariant(name) => {
+                f.write_str(name)
             }
-            Condition::Means(selector, node) => write!(f, "{selector} {node}"),
-            Condition::MeansSome(selector) => f.write_str(selector),
-            Condition::Goal(goal) => f.write_str(goal),
-            Condition::Shows(compat::WHOLE_RUN, what) => f.write_str(what),
-            Condition::Shows(node, what) => write!(f, "{node} {what}"),
+            Condition::Comparison(Some(node), words) => write!(f, "{node} {words}"),
+            Condition::Comparison(None, words) => f.write_str(words),
             Condition::Verdict(verdict) => write!(f, "{verdict}"),
             Condition::Not(condition) => write!(f, "not {condition}"),
         }

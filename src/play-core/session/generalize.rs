@@ -31,7 +31,7 @@ impl Session {
 
         for (index, line) in story.lines.iter_mut().enumerate() {
             let waits =
-                matches!(line.trigger, Trigger::Every(_) | Trigger::When(Condition::Sent { .. }));
+                matches!(line.trigger, Trigger::Every(_) | Trigger::When(Condition::Sent(_)));
             if let Some((_, time)) = following.completed_at(index)
                 && !waits
             {
@@ -74,7 +74,7 @@ impl Session {
                 && lines.is_empty()
             {
                 last = self.first_resolved_at(role).unwrap_or(last);
-                let some = Condition::MeansSome(role);
+                let some = Condition::Role(role, None);
                 lines.push(unnumbered_line(Trigger::When(some.clone()), Action::Expect(some)));
             }
 

@@ -167,7 +167,7 @@ fn parse_state_condition(
     lab: &'static Lab,
 ) -> ParseResult<Condition> {
     match parse_condition_leniently(words, column, lab)? {
-        Condition::Sent { .. } => error_at_column(
+        Condition::Sent(_) => error_at_column(
             column,
             "sending a message has no duration; use `fired` and the rule that sends it",
         ),

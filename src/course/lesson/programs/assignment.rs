@@ -210,8 +210,10 @@ impl Criterion {
     /// Returns the name of the lab's goal that this criterion requires to hold, if any.
     pub(crate) fn lab_goal(&self) -> Option<&str> {
         match self {
-            Criterion::Holds(Condition::Goal(goal), _)
-            | Criterion::During(Condition::Goal(goal), ..) => Some(goal),
+            Criterion::Holds(Condition::Goal(goal) | Condition::Invariant(goal), _)
+            | Criterion::During(Condition::Goal(goal) | Condition::Invariant(goal), ..) => {
+                Some(goal)
+            }
             _ => None,
         }
     }

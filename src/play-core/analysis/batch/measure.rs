@@ -105,7 +105,7 @@ impl Measure {
 
         // A selector that only ranks nodes by the age of their data is not an event to wait for.
         let selectors = lab.selectors.iter().filter(|it| !it.name.ends_with("oldest"));
-        offered.extend(selectors.map(|definition| to(Condition::MeansSome(definition.name))));
+        offered.extend(selectors.map(|definition| to(Condition::Role(definition.name, None))));
         offered.extend(lab.goals.iter().map(|definition| to(Condition::Goal(definition.name))));
         offered.extend(figures.iter().map(|figure| Measure::Figure(figure.name, figure.unit)));
         offered.push(Measure::Violations);
@@ -154,9 +154,7 @@ impl Moment {
         }
 
         match read_condition(text, lab) {
-            Ok(Condition::Sent { .. }) => {
-                Err("a `sent` condition cannot be used in a measure".into())
-            }
+            Ok(Condition::Sent(_)) => Err("a `sent` condition cannot be used in a measure".into()),
             Ok(condition) => Ok(Moment::Holds(condition)),
             Err(error) => {
                 let stages = MEASURABLE_FAULT_STAGES.map(FaultStage::word).join(", ");

@@ -6,9 +6,7 @@ use super::names::{find_definition, parse_node_id, parse_party};
 use super::words::{end_column, error_at_column, join_words, reject_extra_words};
 use crate::script::action::{ParseResult, Word, locate_error_at_word};
 use crate::script::message_pattern::MessagePattern;
-use crate::script::{
-    Condition, VERDICTS, VerdictCondition, clean, comparison, compat, normalize, suggest,
-};
+use crate::script::{Condition, VERDICTS, VerdictCondition, clean, comparison, normalize, suggest};
 
 pub(crate) fn parse_single_condition(text: &str, lab: &'static Lab) -> Result<Condition, String> {
     let line = clean::clean_line(text);
@@ -73,7 +71,7 @@ pub(super) fn parse_condition(
             _ => parse_condition(&words[1..], end_column(&words[..1]), lab)
                 .map(|inner| Condition::Not(Box::new(inner))),
         },
-        "sent" => MessagePattern::parse(words, |name| parse_party(name, lab)).map(compat::sent),
+        "sent" => MessagePattern::parse(words, |name| parse_party(name, lab)).map(Condition::Sent),
         _ => parse_declared_condition(words, lab).or_else(|error| {
             // Metrics and fields are known only in a run. A loosely typed line is normalized first.
             let text = join_words(words);
@@ -83,7 +81,7 @@ pub(super) fn parse_condition(
             };
 
             if is_comparison && text == join_words(&normalize::normalize_condition(words).words()) {
-                Ok(Condition::Shows(compat::WHOLE_RUN, text))
+                Ok(Condition::Comparison(None, text))
             } else {
                 Err(error)
             }
@@ -96,11 +94,8 @@ fn parse_declared_condition(words: &[Word<'_>], lab: &'static Lab) -> ParseResul
     let name = words[0].text;
     if let Some(selector) = find_definition(lab.all_selectors(), name) {
         reject_extra_words(words, 2)?;
-        let Some(&node) = words.get(1) else { return Ok(Condition::MeansSome(selector)) };
-        return Ok(Condition::Means(
-            selector,
-            locate_error_at_word(node, parse_node_id(lab, node.text))?,
-        ));
+        let node = words.get(1).map(|it| locate_error_at_word(*it, parse_node_id(lab, it.text)));
+        return Ok(Condition::Role(selector, node.transpose()?));
     }
 
     if let Some(goal) = find_definition(lab.goals.iter(), name) {
@@ -112,12 +107,13 @@ fn parse_declared_condition(words: &[Word<'_>], lab: &'static Lab) -> ParseResul
 
     match (parse_node_id(lab, name), &words[1..]) {
         (_, []) if let Some(it) = find_definition(lab.invariants.iter(), name) => {
-            Ok(Condition::Goal(it))
+            Ok(Condition::Invariant(it))
         }
         // A final full stop is punctuation, not part of the field's value.
-        (Ok(node), rest @ [_, ..]) => {
-            Ok(Condition::Shows(node, join_words(rest).trim_end_matches(['.', ' ']).into()))
-        }
+        (Ok(node), rest @ [_, ..]) => Ok(Condition::Comparison(
+            Some(node),
+            join_words(rest).trim_end_matches(['.', ' ']).into(),
+        )),
         (Ok(node), []) if !node.is_named() => error_at_column(
             end_column(words),
             format!("expected what {node} shows, such as `{node} term 2`"),

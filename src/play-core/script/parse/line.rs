@@ -138,7 +138,7 @@ fn parse_line(words: &[Word<'_>], lab: &'static Lab) -> ParseResult<(Trigger, Ac
         return Ok((trigger, parse_action(&rest, lab, false)?));
     };
 
-    let message = matches!(condition, Condition::Sent { .. });
+    let message = matches!(condition, Condition::Sent(_));
     let act = parse_action(&rest, lab, message)?;
     Ok((trigger, act))
 }
@@ -187,7 +187,7 @@ fn parse_action(words: &[Word<'_>], lab: &'static Lab, message: bool) -> ParseRe
         "say" => error_at_column(end_column(words), "expected a text after `say`"),
         "expect" => {
             let condition = parse_condition(&words[1..], end_column(&words[..1]), lab)?;
-            if let Condition::Sent { .. } = condition {
+            if let Condition::Sent(_) = condition {
                 return error_at_column(
                     words[1].column,
                     "expected a goal or a selector after `expect`",

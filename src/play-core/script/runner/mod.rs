@@ -465,7 +465,7 @@ impl ScriptRunner {
 }
 
 fn contains_sent_trigger(script: &Script) -> bool {
-    script.lines.iter().any(|line| matches!(line.conditions()[0], Some(Condition::Sent { .. })))
+    script.lines.iter().any(|line| matches!(line.conditions()[0], Some(Condition::Sent(_))))
 }
 
 fn trigger_predicates(script: &Script) -> Rc<[Option<Predicate>]> {

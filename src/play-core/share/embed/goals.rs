@@ -1,6 +1,6 @@
 //! Describes a script's expectations to the learner who has to meet them.
 
-use crate::script::{Condition, Line, Trigger};
+use crate::script::{Condition, Line, MessagePattern, Trigger};
 use faultline_kit::{Definition, Lab};
 use faultline_sim::language::translate;
 use faultline_sim::tr;
@@ -30,21 +30,23 @@ fn describe_goal(lab: &Lab, line: &Line, condition: &Condition) -> String {
 /// Describes a condition as a complete sentence.
 fn describe_condition(lab: &Lab, condition: &Condition) -> String {
     match condition {
-        Condition::Goal(name) if lab.invariants.iter().any(|it| it.name == *name) => {
-            description_of(lab.invariants, name).into()
-        }
+        Condition::Invariant(name) => description_of(lab.invariants, name).into(),
         Condition::Goal(name) => description_of(lab.goals, name).to_string(),
-        Condition::Means(selector, node) => {
+        Condition::Role(selector, Some(node)) => {
             tr!("{node} is the {role}.", role = translate(&hyphens_to_spaces(selector)))
         }
-        Condition::MeansSome(selector) => {
+        Condition::Role(selector, None) => {
             tr!("There is a {role}.", role = translate(&hyphens_to_spaces(selector)))
         }
-        Condition::Sent { kind, from, to } => {
-            tr!("{from} sends {kind} to {to}.", kind = crate::explain::words::kind_name(kind))
+        Condition::Sent(MessagePattern { kind, from, to, content }) => {
+            let kind = format!("{} {content}", kind.as_deref().unwrap_or("*"));
+            tr!(
+                "{from} sends {kind} to {to}.",
+                kind = crate::explain::words::kind_name(kind.trim_end())
+            )
         }
-        Condition::Shows(crate::script::compat::WHOLE_RUN, what) => tr!("The run shows “{what}”."),
-        Condition::Shows(node, what) => tr!("{node} shows “{what}”."),
+        Condition::Comparison(None, what) => tr!("The run shows “{what}”."),
+        Condition::Comparison(Some(node), what) => tr!("{node} shows “{what}”."),
         Condition::Verdict(verdict) => verdict.describe(),
         Condition::Not(other) => {
             tr!("This is false: {condition}", condition = describe_condition(lab, other))
