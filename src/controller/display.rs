@@ -117,7 +117,7 @@ impl RunDisplay {
     fn update_scene(&mut self, session: &Session, selection: Selection, hides_answer: bool) {
         let mut scene = session.scene();
         if hides_answer {
-            scene.conceal();
+            scene.is_concealed = true;
         }
 
         match selection {

@@ -183,7 +183,7 @@ fn question_figure(run: &mut Session, (position, asked): (u64, Time), edition: E
     let mut scene = run.scene();
     if scene.has_picture() {
         if edition == Edition::Sheet {
-            scene.conceal();
+            scene.is_concealed = true;
         }
         return stage_figure(&scene);
     }

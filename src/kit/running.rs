@@ -124,9 +124,10 @@ impl<P: Protocol, S: Spec<P>> Running<P, S> {
     }
 
     fn with_requests(&self, mut scene: Scene) -> Scene {
-        let damage = self.requests.damage().map(str::to_string);
-        scene.set_requests(self.requests.history());
-        Scene { damage, service: self.service(), ..scene }
+        scene.requests = self.requests.history().clone();
+        scene.damage = self.requests.damage().map(str::to_string);
+        scene.service = self.service();
+        scene
     }
 
     /// Returns the record of the step that has just run. Any invariant violation, and any progress that faults made in

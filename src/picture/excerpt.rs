@@ -16,7 +16,7 @@ pub fn is_excerpt(stage: &Stage) -> bool {
 
 /// Returns the keys that an excerpt of a drawing shows, or `None` for a whole picture.
 pub(crate) fn shown_keys(scene: &Scene) -> Option<Vec<Key>> {
-    scene.shown_parts().map(Vec::from).or_else(|| crate::compat::shown_parts(&scene.stage))
+    scene.shown_parts.map(Vec::from).or_else(|| crate::compat::shown_parts(&scene.stage))
 }
 
 /// Returns the keys of the parts of a scene's wide picture.

@@ -46,5 +46,11 @@ pub fn scene(count: u8) -> Scene {
         metrics: Vec::new(),
         panels: Vec::new(),
         stage: Default::default(),
+        drawing: None,
+        shown_parts: None,
+        is_concealed: false,
+        waiting: None,
+        fault_inputs: Default::default(),
+        incident: None,
     }
 }

@@ -87,7 +87,6 @@
 //! ```
 
 mod claim;
-mod compat;
 mod content;
 #[doc(hidden)]
 pub mod decision;
@@ -95,7 +94,6 @@ pub mod faults;
 mod field_type;
 #[doc(hidden)]
 pub mod fixtures;
-mod frame;
 pub mod id;
 pub mod input;
 pub mod labels;

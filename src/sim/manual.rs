@@ -38,12 +38,12 @@ impl WaitingTimer {
 impl Scene {
     /// Returns whether the network is [manual](crate::manual).
     pub fn is_network_manual(&self) -> bool {
-        self.frame().waiting.is_some()
+        self.waiting.is_some()
     }
 
     /// Returns whether a message waits in the manual network.
     pub fn is_waiting(&self, id: MsgId) -> bool {
-        self.frame().waiting.as_ref().is_some_and(|it| it.messages.binary_search(&id.0).is_ok())
+        self.waiting.as_ref().is_some_and(|it| it.messages.binary_search(&id.0).is_ok())
     }
 
     /// Returns the messages that wait in the manual network, oldest first.
@@ -53,7 +53,7 @@ impl Scene {
 
     /// Returns the timers that wait in the manual network. Those of a paused node cannot be fired, and are left out.
     pub fn waiting_timers(&self) -> &[WaitingTimer] {
-        self.frame().waiting.as_ref().map_or(&[], |it| &it.timers)
+        self.waiting.as_ref().map_or(&[], |it| &it.timers)
     }
 
     /// Returns where to draw a waiting message, as a share of the way from its sender to its receiver. The messages

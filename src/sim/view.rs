@@ -7,14 +7,17 @@ use serde::Serialize;
 
 use crate::msg;
 
+use super::faults::FaultInputs;
+use super::faults::incident::Incident;
 use super::faults::{Alarm, FaultRecord};
 use super::id::{MsgId, NodeId, StepIndex};
 use super::labels::{MessageLabel, NodeCaption};
+use super::manual::Waiting;
 use super::network::LinkSettings;
 use super::panel::Panel;
 use super::requests::RequestHistory;
 use super::spec::{Service, Violation};
-use super::stage::Stage;
+use super::stage::{Drawing, Key, Stage};
 use super::time::{Span, Time};
 
 /// The state that a node exposes for display.
@@ -275,10 +278,25 @@ pub struct Scene {
     pub metrics: Vec<Metric>,
     /// The lab's panels about the run as a whole.
     pub panels: Vec<Panel>,
-    /// The lab's main picture, with its suggested actions and headlines. It is derived from the world, so it is not
-    /// serialized.
+    /// The lab's suggested actions. This field and those below are not serialized.
     #[serde(skip)]
     pub stage: Stage,
+    /// The lab's own picture, or what it draws beside its ring.
+    #[serde(skip)]
+    pub drawing: Option<Drawing>,
+    /// The keys of the only parts of the drawing that are shown, or `None` for the whole picture.
+    #[serde(skip)]
+    pub shown_parts: Option<Vec<Key>>,
+    /// Whether everything is hidden that could give away the answer to a lesson's open question.
+    #[serde(skip)]
+    pub is_concealed: bool,
+    /// The messages and timers that wait, if the network is manual.
+    #[serde(skip)]
+    pub(crate) waiting: Option<Rc<Waiting>>,
+    #[serde(skip)]
+    pub(crate) fault_inputs: FaultInputs,
+    #[serde(skip)]
+    pub(crate) incident: Option<Rc<Incident>>,
 }
 
 /// A node in a [`Scene`].

@@ -59,7 +59,7 @@ pub(super) fn check_targets(targets: &[String], lab: &Lab, scenes: &[Scene]) -> 
     for scene in scenes {
         let keys = part_keys(scene);
         let nodes = scene.nodes.iter().map(|node| node.id);
-        let is_whole = scene.shown_parts().is_none() && !is_excerpt(&scene.stage);
+        let is_whole = scene.shown_parts.is_none() && !is_excerpt(&scene.stage);
         let nodes = nodes.filter(|id| is_whole || keys.contains(&Key::node(*id)));
         names.extend(nodes.map(|id| id.to_string()));
         let parts = keys.iter().filter(|key| !["", "node", EXCERPT_KEY.0].contains(&key.0));

@@ -154,6 +154,6 @@ impl<'a> Sheet<'a> {
 
     /// Returns false while a lesson asks for a prediction. Forecasts and explanations must then be left out.
     pub fn is_revealed(&self) -> bool {
-        !self.scene().is_concealed() && !crate::compat::is_concealed(&self.scene().stage)
+        !self.scene().is_concealed && !crate::compat::is_concealed(&self.scene().stage)
     }
 }

@@ -240,6 +240,6 @@ impl Scene {
     /// Returns the latest incident, which may have ended.
     #[doc(hidden)]
     pub fn incident(&self) -> Option<&Incident> {
-        self.frame().incident.as_deref()
+        self.incident.as_deref()
     }
 }

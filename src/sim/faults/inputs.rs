@@ -51,7 +51,7 @@ impl Ledger {
 impl Scene {
     /// See [`Ledger::input`].
     pub fn fault_input(&self, fault: FaultId) -> Option<&Input> {
-        self.frame().fault_inputs.0.get(&fault)
+        self.fault_inputs.0.get(&fault)
     }
 
     /// See [`Ledger::faults_from`].

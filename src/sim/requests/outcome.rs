@@ -114,20 +114,12 @@ pub struct RequestHistory {
     interval_width: Span,
     intervals: Rc<Vec<OutcomeCounts>>,
     pub(super) goal_window: Option<Span>,
-    /// Only `compat` uses this field.
-    pub(crate) frame: crate::frame::Frame,
 }
 
 impl Default for RequestHistory {
     fn default() -> RequestHistory {
         let (totals, intervals) = Default::default();
-        RequestHistory {
-            totals,
-            interval_width: Span::from_ms(50),
-            intervals,
-            goal_window: None,
-            frame: Default::default(),
-        }
+        RequestHistory { totals, interval_width: Span::from_ms(50), intervals, goal_window: None }
     }
 }
 

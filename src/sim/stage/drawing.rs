@@ -64,18 +64,18 @@ impl Scene {
 
     /// Returns the lab's own picture, if it draws one.
     pub fn drawing(&self) -> Option<&Drawing> {
-        if self.has_picture() { self.frame().drawing.as_ref() } else { None }
+        if self.has_picture() { self.drawing.as_ref() } else { None }
     }
 
     /// Returns the facts that a lab without a picture of its own draws beside its ring.
     #[doc(hidden)]
     pub fn ring_drawing(&self) -> Option<&Drawing> {
-        if self.has_picture() { None } else { self.frame().drawing.as_ref() }
+        if self.has_picture() { None } else { self.drawing.as_ref() }
     }
 
     /// Tells the lab's own picture which node the learner has selected.
     pub fn select_in_drawing(&mut self, node: NodeId) {
-        if let Some(drawing) = &mut self.frame_mut().drawing {
+        if let Some(drawing) = &mut self.drawing {
             drawing.selected_node = Some(node);
         }
     }
@@ -83,6 +83,6 @@ impl Scene {
     /// Sets the lab's own picture, and replaces the stage's parts with its outline.
     pub fn set_drawing(&mut self, drawing: Drawing) {
         self.stage.parts = drawing.content.outline();
-        self.frame_mut().drawing = Some(drawing);
+        self.drawing = Some(drawing);
     }
 }

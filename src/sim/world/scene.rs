@@ -18,7 +18,7 @@ impl Core {
         service: Service,
     ) -> Scene {
         let shown = |slot| Some(self.scene_node(nodes, slot, nodes.view(slot)?));
-        let mut scene = Scene {
+        Scene {
             time: self.now,
             next_step: self.next_step,
             nodes: (0..self.slots.len()).filter_map(shown).collect(),
@@ -36,13 +36,13 @@ impl Core {
             metrics: Vec::new(),
             panels: Vec::new(),
             stage: Stage::default(),
-        };
-
-        let frame = scene.frame_mut();
-        frame.waiting = self.waiting(nodes);
-        frame.fault_inputs = self.ledger.inputs.clone();
-        frame.incident.clone_from(&self.ledger.incident);
-        scene
+            drawing: None,
+            shown_parts: None,
+            is_concealed: false,
+            waiting: self.waiting(nodes),
+            fault_inputs: self.ledger.inputs.clone(),
+            incident: self.ledger.incident.clone(),
+        }
     }
 
     /// Returns whether each node that sends the users' requests is down or paused.

@@ -82,7 +82,7 @@ fn the_stage_conceals_the_answer_while_a_question_is_open() {
         let mut scene = session.scene();
         assert!(picture_says(session.lab(), &scene, answer), "{id}");
 
-        scene.stage.conceal();
+        scene.is_concealed = true;
         assert!(!picture_says(session.lab(), &scene, answer), "{id}");
         assert!(!format!("{:?}", scene.stage.table()).contains(answer), "{id}");
         player.choose(0, &mut session).unwrap();

@@ -59,7 +59,7 @@ fn a_question_hides_the_timeout() {
                 .any(|it| matches!(&it.ink, MarkShape::Text { text, .. } if text.contains("405"))),
             is_shown
         );
-        scene.stage.conceal();
+        scene.is_concealed = true;
     }
 }
 
