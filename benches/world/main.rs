@@ -24,7 +24,7 @@ fn main() {
     print_session_memory_usage();
 }
 
-fn find_lab(id: &str) -> &'static labs::Lab {
+fn find_lab(id: &str) -> &'static faultline_kit::Lab {
     labs::find(id).expect("it is in the catalogue")
 }
 

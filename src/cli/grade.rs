@@ -9,8 +9,7 @@ use serde::Serialize;
 
 use faultline_course::lesson::submission::{
     AttemptPolicy, ClassList, FILE_MAX, FILE_TOO_LARGE, GradebookError, GradebookOptions, Grading,
-    Row, csv_with_times, gradebook_with, is_hidden_path, questions_csv, read_lesson_file,
-    time_of_row,
+    Row, csv, gradebook, is_hidden_path, questions_csv, read_lesson_file, time_of_row,
 };
 
 use super::{ExitStatus, GradeArgs, progress};
@@ -95,7 +94,7 @@ pub(super) fn grade(args: &GradeArgs, out: &mut impl Write) -> io::Result<ExitSt
         options.out_of = args.out_of.clone();
         options.times = times;
 
-        let report = match gradebook_with(&rows, class.as_ref(), &options) {
+        let report = match gradebook(&rows, class.as_ref(), &options) {
             Ok(report) => report,
             Err(why) => {
                 eprintln!("cannot write the gradebook: {why}");
@@ -106,14 +105,13 @@ pub(super) fn grade(args: &GradeArgs, out: &mut impl Write) -> io::Result<ExitSt
             }
         };
 
-        out.write_all(report.book.csv.as_bytes())?;
-        report.book.remarks.iter().for_each(|remark| eprintln!("{remark}"));
+        out.write_all(report.csv.as_bytes())?;
+        report.remarks.iter().for_each(|remark| eprintln!("{remark}"));
         report.tasks.iter().for_each(|task| eprintln!("graded task: {task}"));
         report.columns.iter().for_each(|column| eprintln!("filled column: {column}"));
         is_complete &= report.is_complete;
     } else {
-        let table =
-            if args.questions { questions_csv(&rows) } else { csv_with_times(&rows, &times) };
+        let table = if args.questions { questions_csv(&rows) } else { csv(&rows, &times) };
         out.write_all(table.as_bytes())?;
     }
 

@@ -5,7 +5,7 @@ use std::io::{self, Write};
 use std::time::Instant;
 
 use faultline_draw::slides::stage_elements;
-use faultline_picture::{picture, picture_with_names, svg};
+use faultline_picture::{picture, svg};
 use faultline_play_core::Session;
 use faultline_play_core::explain::headline::{CheckedHeadline, suggested_actions};
 use faultline_sim::{Span, Time};
@@ -50,7 +50,7 @@ fn render(args: &StageArgs) -> Result<String, String> {
 
     let sentence = (heading.sentence.text.as_str(), heading.more.as_str());
     Ok(if scene.has_picture() {
-        svg::document(&picture_with_names(lab, &scene, width, height), sentence, &acts)
+        svg::document(&picture(lab, &scene, width, height), sentence, &acts)
     } else {
         svg::wrap_in_document(
             &stage_elements(&scene, width, height),
@@ -69,7 +69,8 @@ fn measure_frame_cost(session: &Session, width: f64, height: f64) -> String {
     (0..REPETITIONS).for_each(|_| drop(black_box(session.scene())));
     let scenes = start.elapsed() / REPETITIONS;
     let start = Instant::now();
-    (0..REPETITIONS).for_each(|_| drop(black_box(picture(&scene, width, height))));
-    let marks = picture(&scene, width, height).marks.len();
+    (0..REPETITIONS)
+        .for_each(|_| drop(black_box(picture(&faultline_kit::Lab::EMPTY, &scene, width, height))));
+    let marks = picture(&faultline_kit::Lab::EMPTY, &scene, width, height).marks.len();
     format!("scene {scenes:?}, picture {:?} with {marks} marks\n", start.elapsed() / REPETITIONS)
 }

@@ -122,7 +122,12 @@ impl RunDisplay {
 
         match selection {
             Selection::Link(from, to) => {
-                scene.stage.add_edge_labels(from, to, session.run().edge_labels(from, to));
+                faultline_picture::graph::add_edge_labels(
+                    &mut scene,
+                    from,
+                    to,
+                    session.run().edge_labels(from, to),
+                );
             }
             Selection::Node(node) => scene.select_in_drawing(node),
             Selection::Nothing | Selection::Message(_) | Selection::Request(_) => {}

@@ -163,5 +163,5 @@ pub fn is_in_flight(scene: &Scene, id: MsgId) -> bool {
 }
 
 fn is_at_server(scene: &Scene, request: Request) -> bool {
-    scene.stage.requests().iter().any(|(other, _)| *other == request)
+    scene.drawn_requests().iter().any(|(other, _)| *other == request)
 }

@@ -146,8 +146,8 @@ impl Figure {
 
         if self.names_parts() {
             excerpt::keep_only(&mut scene, &Spotlight::new(&self.shown, self.session.run()));
-        } else if !self.shown.is_empty() {
-            scene.stage.parts.clear();
+        } else if !self.shown.is_empty() && scene.has_picture() {
+            scene.drawing = None;
         }
         scene
     }
@@ -270,8 +270,7 @@ impl Figure {
         }
 
         excerpt::check_targets(&self.shown, self.session.lab(), &whole)?;
-        // An excerpt always has the part that marks it.
-        if self.preview.iter().any(|scene| scene.stage.parts.len() > 1) {
+        if self.preview.iter().any(|scene| faultline_picture::subject_of(scene).is_some()) {
             Ok(())
         } else {
             Err("this lab cannot draw these parts by themselves: remove `show`".to_string())

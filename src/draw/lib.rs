@@ -67,7 +67,6 @@ pub use diagram::{
 };
 pub use legend::{Sign, legend};
 pub use link_labels::{LinkNote, link_notes};
-pub use logs::released::{LOG_COLUMNS, LogCell, LogRow, log_rows};
 pub use panel_summary::{Tank, count_call_results, describe_panel};
 pub use pills::{Pill, pill_half, place_pills};
 pub use reader::DiagramReader;

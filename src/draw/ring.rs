@@ -105,30 +105,8 @@ impl Ring {
         arrangement::best_layout(&structure, size, 1.0)
     }
 
-    /// Returns a new layout if the nodes, the size or the text scale have changed, and `None` otherwise.
-    pub fn relayout_for_nodes(
-        &self,
-        nodes: &[SceneNode],
-        width: f64,
-        height: f64,
-        unit: f64,
-    ) -> Option<Ring> {
-        self.update_layout(&LayoutStructure::new(nodes), (width, height), unit)
-    }
-
-    /// Like [`Ring::relayout_for_nodes`], but also returns a new layout when a partition begins or ends.
-    pub fn relayout_for_scene(
-        &self,
-        scene: &Scene,
-        width: f64,
-        height: f64,
-        unit: f64,
-    ) -> Option<Ring> {
-        self.relayout(scene, (width, height), unit, false)
-    }
-
-    /// Like [`Ring::relayout_for_scene`]. With `keeps_logs`, a narrow stage also has room for the logs.
-    #[doc(hidden)]
+    /// Returns a new layout if the nodes, their partition, the size or the text scale have changed. With `keeps_logs`,
+    /// a narrow stage also has room for the logs.
     pub fn relayout(
         &self,
         scene: &Scene,
@@ -136,19 +114,7 @@ impl Ring {
         unit: f64,
         keeps_logs: bool,
     ) -> Option<Ring> {
-        self.update_layout(
-            &LayoutStructure { keeps_logs, ..LayoutStructure::from_scene(scene) },
-            size,
-            unit,
-        )
-    }
-
-    fn update_layout(
-        &self,
-        structure: &LayoutStructure,
-        size: (f64, f64),
-        unit: f64,
-    ) -> Option<Ring> {
+        let structure = &LayoutStructure { keeps_logs, ..LayoutStructure::from_scene(scene) };
         let is_same =
             ((self.width, self.height), self.unit, &self.structure) == (size, unit, structure);
 

@@ -7,7 +7,7 @@ use faultline_sim::{
     Span, Spec, Step, StepIndex, Time, UserState, Violation, World,
 };
 
-use super::{DOWN, Run, headline};
+use super::{DOWN, Run};
 
 /// How often an error is assessed again in the settling time after a step, if no other step comes first. An error that
 /// depends on a time window therefore ends with that window, even in an idle system.
@@ -204,11 +204,7 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
         scene.metrics = spec.metrics(world);
         scene.panels = spec.panels(world);
         scene.stage = spec.stage(world);
-        if let Some(drawing) = spec.drawing(world, &self.requests) {
-            scene.set_drawing(drawing);
-        }
-
-        headline::add_sayings(self, &mut scene);
+        scene.drawing = spec.drawing(world, &self.requests);
         scene
     }
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use faultline_sim::stage::{ClickAction, Key, Look, Sign, Wire};
+use faultline_sim::stage::{ClickAction, Key, Look, Sign};
 use faultline_sim::{NodeId, language};
 
 use crate::fitting::Paragraph;
@@ -10,7 +10,7 @@ use crate::glyphs::Glyph;
 use crate::mark::{Anchor, Box, DrawnLink, Mark, MarkShape, Outline, Target};
 use crate::palette::Paint;
 use crate::style::{Font, Style};
-use crate::{Point, Rect};
+use crate::{Fitting, Point, Rect};
 
 /// A picture that is being painted.
 pub(crate) struct Canvas<'a> {
@@ -23,8 +23,6 @@ pub(crate) struct Canvas<'a> {
     pub click_targets: Vec<Target>,
     pub links: Vec<DrawnLink>,
     pub part_bounds: Vec<PartBounds>,
-    /// The wires to draw once all parts are positioned, each with the action that a click on its label triggers.
-    pub wires: Vec<(Wire, Option<ClickAction>)>,
     /// The cut links that the picture already shows.
     pub shown_cuts: Vec<(NodeId, NodeId)>,
     /// The centres of the marks on cut links, which streams must not cover.
@@ -86,7 +84,6 @@ impl<'a> Canvas<'a> {
             click_targets: Vec::new(),
             links: Vec::new(),
             part_bounds: Vec::new(),
-            wires: Vec::new(),
             shown_cuts: Vec::new(),
             cut_marks: Vec::new(),
             rift: Default::default(),
@@ -159,7 +156,14 @@ impl<'a> Canvas<'a> {
         if !text.is_empty() {
             self.add_mark(
                 at.moved(0.0, size * 0.35),
-                MarkShape::Text { text: language::number(text), size, bold, paint, anchor },
+                MarkShape::Text {
+                    text: language::number(text),
+                    fitting: Fitting::NONE,
+                    size,
+                    bold,
+                    paint,
+                    anchor,
+                },
             );
             self.text_areas.extend(self.marks.last().map(Mark::area));
         }
@@ -171,19 +175,6 @@ impl<'a> Canvas<'a> {
         let is_inside =
             area.left >= left && area.top >= top && area.right <= right && area.bottom <= bottom;
         is_inside && !self.text_areas.iter().any(|taken| taken.overlaps(&area))
-    }
-
-    /// Writes one line of text centred on `at`, shifted sideways to stay within `limits`. Returns false and draws
-    /// nothing if the line does not fit or would cover other text.
-    pub fn try_draw_text(&mut self, at: Point, text: &str, font: Font, limits: Rect) -> bool {
-        let half = font.width(text) / 2.0;
-        let at = Point { x: at.x.min(limits.right - half).max(limits.left + half), ..at };
-        let fits = 2.0 * half <= limits.width() + 0.5
-            && self.is_area_free(Rect::from_centre_size(at, 2.0 * half + 6.0, font.size * 1.15));
-        if fits {
-            self.draw_text(at, text, font, Anchor::Middle);
-        }
-        fits
     }
 
     pub fn draw_rect(&mut self, area: Rect, radius: f64, fill: Paint, pen: Pen) {

@@ -18,8 +18,6 @@ pub(crate) struct Cut {
 }
 
 impl Cut {
-    pub const BOTH: Cut = Cut { forward: true, backward: true, has_dead_end: false };
-
     pub fn between(scene: &Scene, from: NodeId, to: NodeId) -> Cut {
         let is_down = |id| scene.node(id).is_some_and(|it| it.condition == Condition::Down);
         Cut {

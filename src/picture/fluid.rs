@@ -1,12 +1,11 @@
 //! Chooses the orientation and the scale of a picture whose size depends on its content.
 
 use faultline_kit::Lab;
-use faultline_sim::stage::{Key, Look, PartKind, Sign, Tone};
+use faultline_sim::stage::{Key, Look, Sign, Tone};
 use faultline_sim::{Scene, tr};
 
 use crate::Rect;
 use crate::canvas::{Canvas, PartBounds};
-use crate::excerpt::is_excerpt;
 use crate::mark::{Anchor, Mark, MarkShape, Picture, PictureScale, SLOT_SIZE, ZOOM_MIN};
 use crate::style::{FONT_SIZE_MIN, Style};
 use crate::targets::enlarge_click_targets;
@@ -14,9 +13,7 @@ use crate::targets::enlarge_click_targets;
 /// The scales that are tried, largest first.
 const CANDIDATE_SCALES: [f64; 11] = [1.5, 1.35, 1.2, 1.1, 1.0, 0.92, 0.84, 0.76, 0.68, 0.6, 0.52];
 /// The available width at which the scale is 1, first for landscape and then for portrait orientation.
-const FULL_SCALE_WIDTHS: (f64, f64) = (1_150.0, 420.0);
-/// The same for a landscape graph, which shares the window with its editor.
-const FULL_SCALE_GRAPH_WIDTH: f64 = 960.0;
+const FULL_SCALE_WIDTHS: (f64, f64) = (960.0, 420.0);
 /// A picture is always in portrait orientation if the available width is below this value.
 const PORTRAIT_BELOW_WIDTH: f64 = 560.0;
 const LANDSCAPE_FROM_WIDTH: f64 = 800.0;
@@ -26,14 +23,11 @@ const MARGIN: f64 = 10.0;
 /// Paints content in an area.
 pub(crate) type Painter<'a> = Box<dyn Fn(&mut Canvas<'_>, Rect) + 'a>;
 
-/// The content of a picture, and the function that lays it out.
+/// The scene to lay out, and the lab that names its nodes.
 #[derive(Clone, Copy)]
 pub(crate) struct Content<'a> {
     pub lab: &'a Lab,
     pub scene: &'a Scene,
-    /// Whether the content is cramped at the smallest scale.
-    pub needs_room: bool,
-    pub measure: fn(Style<'a>) -> Measured<'a>,
 }
 
 /// Content at one scale.
@@ -66,7 +60,7 @@ pub(crate) fn fit(
         false,
     );
 
-    let needed_height = Layout::new(content, smallest, (width, height)).size.1;
+    let needed_height = Layout::new(smallest, (width, height)).size.1;
     let picture = layout.paint();
     Picture {
         zoom,
@@ -79,23 +73,20 @@ pub(crate) fn fit(
 /// Returns the least and the ideal height at a width.
 pub(crate) fn heights(content: Content<'_>, width: f64) -> (f64, f64) {
     const COLUMN_SCALE: f64 = 0.76;
-    const COMPACT_HEIGHT: f64 = 232.0;
-    const ROOMY_HEIGHT: f64 = 400.0;
+    const HEIGHT_MAX: f64 = 400.0;
 
     let size = |scale: f64, is_upright: bool| {
-        Layout::new(content, style_at_scale(content, width, scale, is_upright, true), (width, 0.0))
-            .size
+        Layout::new(style_at_scale(content, width, scale, is_upright, true), (width, 0.0)).size
     };
     let smallest = CANDIDATE_SCALES[CANDIDATE_SCALES.len() - 1];
     let is_upright = width < PORTRAIT_BELOW_WIDTH
         || (width < LANDSCAPE_FROM_WIDTH && size(smallest, false).0 > width + 0.5);
-    let most = if content.needs_room { ROOMY_HEIGHT } else { COMPACT_HEIGHT };
     let least = size(smallest, is_upright).1;
-    (least, size(COLUMN_SCALE, is_upright).1.min(most).max(least))
+    (least, size(COLUMN_SCALE, is_upright).1.min(HEIGHT_MAX).max(least))
 }
 
 fn style_at_scale<'a>(
-    Content { lab, scene, .. }: Content<'a>,
+    Content { lab, scene }: Content<'a>,
     width: f64,
     scale: f64,
     is_upright: bool,
@@ -130,11 +121,7 @@ pub(crate) fn best_layout<'a>(
 
     let mut closest: Option<Layout<'a>> = None;
     for &is_upright in orientations {
-        let full = match content.scene.stage.parts.first().map(|part| &part.what) {
-            _ if is_upright => FULL_SCALE_WIDTHS.1,
-            Some(PartKind::Graph(_)) => FULL_SCALE_GRAPH_WIDTH,
-            _ => FULL_SCALE_WIDTHS.0,
-        };
+        let full = if is_upright { FULL_SCALE_WIDTHS.1 } else { FULL_SCALE_WIDTHS.0 };
 
         let most = last
             .map_or((width / full).clamp(0.76, if is_upright { 1.0 } else { 1.5 }), |last| {
@@ -143,11 +130,8 @@ pub(crate) fn best_layout<'a>(
 
         let most = most.min((width / 1_300.0).max(1.0));
         for scale in CANDIDATE_SCALES.into_iter().filter(|scale| *scale <= most + 0.001) {
-            let layout = Layout::new(
-                content,
-                style_at_scale(content, width, scale, is_upright, is_playing),
-                room,
-            );
+            let layout =
+                Layout::new(style_at_scale(content, width, scale, is_upright, is_playing), room);
 
             // If most texts would have to wrap at this scale, prefer a smaller scale.
             let is_squeezed = !is_upright
@@ -179,8 +163,8 @@ pub(crate) struct Layout<'a> {
 }
 
 impl<'a> Layout<'a> {
-    fn new(content: Content<'a>, style: Style<'a>, room: (f64, f64)) -> Layout<'a> {
-        let measured = (content.measure)(style);
+    fn new(style: Style<'a>, room: (f64, f64)) -> Layout<'a> {
+        let measured = crate::graph::measure(style);
         let (width, height) = measured.least_size;
         let size = (style.width.max(width) + 2.0 * MARGIN, height + 2.0 * MARGIN);
         Layout { style, measured, available_size: room, size }
@@ -202,9 +186,7 @@ impl<'a> Layout<'a> {
         (measured.paint)(&mut canvas, bounds);
         canvas.draw_condition_badges();
 
-        if !is_excerpt(&style.scene.stage) {
-            canvas.draw_service_failure();
-        }
+        canvas.draw_service_failure();
         if faultline_sim::language::current().is_some() {
             canvas.fit_texts(bounds.inset(-MARGIN), &[]);
         }

@@ -37,7 +37,6 @@
 
 pub mod boxes;
 mod canvas;
-mod compat;
 mod conditions;
 mod cuts;
 pub mod excerpt;
@@ -56,7 +55,6 @@ mod mark;
 mod messages;
 mod outlines;
 mod palette;
-pub mod released;
 mod render;
 pub mod requests;
 mod shapes;
@@ -67,12 +65,9 @@ pub mod svg;
 mod targets;
 pub mod text_metrics;
 
-pub use compat::*;
 pub use faultline_sim::stage::{ClickAction, Drawing, Emblem, Key, Look, Request, Sign, Tone};
-pub use fit::{
-    fit_to_area, fit_to_area_with_names, height_range, next_picture, picture, picture_with_names,
-};
-pub use fitting::FittedLine;
+pub use fit::{fit_to_area, height_range, picture};
+pub use fitting::Fitting;
 pub use geometry::{Point, Rect, offset_sideways, xy, xywh, zigzag};
 pub use glyphs::Glyph;
 pub use layout::Layout;

@@ -7,7 +7,7 @@ use std::any::Any;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
-use faultline_sim::stage::{Drawing, DrawingContent, Part};
+use faultline_sim::stage::{Drawing, DrawingContent};
 use faultline_sim::{NodeId, Scene};
 
 /// Maximum number of columns: eight entries or folds, and the fold before them.
@@ -131,7 +131,7 @@ impl LogTable {
 
     /// Returns the table that a scene's lab has supplied.
     pub fn of(scene: &Scene) -> Option<&LogTable> {
-        scene.ring_drawing()?.content().downcast_ref()
+        scene.drawn()
     }
 
     /// Wraps the table for [`Spec::drawing`](faultline_sim::Spec::drawing). The lab's nodes stay on their ring.
@@ -145,8 +145,12 @@ impl DrawingContent for LogTable {
         other.downcast_ref() == Some(self)
     }
 
-    fn outline(&self) -> Vec<Part> {
-        Vec::new()
+    fn shows_network(&self) -> bool {
+        true
+    }
+
+    fn keeps_ring(&self) -> bool {
+        true
     }
 }
 

@@ -1,6 +1,6 @@
 //! The positioned shapes that make up a finished picture.
 
-use crate::{FittedLine, Point, Rect};
+use crate::{Fitting, Point, Rect};
 use faultline_sim::NodeId;
 use faultline_sim::stage::{ClickAction, Key, Look, Sign};
 
@@ -105,8 +105,10 @@ pub enum MarkShape {
     },
     /// One line of text. The mark's position is on the baseline.
     Text {
-        /// The text to draw. In a translated picture, read it with [`Mark::line`].
+        /// The visible text. It is empty if a translation has no room at all.
         text: String,
+        /// How the text was made to fit.
+        fitting: Fitting,
         /// The font size.
         size: f64,
         /// Whether the font is bold.
@@ -223,12 +225,16 @@ impl Box {
 }
 
 impl Mark {
-    /// Returns the content of a text mark.
-    pub fn line(&self) -> Option<FittedLine<'_>> {
-        match &self.ink {
-            MarkShape::Text { text, .. } => Some(FittedLine::of(text)),
-            _ => None,
-        }
+    /// Returns the visible text of a text mark.
+    pub fn text(&self) -> Option<&str> {
+        let MarkShape::Text { text, .. } = &self.ink else { return None };
+        Some(text)
+    }
+
+    /// Returns the whole label of a text mark at which a translation was cut.
+    pub fn uncut_text(&self) -> Option<&str> {
+        let MarkShape::Text { fitting, .. } = &self.ink else { return None };
+        Some(fitting.uncut.as_str()).filter(|it| !it.is_empty())
     }
 
     /// Returns the area that a filled box or a sign hides, without its round corners.
@@ -271,8 +277,8 @@ impl Mark {
             }
             MarkShape::Arm { thick, .. } => Rect::around(self.at, *thick),
             MarkShape::Users { size } => area(*size, *size * 0.6),
-            MarkShape::Text { text, size, bold, anchor, .. } => {
-                let wide = FittedLine::of(text).width(*size, *bold);
+            MarkShape::Text { text, fitting, size, bold, anchor, .. } => {
+                let wide = fitting.width(text, *size, *bold);
                 let left = match anchor {
                     Anchor::Start => x,
                     Anchor::Middle => x - wide / 2.0,

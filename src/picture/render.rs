@@ -3,7 +3,6 @@
 use faultline_kit::Lab;
 use faultline_sim::Scene;
 
-use crate::excerpt::shown_keys;
 use crate::mark::SLOT_SIZE;
 use crate::targets::enlarge_click_targets;
 use crate::{
@@ -38,7 +37,7 @@ struct Views([Option<Rect>; 3]);
 impl Views {
     fn of(lab: &Lab, scene: &Scene) -> Views {
         Views(Layout::ALL.map(|layout| {
-            if shown_keys(scene).is_some() {
+            if scene.shown_parts.is_some() {
                 Sheet::drawn(lab, scene, layout, layout.least_scale(), false).excerpt_area()
             } else {
                 Some(whole_sheet(layout))
@@ -67,7 +66,7 @@ fn whole_sheet(layout: Layout) -> Rect {
 pub(crate) fn render(lab: &Lab, scene: &Scene, room: (f64, f64), is_playing: bool) -> Picture {
     let views = Views::of(lab, scene);
     let (layout, view) = views.best_for(room);
-    let most = if shown_keys(scene).is_some() { EXCERPT_SCALE_MAX } else { f64::INFINITY };
+    let most = if scene.shown_parts.is_some() { EXCERPT_SCALE_MAX } else { f64::INFINITY };
     let scale =
         (room.0 / view.width()).min(room.1 / view.height()).clamp(layout.least_scale(), most);
     let extent = |room: f64, length: f64| if length > room + 0.1 { length } else { room };

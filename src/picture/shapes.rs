@@ -2,7 +2,7 @@
 
 use std::f64::consts::{PI, TAU};
 
-use faultline_sim::stage::{ClickAction, Key, Look, Sign, Tone};
+use faultline_sim::stage::{Key, Look, Sign, Tone};
 
 use crate::canvas::{Canvas, Pen};
 use crate::glyphs::Glyph;
@@ -96,11 +96,6 @@ impl Canvas<'_> {
     /// Draws the shadow of an opaque shape that will cover this area.
     fn draw_shadow(&mut self, area: Rect, round: f64) {
         self.with_key(SHADOW, |canvas| canvas.draw_rect(area, round, Paint::Sunken, Pen::NONE));
-    }
-
-    /// Draws the card behind some columns of a table.
-    pub fn draw_table_card(&mut self, area: Rect) {
-        self.draw_card(area, Tone::Plain);
     }
 
     /// Draws a process as a disc, which is cracked if the node is down. Returns the colour to use for text on the disc.
@@ -324,26 +319,5 @@ impl Canvas<'_> {
             (Look::Waits, _) => self.draw_request_dot(at, size * 0.82, look, None),
             _ => self.draw_request_dot(at, size, look, None),
         }
-    }
-
-    /// Draws a selectable node that has no frame of its own.
-    pub fn draw_member(&mut self, node: faultline_sim::NodeId, at: Point, radius: f64, tone: Tone) {
-        self.with_key(Key::node(node), |canvas| {
-            let body = Rect::around(at, radius);
-            canvas.add_part_bounds(body);
-            canvas.set_symbol_area(body, true);
-
-            let paint = canvas.draw_process(at, radius, tone);
-            let name = node.to_string();
-            let font = canvas.style.label_font(tone).with_paint(paint);
-            if font.width(&name) + 4.0 <= 2.0 * radius
-                && !canvas.style.is_node_down(canvas.current_key)
-            {
-                canvas.draw_text(at, &name, font, Anchor::Middle);
-            }
-
-            let words = canvas.style.describe_node(node, String::new());
-            canvas.add_click_target(body, &ClickAction::Node(node), words);
-        });
     }
 }

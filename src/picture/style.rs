@@ -42,22 +42,8 @@ impl<'a> Style<'a> {
         length * self.scale
     }
 
-    /// Returns the first value for a landscape picture, and the second for an upright (portrait) picture.
-    pub fn by_orientation<T>(&self, wide: T, upright: T) -> T {
-        if self.is_upright { upright } else { wide }
-    }
-
     pub fn font(&self, size: f64, bold: bool, paint: Paint) -> Font {
         Font { size: self.scaled(size).max(self.least_font), bold, paint }
-    }
-
-    pub fn title_font(&self, tone: Tone) -> Font {
-        self.font(17.0, true, palette(tone).text)
-    }
-
-    /// Returns the font for remarks, which is grey unless the tone has a colour.
-    pub fn note_font(&self, tone: Tone) -> Font {
-        self.font(15.5, false, palette(if tone == Tone::Plain { Tone::Quiet } else { tone }).text)
     }
 
     /// Returns the font for short labels.
@@ -103,11 +89,5 @@ impl Font {
 
     pub fn with_paint(self, paint: Paint) -> Font {
         Font { paint, ..self }
-    }
-
-    /// Returns the font, made smaller if the text would be wider than `max_width`.
-    pub fn shrunk_to_fit(self, text: &str, max_width: f64) -> Font {
-        let factor = (max_width / self.width(text).max(1.0)).min(1.0);
-        Font { size: (self.size * factor).max(FONT_SIZE_MIN), ..self }
     }
 }

@@ -1,11 +1,11 @@
-//! The facts that a lab draws, and their outline for the rest of the page.
+//! The facts that a lab draws.
 
 use std::any::Any;
 use std::panic::RefUnwindSafe;
 use std::rc::Rc;
 
 use faultline_sim::Scene;
-use faultline_sim::stage::{DrawingContent, Part};
+use faultline_sim::stage::DrawingContent;
 
 use crate::{Drawing, Look, Request, Sheet};
 
@@ -45,7 +45,7 @@ pub fn drawing<S: Subject + PartialEq>(subject: S) -> Drawing {
 
 /// Returns the subject of a scene's drawing.
 pub fn subject_of(scene: &Scene) -> Option<&dyn Subject> {
-    Some(&*scene.drawing()?.content().downcast_ref::<AnySubject>()?.subject)
+    Some(&*scene.drawn::<AnySubject>()?.subject)
 }
 
 impl DrawingContent for AnySubject {
@@ -54,7 +54,15 @@ impl DrawingContent for AnySubject {
         other.is_some_and(|other| (self.equals)(&*self.subject, &*other.subject))
     }
 
-    fn outline(&self) -> Vec<Part> {
-        crate::compat::outline(&*self.subject)
+    fn table(&self) -> Vec<(String, String)> {
+        self.subject.table()
+    }
+
+    fn requests(&self) -> Vec<(Request, Look)> {
+        self.subject.requests()
+    }
+
+    fn shows_network(&self) -> bool {
+        self.subject.shows_network()
     }
 }

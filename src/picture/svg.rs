@@ -5,7 +5,7 @@ use std::fmt::{Arguments, Write};
 use faultline_sim::language::markup::escape_html;
 use faultline_sim::stage::{Emblem, Key, Look, Sign};
 
-use crate::fitting::FittedLine;
+use crate::fitting::Fitting;
 use crate::glyphs::{self, Glyph};
 use crate::mark::{Anchor, Box, Mark, MarkShape, Outline, Picture};
 use crate::palette::Paint;
@@ -135,7 +135,7 @@ pub fn mark(svg: &mut String, Mark { key, at, ink }: &Mark) {
                 ),
             );
         }
-        MarkShape::Text { text, size, bold, paint, anchor } => {
+        MarkShape::Text { text, fitting, size, bold, paint, anchor } => {
             let anchor = match anchor {
                 Anchor::Start => "start",
                 Anchor::Middle => "middle",
@@ -152,7 +152,7 @@ pub fn mark(svg: &mut String, Mark { key, at, ink }: &Mark) {
                 ),
             );
 
-            finish_text(svg, x, FittedLine::of(text));
+            finish_text(svg, x, text, fitting);
         }
         MarkShape::Line { through, paint, thick, dashed, arrow } => {
             svg.push_str(
@@ -177,18 +177,18 @@ pub fn mark(svg: &mut String, Mark { key, at, ink }: &Mark) {
 }
 
 /// Completes an open `<text` tag whose anchor is at `x`.
-fn finish_text(svg: &mut String, x: f64, line: FittedLine<'_>) {
-    if line.percent != 100 {
-        let scale = f64::from(line.percent) / 100.0;
+fn finish_text(svg: &mut String, x: f64, text: &str, fitting: &Fitting) {
+    if fitting.percent != 100 {
+        let scale = f64::from(fitting.percent) / 100.0;
         let shift = x * (1.0 - scale);
         append(svg, format_args!(" transform=\"matrix({scale:.2} 0 0 1 {shift:.1} 0)\""));
     }
 
     svg.push('>');
-    svg.push_str(&escape_html(line.shown));
-    if !line.uncut.is_empty() {
+    svg.push_str(&escape_html(text));
+    if !fitting.uncut.is_empty() {
         svg.push_str("<title>");
-        svg.push_str(&escape_html(line.uncut));
+        svg.push_str(&escape_html(&fitting.uncut));
         svg.push_str("</title>");
     }
     svg.push_str("</text>");
@@ -297,6 +297,7 @@ fn write_dot(svg: &mut String, (x, y): (f64, f64), size: f64, look: Look, letter
         let text = letter.to_string();
         let ink = MarkShape::Text {
             text,
+            fitting: Fitting::NONE,
             size: font,
             bold: true,
             paint: Paint::OnBlue,

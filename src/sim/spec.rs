@@ -88,14 +88,13 @@ pub trait Spec<P: Protocol>: Clone + 'static {
         None
     }
 
-    /// Returns the lab's own picture, which replaces the parts of its [`stage`](Spec::stage). A count of served users
+    /// Returns the lab's own picture. Without one, the nodes are drawn in a ring. A count of served users
     /// must come from `requests`, so that it agrees with the rest of the page.
     fn drawing(&self, _world: &World<P>, _requests: &RequestLog) -> Option<crate::stage::Drawing> {
         None
     }
 
-    /// Returns the lab's main picture. If the picture has no parts, the nodes are drawn in a ring. Called only to draw
-    /// a scene.
+    /// Returns the lab's suggested actions. Called only to draw a scene.
     fn stage(&self, _world: &World<P>) -> Stage {
         Stage::default()
     }

@@ -4,9 +4,7 @@ use std::any::Any;
 
 use faultline_course::lesson::Spotlight;
 use faultline_kit::Lab;
-use faultline_picture::{
-    Mark, MarkShape, Picture, Rect, Subject, fit_to_area_with_names, subject_of,
-};
+use faultline_picture::{Mark, MarkShape, Picture, Rect, Subject, fit_to_area, subject_of};
 use faultline_play_core::{STEPS_PER_MOVE_MAX, Script, Session};
 use faultline_sim::stage::{Key, Sign};
 use faultline_sim::{NodeId, Scene};
@@ -48,7 +46,7 @@ impl Drawn {
 
     fn new(lab: &Lab, scene: Scene, size: (f64, f64)) -> Drawn {
         if scene.has_picture() {
-            let Picture { marks, areas, .. } = fit_to_area_with_names(lab, &scene, None, size);
+            let Picture { marks, areas, .. } = fit_to_area(lab, &scene, None, size);
             return Drawn { scene, marks, areas };
         }
 

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use faultline_draw::Rect;
 use faultline_kit::{Lab, Setup};
 use faultline_picture::{
-    Layout, Mark, MarkShape, Paint, Picture, ZOOM_MIN, fit_to_area_with_names, subject_of,
+    Layout, Mark, MarkShape, Paint, Picture, ZOOM_MIN, fit_to_area, subject_of,
 };
 use faultline_play_core::analysis::search::{Attack, attack};
 use faultline_play_core::{STEPS_PER_MOVE_MAX, Script, Session};
@@ -114,8 +114,8 @@ pub fn picture_problems_with_names(lab: &Lab, scene: &Scene, must_fit: bool) -> 
 
     let mut problems = Vec::new();
     for (width, height) in tested_sizes(scene) {
-        let mut picture = fit_to_area_with_names(lab, scene, None, (width, height));
-        picture.marks.retain(|mark| mark.line().is_none_or(|line| !line.shown.is_empty()));
+        let mut picture = fit_to_area(lab, scene, None, (width, height));
+        picture.marks.retain(|mark| mark.text() != Some(""));
         let mut own = [readability_errors(&picture), accuracy_errors(scene, &picture)].concat();
         if subject_of(scene).is_some() {
             own.extend(drawing_errors(&picture));

@@ -222,7 +222,18 @@ impl Marks {
 
     fn text(&mut self, key: Key, at: Point, style: (f64, bool, Anchor), paint: Paint, text: &str) {
         let (size, bold, anchor) = style;
-        self.add(key, at, MarkShape::Text { text: text.into(), size, bold, paint, anchor });
+        self.add(
+            key,
+            at,
+            MarkShape::Text {
+                text: text.into(),
+                fitting: faultline_picture::Fitting::NONE,
+                size,
+                bold,
+                paint,
+                anchor,
+            },
+        );
     }
 
     fn add(&mut self, key: Key, at: Point, ink: MarkShape) {

@@ -113,7 +113,7 @@ fn check_figure(progress: &StoryProgress, session: &Session) -> Result<(), Strin
     let figures: Vec<_> =
         figures.filter_map(|(name, it)| Some((name, it?.value.clone()))).collect();
 
-    match Facts::new(Some(session.run()), &session.scene()).evaluate(condition, figures.clone()) {
+    match Facts::new(session.run(), &session.scene()).evaluate(condition, figures.clone()) {
         Ok(Fact::Flag(true)) => Ok(()),
         result => Err(format!("`{condition}` gives {result:?} with {figures:?}.")),
     }

@@ -110,7 +110,7 @@ pub fn next_link(ring: &Ring, selection: Selection, around: Option<NodeId>) -> O
 /// Returns the next message in flight. After the last message come the requests held by servers.
 pub fn next_message(scene: &Scene, selection: Selection) -> Option<Selection> {
     let ids = scene.messages.iter().map(|flight| Selection::Message(flight.message.id));
-    let requests = scene.stage.requests().into_iter().map(|(it, _)| Selection::Request(it));
+    let requests = scene.drawn_requests().into_iter().map(|(it, _)| Selection::Request(it));
     next_after(ids.chain(requests), selection)
 }
 

@@ -137,7 +137,7 @@ fn stage_svg_elements(scene: &Scene, width: f64, height: f64) -> String {
         return with_theme_colours(&slides::stage_elements(scene, width, height));
     }
 
-    let picture = fit_to_area(scene, None, (width, height));
+    let picture = fit_to_area(&faultline_kit::Lab::EMPTY, scene, None, (width, height));
     let zoom = picture.zoom.min(width / picture.width).min(height / picture.height);
     let left = (width - picture.width * zoom) / 2.0;
     let top = (height - picture.height * zoom) / 2.0;

@@ -123,7 +123,7 @@ fn preview_svg(lab: &Lab) -> Result<String> {
     let (width, height) = PREVIEW_SIZE;
     let slide = preview_slide(lab)?;
     let stage = slides::stage_elements(slide.scene(), f64::from(width) - 96.0, 440.0);
-    let sentence = &slide.headline().text;
+    let sentence = &slide.headline().sentence.text;
 
     // Fit the headline into 1000 pixels rather than the image's full width, because the preview's font is wider than
     // the one that the text metrics describe.
@@ -145,7 +145,7 @@ fn preview_svg(lab: &Lab) -> Result<String> {
 fn preview_slide(lab: &Lab) -> Result<Slide> {
     let script = lab.scenarios.first().context("the lab has no scenarios")?.script.parse()?;
     let (slides, _) = slides::series(&script, Moments::Sentences)?;
-    let point = slides.iter().skip(1).find(|slide| slide.headline().weight == Priority::Point);
+    let point = slides.iter().skip(1).find(|slide| slide.headline().priority == Priority::Point);
     point.or(slides.last()).cloned().context("the scenario produced no slides")
 }
 

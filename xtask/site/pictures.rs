@@ -9,7 +9,7 @@ use faultline_build::{font, shell};
 use faultline_draw::slides::stage_elements;
 use faultline_kit::Lab;
 use faultline_language::markup::escape_html;
-use faultline_picture::{Layout, fit_to_area_with_names, svg};
+use faultline_picture::{Layout, fit_to_area, svg};
 use faultline_play_core::Session;
 use faultline_play_core::explain::story::{Part, Story};
 
@@ -64,7 +64,7 @@ fn draw(session: &Session, press: usize, label: &str) -> Row {
     let scene = session.scene();
     let pictures = Layout::ALL.map(Layout::size).map(|size| {
         if scene.has_picture() {
-            svg::document(&fit_to_area_with_names(lab, &scene, None, size), ("", ""), &[])
+            svg::document(&fit_to_area(lab, &scene, None, size), ("", ""), &[])
         } else {
             svg::wrap_in_document(&stage_elements(&scene, size.0, size.1), size, ("", ""), &[])
         }

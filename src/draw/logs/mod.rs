@@ -1,6 +1,6 @@
 //! The replicated logs beside the ring: their table, their shapes, and their description for screen readers.
 
-pub(crate) mod released;
+mod panels;
 mod shapes;
 
 use std::ops::RangeInclusive;
@@ -113,13 +113,13 @@ impl Entries for PanelEntries<'_> {
     }
 
     fn text(&self, index: u64) -> String {
-        released::abbreviate_entry(&self.entries[(index - self.first) as usize].text)
+        panels::abbreviate_entry(&self.entries[(index - self.first) as usize].text)
     }
 }
 
 fn table_from_panels(scene: &Scene) -> LogTable {
     let panels = scene.nodes.iter().filter_map(|node| {
-        let (first, entries, committed) = released::log_panel(node)?;
+        let (first, entries, committed) = panels::log_panel(node)?;
         Some((node.id, PanelEntries { first: first.max(1), entries }, committed))
     });
     let panels: Vec<_> = panels.collect();

@@ -110,13 +110,19 @@ fn no_link_crosses_a_third_node_with_three_to_nine_nodes() {
     }
 }
 
+fn scene_with(nodes: &[SceneNode]) -> Scene {
+    let mut scene = faultline_sim::fixtures::scene(0);
+    scene.nodes = nodes.to_vec();
+    scene
+}
+
 #[test]
 fn layout_is_recomputed_only_when_nodes_or_dimensions_change() {
     let nodes: Vec<_> = (1..=5).map(|n| node(NodeId::server(n), Look::Follower)).collect();
     let ring = Ring::new(&nodes, 700.0, 400.0, 1.0);
-    assert_eq!(ring.relayout_for_nodes(&nodes, 700.0, 400.0, 1.0), None);
+    assert_eq!(ring.relayout(&scene_with(&nodes), (700.0, 400.0), 1.0, false), None);
     for (count, width, unit) in [(4, 700.0, 1.0), (5, 699.0, 1.0), (5, 700.0, 1.25)] {
-        let renewed = ring.relayout_for_nodes(&nodes[..count], width, 400.0, unit);
+        let renewed = ring.relayout(&scene_with(&nodes[..count]), (width, 400.0), unit, false);
         assert_eq!(renewed, Some(Ring::new(&nodes[..count], width, 400.0, unit)));
     }
 }
@@ -253,9 +259,9 @@ fn client_links_are_kept_when_the_stage_is_resized() {
     let client = NodeId::client(1);
     let nodes: Vec<_> = members.chain([node(client, Look::Client)]).collect();
     let ring = Ring::new(&nodes, 700.0, 400.0, 1.0).reaching(Some(client));
-    assert_eq!(ring.relayout_for_nodes(&nodes, 700.0, 400.0, 1.0), None);
+    assert_eq!(ring.relayout(&scene_with(&nodes), (700.0, 400.0), 1.0, false), None);
     let larger = Ring::new(&nodes, 900.0, 400.0, 1.0).reaching(Some(client));
-    assert_eq!(ring.relayout_for_nodes(&nodes, 900.0, 400.0, 1.0), Some(larger));
+    assert_eq!(ring.relayout(&scene_with(&nodes), (900.0, 400.0), 1.0, false), Some(larger));
 }
 
 /// Links are omitted when there are too many to distinguish, and no node hides another.

@@ -94,7 +94,7 @@ fn describe(slide: &Slide) -> String {
     let lab = slide.naming_lab();
     let scene = &slide.scene;
     let mut sentences = Vec::new();
-    for (part, state) in scene.stage.table() {
+    for (part, state) in scene.table() {
         let is_named = !part.is_empty();
         sentences.push(if is_named {
             tr!("{part}: {state}.")

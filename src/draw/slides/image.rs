@@ -12,7 +12,7 @@ use faultline_sim::{Scene, Step};
 use super::shapes::{SvgWriter, TextStyle};
 use super::{HEIGHT, Slide, WIDTH, caption, replace_backticks, ring};
 use crate::{Point, Rect};
-use faultline_picture::{Anchor, picture_with_names, text_metrics};
+use faultline_picture::{Anchor, picture, text_metrics};
 
 /// The areas of a slide. It is 13.33 inches wide, so ten units are six points.
 pub(super) const TITLE: Rect = xywh(36.0, 14.0, 1_528.0, 112.0);
@@ -119,7 +119,7 @@ fn draw_stage(
         return ring::draw_ring(lab, scene, (width, height), step, spotlight, out);
     }
 
-    let picture = picture_with_names(lab, scene, width, height);
+    let picture = picture(lab, scene, width, height);
     let zoom = (width / picture.width).min(height / picture.height).min(1.0);
     let left = (width - picture.width * zoom) / 2.0;
     out.append(format_args!("<g transform=\"translate({left:.1} 0) scale({zoom:.3})\">"));

@@ -23,7 +23,6 @@ use faultline_play_core::explain::words::format_clock;
 use faultline_play_core::script::Action;
 use faultline_play_core::{Limits, REPLAY_MAX, Script, ScriptError, Session, watch_script};
 use faultline_sim::language::markup::AuthorText;
-use faultline_sim::stage::Headline;
 use faultline_sim::{Scene, Span, Step, StepIndex, Time};
 
 pub use image::stage_elements;
@@ -54,7 +53,7 @@ pub struct Slide {
     /// The lab's [labels](Lab::labels), which include the nodes' display names.
     labels: &'static [(&'static str, &'static str)],
     scene: Scene,
-    headline: Headline,
+    headline: CheckedHeadline,
     /// What the sentence is about.
     spotlight: Spotlight,
     /// The number of steps that have run.
@@ -85,7 +84,7 @@ impl Slide {
     }
 
     /// Returns the headline above the stage.
-    pub fn headline(&self) -> &Headline {
+    pub fn headline(&self) -> &CheckedHeadline {
         &self.headline
     }
 
@@ -96,9 +95,9 @@ impl Slide {
     /// Returns the slide's main sentence, and the one that supports it, which may be empty.
     fn sentences(&self) -> (String, String) {
         let (title, more) = if self.script_caption.is_empty() {
-            (&self.headline.text, &self.headline.more)
+            (&self.headline.sentence.text, &self.headline.more)
         } else {
-            (&self.script_caption, &self.headline.text)
+            (&self.script_caption, &self.headline.sentence.text)
         };
         (replace_backticks(title), replace_backticks(more))
     }
@@ -110,7 +109,7 @@ impl Slide {
                 nodes: moment.headline.nodes().to_vec(),
                 ..Spotlight::default()
             },
-            headline: moment.headline.into(),
+            headline: moment.headline,
             event_sentence: String::new(),
             script_caption: String::new(),
             ..Slide::now(session)
@@ -125,7 +124,7 @@ impl Slide {
         let event_sentence = last.as_ref().map_or_else(String::new, |step| session.sentence(step));
         Slide {
             labels: session.lab().labels,
-            headline: CheckedHeadline::of(session.lab(), session.run(), &scene).into(),
+            headline: CheckedHeadline::of(session.lab(), session.run(), &scene),
             scene,
             spotlight: Spotlight::default(),
             position: session.position(),
@@ -172,7 +171,7 @@ pub fn series(script: &Script, moments: Moments) -> Result<(Vec<Slide>, usize), 
             slides.push(Slide {
                 labels: lab.labels,
                 scene,
-                headline: headline.into(),
+                headline,
                 spotlight: Spotlight::default(),
                 position: step.index + 1,
                 step: Some(Rc::new(step.clone())),
@@ -272,7 +271,8 @@ pub fn captions(pictures: &[Picture]) -> String {
 
 fn caption(slide: &Slide) -> String {
     let Slide { scene, headline, event_sentence: event, script_caption, .. } = slide;
-    let parts = [&format_clock(scene.time), script_caption, &headline.text, &headline.more, event];
+    let parts =
+        [&format_clock(scene.time), script_caption, &headline.sentence.text, &headline.more, event];
     let parts: Vec<&str> =
         parts.into_iter().map(String::as_str).filter(|part| !part.is_empty()).collect();
     replace_backticks(&parts.join(" "))

@@ -127,12 +127,12 @@ impl SvgWriter {
             MarkShape::Boxes(it, places) => places.iter().for_each(|place| {
                 self.draw_box(Point { x: at.x + place.x, y: at.y + place.y }, it)
             }),
-            MarkShape::Text { text, size, bold, paint, anchor } => {
+            MarkShape::Text { text, size, bold, paint, anchor, .. } => {
                 let colour = literal_colour(*paint);
                 self.draw_plain_text(
                     at,
                     TextStyle { size: *size, bold: *bold, anchor: *anchor, colour },
-                    faultline_picture::FittedLine::of(text).shown,
+                    text,
                 );
             }
             MarkShape::Line { through, paint, thick, dashed, arrow } => {

@@ -11,26 +11,24 @@ use crate::Run;
 /// The state against which claims are checked: the nodes, the network, the ledger, the request log and the lab's goals.
 #[derive(Clone, Copy)]
 pub struct Facts<'a> {
-    run: Option<&'a dyn Run>,
+    run: &'a dyn Run,
     scene: &'a Scene,
 }
 
 impl<'a> Facts<'a> {
-    /// Returns the facts of a run, whose scene may be an [outline](Run::outline). Without the run, goals, selectors and
-    /// the lab's own facts are unknown, and nobody counts as waiting.
-    pub fn new(run: Option<&'a dyn Run>, scene: &'a Scene) -> Facts<'a> {
+    /// Returns the facts of a run, whose scene may be an [outline](Run::outline).
+    pub fn new(run: &'a dyn Run, scene: &'a Scene) -> Facts<'a> {
         Facts { run, scene }
     }
 
     /// Returns the number of [waiting users](faultline_sim::RequestLog::waiting).
     pub fn waiting(&self) -> u32 {
-        self.run.and_then(Run::requests).map_or(0, |log| log.waiting(self.scene.time))
+        self.run.requests().map_or(0, |log| log.waiting(self.scene.time))
     }
 
     /// Returns whether the failure is [fading](faultline_sim::RequestLog::is_failure_fading).
     pub fn is_fading(&self) -> bool {
-        self.is_failing()
-            && self.run.and_then(Run::requests).is_some_and(|log| log.is_failure_fading())
+        self.is_failing() && self.run.requests().is_some_and(|log| log.is_failure_fading())
     }
 
     /// Evaluates an expression, given the values of its placeholders.
@@ -49,7 +47,7 @@ impl<'a> Facts<'a> {
 
     /// Returns a fact, or `None` if there is no fact with this name and such arguments. The lab's own facts come first.
     pub(super) fn get(&self, name: &str, arguments: &[Fact]) -> Option<Fact> {
-        self.run.and_then(|run| run.fact(name, arguments)).or_else(|| match arguments {
+        self.run.fact(name, arguments).or_else(|| match arguments {
             [] => self.of_service(name).or_else(|| self.of_run(name)),
             [Fact::Nodes(nodes)] => self.of_nodes(name, nodes),
             [id @ Fact::Number(_)] => self.of_faults(name, |it| Fact::from(it.id) == *id),
@@ -71,13 +69,13 @@ impl<'a> Facts<'a> {
             "users" => service.users.into(),
             "waiting" => self.waiting().into(),
             "served" => (self.is_in_use() && service.failing == 0 && self.waiting() == 0).into(),
-            "counted-waiting" => self.run.map_or(0, |run| run.user_count().waiting).into(),
-            "counted-served" => self.run?.user_count().served.into(),
-            "counted" => self.run?.user_count().total().into(),
+            "counted-waiting" => self.run.user_count().waiting.into(),
+            "counted-served" => self.run.user_count().served.into(),
+            "counted" => self.run.user_count().total().into(),
             "answered" => requests.totals().served().into(),
             "failures" => failures.len().into(),
             "since-served" => {
-                let served_at = self.run.and_then(Run::requests).and_then(|it| it.last_served_at());
+                let served_at = self.run.requests().and_then(|it| it.last_served_at());
                 served_at.map_or(FOREVER, |it| time.since(it)).into()
             }
             "since-failure" if service.failed => Span::ZERO.into(),
@@ -152,8 +150,8 @@ impl<'a> Facts<'a> {
         Some(match name {
             "nodes" => self.nodes_where(|node| text.contains(node.id.letter())),
             "role" => self.nodes_where(|node| node.view.role == text),
-            "goal" => self.run?.holds(text)?.into(),
-            "find" => self.run?.find(text).into(),
+            "goal" => self.run.holds(text)?.into(),
+            "find" => self.run.find(text).into(),
             "metric" => match self.scene.metrics.iter().find(|it| it.name == text)? {
                 metric if metric.unit == "µs" => Span(metric.value).into(),
                 metric => metric.value.into(),

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use faultline_rulebook::keyed::{self, Field, Section};
 use faultline_sim::language::{Message, translate, translate_plural};
 use faultline_sim::stage::Priority;
-use faultline_sim::{Claim, Fact, NodeId};
+use faultline_sim::{Claim, Fact};
 
 use super::condition::Expression;
 use super::facts::Facts;
@@ -228,7 +228,7 @@ mod tests {
             "[down]\npriority: calm\ncount: {nodes}\nsay: {nodes} are down.\nsay-one: {nodes} is down.\ntrue: down({nodes})",
         );
         let say = |count| {
-            let nodes: Vec<NodeId> = (1..=count).map(NodeId::server).collect();
+            let nodes: Vec<_> = (1..=count).map(faultline_sim::NodeId::server).collect();
             file.as_ref().unwrap().entries[0].say(&claim!(down, nodes)).text
         };
 
@@ -242,7 +242,7 @@ mod tests {
         let file = HeadlineFile::parse(
             "[down]\npriority: calm\ncount: nodes\nsay: {nodes} are down.\nsay-one: {nodes} is down.\ntrue: down({nodes})",
         );
-        let claim = claim!(down, nodes = vec![NodeId::server(1)]);
+        let claim = claim!(down, nodes = vec![faultline_sim::NodeId::server(1)]);
         assert_eq!(file.unwrap().entries[0].say(&claim).text, "n1 is down.");
     }
 

@@ -8,10 +8,6 @@ use faultline_sim::{Message, Ppm, Span, msg, tr};
 
 use crate::Serial;
 
-/// Re-exported here for compatibility with version 0.1.
-#[doc(hidden)]
-pub use crate::Nothing;
-
 /// Identifies one call. The caller assigns the number and never reuses it, even after a restart.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct CallId(pub u64);

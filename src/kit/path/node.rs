@@ -328,25 +328,6 @@ impl<M: Mechanism> Protocol for PathNode<M> {
     fn set_param(config: &mut M::Config, name: &str, value: u64) -> Result<(), String> {
         config.set(name, value)
     }
-
-    // This type is public, so the deprecated method names from version 0.1 must give the same results as their
-    // replacements.
-
-    fn understands(me: NodeId, command: &Command<M::Command>) -> Result<(), String> {
-        Self::accepts_command(me, command)
-    }
-
-    fn suffers(me: NodeId, fault: &Fault<M::Fault>) -> Result<(), String> {
-        Self::accepts_fault(me, fault)
-    }
-
-    fn bears(&self, fault: &Fault<M::Fault>) -> Result<(), String> {
-        self.accepts_fault_now(fault)
-    }
-
-    fn ails(&self) -> bool {
-        self.has_active_fault()
-    }
 }
 
 /// Returns an error if `me` is a client. A client does no work, so server faults and repairs do not apply to it.

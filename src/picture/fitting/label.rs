@@ -5,7 +5,7 @@ use std::ops::Range;
 use faultline_sim::language::is_ideographic;
 
 use super::room::Room;
-use super::{FittedLine, LINE_HEIGHT, Paragraph, Setting, travels};
+use super::{Fitting, LINE_HEIGHT, Paragraph, Setting, travels};
 use crate::{Anchor, Mark, MarkShape, Point, Rect, xy};
 
 /// The vertical moves that a label may make, in lines.
@@ -48,7 +48,7 @@ impl Label {
         let lines: Vec<Mark> =
             own.take_while(|it| matches!(it.ink, MarkShape::Text { .. })).cloned().collect();
         let areas: Vec<Rect> = lines.iter().map(Mark::area).collect();
-        let text = paragraph.map_or(FittedLine::of(text).shown, |it| &it.text);
+        let text = paragraph.map_or(text, |it| &it.text);
         let is_centred = paragraph.is_none_or(|it| it.is_centred);
 
         let middle = if is_centred { areas[0].union(areas.last()?) } else { areas[0] }.centre();
@@ -102,7 +102,7 @@ impl Label {
                 let lines = setting.wrap(&self.text, slot.area.width());
                 let fits = |line: &String| setting.width(line) <= slot.area.width();
                 if lines.len() == slot.line_count && lines.iter().all(fits) {
-                    let lines = lines.into_iter().map(|line| setting.encode(line, ""));
+                    let lines = lines.into_iter().map(|line| (line, setting.fitting("")));
                     self.place(lines.collect(), setting, slot.area);
                     return true;
                 }
@@ -141,7 +141,7 @@ impl Label {
         slots
     }
 
-    fn place(&mut self, lines: Vec<String>, setting: Setting, free: Rect) {
+    fn place(&mut self, lines: Vec<(String, Fitting)>, setting: Setting, free: Rect) {
         if lines.is_empty() {
             return;
         }
@@ -153,8 +153,8 @@ impl Label {
             // A label gains at most one line, so this key is unique.
             mark.key.1 = drawn.get(index).map_or(u16::MAX - mark.key.1, |it| it.key.1);
             mark.at.y = free.top + setting.size * (0.8 + index as f64 * LINE_HEIGHT);
-            if let MarkShape::Text { text, size, .. } = &mut mark.ink {
-                *text = line;
+            if let MarkShape::Text { text, fitting, size, .. } = &mut mark.ink {
+                (*text, *fitting) = line;
                 *size = setting.size;
             }
 

@@ -11,21 +11,21 @@ const STEPS: [(f64, u8); 7] =
 /// To save a line, a text may be narrowed to this share of its width.
 const SHARE_TO_SAVE_A_LINE: f64 = 0.74;
 
-/// The content of a [text mark](crate::MarkShape::Text). It may be condensed or cut to fit a translation.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub struct FittedLine<'a> {
-    /// The visible text. It is empty if there is no room at all.
-    pub shown: &'a str,
+/// How a [text mark](crate::MarkShape::Text) was condensed or cut to fit a translation.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Fitting {
     /// The width, as a percentage of the natural width.
     pub percent: u8,
     /// The whole label if it was cut at this line, and otherwise an empty string.
-    pub uncut: &'a str,
+    pub uncut: String,
 }
 
-impl FittedLine<'_> {
-    pub(crate) fn width(self, size: f64, is_bold: bool) -> f64 {
-        Setting { size, is_bold, percent: self.percent }.width(self.shown)
+impl Fitting {
+    /// The fitting of a whole text at its natural width.
+    pub const NONE: Fitting = Fitting { percent: 100, uncut: String::new() };
+
+    pub(crate) fn width(&self, text: &str, size: f64, is_bold: bool) -> f64 {
+        Setting { size, is_bold, percent: self.percent }.width(text)
     }
 }
 
@@ -77,22 +77,22 @@ impl Setting {
         text_metrics::wrap_lines(text, self.em_width(), self.is_bold, width)
     }
 
-    /// Returns the text of a mark, which [`FittedLine::of`] reads.
-    pub fn encode(self, shown: String, uncut: &str) -> String {
-        FittedLine { shown: &shown, percent: self.percent, uncut }.to_mark_text()
+    /// Returns the fitting of a line in this setting. `uncut` is the whole label, if the line ends it early.
+    pub fn fitting(self, uncut: &str) -> Fitting {
+        Fitting { percent: self.percent, uncut: uncut.into() }
     }
 
-    /// Returns at most `count` encoded lines. The last one ends in an ellipsis if the text does not fit.
-    pub fn cut(self, text: &str, width: f64, count: usize) -> Vec<String> {
+    /// Returns at most `count` lines. The last one ends in an ellipsis if the text does not fit.
+    pub fn cut(self, text: &str, width: f64, count: usize) -> Vec<(String, Fitting)> {
         let mut lines = Vec::new();
         let mut rest = text;
         for line in self.wrap(text, width) {
             let after = rest.split_once(line.as_str()).map_or("", |it| it.1.trim_start());
             if self.width(&line) > width || lines.len() + 1 == count && !after.is_empty() {
-                lines.push(self.encode(self.with_ellipsis(rest, width), text));
+                lines.push((self.with_ellipsis(rest, width), self.fitting(text)));
                 break;
             }
-            lines.push(self.encode(line, ""));
+            lines.push((line, self.fitting("")));
             rest = after;
         }
         lines
@@ -120,10 +120,10 @@ mod tests {
         for text in ["Aún esperan 1250 llamadas", "仍有1250个调用在等待。"] {
             for width in (0..200).map(f64::from) {
                 let lines = setting.cut(text, width, 1);
-                let line = FittedLine::of(&lines[0]);
-                assert!(lines.len() == 1 && line.width(12.0, false) <= width + 1e-9);
-                assert_ne!(line.shown == text, line.uncut == text);
-                assert_eq!(line.shown.contains('1'), line.shown.contains("1250"));
+                let (shown, fitting) = &lines[0];
+                assert!(lines.len() == 1 && fitting.width(shown, 12.0, false) <= width + 1e-9);
+                assert_ne!(shown == text, fitting.uncut == text);
+                assert_eq!(shown.contains('1'), shown.contains("1250"));
             }
         }
     }

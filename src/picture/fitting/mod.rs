@@ -8,7 +8,7 @@ mod line;
 mod room;
 
 use label::Label;
-pub use line::FittedLine;
+pub use line::Fitting;
 pub(crate) use line::Setting;
 use room::{Attempt, ENGLISH_SHARE, Room, Shape, intersection};
 
@@ -100,7 +100,7 @@ impl Canvas<'_> {
 
     /// A control hides the tooltip of a cut text beneath it, so it gets the whole text too.
     fn add_to_tooltips(&mut self, label: &Label) {
-        if label.lines.iter().filter_map(Mark::line).all(|line| line.uncut.is_empty()) {
+        if label.lines.iter().all(|line| line.uncut_text().is_none()) {
             return;
         }
         for target in &mut self.click_targets {

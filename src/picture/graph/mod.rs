@@ -1,7 +1,6 @@
 //! A sheet for a picture that fits no fixed layout, because the learner decides which nodes there are.
 //!
-//! The sheet positions the groups of a [`Graph`], and a lab draws its layers. The [released](crate::released) graph part
-//! is drawn on the same sheet.
+//! The sheet positions the groups of a [`Graph`], and a lab draws its layers.
 
 mod cards;
 mod edges;
@@ -10,14 +9,11 @@ mod ranks;
 use std::any::Any;
 use std::rc::Rc;
 
-use faultline_kit::Lab;
-use faultline_sim::Scene;
-use faultline_sim::stage::{
-    DrawingContent, Edge, Graph, GraphSlot, NodeCard, NodeGroup, Part, PartKind,
-};
+use faultline_sim::stage::{DrawingContent, Edge, Graph, GraphSlot, NodeCard, NodeGroup};
+use faultline_sim::{NodeId, Scene};
 
 use crate::canvas::Canvas;
-use crate::fluid::{Content, Measured};
+use crate::fluid::Measured;
 use crate::style::Style;
 use crate::{Drawing, Point, Rect, Tone};
 use cards::GroupSize;
@@ -91,20 +87,31 @@ impl DrawingContent for GraphDrawing {
         other.downcast_ref::<GraphDrawing>().is_some_and(|other| self.graph == other.graph)
     }
 
-    fn outline(&self) -> Vec<Part> {
-        vec![Part::unkeyed(PartKind::Graph(self.graph.clone()))]
+    fn table(&self) -> Vec<(String, String)> {
+        self.graph.table_rows().collect()
     }
 }
 
-pub(crate) fn content<'a>(lab: &'a Lab, scene: &'a Scene) -> Content<'a> {
-    Content { lab, scene, needs_room: true, measure }
+/// Returns the graph of a scene's drawing.
+pub fn graph_of(scene: &Scene) -> Option<&Graph> {
+    Some(&scene.drawn::<GraphDrawing>()?.graph)
 }
 
-/// Takes the graph from the outline, to which the page adds the labels of the selected edge.
-fn measure(style: Style<'_>) -> Measured<'_> {
-    let drawing = style.scene.drawing().and_then(|it| it.content().downcast_ref::<GraphDrawing>());
-    match drawing.zip(style.scene.stage.parts.first().map(|part| &part.what)) {
-        Some((drawing, PartKind::Graph(graph))) => style.measure_graph(graph, drawing.draw).0,
-        _ => Measured { least_size: (0.0, 0.0), ideal_width: 0.0, paint: Box::new(|_, _| ()) },
+/// Gives an edge of a scene's graph those of `labels` that it does not have yet.
+pub fn add_edge_labels(scene: &mut Scene, from: NodeId, to: NodeId, mut labels: Vec<String>) {
+    let Some(GraphDrawing { graph, draw }) = scene.drawn() else { return };
+    let mut graph = graph.clone();
+    if let Some(edge) = graph.edges.iter_mut().find(|it| (it.from, it.to) == (from, to)) {
+        labels.retain(|label| !edge.labels.contains(label));
+        edge.labels.append(&mut labels);
+    }
+
+    scene.drawing = Some(drawing(graph, *draw));
+}
+
+pub(crate) fn measure(style: Style<'_>) -> Measured<'_> {
+    match style.scene.drawn() {
+        Some(GraphDrawing { graph, draw }) => style.measure_graph(graph, *draw).0,
+        None => Measured { least_size: (0.0, 0.0), ideal_width: 0.0, paint: Box::new(|_, _| ()) },
     }
 }

@@ -17,7 +17,6 @@ pub(crate) use text::Origin;
 pub use text::{TextStyle, bold, regular};
 
 use crate::canvas::Canvas;
-use crate::excerpt::shown_keys;
 use crate::style::{FONT_SIZE_MIN, Style};
 use crate::subject::subject_of;
 use crate::{Key, Layout, Point, Rect, xywh};
@@ -79,7 +78,7 @@ impl<'a> Sheet<'a> {
         if let Some(subject) = subject_of(scene) {
             subject.draw(&mut sheet);
         }
-        if let Some(keys) = shown_keys(scene) {
+        if let Some(keys) = &scene.shown_parts {
             sheet.keep_only(&keys);
         }
 
@@ -149,11 +148,11 @@ impl<'a> Sheet<'a> {
 
     /// Returns the node that the learner has selected.
     pub fn selected_node(&self) -> Option<NodeId> {
-        self.scene().drawing()?.selected_node()
+        self.scene().drawing.as_ref()?.selected_node()
     }
 
     /// Returns false while a lesson asks for a prediction. Forecasts and explanations must then be left out.
     pub fn is_revealed(&self) -> bool {
-        !self.scene().is_concealed && !crate::compat::is_concealed(&self.scene().stage)
+        !self.scene().is_concealed
     }
 }

@@ -90,7 +90,7 @@ impl Sheet<'_> {
     ) {
         let key = Key::node(node);
         let marks = &self.canvas.marks[first_mark..];
-        let lines = marks.iter().filter_map(Mark::line).map(|line| line.shown);
+        let lines = marks.iter().filter_map(Mark::text);
         let lines: Vec<&str> = lines.take(NAME_LINES_MAX).collect();
         let name = self.canvas.style.describe_node(node, lines.join(", "));
 

@@ -113,10 +113,13 @@ impl Sheet<'_> {
         let at = at.moved(0.0, size * drop);
         let mut whole = Rect::around(at, 0.0);
         for (index, line) in lines.into_iter().enumerate() {
-            let text = setting.encode(line, "");
+            let fitting = setting.fitting("");
             let TextStyle { is_bold: bold, paint, anchor, .. } = style;
             let baseline = at.moved(0.0, index as f64 * size * LINE_HEIGHT);
-            self.canvas.add_mark(baseline, MarkShape::Text { text, size, bold, paint, anchor });
+            self.canvas.add_mark(
+                baseline,
+                MarkShape::Text { text: line, fitting, size, bold, paint, anchor },
+            );
             let area = self.canvas.marks.last().map_or(whole, Mark::area);
             self.canvas.text_areas.push(area);
             whole = whole.union(&area);

@@ -15,7 +15,7 @@ use super::{Names, Party, Template};
 const LISTED_MAX: usize = 4;
 
 /// A description of messages. An empty part matches every message.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct MessagePattern {
     pub(crate) kind: Option<String>,
     pub(crate) from: Party,

@@ -1,6 +1,5 @@
 //! Advances faults from stage to stage, based on the system's state and the clients' requests.
 
-use std::borrow::Cow;
 use std::rc::Rc;
 
 use crate::id::StepIndex;

@@ -5,8 +5,9 @@ use std::fmt;
 use std::panic::RefUnwindSafe;
 use std::rc::Rc;
 
-use super::Part;
-use crate::{NodeId, Scene};
+use super::{Look, Request};
+use crate::language::translate;
+use crate::{NodeId, Scene, tr};
 
 /// The facts that a lab draws at one instant. `faultline_picture::drawing` creates it.
 #[derive(Clone)]
@@ -20,8 +21,25 @@ pub trait DrawingContent: Any + RefUnwindSafe {
     /// Returns whether `other` has the same type and the same facts.
     fn equals(&self, other: &dyn Any) -> bool;
 
-    /// Returns parts that describe the drawing, for the methods of [`Stage`](super::Stage).
-    fn outline(&self) -> Vec<Part>;
+    /// Returns the name and state of each main object, for screen readers.
+    fn table(&self) -> Vec<(String, String)> {
+        Vec::new()
+    }
+
+    /// Returns the selectable requests and their states, in reading order.
+    fn requests(&self) -> Vec<(Request, Look)> {
+        Vec::new()
+    }
+
+    /// Returns whether the content shows peers and their links, so that a partition is visible.
+    fn shows_network(&self) -> bool {
+        false
+    }
+
+    /// Returns whether the content is drawn beside the ring of nodes, instead of replacing it.
+    fn keeps_ring(&self) -> bool {
+        false
+    }
 }
 
 impl Drawing {
@@ -57,20 +75,44 @@ impl fmt::Debug for Drawing {
 
 impl Scene {
     /// Returns whether the lab has a picture of its own. Otherwise its nodes are drawn in a ring.
-    #[doc(hidden)]
     pub fn has_picture(&self) -> bool {
-        !self.stage.parts.is_empty()
+        self.drawing.as_ref().is_some_and(|it| !it.content.keeps_ring())
     }
 
-    /// Returns the lab's own picture, if it draws one.
-    pub fn drawing(&self) -> Option<&Drawing> {
-        if self.has_picture() { self.drawing.as_ref() } else { None }
+    /// Returns the content of the drawing, if it has this type.
+    pub fn drawn<T: DrawingContent>(&self) -> Option<&T> {
+        self.drawing.as_ref()?.content().downcast_ref()
     }
 
-    /// Returns the facts that a lab without a picture of its own draws beside its ring.
-    #[doc(hidden)]
-    pub fn ring_drawing(&self) -> Option<&Drawing> {
-        if self.has_picture() { None } else { self.drawing.as_ref() }
+    /// Returns whether a partition is visible in the picture or the ring.
+    pub fn shows_network(&self) -> bool {
+        self.drawing.as_ref().is_none_or(|it| it.content.shows_network())
+    }
+
+    /// Returns the selectable requests of the picture and their states, in reading order.
+    pub fn drawn_requests(&self) -> Vec<(Request, Look)> {
+        self.drawing.as_ref().map(|it| it.content.requests()).unwrap_or_default()
+    }
+
+    /// Describes the picture: the name and state of each main object, and then the number of requests in each state.
+    pub fn table(&self) -> Vec<(String, String)> {
+        let rows = self.drawing.iter().flat_map(|it| it.content.table());
+        let mut rows: Vec<_> = rows
+            .map(|(name, state)| if name.is_empty() { (state, name) } else { (name, state) })
+            .filter(|(name, _)| !name.is_empty())
+            .collect();
+
+        let requests = self.drawn_requests();
+        let counts = Look::ALL.iter().filter_map(|look| {
+            let count = requests.iter().filter(|it| it.1 == *look).count() as u64;
+            let state = translate(look.word());
+            // Translators: the number of requests in a state such as "waiting". "{state}: {count}" avoids agreement.
+            (count > 0).then(|| tr!("{count} {state}"))
+        });
+
+        let counts: Vec<String> = counts.collect();
+        rows.extend((!counts.is_empty()).then(|| (String::new(), counts.join(", "))));
+        rows
     }
 
     /// Tells the lab's own picture which node the learner has selected.
@@ -78,11 +120,5 @@ impl Scene {
         if let Some(drawing) = &mut self.drawing {
             drawing.selected_node = Some(node);
         }
-    }
-
-    /// Sets the lab's own picture, and replaces the stage's parts with its outline.
-    pub fn set_drawing(&mut self, drawing: Drawing) {
-        self.stage.parts = drawing.content.outline();
-        self.drawing = Some(drawing);
     }
 }

@@ -1,6 +1,6 @@
 //! A directed graph of named parts.
 
-use super::{PartKind, Sign, Stage, Tone};
+use super::{Sign, Tone};
 use crate::id::NodeId;
 use crate::language::translate;
 use crate::{tr, trn};
@@ -72,20 +72,6 @@ pub struct Edge {
     pub tone: Tone,
 }
 
-impl Stage {
-    /// Gives an edge of the stage's graph those of `labels` that it does not have yet.
-    pub fn add_edge_labels(&mut self, from: NodeId, to: NodeId, mut labels: Vec<String>) {
-        for part in &mut self.parts {
-            if let PartKind::Graph(graph) = &mut part.what
-                && let Some(edge) = graph.edges.iter_mut().find(|it| (it.from, it.to) == (from, to))
-            {
-                labels.retain(|label| !edge.labels.contains(label));
-                edge.labels.append(&mut labels);
-            }
-        }
-    }
-}
-
 impl Graph {
     /// Iterates over the groups, column by column.
     pub fn groups(&self) -> impl Iterator<Item = &NodeGroup> {
@@ -96,7 +82,7 @@ impl Graph {
     }
 
     /// Returns a name and a description for each node and each edge.
-    pub(super) fn table_rows(&self) -> impl Iterator<Item = (String, String)> {
+    pub fn table_rows(&self) -> impl Iterator<Item = (String, String)> {
         let nodes = self.groups().flat_map(|group| {
             group
                 .cards

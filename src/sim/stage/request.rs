@@ -1,6 +1,7 @@
 //! Requests, as pictures show them.
 
 use crate::id::NodeId;
+use crate::msg;
 use crate::time::Time;
 
 /// A request that is in progress at a node: it is queued there, or a thread is working on it.
@@ -27,4 +28,21 @@ pub enum Look {
     Failed,
     /// Rejected immediately.
     Rejected,
+}
+
+impl Look {
+    /// Returns the state's description as shown to users, such as `rejected at once`.
+    pub fn word(self) -> &'static str {
+        match self {
+            Look::Waits => msg!("waiting"),
+            Look::Abandoned => msg!("abandoned by the caller"),
+            Look::Served => msg!("served"),
+            Look::Failed => msg!("failed"),
+            Look::Rejected => msg!("rejected at once"),
+        }
+    }
+
+    /// Every state, in the order in which descriptions list them.
+    pub const ALL: [Look; 5] =
+        [Look::Waits, Look::Abandoned, Look::Served, Look::Failed, Look::Rejected];
 }

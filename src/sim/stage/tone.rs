@@ -1,5 +1,7 @@
 //! Colours, badges and emblems, which have the same meaning in all labs.
 
+use crate::tr;
+
 /// The meaning of a part, which determines its colour. Where the distinction matters, a tone also has a visual cue
 /// other than colour.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -71,4 +73,22 @@ pub enum Emblem {
     Card,
     /// A pair of headphones.
     Headphones,
+}
+
+impl Sign {
+    /// Returns the text that replaces the badge for screen readers.
+    pub fn word(self) -> &'static str {
+        match self {
+            Sign::Fault => tr!("state of a node" => "faulty"),
+            Sign::Wrong => tr!("state of a node" => "wrong"),
+            Sign::Right => tr!("state of a node" => "right"),
+            Sign::Unknown => tr!("state of a node" => "not known yet"),
+            Sign::Liar => tr!("state of a node" => "lies"),
+            Sign::Alert => tr!("state of a node" => "has an error"),
+            Sign::Seen => tr!("state of a node" => "detected"),
+            Sign::Retry => tr!("state of a node" => "tried again"),
+            Sign::Paused => tr!("state of a node" => "paused"),
+            Sign::Cut => tr!("state of a node" => "cut off"),
+        }
+    }
 }

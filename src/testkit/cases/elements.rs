@@ -98,7 +98,7 @@ impl Element {
         let element = |kind, adjectives: &[Option<&'static str>]| Element {
             kind,
             adjectives: adjectives.iter().flatten().copied().collect(),
-            text: mark.line().map(|line| line.shown.to_string()).unwrap_or_default(),
+            text: mark.text().unwrap_or_default().into(),
         };
         let painted_box = |fill, edge, is_dashed, is_hatched| {
             let is_hollow = matches!(fill, Paint::None | Paint::Surface | Paint::Ground);

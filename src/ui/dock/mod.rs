@@ -156,8 +156,7 @@ impl DockProps {
 
     /// Returns how many suggested actions get a button, and whether "Split the network" does.
     fn button_counts(&self) -> (usize, bool) {
-        let is_ring = faultline_picture::subject_of(&self.scene)
-            .map_or_else(|| self.scene.stage.shows_network(), |it| it.shows_network());
+        let is_ring = self.scene.shows_network();
         // "Split the network" gets its own button only if the stage shows the network.
         match self.layout {
             _ if self.is_task => (self.suggested_actions.len(), true),

@@ -271,7 +271,7 @@ fn message_actions(props: &DockProps, id: MsgId) -> Html {
 /// Renders the actions for a request that is queued or being processed at a server.
 fn request_actions(props: &DockProps, request: Request) -> Html {
     let Request { node, number, came } = request;
-    let requests = props.scene.stage.requests();
+    let requests = props.scene.drawn_requests();
     let fate = requests
         .iter()
         .find(|(other, _)| *other == request)

@@ -10,7 +10,7 @@ use yew::prelude::{
 
 use faultline_controller::Shared;
 use faultline_course::lesson::submission::{
-    ClassList, ClassListError, FILE_MAX, FILE_TOO_LARGE, Grading, GradingTask, Row, csv_with_times,
+    ClassList, ClassListError, FILE_MAX, FILE_TOO_LARGE, Grading, GradingTask, Row, csv,
     is_hidden_path,
 };
 use faultline_play_core::jobs::run_serialized;
@@ -132,11 +132,9 @@ impl Component for GradingView {
                 }
                 self.advance(ctx);
             }
-            GradeMsg::SaveMarks => download_text(
-                "marks.csv",
-                "text/csv",
-                &csv_with_times(&self.rows, &self.grading.times()),
-            ),
+            GradeMsg::SaveMarks => {
+                download_text("marks.csv", "text/csv", &csv(&self.rows, &self.grading.times()))
+            }
             GradeMsg::AllowTeams(is_allowed) => {
                 self.allows_teams = is_allowed;
                 self.update_rows();

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use faultline_controller::Shared;
 use faultline_course::lesson::submission::{
-    AttemptPolicy, ClassList, GradebookOptions, Row, gradebook_with,
+    AttemptPolicy, ClassList, GradebookOptions, Row, gradebook,
 };
 use yew::prelude::{
     Callback, Event, Html, InputEvent, MouseEvent, Properties, UseStateHandle, component, html,
@@ -36,7 +36,7 @@ pub fn GradebookForm(GradebookFormProps { graded, times }: &GradebookFormProps) 
     let mut options = (*chosen).clone();
     options.times = times.clone();
     options.column.take_if(|column| !columns.contains(column));
-    let report = gradebook_with(rows, class.as_ref(), &options);
+    let report = gradebook(rows, class.as_ref(), &options);
     let graded_tasks = report.as_ref().map_or(&options.tasks, |report| &report.tasks);
 
     let task_checkbox = |title| task_checkbox(title, graded_tasks, &chosen);
@@ -58,9 +58,9 @@ pub fn GradebookForm(GradebookFormProps { graded, times }: &GradebookFormProps) 
         options.attempts = attempts;
         state.set(options);
     });
-    let csv = report.as_ref().map(|report| report.book.csv.clone()).unwrap_or_default();
+    let csv = report.as_ref().map(|report| report.csv.clone()).unwrap_or_default();
     let save = move |_: MouseEvent| download_text("gradebook.csv", "text/csv", &csv);
-    let remarks = report.as_ref().map(|report| report.book.remarks.clone()).unwrap_or_default();
+    let remarks = report.as_ref().map(|report| report.remarks.clone()).unwrap_or_default();
     let policies = [(AttemptPolicy::Best, "Best attempt"), (AttemptPolicy::Last, "Last attempt")];
     html! {
         <div class="stack gradebook">

@@ -514,7 +514,7 @@ fn StageDescription(props: &StageDescriptionProps) -> Html {
                 { tr!("You can kill, pause and cut off nodes, cut links, and drop messages, at any time. Press the question mark key to list the shortcuts.") }
             </p>
             <p>{ props.summary.as_str() }</p>
-            for (part, state) in props.scene.stage.table() {
+            for (part, state) in props.scene.table() {
                 <p>
                     { props.lab.with_node_names(
                         &if part.is_empty() { tr!("{clause}.", clause = state) } else { tr!("{part}: {state}.") }

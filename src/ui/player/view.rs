@@ -9,7 +9,7 @@ use yew::prelude::{Callback, NodeRef};
 use faultline_controller::{Controller, Shared};
 use faultline_draw::{Diagram, DiagramReader, Flow, Ring, streams};
 use faultline_kit::Lab;
-use faultline_picture::{Picture, fit_to_area_with_names};
+use faultline_picture::{Picture, fit_to_area};
 use faultline_play_core::Session;
 use faultline_play_core::explain::headline::leader;
 use faultline_sim::stage::ClickAction;
@@ -176,7 +176,7 @@ impl RunView {
 
         let (width, height) = self.stage_size;
         let unit = browser::drawing_scale();
-        let mut next = fit_to_area_with_names(
+        let mut next = fit_to_area(
             lab,
             &self.scene,
             if playing { self.picture.as_deref() } else { None },

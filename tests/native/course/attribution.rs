@@ -3,7 +3,7 @@
 use std::process::{Command, Output};
 
 use faultline_course::lesson::submission::{
-    AttemptPolicy, ClassList, Fraction, GradebookError, GradebookOptions, Row, gradebook_with,
+    AttemptPolicy, ClassList, Fraction, GradebookError, GradebookOptions, Row, gradebook,
 };
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed};
@@ -56,8 +56,8 @@ fn column(table: &str, header: &str) -> Vec<String> {
 fn grades(class: &ClassList, header: &str, files: &[(&str, &str)]) -> (Vec<String>, bool) {
     let mut rows = graded(files);
     class.note_unlisted_students(&mut rows);
-    let report = gradebook_with(&rows, Some(class), &options(&[], Some(header))).unwrap();
-    (column(&report.book.csv, header), !rows[0].note.is_empty())
+    let report = gradebook(&rows, Some(class), &options(&[], Some(header))).unwrap();
+    (column(&report.csv, header), !rows[0].note.is_empty())
 }
 
 fn cells(cells: &[&str], has_note: bool) -> (Vec<String>, bool) {
@@ -116,7 +116,7 @@ fn a_submission_for_the_wrong_task_changes_no_other_grade() {
 fn a_tie_between_tasks_is_left_to_the_teacher() {
     let mut rows = graded(&[("a", "Ann Able"), ("b", "Bob Baker")]);
     rows[1].task = "Other".into();
-    let result = gradebook_with(&rows, Some(&class(WORKSHEET)), &options(&[], None));
+    let result = gradebook(&rows, Some(&class(WORKSHEET)), &options(&[], None));
     assert_eq!(result, Err(GradebookError::UndecidedTask(vec![TASK.into(), "Other".into()])));
 }
 
@@ -126,8 +126,8 @@ fn conflicting_evidence_assigns_nothing_and_is_noted() {
     let mut rows = grade_files(&[("work.eml", email.as_bytes())]);
     class(WORKSHEET).note_unlisted_students(&mut rows);
 
-    let report = gradebook_with(&rows, Some(&class(WORKSHEET)), &options(&[], None)).unwrap();
-    assert_eq!((column(&report.book.csv, "Grade"), report.is_complete), cells(&["", ""], false));
+    let report = gradebook(&rows, Some(&class(WORKSHEET)), &options(&[], None)).unwrap();
+    assert_eq!((column(&report.csv, "Grade"), report.is_complete), cells(&["", ""], false));
     for (path, author) in [
         ("Team Red_12_assignsubmission_file/x.txt", "Ann Able"),
         ("Team Red_12_assignsubmission_file/x.txt", "Annie"),
@@ -179,7 +179,7 @@ fn lookalike_file_names_do_not_merge_students_without_a_class_list() {
         ("homework_3_2026_ann.txt", "Ann Able"),
         ("homework_3_2026_bob.txt", "Bob Baker"),
     ]);
-    let table = gradebook_with(&rows, None, &options(&[], None)).unwrap().book.csv;
+    let table = gradebook(&rows, None, &options(&[], None)).unwrap().csv;
     assert_eq!(column(&table, "attempts"), ["1", "1"]);
 }
 
@@ -188,8 +188,7 @@ fn file_names_inside_a_moodle_upload_identify_nobody() {
     let text = submission_by("Annie");
     let upload = zip_archive(&[("Bob Baker_12_assignsubmission_file/x.txt", text.as_bytes())]);
     let rows = grade_files(&[("Ann Able_11_assignsubmission_file/work.zip", &upload)]);
-    let table =
-        gradebook_with(&rows, Some(&class(WORKSHEET)), &options(&[], None)).unwrap().book.csv;
+    let table = gradebook(&rows, Some(&class(WORKSHEET)), &options(&[], None)).unwrap().csv;
     assert_eq!(column(&table, "Grade"), ["100.00", ""]);
 }
 
@@ -246,8 +245,8 @@ fn grades_of_last(class: &ClassList, files: &[(&str, &str, u64)]) -> (Vec<String
         .for_each(|(row, it)| row.points = Some(Fraction { got: it.2, of: 5 }));
     let mut options = options(&["nobody-leads"], Some("Grade"));
     options.attempts = AttemptPolicy::Last;
-    let report = gradebook_with(&rows, Some(class), &options).unwrap();
-    (column(&report.book.csv, "Grade"), report.is_complete)
+    let report = gradebook(&rows, Some(class), &options).unwrap();
+    (column(&report.csv, "Grade"), report.is_complete)
 }
 
 const ANN_UPLOAD: &str = "Ann Able_11_assignsubmission_file/x.txt";
@@ -288,8 +287,8 @@ fn a_classmate_cannot_replace_a_mark_by_naming_a_team() {
 fn full_marks_in_a_smaller_version_of_a_task_fill_an_added_canvas_column() {
     let mut rows = graded(&[("a", "Ann Able"), ("b", "Bob Baker")]);
     rows[1].points = Some(Fraction { got: 2, of: 2 });
-    let report = gradebook_with(&rows, Some(&class(CANVAS_EXPORT)), &options(&[], None)).unwrap();
-    assert_eq!(column(&report.book.csv, TASK), ["5", "5", "5.00"]);
+    let report = gradebook(&rows, Some(&class(CANVAS_EXPORT)), &options(&[], None)).unwrap();
+    assert_eq!(column(&report.csv, TASK), ["5", "5", "5.00"]);
 }
 
 #[test]
@@ -306,7 +305,7 @@ fn an_anonymous_worksheet_is_matched_by_number() {
 fn a_worksheet_with_a_scale_is_refused() {
     let sheet =
         class("Identifier,Full name,Grade,Scale\nParticipant 11,Ann Able,,\"Fail\nPass\"\n");
-    let result = gradebook_with(&graded(&[("x", "Ann Able")]), Some(&sheet), &options(&[], None));
+    let result = gradebook(&graded(&[("x", "Ann Able")]), Some(&sheet), &options(&[], None));
     assert_eq!(result, Err(GradebookError::Scale));
 }
 
@@ -316,12 +315,9 @@ fn canvas_points_possible_are_read_but_never_changed() {
         let sheet = CANVAS_EXPORT
             .replace("10.00", &format!("\"{maximum}\""))
             .replace("Homework 3 (55)", &format!("\"{TASK} (55)\""));
-        let report = gradebook_with(
-            &graded(&[("x", "Ann Able")]),
-            Some(&class(&sheet)),
-            &options(&[], None),
-        );
-        assert_eq!(column(&report.unwrap().book.csv, TASK), [maximum, grade, ""]);
+        let report =
+            gradebook(&graded(&[("x", "Ann Able")]), Some(&class(&sheet)), &options(&[], None));
+        assert_eq!(column(&report.unwrap().csv, TASK), [maximum, grade, ""]);
     }
 
     assert_eq!(class(CANVAS_EXPORT).grade_columns(), ["Homework 3 (55)"]);
@@ -333,7 +329,7 @@ fn the_canvas_test_student_is_not_missing() {
     let sheet = class(&format!("{CANVAS_EXPORT}\"Student, Test\",9,S1,,\n"));
     sheet.note_unlisted_students(&mut rows);
     assert_eq!(rows.len(), 2);
-    assert!(gradebook_with(&rows, Some(&sheet), &options(&[], None)).unwrap().is_complete);
+    assert!(gradebook(&rows, Some(&sheet), &options(&[], None)).unwrap().is_complete);
 }
 
 // ---- properties ----
@@ -404,7 +400,7 @@ fn grade_of(student: usize, kind: usize, files: &[File], is_last: bool) -> Strin
     let rows: Vec<Row> = files.iter().map(|file| file.row.clone()).collect();
     let mut options = options(&["nobody-leads", "no-answer"], Some("Grade"));
     options.attempts = if is_last { AttemptPolicy::Last } else { AttemptPolicy::Best };
-    let table = gradebook_with(&rows, Some(&class_of_kind(kind)), &options).unwrap().book.csv;
+    let table = gradebook(&rows, Some(&class_of_kind(kind)), &options).unwrap().csv;
     column(&table, "Grade").remove(student + usize::from(kind == 1))
 }
 

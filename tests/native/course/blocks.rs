@@ -5,7 +5,7 @@ use faultline_course::block::{self, BLOCK_MAX, Block, Kind, OFFERS_MAX};
 use faultline_course::figure::Figure;
 use faultline_course::lesson;
 use faultline_course::prose::{NAMES_MAX, Prose};
-use faultline_picture::{fit_to_area_with_names, height_range};
+use faultline_picture::{fit_to_area, height_range};
 use faultline_play_core::Script;
 use faultline_play_core::share::embed::Embed;
 use faultline_play_core::share::embed::generators::{GENERATORS, block_text};
@@ -156,8 +156,7 @@ fn a_setting_outlasts_the_loop_and_an_action_outlasts_the_stop() {
 fn show_keeps_only_the_named_parts_at_any_width() {
     let mut figure = outage("show=outlook");
     for width in [358.0, 680.0] {
-        let picture =
-            fit_to_area_with_names(figure.session.lab(), &figure.sample(), None, (width, 200.0));
+        let picture = fit_to_area(figure.session.lab(), &figure.sample(), None, (width, 200.0));
         assert!(picture.areas.iter().any(|(key, _)| *key == Key("outlook", 0)));
         assert!(picture.areas.iter().all(|(key, _)| key.0 == "outlook"), "{:?}", picture.areas);
     }
@@ -170,7 +169,7 @@ fn every_lab_makes_a_figure_that_fits_a_column_and_a_phone_without_zoom() {
         let scene = start(&format!("# figure: ui=figure speed=1\nlab {}", lab.id)).sample();
         for width in [358.0, 680.0].into_iter().filter(|_| scene.has_picture()) {
             let size = (width, height_range(lab, &scene, width).0.ceil());
-            if fit_to_area_with_names(lab, &scene, None, size).zoom < 1.0 {
+            if fit_to_area(lab, &scene, None, size).zoom < 1.0 {
                 zoomed.push((lab.id, size));
             }
         }

@@ -3,9 +3,7 @@
 use std::io::Write;
 use std::process::{Command, Output, Stdio};
 
-use faultline_course::lesson::submission::{
-    ClassList, Fraction, GradebookOptions, Row, gradebook_with,
-};
+use faultline_course::lesson::submission::{ClassList, Fraction, GradebookOptions, Row, gradebook};
 use proptest::prelude::*;
 use proptest::sample::select;
 use proptest::test_runner::{Config, RngSeed};
@@ -226,8 +224,8 @@ proptest! {
         match class.and_then(|class| class.mismatch(&rows).map_or(Ok(class), Err)) {
             Err(why) => prop_assert!(why.contains("line "), "{why}"),
             Ok(class) => {
-                let report = gradebook_with(&rows, Some(&class), &GradebookOptions::default());
-                let csv = report.unwrap().book.csv;
+                let report = gradebook(&rows, Some(&class), &GradebookOptions::default());
+                let csv = report.unwrap().csv;
                 let marked: Vec<&str> = csv.lines().filter(|line| line.ends_with('4')).collect();
                 prop_assert!(matches!(marked[..], [line] if line.contains("Zoë")), "{csv}");
             }

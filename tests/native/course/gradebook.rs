@@ -5,8 +5,8 @@ use std::rc::Rc;
 
 use faultline::labs::ALL;
 use faultline_course::lesson::submission::{
-    AttemptPolicy, CardWork, ClassList, Fraction, Key, LessonRef, Replay, Row, Work, gradebook,
-    questions, write,
+    AttemptPolicy, CardWork, ClassList, Fraction, GradebookOptions, Key, LessonRef, Replay, Row,
+    Work, gradebook, questions, write,
 };
 use faultline_course::lesson::{Prompt, read};
 
@@ -28,7 +28,8 @@ fn graded_row(name: &str, id: &str, task: &str, got: u64) -> Row {
 
 fn gradebook_lines(rows: &[Row], class: Option<&str>, attempts: AttemptPolicy) -> Vec<String> {
     let class = class.map(|text| ClassList::read(text.as_bytes()).unwrap());
-    let csv = gradebook(rows, class.as_ref(), attempts).csv;
+    let options = GradebookOptions { attempts, ..GradebookOptions::default() };
+    let csv = gradebook(rows, class.as_ref(), &options).unwrap().csv;
     csv.trim_start_matches('\u{feff}').lines().map(String::from).collect()
 }
 
@@ -221,14 +222,12 @@ fn grade_command_fills_the_roster_and_fails_on_missing_students() {
 
 #[test]
 fn a_round_has_a_title_in_the_gradebook_and_can_be_named_by_it() {
-    use faultline_course::lesson::submission::{GradebookOptions, gradebook_with};
-
     let rows =
         [graded_row("Ada", "", "practice raft number=name", 4), graded_row("Ada", "", "A", 1)];
     for name in ["Be the node", "be the node: Raft", "practice raft", "practice raft number=name"] {
         let mut options = GradebookOptions::default();
         options.tasks = vec![name.into()];
-        let csv = gradebook_with(&rows, None, &options).unwrap().book.csv;
+        let csv = gradebook(&rows, None, &options).unwrap().csv;
         assert!(csv.contains("attempts,Be the node: raft (out of 5),note"), "{name}: {csv}");
     }
 }
@@ -248,7 +247,7 @@ fn the_table_of_questions_has_no_markup() {
 #[test]
 fn the_table_of_marks_ends_with_the_time_of_each_submission() {
     let rows = [graded_row("Ada", "", "A", 4), graded_row("Bo", "", "A", 1)];
-    let csv = faultline_course::lesson::submission::csv_with_times(&rows, &[Some(86_400), None]);
+    let csv = faultline_course::lesson::submission::csv(&rows, &[Some(86_400), None]);
     let times: Vec<_> = csv.lines().map(|line| line.rsplit(',').next().unwrap()).collect();
     assert_eq!(times, ["time", "1970-01-02T00:00:00Z", ""]);
 }

@@ -59,9 +59,7 @@ fn answers_cannot_be_guessed_from_heuristics_or_visible_labels() {
 
     for question in &mut all {
         question.run.back_to(question.asked);
-        let mut stage = question.run.scene().stage;
-        stage.conceal();
-        let shown = format!("{:?}", stage.table()).to_lowercase();
+        let shown = format!("{:?}", question.run.scene().table()).to_lowercase();
         let right = question.choices.iter().find(|choice| choice.is_right).expect("one is right");
         assert!(!shown.contains(&right.text.to_lowercase()), "{}: {shown}", question.text);
     }
@@ -84,7 +82,7 @@ fn the_stage_conceals_the_answer_while_a_question_is_open() {
 
         scene.is_concealed = true;
         assert!(!picture_says(session.lab(), &scene, answer), "{id}");
-        assert!(!format!("{:?}", scene.stage.table()).contains(answer), "{id}");
+        assert!(!format!("{:?}", scene.table()).contains(answer), "{id}");
         player.choose(0, &mut session).unwrap();
         assert!(!player.guidance().conceals_outcome);
     }

@@ -109,7 +109,7 @@ fn grading_a_folder_reads_form_exports_and_skips_earlier_results() {
         fs::copy(fixture_path("forms-folder").join(file), folder.join(file)).unwrap();
     }
 
-    fs::write(folder.join("marks.csv"), csv(&grade_fixtures(&["canvas.zip"]))).unwrap();
+    fs::write(folder.join("marks.csv"), csv(&grade_fixtures(&["canvas.zip"]), &[])).unwrap();
     let output =
         Command::new(env!("CARGO_BIN_EXE_faultline")).arg("grade").arg(&folder).output().unwrap();
     let names: Vec<String> = csv::Reader::from_reader(&output.stdout[..])

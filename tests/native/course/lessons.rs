@@ -1,6 +1,6 @@
 //! Plays every lesson to its end, and checks the error messages for invalid lessons.
 
-use faultline::labs::ALL;
+use faultline::labs::{ALL, CHALLENGES, LESSONS};
 use faultline_play_core::Session;
 
 use faultline_course::lesson::submission::{Key, LessonRef};

@@ -49,7 +49,7 @@ fn lab_notes_consist_of_four_plain_text_lists() {
 
 #[test]
 fn weekly_schedule_lists_every_lab_in_course_order() {
-    for count in WEEKS {
+    for count in allowed_week_counts(faultline::labs::LISTING.len()) {
         let weeks = weeks(count);
         assert_eq!(weeks.len(), count);
         let labs: Vec<&str> = weeks.concat().iter().map(|lab| lab.id).collect();
@@ -58,13 +58,13 @@ fn weekly_schedule_lists_every_lab_in_course_order() {
         assert!(most <= LISTING.len().div_ceil(count) + 1, "{count} weeks: {most} labs in one");
     }
 
-    assert_eq!(weeks(0).len(), *WEEKS.start());
+    assert_eq!(weeks(0).len(), *allowed_week_counts(faultline::labs::LISTING.len()).start());
     assert_eq!(weeks(99).len(), LISTING.len());
 }
 
 #[test]
 fn the_schedule_has_every_task_once_and_introduces_programming_gently() {
-    for count in WEEKS {
+    for count in allowed_week_counts(faultline::labs::LISTING.len()) {
         let term = schedule(count);
         let order: Vec<_> = term.iter().flat_map(Week::tasks).collect();
         let ids: BTreeSet<&str> = order.iter().map(|task| task.id).collect();

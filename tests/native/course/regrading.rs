@@ -1,7 +1,7 @@
 //! A teacher corrects a lesson after the deadline, and students submit more than once.
 
 use faultline_course::lesson::submission::{
-    AttemptPolicy, ClassList, ClassListError, GradebookOptions, Grading, LessonRef, gradebook_with,
+    AttemptPolicy, ClassList, ClassListError, GradebookOptions, Grading, LessonRef, gradebook,
     with_time,
 };
 use faultline_course::lesson::{is_lesson, text_of};
@@ -79,7 +79,7 @@ fn the_last_attempt_is_the_last_in_time_in_any_order_of_files() {
         let mut options = GradebookOptions::default();
         options.attempts = AttemptPolicy::Last;
         options.times = grading.times();
-        let book = gradebook_with(&grading.rows(), None, &options).unwrap().book;
+        let book = gradebook(&grading.rows(), None, &options).unwrap();
         assert_eq!(book.csv.lines().last(), Some("Ada Lovelace,,2,8,"));
     }
 }

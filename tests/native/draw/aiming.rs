@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use faultline::labs::ALL;
 use faultline_draw::Rect;
 use faultline_kit::Lab;
-use faultline_picture::fit_to_area_with_names;
+use faultline_picture::fit_to_area;
 use faultline_sim::stage::{ClickAction, Key};
 use faultline_sim::{NodeId, Scene};
 
@@ -15,7 +15,7 @@ const STAGES: [(f64, f64); 2] = [(1_376.0, 536.0), (358.0, 446.0)];
 
 /// Returns the area of each node, in which a click selects it.
 fn node_targets(lab: &Lab, scene: &Scene, stage: (f64, f64)) -> Vec<(NodeId, Rect)> {
-    let targets = fit_to_area_with_names(lab, scene, None, stage).touches.into_iter();
+    let targets = fit_to_area(lab, scene, None, stage).touches.into_iter();
     let nodes = targets.filter_map(|it| match it.touch {
         ClickAction::Node(node) if it.key == Key::node(node) => Some((node, it.area)),
         _ => None,
@@ -39,9 +39,14 @@ fn a_selection_moves_no_node() {
                 }
             }
 
-            for &((a, b), _) in fit_to_area_with_names(lab, &scene, None, stage).links() {
+            for &((a, b), _) in fit_to_area(lab, &scene, None, stage).links() {
                 let mut selected = scene.clone();
-                selected.stage.add_edge_labels(a, b, session.run().edge_labels(a, b));
+                faultline_picture::graph::add_edge_labels(
+                    &mut selected,
+                    a,
+                    b,
+                    session.run().edge_labels(a, b),
+                );
                 if node_targets(lab, &selected, stage) != before {
                     found.push(format!("{} {stage:?}: {a} to {b}", lab.id));
                 }

@@ -2,7 +2,7 @@
 
 use faultline_draw::sequence::{RowContent, Sequence, SequenceOptions};
 use faultline_draw::timeline::{ActionEffect, TimeScale, group_overlapping, silent_outages};
-use faultline_draw::{Ring, caption, log_rows};
+use faultline_draw::{Ring, caption};
 
 use faultline::labs::{ALL, raft};
 use faultline_kit::Setup;
@@ -67,53 +67,6 @@ fn a_partition_is_drawn_as_two_regions_at_every_size() {
         let texts: Vec<&str> =
             ring.regions.iter().filter_map(|it| it.text.rsplit(": ").next()).collect();
         assert_eq!(texts, ["2 of 5 nodes", "3 of 5 nodes"], "{width}");
-    }
-}
-
-#[test]
-fn write_in_a_minority_partition_is_replicated_but_not_committed() {
-    let scene =
-        raft_session_at("clients=0\n1s partition n1 n4 | n2 n3 n5\n+1ms command n4 put x 7", 1_100)
-            .scene();
-    let holders: Vec<(String, bool)> = log_rows(&scene)
-        .iter()
-        .filter_map(|row| {
-            Some((
-                row.node.to_string(),
-                row.cells.iter().find(|cell| cell.text == "x=7")?.is_committed,
-            ))
-        })
-        .collect();
-
-    assert_eq!(holders, [("n1".to_string(), false), ("n4".to_string(), false)]);
-}
-
-#[test]
-fn log_of_a_crashed_leader_shows_an_unreplicated_write() {
-    let lines = "clients=0\n1s command n4 put x 1\n+200ms partition n4 | n1 n2 n3 n5\n\
-        +1ms command n4 put y 9\n+10ms crash n4";
-    let rows = log_rows(&raft_session_at(lines, 1_220).scene());
-    let row = rows.iter().find(|row| row.is_down).expect("n4 is down");
-    let cells: Vec<_> = row.cells.iter().map(|it| (it.text.as_str(), it.is_committed)).collect();
-    assert_eq!(cells, [("x=1", true), ("y=9", false)]);
-}
-
-#[test]
-fn raft_logs_show_only_writes_after_a_change_of_leader() {
-    for row in log_rows(&raft_session_at("\n1450ms crash n4", 1_800).scene()) {
-        assert!(
-            !row.cells.is_empty() && row.cells.iter().all(|it| it.text.contains('=')),
-            "{row:?}"
-        );
-    }
-}
-
-#[test]
-fn raft_log_entries_are_not_truncated_for_any_workload() {
-    for job in ["primary", "lock", "tasks", "config"] {
-        let rows = log_rows(&raft_session_at(&format!("job={job}"), 3_000).scene());
-        let texts: Vec<&str> = rows[0].cells.iter().map(|cell| cell.text.as_str()).collect();
-        assert!(!texts.is_empty() && texts.iter().all(|it| !it.contains('…')), "{job}: {texts:?}");
     }
 }
 

@@ -11,7 +11,8 @@ use crate::sim::overlapping_faults::session_at;
 
 /// Returns the shapes of the wide picture's parts of one kind, each with its part's number.
 fn shapes(run: &str, ms: u64, kind: &str) -> Vec<(u64, MarkShape)> {
-    let marks = picture(&session_at(run, ms).scene(), 1_376.0, 536.0).marks;
+    let marks =
+        picture(&faultline_kit::Lab::EMPTY, &session_at(run, ms).scene(), 1_376.0, 536.0).marks;
     marks.into_iter().filter(|it| it.key.0.0 == kind).map(|it| (it.key.0.1, it.ink)).collect()
 }
 

@@ -20,12 +20,12 @@ mod streams;
 mod worksheet;
 
 use faultline_kit::Lab;
-use faultline_picture::{MarkShape, fit_to_area_with_names};
+use faultline_picture::{MarkShape, fit_to_area};
 use faultline_sim::Scene;
 
 /// Returns whether any text in the wide picture of a scene contains `words`.
 pub fn picture_says(lab: &Lab, scene: &Scene, words: &str) -> bool {
-    let marks = fit_to_area_with_names(lab, scene, None, (1_376.0, 536.0)).marks;
+    let marks = fit_to_area(lab, scene, None, (1_376.0, 536.0)).marks;
     marks
         .iter()
         .any(|mark| matches!(&mark.ink, MarkShape::Text { text, .. } if text.contains(words)))

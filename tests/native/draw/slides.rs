@@ -30,7 +30,8 @@ fn a_deck_has_one_slide_for_each_moment_with_its_sentence() {
     let (slides, count) = moment_series(&script).unwrap();
 
     let told: Vec<_> = moments.iter().map(|it| (it.time, &it.headline.sentence.text)).collect();
-    let shown: Vec<_> = slides.iter().map(|it| (it.scene().time, &it.headline().text)).collect();
+    let shown: Vec<_> =
+        slides.iter().map(|it| (it.scene().time, &it.headline().sentence.text)).collect();
     assert_eq!(shown, told);
     assert_eq!(count, moments.len());
     assert!(moments.iter().any(|it| it.headline.id == "truncate_conflict"));

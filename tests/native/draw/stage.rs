@@ -122,7 +122,7 @@ fn connector_lines_do_not_cross_node_names_or_captions() {
     let mut problems = Vec::new();
     for NamedScene { name, scene } in edge_case_scenes(&[5_600]) {
         for (width, height) in [(358.0, 470.0), (1_376.0, 520.0)] {
-            let picture = picture(&scene, width, height);
+            let picture = picture(&faultline_kit::Lab::EMPTY, &scene, width, height);
             let crossed = labels_crossed_by_wires(&picture);
             problems.extend((!crossed.is_empty()).then(|| format!("{name}, {width}: {crossed:?}")));
         }
@@ -136,7 +136,7 @@ fn stream_dots_move_forward_and_backward_with_the_playhead() {
     let mut session = Session::play_script(&script).expect("the setup is valid");
     let mut dots_at = |ms| {
         session.seek_time(Time::ZERO + Span::from_ms(ms));
-        let marks = picture(&session.scene(), 1_376.0, 520.0).marks;
+        let marks = picture(&faultline_kit::Lab::EMPTY, &session.scene(), 1_376.0, 520.0).marks;
         marks.into_iter().filter(|mark| mark.key.0.0 == "stream").collect::<Vec<_>>()
     };
 
@@ -159,7 +159,7 @@ fn stage_marks_a_node_with_a_cut_link_that_it_uses() {
     let mut session = Session::play_script(&script).expect("the setup is valid");
     let mut cuts_at = |ms| {
         session.seek_time(Time::ZERO + Span::from_ms(ms));
-        let marks = picture(&session.scene(), 1_376.0, 520.0).marks;
+        let marks = picture(&faultline_kit::Lab::EMPTY, &session.scene(), 1_376.0, 520.0).marks;
         marks
             .iter()
             .filter(|mark| matches!(mark.ink, MarkShape::Sign { sign: Sign::Cut, .. }))
@@ -172,7 +172,7 @@ fn stage_marks_a_node_with_a_cut_link_that_it_uses() {
 fn picture_after(script: &str) -> Picture {
     let mut session = Session::play_script(&script.parse().unwrap()).unwrap();
     session.seek_time(Time(100_000));
-    picture(&session.scene(), 1_376.0, 520.0)
+    picture(&faultline_kit::Lab::EMPTY, &session.scene(), 1_376.0, 520.0)
 }
 
 #[test]
@@ -214,25 +214,23 @@ fn a_drawn_link_stays_selectable_after_it_is_cut() {
 #[test]
 fn stage_elements_have_unique_keys() {
     for NamedScene { name, scene } in edge_case_scenes(&[2_500]) {
-        let picture = picture(&scene, 1_048.0, 420.0);
+        let picture = picture(&faultline_kit::Lab::EMPTY, &scene, 1_048.0, 420.0);
         let keys: BTreeSet<(Key, u16)> = picture.marks.iter().map(|mark| mark.key).collect();
         assert_eq!(keys.len(), picture.marks.len(), "{name}");
-        let mut parts = Vec::new();
-        scene.stage.parts.iter().for_each(|part| part.keys(&mut parts));
-        let distinct: BTreeSet<Key> = parts.iter().copied().collect();
-        let twice: Vec<&Key> =
-            parts.iter().filter(|key| parts.iter().filter(|it| it == key).count() > 1).collect();
-        assert_eq!(distinct.len(), parts.len(), "{name}: {twice:?}");
     }
 }
 
 #[test]
 fn every_stage_renders_as_svg_and_as_a_table() {
     for NamedScene { name, scene } in edge_case_scenes(&[2_500]) {
-        let svg = svg::document(&picture(&scene, 960.0, 326.0), ("A & B", ""), &["Do it"]);
+        let svg = svg::document(
+            &picture(&faultline_kit::Lab::EMPTY, &scene, 960.0, 326.0),
+            ("A & B", ""),
+            &["Do it"],
+        );
         roxmltree::Document::parse(&svg).unwrap_or_else(|error| panic!("{name}: {error}"));
         if scene.has_picture() {
-            let table = scene.stage.table();
+            let table = scene.table();
             assert!(
                 !table.is_empty() && table.iter().all(|(_, words)| !words.contains("  ")),
                 "{name}: {table:?}"
@@ -247,7 +245,8 @@ fn queue_selects_the_clicked_request_and_defaults_to_the_first() {
     let mut session = Session::play_script(&script).expect("the setup is valid");
     session.seek_time(Time::ZERO + Span::from_secs(2));
 
-    let Picture { touches, .. } = picture(&session.scene(), 1_376.0, 520.0);
+    let Picture { touches, .. } =
+        picture(&faultline_kit::Lab::EMPTY, &session.scene(), 1_376.0, 520.0);
     let queue =
         touches.iter().find(|target| target.within.len() > 10).expect("many requests are queued");
     assert_eq!(queue.touch, queue.within[0].1);
@@ -273,7 +272,7 @@ fn released_lessons_can_still_point_at_every_part() {
 fn every_lab_with_a_picture_draws_it() {
     for lab in faultline::labs::ALL.iter().filter(|lab| !lab.ring_only) {
         let scene = Drawn::after(&format!("lab {} seed=1; 1ms stop", lab.id)).scene;
-        assert!(scene.drawing().is_some(), "{}", lab.id);
+        assert!(scene.has_picture(), "{}", lab.id);
     }
 }
 

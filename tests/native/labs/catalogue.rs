@@ -5,7 +5,7 @@ use std::fs;
 
 use faultline::labs::{ALL, LISTING, find};
 use faultline_kit::{Definition, Lab, LabTopic, Recipients, Setup, path, run_until};
-use faultline_play_core::diagnostics::selftest::{RUNS, setup};
+use faultline_play_core::diagnostics::selftest::{runs, setup};
 use faultline_play_core::script::lab_named;
 use faultline_sim::{Input, NodeId, Time};
 use faultline_testkit::{Suite, declarations};
@@ -101,7 +101,7 @@ fn lab_lookup_accepts_an_id_or_title() {
 
 #[test]
 fn the_selftest_covers_both_variants_of_every_python_class() {
-    let programs: BTreeSet<_> = (0..RUNS)
+    let programs: BTreeSet<_> = (0..runs(ALL.len()))
         .map(|n| setup(n, ALL))
         .filter(|setup| setup.lab().id == "workbench")
         .filter_map(|setup| setup.program())

@@ -20,7 +20,7 @@ fn play_witness(lab: &str, flaw: &str) -> WitnessRun {
     let mut script: Script = witness.script.parse().expect("the witness parses");
     script.setup.set_variant("as-printed").unwrap();
     let mut steps = Vec::new();
-    let mut keep = |step: &Step, _: &dyn labs::Run| steps.push(step.clone());
+    let mut keep = |step: &Step, _: &dyn faultline_kit::Run| steps.push(step.clone());
     let outcome = watch_script(&script, Limits::default(), &mut keep).expect("it can be played");
     WitnessRun { steps, outcome }
 }

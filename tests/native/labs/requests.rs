@@ -16,7 +16,7 @@ fn overloaded_run() -> Box<dyn Run> {
 }
 
 fn requests_on_stage(run: &dyn Run) -> Vec<(Request, Look)> {
-    run.scene().stage.requests()
+    run.scene().drawn_requests()
 }
 
 fn inject_request_fault(run: &mut dyn Run, request: Request, fault: &str) -> Result<usize, String> {

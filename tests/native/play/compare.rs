@@ -265,19 +265,19 @@ fn undo_and_redo_apply_to_all_runs() {
     comparison.seek(time_from_ms(3_500), STEP_BUDGET);
     let third = comparison_state(&comparison);
 
-    assert_eq!(comparison.undo_in_all().unwrap().to_string(), "cut n1 n3, cut n3 n1");
+    assert_eq!(comparison.undo_edit().unwrap().what.to_string(), "cut n1 n3, cut n3 n1");
     comparison.seek(time_from_ms(2_500), STEP_BUDGET);
     assert_eq!(comparison_state(&comparison).2, second.2);
-    assert_eq!(comparison.undo_in_all().unwrap().to_string(), "crash n2");
+    assert_eq!(comparison.undo_edit().unwrap().what.to_string(), "crash n2");
     comparison.seek(time_from_ms(1_500), STEP_BUDGET);
     assert_eq!(comparison_state(&comparison), first, "the old future is known again");
-    assert_eq!(comparison.undo_in_all(), None, "scripted actions cannot be undone");
+    assert!(comparison.undo_edit().is_err(), "scripted actions cannot be undone");
 
-    assert_eq!(comparison.redo_in_all().unwrap().to_string(), "crash n2");
-    assert_eq!(comparison.redo_in_all().unwrap().to_string(), "cut n1 n3, cut n3 n1");
+    assert_eq!(comparison.redo_edit().unwrap().what.to_string(), "crash n2");
+    assert_eq!(comparison.redo_edit().unwrap().what.to_string(), "cut n1 n3, cut n3 n1");
     comparison.seek(time_from_ms(3_500), STEP_BUDGET);
     assert_eq!(comparison_state(&comparison), third);
-    assert_eq!(comparison.redo_in_all(), None);
+    assert!(comparison.redo_edit().is_err());
 }
 
 #[test]
@@ -288,7 +288,7 @@ fn undo_skips_a_run_that_rejected_the_action() {
     let before = comparison_state(&comparison);
     let acted = comparison.act(1, &[Input::Crash(NodeId::client(1))]);
     assert!(acted.told[0].is_err() && acted.told[1].is_ok());
-    comparison.undo_in_all().expect("one run accepted the action");
+    comparison.undo_edit().expect("one run accepted the action");
     assert_eq!(comparison_state(&comparison), before);
 }
 

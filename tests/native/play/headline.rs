@@ -7,7 +7,7 @@ use faultline::labs::ALL;
 use faultline_kit::Setup;
 use faultline_kit::headline::HeadlineFile;
 use faultline_play_core::explain::headline::{
-    CheckedHeadline, GENERAL_HEADLINES, false_claims, headline, leader, suggested_actions,
+    CheckedHeadline, GENERAL_HEADLINES, false_claims, leader, suggested_actions,
 };
 use faultline_play_core::{Limits, Script, watch_script};
 use faultline_sim::{Input, Span, Time, UserCount};
@@ -114,8 +114,13 @@ fn the_headline_is_deterministic_and_suggests_only_valid_actions() {
             );
 
             let scene = run.scene();
-            let again = run.snapshot().scene();
-            assert_eq!(headline(lab, &scene), headline(lab, &again), "{}", lab.id);
+            let again = run.snapshot();
+            assert_eq!(
+                CheckedHeadline::of(lab, &*run, &scene),
+                CheckedHeadline::of(lab, &*again, &again.scene()),
+                "{}",
+                lab.id
+            );
 
             let acts = suggested_actions(lab, &scene);
             if !scene.has_picture() && run.find("leader").is_none() {

@@ -318,7 +318,7 @@ fn a_lab_without_sentences_keeps_its_trace() {
     let swim = labs::find("swim").unwrap();
     let lines = swim.rules.lines().filter(|line| !line.starts_with("moment"));
     let rules = lines.collect::<Vec<_>>().join("\n").leak();
-    let lab = Box::leak(Box::new(labs::Lab { rules, ..*swim }));
+    let lab = Box::leak(Box::new(faultline_kit::Lab { rules, ..*swim }));
 
     let script = read_with("lab swim\n1s crash n1\n5s stop", &[lab]).unwrap();
     let session = Session::play_script(&script).unwrap();

@@ -100,8 +100,12 @@ fn system_is_not_reported_healthy_while_many_clients_wait() {
     let (start, _) = script.split_once("+500ms").unwrap();
     let (outcome, _) = play_and_narrate(&format!("{start}550ms expect not recovered\n+0ms stop"));
     let retry = faultline::labs::find("retry").unwrap();
-    let headline = faultline_play_core::explain::headline::headline(retry, &outcome.scene());
+    let headline = faultline_play_core::explain::headline::CheckedHeadline::of(
+        retry,
+        &*outcome.run,
+        &outcome.scene(),
+    );
     assert_eq!(outcome.problems, []);
     assert!(faultline_play_core::explain::strip::concern(&outcome.scene()).is_some());
-    assert!(headline.weight > faultline_sim::stage::Priority::Calm, "{}", headline.text);
+    assert!(headline.priority > faultline_sim::stage::Priority::Calm, "{}", headline.sentence.text);
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use faultline_draw::{Ring, caption_with_names};
 use faultline_kit::{Lab, Setup};
-use faultline_picture::{Mark, fit_to_area_with_names, subject_of};
+use faultline_picture::{fit_to_area, subject_of};
 use faultline_play_core::explain::story::{Story, StoryProgress};
 use faultline_play_core::{STEPS_PER_MOVE_MAX, Session};
 use faultline_sim::language::{self, Catalogue};
@@ -73,12 +73,14 @@ fn texts(lab: &Lab, scene: &Scene) -> Vec<(String, Option<usize>)> {
             continue;
         }
 
-        let picture = fit_to_area_with_names(lab, scene, None, size);
-        for line in picture.marks.iter().filter_map(Mark::line) {
-            let kept = line.shown.trim_end_matches('…');
-            let end = line.uncut.find(kept).map_or(0, |start| start + kept.len());
-            texts.push(match line.uncut {
-                "" => (line.shown.into(), None),
+        let picture = fit_to_area(lab, scene, None, size);
+        for mark in &picture.marks {
+            let Some(shown) = mark.text() else { continue };
+            let uncut = mark.uncut_text().unwrap_or_default();
+            let kept = shown.trim_end_matches('…');
+            let end = uncut.find(kept).map_or(0, |start| start + kept.len());
+            texts.push(match uncut {
+                "" => (shown.into(), None),
                 uncut => (uncut.into(), Some(uncut[..end].chars().count())),
             });
         }

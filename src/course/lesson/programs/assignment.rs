@@ -99,7 +99,7 @@ fn invariant_lines(task: &Task) -> String {
 impl Task {
     /// Returns whether a goal counts only if it holds in every run, instead of in the first.
     pub(crate) fn counts_every_run(&self) -> bool {
-        self.assignment.as_ref().and_then(Assignment::recovery).is_some()
+        self.assignment.as_ref().is_some_and(|it| it.recovery.is_some())
     }
 
     /// Returns the points for this many goals and passed runs. If every run counts, a wrong program earns at most two thirds.

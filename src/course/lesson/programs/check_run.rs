@@ -104,7 +104,7 @@ impl CheckRun {
         let recovery = assignment.recovery.filter(|it| it.applies_to(offset));
         let is_varied = offset > 0 && recovery.is_none();
         if is_varied {
-            task = apply_variations(task, assignment);
+            task = apply_variations(task, &assignment);
         }
 
         let after = |time: Time, line: &Line| match line.trigger {

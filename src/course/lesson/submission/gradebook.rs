@@ -11,7 +11,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
 use super::class_list::ClassList;
-use super::tables::write_csv;
 use super::{Fraction, Row, slug};
 use crate::lesson::listed;
 use crate::practice::Request;
@@ -29,7 +28,6 @@ pub enum AttemptPolicy {
 
 /// The teacher's choices for a gradebook.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct GradebookOptions {
     /// Which of a student's submissions for one task counts.
     pub attempts: AttemptPolicy,
@@ -44,21 +42,14 @@ pub struct GradebookOptions {
     pub times: Vec<Option<i64>>,
 }
 
-/// Grades ready for import into a gradebook.
+/// A gradebook, and what it covers.
 #[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
 pub struct Gradebook {
     /// The table as CSV.
     pub csv: String,
     /// Problems for the teacher to review before importing, each as a student or file name and a note.
     pub remarks: Vec<String>,
-}
-
-/// A gradebook, and what it covers.
-#[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
-pub struct GradebookReport {
-    /// The table and the remarks.
-    pub book: Gradebook,
     /// The titles of the graded tasks.
     pub tasks: Vec<String>,
     /// The headers of the class list's columns that were filled in.
@@ -129,30 +120,16 @@ fn quoted(names: &[String]) -> String {
     if quoted.is_empty() { "none".into() } else { quoted.join(", ") }
 }
 
-/// Like [`gradebook_with`], without naming tasks or a column. If that fails, the class list is returned unchanged, and
-/// the only remark is the reason.
-pub fn gradebook(rows: &[Row], class: Option<&ClassList>, attempts: AttemptPolicy) -> Gradebook {
-    let options = GradebookOptions { attempts, ..GradebookOptions::default() };
-    let unchanged = |class: &ClassList| write_csv(class.sheet.separator, class.sheet.rows.clone());
-    match gradebook_with(rows, class, &options) {
-        Ok(report) => report.book,
-        Err(why) => Gradebook {
-            csv: class.map(unchanged).unwrap_or_default(),
-            remarks: vec![why.to_string()],
-        },
-    }
-}
-
 /// Returns each student's points. If `class` is given, the points are filled into its sheet. Otherwise they are written
 /// to a new table.
 ///
 /// With a class list, `rows` must first have been passed to [`ClassList::note_unlisted_students`], so that the remarks
 /// include its notes.
-pub fn gradebook_with(
+pub fn gradebook(
     rows: &[Row],
     class: Option<&ClassList>,
     options: &GradebookOptions,
-) -> Result<GradebookReport, GradebookError> {
+) -> Result<Gradebook, GradebookError> {
     let out_of = options
         .out_of
         .as_deref()
@@ -188,7 +165,7 @@ pub fn gradebook_with(
     let mut seen = BTreeSet::new();
     remarks.retain(|remark| seen.insert(remark.clone()));
     let tasks = marks.tasks.into_keys().collect();
-    Ok(GradebookReport { book: Gradebook { csv, remarks }, tasks, columns, is_complete })
+    Ok(Gradebook { csv, remarks, tasks, columns, is_complete })
 }
 
 fn remark(row: &Row, note: &str) -> String {

@@ -51,10 +51,7 @@ use crate::outage::incident::wording::{QUESTION, RELEASED_QUESTION};
 use crate::practice::{Request, Round};
 
 pub use class_list::{ClassList, ClassListError};
-pub use gradebook::{
-    AttemptPolicy, Gradebook, GradebookError, GradebookOptions, GradebookReport, gradebook,
-    gradebook_with,
-};
+pub use gradebook::{AttemptPolicy, Gradebook, GradebookError, GradebookOptions, gradebook};
 pub use grading::{Grading, GradingOutput, GradingTask};
 pub use intake::{FILE_MAX, FILE_TOO_LARGE, decode_text, is_hidden_path, read_lesson_file};
 #[doc(hidden)]
@@ -65,9 +62,9 @@ pub use replay::{Answer, Fraction, Key, Replay, Score};
 pub(crate) use stored::restore;
 #[doc(hidden)]
 pub use stored::{Change, Restored};
-pub use tables::{QuestionRow, Row, csv, questions, questions_csv};
 #[doc(hidden)]
-pub use tables::{csv_with_times, time_of_row};
+pub use tables::time_of_row;
+pub use tables::{QuestionRow, Row, csv, questions, questions_csv};
 pub use text::{
     InvalidSubmission, Submission, find, find_in_plain, normalize_name, saved_work, with_time,
     write,

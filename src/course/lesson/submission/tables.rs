@@ -109,14 +109,9 @@ const SUBMISSION_COLUMNS: [&str; 19] = [
     "group",
 ];
 
-/// Returns the table of submissions as CSV.
-pub fn csv(rows: &[Row]) -> String {
-    write_csv(b',', submission_table(rows))
-}
-
-/// Like [`csv()`], with a last column for the [time](super::Grading::times) of each row.
+/// Returns the table of submissions as CSV, with a last column for the [time](super::Grading::times) of each row.
 #[doc(hidden)]
-pub fn csv_with_times(rows: &[Row], times: &[Option<i64>]) -> String {
+pub fn csv(rows: &[Row], times: &[Option<i64>]) -> String {
     let mut table = submission_table(rows);
     table[0].push("time".into());
     for (index, cells) in table[1..].iter_mut().enumerate() {

@@ -1,11 +1,9 @@
 //! Facts and suggested actions that the pictures of all request-path labs share.
 
 mod actions;
-mod released;
 mod usage;
 
 pub use actions::*;
-pub use released::*;
 pub use usage::*;
 
 use faultline_sim::Span;

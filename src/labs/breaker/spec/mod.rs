@@ -248,7 +248,7 @@ impl Spec<PathNode<BreakerGuard>> for BreakerSpec {
     }
 
     fn stage(&self, world: &PathWorld) -> Stage {
-        Stage { acts: view::suggested_actions(world), ..Stage::default() }
+        Stage { acts: view::suggested_actions(world) }
     }
 
     fn drawing(&self, world: &PathWorld, requests: &RequestLog) -> Option<Drawing> {

@@ -223,7 +223,7 @@ impl Spec<PathNode<Bulkheads>> for BulkheadSpec {
     }
 
     fn stage(&self, world: &PathWorld) -> Stage {
-        Stage { acts: view::suggested_actions(world), ..Stage::default() }
+        Stage { acts: view::suggested_actions(world) }
     }
 
     fn drawing(&self, world: &PathWorld, requests: &RequestLog) -> Option<Drawing> {

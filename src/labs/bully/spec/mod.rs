@@ -403,10 +403,7 @@ impl<P: ElectionParticipant> Spec<P> for BullySpec {
             return Stage::default();
         };
         let start = vec![Input::Command(first, "election".into())];
-        Stage {
-            acts: vec![SuggestedAction::new(tr!("Let {first} start an election"), start)],
-            ..Stage::default()
-        }
+        Stage { acts: vec![SuggestedAction::new(tr!("Let {first} start an election"), start)] }
     }
 
     fn drawing(&self, world: &World<P>, requests: &RequestLog) -> Option<Drawing> {

@@ -182,7 +182,7 @@ impl Spec<Node> for CheckpointSpec {
     fn stage(&self, world: &World<Node>) -> Stage {
         let acts =
             if is_bank(world) { actions::for_bank(world) } else { actions::for_worker(world) };
-        Stage { acts, ..Stage::default() }
+        Stage { acts }
     }
 
     fn drawing(&self, world: &World<Node>, requests: &RequestLog) -> Option<Drawing> {

@@ -277,7 +277,7 @@ impl Spec<Phone> for ClocksSpec {
     }
 
     fn stage(&self, world: &World<Phone>) -> Stage {
-        Stage { acts: view::suggested_actions(world), ..Stage::default() }
+        Stage { acts: view::suggested_actions(world) }
     }
 
     fn drawing(&self, world: &World<Phone>, requests: &RequestLog) -> Option<Drawing> {

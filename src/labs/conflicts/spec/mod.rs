@@ -312,7 +312,7 @@ impl Spec<Node> for ConflictsSpec {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        Stage { acts: view::suggested_actions(self, world), ..Stage::default() }
+        Stage { acts: view::suggested_actions(self, world) }
     }
 
     fn drawing(&self, world: &World<Node>, requests: &RequestLog) -> Option<Drawing> {

@@ -271,7 +271,7 @@ fn the_picture_shows_no_copying_to_a_paused_replica() {
 #[test]
 fn the_picture_shows_a_refusal_as_past_once_the_network_is_healed() {
     let split = "lab conflicts policy=refuse shop_ms=0; 1s cut n2 n1; 1s command c2 add tea";
-    let table = |end| Drawn::after(&format!("{split}; {end} stop")).scene.stage.table();
+    let table = |end| Drawn::after(&format!("{split}; {end} stop")).scene.table();
     assert_ne!(table("3001ms"), table("3s heal all; 3001ms"));
 }
 

@@ -270,7 +270,7 @@ impl Spec<Node> for DetectorsSpec {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        Stage { acts: view::suggested_actions(world), ..Stage::default() }
+        Stage { acts: view::suggested_actions(world) }
     }
 
     fn drawing(&self, world: &World<Node>, requests: &RequestLog) -> Option<Drawing> {

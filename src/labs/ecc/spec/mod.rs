@@ -266,7 +266,7 @@ impl Spec<Node> for EccSpec {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        Stage { acts: actions::suggested(self, world), ..Stage::default() }
+        Stage { acts: actions::suggested(self, world) }
     }
 
     fn drawing(&self, world: &World<Node>, requests: &RequestLog) -> Option<Drawing> {

@@ -254,7 +254,7 @@ impl Spec<General> for GeneralsSpec {
     }
 
     fn stage(&self, world: &World<General>) -> Stage {
-        Stage { acts: view::suggested_actions(world, self), ..Stage::default() }
+        Stage { acts: view::suggested_actions(world, self) }
     }
 
     fn drawing(&self, world: &World<General>, _: &RequestLog) -> Option<Drawing> {

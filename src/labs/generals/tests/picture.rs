@@ -24,7 +24,7 @@ fn only_running_loyal_generals_are_counted() {
 #[test]
 fn a_paused_general_does_not_hide_that_the_others_time_out() {
     let lines = "generals=4; 5s crash n1; +0ms pause n2; +30s stop";
-    let rows = after(lines).scene.stage.table();
+    let rows = after(lines).scene.table();
     assert!(!format!("{rows:?}").to_lowercase().contains("attack"), "{rows:?}");
 }
 

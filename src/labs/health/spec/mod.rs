@@ -379,7 +379,6 @@ impl Spec<Node> for HealthSpec {
                 &self.server_views(world),
                 is_database_available(world),
             ),
-            ..Stage::default()
         }
     }
 

@@ -52,7 +52,7 @@ fn the_largest_setup_is_readable_after_a_takeover() {
 fn a_question_hides_the_timeout() {
     let mut scene = after("1s stop").scene;
     for is_shown in [true, false] {
-        let marks = fit_to_area(&scene, None, (1_376.0, 536.0)).marks;
+        let marks = fit_to_area(&faultline_kit::Lab::EMPTY, &scene, None, (1_376.0, 536.0)).marks;
         assert_eq!(
             marks
                 .iter()

@@ -9,7 +9,6 @@ mod recovery;
 use faultline_kit::detection::stage::Beats;
 use faultline_picture::heartbeats::{NodeState, draw_numbered_node};
 use faultline_picture::{Paint, Rect, Sheet, Subject, Tone, stroke, xy};
-use faultline_sim::stage::PartKind;
 use faultline_sim::view::DeliveryOutcome::{Travelling, Waiting};
 use faultline_sim::{NodeId, Service, Span, World, tr};
 
@@ -92,11 +91,7 @@ impl Row {
         };
 
         let is_suspected = monitor.and_then(|it| opinion_of(it, node)).map(|it| it.suspected);
-        let (heard, lost) =
-            match beats.ticks(node, world.now(), world.config().interval, Span::ZERO) {
-                PartKind::Ticks(ticks) if monitor.is_some() => (ticks.heard, ticks.lost),
-                _ => Default::default(),
-            };
+        let (heard, lost) = monitor.map(|_| beats.ages(node, world.now())).unwrap_or_default();
 
         let token = world.durable(STORE).map_or(0, |it| token_of(&it.tokens, node));
         // An owner keeps a fenced token until a refusal reaches it.

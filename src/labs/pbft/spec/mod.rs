@@ -290,7 +290,7 @@ impl Spec<Node> for PbftSpec {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        Stage { acts: view::StageBuilder::new(self, world).suggested_actions(), ..Stage::default() }
+        Stage { acts: view::StageBuilder::new(self, world).suggested_actions() }
     }
 
     fn drawing(&self, world: &World<Node>, _: &RequestLog) -> Option<Drawing> {

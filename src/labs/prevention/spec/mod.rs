@@ -278,7 +278,7 @@ impl Spec<Node> for PreventionSpec {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        Stage { acts: view::actions::suggested_actions(world), ..Stage::default() }
+        Stage { acts: view::actions::suggested_actions(world) }
     }
 
     fn drawing(&self, world: &World<Node>, requests: &RequestLog) -> Option<Drawing> {

@@ -248,7 +248,7 @@ impl Spec<Node> for ProgressionSpec {
     fn stage(&self, world: &World<Node>) -> Stage {
         // The actions are the same whether or not an error has reached the users.
         let service = ServiceView::new(world, false, &self.history);
-        Stage { acts: actions::suggested_actions(world, &service), ..Stage::default() }
+        Stage { acts: actions::suggested_actions(world, &service) }
     }
 
     fn drawing(&self, world: &World<Node>, requests: &RequestLog) -> Option<Drawing> {

@@ -281,7 +281,7 @@ impl Spec<Node> for QueueSpec {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        Stage { acts: view::suggested_actions(self.orders.holder, world), ..Stage::default() }
+        Stage { acts: view::suggested_actions(self.orders.holder, world) }
     }
 
     fn drawing(&self, world: &World<Node>, requests: &RequestLog) -> Option<Drawing> {

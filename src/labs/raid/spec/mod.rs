@@ -238,7 +238,7 @@ impl Spec<Node> for RaidSpec {
 
     fn stage(&self, world: &World<Node>) -> Stage {
         let acts = stored_health(world).map(|it| actions::suggested(&it)).unwrap_or_default();
-        Stage { acts, ..Stage::default() }
+        Stage { acts }
     }
 
     fn drawing(&self, world: &World<Node>, requests: &RequestLog) -> Option<Drawing> {

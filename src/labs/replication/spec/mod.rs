@@ -336,7 +336,7 @@ impl Spec<Node> for ReplicationSpec {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        Stage { acts: view::StageBuilder::new(self, world).suggested_actions(), ..Stage::default() }
+        Stage { acts: view::StageBuilder::new(self, world).suggested_actions() }
     }
 
     fn drawing(&self, world: &World<Node>, requests: &RequestLog) -> Option<Drawing> {

@@ -163,7 +163,7 @@ impl Spec<Node> for RequestSpec {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        Stage { acts: actions::suggested_actions(world), ..Stage::default() }
+        Stage { acts: actions::suggested_actions(world) }
     }
 
     fn drawing(&self, world: &World<Node>, requests: &RequestLog) -> Option<Drawing> {

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use faultline_kit::path::{Arrivals, CallId, Msg, PathNode, Rule as PathRule};
-use faultline_sim::stage::{Call, Look};
+use faultline_sim::stage::Look;
 use faultline_sim::{NodeId, Span, Time, World};
 
 use crate::protocol::config::DATABASE;
@@ -14,6 +14,16 @@ type RetryWorld = World<PathNode<Retrier>>;
 
 /// Maximum number of calls in a layer. A tree that exceeds this limit is not drawn.
 const MAX_CALLS_PER_LAYER: usize = 300;
+
+/// A call that one layer has received.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Call {
+    /// The index of the call in the previous layer that caused this one.
+    pub parent: usize,
+    /// Whether the call repeats an earlier attempt.
+    pub is_retry: bool,
+    pub look: Look,
+}
 
 /// The calls of the latest request. Only available while requests are sent manually, one at a time.
 #[derive(Clone, Debug, Default)]

@@ -272,10 +272,7 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
     }
 
     fn stage(&self, world: &RetryWorld) -> Stage {
-        Stage {
-            acts: view::suggested_actions(world, self.flow.last_second(world.now())),
-            ..Stage::default()
-        }
+        Stage { acts: view::suggested_actions(world, self.flow.last_second(world.now())) }
     }
 
     fn drawing(&self, world: &RetryWorld, requests: &RequestLog) -> Option<Drawing> {

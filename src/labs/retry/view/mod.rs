@@ -19,12 +19,12 @@ use faultline_kit::path::{Arrivals, PathNode, carries_answers, carries_calls, st
 use faultline_picture::requests::{CLIENT, Passage, Pool, Server, Traffic, Users};
 use faultline_picture::{Look, Request, Sheet, Subject};
 use faultline_sim::requests::WINDOW;
-use faultline_sim::stage::Call;
 use faultline_sim::{Condition, Input, NodeId, RequestLog, Span, Time, World, tr, trn};
 
 use crate::LAB;
 use crate::protocol::config::{DATABASE, REPLICA};
 use crate::protocol::retrier::Retrier;
+use crate::spec::call_tree::Call;
 use crate::spec::call_tree::{Attempt, CallTree, nodes_in_call_order};
 
 type RetryWorld = World<PathNode<Retrier>>;

@@ -6,11 +6,11 @@ use faultline_picture::{
     Brush, Look, Paint, Point, Rect, Sheet, Sign, Tone, fill, s_curve, stroke, xy,
 };
 use faultline_sim::language::grouped;
-use faultline_sim::stage::Call;
 use faultline_sim::{tr, trn};
 
 use super::Facts;
 use super::callers::draw_try;
+use crate::spec::call_tree::Call;
 
 /// The relative lengths of a caller's card, of the gap after it, and of the database's card.
 const CALLER: f64 = 1.2;

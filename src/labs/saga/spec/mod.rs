@@ -294,7 +294,7 @@ impl Spec<Node> for SagaSpec {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        Stage { acts: actions::suggested(world, journal(world)), ..Stage::default() }
+        Stage { acts: actions::suggested(world, journal(world)) }
     }
 
     fn drawing(&self, world: &World<Node>, _: &RequestLog) -> Option<Drawing> {

@@ -329,7 +329,7 @@ impl Spec<Node> for ShardsSpec {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        Stage { acts: view::suggested_actions(world, self.down), ..Stage::default() }
+        Stage { acts: view::suggested_actions(world, self.down) }
     }
 
     fn drawing(&self, world: &World<Node>, _: &RequestLog) -> Option<Drawing> {

@@ -227,10 +227,7 @@ impl Spec<PathNode<Shedder>> for ShedSpec {
     }
 
     fn stage(&self, world: &ShedWorld) -> Stage {
-        Stage {
-            acts: view::suggested_actions(world, self.flow.last_second(world.now())),
-            ..Stage::default()
-        }
+        Stage { acts: view::suggested_actions(world, self.flow.last_second(world.now())) }
     }
 
     fn drawing(&self, world: &ShedWorld, requests: &RequestLog) -> Option<Drawing> {

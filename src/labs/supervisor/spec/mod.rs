@@ -346,7 +346,7 @@ impl Spec<Node> for SupervisorSpec {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        Stage { acts: actions::suggested(world), ..Stage::default() }
+        Stage { acts: actions::suggested(world) }
     }
 
     fn drawing(&self, world: &World<Node>, requests: &RequestLog) -> Option<Drawing> {

@@ -253,10 +253,7 @@ impl Spec<Node> for SwimSpec {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        Stage {
-            acts: view::suggested_actions(world, self.gossip_trace.subject),
-            ..Stage::default()
-        }
+        Stage { acts: view::suggested_actions(world, self.gossip_trace.subject) }
     }
 
     fn drawing(&self, world: &World<Node>, requests: &RequestLog) -> Option<Drawing> {

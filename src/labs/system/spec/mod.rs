@@ -501,7 +501,7 @@ impl Spec<Node> for SystemSpec {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        Stage { acts: view::suggested_actions(world), ..Stage::default() }
+        Stage { acts: view::suggested_actions(world) }
     }
 
     fn drawing(&self, world: &World<Node>, _: &RequestLog) -> Option<Drawing> {

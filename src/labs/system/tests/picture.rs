@@ -1,7 +1,7 @@
 //! Tests that the picture shows only what is true while nodes are stopped, slow or cut off.
 
 use faultline_picture::{MarkShape, ZOOM_MIN, fit_to_area};
-use faultline_sim::stage::{Graph, Key, NodeCard, PartKind, Sign, Tone};
+use faultline_sim::stage::{Graph, Key, NodeCard, Sign, Tone};
 use faultline_testkit::drawn::Drawn;
 use faultline_testkit::pictures::picture_problems;
 
@@ -13,8 +13,7 @@ fn drawn(lines: &str) -> Drawn {
 }
 
 fn graph(picture: &Drawn) -> &Graph {
-    let PartKind::Graph(graph) = &picture.scene.stage.parts[0].what else { panic!("no graph") };
-    graph
+    faultline_picture::graph::graph_of(&picture.scene).unwrap()
 }
 
 fn card<'a>(picture: &'a Drawn, name: &str) -> &'a NodeCard {
@@ -78,25 +77,10 @@ fn hits_from_before_a_flush_are_not_shown() {
 #[test]
 fn no_label_hides_a_cut() {
     let scene = Drawn::after("lab system seed=1; 1s cut items db; 4s stop").scene;
-    let marks = fit_to_area(&scene, None, (1_376.0, 520.0)).marks;
+    let marks = fit_to_area(&faultline_kit::Lab::EMPTY, &scene, None, (1_376.0, 520.0)).marks;
     let areas = |name| marks.iter().filter(move |it| it.key.0 == Key(name, 3));
-    let label = areas("labels").find(|it| it.line().is_some()).unwrap().area();
+    let label = areas("labels").find(|it| it.text().is_some()).unwrap().area();
     assert!(areas("edge").all(|it| !it.area().overlaps(&label)));
-}
-
-#[test]
-fn released_graph_part_has_the_same_layout() {
-    let own = drawn("1s stop").scene;
-    let mut listed = own.clone();
-    listed.requests = Default::default();
-
-    let [own, listed] = [own, listed].map(|it| fit_to_area(&it, None, (1_376.0, 520.0)).areas);
-    assert_eq!((own.len(), listed.len()), (4, 4));
-    assert!(
-        own.iter()
-            .zip(listed)
-            .all(|(a, b)| (a.1.left - b.1.left).abs() + (a.1.top - b.1.top).abs() < 0.1)
-    );
 }
 
 /// An ordinary system of 12 nodes.
@@ -144,7 +128,7 @@ fn large_designs_fit_and_fill_the_stage() {
     for design in [TWO_TIERS, LARGE] {
         let scene = Drawn::after(&format!("{design}; 1s crash db; 4s stop")).scene;
         assert_eq!(picture_problems(&scene, false), [""; 0]);
-        let picture = fit_to_area(&scene, None, (1_000.0, 400.0));
+        let picture = fit_to_area(&faultline_kit::Lab::EMPTY, &scene, None, (1_000.0, 400.0));
         assert!(picture.zoom > ZOOM_MIN && picture.height * picture.zoom < 401.0);
         let top = picture.areas.iter().map(|(_, area)| area.top).fold(f64::MAX, f64::min);
         let bottom = picture.areas.iter().map(|(_, area)| area.bottom).fold(0.0, f64::max);
@@ -154,8 +138,12 @@ fn large_designs_fit_and_fill_the_stage() {
 
 #[test]
 fn groups_are_titled_by_name_and_each_kind_has_its_own_icon() {
-    let picture =
-        fit_to_area(&Drawn::after(&format!("{TWO_TIERS}; 1s stop")).scene, None, (1_376.0, 520.0));
+    let picture = fit_to_area(
+        &faultline_kit::Lab::EMPTY,
+        &Drawn::after(&format!("{TWO_TIERS}; 1s stop")).scene,
+        None,
+        (1_376.0, 520.0),
+    );
     assert!(
         picture
             .marks

@@ -62,7 +62,7 @@ fn branch_tone(edge: &Edge, replicas: &[NodeCard], card: &NodeCard) -> Tone {
 
 #[cfg(test)]
 mod tests {
-    use faultline_sim::stage::PartKind;
+    use faultline_picture::graph::graph_of;
     use faultline_testkit::drawn::Drawn;
 
     use super::*;
@@ -73,7 +73,7 @@ mod tests {
 
     fn branches(faults: &str, tone: Tone) -> Vec<bool> {
         let drawn = Drawn::after(&format!("lab system seed=6793; {faults}; 7705ms stop"));
-        let PartKind::Graph(graph) = &drawn.scene.stage.parts[0].what else { panic!("no graph") };
+        let graph = graph_of(&drawn.scene).unwrap();
         let edge = &graph.edges[1];
         let cards = &graph.groups().find(|it| it.id == edge.to).unwrap().cards;
         cards.iter().map(|it| branch_tone(edge, cards, it) == tone).collect()

@@ -310,7 +310,7 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
     }
 
     fn stage(&self, world: &ToggleWorld) -> Stage {
-        Stage { acts: view::suggested_actions(world), ..Stage::default() }
+        Stage { acts: view::suggested_actions(world) }
     }
 
     fn drawing(&self, world: &ToggleWorld, requests: &RequestLog) -> Option<Drawing> {

@@ -381,7 +381,7 @@ impl ClassChecker for ServiceCallChecker {
         if !has_breaker {
             acts.reverse();
         }
-        Stage { acts, ..Stage::default() }
+        Stage { acts }
     }
 }
 

@@ -176,7 +176,7 @@ impl ClassChecker for HeartbeatMonitorChecker {
             });
         }
 
-        Stage { acts, ..Stage::default() }
+        Stage { acts }
     }
 }
 

@@ -302,6 +302,6 @@ impl ClassChecker for WorkloadChecker {
             acts.push(SuggestedAction::new(tr!("Isolate {last}"), vec![partition]));
         }
 
-        Stage { acts, ..Stage::default() }
+        Stage { acts }
     }
 }

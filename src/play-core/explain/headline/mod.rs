@@ -19,8 +19,8 @@ use std::rc::Rc;
 use faultline_kit::headline::{Entry, Facts, Harm, HeadlineFile, Sentence};
 use faultline_kit::{Lab, Run};
 use faultline_sim::language::{join_sentences, translate};
-use faultline_sim::stage::{Headline, Priority};
-use faultline_sim::{Claim, NodeId, Scene, UserCount, Violation, tr};
+use faultline_sim::stage::Priority;
+use faultline_sim::{Claim, NodeId, Scene, Violation, tr};
 
 use crate::explain::narrate::capitalized_unless_name;
 
@@ -37,9 +37,6 @@ pub use phrase::key_phrase;
 /// The words and conditions of the headlines that every lab has. It is a `static`, because the cache of parsed files
 /// identifies a text by its address.
 pub static GENERAL_HEADLINES: &str = include_str!("headlines.txt");
-
-/// The id of a sentence that a lab wrote itself, and that has no condition.
-const UNCHECKED: &str = "unchecked";
 
 /// The id of the sentence about the first harm of an incident.
 pub(crate) const HARMED: &str = "harmed";
@@ -84,7 +81,7 @@ impl CheckedHeadline {
 
     /// Returns all headlines that could be shown, from general to specific.
     pub fn candidates(lab: &Lab, run: &dyn Run, scene: &Scene) -> Vec<CheckedHeadline> {
-        candidates(lab, Some(run), scene)
+        true_claims(lab, run, scene, &|entry, claim| in_words(lab, scene, entry, claim))
     }
 
     /// Returns the headline that tells a violation, unless the lab does not define its invariant.
@@ -108,7 +105,7 @@ impl CheckedHeadline {
         let without_words = |entry: &Entry, _: &Claim| {
             CheckedHeadline::new(entry.id, entry.priority, Sentence::plain(""), String::new())
         };
-        present_state(&true_claims(lab, Some(run), scene, &without_words)).clone()
+        present_state(&true_claims(lab, run, scene, &without_words)).clone()
     }
 
     /// Returns the claim without the service sentence that may follow it.
@@ -233,21 +230,10 @@ impl CheckedHeadline {
     }
 }
 
-impl From<CheckedHeadline> for Headline {
-    fn from(headline: CheckedHeadline) -> Headline {
-        Headline::new(headline.priority, headline.sentence.text, headline.more)
-    }
-}
-
-/// Returns the headline for a scene. Prefer [`CheckedHeadline::of`]: a scene alone does not show who is waiting.
-pub fn headline(lab: &Lab, scene: &Scene) -> Headline {
-    most_important(&candidates(lab, None, scene)).clone().into()
-}
-
 /// Checks every claim that the lab or the general code makes now, whether or not it is shown. Returns the id of each
 /// false claim, with the reason.
 pub fn false_claims(lab: &Lab, run: &dyn Run, scene: &Scene) -> Vec<(&'static str, String)> {
-    let facts = Facts::new(Some(run), scene);
+    let facts = Facts::new(run, scene);
     let [general, own] = [GENERAL_HEADLINES, run.headlines()].map(HeadlineFile::cached);
     let service = general::service(scene, &run.user_count());
     let general_claims = general::claims(lab, scene).chain([service]).map(|it| (&general, it));
@@ -273,19 +259,15 @@ fn present_state(candidates: &[CheckedHeadline]) -> &CheckedHeadline {
     states.max_by_key(|it| it.rank()).expect("there is always a service sentence")
 }
 
-fn candidates(lab: &Lab, run: Option<&dyn Run>, scene: &Scene) -> Vec<CheckedHeadline> {
-    true_claims(lab, run, scene, &|entry, claim| in_words(lab, scene, entry, claim))
-}
-
 fn true_claims(
     lab: &Lab,
-    run: Option<&dyn Run>,
+    run: &dyn Run,
     scene: &Scene,
     say: &dyn Fn(&Entry, &Claim) -> CheckedHeadline,
 ) -> Vec<CheckedHeadline> {
     let general = HeadlineFile::cached(GENERAL_HEADLINES);
     let entry_of = |claim: &Claim| general.entry(claim.id).expect("headlines.txt has it");
-    let count = run.map_or_else(|| UserCount::from(&scene.service), Run::user_count);
+    let count = run.user_count();
     let service = general::service(scene, &count);
     let service =
         CheckedHeadline { is_service_sentence: true, ..say(entry_of(&service), &service) };
@@ -301,21 +283,16 @@ fn true_claims(
 
     let mut all = vec![service.clone()];
     all.extend(general::claims(lab, scene).map(|it| completed(entry_of(&it), &it)));
-    match run.filter(|run| !run.headlines().is_empty()) {
-        Some(run) => {
-            let file = HeadlineFile::cached(run.headlines());
-            let facts = Facts::new(Some(run), scene);
-            all.extend(run.claims().iter().filter_map(|claim| {
-                let entry = file.entry(claim.id).filter(|it| it.may_be_shown(claim, &facts))?;
-                // Without requests, the lab's claim is already about what the service sentence would say.
-                let has_requests = has_requests(&scene.service);
-                let headline =
-                    if has_requests { completed(entry, claim) } else { say(entry, claim) };
-                Some(CheckedHeadline { is_from_lab: true, ..headline })
-            }));
-        }
-        None => all.extend(scene.stage.sayings.iter().map(|it| unchecked(lab, it))),
-    }
+
+    let file = HeadlineFile::cached(run.headlines());
+    let facts = Facts::new(run, scene);
+    all.extend(run.claims().iter().filter_map(|claim| {
+        let entry = file.entry(claim.id).filter(|it| it.may_be_shown(claim, &facts))?;
+        // Without requests, the lab's claim is already about what the service sentence would say.
+        let has_requests = has_requests(&scene.service);
+        let headline = if has_requests { completed(entry, claim) } else { say(entry, claim) };
+        Some(CheckedHeadline { is_from_lab: true, ..headline })
+    }));
     all
 }
 
@@ -352,15 +329,6 @@ fn in_words(lab: &Lab, scene: &Scene, entry: &Entry, claim: &Claim) -> CheckedHe
 
 fn nodes_of(claim: &Claim) -> impl Iterator<Item = NodeId> {
     claim.arguments.iter().flat_map(|(_, fact)| fact.nodes()).copied()
-}
-
-/// Converts a sentence that is in the scene itself.
-fn unchecked(lab: &Lab, saying: &Headline) -> CheckedHeadline {
-    let [text, more] =
-        [&saying.text, &saying.more].map(|it| with_full_stop(&lab.with_node_names(it)));
-    let mut sentence = Sentence::plain(text);
-    sentence.emphasis = key_phrase(&sentence.text);
-    CheckedHeadline::new(UNCHECKED, saying.weight, sentence, more)
 }
 
 /// Returns whether the first word is the id of a node or of its group.

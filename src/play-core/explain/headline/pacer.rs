@@ -2,13 +2,12 @@
 //! has become false. A fault is told when it happens, and not again after later news. An action of the learner is
 //! answered by a claim that it has made true, or else by its own sentence.
 
-use faultline_kit::Lab;
 use faultline_kit::headline::HeadlineFile;
-use faultline_sim::stage::{Headline, Priority};
+use faultline_sim::stage::Priority;
 use faultline_sim::{Scene, StepIndex};
 
 use super::acted::Acted;
-use super::{CheckedHeadline, GENERAL_HEADLINES, candidates, most_important};
+use super::{CheckedHeadline, GENERAL_HEADLINES, most_important};
 use crate::{RunId, Session};
 
 /// Minimum time that a headline stays while it is true, in milliseconds.
@@ -37,11 +36,6 @@ pub struct HeadlinePacer {
 }
 
 impl HeadlinePacer {
-    /// Like [`choose`](HeadlinePacer::choose), for a caller that has only the scene.
-    pub fn next(&mut self, lab: &Lab, scene: &Scene, now_ms: f64) -> Headline {
-        self.choose(&candidates(lab, None, scene), now_ms).clone().into()
-    }
-
     /// Lets the next headline appear immediately, for example in response to an action.
     pub fn reset(&mut self) {
         *self = HeadlinePacer { latest_news: self.latest_news, ..HeadlinePacer::default() };

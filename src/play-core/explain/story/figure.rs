@@ -35,7 +35,7 @@ impl Measure {
 
     /// Measures a run in its complete scene. Fails if there is nothing to measure, such as a share of no requests.
     pub fn read(&self, run: &dyn Run, scene: &Scene) -> Result<Figure, String> {
-        let evaluate = |text| Facts::new(Some(run), scene).evaluate(text, Vec::new());
+        let evaluate = |text| Facts::new(run, scene).evaluate(text, Vec::new());
         Ok(Figure {
             value: evaluate(self.value)?,
             total: self.total.map(evaluate).transpose()?,

@@ -138,7 +138,7 @@ impl FigurePage {
             return tr!("A running simulation. Pause it for a description.").to_string();
         }
 
-        let rows = self.view.scene.stage.table().into_iter();
+        let rows = self.view.scene.table().into_iter();
         let parts = rows.map(|(part, state)| tr!("{part} {state}."));
         let sentences: Vec<String> =
             [summary_with_count(&self.view.scene, &self.figure.session.run().user_count())]

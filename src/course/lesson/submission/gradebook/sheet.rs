@@ -8,7 +8,7 @@ use super::header::HeaderFormat;
 use super::{GradebookError, Marks, Maximum, conflicts, share};
 
 /// Returns the sheet as CSV, the headers of the filled columns, and whether it is
-/// [complete](super::GradebookReport::is_complete).
+/// [complete](super::Gradebook::is_complete).
 ///
 /// A named column, or the grade column of a Moodle worksheet, gets one grade for all tasks. Otherwise each task has its
 /// own column, which is added if it is missing.

@@ -56,20 +56,20 @@ fn undo_affects_only_the_runs_that_accepted_the_action() {
     runs.act(0, &[crash(2)]);
     runs.act(1, &[crash(4)]);
     assert_eq!(
-        (runs.undo().as_deref(), learner_input_counts(&runs)),
+        (runs.undo_in_all().map(|it| it.to_string()).as_deref(), learner_input_counts(&runs)),
         (Some("crash n4"), vec![1, 1])
     );
     assert_eq!(
-        (runs.undo().as_deref(), learner_input_counts(&runs)),
+        (runs.undo_in_all().map(|it| it.to_string()).as_deref(), learner_input_counts(&runs)),
         (Some("crash n2"), vec![0, 0])
     );
     assert!(!runs.can_undo(), "the script's crash stays");
     assert_eq!(
-        (runs.redo().as_deref(), learner_input_counts(&runs)),
+        (runs.redo_in_all().map(|it| it.to_string()).as_deref(), learner_input_counts(&runs)),
         (Some("crash n2"), vec![1, 1])
     );
     assert_eq!(
-        (runs.redo().as_deref(), learner_input_counts(&runs)),
+        (runs.redo_in_all().map(|it| it.to_string()).as_deref(), learner_input_counts(&runs)),
         (Some("crash n4"), vec![1, 2])
     );
 }
@@ -78,10 +78,10 @@ fn undo_affects_only_the_runs_that_accepted_the_action() {
 fn action_accepted_by_any_run_clears_every_redo_stack() {
     let mut runs = prepared_comparison();
     runs.act(0, &[crash(2)]);
-    runs.undo().unwrap();
+    runs.undo_in_all().unwrap();
     assert!(runs.act(0, &[crash(9)]).is_refused() && runs.can_redo());
     runs.act(1, &[crash(4)]);
-    assert!(!runs.can_redo() && runs.redo().is_none());
+    assert!(!runs.can_redo() && runs.redo_in_all().is_none());
 }
 
 #[test]
@@ -95,7 +95,7 @@ fn redo_stops_at_an_action_evicted_from_any_run_history() {
     runs.act(0, &[crash(3)]);
     runs.begin_again((0, Time::ZERO));
     assert_eq!(learner_input_counts(&runs), [0, 0]);
-    while runs.redo().is_some() {}
+    while runs.redo_in_all().is_some() {}
     assert_eq!(learner_input_counts(&runs), [1, 1 + 2 * (RUNS_MAX - 2)]);
 }
 
@@ -127,14 +127,14 @@ proptest! {
         };
         let (mut runs, accepted) = play(actions.len());
         for &index in accepted.iter().rev() {
-            prop_assert!(runs.undo().is_some());
+            prop_assert!(runs.undo_in_all().is_some());
             prop_assert_eq!(final_results(&mut runs), final_results(&mut play(index).0));
         }
-        prop_assert_eq!(runs.undo(), None);
+        prop_assert_eq!(runs.undo_in_all(), None);
         for &index in &accepted {
-            prop_assert!(runs.redo().is_some());
+            prop_assert!(runs.redo_in_all().is_some());
             prop_assert_eq!(final_results(&mut runs), final_results(&mut play(index + 1).0));
         }
-        prop_assert_eq!(runs.redo(), None);
+        prop_assert_eq!(runs.redo_in_all(), None);
     }
 }

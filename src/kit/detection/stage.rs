@@ -1,9 +1,5 @@
 //! Facts, claims and suggested actions that the pictures of the failure-detection labs share.
 
-mod released;
-
-pub use released::*;
-
 use std::collections::VecDeque;
 use std::rc::Rc;
 
@@ -60,6 +56,13 @@ impl Beats {
             lines.len() - 1
         });
         &mut lines[index]
+    }
+
+    /// Returns how long ago each of a node's latest heartbeats was received, and each lost one was sent.
+    pub fn ages(&self, node: NodeId, now: Time) -> (Vec<Span>, Vec<Span>) {
+        let ages = |times: &VecDeque<Time>| times.iter().map(|at| now.since(*at)).collect();
+        let line = self.0.iter().find(|line| line.node == node);
+        line.map(|line| (ages(&line.received), ages(&line.lost))).unwrap_or_default()
     }
 
     /// Returns how long a node has been silent, or `None` if no heartbeat has arrived from it.
