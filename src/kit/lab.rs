@@ -4,8 +4,7 @@ use std::sync::Arc;
 
 use crate::catalogue::{Exercise, Outages};
 use crate::{
-    DOWN, Definition, Formula, LabTopic, Param, Recipients, Rulebook, Run, Scenario, Setup, Study,
-    Variant,
+    DOWN, Definition, Formula, Param, Recipients, Rulebook, Run, Scenario, Setup, Study, Variant,
 };
 
 /// The static description of a lab: everything that does not depend on a run.
@@ -17,8 +16,6 @@ pub struct Lab {
     /// The course section that contains the lab: `Leader election`. The labs of a section must be adjacent in the
     /// catalogue.
     pub section: &'static str,
-    /// The filters of the catalogue under which the lab appears.
-    pub topics: &'static [LabTopic],
     /// One sentence on what the lab demonstrates.
     pub summary: &'static str,
     /// The lab's idea in fewer than ten words, for its tile on the front page.
@@ -101,7 +98,6 @@ impl Lab {
         id: "",
         title: "",
         section: "",
-        topics: &[],
         summary: "",
         tagline: "",
         thumbnail: "",

@@ -88,7 +88,7 @@ pub use faultline_macros::{Message, Syntax, rules};
 pub use faultline_rulebook::{RuleText, Rulebook, say_why};
 pub use lab::{Lab, PROGRAM_PLACE};
 pub use labels::LabelKey;
-pub use listing::{BREAKS, LabTopic, Listing};
+pub use listing::Listing;
 pub use param::{NETWORK, Param, SWITCH};
 pub use placeholder::Placeholder;
 pub use promise::{Assumption, Promise};

@@ -1,6 +1,4 @@
-//! A lab's entry in the catalogue, and its topics.
-
-use faultline_sim::msg;
+//! A lab's entry in the catalogue.
 
 use crate::Lab;
 
@@ -21,50 +19,15 @@ pub struct Listing {
     pub thumbnail: &'static str,
     /// Number of scenarios.
     pub scenarios: usize,
-    /// For each name in [`BREAKS`], whether that topic is among the lab's [topics](Lab::topics).
-    pub breaks: [bool; BREAKS.len()],
     /// See [`Lab::ring_only`].
     pub ring_only: bool,
 }
 
-/// A class of faults that a lab is about. Each lab's tests check that the topics that the lab
-/// declares match what happens in its runs.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum LabTopic {
-    /// At least one of the lab's scenarios crashes a node.
-    Crashes,
-    /// At least one of the lab's scenarios cuts a link or partitions the network.
-    Partitions,
-    /// The load, a parameter in `requests/s`, can be raised during a run.
-    Overload,
-}
-
-/// The name of each [`LabTopic`], in the enum's order.
-pub const BREAKS: [&str; 3] = [msg!("node crash"), msg!("network partition"), msg!("overload")];
-
 impl Lab {
     /// Returns the lab's entry in the catalogue.
     pub const fn listing(&self) -> Listing {
-        let Lab { id, title, section, summary, tagline, thumbnail, topics, ring_only, .. } = *self;
-        let mut breaks = [false; BREAKS.len()];
-        let mut index = 0;
-        while index < topics.len() {
-            breaks[topics[index] as usize] = true;
-            index += 1;
-        }
+        let Lab { id, title, section, summary, tagline, thumbnail, ring_only, .. } = *self;
         let scenarios = self.scenarios.len();
-        Listing { id, title, section, summary, tagline, thumbnail, scenarios, breaks, ring_only }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_listing_marks_the_declared_topics() {
-        let lab = Lab { topics: &[LabTopic::Overload, LabTopic::Crashes], ..Lab::EMPTY };
-        assert_eq!(lab.listing().breaks, [true, false, true]);
-        assert_eq!(Lab::EMPTY.listing().breaks, [false; 3]);
+        Listing { id, title, section, summary, tagline, thumbnail, scenarios, ring_only }
     }
 }

@@ -1,8 +1,8 @@
-//! Checks a lab's declared topics, targets and placeholders.
+//! Checks a lab's declared targets and placeholders.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use faultline_kit::{Definition, Lab, LabTopic, Placeholder, Run, Setup, VariantKind};
+use faultline_kit::{Definition, Lab, Placeholder, Run, Setup, VariantKind};
 use faultline_play_core::{Limits, Script, watch_script};
 use faultline_sim::{Cause, Input, NodeId, Step, Time};
 
@@ -11,36 +11,6 @@ use crate::Suite;
 /// Limits of the search for a request in progress: the number of steps to run, and the number of request ids to try
 /// after each step.
 const REQUEST_SEARCH_LIMITS: (usize, u64) = (200, 20);
-
-/// Checks that [`Lab::topics`] lists exactly the topics that the lab's scenarios and parameters cover.
-pub fn topics_match_the_scenarios(suite: &Suite) {
-    let lab = suite.lab;
-    let mut covered = BTreeSet::new();
-    for scenario in lab.scenarios {
-        let script: Script = scenario.script.parse().expect("the script is valid");
-        watch_script(&script, Limits::default(), &mut |step, _| {
-            covered.extend(match &step.cause {
-                Cause::Input { input: Input::Crash(_), .. } => Some(LabTopic::Crashes),
-                Cause::Input { input: Input::Cut(..) | Input::Partition(_), .. } => {
-                    Some(LabTopic::Partitions)
-                }
-                _ => None,
-            });
-        })
-        .expect("the script is valid");
-
-        if covered.len() == 2 {
-            break;
-        }
-    }
-
-    if lab.params.iter().any(|param| param.live && param.unit == "requests/s") {
-        covered.insert(LabTopic::Overload);
-    }
-
-    let declared: BTreeSet<LabTopic> = lab.topics.iter().copied().collect();
-    assert!(declared == covered, "{}: `topics` must be {covered:?}, not {declared:?}", lab.id);
-}
 
 /// Checks that [`Lab::targets`] matches the nodes' behaviour. A node that is declared as a target of a command or fault
 /// must accept that input in at least one setup. Every other node must always refuse or ignore the input.

@@ -131,7 +131,6 @@ macro_rules! lab_tests {
                 cases_have_their_expected_results
             }
             $crate::tests! { declarations:
-                topics_match_the_scenarios
                 targets_match_the_nodes
                 every_placeholder_is_filled
             }

@@ -101,7 +101,7 @@ mod tests;
 mod view;
 
 use faultline_kit::path::{self, PathNode};
-use faultline_kit::{Definition, Lab, LabTopic, Promise, Recipients, Run, Running, Setup};
+use faultline_kit::{Definition, Lab, Promise, Recipients, Run, Running, Setup};
 use faultline_sim::{Roster, Span, World};
 
 use protocol::config::Config;
@@ -114,7 +114,6 @@ pub static LAB: Lab = Lab {
     id: "breaker",
     title: "Circuit breaker",
     section: "Fault isolation",
-    topics: &[LabTopic::Partitions, LabTopic::Overload],
     tagline: "Stop calling a service that keeps failing.",
     thumbnail: include_str!("content/thumbnail.svg"),
     summary: "Stop calling a service that keeps failing. Count the failure rate, not failures in a row.",

@@ -81,7 +81,7 @@ mod tests;
 mod view;
 
 use faultline_kit::path::{self, PathNode};
-use faultline_kit::{Assumption, Lab, LabTopic, Promise, Run, Running, Setup};
+use faultline_kit::{Assumption, Lab, Promise, Run, Running, Setup};
 use faultline_sim::{Roster, Span, World};
 
 use protocol::config::{Config, DEPENDENCIES};
@@ -94,7 +94,6 @@ pub static LAB: Lab = Lab {
     id: "bulkhead",
     title: "Bulkheads",
     section: "Fault isolation",
-    topics: &[LabTopic::Partitions, LabTopic::Overload],
     tagline: "Keep a slow service from taking every thread.",
     thumbnail: include_str!("content/thumbnail.svg"),
     summary: "A slow dependency uses up everybody's threads, unless each dependency has its own pool.",

@@ -117,7 +117,7 @@ mod spec;
 mod tests;
 mod view;
 
-use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Setup, VariantKind};
+use faultline_kit::{Lab, Promise, Recipients, Run, Running, Setup, VariantKind};
 use faultline_sim::{Protocol, Roster, Span, World, tr};
 
 use protocol::config::Config;
@@ -131,7 +131,6 @@ pub static LAB: Lab = Lab {
     id: "bully",
     title: "Bully",
     section: "Leader election",
-    topics: &[LabTopic::Crashes, LabTopic::Partitions],
     tagline: "The highest id wins, until the network splits.",
     thumbnail: include_str!("content/thumbnail.svg"),
     summary: "The node with the highest id wins. A partition gives you two leaders.",

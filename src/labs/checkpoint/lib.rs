@@ -79,7 +79,7 @@ mod spec;
 mod tests;
 mod view;
 
-use faultline_kit::{Formula, Lab, LabTopic, Promise, Recipients, Run, Running, Setup, Study};
+use faultline_kit::{Formula, Lab, Promise, Recipients, Run, Running, Setup, Study};
 use faultline_sim::{Roster, Span, World, tr};
 
 use protocol::config::{CheckpointedSystem, Config};
@@ -93,7 +93,6 @@ pub static LAB: Lab = Lab {
     id: "checkpoint",
     title: "Checkpoints",
     section: "Recovery",
-    topics: &[LabTopic::Crashes, LabTopic::Partitions],
     tagline: "Save too rarely, and you lose work.",
     thumbnail: include_str!("content/thumbnail.svg"),
     summary: "Save too often and you waste time, too rarely and you lose work. An incomplete \

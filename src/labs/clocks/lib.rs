@@ -37,7 +37,7 @@ mod spec;
 mod tests;
 mod view;
 
-use faultline_kit::{Assumption, Lab, LabTopic, Promise, Run, Running, Setup};
+use faultline_kit::{Assumption, Lab, Promise, Run, Running, Setup};
 use faultline_sim::{Latency, LinkSettings, Roster, World};
 use protocol::{config, node, variants};
 
@@ -46,7 +46,6 @@ pub static LAB: Lab = Lab {
     id: "clocks",
     title: "Clocks",
     section: "Time and data",
-    topics: &[LabTopic::Crashes, LabTopic::Partitions],
     tagline: "The answer appears before the question.",
     thumbnail: include_str!("content/thumbnail.svg"),
     summary: "Neither arrival time nor a wall clock says what caused what. A Lamport clock sorts causes first, and a vector clock reveals that a cause is missing.",

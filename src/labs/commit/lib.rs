@@ -35,7 +35,7 @@ mod spec;
 mod tests;
 mod view;
 
-use faultline_kit::{Assumption, Lab, LabTopic, Promise, Recipients, Run, Running, Setup};
+use faultline_kit::{Assumption, Lab, Promise, Recipients, Run, Running, Setup};
 use faultline_sim::{Latency, LinkSettings, NodeId, Roster, Span, World};
 use protocol::{config, message, node, variants};
 
@@ -44,7 +44,6 @@ pub static LAB: Lab = Lab {
     id: "commit",
     title: "Two-phase commit",
     section: "Agreement",
-    topics: &[LabTopic::Crashes, LabTopic::Partitions],
     tagline: "Whoever votes yes must wait.",
     thumbnail: include_str!("content/thumbnail.svg"),
     summary: "A bank that votes yes gives up its right to decide. It can wait and lock out its customer, or guess and risk the money.",

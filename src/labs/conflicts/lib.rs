@@ -48,7 +48,7 @@ mod spec;
 mod tests;
 mod view;
 
-use faultline_kit::{Assumption, Lab, LabTopic, Promise, Recipients, Run, Running, Setup};
+use faultline_kit::{Assumption, Lab, Promise, Recipients, Run, Running, Setup};
 use faultline_sim::{Latency, LinkSettings, Roster, Span, World};
 use protocol::{config, node, shop, variants};
 
@@ -57,7 +57,6 @@ pub static LAB: Lab = Lab {
     id: "conflicts",
     title: "Conflicting writes",
     section: "Time and data",
-    topics: &[LabTopic::Partitions],
     tagline: "A deleted item comes back.",
     thumbnail: include_str!("content/thumbnail.svg"),
     summary: "During a partition, a replica must refuse requests or risk a conflict. Replicas that agree again can still be wrong.",

@@ -114,7 +114,7 @@ mod spec;
 mod tests;
 mod view;
 
-use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Setup, Study};
+use faultline_kit::{Lab, Promise, Recipients, Run, Running, Setup, Study};
 use faultline_sim::{Roster, World};
 
 use protocol::config::Config;
@@ -128,7 +128,6 @@ pub static LAB: Lab = Lab {
     id: "detectors",
     title: "Detectors compared",
     section: "Failure detection",
-    topics: &[LabTopic::Crashes, LabTopic::Partitions],
     tagline: "Seven detectors watch the same crash.",
     thumbnail: include_str!("content/thumbnail.svg"),
     summary: "Seven detectors get the same heartbeats: compare their detection times and false \

@@ -79,7 +79,7 @@ mod spec;
 mod tests;
 mod view;
 
-use faultline_kit::{Lab, LabTopic, Promise, Run, Running, Setup};
+use faultline_kit::{Lab, Promise, Run, Running, Setup};
 use faultline_sim::{Latency, LinkSettings, Roster, World};
 
 use protocol::config::Config;
@@ -97,7 +97,6 @@ pub static LAB: Lab = Lab {
     id: "generals",
     title: "Byzantine generals",
     section: "Error detection and correction",
-    topics: &[LabTopic::Crashes],
     tagline: "One liar can split three generals.",
     thumbnail: include_str!("content/thumbnail.svg"),
     summary: "One liar can split three generals. It takes four to outvote him.",

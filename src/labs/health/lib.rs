@@ -98,7 +98,7 @@ mod spec;
 mod tests;
 mod view;
 
-use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Setup};
+use faultline_kit::{Lab, Promise, Recipients, Run, Running, Setup};
 use faultline_sim::{Roster, Span, World};
 
 use protocol::config::Config;
@@ -112,7 +112,6 @@ pub static LAB: Lab = Lab {
     id: "health",
     title: "Health checks",
     section: "Failure detection",
-    topics: &[LabTopic::Crashes, LabTopic::Partitions],
     tagline: "One deep check can take every server out.",
     thumbnail: include_str!("content/thumbnail.svg"),
     summary: "Deep checks turn one broken dependency into a full outage, and shallow ones miss a server that answers wrongly.",

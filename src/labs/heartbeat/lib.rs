@@ -86,7 +86,7 @@ mod spec;
 mod tests;
 mod view;
 
-use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Setup};
+use faultline_kit::{Lab, Promise, Recipients, Run, Running, Setup};
 use faultline_sim::{Roster, World};
 
 use protocol::config::Config;
@@ -100,7 +100,6 @@ pub static LAB: Lab = Lab {
     id: "heartbeat",
     title: "Heartbeat",
     section: "Failure detection",
-    topics: &[LabTopic::Crashes, LabTopic::Partitions],
     tagline: "Is the server dead, or is it only slow?",
     thumbnail: include_str!("content/thumbnail.svg"),
     summary: "All a monitor gets is silence: detect fast and be wrong, or be right and slow.",

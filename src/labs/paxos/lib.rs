@@ -36,7 +36,7 @@ mod spec;
 mod tests;
 mod view;
 
-use faultline_kit::{Assumption, Lab, LabTopic, Promise, Recipients, Run, Running, Setup};
+use faultline_kit::{Assumption, Lab, Promise, Recipients, Run, Running, Setup};
 use faultline_sim::{Latency, LinkSettings, Roster, World};
 use protocol::{config, node, variants};
 
@@ -45,7 +45,6 @@ pub static LAB: Lab = Lab {
     id: "paxos",
     title: "Paxos",
     section: "Agreement",
-    topics: &[LabTopic::Crashes, LabTopic::Partitions],
     tagline: "Try to sell one seat twice.",
     thumbnail: include_str!("content/thumbnail.svg"),
     summary: "A chosen value can never change, even if no node knows that it was chosen. Every later round must hear from an acceptor that accepted it.",

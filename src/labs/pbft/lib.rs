@@ -94,7 +94,7 @@ mod spec;
 mod tests;
 mod view;
 
-use faultline_kit::{Assumption, Lab, LabTopic, Promise, Recipients, Run, Running, Setup};
+use faultline_kit::{Assumption, Lab, Promise, Recipients, Run, Running, Setup};
 use faultline_sim::{Latency, LinkSettings, Roster, Span, World};
 
 use protocol::config::Config;
@@ -108,7 +108,6 @@ pub static LAB: Lab = Lab {
     id: "pbft",
     title: "PBFT: agreeing with liars",
     section: "Error detection and correction",
-    topics: &[LabTopic::Crashes, LabTopic::Partitions],
     tagline: "Four replicas outvote one liar.",
     thumbnail: include_str!("content/thumbnail.svg"),
     summary: "Four replicas outvote one liar. Two liars stop everything, or write two histories.",

@@ -85,7 +85,7 @@ mod spec;
 mod tests;
 mod view;
 
-use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Setup};
+use faultline_kit::{Lab, Promise, Recipients, Run, Running, Setup};
 use faultline_sim::{Roster, World};
 
 use protocol::config::Config;
@@ -99,7 +99,6 @@ pub static LAB: Lab = Lab {
     id: "phi",
     title: "Phi accrual",
     section: "Failure detection",
-    topics: &[LabTopic::Crashes, LabTopic::Partitions],
     tagline: "Turn silence into a level of suspicion.",
     thumbnail: include_str!("content/thumbnail.svg"),
     summary: "Suspicion is a number, scaled to how regular the heartbeats are.",

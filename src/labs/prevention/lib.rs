@@ -76,7 +76,7 @@ mod spec;
 mod tests;
 mod view;
 
-use faultline_kit::{Definition, Lab, LabTopic, Promise, Recipients, Run, Running, Setup};
+use faultline_kit::{Definition, Lab, Promise, Recipients, Run, Running, Setup};
 use faultline_sim::{Latency, LinkSettings, Roster, Span, World};
 
 use protocol::config::Config;
@@ -90,7 +90,6 @@ pub static LAB: Lab = Lab {
     id: "prevention",
     title: "Fault prevention",
     section: "Fault prevention",
-    topics: &[LabTopic::Overload],
     tagline: "Every barrier lets some faults through.",
     thumbnail: include_str!("content/thumbnail.svg"),
     summary: "Every barrier misses some faults. A canary needs enough users and enough time to \

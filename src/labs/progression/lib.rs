@@ -75,7 +75,7 @@ mod spec;
 mod tests;
 mod view;
 
-use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Setup};
+use faultline_kit::{Lab, Promise, Recipients, Run, Running, Setup};
 use faultline_sim::{Latency, LinkSettings, Roster, Span, World};
 
 use protocol::config::Config;
@@ -89,7 +89,6 @@ pub static LAB: Lab = Lab {
     id: "progression",
     title: "Fault, error, failure",
     section: "Fault and failure",
-    topics: &[LabTopic::Overload],
     tagline: "Break the chain before users notice.",
     thumbnail: include_str!("content/thumbnail.svg"),
     summary: "A defect does no harm until it is activated. Break the chain before users notice.",

@@ -33,7 +33,7 @@ mod spec;
 mod tests;
 mod view;
 
-use faultline_kit::{Assumption, Lab, LabTopic, Promise, Recipients, Run, Running, Setup};
+use faultline_kit::{Assumption, Lab, Promise, Recipients, Run, Running, Setup};
 use faultline_sim::{Latency, LinkSettings, Roster, World};
 use protocol::{config, message, node, variants};
 
@@ -42,7 +42,6 @@ pub static LAB: Lab = Lab {
     id: "queue",
     title: "Message queue",
     section: "Agreement",
-    topics: &[LabTopic::Crashes],
     tagline: "One order, two parcels.",
     thumbnail: include_str!("content/thumbnail.svg"),
     summary: "Every handover takes two steps, and a crash between them either loses the message or repeats it. Choose to repeat, and make repeats harmless.",

@@ -203,7 +203,7 @@ mod spec;
 mod tests;
 mod view;
 
-use faultline_kit::{Assumption, Definition, Lab, LabTopic, Promise, Run, Running, Setup, Study};
+use faultline_kit::{Assumption, Definition, Lab, Promise, Run, Running, Setup, Study};
 use faultline_sim::protocol::Roster;
 use faultline_sim::{Latency, LinkSettings, Span, World, tr};
 
@@ -219,7 +219,6 @@ pub static LAB: Lab = Lab {
     id: "raft",
     title: "Raft",
     section: "Leader election",
-    topics: &[LabTopic::Crashes, LabTopic::Partitions],
     beside_stage: &["election_ms_min", "election_ms_max"],
     tagline: "Only a majority can elect or commit.",
     thumbnail: include_str!("content/thumbnail.svg"),

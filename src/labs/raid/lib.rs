@@ -72,7 +72,7 @@ mod spec;
 mod tests;
 mod view;
 
-use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Setup};
+use faultline_kit::{Lab, Promise, Recipients, Run, Running, Setup};
 use faultline_sim::{Roster, World};
 
 use protocol::config::Config;
@@ -85,7 +85,6 @@ pub static LAB: Lab = Lab {
     id: "raid",
     title: "RAID and erasure coding",
     section: "Data redundancy",
-    topics: &[LabTopic::Crashes],
     tagline: "Lose any two disks, and none of the data.",
     thumbnail: include_str!("content/thumbnail.svg"),
     summary: "With erasure coding any two of four disks may fail, for the same disk space as two \

@@ -71,7 +71,7 @@ mod spec;
 mod tests;
 mod view;
 
-use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Setup};
+use faultline_kit::{Lab, Promise, Recipients, Run, Running, Setup};
 use faultline_sim::{Latency, LinkSettings, Roster, Span, World};
 
 use protocol::config::Config;
@@ -85,7 +85,6 @@ pub static LAB: Lab = Lab {
     id: "redundancy",
     title: "Redundant servers",
     section: "Hardware redundancy",
-    topics: &[LabTopic::Crashes, LabTopic::Partitions, LabTopic::Overload],
     tagline: "Will the spare take over when you need it?",
     thumbnail: include_str!("content/thumbnail.svg"),
     summary: "Three servers share the load, or a standby waits for the primary to fail. Either \

@@ -76,9 +76,7 @@ mod spec;
 mod tests;
 mod view;
 
-use faultline_kit::{
-    Assumption, Formula, Lab, LabTopic, Promise, Recipients, Run, Running, Setup, Study,
-};
+use faultline_kit::{Assumption, Formula, Lab, Promise, Recipients, Run, Running, Setup, Study};
 use faultline_sim::{Roster, Span, World};
 
 use protocol::config::Config;
@@ -92,7 +90,6 @@ pub static LAB: Lab = Lab {
     id: "replication",
     title: "Replication and quorums",
     section: "Data redundancy",
-    topics: &[LabTopic::Crashes, LabTopic::Partitions],
     tagline: "Make every read meet the newest write.",
     thumbnail: include_str!("content/thumbnail.svg"),
     summary: "A read is guaranteed to find the newest write only if their quorums overlap: R + W \

@@ -69,7 +69,7 @@ mod spec;
 mod tests;
 mod view;
 
-use faultline_kit::{Assumption, Lab, LabTopic, Promise, Recipients, Run, Running, Setup};
+use faultline_kit::{Assumption, Lab, Promise, Recipients, Run, Running, Setup};
 use faultline_sim::{Latency, LinkSettings, Roster, World};
 
 use protocol::config::Config;
@@ -82,7 +82,6 @@ pub static LAB: Lab = Lab {
     id: "request",
     title: "Request and reply",
     section: "Fault isolation",
-    topics: &[LabTopic::Crashes],
     tagline: "No reply. Did the payment go through?",
     thumbnail: include_str!("content/thumbnail.svg"),
     summary: "No reply does not mean that nothing happened. Send the request again, and let the server recognize it.",

@@ -113,9 +113,7 @@ mod tests;
 mod view;
 
 use faultline_kit::path::{self, PathNode};
-use faultline_kit::{
-    Assumption, Definition, Lab, LabTopic, Promise, Recipients, Run, Running, Setup, Study,
-};
+use faultline_kit::{Assumption, Definition, Lab, Promise, Recipients, Run, Running, Setup, Study};
 use faultline_sim::{Roster, Span, World};
 
 use protocol::config::Config;
@@ -128,7 +126,6 @@ pub static LAB: Lab = Lab {
     id: "retry",
     title: "Timeouts and retries",
     section: "Fault isolation",
-    topics: &[LabTopic::Overload],
     tagline: "One request becomes three, then nine.",
     thumbnail: include_str!("content/thumbnail.svg"),
     summary: "Retries multiply, and clients that fail together retry together.",

@@ -80,7 +80,7 @@ mod spec;
 mod tests;
 mod view;
 
-use faultline_kit::{Assumption, Lab, LabTopic, Promise, Recipients, Run, Running, Setup};
+use faultline_kit::{Assumption, Lab, Promise, Recipients, Run, Running, Setup};
 use faultline_sim::{Latency, LinkSettings, Roster, Span, World};
 
 use protocol::config::Config;
@@ -94,7 +94,6 @@ pub static LAB: Lab = Lab {
     id: "saga",
     title: "Saga and compensation",
     section: "Recovery",
-    topics: &[LabTopic::Crashes],
     tagline: "Undo what others have already seen.",
     thumbnail: include_str!("content/thumbnail.svg"),
     summary: "A compensation does not turn back time: others see the intermediate state, and the \

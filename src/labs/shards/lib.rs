@@ -40,7 +40,7 @@ mod spec;
 mod tests;
 mod view;
 
-use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Setup};
+use faultline_kit::{Lab, Promise, Recipients, Run, Running, Setup};
 use faultline_sim::{Latency, LinkSettings, Roster, Span, World};
 use protocol::{config, node, variants};
 
@@ -49,7 +49,6 @@ pub static LAB: Lab = Lab {
     id: "shards",
     title: "Shards",
     section: "Time and data",
-    topics: &[LabTopic::Crashes],
     tagline: "One server crashes. Who else goes down?",
     thumbnail: include_str!("content/thumbnail.svg"),
     summary: "Failover moves customers, and with them whatever killed their server. Consistent hashing and shuffle sharding decide how far the harm spreads.",

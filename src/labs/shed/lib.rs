@@ -92,7 +92,7 @@ mod tests;
 mod view;
 
 use faultline_kit::path::{self, PathNode};
-use faultline_kit::{Definition, Lab, LabTopic, Promise, Recipients, Run, Running, Setup};
+use faultline_kit::{Definition, Lab, Promise, Recipients, Run, Running, Setup};
 use faultline_sim::{Roster, Span, World};
 
 use protocol::config::Config;
@@ -105,7 +105,6 @@ pub static LAB: Lab = Lab {
     id: "shed",
     title: "Load shedding",
     section: "Graceful degradation",
-    topics: &[LabTopic::Overload],
     tagline: "Reject some users to serve more of them.",
     thumbnail: include_str!("content/thumbnail.svg"),
     summary: "Under overload, rejecting early serves more users. A long queue serves only those who have given up.",

@@ -91,7 +91,7 @@ mod spec;
 mod tests;
 mod view;
 
-use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Setup};
+use faultline_kit::{Lab, Promise, Recipients, Run, Running, Setup};
 use faultline_sim::{Roster, World};
 
 use protocol::config::Config;
@@ -105,7 +105,6 @@ pub static LAB: Lab = Lab {
     id: "supervisor",
     title: "Restart supervision",
     section: "Recovery",
-    topics: &[LabTopic::Partitions],
     tagline: "A restart clears the error, not the fault.",
     thumbnail: include_str!("content/thumbnail.svg"),
     summary: "A restart removes the error, not the fault: limit restarts, back off, then escalate once.",

@@ -83,7 +83,7 @@ mod spec;
 mod tests;
 mod view;
 
-use faultline_kit::{Lab, LabTopic, Promise, Run, Running, Setup};
+use faultline_kit::{Lab, Promise, Run, Running, Setup};
 use faultline_sim::{Roster, World};
 
 use protocol::config::Config;
@@ -97,7 +97,6 @@ pub static LAB: Lab = Lab {
     id: "swim",
     title: "SWIM",
     section: "Failure detection",
-    topics: &[LabTopic::Crashes, LabTopic::Partitions],
     tagline: "Ask others before you declare it dead.",
     thumbnail: include_str!("content/thumbnail.svg"),
     summary: "Each member probes one other per period, and gossip spreads the result.",

@@ -58,7 +58,7 @@ mod view;
 use std::rc::Rc;
 
 use faultline_kit::design::{DesignError, Designer};
-use faultline_kit::{Definition, Lab, LabTopic, Running, Setup, path};
+use faultline_kit::{Definition, Lab, Running, Setup, path};
 use faultline_sim::{Latency, LinkSettings, Roster, Span, World};
 
 use protocol::language::{Design, Part};
@@ -74,7 +74,6 @@ pub static LAB: Lab = Lab {
     id: "system",
     title: "Build your own",
     section: "Whole systems",
-    topics: &[LabTopic::Crashes],
     tagline: "Design a system, and find what breaks it.",
     thumbnail: include_str!("content/thumbnail.svg"),
     summary: "Connect users, balancers, services, caches, queues and databases. A search finds the mildest fault that brings your design down.",

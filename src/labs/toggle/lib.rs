@@ -91,7 +91,7 @@ mod tests;
 mod view;
 
 use faultline_kit::path::{self, PathNode};
-use faultline_kit::{Definition, Lab, LabTopic, Promise, Recipients, Run, Running, Setup};
+use faultline_kit::{Definition, Lab, Promise, Recipients, Run, Running, Setup};
 use faultline_sim::{Roster, Span, World};
 
 use protocol::config::Config;
@@ -105,7 +105,6 @@ pub static LAB: Lab = Lab {
     id: "toggle",
     title: "Feature toggles",
     section: "Graceful degradation",
-    topics: &[LabTopic::Crashes, LabTopic::Overload],
     tagline: "Switch off what matters least.",
     thumbnail: include_str!("content/thumbnail.svg"),
     summary: "Drop the least valuable features first, and be able to turn them on again.",

@@ -88,7 +88,7 @@ mod spec;
 mod tests;
 mod view;
 
-use faultline_kit::{Formula, Lab, LabTopic, Promise, Recipients, Run, Running, Setup, Study};
+use faultline_kit::{Formula, Lab, Promise, Recipients, Run, Running, Setup, Study};
 use faultline_sim::{Latency, LinkSettings, Roster, Span, World};
 
 use protocol::config::Config;
@@ -102,7 +102,6 @@ pub static LAB: Lab = Lab {
     id: "versions",
     title: "N versions and recovery blocks",
     section: "Software redundancy",
-    topics: &[LabTopic::Crashes],
     tagline: "Three programs vote on one answer.",
     thumbnail: include_str!("content/thumbnail.svg"),
     summary: "A vote helps against mistakes that versions do not share. A recovery block is as good as its test.",

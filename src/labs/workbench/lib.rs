@@ -32,7 +32,7 @@ mod spec;
 mod tests;
 mod view;
 
-use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Setup};
+use faultline_kit::{Lab, Promise, Recipients, Run, Running, Setup};
 use faultline_sim::{LinkSettings, Span, World};
 
 use protocol::config::Config;
@@ -45,7 +45,6 @@ pub static LAB: Lab = Lab {
     id: "workbench",
     title: "Write it yourself",
     section: "Leader election",
-    topics: &[LabTopic::Crashes, LabTopic::Partitions],
     tagline: "Run your own Python on a broken network.",
     thumbnail: include_str!("content/thumbnail.svg"),
     summary: "Fix the course's Python, or write a protocol of your own, on a network that can be broken. Loads a Python interpreter (1.6 MB).",

@@ -4,19 +4,11 @@ use std::collections::BTreeSet;
 use std::fs;
 
 use faultline::labs::{ALL, LISTING, find};
-use faultline_kit::{Definition, Lab, LabTopic, Recipients, Setup, path, run_until};
+use faultline_kit::{Definition, Lab, Recipients, Setup, path, run_until};
 use faultline_play_core::diagnostics::selftest::{runs, setup};
 use faultline_play_core::script::lab_named;
 use faultline_sim::{Input, NodeId, Time};
 use faultline_testkit::{Suite, declarations};
-
-#[test]
-fn the_catalogue_lists_the_topics_of_each_lab() {
-    let breaks = |id| LISTING.iter().find(|lab| lab.id == id).map(|lab| lab.breaks);
-    assert_eq!(breaks("raft"), Some([true, true, false]));
-    assert_eq!(breaks("shed"), Some([false, false, true]));
-    assert_eq!(breaks("bulkhead"), Some([false, true, true]));
-}
 
 #[test]
 fn parameters_shown_beside_the_stage_are_live_or_replay_a_choice() {
@@ -67,9 +59,6 @@ fn test_kit_rejects_incorrect_lab_declarations() {
         *std::panic::catch_unwind(|| check(&suite)).unwrap_err().downcast::<String>().unwrap()
     }
     let request = find("request").unwrap();
-    let lab = Lab { topics: &[LabTopic::Overload], ..*request };
-    let error = panic_message(lab, declarations::topics_match_the_scenarios);
-    assert!(error.contains("`topics` must be {Crashes"), "{error}");
 
     static WRONG_RECIPIENTS: &[Recipients] =
         &[Recipients::with_letter('s', &["pay"]), Recipients::with_letter('x', &["refund"])];
