@@ -3,7 +3,6 @@
 use std::io::{self, Write};
 
 use faultline_kit::Lab;
-use faultline_play_core::explain::moments::Moments;
 use faultline_play_core::explain::story::Story;
 
 use super::walk::print_moment;
@@ -21,7 +20,7 @@ pub(super) fn print_stops(
 
     let mut stops = Vec::new();
     let played = Story::visit_stops(lab, |progress, session| {
-        let moment = progress.moment(session, &mut Moments::default());
+        let moment = progress.moment(session);
         let title = progress.part().map(|it| it.title()).unwrap_or_default();
         stops.extend(moment.map(|moment| (progress.stop().part, title, moment)));
     });

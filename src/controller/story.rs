@@ -45,12 +45,9 @@ impl StoryState {
         mut preferences: Preferences,
     ) -> StoryState {
         let request = *request;
-        // In a frame with a fixed setup, the story ends before its first new run, unless the URL asks for a stop.
-        let may_restart = matches!(request, StoryRequest::BeginAt(_))
+        // A frame with a fixed setup has no story, unless the URL asks for a stop.
+        let is_offered = matches!(request, StoryRequest::BeginAt(_))
             || host.is_none_or(|host| host.options().offers_setup);
-        let mut story = Story::of(session);
-        let offered = story.parts.iter().take_while(|part| may_restart || !part.may_begin_run());
-        story.parts.truncate(offered.count());
 
         preferences.explores &= !matches!(request, StoryRequest::BeginAt(_));
         let progress = match request {
@@ -63,9 +60,11 @@ impl StoryState {
                 }
                 progress
             }
-            // A written story would replace the run that the URL asks for.
-            StoryRequest::None | StoryRequest::Resume(_) if story.is_written() => None,
-            _ => StoryProgress::begin(story, session),
+            StoryRequest::Begin | StoryRequest::BeginAt(0) if is_offered => {
+                StoryProgress::begin(Story::of(session), session)
+            }
+            // The story would replace the run that the URL asks for.
+            _ => None,
         };
         StoryState {
             has_bar: progress.is_some() && request != StoryRequest::None && host.is_none(),
@@ -138,13 +137,13 @@ impl Controller {
         }
     }
 
-    /// Returns the written stop that the story is at, or is playing to.
+    /// Returns the stop that the story is at, or is playing to.
     pub fn story_caption(&self) -> Option<&Caption> {
         let is_told = self.playback.story_travel().is_some() || self.is_at_story_stop();
         self.story_progress()?.stop().caption.as_ref().filter(|_| is_told)
     }
 
-    /// Returns the number of the written stop that the story is playing to.
+    /// Returns the number of the stop that the story is playing to.
     pub(crate) fn approached_stop(&self) -> Option<usize> {
         self.playback.story_travel().and(self.story_caption())?;
         self.story_progress().map(StoryProgress::position)
@@ -216,9 +215,9 @@ impl Controller {
     }
 
     /// Returns the sentence of the current stop, at which the run must be.
-    pub(crate) fn story_moment(&mut self) -> Option<Moment> {
+    pub(crate) fn story_moment(&self) -> Option<Moment> {
         let session = self.runs.sides()[0].session();
-        self.story.progress.as_ref()?.moment(session, &mut self.displays[0].moments)
+        self.story.progress.as_ref()?.moment(session)
     }
 
     fn advance_story(&mut self) {

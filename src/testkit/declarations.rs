@@ -3,8 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use faultline_kit::{Definition, Lab, Placeholder, Run, Setup, VariantKind};
-use faultline_play_core::{Limits, Script, watch_script};
-use faultline_sim::{Cause, Input, NodeId, Step, Time};
+use faultline_sim::{Input, NodeId, Step, Time};
 
 use crate::Suite;
 

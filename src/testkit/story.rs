@@ -6,39 +6,31 @@ use faultline_course::lesson::Spotlight;
 use faultline_kit::headline::Facts;
 use faultline_kit::{Lab, Setup};
 use faultline_picture::Layout;
-use faultline_play_core::explain::headline::CheckedHeadline;
-use faultline_play_core::explain::moments::Moments;
+use faultline_play_core::Session;
 use faultline_play_core::explain::story::{Caption, Story, StoryProgress};
-use faultline_play_core::script::change_setup;
-use faultline_play_core::{CHANGE_MAX, Session};
-use faultline_sim::{Fact, Span, Time};
+use faultline_sim::Fact;
 
+use crate::Suite;
 use crate::cases::{Assertion, Vocabulary};
 use crate::drawn::Drawn;
-use crate::{Suite, effort};
-
-/// The real seconds that a user waits before the first press.
-const WAITS: [u64; 5] = [0, 4, 12, 2, 30];
 
 /// The limits that keep a written story short.
 const WORDS_MAX: usize = 24;
 const STOPS_PER_PART_MAX: usize = 4;
 const STOPS_MAX: usize = 16;
 
-/// Checks each stop of a written story. Any other story is played with several seeds, beginning at several times.
+/// Checks each stop of the lab's story, if it has one.
 pub fn each_press_of_the_story_makes_its_point(Suite { lab, .. }: &Suite) {
     let opening = Story::opening(lab, 1).unwrap_or_else(|why| panic!("story.txt: {why}"));
     let story = Story::of(&opening);
-    if story.is_written() {
-        // Cargo runs a crate's tests in the crate's folder.
-        let vocabulary = Vocabulary::of(&env::current_dir().expect("the folder exists"));
-        let problems = written_story_problems(lab, story, &vocabulary);
-        assert!(problems.is_empty(), "{}", problems.join("\n\n"));
-    } else {
-        for (seed, wait) in (1..=effort(5, 10)).zip(WAITS.into_iter().cycle()) {
-            check_walked_story(lab, &story, seed, wait);
-        }
+    if story.parts.is_empty() {
+        return;
     }
+
+    // Cargo runs a crate's tests in the crate's folder.
+    let vocabulary = Vocabulary::of(&env::current_dir().expect("the folder exists"));
+    let problems = written_story_problems(lab, story, &vocabulary);
+    assert!(problems.is_empty(), "{}", problems.join("\n\n"));
 }
 
 /// Returns everything that is wrong with a written story.
@@ -49,9 +41,9 @@ pub fn written_story_problems(
     vocabulary: &Vocabulary,
 ) -> Vec<String> {
     let mut problems = Vec::new();
-    let long = story.parts.iter().filter(|it| it.captions().len() > STOPS_PER_PART_MAX);
+    let long = story.parts.iter().filter(|it| it.captions.len() > STOPS_PER_PART_MAX);
     problems.extend(long.map(|it| format!("“{}” has over {STOPS_PER_PART_MAX} stops.", it.label)));
-    if story.parts.iter().flat_map(|it| it.captions()).count() > STOPS_MAX {
+    if story.parts.iter().flat_map(|it| &it.captions).count() > STOPS_MAX {
         problems.push(format!("The story has over {STOPS_MAX} stops."));
     }
 
@@ -116,64 +108,5 @@ fn check_figure(progress: &StoryProgress, session: &Session) -> Result<(), Strin
     match Facts::new(session.run(), &session.scene()).evaluate(condition, figures.clone()) {
         Ok(Fact::Flag(true)) => Ok(()),
         result => Err(format!("`{condition}` gives {result:?} with {figures:?}.")),
-    }
-}
-
-/// Checks the points and figures of a story without captions, whose first press comes after `wait` real seconds.
-#[doc(hidden)]
-pub fn check_walked_story(lab: &'static Lab, story: &Story, seed: u64, wait: u64) {
-    let mut setup = Setup::new(lab, seed);
-    change_setup(&mut setup, story.settings).unwrap_or_else(|why| panic!("story.txt: {why}"));
-    let mut session = Session::new(setup).expect("the lab starts");
-    session.run_until_healthy();
-    let Some(mut progress) = StoryProgress::begin(story.clone(), &session) else { return };
-
-    let tempo = session.tempo().unwrap_or(Span::from_secs(1));
-    session.play_for(Span(tempo.us() * wait), u64::MAX);
-    for (number, part) in (1..).zip(&story.parts) {
-        progress.advance(&mut session).unwrap_or_else(|why| panic!("{}: {why}", part.label));
-        let pressed = session.clock();
-        let last = progress.stops_of(number).end - 1;
-        progress.return_to(last, &mut session).expect("the part has just been played");
-        progress.follow(&session);
-
-        let script = session.script_to_here();
-        let id = CheckedHeadline::of(lab, session.run(), &session.scene()).id;
-        let is_point = part.walked().is_some_and(|it| it.point.contains(&id));
-        assert!(is_point, "“{}” ends with `{id}`:\n{script}", part.label);
-        check_figure(&progress, &session).unwrap_or_else(|why| panic!("{why}\n{script}"));
-
-        if seed == 1 {
-            session.play_through(pressed);
-            check_moments(&mut session, progress.stop().time);
-            session.play_through(progress.stop().time);
-        }
-    }
-
-    let has_ending = story.measure.title.is_empty() || !session.service().failed;
-    assert!(has_ending, "the story ends in a failure:\n{}", session.script_to_here());
-}
-
-/// Steps to `end`, and checks that a new search finds the same moments on the way back.
-fn check_moments(session: &mut Session, end: Time) {
-    let mut forward = Moments::default();
-    let mut backward = Moments::default();
-    let mut visited = Vec::new();
-    while session.clock() < end {
-        // A step of the greatest length has found no moment.
-        let start = session.clock();
-        let moment = forward.next(session);
-        session.play_through(moment.time.min(end));
-        visited.extend(Some(moment).filter(|it| it.time < end && it.time < start + CHANGE_MAX));
-    }
-
-    for moment in visited.iter().rev() {
-        assert_eq!(
-            backward.previous(session).as_ref(),
-            Some(moment),
-            "{}",
-            session.script_to_here()
-        );
-        session.play_through(moment.time);
     }
 }

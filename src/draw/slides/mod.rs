@@ -16,7 +16,7 @@ use std::rc::Rc;
 use faultline_course::lesson::Spotlight;
 use faultline_kit::Lab;
 use faultline_play_core::explain::headline::CheckedHeadline;
-use faultline_play_core::explain::moments::{self, Moment, walk};
+use faultline_play_core::explain::moments::{Moment, walk};
 use faultline_play_core::explain::narrate::Narrator;
 use faultline_play_core::explain::story::Story;
 use faultline_play_core::explain::words::format_clock;
@@ -228,7 +228,7 @@ pub fn moment_series(script: &Script) -> Result<(Vec<Slide>, usize), ScriptError
 pub fn story_series(lab: &'static Lab) -> Result<Vec<Slide>, String> {
     let mut slides = Vec::new();
     Story::visit_stops(lab, |progress, session| {
-        let moment = progress.moment(session, &mut moments::Moments::default());
+        let moment = progress.moment(session);
         let Some(mut slide) = moment.map(|it| Slide::of_moment(it, session)) else { return };
         if let Some(caption) = &progress.stop().caption {
             slide.spotlight = Spotlight::new(&caption.spotlight, session.run());

@@ -140,7 +140,7 @@ impl List {
             self.add(part.result.unwrap_or_default(), "short label of a press's result");
             self.add(part.label, "main button");
             self.add(&part.waiting_label().unwrap_or_default(), "main button");
-            for caption in part.captions() {
+            for caption in &part.captions {
                 self.add(&caption.text, "stop of the story; use the words of the lab's picture");
             }
         }

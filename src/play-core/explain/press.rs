@@ -1,17 +1,14 @@
 //! Recovers the presses of buttons from a run's inputs.
 //!
 //! One button can apply several inputs, and a script or a link records only the inputs. The presses are therefore
-//! derived from the run: inputs at one instant form a press if they equal a step of the lab's story or an action that the
+//! derived from the run: inputs at one instant form a press if they equal an action that the
 //! lab suggested just before, or if they change several links in the same way.
 
-use faultline_kit::{Lab, Run, Setup};
-use faultline_sim::language::translate;
+use faultline_kit::{Lab, Run};
 use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Condition, Input, NodeId, StepIndex};
 
 use crate::explain::labels;
-use crate::explain::placeholders::expand_placeholders;
-use crate::explain::story::Story;
 use crate::{Recorded, Session};
 
 /// Number of presses per run for which scripted inputs are compared with the lab's suggestions. Each comparison replays
@@ -63,19 +60,12 @@ impl Presses {
         let mut presses: Vec<Press> = kept.cloned().collect();
         let new = &inputs[inputs.partition_point(|recorded| recorded.time < changed_at)..];
 
-        let story = Story::of(session);
         for mut instant in new.chunk_by(|one, next| one.time == next.time) {
             while let Some(first) = instant.first() {
                 let is_looked_up = !first.is_scripted() || presses.len() < SCRIPTED_LOOKUPS_MAX;
                 let before = is_looked_up.then(|| session.run_before(first));
                 let suggested = || {
-                    let before = before.as_ref()?;
-                    let story_press =
-                        match_story(&story, session.setup(), before.as_ref(), instant);
-                    // The longer match wins, and the story's press wins a tie.
-                    let matches = match_suggestion(before.as_ref(), instant).into_iter();
-                    let (count, label) =
-                        matches.chain(story_press).max_by_key(|(count, _)| *count)?;
+                    let (count, label) = match_suggestion(before.as_deref()?, instant)?;
                     Some((count, label.map(|it| session.lab().with_node_names(&it))))
                 };
 
@@ -98,26 +88,6 @@ impl Presses {
         let later = self.0.partition_point(|press| press.inputs[0].step <= step);
         self.0[..later].last().filter(|press| press.contains(step))
     }
-}
-
-/// Finds the longest press of the story that has several inputs, and that `inputs` begin with. A single input reads the
-/// same whether the story or the learner has chosen it.
-fn match_story(
-    story: &Story,
-    setup: &Setup,
-    before: &dyn Run,
-    inputs: &[&Recorded],
-) -> Option<(usize, Option<String>)> {
-    let parts = story.parts.iter().filter_map(|part| Some((part.label, part.walked()?)));
-    let steps = parts.filter(|(_, step)| {
-        (2..=inputs.len()).contains(&step.actions.len())
-            && step.applied_to(setup).as_ref() == Ok(setup)
-            && step
-                .inputs(setup, before)
-                .is_ok_and(|own| own.iter().zip(inputs).all(|(own, it)| *own == it.input))
-    });
-    let (label, step) = steps.max_by_key(|(_, step)| step.actions.len())?;
-    Some((step.actions.len(), Some(expand_placeholders(translate(label), before))))
 }
 
 /// Finds the longest action that `before` suggests and that `inputs` begin with. Returns its input count, and its

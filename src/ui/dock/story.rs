@@ -76,7 +76,7 @@ impl StoryBar<'_> {
 
         let part = |(number, part): (usize, &Part)| {
             let mut stops = progress.stops_of(number);
-            let count = stops.len().max(part.captions().len()).max(1);
+            let count = stops.len().max(part.captions.len()).max(1);
             html! { <span>{ for (0..count).map(|_| segment(stops.next())) }</span> }
         };
         html! { <div class="stops" aria-hidden="true">{ for (1..).zip(&progress.story().parts).map(part) }</div> }

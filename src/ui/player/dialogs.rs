@@ -237,8 +237,8 @@ impl Player {
 
         // A story's run has its sentences only as a part of the story.
         let moment_link = self.controller.link(side);
-        let is_in_story = moment_link.stop().is_some()
-            || self.controller.followed_story().is_some_and(|it| it.story().is_written());
+        let is_in_story =
+            moment_link.stop().is_some() || self.controller.followed_story().is_some();
         let story_link = is_in_story.then(|| Link::of_stop(lab, 0));
 
         let theme = ctx.props().settings.theme;

@@ -9,10 +9,9 @@ use faultline_kit::{Lab, Param};
 use faultline_picture::text_metrics;
 use faultline_play_core::explain::announce::Level;
 use faultline_play_core::explain::headline::leader;
-use faultline_play_core::explain::story::Story;
 use faultline_play_core::explain::words::format_clock;
 use faultline_sim::language::translate;
-use faultline_sim::stage::{Priority, SuggestedAction};
+use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Input, Scene, tr};
 
 use crate::diagram::DiagramView;
@@ -185,12 +184,8 @@ impl Player {
             .filter(|it| ".,:。，：".contains(*it))
             .map_or(0, char::len_utf8);
 
-        let is_good_news = || Story::of(self.session(0)).is_good_news(headline.id);
-        let tone = match headline.priority {
-            _ if headline.id == SOLVED_HEADLINE => "is-good",
-            Priority::Point if is_good_news() => "is-good",
-            _ => emphasis_class(headline),
-        };
+        let tone =
+            if headline.id == SOLVED_HEADLINE { "is-good" } else { emphasis_class(headline) };
 
         let is_long = text_metrics::width(text, HEADLINE_SIZE * browser::drawing_scale(), true)
             > view.stage_size.0 * HEADLINE_SHARE;

@@ -4,7 +4,7 @@ use yew::prelude::{Html, html};
 
 use faultline_course::lesson::Spotlight;
 use faultline_picture::text_metrics;
-use faultline_play_core::explain::story::{NextMove, Part, Story};
+use faultline_play_core::explain::story::{NextMove, Story};
 use faultline_sim::language::markup::AuthorText;
 use faultline_sim::language::{join_sentences, translate};
 use faultline_sim::tr;
@@ -16,7 +16,7 @@ use super::Player;
 
 /// Returns the story's longest sentence, for which the headline keeps room.
 pub fn longest_caption(story: &Story) -> Option<&str> {
-    let captions = story.parts.iter().flat_map(Part::captions).map(|it| translate(&it.text));
+    let captions = story.parts.iter().flat_map(|part| &part.captions).map(|it| translate(&it.text));
     captions.max_by_key(|text| text_metrics::width(text, 100.0, true) as u64)
 }
 

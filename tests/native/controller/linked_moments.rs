@@ -147,7 +147,7 @@ fn a_link_to_a_scenario_or_a_manual_network_opens_its_moment_after_random_moves(
 fn a_link_into_a_story_opens_its_moment_after_random_moves() {
     let labs = ["progression", "bully", "raft", "breaker", "retry", "detectors"];
     let routes = labs.map(|id| [format!("/lab/{id}"), format!("/lab/{id}?stop=3")]);
-    assert_links_open_their_moments(routes.concat().into_iter().chain(["/lab/walked".into()]));
+    assert_links_open_their_moments(routes.concat());
 }
 
 #[test]

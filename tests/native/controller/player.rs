@@ -17,8 +17,6 @@ use faultline_play_core::share::embed::Embed;
 use faultline_play_core::share::link::{encode, pairs, unpack};
 use faultline_sim::{Condition, Time};
 
-use crate::released::walked_lab;
-
 /// Raft at 0.214 s: n4 has just been elected, and four replies are in flight.
 pub const RAFT_AFTER_ELECTION: &str = "/lab/raft?seed=1&at=20";
 
@@ -107,7 +105,7 @@ impl Player {
             Controller::open_comparison(&request, host.clone(), environment).unwrap()
         } else {
             let id = path.strip_prefix("/lab/").unwrap();
-            let lab = if id == walked_lab::LAB.id { &walked_lab::LAB } else { find(id).unwrap() };
+            let lab = find(id).unwrap();
             let request = LabRequest { saved_runs, ..LabRequest::read(lab, query) };
             Controller::open_lab(&request, host.clone(), Preferences::default(), environment)
         };

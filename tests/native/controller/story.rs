@@ -20,7 +20,7 @@ fn position(player: &Player) -> usize {
 /// Returns the story's written sentences, as the page shows them.
 fn captions(player: &Player) -> Vec<String> {
     let story = player.controller.story_with_bar().unwrap().story();
-    story.parts.iter().flat_map(Part::captions).map(|it| it.text.replace('*', "")).collect()
+    story.parts.iter().flat_map(|part| &part.captions).map(|it| it.text.replace('*', "")).collect()
 }
 
 /// Presses the orange button, and returns the milliseconds until the story waits again.
@@ -194,18 +194,14 @@ fn the_invitation_stays_until_something_is_selected() {
 
 #[test]
 fn without_its_bar_the_story_is_the_first_action_of_the_dock() {
-    for (route, headline) in [
-        ("/embed/lab/raft?stop=0", "say"),
-        ("/embed/lab/raft?ui=full", "say"),
-        ("/lab/walked?seed=2", "action"),
-    ] {
+    for route in ["/embed/lab/raft?stop=0", "/embed/lab/raft?ui=full"] {
         let mut player = Player::open(route, STILL);
         player.send(StoryMsg::Advance);
 
         let (actions, continues_story) = player.controller.offered_actions(0);
         assert_eq!(
             (player.headline(), actions[0].label.as_str(), continues_story),
-            (headline, "Next", true)
+            ("say", "Next", true)
         );
     }
 }
@@ -216,18 +212,6 @@ fn a_written_story_does_not_replace_a_chosen_or_fixed_run() {
         let (actions, continues_story) = Player::open(route, STILL).controller.offered_actions(0);
         assert!(!actions.is_empty() && !continues_story, "{route}");
     }
-}
-
-#[test]
-fn a_walked_story_plays_each_press_to_its_figure() {
-    let mut player = Player::open("/lab/walked", STILL);
-    for _ in 0..50 {
-        advance(&mut player);
-    }
-
-    let bar = player.controller.story_bar().unwrap();
-    let figures = [1, 2, 3].map(|part| bar.progress.figure(part).unwrap().value.number());
-    assert_eq!((bar.next, figures), (NextMove::End, [1, 2, 3].map(Some)));
 }
 
 #[test]

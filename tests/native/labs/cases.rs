@@ -51,13 +51,6 @@ fn every_run_of_a_built_in_case_has_an_assertion_and_records_no_picture() {
 }
 
 #[test]
-fn every_built_in_story_is_written() {
-    let is_walked = |lab: &&'static Lab| !Story::of(&Story::opening(lab, 1).unwrap()).is_written();
-    let walked: Vec<_> = ALL.iter().copied().filter(is_walked).map(|lab| lab.id).collect();
-    assert_eq!(walked, [""; 0]);
-}
-
-#[test]
 fn a_stop_needs_evidence_in_every_layout() {
     let problems = |lines: &str| {
         let text = format!("lab breaker\npress: Kill it\n1s crash s1\n4s say It *opens*.\n{lines}");

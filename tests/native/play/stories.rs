@@ -10,8 +10,6 @@ use faultline_play_core::explain::story::{Part, Story, StoryProgress};
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{Span, Time};
 
-use crate::released::walked_lab;
-
 fn begin(lab: &'static Lab) -> (StoryProgress, Session) {
     let session = Story::opening(lab, 1).unwrap();
     (StoryProgress::begin(Story::of(&session), &session).unwrap(), session)
@@ -40,7 +38,11 @@ fn every_story_has_an_opening_and_checks_its_figures() {
 fn the_stories_of_the_first_hour_are_written() {
     for lab in PATHS[0].labs() {
         let (progress, _) = begin(labs::find(lab.id).unwrap());
-        assert!(progress.story().parts.iter().flat_map(Part::captions).count() >= 8, "{}", lab.id);
+        assert!(
+            progress.story().parts.iter().flat_map(|part| &part.captions).count() >= 8,
+            "{}",
+            lab.id
+        );
     }
 }
 
@@ -51,7 +53,7 @@ fn a_written_stop_shows_the_run_of_its_script_whenever_the_story_begins() {
         session.play_for(Span::from_ms(3_333), u64::MAX);
 
         while let Some((time, digest)) = next(&mut progress, &mut session) {
-            let script = progress.part().and_then(Part::script).unwrap();
+            let script = progress.part().map(|part| part.script).unwrap();
             let mut scripted = Session::play_script(&progress.story().scripts[script]).unwrap();
             scripted.play_through(time);
 
@@ -63,7 +65,7 @@ fn a_written_stop_shows_the_run_of_its_script_whenever_the_story_begins() {
 
 #[test]
 fn the_stops_survive_any_exploring_and_a_reload() {
-    for lab in [&labs::bully::LAB, &walked_lab::LAB] {
+    for lab in [&labs::bully::LAB, &labs::raft::LAB] {
         let id = lab.id;
         let (mut progress, mut session) = begin(lab);
         let expected: Vec<_> = std::iter::from_fn(|| next(&mut progress, &mut session)).collect();

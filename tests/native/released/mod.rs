@@ -7,8 +7,6 @@ mod release_4bf1cb8;
 mod release_523e26e;
 mod saved_data;
 mod stored_work;
-mod stories;
-pub mod walked_lab;
 
 use faultline_play_core::{Limits, Script, run_script};
 

@@ -91,7 +91,7 @@ fn tutorial_story_has_its_evidence_and_fails_if_it_stops_too_early() {
     let vocabulary = Vocabulary::of(&Path::new(REPO_ROOT).join("src/labs/request"));
     let problems = |text: String| {
         let story = Story::parse(text.leak(), &request::LAB).unwrap();
-        assert_eq!(story.parts.iter().flat_map(Part::captions).count(), 3);
+        assert_eq!(story.parts.iter().flat_map(|part| &part.captions).count(), 3);
         written_story_problems(&request::LAB, story, &vocabulary)
     };
 

@@ -3,7 +3,6 @@
 use faultline_kit::Setup;
 use faultline_picture::{ClickAction, Layout, fit_drawing_to_area};
 
-use faultline_play_core::explain::story::Story;
 use faultline_play_core::{Limits, Outcome, Script, run_script};
 use faultline_sim::{Input, Time};
 use faultline_testkit::effort;
@@ -197,13 +196,6 @@ fn the_duel_is_solved_only_when_both_clients_are_served() {
     let duel = "lab paxos seed=1 gap_ms=250 backoff_ms=0; 10990ms set backoff_ms 500";
     let scene = play(&format!("{duel}; when {}: stop", goal_of_step(6))).scene();
     assert_eq!(scene.service.failing, 0);
-}
-
-#[test]
-fn keeping_the_choice_is_good_news_and_losing_the_quorum_is_not() {
-    let text = "press: Kill it\ndo: crash p1\npoint: must_propose\ntone: good";
-    let story = Story::parse(text, &LAB).unwrap();
-    assert!(story.is_good_news("must_propose") && !story.is_good_news("no_quorum"));
 }
 
 #[test]

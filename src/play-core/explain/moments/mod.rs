@@ -189,13 +189,6 @@ impl Moment {
             .with_key(SentenceKey::Stop(number))
     }
 
-    /// Returns the ordinary headline at the playhead as a moment.
-    pub(crate) fn headline(session: &Session) -> Moment {
-        let headline = CheckedHeadline::of(session.lab(), session.run(), &session.scene());
-        let key = SentenceKey::of_headline(&headline, session);
-        Moment::new(session.clock(), Source::Outcome, headline).with_key(key)
-    }
-
     /// Returns the single event before the playhead as a moment.
     pub fn last_event(session: &mut Session) -> Option<Moment> {
         let step = session.step_at(session.position().checked_sub(1)?)?;

@@ -2,29 +2,26 @@
 //!
 //! | module | job |
 //! |---|---|
-//! | `written` | reads and plays parts whose stops are the captions of a script |
-//! | `walked` | reads and plays parts whose stops are the moments of the generated walk |
+//! | `written` | reads and plays the parts, whose stops are the captions of a script |
 //! | `progress` | a learner's position among the stops |
 //! | `figure` | the number by which parts are compared |
 
 mod figure;
 mod progress;
-mod walked;
 mod written;
 
 use faultline_kit::{Lab, Setup};
 use faultline_rulebook::keyed::{self, Line};
-use faultline_sim::Span;
 use faultline_sim::language::translate;
 use faultline_sim::stage::SuggestedAction;
+use faultline_sim::{Input, Span};
 
 use crate::script::{Action, Line as ScriptLine, Trigger, change_setup};
 use crate::{Script, Session};
 
 pub use figure::{Figure, Measure};
 pub use progress::{NextMove, Stop, StoryAddress, StoryProgress};
-pub use walked::WalkedPart;
-pub use written::{Caption, WrittenPart};
+pub use written::Caption;
 
 /// A parsed `story.txt`.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -38,15 +35,14 @@ pub struct Story {
     pub mechanism: &'static str,
     /// The measure by which parts are compared.
     pub measure: Measure,
-    /// The runs of a written story.
+    /// The story's runs.
     pub scripts: Vec<Script>,
     /// One part for each press.
     pub parts: Vec<Part>,
 }
 
 /// One press of the main button, and what follows it.
-#[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Part {
     /// The button's text, in English.
     pub label: &'static str,
@@ -54,17 +50,12 @@ pub struct Part {
     pub result: Option<&'static str>,
     /// A condition on `{figure}` and `{previous}`, which the lab's tests check at the part's last stop.
     pub expectation: Option<&'static str>,
-    /// The actions and the stops.
-    pub plot: Plot,
-}
-
-/// The two ways to tell a part. All parts of a story use the same.
-#[derive(Clone, Debug, PartialEq)]
-pub enum Plot {
-    /// Lines of a script, with captions.
-    Written(WrittenPart),
-    /// Actions, followed by the generated walk.
-    Walked(WalkedPart),
+    /// The index of the part's run in [`Story::scripts`].
+    pub script: usize,
+    /// The stops, in order.
+    pub captions: Vec<Caption>,
+    /// Inputs of the same kinds as the part's actions, by which a host decides whether it permits the part.
+    inputs: Vec<Input>,
 }
 
 impl Story {
@@ -83,24 +74,23 @@ impl Story {
         }
 
         story.read_runs(runs, head.matches('\n').count(), lab)?;
-        story.parts.iter().try_for_each(Part::check)?;
-        Ok(story)
+        match story.parts.iter().find(|part| part.captions.is_empty()) {
+            Some(part) => Err(format!("“{}” needs a `say` line", part.label)),
+            None => Ok(story),
+        }
     }
 
     fn read_line(&mut self, key: &str, value: &'static str) -> Result<(), String> {
-        let count = self.parts.len();
-
-        match (key, self.parts.last_mut()) {
-            ("press", _) => self.parts.push(Part::new(value, Plot::Walked(WalkedPart::after(count)))),
-            (_, Some(part)) => part.read_line(key, value, count)?,
-            ("setup", None) => self.settings = value,
-            ("problem", None) => self.problem = value,
-            ("mechanism", None) => self.mechanism = value,
-            ("figure", None) => self.measure.title = value,
-            ("value", None) => self.measure.value = value,
-            ("of", None) => self.measure.total = Some(value),
-            ("unit", None) => self.measure.unit = Some(value),
-            (_, None) => return Err("expected `setup:`, `problem:`, `mechanism:`, `figure:`, `value:`, `of:`, `unit:` or a line such as `lab raft seed=42`".into()),
+        match key {
+            "press" => return Err("add a line such as `lab raft seed=42` above the first press".into()),
+            "setup" => self.settings = value,
+            "problem" => self.problem = value,
+            "mechanism" => self.mechanism = value,
+            "figure" => self.measure.title = value,
+            "value" => self.measure.value = value,
+            "of" => self.measure.total = Some(value),
+            "unit" => self.measure.unit = Some(value),
+            _ => return Err("expected `setup:`, `problem:`, `mechanism:`, `figure:`, `value:`, `of:`, `unit:` or a line such as `lab raft seed=42`".into()),
         }
         Ok(())
     }
@@ -135,14 +125,14 @@ impl Story {
         Ok(())
     }
 
-    /// Returns the run of a written stop, with its captions, up to that stop. For the opening, it is the first run.
+    /// Returns the run of a stop, with its captions, up to that stop. For the opening, it is the first run.
     pub fn script_to(&self, stop: usize) -> Option<Script> {
         let Some(index) = stop.checked_sub(1) else { return self.scripts.first().cloned() };
         let mut stops =
-            self.parts.iter().flat_map(|part| part.captions().iter().map(move |it| (part, it)));
+            self.parts.iter().flat_map(|part| part.captions.iter().map(move |it| (part, it)));
         let (part, caption) = stops.nth(index)?;
 
-        let mut script = self.scripts[part.script()?].clone();
+        let mut script = self.scripts[part.script].clone();
         script.lines.retain(|line| line.number <= caption.line);
         script.lines.push(ScriptLine {
             number: caption.line + 1,
@@ -151,72 +141,9 @@ impl Story {
         });
         Some(script)
     }
-
-    /// Returns whether the stops are captions, in runs of the story's own.
-    pub fn is_written(&self) -> bool {
-        !self.scripts.is_empty()
-    }
-
-    /// Returns whether the headline with this id is the point of a part with `tone: good`.
-    pub fn is_good_news(&self, headline: &str) -> bool {
-        let mut walked = self.parts.iter().filter_map(Part::walked);
-        walked.any(|part| part.is_good_news && part.point.contains(&headline))
-    }
 }
 
 impl Part {
-    fn new(label: &'static str, plot: Plot) -> Part {
-        Part { label, result: None, expectation: None, plot }
-    }
-
-    /// Reads a `key: value` line of the part with this number.
-    fn read_line(&mut self, key: &str, value: &'static str, number: usize) -> Result<(), String> {
-        match (key, &mut self.plot) {
-            ("result", _) => self.result = Some(value),
-            ("true", _) => self.expectation = Some(value),
-            (_, Plot::Walked(part)) => part.read_line(key, value, number)?,
-            (_, Plot::Written(_)) => {
-                return Err("expected `press:`, `result:`, `true:`, or a line of the script".into());
-            }
-        }
-        Ok(())
-    }
-
-    fn check(&self) -> Result<(), String> {
-        let missing = match &self.plot {
-            Plot::Written(part) if part.captions.is_empty() => "a `say` line",
-            Plot::Walked(part) if part.actions.is_empty() || part.point.is_empty() => {
-                "a `do:` line and a `point:` line"
-            }
-            _ => return Ok(()),
-        };
-        Err(format!("“{}” needs {missing}", self.label))
-    }
-
-    /// Returns the plot of a part that plays the generated walk.
-    pub fn walked(&self) -> Option<&WalkedPart> {
-        match &self.plot {
-            Plot::Walked(part) => Some(part),
-            Plot::Written(_) => None,
-        }
-    }
-
-    /// Returns the index of a written part's run in [`Story::scripts`].
-    pub fn script(&self) -> Option<usize> {
-        match &self.plot {
-            Plot::Written(part) => Some(part.script),
-            Plot::Walked(_) => None,
-        }
-    }
-
-    /// Returns the written stops.
-    pub fn captions(&self) -> &[Caption] {
-        match &self.plot {
-            Plot::Written(part) => &part.captions,
-            Plot::Walked(_) => &[],
-        }
-    }
-
     /// Returns the English label while its node is unknown: "Kill the leader" for "Kill {leader}, the leader".
     pub(crate) fn waiting_label(&self) -> Option<String> {
         Some(match self.label.split_once('{') {
@@ -236,18 +163,12 @@ impl Part {
         translate(label.as_deref().unwrap_or(self.label)).into()
     }
 
-    /// Returns whether the part needs a run other than the one in which the story began.
-    pub fn may_begin_run(&self) -> bool {
-        self.walked().is_none_or(|it| it.settings.is_some())
-    }
-
     /// Returns the button that begins the part.
     fn button(&self, session: &Session) -> SuggestedAction {
-        let (label, inputs) = match &self.plot {
-            Plot::Written(part) => (translate(self.label).into(), part.inputs.clone()),
-            Plot::Walked(part) => part.button(self, session),
-        };
-        SuggestedAction::new(session.lab().with_node_names(&label), inputs)
+        SuggestedAction::new(
+            session.lab().with_node_names(translate(self.label)),
+            self.inputs.clone(),
+        )
     }
 }
 

@@ -5,8 +5,8 @@ use faultline_sim::Time;
 use faultline_sim::stage::SuggestedAction;
 
 use super::written::Rehearsal;
-use super::{Caption, Figure, Part, Plot, Story};
-use crate::explain::moments::{Moment, Moments};
+use super::{Caption, Figure, Part, Story};
+use crate::explain::moments::Moment;
 use crate::script::change_setup;
 use crate::{Recorded, Session};
 
@@ -30,7 +30,7 @@ pub struct Stop {
     pub part: usize,
     /// The simulated time.
     pub time: Time,
-    /// The written sentence. Without one, the stop tells the generated walk.
+    /// The sentence, which every stop but the opening has.
     pub caption: Option<Caption>,
     /// The time from which the run plays to the stop.
     pub(super) start: Time,
@@ -61,9 +61,9 @@ pub enum NextMove {
 /// A position in a story, as a URL stores it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StoryAddress {
-    /// The number of a written stop: `stop=5`.
+    /// The number of a stop: `stop=5`.
     Stop(usize),
-    /// The number of presses, and the time of the first, which determines a walked story: `presses=2@1500000`.
+    /// The number of presses, and the time of the first, in links up to 0.5.0: `presses=2@1500000`.
     Presses(usize, Time),
 }
 
@@ -111,16 +111,12 @@ impl StoryProgress {
 
     /// Returns the position for a URL.
     pub fn address(&self) -> StoryAddress {
-        if self.story.is_written() {
-            StoryAddress::Stop(self.current)
-        } else {
-            StoryAddress::Presses(self.stop().part, self.stops[0].time)
-        }
+        StoryAddress::Stop(self.current)
     }
 
     /// Plays the story again as far as an address says. `shown` is the run of the same URL.
     ///
-    /// An address from before the story was written names none of its stops, so the story begins at its opening.
+    /// An address with presses names none of its stops, so the story begins at its opening.
     pub fn resume(address: StoryAddress, shown: &Session) -> Option<StoryProgress> {
         let seed = if let StoryAddress::Stop(1..) = address { 1 } else { shown.setup().seed };
         let mut session = Story::opening(shown.lab(), seed).ok()?;
@@ -130,19 +126,13 @@ impl StoryProgress {
         }
 
         let mut progress = StoryProgress::begin(story, &session)?;
-        let is_ahead = |it: &StoryProgress| match address {
-            StoryAddress::Stop(number) => it.stops.len() <= number,
-            StoryAddress::Presses(count, _) => !it.story.is_written() && it.parts_begun() < count,
-        };
-        while is_ahead(&progress) && progress.parts_begun() < progress.story.parts.len() {
-            progress.find_next_stops(&mut session).ok()?;
+        let number = if let StoryAddress::Stop(number) = address { number } else { 0 };
+        while progress.stops.len() <= number && progress.parts_begun() < progress.story.parts.len()
+        {
+            progress.find_next_stops().ok()?;
         }
 
-        let last = progress.stops.len() - 1;
-        progress.current = match address {
-            StoryAddress::Stop(number) => number.min(last),
-            StoryAddress::Presses(..) => progress.stop_ahead_in(shown).unwrap_or(last),
-        };
+        progress.current = number.min(progress.stops.len() - 1);
         progress.reached = progress.current.saturating_sub(progress.is_shown(shown).into());
         progress.follow(shown);
         Some(progress)
@@ -200,17 +190,12 @@ impl StoryProgress {
     /// Returns whether the story has moved on to a later run than those whose figures it compares.
     pub fn is_past_figures(&self) -> bool {
         let compared = self.story.parts.iter().rfind(|it| it.result.is_some());
-        self.part().and_then(Part::script) > compared.and_then(Part::script)
+        self.part().map(|it| it.script) > compared.map(|it| it.script)
     }
 
     /// Returns the sentence of the current stop, at which the session must be. The opening has none.
-    pub fn moment(&self, session: &Session, moments: &mut Moments) -> Option<Moment> {
-        match &self.stop().caption {
-            Some(caption) => Some(Moment::written(session, self.current, caption)),
-            None if self.current == 0 => None,
-            None if self.is_at_end_of_part() => Some(Moment::headline(session)),
-            None => moments.up_to(session, self.stop().time).last().cloned(),
-        }
+    pub fn moment(&self, session: &Session) -> Option<Moment> {
+        Some(Moment::written(session, self.current, self.stop().caption.as_ref()?))
     }
 
     /// Updates the position after the session has moved or changed its run.
@@ -264,7 +249,7 @@ impl StoryProgress {
             self.stops[0].time = session.clock();
         }
         if self.current + 1 == self.stops.len() {
-            self.find_next_stops(session)?;
+            self.find_next_stops()?;
         }
 
         let next = &self.stops[self.current + 1];
@@ -289,24 +274,13 @@ impl StoryProgress {
         self.stops.last().map_or(0, |it| it.part)
     }
 
-    /// Adds the stops of the next part. A walked part is played in `session`.
-    fn find_next_stops(&mut self, session: &mut Session) -> Result<(), String> {
+    /// Adds the stops of the next part.
+    fn find_next_stops(&mut self) -> Result<(), String> {
         let number = self.parts_begun() + 1;
+        let previous = &self.stops[self.stops.len() - 1];
         let part = &self.story.parts[number - 1];
-        let end_of = |part| &self.stops[self.stops_of(part).end - 1];
 
-        let stops = match &part.plot {
-            Plot::Written(written) => {
-                let previous = &self.stops[self.stops.len() - 1];
-                written.stops(number, &self.story, previous, &mut self.rehearsal)?
-            }
-            Plot::Walked(walked) => {
-                let from = end_of(walked.from);
-                session.show_run(&from.setup, &from.inputs, from.time)?;
-                walked.perform(part.label, session, &self.stops[0].setup)?;
-                walked.stops(number, &self.story.measure, session)
-            }
-        };
+        let stops = part.stops(number, &self.story, previous, &mut self.rehearsal)?;
         self.stops.extend(stops);
         Ok(())
     }

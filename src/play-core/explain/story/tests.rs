@@ -1,8 +1,7 @@
-use faultline_sim::Span;
 use proptest::prelude::{ProptestConfig, proptest};
 use proptest::test_runner::RngSeed;
 
-use super::{Part, Story};
+use super::Story;
 use crate::testing::RING;
 
 fn parse(text: &'static str) -> Result<Story, String> {
@@ -17,12 +16,12 @@ fn a_caption_has_the_spotlight_and_the_evidence_below_it() {
     let story = parse(text).unwrap();
     let [first, second] = &story.parts[..] else { panic!("{story:?}") };
 
-    let caption = &first.captions()[0];
+    let caption = &first.captions[0];
     assert_eq!((first.label, first.result), ("A: b", Some("R")));
     assert_eq!((caption.line, caption.text.as_str()), (5, "Down: *n1*."));
     assert_eq!(caption.spotlight, ["n1", "queue"]);
     assert_eq!(caption.evidence, ["shows \"a: b\"", "never box"]);
-    assert_eq!((second.captions()[0].line, story.scripts[1].setup.seed), (13, 2));
+    assert_eq!((second.captions[0].line, story.scripts[1].setup.seed), (13, 2));
 }
 
 #[test]
@@ -35,29 +34,11 @@ fn a_mistake_in_a_written_story_is_located() {
         ("lab ring\npress: A\n1s say {nobody} leads.", "line 3: `{nobody}` is not a role"),
         ("lab ring\npress: A\n1s crash n1", "“A” needs a `say` line"),
         ("lab ring\nlab ring\npress: A\n1s say B.", "line 1: add a `press:`"),
-        ("press: A\nlab ring\n", "line 2: move the `lab` line"),
+        ("press: A\nlab ring\n", "line 1: add a line such as `lab raft"),
     ];
     for (text, expected) in cases {
         let error = parse(text).unwrap_err();
         assert!(error.starts_with(expected), "{text}: {error}");
-    }
-}
-
-#[test]
-fn a_walked_part_has_a_label_actions_and_alternative_points() {
-    let text = "# Why.\r\npress: A: b\ndo: crash n1\ndo: heal all\nafter: 1.5 s\npoint: x | y\n";
-    let story = parse(text).unwrap();
-    let part = story.parts[0].walked().unwrap();
-
-    assert_eq!((story.parts[0].label, part.after), ("A: b", Span::from_ms(1_500)));
-    assert_eq!(part.actions, ["crash n1", "heal all"]);
-    assert_eq!(part.point, ["x", "y"]);
-}
-
-#[test]
-fn an_incomplete_walked_part_is_rejected() {
-    for text in ["do: crash n1", "press: A\ndo: crash n1", "press: A\npoint: x", "press A"] {
-        assert!(parse(text).is_err(), "{text}");
     }
 }
 
@@ -69,16 +50,10 @@ proptest! {
     ]
 
     #[test]
-    fn an_accepted_press_continues_an_earlier_one(text in "(press: A\ndo: x\npoint: y\n((from|after): [0-3é]s?\n)?){1,4}") {
-        let parts = parse(text.leak()).unwrap_or_default().parts;
-        assert!(parts.iter().filter_map(Part::walked).enumerate().all(|(index, part)| part.from <= index));
-    }
-
-    #[test]
     fn an_accepted_story_loses_no_caption_and_no_evidence(text in "lab ring\n(press: A\n1s say é\n((lab ring|press: B|1s say C|shows box|spotlight n1|result: R|é:)?\r?\n){0,3}){1,2}") {
         let text = &*text.leak();
         if let Ok(story) = parse(text) {
-            let captions: Vec<_> = story.parts.iter().flat_map(Part::captions).collect();
+            let captions: Vec<_> = story.parts.iter().flat_map(|part| &part.captions).collect();
             assert_eq!(captions.len(), text.matches(" say ").count());
             assert_eq!(captions.iter().flat_map(|it| &it.evidence).count(), text.matches("shows").count());
             assert!(captions.iter().all(|it| text.lines().nth(it.line - 1).unwrap().ends_with(&it.text)));

@@ -11,27 +11,15 @@
 //! ```
 
 use faultline_kit::Lab;
-use faultline_sim::{Input, Span, Time};
+use faultline_sim::{Span, Time};
 
-use super::{Part, Plot, Stop, Story};
+use super::{Part, Stop, Story};
 use crate::explain::placeholders::check_placeholders;
 use crate::script::{Action, Line, any_input, read_with};
 use crate::{Recorded, Session};
 
 /// How long before its first stop a new run begins, if no action comes earlier.
 const LEAD: Span = Span::from_ms(500);
-
-/// The lines of a script from one press to the next.
-#[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
-pub struct WrittenPart {
-    /// The index of the part's run in [`Story::scripts`].
-    pub script: usize,
-    /// The stops, in order.
-    pub captions: Vec<Caption>,
-    /// Inputs of the same kinds as the part's actions, by which a host decides whether it permits the part.
-    pub(super) inputs: Vec<Input>,
-}
 
 /// A `say` line, with the lines below it.
 #[derive(Clone, Debug, PartialEq)]
@@ -91,10 +79,6 @@ impl Story {
         lab: &'static Lab,
     ) -> Result<(), String> {
         let lines: Vec<_> = (lines_before + 1..).zip(text.lines()).collect();
-        if let (Some(_), Some((number, _))) = (self.parts.first(), lines.first()) {
-            return Err(format!("line {number}: move the `lab` line above the first press"));
-        }
-
         lines.chunk_by(|_, (_, next)| !begins_run(next)).try_for_each(|it| self.read_run(it, lab))
     }
 
@@ -140,19 +124,15 @@ fn read_statement(
     const NO_PRESS: &str = "add a `press:` line above this one";
     const NO_CAPTION: &str = "move this line below the `say` line that it belongs to";
 
-    let count = parts.len();
-    let part = match parts.last_mut() {
-        Some(Part { plot: Plot::Written(part), .. }) => Ok(part),
-        _ => Err(NO_PRESS),
-    };
-
+    let part = parts.last_mut().ok_or(NO_PRESS);
     match (statement, line) {
         (Statement::Key("press", label), _) => {
-            let plot = Plot::Written(WrittenPart { script, ..WrittenPart::default() });
-            parts.push(Part::new(label, plot));
+            parts.push(Part { label, script, ..Part::default() })
         }
-        (Statement::Key(key, value), _) => {
-            parts.last_mut().ok_or(NO_PRESS)?.read_line(key, value, count)?
+        (Statement::Key("result", label), _) => part?.result = Some(label),
+        (Statement::Key("true", condition), _) => part?.expectation = Some(condition),
+        (Statement::Key(..), _) => {
+            return Err("expected `press:`, `result:`, `true:`, or a line of the script".into());
         }
         (Statement::Spotlight(targets), _) => {
             let caption = part?.captions.last_mut().ok_or(NO_CAPTION)?;
@@ -187,7 +167,7 @@ pub(super) struct Rehearsal {
     session: Session,
 }
 
-impl WrittenPart {
+impl Part {
     /// Returns the stops of the part with this number. `rehearsal` is what the previous part has left.
     pub(super) fn stops(
         &self,
@@ -226,7 +206,7 @@ impl WrittenPart {
             before = Some(time);
         }
 
-        if let (Some(last), Some(_)) = (stops.last_mut(), story.parts[number - 1].result) {
+        if let (Some(last), Some(_)) = (stops.last_mut(), self.result) {
             let run = session.run_at_time(last.time);
             last.figure = story.measure.read(run.as_ref(), &run.scene()).ok();
         }
