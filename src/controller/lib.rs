@@ -1,4 +1,4 @@
-//! The behaviour of the player, without a browser. Only the page uses this crate, and its names are not released.
+//! The behaviour of the player, without a browser.
 //!
 //! ```text
 //! Message, Environment ─▶ Controller::update ─▶ Effects

@@ -73,8 +73,6 @@ pub struct Seat {
     pub outside: bool,
     /// The area of the node's caption.
     pub card: Card,
-    /// Always `None`, because nodes no longer have a button. The field remains for compatibility.
-    pub button: Option<Point>,
 }
 
 /// A drawn link between two nodes.

@@ -203,7 +203,7 @@ impl<'a> Layout<'a> {
             touches: canvas.click_targets,
             links: canvas.links,
             room,
-            grain: PictureScale { dot: style.scaled(SLOT_SIZE), flat: room.0 / room.1, folds: 1 },
+            grain: PictureScale { dot: style.scaled(SLOT_SIZE), flat: room.0 / room.1 },
             needed_height: size.1,
             zoom: 1.0,
             is_upright: style.is_upright,

@@ -313,6 +313,4 @@ pub struct PictureScale {
     pub dot: f64,
     /// The ratio of the available width to the available height.
     pub flat: f64,
-    /// Always 1, because tables are no longer folded. The field remains for compatibility.
-    pub folds: usize,
 }

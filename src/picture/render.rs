@@ -97,7 +97,7 @@ pub(crate) fn render(lab: &Lab, scene: &Scene, room: (f64, f64), is_playing: boo
         touches: canvas.click_targets,
         links: canvas.links,
         room,
-        grain: PictureScale { dot: SLOT_SIZE * scale, flat: room.0 / room.1, folds: 1 },
+        grain: PictureScale { dot: SLOT_SIZE * scale, flat: room.0 / room.1 },
         needed_height: views.height_range(room.0).0,
         zoom: 1.0,
         is_upright: layout == Layout::Upright,

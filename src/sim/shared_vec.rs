@@ -4,7 +4,7 @@
 //! therefore stored in reference-counted chunks. Clones share the chunks, and appending copies only the last chunk.
 
 use std::ops::{Index, Range};
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// Number of items per chunk. All chunks except the last are full.
 const CHUNK_LEN: usize = 128;
@@ -12,8 +12,7 @@ const CHUNK_LEN: usize = 128;
 /// A vector that is cheap to clone, because clones share their chunks.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SharedVec<T> {
-    /// Not `Rc`: released types that contain this vector are `Send` and `Sync`.
-    chunks: Vec<Arc<Vec<T>>>,
+    chunks: Vec<Rc<Vec<T>>>,
     len: usize,
 }
 
@@ -66,8 +65,8 @@ impl<T: Clone> SharedVec<T> {
     /// Appends an item.
     pub fn push(&mut self, item: T) {
         match self.chunks.last_mut() {
-            Some(last) if last.len() < CHUNK_LEN => Arc::make_mut(last).push(item),
-            Some(_) | None => self.chunks.push(Arc::new(vec![item])),
+            Some(last) if last.len() < CHUNK_LEN => Rc::make_mut(last).push(item),
+            Some(_) | None => self.chunks.push(Rc::new(vec![item])),
         }
         self.len += 1;
     }
@@ -98,7 +97,7 @@ impl<T: Clone> SharedVec<T> {
         if let Some(last) = self.chunks.last_mut()
             && !len.is_multiple_of(CHUNK_LEN)
         {
-            Arc::make_mut(last).truncate(len % CHUNK_LEN);
+            Rc::make_mut(last).truncate(len % CHUNK_LEN);
         }
     }
 }
@@ -177,7 +176,7 @@ mod tests {
         (0..3 * CHUNK_LEN as u64 + 1).for_each(|item| list.push(item));
         let mut copy = list.clone();
         copy.push(0);
-        let shared = |at: usize| Arc::ptr_eq(&list.chunks[at], &copy.chunks[at]);
+        let shared = |at: usize| Rc::ptr_eq(&list.chunks[at], &copy.chunks[at]);
         assert!(shared(0) && shared(1) && shared(2) && !shared(3));
         assert_eq!(list.len() + 1, copy.len());
     }

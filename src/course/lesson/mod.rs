@@ -173,7 +173,7 @@ impl Card {
 
 /// The interaction that a card requires from the learner.
 #[derive(Clone, Debug, PartialEq)]
-#[allow(clippy::large_enum_variant, reason = "boxing a variant would change the released API")]
+#[allow(clippy::large_enum_variant, reason = "a lesson has few cards")]
 pub enum Prompt {
     /// None: the card only has text.
     Read,

@@ -165,7 +165,7 @@ impl<'a> Facts<'a> {
                 let outcome = Outcome::ALL.into_iter().find(|outcome| outcome.word() == text)?;
                 self.scene.requests.totals()[outcome].into()
             }
-            // Released files name a fault by its script line.
+            // Any other argument is the script line of a fault.
             _ => return self.of_faults(name, |it| it.what == text),
         })
     }

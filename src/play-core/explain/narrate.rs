@@ -331,10 +331,6 @@ fn describe_stage_change(change: &StageChange) -> String {
     tr!("{stage}: {note}.", stage = capitalized_unless_name(translate(stage.word())))
 }
 
-// The released names.
-#[doc(hidden)]
-pub use {capitalized_unless_name as capitalized, faultline_kit::words::capitalized as capital};
-
 /// Capitalizes the first letter, unless the text begins with a symbol, or the name of a node, a message or a parameter.
 pub fn capitalized_unless_name(text: &str) -> String {
     let is_name = |word: &str| word.contains(|c: char| c.is_ascii_digit() || c == '_');

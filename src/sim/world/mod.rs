@@ -427,36 +427,6 @@ impl<P: Protocol> World<P> {
         self.core.cannot_answer(&self.nodes, node, to)
     }
 
-    /// Updates the fault stages from the lab's assessment of the state after the last step.
-    pub fn assess(
-        &mut self,
-        error: Option<Cow<'static, str>>,
-        service: impl FnOnce(&World<P>) -> Service,
-        settle: Span,
-    ) {
-        let service = service(self);
-        self.judge(error, None, service, settle);
-    }
-
-    /// Like [`assess`](World::assess), with a description of the invariant that this step violated, if any.
-    pub fn judge(
-        &mut self,
-        error: Option<Cow<'static, str>>,
-        violated: Option<String>,
-        service: Service,
-        settle: Span,
-    ) {
-        let mut requests = RequestLog::new(Audience::Dependents);
-        requests.sample(service, Outcome::Unanswered);
-        self.assess_last_step(Findings {
-            error: error.map(crate::Phrase::verbatim),
-            violated,
-            requests: &requests,
-            is_repairing: false,
-            settle,
-        });
-    }
-
     /// Tells the log which faults obstructed a request in the last step, and learns from it whether that step sent a
     /// request. Call this after [`Spec::record`](crate::Spec::record) and before [`World::assess_last_step`].
     pub fn trace_requests(&mut self, log: &mut RequestLog) {

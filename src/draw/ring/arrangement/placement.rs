@@ -61,7 +61,7 @@ impl Ring {
         let outside = self.structure.clients.contains(&id);
         let card =
             boxes::caption_area(self.detail, side, at, self.radius_of(id), self.unit, outside);
-        self.seats.push(Seat { id, at, outside, card, button: None });
+        self.seats.push(Seat { id, at, outside, card });
     }
 
     /// Returns the caption area of a member or a client, relative to the node's centre.
