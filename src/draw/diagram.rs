@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use faultline_play_core::explain::headline::has_requests;
 use faultline_sim::faults::FaultRecord;
 use faultline_sim::language::translate;
 use faultline_sim::trace::{Cause, Held, Loss, Step};
@@ -425,7 +424,7 @@ fn failure_intervals(from: Time, to: Time, scene: &Scene) -> Vec<Stretch> {
     let stretch = |(index, &(start, end)): (usize, &(Time, Time))| {
         let lasts = scene.service.failed && index == last;
         let end = if lasts { scene.time } else { end };
-        let text = if has_requests(&scene.service) {
+        let text = if scene.service.has_requests() {
             // Translators: {users} is a plural noun, such as "requests".
             tr!("{users} fail", users = translate(scene.service.users))
         } else {

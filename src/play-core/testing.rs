@@ -281,7 +281,7 @@ impl Spec<Node> for RingSpec {
     fn service(&self, world: &World<Node>) -> Service {
         let total = world.nodes().count() as u32;
         let failing = total - world.living().count() as u32;
-        Service { users: "nodes", failing, total, failed: failing * 2 > total }
+        Service { users: "nodes", failing, total, failed: failing * 2 > total, unmet_need: None }
     }
 
     fn settle(&self, _: &World<Node>) -> Span {

@@ -74,7 +74,7 @@ pub trait Spec<P: Protocol>: Clone + 'static {
     /// Returns the current state of the service for [nodes that depend on it](Audience::Dependents) without sending
     /// requests. A lab whose clients send requests implements [`record`](Spec::record) instead.
     fn service(&self, _world: &World<P>) -> Service {
-        Service { users: "clients", failing: 0, total: 0, failed: false }
+        Service { users: "clients", failing: 0, total: 0, failed: false, unmet_need: None }
     }
 
     /// Returns the candidates for the headline. Of two with the same priority, the later one is shown.
@@ -284,9 +284,19 @@ pub struct Service {
     pub total: u32,
     /// Whether this state counts as a *failure*. This is always false if `failing` is zero.
     pub failed: bool,
+    /// What a failure is, if the users are parts of the system that send no requests: `servers lack a working leader`.
+    /// Such users are not counted in sentences, and are never said to be served. Mark the clause with
+    /// [`msg!`](crate::msg).
+    #[serde(skip)]
+    pub unmet_need: Option<&'static str>,
 }
 
 impl Service {
+    /// Returns whether the users send requests, and so can be served and counted.
+    pub fn has_requests(&self) -> bool {
+        self.unmet_need.is_none()
+    }
+
     /// Formats how many users are served: `1 of 2 served`.
     pub fn served(&self) -> String {
         match self.total {

@@ -7,8 +7,8 @@ use std::ops::Range;
 use crate::Definition;
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Belief, Broken, Condition, NodeId, Phrase, Protocol, Service, Span, Time, World, phrase, tr,
-    trn,
+    Belief, Broken, Condition, NodeId, Phrase, Protocol, Service, Span, Time, World, msg, phrase,
+    tr, trn,
 };
 
 use super::beat::Beat;
@@ -263,7 +263,13 @@ impl Pairs {
             |id: &&NodeId| up(**id) && suspecting[usize::from(id.number())] * 2 <= watchers;
         let total = watched.len() as u32;
         let failing = total - watched.iter().filter(serves).count() as u32;
-        Service { users: "users of the nodes", failing, total, failed: failing > 0 }
+        Service {
+            users: msg!("users of the nodes"),
+            failing,
+            total,
+            failed: failing > 0,
+            unmet_need: Some(msg!("not every node is both running and trusted")),
+        }
     }
 
     /// Sets the timeout bound. Waits that are already in progress may still use the previous bound.

@@ -338,7 +338,7 @@ impl JobMonitor {
 
         let waiting = world.roster().all('w').iter().filter(|id| waits(**id)).count() as u64;
         let failing = waiting.max(self.wrong_results(world)).min(u64::from(total)) as u32;
-        Some(Service { users: "users", failing, total, failed: failing > 0 })
+        Some(Service { users: "users", failing, total, failed: failing > 0, unmet_need: None })
     }
 
     /// Returns whether a job goal holds, or `None` if there is no such goal.

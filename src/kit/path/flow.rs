@@ -284,6 +284,7 @@ impl Flow {
             failing: bad as u32,
             total: (good + bad) as u32,
             failed,
+            unmet_need: None,
         }
     }
 

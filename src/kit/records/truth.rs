@@ -91,6 +91,6 @@ impl Truth {
         let unserved =
             self.records.iter().filter(|record| !record.last_read_correct).count() as u32;
         let failing = if silent { total } else { unserved };
-        Service { users: "records", failing, total, failed: failing > 0 }
+        Service { users: "records", failing, total, failed: failing > 0, unmet_need: None }
     }
 }

@@ -7,7 +7,6 @@ use faultline_sim::faults::{FaultStage, NOT_SERVED};
 use faultline_sim::{FaultId, Scene, StepIndex, Time, tr};
 
 use crate::explain::faults::Fault;
-use crate::explain::headline::has_requests;
 use crate::explain::labels::{keyword_in_words, note_with_names};
 use crate::explain::moments::harm_sentence;
 use crate::explain::words::{format_clock, format_span, violated_invariant};
@@ -148,7 +147,7 @@ impl<'a> Chain<'a> {
 
         let text = if ending.stage == FaultStage::Masked {
             tr!("No failure followed.")
-        } else if has_requests(&self.scene.service) {
+        } else if self.scene.service.has_requests() {
             tr!("The harmed users were served again.")
         } else {
             tr!("The system worked again.")

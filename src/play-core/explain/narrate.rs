@@ -19,7 +19,7 @@ use faultline_sim::{
 };
 
 use crate::explain::actions::setting_clause;
-use crate::explain::headline::without_service_count;
+use crate::explain::headline::note_without_requests;
 use crate::explain::labels::keyword_label;
 use crate::explain::words::{describe_field, field_name, kind_name, timer_name};
 
@@ -323,10 +323,13 @@ fn most_important_stage_change(changes: &[StageChange]) -> Option<&StageChange> 
 }
 
 fn describe_stage_change(change: &StageChange) -> String {
-    let StageChange { fault, stage, note, .. } = change;
+    let StageChange { fault, stage, note, service, .. } = change;
     let note = match (fault, note.as_str()) {
         (Some(fault), "") => fault.to_string(),
-        _ => without_service_count(*stage, translate(note)),
+        _ => service
+            .as_deref()
+            .and_then(note_without_requests)
+            .unwrap_or_else(|| translate(note).into()),
     };
     tr!("{stage}: {note}.", stage = capitalized_unless_name(translate(stage.word())))
 }

@@ -10,7 +10,7 @@ use crate::{Phrase, msg, tr};
 
 use super::blame::Signs;
 use super::evidence::{Harm, Weight};
-use super::{FAILURES_MAX, FaultRecord, FaultStage, Ledger, NOT_SERVED, RunPoint};
+use super::{FAILURES_MAX, FaultRecord, FaultStage, Ledger, NOT_SERVED, RunPoint, ServiceNote};
 
 /// Upper bound on how long the system must stay free of errors and failures before a recovery is confirmed.
 pub const HOLD_MAX: Span = Span::from_secs(5);
@@ -306,7 +306,9 @@ impl Ledger {
 
         for index in blamed {
             if self.is_failing && !self.has_failed(index) {
-                self.enter_stage(index, FaultStage::Failure, at, &|| describe_failure(requests));
+                let after = requests.harm_at_current_time().map(|(_, outcome)| outcome);
+                let note = ServiceNote::Failed { service: requests.service(), after };
+                self.enter_service_stage(index, FaultStage::Failure, at, note);
             }
         }
     }
@@ -371,8 +373,8 @@ impl Ledger {
         self.design_flaw = Some((self.faults[index].id, at.time));
         if !self.faults[index].harms() {
             self.enter_stage(index, FaultStage::Error, at, &|| flaw.into());
-            let note = || tr!("{service}, after a wrong answer", service = requests.service());
-            self.enter_stage(index, FaultStage::Failure, at, &note);
+            let note = ServiceNote::Flawed(requests.service());
+            self.enter_service_stage(index, FaultStage::Failure, at, note);
         }
     }
 
@@ -452,17 +454,13 @@ impl Ledger {
             .clone()
             .map(|it| if it.failed { requests.service_without_flaw() } else { it });
 
-        let mut note = service.as_ref().map(ToString::to_string).unwrap_or_default();
-        if let Some(error) = self.error() {
-            note = tr!("{note}; still wrong: {error}", error = translate(error));
-        }
-        if let Some(damage) = requests.damage() {
-            note = tr!("{note}; lasting damage: {damage}");
-        }
+        let error = self.error().map(String::from);
+        let damage = requests.damage().map(String::from);
+        let note = ServiceNote::Recovered { service, error, damage };
 
         let time = self.healthy_since(&self.faults[index]).unwrap_or(at.time);
         let at = RunPoint { time, node: if time == at.time { at.node } else { None }, ..at };
-        self.enter_stage(index, FaultStage::Recovered, at, &|| note.clone());
+        self.enter_service_stage(index, FaultStage::Recovered, at, note);
     }
 
     /// Describes a masked fault during which users may have been harmed. Returns `None` if they were not.
@@ -512,16 +510,5 @@ impl Ledger {
         self.pending_faults.take();
         self.open_fault_count =
             self.non_dormant_indices.iter().filter(|index| faults[**index].is_open()).count();
-    }
-}
-
-/// Describes a failure: how many clients are served, and what has just happened to the others.
-fn describe_failure(requests: &RequestLog) -> String {
-    let service = requests.service();
-    match requests.harm_at_current_time().map(|(_, outcome)| outcome) {
-        Some(Outcome::Wrong) => tr!("{service}, after a wrong result"),
-        Some(Outcome::Refused) => tr!("{service}, after an error message"),
-        Some(Outcome::Late | Outcome::Unanswered) => tr!("{service}, after a missed deadline"),
-        Some(Outcome::Correct | Outcome::Degraded) | None => service.to_string(),
     }
 }

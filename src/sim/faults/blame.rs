@@ -6,7 +6,9 @@ use crate::time::{Span, Time};
 use crate::tr;
 
 use super::evidence::{FaultKind, Harm, SIGNIFICANT_DELAY, Weight};
-use super::{FaultRecord, FaultStage, HOLD_MAX, Ledger, RUN_START, RunPoint, SETUP, StageChange};
+use super::{
+    FaultRecord, FaultStage, HOLD_MAX, Ledger, RUN_START, RunPoint, SETUP, ServiceNote, StageChange,
+};
 
 /// For this long after a fault ends, a new error or failure is blamed on that fault rather than on the initial setup,
 /// which has worked so far.
@@ -59,17 +61,18 @@ impl Ledger {
                 self.record_mut(index).revoke_recovery(recovered);
 
                 // The log has already shown the recovery, so report the relapse too.
-                let (stage, note) = match &self.service {
+                let (stage, note, service) = match &self.service {
                     Some(service) if self.is_failing && self.has_failed(index) => {
-                        (FaultStage::Failure, service.to_string())
+                        let note = ServiceNote::Failed { service: service.clone(), after: None };
+                        (FaultStage::Failure, note.to_string(), Some(Box::new(note)))
                     }
                     Some(_) | None => {
-                        (FaultStage::Error, self.error().unwrap_or_default().to_string())
+                        (FaultStage::Error, self.error().unwrap_or_default().to_string(), None)
                     }
                 };
 
                 let fault = Some(self.faults[index].id);
-                self.step_changes.push(StageChange { fault, stage, by: at.node, note });
+                self.step_changes.push(StageChange { fault, stage, by: at.node, note, service });
 
                 // The fault is waiting for its recovery again.
                 self.open_fault_count = self.open_fault_count.max(1);

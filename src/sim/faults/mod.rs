@@ -60,6 +60,7 @@ mod evidence;
 pub mod incident;
 mod inputs;
 mod interventions;
+mod note;
 mod pending;
 mod record;
 mod stage;
@@ -67,6 +68,7 @@ mod stage;
 pub use assess::{Findings, HOLD_MAX};
 pub(crate) use evidence::{FOREVER, FaultKind, SIGNIFICANT_DELAY};
 pub(crate) use inputs::FaultInputs;
+pub use note::ServiceNote;
 pub use record::{FaultRecord, HistoryEntry};
 pub use stage::{FaultStage, StageChange};
 
@@ -505,7 +507,7 @@ impl Ledger {
 
         self.open_fault_count = self.open_fault_count.max(1);
         let fault = Some(self.faults[index].id);
-        self.step_changes.push(StageChange { fault, stage, by, note: note.clone() });
+        self.step_changes.push(StageChange { fault, stage, by, note: note.clone(), service: None });
         self.untracked_stages.push((stage, note.clone()));
 
         let fault = self.record_mut(index);
@@ -513,5 +515,17 @@ impl Ledger {
             fault.evict_history_entry();
         }
         fault.history.push(HistoryEntry { stage, time, step, by, note });
+    }
+
+    /// Enters a stage whose note is about the service.
+    fn enter_service_stage(
+        &mut self,
+        index: usize,
+        stage: FaultStage,
+        at: RunPoint,
+        note: ServiceNote,
+    ) {
+        self.enter_stage(index, stage, at, &|| note.to_string());
+        self.step_changes.last_mut().expect("a stage was entered").service = Some(Box::new(note));
     }
 }

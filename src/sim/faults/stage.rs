@@ -5,6 +5,8 @@ use serde::Serialize;
 use crate::id::{FaultId, NodeId};
 use crate::{msg, tr};
 
+use super::ServiceNote;
+
 /// A stage in the life cycle of a fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[serde(rename_all = "kebab-case")]
@@ -90,4 +92,7 @@ pub struct StageChange {
     pub by: Option<NodeId>,
     /// A short description of what happened. May be empty.
     pub note: String,
+    /// The facts behind `note`, if it is about the service.
+    #[serde(skip)]
+    pub service: Option<Box<ServiceNote>>,
 }

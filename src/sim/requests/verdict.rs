@@ -202,7 +202,12 @@ impl RequestLog {
 
         let failing =
             failing.max(self.unrepaired_clients).max(self.damage_window_end().is_some().into());
-        Service { users, failing, total: total.max(failing), failed: failing > 0 }
+        let unmet_need = self
+            .dependents_service
+            .as_ref()
+            .filter(|it| it.users == users)
+            .and_then(|it| it.unmet_need);
+        Service { users, failing, total: total.max(failing), failed: failing > 0, unmet_need }
     }
 
     /// Returns the time at which the latest damage stops counting as a current failure. Returns `None` if that time has

@@ -175,7 +175,7 @@ impl Spec<Ping> for PingSpec {
     }
     fn service(&self, world: &World<Ping>) -> Service {
         let failing = world.roster().ids().len() as u32 - world.living().count() as u32;
-        Service { users: "nodes", failing, total: 2, failed: failing > 0 }
+        Service { users: "nodes", failing, total: 2, failed: failing > 0, unmet_need: None }
     }
     fn settle(&self, _: &World<Ping>) -> Span {
         Span::from_ms(500)

@@ -314,7 +314,13 @@ impl<P: ElectionParticipant> Spec<P> for BullySpec {
         };
         let total = live_members(world).count() as u32;
         let failing = total - live_members(world).filter(is_ok).count() as u32;
-        Service { users: "nodes that need the leader", failing, total, failed: failing > 0 }
+        Service {
+            users: msg!("nodes that need the leader"),
+            failing,
+            total,
+            failed: failing > 0,
+            unmet_need: Some(msg!("the running nodes do not share a working leader")),
+        }
     }
 
     fn settle(&self, _world: &World<P>) -> Span {

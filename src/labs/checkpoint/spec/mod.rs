@@ -172,10 +172,11 @@ impl Spec<Node> for CheckpointSpec {
 
         let total = branches.len();
         Service {
-            users: "branches",
+            users: msg!("branches"),
             failing: failing as u32,
             total: total as u32,
             failed: failing > 0,
+            unmet_need: Some(msg!("a branch cannot do business")),
         }
     }
 

@@ -169,7 +169,13 @@ impl Spec<General> for GeneralsSpec {
     fn service(&self, world: &World<General>) -> Service {
         let misled = self.misled().len() as u32;
         let total = self.loyal_decisions.len() as u32 + self.undecided_count(world);
-        Service { users: "loyal generals", failing: misled, total, failed: misled > 0 }
+        Service {
+            users: msg!("loyal generals"),
+            failing: misled,
+            total,
+            failed: misled > 0,
+            unmet_need: Some(msg!("not every loyal general decided correctly")),
+        }
     }
 
     fn record(&mut self, world: &World<General>, log: &mut RequestLog) {

@@ -188,7 +188,13 @@ impl Spec<Node> for HeartbeatSpec {
     fn service(&self, _world: &World<Node>) -> Service {
         let failing = self.shards.iter().filter(|shard| !shard.is_served).count() as u32;
         let total = self.shards.len() as u32;
-        Service { users: "shards that need an owner", failing, total, failed: failing > 0 }
+        Service {
+            users: msg!("shards that need an owner"),
+            failing,
+            total,
+            failed: failing > 0,
+            unmet_need: Some(msg!("not every shard has a working owner")),
+        }
     }
 
     fn settle(&self, world: &World<Node>) -> Span {

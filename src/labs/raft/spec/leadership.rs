@@ -2,7 +2,7 @@
 
 use crate::protocol::log::Term;
 use crate::protocol::node::{Node, ServerSet};
-use faultline_sim::{Condition, NodeId, Service, Span, Time, World};
+use faultline_sim::{Condition, NodeId, Service, Span, Time, World, msg};
 
 use super::{ObservedServer, RaftSpec, RoleKind, node_index};
 
@@ -75,7 +75,13 @@ impl RaftSpec {
         };
         let failing = self.servers.iter().filter(without).count() as u32;
         let total = self.servers.iter().filter(|seen| self.is_member(seen.id)).count() as u32;
-        Service { users: "servers", failing, total, failed: !self.leadership.has_quorum }
+        Service {
+            users: msg!("servers"),
+            failing,
+            total,
+            failed: !self.leadership.has_quorum,
+            unmet_need: Some(msg!("servers lack a working leader")),
+        }
     }
 
     pub(super) fn describe_server(&self, id: NodeId, world: &World<Node>) -> String {

@@ -60,7 +60,13 @@ impl Requests {
 
     pub fn service(&self) -> Service {
         let failing = if self.harmed.is_empty() { 0 } else { self.harmed.len() };
-        Service { users: "customers", failing, total: CUSTOMERS as u32, failed: failing > 0 }
+        Service {
+            users: "customers",
+            failing,
+            total: CUSTOMERS as u32,
+            failed: failing > 0,
+            unmet_need: None,
+        }
     }
 
     /// Returns the customers that have waited noticeably, but are not harmed yet.

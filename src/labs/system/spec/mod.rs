@@ -188,6 +188,7 @@ impl SystemSpec {
             },
             failing: tracker.window_tally.lost() as u32,
             total: tracker.window_tally.total as u32,
+            unmet_need: None,
             failed: !tracker.is_met(),
         }
     }

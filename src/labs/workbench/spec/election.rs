@@ -152,7 +152,13 @@ impl ClassChecker for ElectionChecker {
 
     fn service(&self, world: &World<Node>) -> Service {
         if self.hides_leader(world) {
-            return Service { users: "nodes with a leader", failing: 0, total: 0, failed: false };
+            return Service {
+                users: msg!("nodes with a leader"),
+                failing: 0,
+                total: 0,
+                failed: false,
+                unmet_need: Some(msg!("the running nodes do not share a working leader")),
+            };
         }
 
         let mut leaders: Vec<NodeId> = awake_leaders(world).collect();
@@ -170,10 +176,11 @@ impl ClassChecker for ElectionChecker {
         let is_starting = world.now() < STARTUP_DEADLINE
             && (self.is_first_election_open || world.ledger().faults().next().is_none());
         Service {
-            users: "nodes with a leader",
+            users: msg!("nodes with a leader"),
             failing,
             total,
             failed: failing > 0 && !is_starting,
+            unmet_need: Some(msg!("the running nodes do not share a working leader")),
         }
     }
 

@@ -201,7 +201,7 @@ pub trait ClassChecker {
         log.sample(self.service(world), Outcome::Unanswered);
     }
     fn service(&self, _world: &World<Node>) -> Service {
-        Service { users: "users", failing: 0, total: 0, failed: false }
+        Service { users: "users", failing: 0, total: 0, failed: false, unmet_need: None }
     }
     /// Returns whether `goal` holds. A goal that belongs to another class of program never holds.
     fn holds(&self, goal: &str, world: &World<Node>) -> bool;
@@ -247,10 +247,11 @@ impl ClassChecker for CustomClassChecker {
     fn service(&self, world: &World<Node>) -> Service {
         let failing = awake_computers(world).filter(|(_, it)| !it.is_running()).count() as u32;
         Service {
-            users: "programs",
+            users: msg!("programs"),
             failing,
             total: awake_computers(world).count() as u32,
             failed: failing > 0,
+            unmet_need: Some(msg!("not every program is running")),
         }
     }
 

@@ -116,7 +116,13 @@ impl ClassChecker for HeartbeatMonitorChecker {
     fn service(&self, world: &World<Node>) -> Service {
         let failing = self.undetected_workers(world).count() as u32;
         let total = workers(world).count() as u32;
-        Service { users: "users of the nodes", failing, total, failed: failing > 0 }
+        Service {
+            users: msg!("users of the nodes"),
+            failing,
+            total,
+            failed: failing > 0,
+            unmet_need: Some(msg!("not every node is both running and trusted")),
+        }
     }
 
     fn holds(&self, goal: &str, world: &World<Node>) -> bool {

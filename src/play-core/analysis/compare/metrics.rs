@@ -286,7 +286,7 @@ fn format_signed_difference(first: u64, value: u64, unit: MetricUnit) -> String 
 }
 
 fn describe_service(scene: &Scene) -> String {
-    let Service { users, failing, total, failed } = scene.service;
+    let Service { users, failing, total, failed, .. } = scene.service;
     match state_without_requests(scene) {
         _ if !failed => tr!("no failure").into(),
         _ if failing == 0 => tr!("the service" => "fails").into(),

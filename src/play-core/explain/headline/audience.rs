@@ -3,7 +3,6 @@
 use faultline_sim::Service;
 use faultline_sim::language::Message;
 
-use super::need::UNMET_NEEDS;
 use crate::explain::narrate::capitalized_unless_name;
 
 /// The noun for a lab's users.
@@ -64,7 +63,7 @@ pub(crate) fn user_noun(service: &Service) -> UserNoun {
 pub(crate) fn audience_messages(headlines: &[Message]) -> Vec<Message> {
     let label =
         |users| Message::new(users, "those whom a system serves, as a label before a count");
-    let mut messages: Vec<Message> = UNMET_NEEDS.iter().map(|(users, _)| label(users)).collect();
+    let mut messages = Vec::new();
     for &(users, singular, plural) in USER_NOUNS {
         let noun = UserNoun { singular, plural };
         messages.push(label(users));

@@ -22,7 +22,7 @@ pub struct CountText {
 impl CountText {
     /// Returns `None` if there are no users to count, or they send no requests.
     pub fn new(count: &UserCount, service: &Service) -> Option<CountText> {
-        if !super::has_requests(service) {
+        if !service.has_requests() {
             return None;
         }
 

@@ -28,9 +28,7 @@ pub use actions::suggested_actions;
 pub(crate) use audience::{audience_messages, user_noun};
 pub use count::CountText;
 pub use leader::leader;
-#[doc(hidden)]
-pub use need::has_requests;
-pub(crate) use need::{WORKS_AGAIN, state_without_requests, unmet_need, without_service_count};
+pub(crate) use need::{WORKS_AGAIN, note_without_requests, state_without_requests, unmet_need};
 pub use pacer::HeadlinePacer;
 pub use phrase::key_phrase;
 
@@ -289,7 +287,7 @@ fn true_claims(
     all.extend(run.claims().iter().filter_map(|claim| {
         let entry = file.entry(claim.id).filter(|it| it.may_be_shown(claim, &facts))?;
         // Without requests, the lab's claim is already about what the service sentence would say.
-        let has_requests = has_requests(&scene.service);
+        let has_requests = scene.service.has_requests();
         let headline = if has_requests { completed(entry, claim) } else { say(entry, claim) };
         Some(CheckedHeadline { is_from_lab: true, ..headline })
     }));

@@ -8,9 +8,7 @@ use faultline_sim::stage::Priority;
 use faultline_sim::{NodeId, Outcome, Scene, Step, claim, msg};
 
 use crate::Session;
-use crate::explain::headline::{
-    CheckedHeadline, HARMED, WORKS_AGAIN, has_requests, unmet_need, user_noun,
-};
+use crate::explain::headline::{CheckedHeadline, HARMED, WORKS_AGAIN, unmet_need, user_noun};
 use crate::explain::placeholders::expand_placeholders;
 use crate::explain::story::Caption;
 
@@ -72,7 +70,7 @@ pub(crate) fn harm_sentence(lab: &Lab, scene: &Scene, harm: &Harm) -> CheckedHea
 }
 
 pub(super) fn served_again(lab: &Lab, scene: &Scene) -> CheckedHeadline {
-    if !has_requests(&scene.service) {
+    if !scene.service.has_requests() {
         return CheckedHeadline::stating("served_again", Priority::Calm, WORKS_AGAIN);
     }
 
