@@ -83,10 +83,12 @@ impl RequestLog {
         };
 
         let mut states: Vec<_> = (0..self.client_statuses.len()).map(state).collect();
-        // Damage counts as a failure without naming a unit. It goes to those that are worst off.
-        let mut worst_first: Vec<_> = states.iter_mut().collect();
-        worst_first.sort();
-        for state in worst_first.into_iter().take(self.service().failing as usize) {
+        // Damage counts as a failure. It goes to the unit that the lab has named, or else to those that are worst off.
+        let mut worst_first: Vec<_> = states.iter_mut().enumerate().collect();
+        worst_first.sort_by_key(|(unit, state)| {
+            (**state != UserState::Failed, Some(*unit) != self.damaged_unit, **state)
+        });
+        for (_, state) in worst_first.into_iter().take(self.service().failing as usize) {
             *state = UserState::Failed;
         }
         states

@@ -177,6 +177,8 @@ pub struct RequestLog {
     /// The current and the peak amount of lasting damage, such as the number of lost writes.
     damage_amount: (u64, u64),
     damaged_at: Option<Time>,
+    /// The client or item that damage harms, if the lab has named one.
+    damaged_unit: Option<usize>,
     permanent_damage: Option<Rc<str>>,
     design_flaw: Option<Rc<str>>,
     history: RequestHistory,
@@ -218,6 +220,7 @@ impl RequestLog {
             damage: None,
             damage_amount: (0, 0),
             damaged_at: None,
+            damaged_unit: None,
             permanent_damage: None,
             design_flaw: None,
             history: RequestHistory::default(),
@@ -327,6 +330,11 @@ impl RequestLog {
     /// Withdraws the description of [`report_damage`](Self::report_damage), because the damage has been repaired.
     pub fn clear_damage(&mut self) {
         self.damage = None;
+    }
+
+    /// Names the client or item that counts as failing after damage. By default, that is the one that is worst off.
+    pub fn set_damaged_unit(&mut self, unit: usize) {
+        self.damaged_unit = Some(unit);
     }
 
     /// Reports how many requests or jobs are waiting in the system's queues. While this backlog keeps growing, no fault

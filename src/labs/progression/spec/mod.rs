@@ -172,6 +172,8 @@ impl Spec<Node> for ProgressionSpec {
             }
         }
 
+        // The first person only browses, so a double sale harms the second.
+        log.set_damaged_unit(1);
         log.set_damage(self.oversold_count, || {
             trn!(self.oversold_count, "a double sale reached a user", "double sales reached users")
         });

@@ -114,15 +114,11 @@ impl Shop {
             && is_connected(PEOPLE)
             && !requests.service().failed;
 
-        // The log assigns a double sale to the first person, who only browses. The picture moves it to a buyer.
-        let mut visitors = visitor_states(world, requests);
+        let visitors = visitor_states(world, requests);
         let is_only_oversold = requests.damage().is_some()
             && requests.service().failing == 1
-            && visitors[0] == Visitor::Unserved
+            && visitors[1] == Visitor::Unserved
             && people(world).is_some_and(|it| it.unserved_count() == 0);
-        if is_only_oversold {
-            visitors.swap(0, 1);
-        }
 
         let is_total = requests.service().failed && !visitors.contains(&Visitor::Served);
         let outage = match first.progress {
