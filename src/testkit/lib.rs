@@ -42,6 +42,7 @@ mod ring_marks;
 pub mod setups;
 pub mod story;
 pub mod verdicts;
+pub mod walk;
 
 use faultline_kit::{Lab, Setup};
 use faultline_sim::Span;
@@ -163,6 +164,9 @@ macro_rules! lab_tests {
             }
             $crate::tests! { story:
                 each_press_of_the_story_makes_its_point
+            }
+            $crate::tests! { walk:
+                no_moment_is_trace_text_or_too_long
             }
             $crate::tests! { pictures:
                 every_scenario_has_a_readable_and_accurate_picture

@@ -4,7 +4,7 @@ use faultline::labs;
 use faultline_play_core::explain::chain::{IncidentStep, incident_chain};
 use faultline_play_core::explain::faults::Fault;
 use faultline_play_core::explain::headline::suggested_actions;
-use faultline_play_core::explain::moments::{Moment, Moments, Source, WORDS_MAX, walk};
+use faultline_play_core::explain::moments::{Moment, Moments, Source, walk};
 use faultline_play_core::explain::press::Presses;
 use faultline_play_core::explain::story::Story;
 use faultline_play_core::script::read_with;
@@ -14,6 +14,7 @@ use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{Input, Span, Time};
 use faultline_testkit::cases::describe_moment;
 use faultline_testkit::effort;
+use faultline_testkit::walk::{has_long_sentence, ill_formed, random_run};
 use serde_json::{Value, json};
 
 use crate::cli::{run_faultline, stdout_of};
@@ -37,88 +38,16 @@ pub fn chain_of(session: &Session, presses: &Presses) -> [IncidentStep; 5] {
     incident_chain(session.lab(), &scene, &Fault::all(session.setup(), &scene, presses))
 }
 
-/// Returns a random fault of one node, and its repair.
-fn random_fault(lab: &str, rng: &mut Rng) -> (String, String) {
-    let scene = Story::opening(labs::find(lab).unwrap(), 1).unwrap().scene();
-    let mut nodes: Vec<_> = scene.nodes.iter().map(|it| it.id.to_string()).collect();
-    let node = nodes.remove(rng.below(nodes.len() as u64) as usize);
-    let other = nodes.remove(rng.below(nodes.len() as u64) as usize);
-
-    match rng.below(6) {
-        0 | 1 => (format!("crash {node}"), format!("restart {node}")),
-        2 => (format!("pause {node}"), format!("resume {node}")),
-        3 => (format!("slow {node} 400ms"), format!("slow {node} 0s")),
-        4 if nodes.len() > 1 => {
-            (format!("partition {node} {other} | {}", nodes.join(" ")), "heal all".into())
-        }
-        _ => (format!("partition {node} | {other} {}", nodes.join(" ")), "heal all".into()),
-    }
-}
-
 /// Returns scripts with `count` random faults and their repairs, each with its end. Different faults may overlap.
 fn random_runs(count: usize) -> impl Iterator<Item = (Script, Time)> {
-    let runs =
-        CORE_LABS.into_iter().flat_map(|lab| (1..=effort(4, 40)).map(move |seed| (lab, seed)));
-    random_runs_of(runs, count)
-}
-
-fn random_runs_of(
-    labs_and_seeds: impl Iterator<Item = (&'static str, u64)>,
-    count: usize,
-) -> impl Iterator<Item = (Script, Time)> {
-    labs_and_seeds.map(move |(lab, seed)| {
-        let mut rng = Rng::new(seed, Purpose::Outside(count as u64), 0);
-        let mut lines = Vec::new();
-        for _ in 0..count {
-            let (fault, repair) = random_fault(lab, &mut rng);
-            let start = 1_500 + rng.below(3_000);
-            lines.extend([(start, fault), (start + 1 + rng.below(8_000), repair)]);
-        }
-        lines.sort();
-
-        let end = lines[lines.len() - 1].0 + 25_000;
-        let lines: String = lines.iter().map(|(ms, action)| format!("{ms}ms {action}\n")).collect();
-        let script = format!("lab {lab} seed={seed}\n{lines}{end}ms stop\n");
-        (script.parse().unwrap(), Time(end * 1_000))
-    })
+    let labs = CORE_LABS.into_iter().map(|id| labs::find(id).unwrap());
+    labs.flat_map(move |lab| (1..=effort(4, 40)).map(move |seed| random_run(lab, seed, count)))
 }
 
 /// Splits a walk into the moments after each action, without those of the start-up.
 fn by_action(moments: &[Moment]) -> Vec<&[Moment]> {
     let parts = moments.chunk_by(|_, next| next.source != Source::Action);
     parts.filter(|part| part[0].source == Source::Action).collect()
-}
-
-fn has_long_sentence(moment: &Moment) -> bool {
-    let mut sentences = moment.headline.claim().split_inclusive(". ");
-    let is_quotation = |it: &str| it.starts_with("A promise is broken");
-    sentences.any(|it| !is_quotation(it) && it.split_whitespace().count() > WORDS_MAX)
-}
-
-/// Returns the moments that are trace text, are too long, or lack a value.
-pub fn ill_formed(moments: &[Moment]) -> impl Iterator<Item = String> {
-    let is_ill_formed = |moment: &&Moment| {
-        let text = moment.headline.claim();
-        moment.source == Source::Trace
-            || has_long_sentence(moment)
-            || text.contains(['{', '*'])
-            || text.contains("  ")
-            || text.contains(" .")
-            || text.starts_with(' ')
-    };
-
-    moments.iter().filter(is_ill_formed).map(describe_moment)
-}
-
-#[test]
-fn no_lab_has_a_moment_that_is_trace_text_or_too_long() {
-    let runs = labs::ALL.iter().flat_map(|lab| (1..=effort(2, 12)).map(|seed| (lab.id, seed)));
-    let mut wrong = Vec::new();
-    for (script, end) in random_runs_of(runs, 1) {
-        let lab = script.setup.lab().id;
-        wrong.extend(ill_formed(&walk_of(&script, end)).map(|moment| format!("{lab}: {moment}")));
-    }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
 #[test]

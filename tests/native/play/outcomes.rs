@@ -4,12 +4,13 @@ use faultline::labs;
 use faultline_kit::Setup;
 use faultline_kit::headline::HeadlineFile;
 use faultline_play_core::explain::headline::false_claims;
-use faultline_play_core::explain::moments::{Source, WORDS_MAX, walk};
+use faultline_play_core::explain::moments::{Source, walk};
 use faultline_play_core::{Script, Session};
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{NodeId, Time};
 use faultline_testkit::cases::describe_moment;
 use faultline_testkit::effort;
+use faultline_testkit::walk::WORDS_MAX;
 
 const CORE_LABS: [&str; 6] = ["bully", "raft", "breaker", "retry", "shed", "detectors"];
 

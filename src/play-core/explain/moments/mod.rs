@@ -33,7 +33,6 @@ use scanner::Scanner;
 
 pub(crate) use decisions::sentence_lines;
 pub use key::SentenceKey;
-pub use news::WORDS_MAX;
 pub(crate) use sentences::{USER_SENTENCES, harm_sentence};
 
 /// The time between two checks of the claim, and the longest gap between decisions that merge.

@@ -6,9 +6,6 @@ use faultline_sim::{StepIndex, Time};
 use super::{Moment, SentenceKey, Source, Topic};
 use crate::explain::headline::CheckedHeadline;
 
-/// Maximum number of words in a generated sentence.
-pub const WORDS_MAX: usize = 20;
-
 /// One sentence about an instant.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct News {
