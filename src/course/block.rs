@@ -41,7 +41,6 @@ const OTHER_OPTIONS: [&str; 7] = ["caption", "title", "height", "remember", "run
 
 /// The kind of content in a block.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Kind {
     /// A script or a design.
     Script,
@@ -53,7 +52,6 @@ pub enum Kind {
 
 /// A block whose options have been parsed.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Block {
     /// The kind of content.
     pub kind: Kind,

@@ -32,7 +32,6 @@ pub const RUN_STEPS_MAX: u64 = 200_000;
 const ADVANCE_STEPS_MAX: u64 = 2_000;
 
 /// The state of a figure.
-#[non_exhaustive]
 pub struct Figure {
     /// The current run.
     pub session: Session,

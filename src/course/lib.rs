@@ -23,9 +23,7 @@ mod library;
 pub mod messages;
 pub mod outage;
 pub mod package;
-#[doc(hidden)]
 pub mod practice;
 pub mod prose;
 mod shuffle;
-#[doc(hidden)]
 pub mod store;

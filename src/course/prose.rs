@@ -17,7 +17,6 @@ pub const NAMES_MAX: usize = 64;
 
 /// The values that the host watches, and the parts that it highlights.
 #[derive(Debug, Default)]
-#[non_exhaustive]
 pub struct Prose {
     watched: Vec<String>,
     highlighted: Vec<String>,

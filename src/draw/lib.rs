@@ -34,11 +34,9 @@ mod chart;
 mod cursor;
 mod density;
 mod diagram;
-#[doc(hidden)]
 pub mod disc;
 mod legend;
 mod link_labels;
-#[doc(hidden)]
 pub mod logs;
 pub mod moves;
 mod panel_summary;

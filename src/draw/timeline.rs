@@ -50,7 +50,6 @@ impl TimeScale {
     }
 
     /// Zooms in on a moment if this scale does not separate it from the nearest other one.
-    #[doc(hidden)]
     pub fn separating(self, moment: Time, others: &[Time]) -> TimeScale {
         let gap = others.iter().map(|it| it.0.abs_diff(moment.0)).filter(|gap| *gap > 0).min();
         match gap
@@ -181,7 +180,6 @@ pub fn silent_outages(scene: &Scene) -> Vec<(Time, Time)> {
 
 /// What an action did to the system. A group of markers is named after its action with the greatest effect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum ActionEffect {
     /// A request, a harmless setting, or a repair with nothing to repair.
     Neutral,

@@ -116,7 +116,6 @@ pub fn find(id: &str) -> Option<&'static Lab> {
 }
 
 /// Lists the exercises of several labs at compile time. `COUNT` must be their total number.
-#[doc(hidden)]
 pub const fn list<const COUNT: usize>(labs: &[(&'static str, &[Exercise])]) -> [Listed; COUNT] {
     let mut listed = [Listed { id: "", lab: "", topic: "", title: "", minutes: 0 }; COUNT];
     let mut lab_index = 0;

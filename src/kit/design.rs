@@ -254,7 +254,6 @@ pub trait DesignSearch {
 
 /// A change to a design that has helped in a rerun of a search's finding.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Advice {
     /// The diagnosis of the failing run, and the result of the reruns.
     pub explanation: String,

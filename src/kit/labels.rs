@@ -4,7 +4,6 @@ use crate::Lab;
 
 /// The thing that a label names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum LabelKey<'a> {
     /// A node by its id, or all nodes with a letter.
     Node(&'a str),

@@ -76,7 +76,6 @@ pub mod scene;
 mod seeded_bug;
 mod serial;
 mod setup;
-#[doc(hidden)]
 pub mod syntax;
 mod variants;
 pub mod words;

@@ -6,7 +6,6 @@ use crate::Definition;
 
 /// A word that stands for an argument in a command's or a fault's syntax, such as `SPAN` in `slow SPAN`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Placeholder {
     /// `KEY`: a key of a store.
     Key,

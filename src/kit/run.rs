@@ -137,31 +137,26 @@ pub trait Run {
         None
     }
 
-    #[doc(hidden)]
     fn system_map(&self) -> Option<faultline_sim::system::SystemMap> {
         None
     }
 
     /// Returns the text of the lab's `practice.txt`.
-    #[doc(hidden)]
     fn practice(&self) -> &'static str {
         ""
     }
 
     /// Returns what the node of the next event knows, if `practice.txt` asks about that event.
-    #[doc(hidden)]
     fn next_facts(&self) -> Option<faultline_sim::practice::Facts> {
         None
     }
 
     /// Returns whether the last step fired the rule with this name.
-    #[doc(hidden)]
     fn has_fired(&self, _rule: &str) -> bool {
         false
     }
 
     /// Returns the rules that the last step fired, in order.
-    #[doc(hidden)]
     fn decisions(&self) -> Vec<faultline_sim::decision::Decision> {
         Vec::new()
     }

@@ -28,7 +28,6 @@ use crate::Definition;
 use crate::words::format_list;
 
 /// A text that has the form of one definition.
-#[non_exhaustive]
 pub struct Match<'a> {
     /// The index of the definition.
     pub index: usize,

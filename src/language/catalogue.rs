@@ -5,7 +5,6 @@ pub const PLURAL_TABLE_LENGTH: u64 = 200;
 
 /// An English text for translators.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub struct Message {
     /// The text, or its singular form.
     pub english: String,
@@ -49,7 +48,6 @@ pub fn fingerprint(context: &str, english: &str, plural: &str) -> u64 {
 
 /// The translations and the conventions of one language. `faultline-translation` reads them from PO files.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Catalogue {
     /// The BCP 47 tag, such as `zh-CN`.
     pub language: String,

@@ -1,7 +1,6 @@
 //! Looks up and fills in translated text. Labs use it through `faultline_sim::language`, which adds the macros.
 
 mod catalogue;
-#[doc(hidden)]
 pub mod markup;
 mod template;
 mod typography;
@@ -10,7 +9,6 @@ use std::cell::Cell;
 
 pub use catalogue::{Catalogue, Message, PLURAL_TABLE_LENGTH, fingerprint};
 pub use template::{Piece, fill, pieces, placeholders};
-#[doc(hidden)]
 pub use template::{format, format_plural};
 pub use typography::{grouped, is_ideographic, join_sentences, number, polish};
 

@@ -6,7 +6,6 @@ use super::{current, is_ideographic, number, polish, translate, translate_plural
 
 /// Some literal text, and the placeholder that follows it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Piece<'a> {
     /// The literal text.
     pub text: &'a str,

@@ -67,7 +67,6 @@ impl Text {
 
 /// The place of texts within their box.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 #[allow(missing_docs)]
 pub enum Place {
     TopLeft,

@@ -9,7 +9,6 @@ pub const BASELINE: f64 = 0.74;
 
 /// The true state of a node, which its monitor cannot see.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum NodeState {
     /// The node responds without delay, and can reach the monitor.
     Works,

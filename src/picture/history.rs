@@ -23,7 +23,6 @@ const PANEL_BARS_MIN: usize = 4;
 
 /// A history that is drawn by itself.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct HistoryPanel {
     /// The shapes, in drawing order.
     pub marks: Vec<Mark>,

@@ -2,7 +2,6 @@
 
 /// An arrangement of a picture, on a sheet of a fixed size.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Layout {
     /// For a lab that fills the window.
     Wide,

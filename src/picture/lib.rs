@@ -49,7 +49,6 @@ pub mod graph;
 pub mod heartbeats;
 pub mod history;
 mod layout;
-#[doc(hidden)]
 pub mod logs;
 mod mark;
 mod messages;

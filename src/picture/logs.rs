@@ -49,7 +49,6 @@ pub struct ServerLog<'a> {
 
 /// The logs of all servers.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct LogTable {
     /// The indices in each column. A column with several is a fold.
     pub columns: Vec<RangeInclusive<u64>>,
@@ -61,7 +60,6 @@ pub struct LogTable {
 
 /// The log of one server.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Row {
     /// The server.
     pub node: NodeId,
@@ -81,7 +79,6 @@ pub struct Row {
 
 /// Entries that a server has removed from the end of its log.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Discarded {
     /// Their indices.
     pub indices: RangeInclusive<u64>,
@@ -95,7 +92,6 @@ pub struct Discarded {
 
 /// One entry, or a fold of several.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Cell {
     /// The term, unless the cell spans several terms or is in a snapshot.
     pub term: Option<u64>,

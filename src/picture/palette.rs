@@ -94,7 +94,6 @@ impl Paint {
 
 /// The colours of a tone.
 #[derive(Clone, Copy)]
-#[non_exhaustive]
 pub struct Palette {
     /// The colour of text.
     pub text: Paint,

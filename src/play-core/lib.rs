@@ -66,7 +66,6 @@ pub use faultline_rulebook::listing;
 pub use script::run::{Limits, Outcome, run_script, watch_script};
 pub use script::runner::{FIRINGS_MAX, Problem, ProblemKind};
 pub use script::{Script, ScriptError};
-#[doc(hidden)]
 pub use session::Segment;
 pub use session::finder::{Finder, LogFilter};
 pub use session::history::Recorded;

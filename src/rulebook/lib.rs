@@ -19,11 +19,9 @@
 //! assert_eq!(book.get("grant_vote").unwrap().say, "grants its vote");
 //! ```
 
-#[doc(hidden)]
 pub mod keyed;
 pub mod listing;
 pub mod reasons;
-#[doc(hidden)]
 pub mod sentences;
 
 const EXPECTED_KEYS: &str = "expected `[rule]`, `cite:`, `code:`, `why:`, `say:`, `moment:`, `routine:`, `because:` or indented code";

@@ -5,7 +5,6 @@
 
 /// One source file.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct SourceFile {
     /// The path in the repository, with forward slashes.
     pub path: String,
@@ -15,12 +14,10 @@ pub struct SourceFile {
 
 /// One line of a source file.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct SourceLine {
     /// The rule that this line fires.
     pub rule: Option<String>,
     /// The variant whose seeded bug this line belongs to.
-    #[doc(hidden)]
     pub bug: Option<String>,
     /// The code, escaped and highlighted.
     pub html: String,
@@ -33,7 +30,6 @@ impl SourceFile {
     }
 
     /// Returns the lines with their numbers, without the seeded bugs that `is_shown` rejects.
-    #[doc(hidden)]
     pub fn fold(&self, is_shown: impl Fn(&str) -> bool) -> Vec<(u32, &SourceLine)> {
         let mut shown: Vec<(u32, &SourceLine)> = Vec::new();
         for (number, line) in (1..).zip(&self.lines) {

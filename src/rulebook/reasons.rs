@@ -13,7 +13,6 @@ const DEFAULT_CASE: &str = "Usual";
 
 /// One way to explain a rule.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Reason<'a> {
     /// The rule's name, such as `hold_election`.
     pub rule: &'a str,

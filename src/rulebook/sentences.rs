@@ -12,7 +12,6 @@ const NEVER: &str = "never";
 
 /// One `moment` or `routine` line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct SentenceLine<'a> {
     /// The rule's name, such as `adopt_term`.
     pub rule: &'a str,

@@ -46,7 +46,6 @@ pub enum Site {
 }
 
 /// Returns a site that keeps no offline copy, because its service worker would outlast the server on this port.
-#[doc(hidden)]
 pub fn without_offline_copy(files: Files) -> Files {
     let replace = |&(name, body): &(&'static str, &'static [u8])| match name {
         "sw.js" => (name, include_bytes!("remove_worker.js").as_slice()),

@@ -6,7 +6,6 @@ use crate::view::Value;
 
 /// A statement about the current state of a run. Create one with [`claim!`](crate::claim!).
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Claim {
     /// The id of the entry in `headlines.txt`.
     pub id: &'static str,
@@ -49,7 +48,6 @@ macro_rules! claim {
 
 /// An argument of a [`Claim`], or a value in a headline's condition.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum Fact {
     /// Whether something is the case.
     Flag(bool),

@@ -4,7 +4,6 @@ use crate::Span;
 
 /// A lab's text files and its speed. `faultline_kit::content!` includes the files.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct LabContent {
     /// The text of `headlines.txt`, which has the words and the condition of each claim.
     pub headlines: &'static str,

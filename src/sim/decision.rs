@@ -2,7 +2,6 @@
 
 /// A rule that fired in the last step.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Decision {
     /// The rule's name, as in `rules.txt`.
     pub rule: &'static str,
@@ -11,12 +10,10 @@ pub struct Decision {
     /// The arguments that the rule's sentences show. It is empty unless the step was recorded with its text.
     pub arguments: Vec<(&'static str, String)>,
     /// The requests that the rule has handled.
-    #[doc(hidden)]
     pub requests: Vec<HandledRequest>,
 }
 
 /// A report of [`Cx::handle_request`](crate::Cx::handle_request) or [`Cx::finish_request`](crate::Cx::finish_request).
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct HandledRequest {
     /// The hash of the lab's own identifier.

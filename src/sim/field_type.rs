@@ -4,7 +4,6 @@ use crate::Value;
 
 /// The type of a [field](crate::Field).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum FieldType {
     /// `yes` or `no`.
     Flag,

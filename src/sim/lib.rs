@@ -88,11 +88,9 @@
 
 mod claim;
 mod content;
-#[doc(hidden)]
 pub mod decision;
 pub mod faults;
 mod field_type;
-#[doc(hidden)]
 pub mod fixtures;
 pub mod id;
 pub mod input;
@@ -110,12 +108,10 @@ pub mod protocol;
 pub mod quotation;
 pub mod requests;
 pub mod rng;
-#[doc(hidden)]
 pub mod round;
 pub mod shared_vec;
 pub mod spec;
 pub mod stage;
-#[doc(hidden)]
 pub mod system;
 pub mod text;
 pub mod time;

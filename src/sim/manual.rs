@@ -18,7 +18,6 @@ pub(crate) struct Waiting {
 
 /// A timer that waits until it is fired.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct WaitingTimer {
     /// The node that has set the timer.
     pub node: NodeId,

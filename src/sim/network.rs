@@ -73,7 +73,6 @@ impl LinkSettings {
 }
 
 impl Latency {
-    #[doc(hidden)]
     pub fn median(self) -> Span {
         match self {
             Latency::Constant(median) | Latency::LogNormal { median, .. } => median,

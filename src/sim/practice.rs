@@ -5,7 +5,6 @@ use serde::Serialize;
 use crate::{NodeId, Protocol, Span, Time, tr};
 
 /// A node and the event that it is about to handle. It has no access to the rest of the world.
-#[non_exhaustive]
 pub struct Viewpoint<'a, P: Protocol> {
     /// The node's id.
     pub me: NodeId,
@@ -37,7 +36,6 @@ impl<P: Protocol> Viewpoint<'_, P> {
 
 /// The inputs of a decision, in the reader's language. They never include a conclusion.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Facts {
     /// The id of the decision.
     pub decision: &'static str,

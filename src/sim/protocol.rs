@@ -373,7 +373,6 @@ impl<P: Protocol> Cx<'_, P> {
     }
 
     /// Records the rule and the calling line, and returns whether [`Cx::record_reason`] should follow.
-    #[doc(hidden)]
     #[track_caller]
     #[inline(never)]
     pub fn record_rule(&mut self, rule: impl Into<P::Rule>) -> bool {
@@ -386,14 +385,12 @@ impl<P: Protocol> Cx<'_, P> {
     }
 
     /// Records which reason the last rule had. Only a rule with a sentence needs that.
-    #[doc(hidden)]
     #[inline(never)]
     pub fn record_reason_name(&mut self, reason: &'static str) {
         let firing = self.effects.fired_rules.len() - 1;
         self.effects.details.push(Detail { firing, reason, arguments: Vec::new() });
     }
 
-    #[doc(hidden)]
     #[inline(never)]
     pub fn record_reason(&mut self, because: impl Explanation) {
         let text = because.into_text(|arguments| {

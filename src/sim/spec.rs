@@ -129,7 +129,6 @@ pub trait Spec<P: Protocol>: Clone + 'static {
     // Methods for a special kind of lab.
 
     /// Returns the invariants that the last step violated for the first time, besides the one that [`observe`](Spec::observe) returned.
-    #[doc(hidden)]
     fn further_violations(&self) -> &[Broken] {
         &[]
     }
@@ -183,7 +182,6 @@ pub trait Spec<P: Protocol>: Clone + 'static {
         None
     }
 
-    #[doc(hidden)]
     fn system_map(&self, _world: &World<P>) -> Option<crate::system::SystemMap> {
         None
     }

@@ -7,7 +7,6 @@ use crate::NodeId;
 
 /// Identifies a trace: one request of a user, or one job of a queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub struct TraceId {
     /// The users that sent the request, or the queue that stored the job.
     pub source: NodeId,
@@ -24,7 +23,6 @@ impl TraceId {
 
 /// The activity that a span measures.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum SpanKind {
     /// A user's request, from sending it to its outcome. It is the root of a trace.
     Request,
@@ -46,7 +44,6 @@ pub enum SpanKind {
 
 /// Identifies a span. A duplicated message causes a second span with the same id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub struct SpanId {
     /// The kind of span.
     pub kind: SpanKind,
@@ -67,7 +64,6 @@ impl SpanId {
 
 /// How a span ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum SpanOutcome {
     /// It succeeded.
     Done,
@@ -102,7 +98,6 @@ impl SpanOutcome {
 
 /// A change to the spans of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum SpanEvent {
     /// A span has begun.
     Began {

@@ -12,7 +12,6 @@ use faultline_sim::{NodeId, Scene};
 use crate::ring_marks;
 
 /// The last scene of a script, and its picture on a desktop screen.
-#[non_exhaustive]
 pub struct Drawn {
     /// The last scene.
     pub scene: Scene,

@@ -17,16 +17,13 @@
 //! ```
 
 pub mod adversary;
-#[doc(hidden)]
 pub mod cases;
 pub mod consistency;
 pub mod content;
 pub mod coverage;
 pub mod declarations;
 pub mod drawn;
-#[doc(hidden)]
 pub mod evidence;
-#[doc(hidden)]
 pub mod explanation;
 pub mod headlines;
 pub mod languages;
@@ -35,7 +32,6 @@ pub mod moments;
 pub mod orders;
 pub mod pictures;
 pub mod played_script;
-#[doc(hidden)]
 pub mod random_runs;
 pub mod ranges;
 mod ring_marks;

@@ -34,7 +34,6 @@ pub fn each_press_of_the_story_makes_its_point(Suite { lab, .. }: &Suite) {
 }
 
 /// Returns everything that is wrong with a written story.
-#[doc(hidden)]
 pub fn written_story_problems(
     lab: &'static Lab,
     story: Story,

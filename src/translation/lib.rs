@@ -21,7 +21,6 @@ pub use read::{FILE_SIZE_MAX, Problem, Translation, read};
 
 /// A language that the page offers besides English.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Language {
     /// The BCP 47 tag, which is also the name of its folder in `translations`.
     pub tag: &'static str,

@@ -21,7 +21,6 @@ const DECIMAL_COMMA_LANGUAGES: &str = "af az be bg bs ca cs da de el eo es et eu
 
 /// An error in a file or in one of its entries, with its fix.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Problem {
     /// The line in the file, starting at 1.
     pub line: usize,
@@ -41,7 +40,6 @@ fn problem(line: usize, message: impl Into<String>) -> Problem {
 
 /// The contents of a PO file.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Translation {
     /// The language's BCP 47 tag.
     pub language: String,

@@ -84,7 +84,6 @@ mod import;
 mod jobs;
 mod keyboard_nav;
 mod keys;
-#[doc(hidden)]
 pub mod labs;
 mod language;
 mod last_text;
@@ -121,7 +120,6 @@ mod worker;
 pub use faultline_kit as kit;
 
 /// Mounts the page or, in a Web Worker, waits for tasks. Call it through [`page!`].
-#[doc(hidden)]
 pub fn start(labs: &'static [labs::LabChunk], lesson_guide: &'static str) {
     labs::register(labs);
     if web_sys::window().is_none() {

@@ -9,7 +9,6 @@ const SUGGESTED_PATHS_MAX: usize = 2;
 /// Maximum number of challenges that an ending suggests.
 const SUGGESTED_CHALLENGES_MAX: usize = 3;
 
-#[doc(hidden)]
 impl Path {
     /// Returns whether the learner has finished every step.
     pub fn is_finished(&self, record: &Record) -> bool {

@@ -9,7 +9,6 @@ use crate::practice;
 
 /// A chapter in `docs/read`.
 #[derive(Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Reading {
     /// Its folder in the site's `read`.
     pub name: &'static str,
@@ -53,7 +52,6 @@ const STORY_MINUTES: u64 = 2;
 
 /// One stop on a path.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum Item {
     /// The story of the lab with this id.
     Story(&'static str),

@@ -11,7 +11,6 @@ const RESULTS_MAX: usize = 12;
 
 /// An entry of the site's `manual/search.json`.
 #[derive(Debug, Deserialize)]
-#[non_exhaustive]
 pub struct Passage {
     /// The address, relative to the front page.
     pub address: String,

@@ -8,7 +8,6 @@ use super::{Record, sections};
 
 /// A sequence of labs for one purpose.
 #[derive(Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Path {
     /// Its name in addresses, which no lab has.
     pub id: &'static str,
@@ -22,7 +21,6 @@ pub struct Path {
 
 /// Consecutive labs of a path that share a heading.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct Group {
     /// The heading in English.
     pub title: &'static str,

@@ -18,7 +18,6 @@ use super::{Item, Path, Place};
 
 /// A learner's progress, by [`Item::id`].
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Record {
     /// The position in each item that has been begun.
     pub places: BTreeMap<String, Place>,

@@ -7,7 +7,6 @@ use super::{challenges_of, lessons_of, weeks};
 
 /// One week of a term.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Week {
     /// The labs that the week introduces.
     pub labs: &'static [Listing],

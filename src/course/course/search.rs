@@ -13,7 +13,6 @@ pub const QUERY_LENGTH_MAX: usize = 100;
 
 /// What a query has found. In each list, matches by name come first.
 #[derive(Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Matches {
     /// The labs that match, or that demonstrate a term whose name does.
     pub labs: Vec<&'static Listing>,

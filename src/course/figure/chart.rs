@@ -11,7 +11,6 @@ pub(super) const POINTS_MAX: u64 = 200;
 
 /// The recent values of a metric. The axes are known in advance, so that they stand still while the line grows.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Chart {
     /// The metric with its label and its latest value.
     pub metric: Metric,

@@ -6,7 +6,6 @@ use faultline_kit::{Param, Setup};
 const EVERY_VALUE_MAX: u64 = 100;
 
 /// A slider for one parameter.
-#[non_exhaustive]
 pub struct Slider {
     /// The parameter that the slider sets.
     pub param: &'static Param,

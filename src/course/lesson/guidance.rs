@@ -65,7 +65,6 @@ pub struct LessonSummary {
 
 impl Spotlight {
     /// The name of the table of logs, which is drawn beside the ring if the nodes have logs.
-    #[doc(hidden)]
     pub const LOGS: &str = "logs";
 
     /// Resolves each target. A target can be a node id, a role (meaning the node that currently has this role), or a

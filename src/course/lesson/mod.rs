@@ -97,7 +97,6 @@ pub(crate) use parsing::node_names::displayed;
 pub use parsing::outline::{Outline, outline};
 pub use parsing::read::read_with_explanations;
 pub use parsing::read::{is_lesson, read};
-#[doc(hidden)]
 pub use playing::ActionPlayback;
 pub use playing::round::RoundPlayer;
 pub use playing::shift::ShiftRecord;

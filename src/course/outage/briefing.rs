@@ -9,7 +9,6 @@ pub const CHANGE_AUTHOR: &str = "Change";
 
 /// The arrangement of an outage's charts and actions.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Briefing {
     /// Whether the operator has the map of the design, with the charts and traces of each part.
     pub shows_map: bool,
@@ -21,7 +20,6 @@ pub struct Briefing {
 
 /// What the operator knows about an action before starting it.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct ActionNote {
     /// The part or replica that offers the action, or `None` if it is always offered.
     pub target: Option<NodeId>,

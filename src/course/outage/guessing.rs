@@ -9,7 +9,6 @@ const WATCH_SECONDS: u64 = 2;
 
 /// An order in which to try an outage's actions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Strategy {
     /// Tries the actions that restart a node, quickest first.
     RestartEverything,

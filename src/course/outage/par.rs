@@ -9,7 +9,6 @@ use super::{OnCallShift, ShiftEnd};
 
 /// The most that a shift may use and still earn all points.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Par {
     /// The error budget, in seconds of complete outage.
     pub budget_seconds: u64,
@@ -41,7 +40,6 @@ impl Par {
     }
 
     /// Returns whether the outage's action with this index does not count against par.
-    #[doc(hidden)]
     pub fn is_free(self, action: usize) -> bool {
         self.is_free.get(action) == Some(&true)
     }

@@ -17,7 +17,6 @@ const CLEAR_DIFFERENCE: u64 = MILLION;
 
 /// The effect of an action on the error budget. Amounts are in millionths of a second of complete outage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum ActionEffect {
     /// The replay without the action uses this much more.
     Helped(u64),
@@ -31,7 +30,6 @@ pub enum ActionEffect {
 
 /// An action of a shift, and its effect.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ActionReview {
     /// The second at which the action was issued.
     pub at: u64,

@@ -5,7 +5,6 @@ use faultline_rulebook::keyed::{self, Field, Section};
 
 /// A kind of decision.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Decision {
     pub id: &'static str,
     /// The heading of the message or the timer.
@@ -24,7 +23,6 @@ pub struct Decision {
 
 /// A seeded bug that a learner may share.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Mistake {
     /// The name of the lab's variant.
     pub id: &'static str,
@@ -40,7 +38,6 @@ pub struct Mistake {
 
 /// The contents of a `practice.txt`.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Book {
     pub decisions: Vec<Decision>,
     pub mistakes: Vec<Mistake>,
@@ -56,7 +53,6 @@ impl Book {
     }
 
     /// Returns a lab's book, or an error that names a line of its file.
-    #[doc(hidden)]
     pub fn try_of(lab: &'static Lab) -> Result<Book, String> {
         Book::parse(Setup::new(lab, 1).start()?.practice())
     }

@@ -21,7 +21,6 @@ impl Question {
     ///
     /// A total stays worse after the users have recovered. So its moment is the last one at which the most users fail
     /// only because of the mistake.
-    #[doc(hidden)]
     pub fn visible_harm(&self) -> Option<VisibleHarm> {
         let harm = self.trap?.harm;
         if let Harm::At(time) = harm {

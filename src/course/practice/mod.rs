@@ -20,9 +20,7 @@ use faultline_sim::{NodeId, StepIndex, Time, msg};
 
 use crate::shuffle::shuffled;
 pub use book::{Book, Decision, Mistake};
-#[doc(hidden)]
 pub use harm::VisibleHarm;
-#[doc(hidden)]
 pub use order::asking_order;
 use request::error_at;
 pub use request::{Request, is_request, line_of};
@@ -41,7 +39,6 @@ pub const MISTAKES_MAX: usize = 5;
 
 /// Two questions for each of a few mistakes, shuffled.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Round {
     pub request: Request,
     pub mistakes: Vec<Mistake>,
@@ -52,7 +49,6 @@ pub struct Round {
 }
 
 /// A question as the learner meets it.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq)]
 pub struct Turn {
     pub question: Question,
@@ -62,7 +58,6 @@ pub struct Turn {
 
 /// One step of a correct run, at which the learner decides.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Question {
     pub mistake: Mistake,
     pub decision: Decision,
@@ -79,7 +74,6 @@ pub struct Question {
 
 /// The choice that the run with the bug makes, and its consequence.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Trap {
     pub choice: usize,
     pub harm: Harm,
@@ -87,7 +81,6 @@ pub struct Trap {
 
 /// An outcome that occurs only with the bug.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum Harm {
     /// An invariant breaks at this time, or a goal is missed when the run ends at this time.
     At(Time),
@@ -97,7 +90,6 @@ pub enum Harm {
 
 /// A question in the reader's language, with the reason for its answer.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Wording {
     pub facts: Facts,
     /// The protocol's name for the message. It is empty for a timer.
@@ -166,7 +158,6 @@ impl Round {
     }
 
     /// Returns what the learner is asked, in order. No two neighbours are about the same mistake.
-    #[doc(hidden)]
     pub fn turns(&self) -> Vec<Turn> {
         let graded =
             |index: usize| Turn { question: self.questions[index].clone(), index: Some(index) };
@@ -179,7 +170,6 @@ impl Round {
     }
 
     /// Returns the indexes of the graded questions in the order in which they are asked.
-    #[doc(hidden)]
     pub fn asking_order(&self) -> Vec<usize> {
         let mistakes: Vec<_> = self.questions.iter().map(|it| it.mistake.id).collect();
         asking_order(&mistakes)

@@ -12,7 +12,6 @@ const TEXT_MAX: usize = 10_000;
 
 /// A parsed line. Its mistakes are checked only once the lab is loaded.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Request {
     pub lab: &'static str,
     /// The id of each mistake, with its line and column. If there are none, the number chooses them.

@@ -16,7 +16,6 @@ fn parse(text: Option<&str>) -> Option<Submission> {
 
 impl Store {
     /// Reads answers, and returns the work that counts in today's task. A copy with other work is kept as a version.
-    #[doc(hidden)]
     pub fn read_work(
         &mut self,
         desk: Desk,

@@ -62,7 +62,6 @@ impl Store {
 
     /// Gives the current learner's work another name, which must not be empty. If that name has work already, a copy
     /// joins it. Returns false if the storage has refused any.
-    #[doc(hidden)]
     pub fn correct_name(&mut self, name: &str) -> bool {
         let name = normalize_name(name);
         if name.is_empty() {

@@ -23,7 +23,6 @@ pub trait Storage {
     /// Returns all keys.
     fn keys(&self) -> Vec<String>;
     /// Returns a name in Unicode NFC. A browser has this built in, which spares the page from downloading the tables.
-    #[doc(hidden)]
     fn compose(&self, name: &str) -> String {
         name.nfc().collect()
     }

@@ -140,7 +140,6 @@ impl Store {
     }
 
     /// Returns the name under which the work has been imported, in this browser's spelling.
-    #[doc(hidden)]
     pub fn owner_of(&self, work: &Transfer) -> Option<String> {
         match &work.name {
             Some(name) => self.name_of(self.find_desk(&self.learners(), &normalize_name(name))?),

@@ -21,7 +21,6 @@ pub const PART_NAME: &str = Spotlight::LOGS;
 
 /// The table of a scene, with what the ring knows about each of its servers.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Logs {
     /// The columns and rows.
     pub table: LogTable,

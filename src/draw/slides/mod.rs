@@ -3,10 +3,8 @@
 //! Each image is a standalone 16:9 SVG, with the headline above the stage and the time and latest event below it. All
 //! images use the same scale, so that nothing jumps between slides.
 
-#[doc(hidden)]
 pub mod deck;
 mod image;
-#[doc(hidden)]
 pub mod pptx;
 mod ring;
 mod shapes;
@@ -208,7 +206,6 @@ pub fn caption_series(script: &Script) -> Result<(Vec<Slide>, usize), ScriptErro
 
 /// Runs a script and captures a slide at each moment of its walk, with that moment's sentence. Returns the first
 /// [`PICTURES_MAX`] slides, and the total number of moments.
-#[doc(hidden)]
 pub fn moment_series(script: &Script) -> Result<(Vec<Slide>, usize), ScriptError> {
     let limits = Limits { steps: REPLAY_MAX, ..Limits::default() };
     let end = watch_script(script, limits, &mut |_, _| {})?.time;
@@ -224,7 +221,6 @@ pub fn moment_series(script: &Script) -> Result<(Vec<Slide>, usize), ScriptError
 }
 
 /// Plays a lab's story, and captures a slide at each stop.
-#[doc(hidden)]
 pub fn story_series(lab: &'static Lab) -> Result<Vec<Slide>, String> {
     let mut slides = Vec::new();
     Story::visit_stops(lab, |progress, session| {

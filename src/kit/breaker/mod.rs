@@ -162,7 +162,6 @@ impl Breaker {
     }
 
     /// Returns the source line of the last decision about a call, a result or the state.
-    #[doc(hidden)]
     pub fn deciding_line(&self) -> &'static Location<'static> {
         self.line.get()
     }

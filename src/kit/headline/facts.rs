@@ -32,7 +32,6 @@ impl<'a> Facts<'a> {
     }
 
     /// Evaluates an expression, given the values of its placeholders.
-    #[doc(hidden)]
     pub fn evaluate(
         &self,
         text: &'static str,

@@ -18,7 +18,6 @@ const KEYS: [&str; 9] =
 
 /// A parsed `headlines.txt`.
 #[derive(Debug, Default)]
-#[non_exhaustive]
 pub struct HeadlineFile {
     /// The entries, in the file's order.
     pub entries: Vec<Entry>,
@@ -26,7 +25,6 @@ pub struct HeadlineFile {
 
 /// One headline: its words, and the condition under which they are true.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct Entry {
     /// The id by which a [`Claim`] refers to this entry.
     pub id: &'static str,
@@ -46,7 +44,6 @@ pub struct Entry {
 
 /// How a headline that can be shown during a failure says that users are not served.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Harm {
     /// Its own words say so.
     Stated,

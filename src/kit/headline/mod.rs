@@ -11,6 +11,5 @@ mod sentence;
 
 pub use facts::Facts;
 pub use file::{Entry, Harm, HeadlineFile};
-#[doc(hidden)]
 pub use obstacle::Obstacle;
 pub use sentence::Sentence;

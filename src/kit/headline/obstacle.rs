@@ -4,7 +4,6 @@ use faultline_sim::{Condition, Fact, LinkSettings, NodeId, Ppm, Protocol, Scene,
 
 /// A fault of a node or of one direction of a link. The variants are ordered from the most to the least severe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[doc(hidden)]
 pub enum Obstacle {
     Crashed(NodeId),
     Paused(NodeId),

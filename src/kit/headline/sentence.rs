@@ -13,7 +13,6 @@ const LISTED_NODES_MAX: usize = 4;
 
 /// One or more sentences, with the part to emphasize.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Sentence {
     /// The text, without any markup.
     pub text: String,
@@ -28,7 +27,6 @@ impl Sentence {
     }
 
     /// Fills in a template such as `*{leader} leads* in term {term}.` Arguments are never read as markup.
-    #[doc(hidden)]
     pub fn fill(template: &str, claim: &Claim) -> Sentence {
         let mut parts = template.splitn(3, '*').map(|part| fill_placeholders(part, claim));
         let mut text = parts.next().unwrap_or_default();

@@ -5,7 +5,6 @@ use std::panic::Location;
 /// The source line of a state machine's last decision. The code that fires the rule passes it to
 /// [`Cx::decided_at`](faultline_sim::Cx::decided_at), so that the page marks the decision and not its report.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct DecidingLine(&'static Location<'static>);
 
 impl Default for DecidingLine {

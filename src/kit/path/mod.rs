@@ -48,9 +48,7 @@ pub mod validate;
 mod view;
 
 pub use super::Nothing;
-#[doc(hidden)]
 pub use deciding_line::DecidingLine;
-#[doc(hidden)]
 pub use estimates::{TimeNeeded, chain_capacity, time_to_answer};
 pub use flow::Flow;
 pub use latency::Latencies;
@@ -59,12 +57,10 @@ pub use mechanism::{
     AfterCall, CallResult, Capacity, Config, Dequeue, Job, Load, Mechanism, PathCx, Rejection,
     Step, is_too_late,
 };
-#[doc(hidden)]
 pub use message::{COMMAND_KEYWORDS, FAULT_KEYWORDS};
 pub use message::{CallId, Class, Key, Msg, Outcome, Request, Timer, Validity};
 pub use node::{CLIENT, PathNode, Pool, unit};
 pub use requests::{USER_DEADLINE, USERS, record_requests};
-#[doc(hidden)]
 pub use route::obstacles;
 pub use route::{carries_answers, carries_calls};
 pub use rule::{PathRule, Rule};

@@ -25,7 +25,6 @@ pub fn carries_answers<M: Mechanism>(world: &World<PathNode<M>>, path: &[NodeId]
 }
 
 /// Returns the faults that affect calls along `path`, the most severe first.
-#[doc(hidden)]
 pub fn obstacles<M: Mechanism>(world: &World<PathNode<M>>, path: &[NodeId]) -> Vec<Obstacle> {
     let mut obstacles = Obstacle::on_path(world, path);
     // These nodes keep nothing on disk.

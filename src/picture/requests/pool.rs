@@ -14,7 +14,6 @@ const STUCK_AFTER: Span = Span::from_ms(400);
 
 /// A call that waits at a server or holds a thread.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Call {
     /// Its identity, or `None` while it waits in front of a paused server.
     pub request: Option<Request>,
@@ -37,7 +36,6 @@ impl Call {
 
 /// A server's threads and the calls that wait for them.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Pool {
     /// Number of available threads.
     pub threads: u64,

@@ -11,7 +11,6 @@ use crate::{Rect, Sheet, Sign, Tone};
 
 /// The most serious fault of a server.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum Trouble {
     /// It is down.
     Crashed,
@@ -46,7 +45,6 @@ impl Trouble {
 
 /// A node that answers calls.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Server {
     /// The node.
     pub id: NodeId,

@@ -36,7 +36,6 @@ enum Event {
 
 /// The traffic of the last second between a caller and a callee.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Passage {
     /// Number of calls that no retry has caused.
     pub first_tries: u64,
@@ -157,7 +156,6 @@ impl Traffic {
     }
 
     /// Returns the replies that `from` has sent to `to` in the last second, newest first.
-    #[doc(hidden)]
     pub fn replies(&self, from: NodeId, to: NodeId, now: Time) -> impl Iterator<Item = Look> {
         let replies = self.replies.get(&(from, to)).into_iter().flatten().rev();
         replies.filter(move |(time, _)| *time <= now && now < *time + WINDOW).map(|(_, look)| *look)

@@ -9,7 +9,6 @@ use crate::{Paint, Rect, Sheet, Sign, Tone};
 
 /// The outcomes of the users' requests in the last second.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Users {
     /// Number of requests that were served.
     pub served: u64,

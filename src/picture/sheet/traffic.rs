@@ -83,7 +83,6 @@ impl Sheet<'_> {
 
     /// Like [`stream`](Sheet::stream), for the requests of the last second, newest first. The dots show the newest
     /// ones in their order, without skipping any.
-    #[doc(hidden)]
     pub fn stream_sequence(&mut self, path: &[Point], looks: &[Look], diameter: f64) {
         let items = self.canvas.stream_items(path, looks.len() as u64, diameter);
         for ((key, at, _), look) in items.into_iter().zip(looks) {

@@ -1,7 +1,6 @@
 //! Results that need several runs, or a replay: comparisons, batches of seeds, searches, causes and traces.
 
 pub mod batch;
-#[doc(hidden)]
 pub mod causes;
 pub mod compare;
 pub mod orders;

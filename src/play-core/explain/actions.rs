@@ -19,7 +19,6 @@ use crate::explain::labels::{choice_label, find_label, lab_action_clause, settin
 use crate::explain::narrate::{capitalized_unless_name, describe_input};
 
 /// The id of a headline that only tells an action.
-#[doc(hidden)]
 pub const ACTION_HEADLINE: &str = "action";
 
 /// Maximum number of like actions that each get a sentence.
@@ -62,7 +61,6 @@ pub fn tell_inputs<'a>(lab: &Lab, inputs: impl IntoIterator<Item = &'a Input>) -
 }
 
 /// Tells the action that has just been applied.
-#[doc(hidden)]
 pub fn tell_last_action(session: &mut Session) -> String {
     let steps = last_action(session).into_iter().filter_map(|step| session.step_at(step));
     let steps: Vec<_> = steps.collect();

@@ -102,7 +102,6 @@ impl Announcer {
     }
 
     /// Returns whether events are waiting for their announcement.
-    #[doc(hidden)]
     pub fn has_pending(&self) -> bool {
         self.pending.is_some()
     }

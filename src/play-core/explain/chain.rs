@@ -13,7 +13,6 @@ use crate::explain::words::{format_clock, format_span, violated_invariant};
 
 /// One step of an incident's chain.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct IncidentStep {
     /// The stage that this step represents.
     pub stage: FaultStage,
@@ -23,7 +22,6 @@ pub struct IncidentStep {
 
 /// The first occurrence of a stage in an incident.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Occurrence {
     /// When it happened.
     pub time: Time,

@@ -20,13 +20,11 @@ pub fn action_label(lab: &Lab, words: &str) -> String {
 }
 
 /// Returns the [label](action_label) of an input.
-#[doc(hidden)]
 pub fn input_label(lab: &Lab, input: &Input) -> String {
     label_of(lab, &input.into())
 }
 
 /// Returns the [label](action_label) of an action.
-#[doc(hidden)]
 pub fn label_of(lab: &Lab, action: &ActionWords) -> String {
     let node = action.argument(0);
     let rest = action.arguments_from(1);
@@ -125,7 +123,6 @@ fn described_message(description: &str) -> String {
 }
 
 /// Like [`action_label`], but with enough detail to repeat the action: the groups of a partition, or a link's settings.
-#[doc(hidden)]
 pub fn detailed_action_label(lab: &Lab, words: &str) -> String {
     let Some(action) = ActionWords::parse(words) else { return action_label(lab, words) };
 
@@ -378,7 +375,6 @@ pub fn setting_label(param: &Param, value: u64) -> String {
 }
 
 /// Returns a setting's unit as it follows this value: "1 replica", "2 replicas".
-#[doc(hidden)]
 pub fn unit_label(param: &Param, value: u64) -> &'static str {
     translate(singular_unit(param).filter(|_| value == 1).unwrap_or(param.unit))
 }

@@ -17,22 +17,18 @@
 //! | definitions of terms | [`glossary`] |
 //! | the list of texts for translators | [`messages`] |
 
-#[doc(hidden)]
 pub mod actions;
 pub mod announce;
 pub mod chain;
-#[doc(hidden)]
 pub mod faults;
 pub mod glossary;
 pub mod headline;
 pub mod labels;
 pub mod messages;
-#[doc(hidden)]
 pub mod moments;
 pub mod narrate;
 pub mod placeholders;
 pub mod press;
-#[doc(hidden)]
 pub mod story;
 pub mod strip;
 pub mod words;

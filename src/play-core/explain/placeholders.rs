@@ -35,7 +35,6 @@ pub(crate) fn expand_caption(text: &str, lab: &Lab, run: &dyn Run) -> Option<Str
 }
 
 /// Checks that braces are balanced and that each `{word}` is one of the lab's node selectors.
-#[doc(hidden)]
 pub fn check_placeholders(text: &str, lab: &Lab) -> Result<(), String> {
     let text = &text.replace("{{", "").replace("}}", "");
     if text.matches('{').count() != text.matches('}').count() {

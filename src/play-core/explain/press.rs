@@ -17,7 +17,6 @@ const SCRIPTED_LOOKUPS_MAX: usize = 100;
 
 /// The inputs that one press of a button applies.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Press {
     /// The inputs, in order. Never empty.
     pub inputs: Vec<Recorded>,

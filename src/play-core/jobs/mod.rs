@@ -11,7 +11,6 @@ mod schedule;
 #[cfg(test)]
 mod tests;
 mod threads;
-#[doc(hidden)]
 pub mod wire;
 
 use std::future::{Future, poll_fn};

@@ -17,7 +17,6 @@ pub fn available_cores() -> usize {
 }
 
 /// Calls a function on a thread with the stack of a job. A main thread's stack may be as small as 1 MiB, as on Windows.
-#[doc(hidden)]
 pub fn with_large_stack<T: Send>(work: impl FnOnce() -> T + Send) -> T {
     thread::scope(|scope| {
         let thread = thread::Builder::new().stack_size(STACK_SIZE).spawn_scoped(scope, work);

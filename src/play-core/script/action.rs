@@ -20,7 +20,6 @@ pub trait Names {
         Ok(MsgId(0))
     }
     /// Resolves `all`, which stands for each matching message in turn.
-    #[doc(hidden)]
     fn each_message(&self, pattern: &MessagePattern) -> Result<MsgId, String> {
         self.matching_message(pattern)
     }
@@ -89,7 +88,6 @@ impl Template {
     }
 
     /// Returns the action's verb and arguments.
-    #[doc(hidden)]
     pub fn to_words(&self) -> ActionWords {
         match &self.0 {
             TemplateForm::Resolved(input) => input.into(),
@@ -100,7 +98,6 @@ impl Template {
     }
 
     /// Returns the name of the timer that the action fires, if it fires one.
-    #[doc(hidden)]
     pub fn timer(&self) -> Option<String> {
         let action = self.to_words();
         (action.verb == Verb::Fire).then(|| action.arguments_from(1))

@@ -20,32 +20,23 @@
 //! programs insert, `normalize` rewrites words into canonical form, [`values`] parses numbers and units, and `suggest`
 //! finds close matches.
 
-#[doc(hidden)]
 pub mod action;
 mod check;
-#[doc(hidden)]
 pub mod clean;
-#[doc(hidden)]
 pub mod comparison;
 mod design;
-#[doc(hidden)]
 pub mod message_pattern;
 mod normalize;
-#[doc(hidden)]
 pub mod parse;
 mod party;
 mod predicate;
 pub(crate) mod progress;
 mod retarget;
-#[doc(hidden)]
 pub mod run;
-#[doc(hidden)]
 pub mod runner;
 #[cfg(test)]
 mod runner_tests;
-#[doc(hidden)]
 pub mod setup;
-#[doc(hidden)]
 pub mod suggest;
 pub mod values;
 mod verb;
@@ -60,13 +51,10 @@ use faultline_sim::{Input, NodeId, Span, StepIndex, Time};
 
 pub use action::{Names, Template};
 pub use check::{Finding, Reviewed, check, find, review};
-#[doc(hidden)]
 pub use check::{condition_errors, started_run};
-#[doc(hidden)]
 pub use message_pattern::MessagePattern;
 pub use predicate::Predicate;
 pub use suggest::{lab_named, no_scenario};
-#[doc(hidden)]
 pub use verb::{ActionWords, Arguments, Verb};
 pub use verdict::{VERDICTS, VerdictCondition};
 
@@ -122,7 +110,6 @@ pub static ACTS: &[Definition] = &[
 pub const TEXT_MAX: usize = 4 << 20;
 
 /// [`TEXT_MAX`] formatted for error messages.
-#[doc(hidden)]
 pub const TEXT_MAX_LABEL: &str = "4 MiB";
 
 /// Maximum number of lines in a script, including comments. The limit is large enough for the recording of a run in

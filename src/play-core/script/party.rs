@@ -15,7 +15,6 @@ impl Party {
     }
 
     /// Fails if this is a node that the run does not have.
-    #[doc(hidden)]
     pub fn check(self, run: &dyn Run) -> Result<(), String> {
         let Party::Node(name) = self else { return Ok(()) };
         let nodes: Vec<_> = run.outline().nodes.iter().map(|node| node.id).collect();

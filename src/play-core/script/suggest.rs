@@ -62,7 +62,6 @@ pub fn nearest_match<'a>(word: &str, known: impl Iterator<Item = &'a str>) -> Op
 }
 
 /// Returns a `; did you mean …?` suffix, or an empty string if there is no close match.
-#[doc(hidden)]
 pub fn did_you_mean<'a>(word: &str, known: impl Iterator<Item = &'a str>) -> String {
     match (nearest_match(word, known), find_homoglyph(word)) {
         (Some(known), Some((script, letter))) => {

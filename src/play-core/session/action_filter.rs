@@ -18,7 +18,6 @@ impl Session {
     }
 
     /// Forbids any change to the steps so far, because a lesson's task is judged from here.
-    #[doc(hidden)]
     pub fn fix_past(&mut self) {
         self.fixed_until = self.current_position();
     }

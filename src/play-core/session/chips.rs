@@ -131,7 +131,6 @@ impl Session {
     }
 
     /// Plays the run's actions again up to the playhead, in a new run that has this setting throughout.
-    #[doc(hidden)]
     pub fn replay_with(&mut self, name: &str, value: u64) -> Result<(), String> {
         let mut script = self.script_with_setting(name, value)?;
         let changes = self

@@ -9,7 +9,6 @@ use crate::explain::labels::{action_label, note_with_names};
 
 /// A change to a run. `Display` writes its actions in script syntax.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum RunEdit {
     /// An action in script syntax.
     Action(String),

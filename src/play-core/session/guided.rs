@@ -65,7 +65,6 @@ impl Session {
     }
 
     /// Returns the time of the first `say` line after the playhead, if it comes within [`REPLAY_MAX`] steps.
-    #[doc(hidden)]
     pub fn next_caption_time(&self) -> Option<Time> {
         let progress = self.script_progress()?;
         let is_ahead =
@@ -78,7 +77,6 @@ impl Session {
     }
 
     /// Returns the time of the `stop` that ends the followed script, if it comes within [`REPLAY_MAX`] steps.
-    #[doc(hidden)]
     pub fn stop_time(&self) -> Option<Time> {
         let lines = &self.followed()?.lines;
         let index = lines.len().checked_sub(1).filter(|last| lines[*last].act == Action::Stop)?;
@@ -105,13 +103,11 @@ impl Session {
     }
 
     /// Returns a snapshot of the current state, which can be advanced with [`Session::replay_step`].
-    #[doc(hidden)]
     pub fn snapshot(&self) -> Box<dyn Run> {
         self.run.snapshot()
     }
 
     /// Returns a snapshot of the recorded run after all events up to `time`.
-    #[doc(hidden)]
     pub fn run_at_time(&self, time: Time) -> Box<dyn Run> {
         let mut run = self.history().run_at(self.marks().after(time), time);
         run.wait_until(time);
@@ -119,7 +115,6 @@ impl Session {
     }
 
     /// Advances a [snapshot](Session::snapshot) by one step of the recorded run. Returns `None` at the end.
-    #[doc(hidden)]
     pub fn replay_step(&self, copy: &mut dyn Run) -> Option<Box<Step>> {
         (copy.next_step() < self.end().0).then(|| self.history().replay(copy))
     }

@@ -30,7 +30,6 @@ pub struct Rhythm {
 
 /// An interval of simulated time, and its playback duration in real microseconds.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[doc(hidden)]
 pub struct Segment {
     pub from: Time,
     pub until: Time,
@@ -39,7 +38,6 @@ pub struct Segment {
 
 impl Rhythm {
     /// Joins consecutive segments. Returns `None` if they cover no simulated time.
-    #[doc(hidden)]
     pub fn from_segments(mut segments: Vec<Segment>) -> Option<Rhythm> {
         segments.retain(|segment| segment.until > segment.from);
         (!segments.is_empty()).then_some(Rhythm { segments, actions: Vec::new() })

@@ -159,7 +159,6 @@ impl Session {
     }
 
     /// Moves to `time` in either direction, past any `stop` that does not end the run.
-    #[doc(hidden)]
     pub fn play_through(&mut self, time: Time) -> Halt {
         if time < self.clock() {
             return self.seek_time(time).halt;

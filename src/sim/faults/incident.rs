@@ -15,7 +15,6 @@ pub type Instant = (Time, StepIndex);
 
 /// The first occurrence of each stage in one incident.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Incident {
     /// When the ledger first saw the incident. A harmful setting may have been changed before that.
     pub start: Instant,
@@ -37,7 +36,6 @@ pub struct Incident {
 
 /// The first occurrence of a stage.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Milestone {
     /// When it happened.
     pub time: Time,
@@ -49,7 +47,6 @@ pub struct Milestone {
 
 /// The first harm of an incident.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Harm {
     /// How the request ended. It is `None` if the users send no requests.
     pub outcome: Option<Outcome>,
@@ -61,7 +58,6 @@ pub struct Harm {
 
 /// The end of an incident.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Ending {
     /// `Recovered` after a failure, `Latent` if no fault has had an effect, and otherwise `Masked`.
     pub stage: FaultStage,
@@ -238,7 +234,6 @@ fn harm(requests: &RequestLog) -> Harm {
 
 impl Scene {
     /// Returns the latest incident, which may have ended.
-    #[doc(hidden)]
     pub fn incident(&self) -> Option<&Incident> {
         self.incident.as_deref()
     }

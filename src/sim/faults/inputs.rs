@@ -31,7 +31,6 @@ impl Ledger {
     }
 
     /// Returns the input of each fault that is still present, with the time at which it was injected.
-    #[doc(hidden)]
     pub fn present_inputs(&self) -> impl Iterator<Item = (crate::Time, &Input)> {
         let faults = self.non_dormant_indices.iter().map(|index| &self.faults[*index]);
         let present = faults.filter(|fault| fault.present);

@@ -56,7 +56,6 @@
 mod assess;
 mod blame;
 mod evidence;
-#[doc(hidden)]
 pub mod incident;
 mod inputs;
 mod interventions;

@@ -60,7 +60,6 @@ macro_rules! msg {
 }
 
 /// Converts the count of [`trn!`](crate::trn).
-#[doc(hidden)]
 pub fn count(count: impl TryInto<u64>) -> u64 {
     count.try_into().unwrap_or(0)
 }

@@ -12,7 +12,6 @@ const BARS_MAX: usize = 12;
 
 /// One request, from its invocation to its response.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Bar {
     /// The client, and its number for the request.
     pub op: OpId,
@@ -35,7 +34,6 @@ impl Bar {
 
 /// What the check of a whole history has shown.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Finding {
     /// The history is linearizable, with the bars in this order. Bars that need not take effect are left out.
     Order(Vec<OpId>),
@@ -52,7 +50,6 @@ pub enum Finding {
 
 /// An excerpt of the requests to one object, with the result of checking all of them.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ClientHistory {
     /// The key, if the object is one key of a store.
     pub key: Option<String>,

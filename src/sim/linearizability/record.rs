@@ -7,7 +7,6 @@ use crate::{NodeId, Time};
 
 /// One request and its answer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct RequestRecord {
     /// The client that sent it.
     pub client: NodeId,

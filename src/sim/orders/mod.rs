@@ -60,7 +60,6 @@ pub trait Model: Protocol<Msg: Eq, Durable: Eq + Hash> + Eq + Hash {
 
 /// The limits of the runs that a search covers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize)]
-#[non_exhaustive]
 pub struct Bounds {
     /// The highest round. Each lab has its own [name](Scope::rounds_label) for rounds.
     pub rounds: u8,
@@ -77,7 +76,6 @@ impl Bounds {
 
 /// What a lab's search checks, and the bounds that it offers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Scope {
     /// The lab's goal that holds until the invariant is violated. A replay uses it to confirm a failing run.
     pub goal: &'static str,
@@ -105,7 +103,6 @@ impl Scope {
 
 /// One step of a failing run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Move {
     /// A message arrives.
     Deliver {

@@ -17,7 +17,6 @@ const NODES_MAX: usize = 9;
 
 /// How a search ended.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Verdict {
     /// This run violates the invariant, and no run within the bounds does so with fewer deliveries.
     Broken(Vec<Move>),

@@ -7,7 +7,6 @@ use super::{Audience, Outcome, RequestLog, WINDOW};
 
 /// How the latest request of a client or item has fared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum UserState {
     /// [`Service::failing`] counts it.
     Failed,
@@ -23,7 +22,6 @@ pub enum UserState {
 
 /// The number of an [`Audience`]'s units in each [`UserState`]. It reports the past, and predicts nothing.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct UserCount {
     /// See [`UserState::Served`].
     pub served: u32,

@@ -33,15 +33,13 @@ mod suspicion;
 mod tracing;
 
 pub(crate) use self::core::LinkOverride;
-use std::borrow::Cow;
-
 use super::decision::Decision;
 use super::faults::{Findings, Ledger};
 use super::id::{MsgId, NodeId, StepIndex};
 use super::input::{Input, InputError};
 use super::network::LinkSettings;
 use super::protocol::{Protocol, Roster};
-use super::requests::{Audience, Outcome, RequestLog};
+use super::requests::RequestLog;
 use super::spec::{Service, Violation};
 use super::time::{Span, Time};
 use super::trace::{Digest, Step};
@@ -141,14 +139,12 @@ impl<P: Protocol> World<P> {
     }
 
     /// Returns the median time on the network for a request and its reply.
-    #[doc(hidden)]
     pub fn round_trip(&self, one: NodeId, other: NodeId) -> Span {
         let trip = |from, to| self.link_settings(from, to).latency.median();
         trip(one, other) + trip(other, one)
     }
 
     /// Returns the settings of the link from `from` to `to`.
-    #[doc(hidden)]
     pub fn link_settings(&self, from: NodeId, to: NodeId) -> LinkSettings {
         let slots = self.core.roster.slot(from).zip(self.core.roster.slot(to));
         slots.map_or(self.default_link(), |(from, to)| self.core.link_settings(from, to).0)
@@ -195,7 +191,6 @@ impl<P: Protocol> World<P> {
     }
 
     /// Returns the next message or timer as its node will see it.
-    #[doc(hidden)]
     pub fn next_viewpoint(&self) -> Option<Viewpoint<'_, P>> {
         let event = self.core.queue.peek()?;
         let (slot, message, timer) = match event.kind {
@@ -232,7 +227,6 @@ impl<P: Protocol> World<P> {
     }
 
     /// Like [`fired`](Self::fired), with the reasons and their arguments.
-    #[doc(hidden)]
     pub fn decisions(&self) -> Vec<Decision> {
         let decision = |rule: P::Rule| Decision {
             rule: rule.into(),
@@ -371,7 +365,6 @@ impl<P: Protocol> World<P> {
     }
 
     /// Returns the time that a node's slowed disk takes for each write, or zero.
-    #[doc(hidden)]
     pub fn disk_delay(&self, id: NodeId) -> Span {
         self.core.roster.slot(id).map_or(Span::ZERO, |slot| self.core.slots[slot].disk_delay)
     }

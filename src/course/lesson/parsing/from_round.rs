@@ -12,7 +12,6 @@ use crate::outage::line_at;
 use crate::practice::{self, Round};
 
 impl Lesson {
-    #[doc(hidden)]
     pub fn from_round(round: &Round) -> Lesson {
         let step = |question: &practice::Question| {
             round.mistakes.iter().take_while(|it| **it != question.mistake).count()
@@ -28,13 +27,11 @@ impl Lesson {
         }
     }
 
-    #[doc(hidden)]
     pub fn is_round(&self) -> bool {
         self.cards.first().is_some_and(|it| it.line == 0) && practice::is_request(&self.title)
     }
 
     /// Returns the checksum of a round's facts and answers.
-    #[doc(hidden)]
     pub fn round_checksum(&self) -> String {
         let mut digest = Digest::default();
         for card in &self.cards {

@@ -56,13 +56,11 @@ impl LessonPlayer {
     }
 
     /// Returns whether the current card tells or asks something, instead of setting a task.
-    #[doc(hidden)]
     pub fn is_narrating(&self) -> bool {
         self.task().is_none()
     }
 
     /// Returns the headline that says that the current assignment is solved, if it is.
-    #[doc(hidden)]
     pub fn solved_headline(&self) -> Option<&'static str> {
         let is_assignment = self.task()?.assignment.is_some();
         if !is_assignment || !matches!(self.phase, Phase::GoalsReached(_)) {

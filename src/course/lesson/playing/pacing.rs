@@ -39,7 +39,6 @@ const TIME_SCALE_SECONDS: u64 = 6;
 
 /// How the run plays after a learner's action.
 #[derive(Clone, Debug, PartialEq)]
-#[doc(hidden)]
 pub enum ActionPlayback {
     /// It waits at once, because the next action may have to come at the same instant.
     Wait,
@@ -57,7 +56,6 @@ pub enum ActionPlayback {
 impl LessonPlayer {
     /// Returns how the run plays after the learner's latest action, or `None` if there is no undecided try or the
     /// network is manual. `tempo` is the simulated time per real second.
-    #[doc(hidden)]
     pub fn playback_after_action(&self, session: &Session, tempo: Span) -> Option<ActionPlayback> {
         let (task, attempt, actions) = self.current_try(session)?;
         if session.is_network_manual() || attempt.exceeded_limits(session).1 {
@@ -102,20 +100,17 @@ impl LessonPlayer {
     }
 
     /// Returns whether further actions could still solve the current task.
-    #[doc(hidden)]
     pub fn can_continue(&self, session: &Session) -> bool {
         matches!(&self.phase, Phase::Attempting(attempt) if attempt.can_continue(session))
     }
 
     /// Returns the simulated time per real second that suits the current card and its run.
-    #[doc(hidden)]
     pub fn tempo(&self, session: &Session) -> Option<Span> {
         let needed = Span(self.time_scale().us() / TIME_SCALE_SECONDS);
         session.tempo().max((needed > Span::ZERO).then_some(needed))
     }
 
     /// Paces homework like `lesson`, which is the same lesson with its solutions. They are never shown.
-    #[doc(hidden)]
     pub fn pace_like(&mut self, lesson: Lesson) {
         self.paced_lesson = Rc::new(lesson);
         self.allows_pauses.take();
@@ -154,7 +149,6 @@ impl LessonPlayer {
 
     /// Returns the last moment at which the task's goals require a program to have recovered. The script may inject more
     /// faults from the goals' deadline on, so this is one millisecond earlier.
-    #[doc(hidden)]
     pub fn program_recovery(&self) -> Option<Time> {
         let criteria = self.task()?.goals.iter().map(|goal| &goal.proof);
         let recoveries =

@@ -24,13 +24,11 @@ impl LessonPlayer {
     }
 
     /// Returns the index of the current card.
-    #[doc(hidden)]
     pub fn card_index(&self) -> usize {
         self.card_index
     }
 
     /// Returns the lab of the current card.
-    #[doc(hidden)]
     pub fn lab(&self) -> &'static faultline_kit::Lab {
         self.lesson.cards[self.card_index].script.setup.lab()
     }

@@ -44,7 +44,6 @@ pub struct GradebookOptions {
 
 /// A gradebook, and what it covers.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Gradebook {
     /// The table as CSV.
     pub csv: String,
@@ -60,7 +59,6 @@ pub struct Gradebook {
 
 /// The reason why a gradebook cannot be written.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum GradebookError {
     /// The named task is not built in, and no submission is for it. Also holds the titles of the submitted tasks.
     UnknownTask(String, Vec<String>),

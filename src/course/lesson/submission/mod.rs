@@ -54,15 +54,12 @@ pub use class_list::{ClassList, ClassListError};
 pub use gradebook::{AttemptPolicy, Gradebook, GradebookError, GradebookOptions, gradebook};
 pub use grading::{Grading, GradingOutput, GradingTask};
 pub use intake::{FILE_MAX, FILE_TOO_LARGE, decode_text, is_hidden_path, read_lesson_file};
-#[doc(hidden)]
 pub use names::is_seed_of_spelling;
 pub use names::{SEEDS_TRIED, for_name, name_seed_error, name_seed_error_with};
 pub use program::submit_program;
 pub use replay::{Answer, Fraction, Key, Replay, Score};
 pub(crate) use stored::restore;
-#[doc(hidden)]
 pub use stored::{Change, Restored};
-#[doc(hidden)]
 pub use tables::time_of_row;
 pub use tables::{QuestionRow, Row, csv, questions, questions_csv};
 pub use text::{
@@ -70,7 +67,6 @@ pub use text::{
     write,
 };
 pub use work::{CardWork, TaskWork, TimedAction, Work, WorkRecorder};
-#[doc(hidden)]
 pub use work::{is_settled, record_attempt};
 
 /// Identifies the lesson or challenge that a submission belongs to.

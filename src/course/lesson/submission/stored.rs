@@ -45,7 +45,6 @@ impl<'a> CardEntries<'a> {
 
 impl Submission {
     /// Parses [saved work](super::saved_work).
-    #[doc(hidden)]
     pub fn from_saved(text: &str) -> Option<Submission> {
         find_in_plain(text).pop()?.ok()
     }

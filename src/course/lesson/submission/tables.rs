@@ -110,7 +110,6 @@ const SUBMISSION_COLUMNS: [&str; 19] = [
 ];
 
 /// Returns the table of submissions as CSV, with a last column for the [time](super::Grading::times) of each row.
-#[doc(hidden)]
 pub fn csv(rows: &[Row], times: &[Option<i64>]) -> String {
     let mut table = submission_table(rows);
     table[0].push("time".into());
@@ -121,7 +120,6 @@ pub fn csv(rows: &[Row], times: &[Option<i64>]) -> String {
 }
 
 /// Returns when a row's submission says that it was made, as in `2027-01-03T09:30:00Z`.
-#[doc(hidden)]
 pub fn time_of_row(times: &[Option<i64>], index: usize) -> Option<String> {
     let time = DateTime::from_timestamp_secs((*times.get(index)?)?)?;
     Some(time.to_rfc3339_opts(SecondsFormat::Secs, true))

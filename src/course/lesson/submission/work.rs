@@ -82,7 +82,6 @@ impl WorkRecorder {
 }
 
 /// Records an attempt at a card, unless the earlier work on that card stands against it.
-#[doc(hidden)]
 pub fn record_attempt(work: &mut Work, card_index: usize, attempt: TaskWork) {
     let attempt = CardWork::Tried(attempt);
     let earlier = work.get(&card_index).map(CardWork::standing);
@@ -93,7 +92,6 @@ pub fn record_attempt(work: &mut Work, card_index: usize, attempt: TaskWork) {
 }
 
 /// Returns whether the learner has nothing left to do on a card.
-#[doc(hidden)]
 pub fn is_settled(work: &Work, card_index: usize) -> bool {
     work.get(&card_index).is_some_and(|it| it.standing().is_settled())
 }

@@ -260,7 +260,6 @@ fn solution_failure_message(task: &Task) -> String {
 }
 
 /// Returns an error for each condition of a card that has an unknown name or an impossible value.
-#[doc(hidden)]
 pub fn condition_errors(card: &Card) -> Vec<ScriptError> {
     let (script, criteria) = match &card.then {
         Prompt::Read => (&card.script, Vec::new()),

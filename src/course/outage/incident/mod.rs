@@ -45,7 +45,6 @@ const SEEDS_MAX: usize = 4;
 
 /// The difficulty of an incident.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Level {
     /// One action cures the fault.
     Plain = 1,
@@ -71,7 +70,6 @@ impl std::str::FromStr for Level {
 
 /// A generated incident.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Incident {
     /// The outage file.
     pub text: String,
@@ -80,7 +78,6 @@ pub struct Incident {
     /// The strategies that restore the service without a diagnosis.
     pub winning_strategies: Vec<Strategy>,
     /// Whether the generator of 0.4.0 may have drawn another fault for this design, level and number.
-    #[doc(hidden)]
     pub is_corrected: bool,
 }
 

@@ -22,7 +22,6 @@ const VARIED_MAX: usize = 4;
 
 /// The subject of an experiment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Question {
     /// The latest failure.
     Failure,
@@ -48,7 +47,6 @@ pub struct Experiment {
 }
 
 /// The result of an experiment.
-#[non_exhaustive]
 pub struct Answer {
     /// The conclusion from the rows.
     pub verdict: Verdict,

@@ -15,7 +15,6 @@ const STEPS_PER_SLICE: StepIndex = 32;
 
 /// A share of the users. Damage counts as one of one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct Harm {
     /// Number of users that fail.
     pub failing: u32,
@@ -54,7 +53,6 @@ impl Harm {
 
 /// One replay.
 #[derive(Serialize)]
-#[non_exhaustive]
 pub struct Row {
     /// The numbers of the varied faults that it includes.
     pub faults: Vec<usize>,

@@ -9,7 +9,6 @@ use super::{Harm, Question};
 /// The form of an answer.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
-#[non_exhaustive]
 pub enum Kind {
     /// There is no harm to explain.
     #[default]
@@ -28,7 +27,6 @@ pub enum Kind {
 
 /// The sets of faults that are enough for the harm.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct Verdict {
     /// The form of the answer.
     pub kind: Kind,

@@ -72,7 +72,6 @@ impl Outcome {
 
 /// The state of a run, which selects the colour of its outcome.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[doc(hidden)]
 pub enum Health {
     /// Nothing is amiss.
     Well,
@@ -84,7 +83,6 @@ pub enum Health {
 
 impl Comparison {
     /// Returns the health of one of the runs at the current time.
-    #[doc(hidden)]
     pub fn health(&self, side: &Side) -> Health {
         let Outcome { leaders, failed, broken } = side.outcome();
         let has_waiting_users = side.session.run().user_count().waiting > 0;

@@ -28,7 +28,6 @@ use crate::{ActionFilter, CHANGE_MAX, Halt, RunId, STEPS_MAX, Session};
 
 pub use actions::ActionResults;
 pub use designs::DesignBaseline;
-#[doc(hidden)]
 pub use difference::Health;
 pub use difference::{Difference, Divergence};
 pub use metrics::{Figure, FigureCell, NOT_APPLICABLE};

@@ -26,7 +26,6 @@ pub struct OrderSearch {
 
 /// The result of a search.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Report {
     /// How the search ended.
     pub conclusion: Conclusion,
@@ -40,7 +39,6 @@ pub struct Report {
 
 /// How a search ended.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub enum Conclusion {
     /// This is the failing run with the fewest deliveries.
     Broken(FailingOrder),

@@ -14,7 +14,6 @@ const MOVE_GAP: Span = Span::from_ms(10);
 
 /// A run that the simulator has confirmed to fail.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct FailingOrder {
     /// The run on the manual network. The messages that it never delivers are lost or late.
     pub script: Script,
@@ -108,7 +107,6 @@ impl Recorder {
                 let step = tr!("{to} receives {kind} ({content}) from {from}.");
                 self.apply(Input::Hurry(message.id), Some(format!("deliver {name}")), step)
             }
-            _ => Err("a script cannot express one of the moves".into()),
         }
     }
 

@@ -10,7 +10,6 @@ use faultline_sim::{Condition, Input, Latency, Look, NodeId, Ppm, Scene, Span};
 
 use super::Attack;
 
-#[doc(hidden)]
 pub struct Adversary {
     lab: &'static Lab,
     seed: u64,

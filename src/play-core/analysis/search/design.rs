@@ -28,7 +28,6 @@ pub struct DesignTrial {
 
 impl DesignTrial {
     /// Lists the upcoming trials of a search.
-    #[doc(hidden)]
     pub fn upcoming<'a>(
         setup: &'a Setup,
         search: &dyn DesignSearch,

@@ -32,7 +32,6 @@ const REPLAY_LEAD_IN: Span = Span::from_ms(200);
 
 /// A failing run as numbered steps, and the pace of its replay.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Walkthrough {
     /// The faults in order, and finally their effect, each with its time.
     pub steps: Vec<(Time, String)>,

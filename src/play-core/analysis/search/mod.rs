@@ -29,7 +29,6 @@ mod weaken;
 
 pub use faultline_kit::run_until;
 
-#[doc(hidden)]
 pub use adversary::Adversary;
 pub use attack::{Attack, AttackResult, Failure, TimedInput, attack, replay, script};
 pub use coordinator::Search;

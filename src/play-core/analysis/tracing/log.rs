@@ -8,7 +8,6 @@ use faultline_sim::{NodeId, Span, Time};
 
 /// One span of a [`Trace`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct TraceSpan {
     /// The id that the lab has reported.
     pub id: SpanId,
@@ -38,7 +37,6 @@ impl TraceSpan {
 
 /// The spans that one request or job has caused.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Trace {
     /// The request or job.
     pub id: TraceId,
@@ -139,7 +137,6 @@ impl TraceLog {
                 self.open.keys().filter(|it| it.0 == node).copied().collect(),
                 SpanOutcome::Crashed,
             ),
-            _ => return,
         };
 
         for mut live in keys.iter().filter_map(|key| self.open.remove(key)) {

@@ -9,7 +9,6 @@ use super::TraceSpan;
 
 /// The metrics of a node, or of all replicas of a part, in one second. Health checks count only as waiting.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct SecondMetrics {
     /// Number of requests that arrived, or that users sent.
     pub requests: u64,

@@ -15,7 +15,6 @@ use crate::Recorded;
 
 /// A part of a system, with its replicas.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Part {
     /// The id that stands for all replicas.
     pub id: NodeId,

@@ -8,7 +8,6 @@ use super::{Trace, TraceSpan};
 
 /// How a request or a job has fared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum RequestResult {
     /// It was served within the goal's time limit, if there is one.
     Served,
@@ -42,7 +41,6 @@ impl RequestResult {
 
 /// One bar of a [`Waterfall`].
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct WaterfallRow {
     /// The span that the bar shows.
     pub span: TraceSpan,
@@ -58,7 +56,6 @@ pub struct WaterfallRow {
 
 /// A trace, laid out for display.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Waterfall {
     /// The rows. Each is followed by those that it encloses, and the first one is the request or job.
     pub rows: Vec<WaterfallRow>,

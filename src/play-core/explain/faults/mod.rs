@@ -18,7 +18,6 @@ use description::describe;
 
 /// A press that has a ledger record or moves a setting away from the setup, or a record that no press has caused.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Fault {
     /// The number of a press, from 1. The setup's own faults have none.
     pub number: Option<usize>,

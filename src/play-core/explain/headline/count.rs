@@ -11,7 +11,6 @@ use crate::explain::words::format_span;
 
 /// A count in words: "Latest requests: 1 served, 1 failed".
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct CountText {
     /// The name of the counted units.
     pub label: String,

@@ -41,7 +41,6 @@ pub(crate) const HARMED: &str = "harmed";
 
 /// The colour of a headline's emphasis. It follows from what the sentence says, and not from the state of the run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[doc(hidden)]
 pub enum Emphasis {
     /// The system works normally.
     Calm,
@@ -53,7 +52,6 @@ pub enum Emphasis {
 
 /// A headline whose claims are true.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct CheckedHeadline {
     /// The id of the headline's claim.
     pub id: &'static str,
@@ -138,7 +136,6 @@ impl CheckedHeadline {
     }
 
     /// Returns the colour of the emphasis.
-    #[doc(hidden)]
     pub fn emphasis(&self) -> Emphasis {
         match (self.id, self.priority) {
             (HARMED | "none_served" | "some_not_served", _) => Emphasis::Failure,
@@ -157,7 +154,6 @@ impl CheckedHeadline {
     }
 
     /// Returns the nodes that the sentence is about.
-    #[doc(hidden)]
     pub fn nodes(&self) -> &[NodeId] {
         &self.nodes
     }

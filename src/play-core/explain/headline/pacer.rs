@@ -43,7 +43,6 @@ impl HeadlinePacer {
 
     /// Returns the headline for a session's present scene. Unlike [`choose`](HeadlinePacer::choose), this knows the
     /// age of a fault.
-    #[doc(hidden)]
     pub fn follow(
         &mut self,
         session: &Session,

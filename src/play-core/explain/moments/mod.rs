@@ -78,7 +78,6 @@ impl Source {
 
 /// The subject of one sentence.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Topic {
     /// Why the sentence is told.
     pub source: Source,
@@ -91,7 +90,6 @@ pub struct Topic {
 
 /// An instant at which a move stops. The run is shown after all events of that instant.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Moment {
     /// The simulated time.
     pub time: Time,

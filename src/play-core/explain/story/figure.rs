@@ -7,7 +7,6 @@ use faultline_sim::{Claim, Fact, Scene, tr};
 
 /// The definition of a story's figure. All fields but the title are expressions, as in `headlines.txt`.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Measure {
     /// The figure's name in English. It is empty in a story without a figure.
     pub title: &'static str,
@@ -18,7 +17,6 @@ pub struct Measure {
 
 /// A measured figure.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Figure {
     /// A number or a duration.
     pub value: Fact,

@@ -25,7 +25,6 @@ pub use written::Caption;
 
 /// A parsed `story.txt`.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Story {
     /// The settings of the opening that differ from the lab's defaults.
     pub settings: &'static str,

@@ -24,7 +24,6 @@ pub struct StoryProgress {
 
 /// An instant at which the story waits. The run is shown after all events of that instant.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Stop {
     /// The number of the stop's part. Zero is the opening.
     pub part: usize,
@@ -48,7 +47,6 @@ impl Stop {
 
 /// The function of the story's button.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum NextMove {
     /// Begins the next part.
     Press(SuggestedAction),

@@ -23,7 +23,6 @@ const LEAD: Span = Span::from_ms(500);
 
 /// A `say` line, with the lines below it.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Caption {
     /// The line's number in `story.txt`.
     pub line: usize,

@@ -11,7 +11,6 @@ const SCRIPT_TAG: &str = r#"<script>import("https://HOST/embed.js")</script>"#;
 
 /// A tool that produces course pages.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct Generator {
     /// The tool's display name.
     pub name: &'static str,

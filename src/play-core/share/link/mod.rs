@@ -15,7 +15,6 @@
 //! are enclosed in two [markers](seal), so that truncation is detected.
 
 mod compact;
-#[doc(hidden)]
 pub mod packed;
 mod playhead;
 mod seal;

@@ -22,7 +22,6 @@ impl Lookalikes {
 
 impl ClassList {
     /// Returns the reason to refuse the list, if there are graded submissions and it matches none of them.
-    #[doc(hidden)]
     pub fn mismatch(&self, rows: &[Row]) -> Option<String> {
         let graded: Vec<&Row> = rows.iter().filter(|row| row.points.is_some()).collect();
         let first = graded.first()?;
@@ -50,7 +49,6 @@ impl ClassList {
     }
 
     /// Returns a sentence for each doubtful row to which no submission belongs.
-    #[doc(hidden)]
     pub fn skipped_lines(&self, rows: &[Row]) -> Vec<String> {
         let attributions = rows.iter().map(|row| self.attribute(row));
         let credited: BTreeSet<usize> = attributions.flat_map(|it| it.credited).collect();
