@@ -513,7 +513,7 @@ fn read_text(file: &str) -> Result<String, String> {
         _ => fs::File::open(file).and_then(|open| open.take(limit).read_to_end(&mut bytes)),
     };
     read.map_err(|error| format!("cannot read {}: {error}", display_name(file)))?;
-    Ok(faultline_course::lesson::submission::decode_text(&bytes).into_owned())
+    Ok(faultline_encoding::decode_text(&bytes).into_owned())
 }
 
 /// Loads the script of a scenario such as `raft/leader-crash`, or of a file.

@@ -4,6 +4,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::fmt;
 
+use faultline_encoding::decode_text;
 use faultline_language::{Catalogue, fingerprint, pieces, placeholders};
 use ferrocat_po::{PoFile, PoItem};
 
@@ -119,27 +120,13 @@ fn form_index(line: &str) -> Option<u8> {
     line.strip_prefix("msgstr[").map_or(Some(0), |rest| rest.split_once(']')?.0.parse().ok())
 }
 
-/// Decodes UTF-8, or UTF-16 with a byte order mark, with any line ends.
+/// Returns a file's text, with line feeds for line ends.
 pub(crate) fn decode(bytes: &[u8]) -> Result<String, Problem> {
     if bytes.len() > FILE_SIZE_MAX {
         return Err(problem(1, "The file is larger than 5 MB. Split it into several files."));
     }
 
-    let utf16 = |unit: fn([u8; 2]) -> u16| {
-        let units: Vec<u16> = bytes.as_chunks().0.iter().copied().map(unit).collect();
-        Cow::from(String::from_utf16_lossy(&units))
-    };
-    let text = match bytes {
-        [0xff, 0xfe, ..] => utf16(u16::from_le_bytes),
-        [0xfe, 0xff, ..] => utf16(u16::from_be_bytes),
-        _ => String::from_utf8_lossy(bytes),
-    };
-
-    let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
-    if let Some((line, _)) = numbered_lines(&text).find(|(_, line)| line.contains('\u{fffd}')) {
-        return Err(problem(line, "This is not UTF-8 text. Save the PO file as UTF-8."));
-    }
-    Ok(text)
+    Ok(decode_text(bytes).replace("\r\n", "\n").replace('\r', "\n"))
 }
 
 pub(crate) fn parse(text: &str) -> Result<PoFile, Problem> {

@@ -1,17 +1,23 @@
 //! Reading chosen or dropped files, and saving files.
 
+use std::borrow::Cow;
+
 use gloo_timers::callback::Timeout;
-use js_sys::{Array, ArrayBuffer, Promise, Uint8Array};
+use js_sys::{Array, Promise, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{
     Blob, DataTransfer, File, FileList, FileSystemDirectoryEntry, FileSystemEntry,
-    FileSystemFileEntry, TextDecoder, TextDecoderOptions,
+    FileSystemFileEntry,
 };
 
+use faultline_sim::language::translate;
 use faultline_sim::tr;
 
 use super::browser;
+use super::chunk::{AnyChunk, LOAD_ERROR_MESSAGE, chunk};
+
+chunk!(DECODER: fn(&[u8]) -> Cow<'_, str> = faultline_encoding::decode_text, in encodings);
 
 /// Delay in milliseconds after which a download has certainly started, so that its URL can be revoked.
 const REVOKE_DELAY_MS: u32 = 60_000;
@@ -45,11 +51,13 @@ pub fn download_blob(name: &str, blob: &Blob) {
     Timeout::new(REVOKE_DELAY_MS, forget).forget();
 }
 
-/// Reads a file as text, detecting its encoding.
+/// Reads a file as text.
 pub async fn read_text(file: &File) -> Result<String, String> {
-    let bytes = JsFuture::from(file.array_buffer()).await;
-    let text = bytes.and_then(|bytes| decode_text(&bytes.unchecked_into()));
-    text.map_err(|_| tr!("the browser could not read the file").to_string())
+    let bytes = read_bytes(file).await?;
+    if !DECODER.fetch().await {
+        return Err(translate(LOAD_ERROR_MESSAGE).into());
+    }
+    Ok(DECODER.get()(&bytes).into())
 }
 
 /// Returns whether a file's name is that of a Python program.
@@ -71,24 +79,6 @@ pub async fn read_bytes(file: &File) -> Result<Vec<u8>, String> {
     bytes
         .map(|bytes| Uint8Array::new(&bytes).to_vec())
         .map_err(|_| tr!("the browser could not read the file").to_string())
-}
-
-/// Decodes the bytes as UTF-16 if they start with a UTF-16 byte order mark, and otherwise as UTF-8. Falls back to
-/// Windows-1252, which older editors write.
-fn decode_text(bytes: &ArrayBuffer) -> Result<String, JsValue> {
-    let begin = Uint8Array::new(bytes);
-    let encoding = match (begin.get_index(0), begin.get_index(1)) {
-        (0xff, 0xfe) => "utf-16le",
-        (0xfe, 0xff) => "utf-16be",
-        _ => "utf-8",
-    };
-
-    let strict = TextDecoderOptions::new();
-    strict.set_fatal(true);
-    let decoder = TextDecoder::new_with_label_and_options(encoding, &strict)?;
-    decoder
-        .decode_with_buffer_source(bytes)
-        .or_else(|_| TextDecoder::new_with_label("windows-1252")?.decode_with_buffer_source(bytes))
 }
 
 /// Downloads text as a file.

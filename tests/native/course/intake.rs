@@ -281,8 +281,7 @@ const SUBMISSION_FILE_FORMATS: [FileConversion; 7] = [
     |name, text| {
         (
             name,
-            String::from_utf8(text)
-                .unwrap()
+            format!("\u{feff}{}", String::from_utf8(text).unwrap())
                 .replace('\n', "\r\n")
                 .encode_utf16()
                 .flat_map(u16::to_le_bytes)

@@ -6,7 +6,8 @@ mod mismatch;
 use std::collections::BTreeMap;
 use std::fmt;
 
-use super::intake::decode_text;
+use faultline_encoding::decode_text;
+
 use super::intake::table::{Table, is_email_address};
 use super::intake::uploader::Platform;
 use super::names::{bare_name, loose_name_key, name_key, squash, squashed_spellings, to_nfc};

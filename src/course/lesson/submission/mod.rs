@@ -53,7 +53,7 @@ use crate::practice::{Request, Round};
 pub use class_list::{ClassList, ClassListError};
 pub use gradebook::{AttemptPolicy, Gradebook, GradebookError, GradebookOptions, gradebook};
 pub use grading::{Grading, GradingOutput, GradingTask};
-pub use intake::{FILE_MAX, FILE_TOO_LARGE, decode_text, is_hidden_path, read_lesson_file};
+pub use intake::{FILE_MAX, FILE_TOO_LARGE, is_hidden_path, read_lesson_file};
 pub use names::is_seed_of_spelling;
 pub use names::{SEEDS_TRIED, for_name, name_seed_error, name_seed_error_with};
 pub use program::submit_program;

@@ -6,11 +6,9 @@ mod markup;
 pub(super) mod table;
 pub(super) mod uploader;
 
-use std::borrow::Cow;
-
 use serde::{Deserialize, Serialize};
 
-use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
+use faultline_encoding::decode_text;
 
 use crate::lesson::is_lesson;
 use uploader::{Platform, Uploader, is_sakai_boilerplate};
@@ -135,10 +133,10 @@ impl DocumentReader {
         }
 
         self.depth += 1;
-        let is_utf16 = detect_utf16(bytes).is_some();
         let documents = if bytes.starts_with(b"PK\x03\x04") || bytes.starts_with(b"PK\x05\x06") {
             self.read_archive(source, bytes)
-        } else if is_utf16 {
+        } else if bytes.starts_with(b"\xff\xfe") || bytes.starts_with(b"\xfe\xff") {
+            // The mail parser decodes each part of a message itself, but cannot read headers in UTF-16.
             self.read(source, decode_text(bytes).as_bytes())
         } else if let Some(documents) =
             self.read_mails(source, bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes))
@@ -174,31 +172,4 @@ fn unsupported_format_error(bytes: &[u8]) -> Option<&'static str> {
     ];
 
     formats.into_iter().find(|(mark, _)| bytes.starts_with(mark)).map(|(_, why)| why)
-}
-
-fn detect_utf16(bytes: &[u8]) -> Option<&'static Encoding> {
-    match bytes {
-        [0xff, 0xfe, ..] | [1..=127, 0, 1..=127, 0, ..] => Some(UTF_16LE),
-        [0xfe, 0xff, ..] | [0, 1..=127, 0, 1..=127, ..] => Some(UTF_16BE),
-        _ => None,
-    }
-}
-
-/// Decodes a file as UTF-8 or UTF-16. If the file is not valid in that encoding and has no byte order mark, uses the
-/// charset that the file declares in its HTML, or Windows-1252 if it declares none.
-pub fn decode_text(bytes: &[u8]) -> Cow<'_, str> {
-    let (text, _, is_damaged) = detect_utf16(bytes).unwrap_or(UTF_8).decode(bytes);
-    if !is_damaged || Encoding::for_bom(bytes).is_some() {
-        return text;
-    }
-
-    let head = String::from_utf8_lossy(&bytes[..bytes.len().min(1_024)]).to_ascii_lowercase();
-    let label = head
-        .split_once("charset=")
-        .and_then(|(_, rest)| rest.split(['"', '\'', '>', ';', ' ']).find(|it| !it.is_empty()));
-    label
-        .and_then(|label| Encoding::for_label(label.as_bytes()))
-        .unwrap_or(WINDOWS_1252)
-        .decode(bytes)
-        .0
 }
