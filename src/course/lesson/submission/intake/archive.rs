@@ -2,8 +2,8 @@
 
 use std::io::{Cursor, Read};
 
-use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
-use zip::{CompressionMethod, ZipArchive};
+use zip::ZipArchive;
+use zip::result::ZipError;
 
 use super::{Document, DocumentReader, DocumentSource, FILE_MAX, is_hidden_path, markup};
 
@@ -63,37 +63,30 @@ impl DocumentReader {
 
     /// Decompresses an entry within the size limits, without trusting its declared size.
     fn unpack(&mut self, archive: &mut Archive<'_>, index: usize) -> Result<Vec<u8>, String> {
-        let mut entry = archive.by_index_raw(index).map_err(|_| DAMAGED_MESSAGE)?;
+        let entry = archive.by_index(index).map_err(|error| match error {
+            ZipError::UnsupportedArchive(ZipError::PASSWORD_REQUIRED) => {
+                "it is protected by a password: unpack it"
+            }
+            ZipError::UnsupportedArchive(_) => "it is compressed in an unusual way: unpack it",
+            _ => DAMAGED_MESSAGE,
+        })?;
         let limit = self.unpack_budget.min(FILE_MAX as usize);
-        if entry.encrypted() {
-            return Err("it is protected by a password: unpack it".into());
-        }
-        if entry.size().max(entry.compressed_size()) > limit as u64 {
+        let packed_len = entry.compressed_size();
+        if entry.size().max(packed_len) > limit as u64 {
             return Err(TOO_LARGE_MESSAGE.into());
         }
 
-        let mut packed = Vec::new();
-        entry.read_to_end(&mut packed).map_err(|_| DAMAGED_MESSAGE)?;
-        self.unpack_budget -= packed.len();
+        let mut bytes = Vec::new();
+        let result = entry.take(limit as u64 + 1).read_to_end(&mut bytes);
+        // Count a failed entry too, so that many failing entries cannot take unbounded time.
+        self.unpack_budget =
+            self.unpack_budget.saturating_sub(bytes.len().max(packed_len as usize));
 
-        let bytes = match entry.compression() {
-            CompressionMethod::STORE => return Ok(packed),
-            CompressionMethod::DEFLATE => decompress_to_vec_with_limit(&packed, limit),
-            _ => return Err("it is compressed in an unusual way: unpack it".into()),
-        };
-
-        // Count the output of a failed entry too, so that many failing entries cannot take unbounded time.
-        self.unpack_budget = self
-            .unpack_budget
-            .saturating_sub(bytes.as_ref().map_or_else(|error| error.output.len(), Vec::len));
-        bytes.map_err(|error| {
-            if error.status == TINFLStatus::HasMoreOutput {
-                TOO_LARGE_MESSAGE
-            } else {
-                DAMAGED_MESSAGE
-            }
-            .into()
-        })
+        match result {
+            Ok(len) if len > limit => Err(TOO_LARGE_MESSAGE.into()),
+            Ok(_) => Ok(bytes),
+            Err(_) => Err(DAMAGED_MESSAGE.into()),
+        }
     }
 }
 
