@@ -120,7 +120,7 @@ pub fn check(markdown: &str) -> Report {
     let elements = tags.iter().filter(|tag| tag.name == "fault-line");
     let element_ids: BTreeSet<&str> = elements.filter_map(|tag| tag.attribute("id")).collect();
     for tag in references {
-        if !tag.figure.is_some_and(|id| element_ids.contains(id))
+        if !tag.figure.as_deref().is_some_and(|id| element_ids.contains(id))
             && let Err(message) = check_reference(tag, &figures)
         {
             let before = &prose[..tag.offset];
@@ -180,7 +180,7 @@ fn locate(error: ScriptError, code: &CodeBlock) -> ScriptError {
 
 fn check_reference(tag: &Tag, figures: &Figures) -> Result<(), String> {
     // Without `data-lab`, the attribute may belong to another script of the page.
-    let Some(id) = tag.figure else { return Ok(()) };
+    let Some(id) = tag.figure.as_deref() else { return Ok(()) };
     let text = match figures.by_id.get(id) {
         Some(Some(text)) => text,
         None if !figures.is_incomplete => {
@@ -192,7 +192,7 @@ fn check_reference(tag: &Tag, figures: &Figures) -> Result<(), String> {
     let labs = catalogue::labs();
     for name in REFERENCES {
         let Some(value) = tag.attribute(name) else { continue };
-        if name == "data-act" && matches!(tag.name, "input" | "select") {
+        if name == "data-act" && matches!(tag.name.as_str(), "input" | "select") {
             // A form control appends its value to the action.
             for setting in ["value", "min", "max"].into_iter().filter_map(|it| tag.attribute(it)) {
                 block::check_reference(text, &labs, name, &format!("{value} {setting}"))?;

@@ -1,6 +1,6 @@
 //! Extracts the visible text from HTML and office documents.
 
-use mail_parser::decoders::html::html_to_text;
+use html5gum::{DefaultEmitter, Token, Tokenizer};
 use quick_xml::Reader;
 use quick_xml::escape::resolve_predefined_entity;
 use quick_xml::events::Event;
@@ -14,21 +14,32 @@ pub fn extract_text(text: &str) -> String {
     if is_html { html_text(text) } else { text.into() }
 }
 
+/// Returns the text that a browser shows.
 pub fn html_text(html: &str) -> String {
-    // As in a browser, `<` begins a tag only before a letter, and the end of a block separates words.
-    let mut prepared = String::with_capacity(html.len());
-    for (index, part) in html.split('<').enumerate() {
-        let begins =
-            |tag: &str| part.get(..tag.len()).is_some_and(|it| it.eq_ignore_ascii_case(tag));
-        prepared.push_str(match part.chars().next() {
-            _ if index == 0 => "",
-            _ if ["div", "/div", "/li", "/td", "/tr"].into_iter().any(begins) => "<br><",
-            Some('a'..='z' | 'A'..='Z' | '/' | '!' | '?') => "<",
-            _ => "&lt;",
-        });
-        prepared.push_str(part);
+    let mut emitter = DefaultEmitter::default();
+    emitter.naively_switch_states(true);
+
+    let mut text = String::new();
+    let mut is_hidden = false;
+    for Ok(token) in Tokenizer::new_with_emitter(html, emitter) {
+        let (name, is_start) = match token {
+            Token::StartTag(tag) => (tag.name, true),
+            Token::EndTag(tag) => (tag.name, false),
+            Token::String(part) if !is_hidden => {
+                text.push_str(&String::from_utf8_lossy(&part));
+                continue;
+            }
+            _ => continue,
+        };
+
+        match name.as_slice() {
+            b"script" | b"style" | b"template" | b"title" => is_hidden = is_start,
+            b"br" | b"div" => text.push('\n'),
+            b"p" | b"li" | b"td" | b"tr" if !is_start => text.push('\n'),
+            _ => {}
+        }
     }
-    html_to_text(&prepared)
+    text
 }
 
 /// Returns the text of a Word or OpenDocument body without tracked deletions, or `None` if it is not valid XML.
