@@ -13,24 +13,20 @@
 
 use std::borrow::Cow;
 use std::fs;
-use std::io::{self, BufRead, BufReader, Read, Write};
-use std::net::{SocketAddr, TcpListener, TcpStream};
+use std::io;
+use std::net::{SocketAddr, TcpListener};
 use std::path::{Component, Path, PathBuf};
 use std::thread;
-use std::time::Duration;
+
+use mime_guess::{Mime, mime};
+use tiny_http::{Header, Request, Response};
 
 /// The Content Security Policy under which the page must work: no inline code or styles, no other origins and no
 /// `eval`. WebAssembly may be compiled.
 pub const POLICY: &str = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'";
 
-/// Read timeout for a connection.
-const READ_TIMEOUT: Duration = Duration::from_secs(30);
-
 /// The file served for a folder.
 const INDEX_FILE: &str = "index.html";
-
-/// Maximum size of a request's line and headers, in bytes.
-const REQUEST_HEAD_BYTES_MAX: u64 = 64 * 1024;
 
 /// Paths within the site, such as `lab/raft/index.html`, with their contents. Must be sorted by path.
 pub type Files = &'static [(&'static str, &'static [u8])];
@@ -59,9 +55,6 @@ pub fn without_offline_copy(files: Files) -> Files {
 }
 
 /// A running server. It serves until the process exits.
-///
-/// Each connection gets its own thread and one response. There is no thread pool, because idle connections that a
-/// browser keeps open could occupy the whole pool and block other requests.
 pub struct Server {
     accept_thread: thread::JoinHandle<()>,
     address: SocketAddr,
@@ -74,15 +67,15 @@ impl Server {
     pub fn start(site: Site, port: u16, prefix: &str) -> io::Result<Self> {
         let listener = TcpListener::bind(("127.0.0.1", port))?;
         let address = listener.local_addr()?;
+        let server = tiny_http::Server::from_listener(listener, None).map_err(io::Error::other)?;
+
         let own_prefix = prefix.to_owned();
         let accept_thread = thread::spawn(move || {
-            for connection in listener.incoming().flatten() {
+            for request in server.incoming_requests() {
                 let site = site.clone();
                 let prefix = own_prefix.clone();
-                thread::spawn(move || {
-                    // Ignore errors: browsers often close connections early.
-                    let _ = handle_connection(&connection, &site, &prefix);
-                });
+                // A slow download must not delay others. Ignore errors: browsers often close connections early.
+                thread::spawn(move || _ = respond(request, &site, &prefix));
             }
         });
 
@@ -100,48 +93,9 @@ impl Server {
     }
 }
 
-/// The parts of an HTTP request that a static server needs.
-struct Request {
-    method: String,
-    url: String,
-    /// The value of `Accept-Encoding`.
-    accept_encoding: String,
-}
-
-impl Request {
-    /// Reads the request line and headers. Returns `None` if they are malformed or incomplete.
-    fn read(connection: &TcpStream) -> io::Result<Option<Request>> {
-        connection.set_read_timeout(Some(READ_TIMEOUT))?;
-        let mut lines = BufReader::new(connection.take(REQUEST_HEAD_BYTES_MAX)).lines();
-        let Some(first) = lines.next().transpose()? else { return Ok(None) };
-
-        let mut words = first.split(' ').map(str::to_owned);
-        let (Some(method), Some(url)) = (words.next(), words.next()) else { return Ok(None) };
-
-        let mut encodings = String::new();
-        for line in lines {
-            let line = line?;
-            if line.is_empty() {
-                return Ok(Some(Request { method, url, accept_encoding: encodings }));
-            }
-            if let Some((name, value)) = line.split_once(':')
-                && name.eq_ignore_ascii_case("accept-encoding")
-            {
-                encodings = value.to_owned();
-            }
-        }
-        Ok(None)
-    }
-
-    fn accepts_encoding(&self, encoding: &str) -> bool {
-        let name = |word: &str| word.split(';').next().unwrap_or_default().trim() == encoding;
-        self.accept_encoding.split(',').any(name)
-    }
-}
-
 /// A response body with its metadata.
 struct Resource {
-    mime_type: &'static str,
+    mime_type: Mime,
     /// The body's `Content-Encoding`, if it is compressed.
     encoding: Option<&'static str>,
     body: Cow<'static, [u8]>,
@@ -160,7 +114,7 @@ impl Site {
 
                 let encoded = [("br", "br"), ("gzip", "gz")]
                     .into_iter()
-                    .filter(|(encoding, _)| request.accepts_encoding(encoding))
+                    .filter(|(encoding, _)| accepts_encoding(request, encoding))
                     .map(|(encoding, extension)| {
                         (encoding, PathBuf::from(format!("{}.{extension}", file.display())))
                     })
@@ -190,44 +144,40 @@ impl Site {
     }
 }
 
-fn handle_connection(connection: &TcpStream, site: &Site, prefix: &str) -> io::Result<()> {
-    let Some(request) = Request::read(connection)? else { return Ok(()) };
-    let path = site_path(&request.url, prefix);
-    let found = path.map(|path| site.find_resource(&path, &request)).transpose()?.flatten();
-    let missing =
-        || Resource { mime_type: "text/plain", encoding: None, body: b"not found".into() };
-    match found {
-        Some(found) => write_response(connection, &request, "200 OK", &found),
-        None => write_response(connection, &request, "404 Not Found", &missing()),
-    }
+fn accepts_encoding(request: &Request, encoding: &str) -> bool {
+    let headers = request.headers().iter().filter(|it| it.field.equiv("Accept-Encoding"));
+    headers.flat_map(|it| it.value.as_str().split([',', ';'])).any(|name| name.trim() == encoding)
 }
 
-fn write_response(
-    mut connection: &TcpStream,
-    request: &Request,
-    status: &str,
-    Resource { mime_type: mime, encoding, body }: &Resource,
-) -> io::Result<()> {
-    let length = body.len();
-    let encoding = encoding.map_or(String::new(), |name| format!("Content-Encoding: {name}\r\n"));
-    let head = format!(
-        "HTTP/1.1 {status}\r\n\
-         Content-Type: {mime}\r\n\
-         Content-Length: {length}\r\n\
-         {encoding}\
-         Content-Security-Policy: {POLICY}\r\n\
-         X-Content-Type-Options: nosniff\r\n\
-         Access-Control-Allow-Origin: *\r\n\
-         Cache-Control: no-cache\r\n\
-         Vary: Accept-Encoding\r\n\
-         Connection: close\r\n\r\n"
-    );
+fn mime_type(file: &Path) -> Mime {
+    mime_guess::from_path(file).first_or_octet_stream()
+}
 
-    connection.write_all(head.as_bytes())?;
-    if request.method != "HEAD" {
-        connection.write_all(body)?;
-    }
-    connection.flush()
+fn respond(request: Request, site: &Site, prefix: &str) -> io::Result<()> {
+    let path = site_path(request.url(), prefix);
+    let found = path.map(|path| site.find_resource(&path, &request)).transpose()?.flatten();
+    let status = if found.is_some() { 200 } else { 404 };
+    let missing =
+        Resource { mime_type: mime::TEXT_PLAIN, encoding: None, body: b"not found".into() };
+    let Resource { mime_type, encoding, body } = found.unwrap_or(missing);
+
+    let charset = if mime_type.type_() == mime::TEXT { "; charset=utf-8" } else { "" };
+    let content_type = format!("{mime_type}{charset}");
+    let headers = [
+        ("Content-Type", content_type.as_str()),
+        ("Content-Security-Policy", POLICY),
+        ("X-Content-Type-Options", "nosniff"),
+        ("Access-Control-Allow-Origin", "*"),
+        ("Cache-Control", "no-cache"),
+        ("Vary", "Accept-Encoding"),
+    ];
+    let headers = headers.into_iter().chain(encoding.map(|name| ("Content-Encoding", name)));
+    let headers =
+        headers.map(|(name, value)| Header::from_bytes(name, value).expect("it is ASCII"));
+
+    // A chunked response has no length, so the browser could not show its progress.
+    let response = Response::new(status.into(), headers.collect(), &*body, Some(body.len()), None);
+    request.respond(response.with_chunked_threshold(usize::MAX))
 }
 
 /// Returns the site-relative path of a URL, or `None` if it points outside the site.
@@ -237,24 +187,11 @@ fn site_path(url: &str, prefix: &str) -> Option<PathBuf> {
     path.components().all(|part| matches!(part, Component::Normal(_))).then(|| path.to_owned())
 }
 
-fn mime_type(file: &Path) -> &'static str {
-    match file.extension().and_then(|extension| extension.to_str()) {
-        Some("html") => "text/html; charset=utf-8",
-        Some("js") => "text/javascript; charset=utf-8",
-        Some("css") => "text/css; charset=utf-8",
-        Some("wasm") => "application/wasm",
-        Some("svg") => "image/svg+xml",
-        Some("png") => "image/png",
-        Some("json") => "application/json",
-        Some("webmanifest") => "application/manifest+json",
-        Some("woff2") => "font/woff2",
-        Some("txt") => "text/plain; charset=utf-8",
-        _ => "application/octet-stream",
-    }
-}
-
 #[cfg(test)]
 mod tests {
+    use std::io::Write;
+    use std::net::TcpStream;
+
     use super::*;
 
     #[test]
@@ -270,10 +207,18 @@ mod tests {
     /// Requests a path, and returns the status line and the body.
     fn http_get(server: &Server, path: &str) -> (String, String) {
         let mut connection = TcpStream::connect(server.address).unwrap();
-        write!(connection, "GET {path} HTTP/1.1\r\nAccept-Encoding: gzip\r\n\r\n").unwrap();
+        write!(connection, "GET {path} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n")
+            .unwrap();
         let response = io::read_to_string(connection).unwrap();
         let (head, body) = response.split_once("\r\n\r\n").unwrap();
         (head.lines().next().unwrap().to_owned(), body.to_owned())
+    }
+
+    #[test]
+    fn idle_connections_do_not_block_a_request() {
+        let server = Server::start(Site::Files(&[("index.html", b"front")]), 0, "").unwrap();
+        let _idle: Vec<_> = (0..64).map(|_| TcpStream::connect(server.address).unwrap()).collect();
+        assert_eq!(http_get(&server, "/").1, "front");
     }
 
     #[test]
