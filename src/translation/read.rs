@@ -1,6 +1,5 @@
 //! Reads and checks one PO file.
 
-use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::fmt;
 

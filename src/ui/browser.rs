@@ -126,12 +126,6 @@ pub fn percent_encode(text: &str) -> String {
     js_sys::encode_uri_component(text).into()
 }
 
-/// Reverses [`percent_encode`]. Returns malformed text unchanged.
-pub fn percent_decode(text: &str) -> String {
-    let decoded = js_sys::decode_uri_component(&text.replace('+', " "));
-    decoded.map_or_else(|_| text.to_string(), String::from)
-}
-
 // ---- events ----
 
 /// Listens for `keydown` on the document. The callback may prevent the default action.

@@ -3,9 +3,8 @@
 use faultline_course::course::{Item, Record};
 use faultline_course::lesson::outline;
 use faultline_course::outage::{pack_text, unpack_text};
-use faultline_kit::catalogue;
-use faultline_kit::{Lab, Listing, Scenario, Setup};
-use faultline_play_core::share::link::{Link, pairs};
+use faultline_kit::{Lab, Listing, Scenario, Setup, catalogue};
+use faultline_play_core::share::link::{Link, pairs, percent_decode};
 use faultline_sim::language::translate;
 
 use super::browser;
@@ -120,10 +119,10 @@ impl Route {
                 }
             }
             [] | ["learn"] => Route::Home,
-            ["course", lab] => Route::Course(browser::percent_decode(lab)),
-            ["lab", id] => Route::Lab { id: browser::percent_decode(id), query: pairs(query) },
+            ["course", lab] => Route::Course(percent_decode(lab)),
+            ["lab", id] => Route::Lab { id: percent_decode(id), query: pairs(query) },
             ["compare", what] | ["embed", "compare", what] => Route::Compare {
-                id: browser::percent_decode(what),
+                id: percent_decode(what),
                 query: pairs(query),
                 is_embedded: parts.len() > 2,
             },
@@ -131,24 +130,22 @@ impl Route {
             ["embed", "lab", id] if query.split('&').any(|part| part == "ui=figure") => {
                 Route::Block(pairs(&format!("lab={id}&{query}")))
             }
-            ["embed", "lab", id] => {
-                Route::Embed { id: browser::percent_decode(id), query: pairs(query) }
-            }
+            ["embed", "lab", id] => Route::Embed { id: percent_decode(id), query: pairs(query) },
             ["glossary"] => Route::Glossary(None),
-            ["glossary", term] => Route::Glossary(Some(browser::percent_decode(term))),
-            ["learn", id] | ["embed", "learn", id] => Route::Learn(browser::percent_decode(id)),
-            ["practice", words @ ..] | ["embed", "practice", words @ ..] => Route::CustomLesson(
-                browser::percent_decode(&format!("practice {}", words.join(" "))),
-            ),
+            ["glossary", term] => Route::Glossary(Some(percent_decode(term))),
+            ["learn", id] | ["embed", "learn", id] => Route::Learn(percent_decode(id)),
+            ["practice", words @ ..] | ["embed", "practice", words @ ..] => {
+                Route::CustomLesson(percent_decode(&format!("practice {}", words.join(" "))))
+            }
             ["next", id] => Record::items()
                 .find(|it| it.id() == *id)
                 .map_or_else(|| Route::Unknown(hash.into()), Route::Next),
             ["page-me"] => Route::PageMe,
             ["grade"] => Route::Grade,
             ["worksheet"] => Route::Worksheet(None),
-            ["worksheet", id] => Route::Worksheet(Some(browser::percent_decode(id))),
+            ["worksheet", id] => Route::Worksheet(Some(percent_decode(id))),
             ["teach"] => Route::Teach(None),
-            ["teach", page] => Route::Teach(Some(browser::percent_decode(page))),
+            ["teach", page] => Route::Teach(Some(percent_decode(page))),
             ["keys"] => Route::Keys,
             ["about"] => Route::About,
             ["bench"] => Route::Bench,

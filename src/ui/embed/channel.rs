@@ -68,7 +68,7 @@ impl Channel {
 
     /// Sends a public message to the parent, whatever its origin.
     pub fn broadcast(&self, public: Public) {
-        post_to_parent(&public.write(&self.frame_id, json_string), "*");
+        post_to_parent(&public.write(&self.frame_id), "*");
     }
 
     /// Returns the frame's id.
@@ -110,11 +110,6 @@ impl Channel {
 pub fn reply(text: &str, origin: &str) {
     // An opaque origin, such as a local file or a sandboxed page, can only be addressed with `*`.
     post_to_parent(text, if origin == "null" { "*" } else { origin });
-}
-
-/// Encodes text as a JSON string.
-fn json_string(text: &str) -> String {
-    js_sys::JSON::stringify(&text.into()).map_or_else(|_| String::new(), String::from)
 }
 
 /// Posts a JSON message to the parent window, if its origin matches `target`.

@@ -7,6 +7,7 @@ use std::rc::{Rc, Weak};
 use gloo_timers::callback::Timeout;
 
 use faultline_course::lesson::submission::Replay;
+use faultline_play_core::share::embed::messages::{Progress, ProgressScore};
 
 use crate::browser;
 use crate::route::{is_framed, query_param};
@@ -33,7 +34,7 @@ impl ScoreReport {
             return None;
         }
 
-        post_progress_to_host(&origin, "null");
+        post_progress_to_host(&origin, None);
         let report = ScoreReport {
             replay: replay(),
             origin,
@@ -57,15 +58,14 @@ fn schedule_slice(weak: Weak<RefCell<ScoreReport>>) -> Timeout {
             None => report.slice_timer = Some(schedule_slice(weak)),
             Some(Ok(_)) => {
                 let points = report.replay.points();
-                let solved = report
-                    .replay
-                    .is_outage_solved()
-                    .map_or(String::new(), |it| format!(r#","solved":{it}"#));
-                let score = format!(
-                    r#"{{"points":{},"of":{},"finished":{},"missed":{}{solved}}}"#,
-                    points.got, points.of, report.is_finished, report.has_missed_goal
-                );
-                post_progress_to_host(&report.origin, &score);
+                let score = ProgressScore {
+                    points: points.got as u64,
+                    of: points.of as u64,
+                    finished: report.is_finished,
+                    missed: report.has_missed_goal,
+                    solved: report.replay.is_outage_solved(),
+                };
+                post_progress_to_host(&report.origin, Some(score));
             }
             // If the replay fails, send nothing, so that the host keeps the previous score.
             Some(Err(_)) => {}
@@ -73,12 +73,9 @@ fn schedule_slice(weak: Weak<RefCell<ScoreReport>>) -> Timeout {
     })
 }
 
-/// Posts the state to the host, with `score` given as JSON.
-fn post_progress_to_host(origin: &str, score: &str) {
-    let state = super::task_store::frame_state();
-    let message = format!(
-        r#"{{"ns":"faultline","v":1,"type":"progress","state":"{state}","score":{score}}}"#
-    );
+/// Posts the state and the score to the host.
+fn post_progress_to_host(origin: &str, score: Option<ProgressScore>) {
+    let message = Progress { state: super::task_store::frame_state(), score }.write();
     if let (Ok(message), Ok(Some(parent))) =
         (js_sys::JSON::parse(&message), browser::window().parent())
     {

@@ -1,6 +1,5 @@
 //! The picture, the headline and the settings describe the same moment in the same way.
 
-use faultline::labs::raft;
 use faultline_picture::{MarkShape, picture};
 use faultline_play_core::explain::headline::CheckedHeadline;
 use faultline_play_core::{Script, Session};

@@ -2,7 +2,7 @@
 
 use faultline_play_core::share::embed::messages::*;
 use faultline_sim::Time;
-use serde_json::{Value, json};
+use serde_json::Value;
 
 const FRAMES_MANUAL: &str = include_str!("../../../docs/frames.md");
 
@@ -70,8 +70,7 @@ fn documented_notifications_match_the_serialized_messages() {
         Public::Ready { version: env!("CARGO_PKG_VERSION"), lab: "raft" },
         Public::Height { px: 600 },
     ];
-    let quoted = |text: &str| json!(text).to_string();
-    let public = public.map(|public| json(&public.write("one", quoted)));
+    let public = public.map(|public| json(&public.write("one")));
 
     assert_eq!(shown, public.into_iter().chain(notices).collect::<Vec<_>>());
     let (_, block) = FRAMES_MANUAL.split_once("```json\n").expect("there is a statement");

@@ -10,7 +10,6 @@ use faultline_play_core::explain::story::Story;
 use faultline_play_core::script::read_with;
 use faultline_play_core::{Script, Session};
 use faultline_sim::faults::FaultStage;
-use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{Input, Span, Time};
 use faultline_testkit::cases::describe_moment;
 use faultline_testkit::effort;

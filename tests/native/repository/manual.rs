@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use faultline::labs::{ALL, find, request};
 use faultline_course::lesson;
-use faultline_play_core::explain::story::{Part, Story};
+use faultline_play_core::explain::story::Story;
 use faultline_play_core::script::ACTS;
 use faultline_play_core::share::embed::Embed;
 use faultline_play_core::share::link::{Link, pairs};

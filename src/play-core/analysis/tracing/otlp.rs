@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 use std::io::{self, Write};
 
+use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
 
 use faultline_sim::tracing::{SpanKind, SpanOutcome};
@@ -64,6 +65,34 @@ struct Export<'a> {
     end: Time,
 }
 
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Line<'a> {
+    resource_spans: Vec<ResourceSpans<'a>>,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct ResourceSpans<'a> {
+    resource: Value,
+    scope_spans: [ScopeSpans<'a>; 1],
+}
+
+#[derive(Serialize)]
+struct ScopeSpans<'a> {
+    scope: Value,
+    spans: Vec<LazySpan<'a>>,
+}
+
+/// A span that becomes a `Value` only while it is written, because a whole run as a `Value` would take gigabytes.
+struct LazySpan<'a>(&'a Export<'a>, Place);
+
+impl Serialize for LazySpan<'_> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        self.0.span_json(self.1).serialize(serializer)
+    }
+}
+
 impl<'a> Export<'a> {
     fn new(log: &'a TraceLog, run_id: u64, end: Time) -> Export<'a> {
         Export { log, numbers: log.traces.keys().copied().zip(1..).collect(), run_id, end }
@@ -94,23 +123,18 @@ impl<'a> Export<'a> {
             nodes.entry(self.log.traces[&key].spans[index].node).or_default().push(place);
         }
 
-        // The spans are written one by one, because a whole run as a `Value` would take gigabytes.
-        let comma = |position: usize| if position == 0 { "" } else { "," };
-        write!(out, r#"{{"resourceSpans":["#)?;
-        for (position, (node, spans)) in nodes.iter().enumerate() {
+        let resource_spans = nodes.into_iter().map(|(node, places)| {
             let resource = json!({ "attributes": [
-            attribute("service.name", &node.group().to_string()),
-            attribute("service.instance.id", &node.to_string()),
-        ] });
-            write!(out, r#"{}{{"resource":{resource},"#, comma(position))?;
-            write!(out, r#""scopeSpans":[{{"scope":{{"name":"faultline"}},"spans":["#)?;
+                attribute("service.name", &node.group().to_string()),
+                attribute("service.instance.id", &node.to_string()),
+            ] });
+            let spans = places.into_iter().map(|place| LazySpan(self, place)).collect();
+            let scope = json!({ "name": "faultline" });
+            ResourceSpans { resource, scope_spans: [ScopeSpans { scope, spans }] }
+        });
 
-            for (position, place) in spans.iter().enumerate() {
-                write!(out, "{}{}", comma(position), self.span_json(*place))?;
-            }
-            write!(out, "]}}]}}")?;
-        }
-        writeln!(out, "]}}")
+        serde_json::to_writer(&mut *out, &Line { resource_spans: resource_spans.collect() })?;
+        writeln!(out)
     }
 
     fn span_json(&self, (key, index): Place) -> Value {

@@ -168,7 +168,8 @@ impl HostRequest {
 }
 
 /// A message that the page sends to any host, without a handshake. It contains no learner data.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(tag = "type", rename_all = "camelCase")]
 pub enum Public {
     /// The page has loaded.
     Ready {
@@ -185,17 +186,58 @@ pub enum Public {
 }
 
 impl Public {
-    /// Serializes the message as JSON. `id` is the frame's name, and `quoted` encodes text as a JSON string.
-    pub fn write(self, id: &str, quoted: impl Fn(&str) -> String) -> String {
-        let rest = match self {
-            Public::Ready { version, lab } => {
-                format!("\"ready\",\"version\":{},\"lab\":{}", quoted(version), quoted(lab))
-            }
-            Public::Height { px } => format!("\"height\",\"px\":{px}"),
-        };
-        let id = quoted(id);
-        format!("{{\"ns\":\"{NAMESPACE}\",\"v\":{VERSION},\"id\":{id},\"type\":{rest}}}")
+    /// Serializes the message as JSON. `id` is the frame's name.
+    pub fn write(self, id: &str) -> String {
+        write_message(Some(id), self)
     }
+}
+
+/// The message that tells a course package how far the learner is.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(tag = "type", rename = "progress")]
+pub struct Progress {
+    /// The saved state of the lesson.
+    pub state: String,
+    /// The score of that state, once it has been computed.
+    pub score: Option<ProgressScore>,
+}
+
+/// The score in a [`Progress`] message.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct ProgressScore {
+    /// The points earned.
+    pub points: u64,
+    /// The points possible.
+    pub of: u64,
+    /// Whether the learner has reached the end.
+    pub finished: bool,
+    /// Whether a goal was missed.
+    pub missed: bool,
+    /// Whether the outage was solved, if the lesson is one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub solved: Option<bool>,
+}
+
+impl Progress {
+    /// Serializes the message as JSON.
+    pub fn write(&self) -> String {
+        write_message(None, self)
+    }
+}
+
+fn write_message(id: Option<&str>, message: impl Serialize) -> String {
+    #[derive(Serialize)]
+    struct Envelope<'a, T> {
+        ns: &'a str,
+        v: u64,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        id: Option<&'a str>,
+        #[serde(flatten)]
+        message: T,
+    }
+
+    let envelope = Envelope { ns: NAMESPACE, v: VERSION, id, message };
+    serde_json::to_string(&envelope).expect("a message is plain data")
 }
 
 /// A message that the page sends to the host after the `hello` handshake.
@@ -442,9 +484,7 @@ mod tests {
 
     #[test]
     fn public_messages_escape_the_frame_id() {
-        let quoted = |text: &str| json!(text).to_string();
-        let ready =
-            Public::Ready { version: "0.1.0", lab: "raft" }.write("the \"first\"\n", quoted);
+        let ready = Public::Ready { version: "0.1.0", lab: "raft" }.write("the \"first\"\n");
         let expected = json!({
             "ns": "faultline", "v": 1, "id": "the \"first\"\n", "type": "ready",
             "version": "0.1.0", "lab": "raft"

@@ -3,7 +3,7 @@
 use crate::Session;
 use faultline_sim::Metric;
 
-use super::quoted;
+use super::csv_record;
 
 /// Maximum number of samples, spaced evenly over the run's steps.
 const ROWS_MAX: u64 = 1_000;
@@ -34,7 +34,7 @@ pub fn metrics(session: &mut Session) -> String {
 }
 
 fn header_row(metrics: &[Metric]) -> String {
-    let mut head = String::from("step,time_us");
+    let mut head = vec!["step".to_string(), "time_us".to_string()];
     for metric in metrics {
         let name = match metric.unit {
             "" => metric.name.to_string(),
@@ -42,8 +42,7 @@ fn header_row(metrics: &[Metric]) -> String {
             "µs" => format!("{} (us)", metric.name),
             unit => format!("{} ({unit})", metric.name),
         };
-        head.push(',');
-        head.push_str(&quoted(&name));
+        head.push(name);
     }
-    head + "\r\n"
+    csv_record(head)
 }

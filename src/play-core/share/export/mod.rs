@@ -10,6 +10,7 @@ mod shiviz;
 pub use archive::zip;
 pub use metrics::metrics;
 
+use csv::{Terminator, WriterBuilder};
 use faultline_kit::Lab;
 use faultline_sim::language::in_english;
 use faultline_sim::{Cause, Step};
@@ -116,8 +117,7 @@ impl Exporter {
             self.narrator.sentence(step),
         ];
 
-        let cells: Vec<String> = cells.iter().map(|cell| quoted(cell)).collect();
-        format!("{}\r\n", cells.join(","))
+        csv_record(cells)
     }
 }
 
@@ -132,10 +132,10 @@ fn cause_name(cause: &Cause) -> &'static str {
     }
 }
 
-/// Quotes a CSV cell if necessary (RFC 4180 §2).
-pub fn quoted(cell: &str) -> String {
-    if cell.contains([',', '"', '\n', '\r']) {
-        return format!("\"{}\"", cell.replace('"', "\"\""));
-    }
-    cell.to_string()
+/// Returns one line of CSV (RFC 4180).
+fn csv_record(cells: impl IntoIterator<Item = String>) -> String {
+    let mut writer = WriterBuilder::new().terminator(Terminator::CRLF).from_writer(Vec::new());
+    writer.write_record(cells).expect("writing to memory cannot fail");
+    let bytes = writer.into_inner().expect("writing to memory cannot fail");
+    String::from_utf8(bytes).expect("the cells are text")
 }

@@ -42,7 +42,7 @@ use seal::needs_markers;
 pub use compact::read as read_actions;
 pub use playhead::Playhead;
 pub use seal::{Arrival, seal, unseal};
-pub use url::{other_version, pairs, place};
+pub use url::{other_version, pairs, percent_decode, place};
 
 /// Maximum length, in bytes, up to which a link's encoded actions are left uncompressed.
 pub const READABLE_MAX: usize = 240;

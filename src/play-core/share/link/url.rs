@@ -55,7 +55,8 @@ pub fn pairs(query: &str) -> Query {
     pairs
 }
 
-fn percent_decode(text: &str) -> String {
+/// Decodes a part of a URL. A `+` stays as it is, because scripts contain it.
+pub fn percent_decode(text: &str) -> String {
     percent_decode_str(text).decode_utf8_lossy().into_owned()
 }
 
