@@ -82,7 +82,7 @@ impl MessageList {
                 self.add("heading", lesson.steps.get(card.step).filter(|it| **it != lesson.title));
             }
             self.add("text", &card.texts);
-            match &card.then {
+            match &card.prompt {
                 Prompt::Read => {}
                 Prompt::Ask(question) => self.add_question(card, question),
                 Prompt::Try(task) => self.add_task(task),
@@ -102,7 +102,7 @@ impl MessageList {
             Offers::Choices(choices) => {
                 for choice in choices {
                     self.add("choice", [&choice.text]);
-                    self.add("reply to that choice", &choice.but);
+                    self.add("reply to that choice", &choice.feedback);
                 }
             }
             Offers::Rule(_) => {
@@ -162,7 +162,7 @@ impl MessageList {
 
     fn add_debrief(&mut self, outage: &Outage, lesson: &Lesson) {
         for card in &lesson.cards {
-            if let Prompt::Ask(question) = &card.then {
+            if let Prompt::Ask(question) = &card.prompt {
                 self.add_question(card, question);
             }
         }

@@ -52,7 +52,7 @@ pub fn worksheet(
         let turns = has_figures
             && edition == Edition::Sheet
             && index < last
-            && matches!(paper_card.then, PaperPrompt::Question(_));
+            && matches!(paper_card.prompt, PaperPrompt::Question(_));
         html.push_str(&card_html(paper_card, edition, has_figures));
 
         if turns {
@@ -106,7 +106,7 @@ fn card_html(paper_card: PaperCard, edition: Edition, has_figure: bool) -> Strin
     }
     html.push_str(&paragraphs_html(&paper_card.texts));
 
-    html.push_str(&match paper_card.then {
+    html.push_str(&match paper_card.prompt {
         PaperPrompt::Nothing => String::new(),
         PaperPrompt::Question(question) => question_html(*question, edition, has_figure),
         PaperPrompt::Task(task) => task_html(&task, edition),
@@ -153,7 +153,7 @@ fn choice_html(choice: &PaperChoice, edition: Edition) -> String {
     };
 
     let text = AuthorText::new(&choice.text).to_html();
-    match (edition, choice.is_right, &choice.but) {
+    match (edition, choice.is_right, &choice.feedback) {
         (Edition::Key, true, _) => {
             format!("<li class=\"right\"><strong>✔ {text}</strong>{code}</li>")
         }

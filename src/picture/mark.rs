@@ -62,7 +62,7 @@ pub struct Target {
     /// The area's bounds.
     pub area: Rect,
     /// The action for keyboard activation. A click triggers the same action if `within` is empty.
-    pub touch: ClickAction,
+    pub action: ClickAction,
     /// The accessible name.
     pub words: String,
     /// Requests inside the area that are too small and numerous to be separate controls. Their positions are relative
@@ -71,8 +71,8 @@ pub struct Target {
 }
 
 impl Target {
-    pub(crate) fn new(key: Key, area: Rect, touch: &ClickAction, words: String) -> Target {
-        Target { key, area, touch: touch.clone(), words, within: Vec::new() }
+    pub(crate) fn new(key: Key, area: Rect, action: &ClickAction, words: String) -> Target {
+        Target { key, area, action: action.clone(), words, within: Vec::new() }
     }
 
     /// Returns the action for a click at `point`, which is relative to the area's top left corner. If the area contains
@@ -83,7 +83,7 @@ impl Target {
             libm::hypot(point.x - middle.0, point.y - middle.1)
         };
         let nearest = self.within.iter().min_by(|a, b| far(&a.0).total_cmp(&far(&b.0)));
-        nearest.map_or(&self.touch, |(_, touch)| touch)
+        nearest.map_or(&self.action, |(_, action)| action)
     }
 }
 

@@ -32,7 +32,7 @@ pub fn enlarge_click_targets(targets: Vec<Target>, zoom: f64) -> Vec<Target> {
     let (messages, mut kept): (Vec<Target>, Vec<Target>) = targets
         .into_iter()
         .map(enlarge)
-        .partition(|target| matches!(target.touch, ClickAction::Message(_)));
+        .partition(|target| matches!(target.action, ClickAction::Message(_)));
 
     let mut uncovered: Vec<Rect> = kept.iter().map(|target| target.area).collect();
     for message in messages {
@@ -104,10 +104,10 @@ mod tests {
         ];
 
         let kept: Vec<ClickAction> =
-            enlarge_click_targets(targets, 1.0).into_iter().map(|target| target.touch).collect();
+            enlarge_click_targets(targets, 1.0).into_iter().map(|target| target.action).collect();
         assert_eq!(
             kept,
-            [node.touch, ClickAction::Message(MsgId(1)), ClickAction::Message(MsgId(3))]
+            [node.action, ClickAction::Message(MsgId(1)), ClickAction::Message(MsgId(3))]
         );
     }
 }

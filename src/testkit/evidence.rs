@@ -26,7 +26,7 @@ pub fn visit_answers(
     let (mut player, mut session) = LessonPlayer::begin(lesson, 0)?;
 
     for card in &cards {
-        match &card.then {
+        match &card.prompt {
             Prompt::Read => visit(card, &session),
             Prompt::Ask(_) => {
                 player.choose(0, &mut session);
@@ -103,7 +103,7 @@ pub fn lesson_problems(text: &str, labs: &[&'static Lab], vocabulary: &Vocabular
 
 /// Returns whether a card says what has happened in its run.
 fn has_answer(card: &Card) -> bool {
-    match &card.then {
+    match &card.prompt {
         Prompt::Read => false,
         Prompt::Ask(_) => true,
         Prompt::Try(task) => !task.done.is_empty(),

@@ -51,7 +51,7 @@ impl Lesson {
     pub fn without_solutions(mut self) -> Lesson {
         self.outage.iter_mut().for_each(|outage| outage.solutions.clear());
         for card in &mut self.cards {
-            if let Prompt::Try(task) = &mut card.then {
+            if let Prompt::Try(task) = &mut card.prompt {
                 task.solution.clear();
                 task.assignment.iter_mut().for_each(|it| it.solution = None);
             }

@@ -148,7 +148,7 @@ pub struct Card {
     /// The paragraphs from the card's `say` lines.
     pub texts: Vec<String>,
     /// The question or task that follows the text, if any.
-    pub then: Prompt,
+    pub prompt: Prompt,
     /// The nodes, roles and stage elements to highlight.
     pub spotlight: Vec<String>,
     /// The panel to open: one of [`PANELS`].
@@ -163,7 +163,7 @@ impl Card {
             line,
             script,
             texts: Vec::new(),
-            then: Prompt::Read,
+            prompt: Prompt::Read,
             spotlight: Vec::new(),
             panel: None,
         }
@@ -212,11 +212,11 @@ pub struct Choice {
     /// Line number in the lesson.
     pub line: usize,
     /// The criterion under which this choice is right.
-    pub proof: Criterion,
+    pub criterion: Criterion,
     /// The text shown to the learner.
     pub text: String,
     /// Feedback for a learner who picked this choice, if it is wrong.
-    pub but: Option<String>,
+    pub feedback: Option<String>,
 }
 
 /// An exercise in which the learner must reach goals by acting on the run or editing its program.
@@ -243,7 +243,7 @@ pub struct Task {
     /// Set if the learner edits the program instead of performing actions.
     pub assignment: Option<Assignment>,
     /// The script of the run, including the lines that play while the learner acts.
-    pub meanwhile: Script,
+    pub background_script: Script,
     /// The paragraphs shown once the goals are reached.
     pub done: Vec<String>,
     /// The hints, in the order in which they are revealed.
@@ -259,7 +259,7 @@ impl Task {
     }
 
     /// Returns a task without goals, allowed actions or limits.
-    fn new(line: usize, text: String, meanwhile: Script) -> Task {
+    fn new(line: usize, text: String, background_script: Script) -> Task {
         Task {
             line,
             text,
@@ -271,7 +271,7 @@ impl Task {
             solution: Vec::new(),
             attempt: Vec::new(),
             assignment: None,
-            meanwhile,
+            background_script,
             done: Vec::new(),
             hints: Vec::new(),
             buttons: Vec::new(),
@@ -285,7 +285,7 @@ pub struct Goal {
     /// Line number in the lesson.
     pub line: usize,
     /// The criterion under which the goal is reached.
-    pub proof: Criterion,
+    pub criterion: Criterion,
     /// The description shown to the learner.
     pub text: String,
 }

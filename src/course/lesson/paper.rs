@@ -22,7 +22,7 @@ pub struct PaperCard {
     /// The card's paragraphs, with placeholders expanded.
     pub texts: Vec<String>,
     /// The question or task that follows the text, if any.
-    pub then: PaperPrompt,
+    pub prompt: PaperPrompt,
 }
 
 /// The part of a printed card that the learner fills in.
@@ -58,7 +58,7 @@ pub struct PaperChoice {
     /// Whether this is the right answer.
     pub is_right: bool,
     /// Feedback for a learner who picked this wrong choice.
-    pub but: Option<String>,
+    pub feedback: Option<String>,
 }
 
 /// A task prepared for printing, with its solution.
@@ -99,7 +99,7 @@ pub fn paper_cards(lesson: &Lesson) -> Result<Vec<PaperCard>, (usize, String)> {
         let begins = step.replace(card.step) != Some(card.step) && lesson.steps.len() > 1;
         let run = open_session(card, None)?;
         let here = (run.position(), run.clock());
-        let then = match &card.then {
+        let prompt = match &card.prompt {
             Prompt::Read => PaperPrompt::Nothing,
             Prompt::Ask(question) => {
                 PaperPrompt::Question(Box::new(paper_question(card, question, here)?))
@@ -110,7 +110,7 @@ pub fn paper_cards(lesson: &Lesson) -> Result<Vec<PaperCard>, (usize, String)> {
         Ok(PaperCard {
             heading: begins.then(|| lesson.steps[card.step].clone()),
             texts: card.texts.iter().map(|text| expand_placeholders(text, run.run())).collect(),
-            then,
+            prompt,
         }
         .with_node_names(run.lab()))
     };
@@ -135,8 +135,8 @@ fn paper_question(
     let choices = key.display_order.iter().map(|&index| {
         let offer = key.options[index].clone();
         let is_right = key.correct_indexes.contains(&index);
-        let but = if !is_right { offer.feedback } else { None };
-        PaperChoice { text: offer.text, code: offer.code, is_right, but }
+        let feedback = if !is_right { offer.feedback } else { None };
+        PaperChoice { text: offer.text, code: offer.code, is_right, feedback }
     });
 
     Ok(PaperQuestion {
@@ -151,7 +151,7 @@ fn paper_question(
 fn paper_task(card: &Card, task: &Task) -> Result<PaperTask, String> {
     let program = card.solution().map(str::to_string);
     let card = &card.with_optional_program(card.solution())?;
-    let task = if let Prompt::Try(solved) = &card.then { solved } else { task };
+    let task = if let Prompt::Try(solved) = &card.prompt { solved } else { task };
     let mut run = open_session(card, None)?;
     let mut attempt = Attempt::begin(task, &mut run);
     perform_all(&task.solution, &mut run).map_err(|(_, why)| why)?;
@@ -176,7 +176,7 @@ fn paper_task(card: &Card, task: &Task) -> Result<PaperTask, String> {
 
 /// Returns a link to the run of the lesson's first question or task.
 pub fn link_of(lesson: &Lesson) -> Link {
-    let script = |card: &Card| match &card.then {
+    let script = |card: &Card| match &card.prompt {
         Prompt::Ask(question) => Some(question.until.clone()),
         Prompt::Try(_) => Some(card.script.clone()),
         Prompt::Read => None,

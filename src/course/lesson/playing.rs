@@ -238,7 +238,7 @@ impl LessonPlayer {
         let card = &self.card;
         let mut start = open_session(card, None)?;
         self.texts = card_texts(card, &start);
-        match (&mut self.phase, &card.then) {
+        match (&mut self.phase, &card.prompt) {
             (
                 Phase::AwaitingAnswer(key)
                 | Phase::PlayingToAnswer(key, _)
@@ -271,7 +271,7 @@ impl LessonPlayer {
     /// Records the learner's answer and lets the run continue to the outcome. Returns the simulated time that remains
     /// until the outcome, or `None` if no question is open or `choice` is out of range.
     pub fn choose(&mut self, choice: usize, session: &mut Session) -> Option<Span> {
-        let Prompt::Ask(question) = &self.lesson.cards[self.card_index].then else { return None };
+        let Prompt::Ask(question) = &self.lesson.cards[self.card_index].prompt else { return None };
         let until = question.until.clone();
 
         match std::mem::replace(&mut self.phase, Phase::Reading) {
@@ -482,7 +482,7 @@ impl LessonPlayer {
         self.playhead = None;
         self.is_showing_solution = shows_solution;
         self.judged_at = None;
-        self.phase = match &card.then {
+        self.phase = match &card.prompt {
             Prompt::Read => Phase::Reading,
             Prompt::Ask(question) => Phase::AwaitingAnswer(answer_key(card, question)?),
             Prompt::Try(task) => Phase::Attempting(Attempt::begin(task, &mut session)),
@@ -498,7 +498,7 @@ impl LessonPlayer {
     }
 
     fn task(&self) -> Option<&Task> {
-        match &self.card.then {
+        match &self.card.prompt {
             Prompt::Try(task) => Some(task),
             Prompt::Read | Prompt::Ask(_) => None,
         }

@@ -136,7 +136,7 @@ impl Screen {
         } else if is_done {
             let last = lesson.cards.len() - 1;
             let is_assignment =
-                matches!(&lesson.cards[last].then, Prompt::Try(task) if task.assignment.is_some());
+                matches!(&lesson.cards[last].prompt, Prompt::Try(task) if task.assignment.is_some());
             let shows_ending = lesson.steps.len() > 1 && !is_assignment;
             Screen { shows_ending, is_finished: true, ..screen.at_card(last) }
         } else {

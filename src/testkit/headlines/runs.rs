@@ -111,7 +111,7 @@ pub fn exercise_scripts(lab: &'static Lab) -> Vec<Script> {
         // A card that only has text is the beginning of the next card's run, unless it ends its step.
         let ends_run = |(index, card): &(usize, &Card)| {
             let next = lesson.cards.get(index + 1);
-            card.then != Prompt::Read || next.is_none_or(|next| next.step != card.step)
+            card.prompt != Prompt::Read || next.is_none_or(|next| next.step != card.step)
         };
         scripts.extend(cards.filter(ends_run).map(|(_, card)| card_script(card)));
     }
@@ -121,14 +121,14 @@ pub fn exercise_scripts(lab: &'static Lab) -> Vec<Script> {
 fn card_script(card: &Card) -> Script {
     let mut session = Session::play_script(&card.script).expect("a lesson's script is valid");
     session.follow_script(STEPS_PER_MOVE_MAX);
-    match &card.then {
+    match &card.prompt {
         Prompt::Read => {}
         Prompt::Ask(question) => {
             session.continue_with(question.until.clone());
             session.follow_script(STEPS_PER_MOVE_MAX);
         }
         Prompt::Try(task) => {
-            session.continue_with(task.meanwhile.clone());
+            session.continue_with(task.background_script.clone());
             for action in &task.solution {
                 session.play_for(action.after, STEPS_PER_MOVE_MAX);
                 session.act_from_text(&action.words).expect("a solution's action is valid");

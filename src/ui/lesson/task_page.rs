@@ -355,7 +355,7 @@ fn must_ask_identity(props: &TaskPageProps, learner: &Learner) -> bool {
         if let Some(seed) = learner.seed {
             lesson = lesson.with_seed(seed);
         }
-        let last = lesson.cards.iter().rposition(|it| !matches!(it.then, Prompt::Read))?;
+        let last = lesson.cards.iter().rposition(|it| !matches!(it.prompt, Prompt::Read))?;
         Some(matches!(answers.work(&lesson).ok()?.get(&last)?, CardWork::Answered(_)))
     };
     let position = store::get(&Key::position(exercise.id, assignment_of(exercise)));

@@ -86,7 +86,7 @@ pub fn CustomStage(props: &CustomStageProps) -> Html {
     let targets = touches
         .iter()
         .enumerate()
-        .filter(|(_, it)| props.groups.is_none() || matches!(it.touch, ClickAction::Node(_)));
+        .filter(|(_, it)| props.groups.is_none() || matches!(it.action, ClickAction::Node(_)));
 
     // Text may begin at the very edge of its area, so at the sides the border must not take up the margin.
     let spotlight_area = |area: &Rect| {
@@ -139,30 +139,30 @@ pub fn CustomStage(props: &CustomStageProps) -> Html {
 
 impl CustomStageProps {
     fn target_button(&self, number: usize, target: &Target) -> Html {
-        let Target { area, touch, words, key, .. } = target;
+        let Target { area, action, words, key, .. } = target;
         let style = position_style(area);
-        let selected = self.is_selected(touch);
-        let (node, hit) = match touch {
+        let selected = self.is_selected(action);
+        let (node, hit) = match action {
             ClickAction::Node(node) => (Some(node.to_string()), None),
             ClickAction::Message(message) => (None, Some(message.to_string())),
             ClickAction::Do(_) | ClickAction::Link(..) | ClickAction::Request(_) => (None, None),
         };
 
-        let waits = matches!(touch, ClickAction::Message(id) if self.scene.is_waiting(*id));
+        let waits = matches!(action, ClickAction::Message(id) if self.scene.is_waiting(*id));
         // A node has the same accessible name as on the ring.
-        let name = match touch {
+        let name = match action {
             ClickAction::Node(id) if *key == Key::node(*id) => {
                 self.scene.node(*id).map(|node| describe_node(self.lab, &self.scene, node))
             }
             _ => waits.then(|| tr!("Deliver: {words}")),
         };
-        let link = match touch {
+        let link = match action {
             ClickAction::Link(a, b) => Some(format!("{a}-{b}")),
             _ => None,
         };
         let title = if node.is_some() { name.as_ref().unwrap_or(words) } else { words }.clone();
 
-        let letter = match touch {
+        let letter = match action {
             ClickAction::Node(id) => self.groups.as_ref().and_then(|it| it.group_letter(*id)),
             _ => None,
         };
@@ -179,14 +179,14 @@ impl CustomStageProps {
             let target = &picture.touches[number];
             let by_key = event.detail() == 0;
             let at = Point { x: event.offset_x().into(), y: event.offset_y().into() };
-            match if by_key { &target.touch } else { target.at(at) } {
+            match if by_key { &target.action } else { target.at(at) } {
                 ClickAction::Node(id) if is_editing_partition => {
                     dispatch.emit(Edit::Partition(PartitionEdit::MoveToNextGroup(*id)).into())
                 }
                 ClickAction::Message(id) if waits => {
                     click(&ClickAction::Do(Input::Hurry(*id)), &event, &dispatch)
                 }
-                touch => click(touch, &event, &dispatch),
+                action => click(action, &event, &dispatch),
             }
         });
 
@@ -223,7 +223,7 @@ impl CustomStageProps {
         let selected = self.selected_link();
         let links = selected.iter().chain(self.picture.links()).filter(|((a, b), _)| {
             let is_link = |it: &Target| {
-                [ClickAction::Link(*a, *b), ClickAction::Link(*b, *a)].contains(&it.touch)
+                [ClickAction::Link(*a, *b), ClickAction::Link(*b, *a)].contains(&it.action)
             };
             !self.picture.touches.iter().any(is_link)
         });
@@ -256,7 +256,8 @@ impl CustomStageProps {
     fn selected_link(&self) -> Option<DrawnLink> {
         let Selection::Link(a, b) = self.selection else { return None };
         let centre = |node| {
-            let target = self.picture.touches.iter().find(|it| it.touch == ClickAction::Node(node));
+            let target =
+                self.picture.touches.iter().find(|it| it.action == ClickAction::Node(node));
             Some(target?.area.centre())
         };
         Some(((a, b), vec![centre(a)?, centre(b)?]))
@@ -266,7 +267,7 @@ impl CustomStageProps {
     fn request_marker(&self, target: &Target) -> Option<Html> {
         let Selection::Request(request) = self.selection else { return None };
         let (within, _) =
-            target.within.iter().find(|(_, touch)| *touch == ClickAction::Request(request))?;
+            target.within.iter().find(|(_, action)| *action == ClickAction::Request(request))?;
         let left = target.area.left;
 
         let top = target.area.top;
@@ -289,8 +290,8 @@ impl CustomStageProps {
         })
     }
 
-    fn is_selected(&self, touch: &ClickAction) -> bool {
-        match touch {
+    fn is_selected(&self, action: &ClickAction) -> bool {
+        match action {
             ClickAction::Node(node) => self.selection == Selection::Node(*node),
             ClickAction::Link(from, to) => self.selection == Selection::Link(*from, *to),
             ClickAction::Message(message) => self.selection == Selection::Message(*message),
@@ -311,8 +312,8 @@ fn position_style(area: &Rect) -> String {
 }
 
 /// Handles a click on an element.
-fn click(touch: &ClickAction, event: &MouseEvent, dispatch: &Callback<Msg>) {
-    let selection = match touch {
+fn click(action: &ClickAction, event: &MouseEvent, dispatch: &Callback<Msg>) {
+    let selection = match action {
         ClickAction::Do(input) => {
             return dispatch.emit(Edit::ApplyInputs(vec![input.clone()]).into());
         }
@@ -327,7 +328,7 @@ fn click(touch: &ClickAction, event: &MouseEvent, dispatch: &Callback<Msg>) {
 /// Moves the buttons of a picture's messages between two renders of its stage.
 pub fn move_message_buttons(stage: &Element, picture: &Picture) {
     for target in &picture.touches {
-        if let ClickAction::Message(id) = target.touch
+        if let ClickAction::Message(id) = target.action
             && let Ok(Some(button)) = stage.query_selector(&format!("[data-hit='{id}']"))
         {
             button

@@ -184,7 +184,7 @@ impl RunView {
         );
 
         // A control that a task forbids must not cover the node beneath it.
-        next.touches.retain(|it| !matches!(&it.touch, ClickAction::Do(input) if !permits(input)));
+        next.touches.retain(|it| !matches!(&it.action, ClickAction::Do(input) if !permits(input)));
         self.marks.show(&next.marks);
         match &mut self.picture {
             Some(last) => last.update(next),

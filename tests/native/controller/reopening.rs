@@ -164,7 +164,7 @@ impl LessonPage {
     /// Performs one of the actions that the task's author has written down, or edits the program.
     fn act(&mut self, option: usize) {
         let card = &self.tab.lesson().cards[self.host.lesson().card_index()];
-        let Prompt::Try(task) = &card.then else { return };
+        let Prompt::Try(task) = &card.prompt else { return };
         if task.assignment.is_some() {
             let text = format!("{}\n# {option}\n", card.script.setup.program().unwrap());
             return self.player.send(Edit::SetProgram(text));

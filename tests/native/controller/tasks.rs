@@ -86,7 +86,7 @@ impl Learner {
         assert!(self.host.card().as_ref().unwrap().is_done, "{case}");
 
         let lesson = read(self.id);
-        let Prompt::Try(task) = &lesson.cards[self.card].then else { unreachable!() };
+        let Prompt::Try(task) = &lesson.cards[self.card].prompt else { unreachable!() };
         let expected = (task.goals.len() as u64, 1 + task.seeds);
         let work = self.host.lesson_mut().record().work.clone();
         let key = Key::new(LessonRef::new(None, ""), lesson);
@@ -104,7 +104,7 @@ fn tasks_of(ids: impl Iterator<Item = &'static str>) -> Vec<(&'static str, usize
     let mut tasks = Vec::new();
     for (id, lesson) in ids.map(|id| (id, read(id))).filter(|it| it.1.outage.is_none()) {
         for (index, card) in lesson.cards.into_iter().enumerate() {
-            if let Prompt::Try(task @ Task { assignment: None, .. }) = card.then {
+            if let Prompt::Try(task @ Task { assignment: None, .. }) = card.prompt {
                 tasks.push((id, index, task));
             }
         }

@@ -33,7 +33,7 @@ fn store_work(store: &mut Store, listed: &Listed, assignment: Assignment, mut le
     let take = |count: &mut usize| std::mem::replace(count, count.saturating_sub(1)) > 0;
     let mut work = Work::new();
     for (index, card) in key.lesson.cards.iter().enumerate() {
-        match card.then {
+        match card.prompt {
             Prompt::Ask(_) => {
                 let is_wrong = take(&mut left.wrong_answers);
                 let choice = (0..9).find(|it| key.choice(index, *it).unwrap().1 != is_wrong);

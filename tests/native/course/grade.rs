@@ -61,7 +61,7 @@ impl OpenedLesson {
     ) -> Work {
         let mut work = Work::new();
         for (index, card) in self.lesson.cards.iter().enumerate() {
-            let done = match &card.then {
+            let done = match &card.prompt {
                 Prompt::Read => continue,
                 Prompt::Ask(_) => CardWork::Answered(choice),
                 Prompt::Try(task) => {

@@ -162,8 +162,12 @@ fn a_revealed_solution_earns_no_points() {
 /// Returns a submission that picks this choice for every question.
 pub fn quiz_submission(lesson: &str, name: &str, choice: usize) -> String {
     let key = Rc::new(Key::new(LessonRef::new(None, lesson), read(lesson, ALL).unwrap()));
-    let asks =
-        key.lesson.cards.iter().enumerate().filter(|(_, card)| matches!(card.then, Prompt::Ask(_)));
+    let asks = key
+        .lesson
+        .cards
+        .iter()
+        .enumerate()
+        .filter(|(_, card)| matches!(card.prompt, Prompt::Ask(_)));
     let work: Work = asks.map(|(index, _)| (index, CardWork::Answered(choice))).collect();
     write(name, &key, &work, &Replay::new(key.clone(), work.clone()).finish().unwrap())
 }

@@ -21,14 +21,14 @@ fn worksheet_questions(lesson: &Lesson) -> Vec<PaperQuestion> {
     paper_cards(lesson)
         .expect("it plays")
         .into_iter()
-        .filter_map(|leaf| question(leaf.then))
+        .filter_map(|leaf| question(leaf.prompt))
         .collect()
 }
 
 /// Returns the lesson without its tasks, which take long to play.
 fn lesson_without_tasks(id: &str) -> Lesson {
     let mut lesson = load_lesson(id);
-    lesson.cards.retain(|card| matches!(card.then, Prompt::Ask(_)));
+    lesson.cards.retain(|card| matches!(card.prompt, Prompt::Ask(_)));
     lesson
 }
 
@@ -108,7 +108,7 @@ fn the_page_and_the_worksheet_shuffle_choices_identically() {
         let Prompt::Ask(faultline_course::lesson::Question {
             offers: faultline_course::lesson::Offers::Choices(written),
             ..
-        }) = &card.then
+        }) = &card.prompt
         else {
             panic!("it has choices")
         };
@@ -126,7 +126,7 @@ fn every_task_has_a_hint_and_every_lesson_a_recap() {
         let lacks_hint = lesson
             .cards
             .iter()
-            .any(|card| matches!(&card.then, Prompt::Try(task) if task.hints.is_empty()));
+            .any(|card| matches!(&card.prompt, Prompt::Try(task) if task.hints.is_empty()));
 
         assert!(
             !lacks_hint && (lesson.steps.len() == 1 || !lesson.recap.is_empty()),
@@ -276,7 +276,7 @@ fn selectors_are_accepted_in_place_of_node_ids() {
 
 fn task_solutions(id: &str) -> Vec<(String, Vec<String>)> {
     let task = |card: faultline_course::lesson::Card| {
-        let Prompt::Try(task) = card.then else { return None };
+        let Prompt::Try(task) = card.prompt else { return None };
         let solution = task.solution.into_iter().map(|step| step.words).collect();
         Some((card.script.setup.lab().id.to_string(), solution))
     };
@@ -295,7 +295,7 @@ fn no_challenge_has_the_same_solution_as_a_lesson_task() {
 #[test]
 fn no_challenge_solution_is_just_the_first_action_button() {
     let is_solved = |id: &&str| {
-        load_lesson(id).cards.iter().any(|card| match &card.then {
+        load_lesson(id).cards.iter().any(|card| match &card.prompt {
             Prompt::Try(task) => match (&task.solution[..], task.buttons.first()) {
                 ([step], Some(button)) => step.after == Span::ZERO && step.words == button.action,
                 _ => false,

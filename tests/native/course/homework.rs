@@ -26,7 +26,7 @@ fn homework_keeps_all_lesson_cards_but_omits_solutions() {
 
         for (full, card) in full.iter().zip(&homework) {
             assert_eq!(full.script.to_string(), card.script.to_string(), "{}", listed.id);
-            let Prompt::Try(task) = &card.then else { continue };
+            let Prompt::Try(task) = &card.prompt else { continue };
             let has_program =
                 task.assignment.iter().any(|it| it.solution.is_some() || !it.attempts.is_empty());
             assert!(

@@ -245,7 +245,8 @@ fn lesson_texts_keep_the_punctuation_and_joiners_of_their_language() {
     let text = "lesson 谁？\nlab raft seed=１\nstep A\nwhen agreed： ask ｛leader｝，对吗？\nif agreed：对，是的！\nwrong 不\nanswer 对\n\
         try 试试！\nallow crash\ngoal not agreed: 好！\noffer 崩溃（一个）：crash ｎ１\nlook n1，n2：看，这里\n";
     let lesson = read(text, ALL).unwrap();
-    let (Prompt::Ask(question), Prompt::Try(task)) = (&lesson.cards[0].then, &lesson.cards[1].then)
+    let (Prompt::Ask(question), Prompt::Try(task)) =
+        (&lesson.cards[0].prompt, &lesson.cards[1].prompt)
     else {
         panic!("{lesson:?}")
     };

@@ -32,7 +32,7 @@ fn every_built_in_goal_that_is_reached_by_acting_or_programming_has_an_explanati
         let text = text_of(listed.id).unwrap();
         let (lesson, explanations) = read_with_explanations(text, ALL).unwrap();
         for card in &lesson.cards {
-            let Prompt::Try(task) = &card.then else { continue };
+            let Prompt::Try(task) = &card.prompt else { continue };
             let is_design = task.assignment.is_some() && card.script.setup.lab().designer.is_some();
             for goal in task.goals.iter().filter(|_| !is_design) {
                 assert!(explanations.contains_key(&goal.line), "{}: {}", listed.id, goal.text);

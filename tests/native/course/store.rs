@@ -129,7 +129,7 @@ fn draft() -> Key {
 
 fn cards_with(is_wanted: fn(&Prompt) -> bool) -> Vec<usize> {
     LESSON.with(|lesson| {
-        (0..lesson.cards.len()).filter(|it| is_wanted(&lesson.cards[*it].then)).collect()
+        (0..lesson.cards.len()).filter(|it| is_wanted(&lesson.cards[*it].prompt)).collect()
     })
 }
 

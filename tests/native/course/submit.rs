@@ -38,7 +38,7 @@ fn start_and_submit(
     }
 
     let lesson = if is_homework { lesson.without_solutions() } else { lesson };
-    let work = match (&lesson.outage, &lesson.cards[0].then) {
+    let work = match (&lesson.outage, &lesson.cards[0].prompt) {
         (Some(outage), _) => {
             let shift = OnCallShift::play(Rc::new((**outage).clone()), &Plan::from_actions([0]));
             CardWork::Tried(TaskWork::from_shift(&shift.unwrap(), false))

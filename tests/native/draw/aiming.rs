@@ -16,7 +16,7 @@ const STAGES: [(f64, f64); 2] = [(1_376.0, 536.0), (358.0, 446.0)];
 /// Returns the area of each node, in which a click selects it.
 fn node_targets(lab: &Lab, scene: &Scene, stage: (f64, f64)) -> Vec<(NodeId, Rect)> {
     let targets = fit_to_area(lab, scene, None, stage).touches.into_iter();
-    let nodes = targets.filter_map(|it| match it.touch {
+    let nodes = targets.filter_map(|it| match it.action {
         ClickAction::Node(node) if it.key == Key::node(node) => Some((node, it.area)),
         _ => None,
     });

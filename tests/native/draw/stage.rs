@@ -249,7 +249,7 @@ fn queue_selects_the_clicked_request_and_defaults_to_the_first() {
         picture(&faultline_kit::Lab::EMPTY, &session.scene(), 1_376.0, 520.0);
     let queue =
         touches.iter().find(|target| target.within.len() > 10).expect("many requests are queued");
-    assert_eq!(queue.touch, queue.within[0].1);
+    assert_eq!(queue.action, queue.within[0].1);
 
     for (area, touch) in &queue.within {
         assert_eq!(queue.at(Point { x: area.left + 2.0, y: area.bottom - 2.0 }), touch);

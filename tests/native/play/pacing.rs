@@ -14,7 +14,7 @@ const FRAME: Span = Span::from_ms(50);
 /// Returns a sample of the challenges that are solved by acting, each with its task.
 fn challenges() -> impl Iterator<Item = (Lesson, Task)> {
     let lessons = CHALLENGES.iter().map(|listed| read(text_of(listed.id).unwrap(), ALL).unwrap());
-    let with_task = |lesson: Lesson| match lesson.cards[0].then.clone() {
+    let with_task = |lesson: Lesson| match lesson.cards[0].prompt.clone() {
         Prompt::Try(task) if task.assignment.is_none() => Some((lesson, task)),
         _ => None,
     };
@@ -54,7 +54,7 @@ fn judge(
 /// Returns the numbers of goals and seeds that grading awards to the work. Uses at most one other seed, to save time.
 fn mark(lesson: &Lesson, work: Work) -> (u64, u64) {
     let mut lesson = lesson.clone();
-    if let Prompt::Try(task) = &mut lesson.cards[0].then {
+    if let Prompt::Try(task) = &mut lesson.cards[0].prompt {
         task.seeds = task.seeds.min(1);
     }
     let key = Key::new(LessonRef::new(None, ""), lesson);

@@ -123,7 +123,7 @@ fn finish(store: &mut Store, id: &str, assignment: Assignment) -> (Option<Change
         LessonPlayer::resume(lesson.clone(), BTreeMap::new(), restored.work, Screen::default())
             .unwrap();
     for card in &lesson.cards {
-        match &card.then {
+        match &card.prompt {
             Prompt::Read => {}
             Prompt::Ask(_) => {
                 player.choose(0, &mut session);
@@ -198,7 +198,7 @@ fn a_stored_answer_counts_only_for_the_question_that_it_answered() {
 
     for released in lesson::earlier_texts(id) {
         let lesson = lesson::read(released, ALL).unwrap();
-        let questions = (0..).zip(&lesson.cards).filter(|it| matches!(it.1.then, Prompt::Ask(_)));
+        let questions = (0..).zip(&lesson.cards).filter(|it| matches!(it.1.prompt, Prompt::Ask(_)));
         let work = questions.map(|(index, _)| (index, CardWork::Answered(2))).collect();
         let saved = saved_work("", &LessonRef::new(Some(id), released), &lesson, &work);
 

@@ -60,7 +60,7 @@ fn play_cards(lesson: &Lesson, record: &mut Record, shown: &mut Vec<String>) -> 
             record.choices.push(player.record().work.get(&index).cloned());
         }
 
-        if let Prompt::Try(task) = &card.then {
+        if let Prompt::Try(task) = &card.prompt {
             task.hints.iter().for_each(|_| player.reveal_hint());
             session = player.go(Move::ShowHow).unwrap().unwrap();
         }
@@ -110,13 +110,13 @@ fn play_shift(lesson: &Lesson, text: &str, shown: &mut Vec<String>) -> Work {
     shown.extend(dashboard.actions.into_iter().map(|(label, _)| label));
     shown.extend(dashboard.incident_channel.into_iter().chain(dashboard.logs).map(|it| it.text));
 
-    let Prompt::Ask(question) = &lesson.cards[1].then else { panic!("no question") };
+    let Prompt::Ask(question) = &lesson.cards[1].prompt else { panic!("no question") };
     let Offers::Choices(choices) = &question.offers else { panic!("no choices") };
     let mut written = vec![&lesson.title, &question.text];
     written.extend(outage.runbook.iter().chain(&question.answer));
     written.extend(outage.hints.iter().map(|it| &it.text));
     written.extend(briefing.actions.iter().map(|it| &it.description));
-    written.extend(choices.iter().flat_map(|it| it.but.iter().chain([&it.text])));
+    written.extend(choices.iter().flat_map(|it| it.feedback.iter().chain([&it.text])));
     shown.extend(written.into_iter().map(|text| translate_text(text)));
     Work::from([
         (0, CardWork::Tried(TaskWork::from_shift(&shift, false))),

@@ -143,7 +143,7 @@ impl CardSource {
         offset: u64,
     ) -> Option<bool> {
         let card = self.load_card()?;
-        let Prompt::Try(task) = &card.then else { return None };
+        let Prompt::Try(task) = &card.prompt else { return None };
 
         let mut test = SeedTest::new(task, actions);
         test.passed_seeds = offset - 1;
@@ -157,7 +157,7 @@ impl CardSource {
 
     async fn failures_with_seed_offset(&self, offset: u64) -> Option<Box<RunResult>> {
         let card = self.load_card()?;
-        let Prompt::Try(task) = &card.then else { return None };
+        let Prompt::Try(task) = &card.prompt else { return None };
         let mut run = CheckRun::new(&card, task, offset).ok()?;
         loop {
             match run.advance(true) {

@@ -62,7 +62,7 @@ pub fn answer_key(card: &Card, question: &Question) -> Result<AnswerKey, String>
     };
 
     let mut watch = CriteriaTracker::new(
-        choices.iter().map(|choice| &choice.proof),
+        choices.iter().map(|choice| &choice.criterion),
         card.script.setup.lab(),
         player.run(),
     );
@@ -96,7 +96,7 @@ pub fn answer_key(card: &Card, question: &Question) -> Result<AnswerKey, String>
                 AnswerOption {
                     text: name(&choice.text),
                     code: Vec::new(),
-                    feedback: choice.but.as_ref().map(name),
+                    feedback: choice.feedback.as_ref().map(name),
                     deciding_step: status
                         .changed_by
                         .as_ref()
@@ -218,7 +218,7 @@ impl Question {
     /// Returns whether the author has cancelled the question, by marking all of its choices `right`.
     pub(crate) fn is_cancelled(&self) -> bool {
         let Offers::Choices(choices) = &self.offers else { return false };
-        choices.iter().all(|choice| choice.proof == crate::lesson::Criterion::Given(true))
+        choices.iter().all(|choice| choice.criterion == crate::lesson::Criterion::Given(true))
     }
 }
 
@@ -237,7 +237,7 @@ pub struct Attempt {
 
 /// Returns the longest time for which any of a task's goals must hold.
 pub fn longest_hold_time(task: &Task) -> Span {
-    let spans = task.goals.iter().map(|goal| match goal.proof {
+    let spans = task.goals.iter().map(|goal| match goal.criterion {
         Criterion::Holds(_, span) => span,
         Criterion::Fired(..)
         | Criterion::Design(_)
@@ -253,17 +253,17 @@ pub fn longest_hold_time(task: &Task) -> Span {
 
 /// Returns the latest simulated time that any of a task's goals refers to.
 pub fn latest_goal_deadline(task: &Task) -> Option<Time> {
-    task.goals.iter().filter_map(|goal| goal.proof.deadline()).max()
+    task.goals.iter().filter_map(|goal| goal.criterion.deadline()).max()
 }
 
 impl Attempt {
     /// Starts an attempt where the card's run stopped. The session continues with the task's script.
     pub fn begin(task: &Task, session: &mut Session) -> Attempt {
-        session.continue_with(task.meanwhile.clone());
+        session.continue_with(task.background_script.clone());
         session.fix_past();
         let begin = session.snapshot();
         let mut watch = CriteriaTracker::new(
-            task.goals.iter().map(|goal| &goal.proof),
+            task.goals.iter().map(|goal| &goal.criterion),
             session.lab(),
             begin.as_ref(),
         );
@@ -290,7 +290,7 @@ impl Attempt {
         if session.run_id() != self.run_id {
             self.run_id = session.run_id();
             self.replay_run = self.initial_run.snapshot();
-            let goals = self.task.goals.iter().map(|goal| &goal.proof);
+            let goals = self.task.goals.iter().map(|goal| &goal.criterion);
             self.tracker = CriteriaTracker::new(goals, session.lab(), self.replay_run.as_ref());
         }
 
@@ -354,7 +354,7 @@ impl Attempt {
         let search = self.audits.current_search();
         search
             .into_iter()
-            .flat_map(|search| DesignTrial::upcoming(&self.task.meanwhile.setup, search))
+            .flat_map(|search| DesignTrial::upcoming(&self.task.background_script.setup, search))
     }
 
     /// Accepts the result of the first upcoming trial.
@@ -410,7 +410,7 @@ impl Attempt {
             (
                 !status.has_failed,
                 !(status.has_failed
-                    && matches!(goal.proof, Criterion::Unviolated(_) | Criterion::Upheld(..))),
+                    && matches!(goal.criterion, Criterion::Unviolated(_) | Criterion::Upheld(..))),
             )
         })
     }
@@ -425,14 +425,14 @@ impl Attempt {
             .map(|step| (step.index, timed_event(step.time, &session.sentence(step))));
 
         // The violation may precede the task: a program with a syntax error stops as soon as it starts.
-        let earlier = self.initial_run.violations().iter().find(|it| goal.proof.is_failed_by(it));
+        let earlier = self.initial_run.violations().iter().find(|it| goal.criterion.is_failed_by(it));
         let event = event.or_else(|| {
             let it = earlier?;
             let why = faultline_play_core::explain::labels::note_with_names(session.lab(), &it.why);
             Some((it.step, timed_event(it.time, &why)))
         });
 
-        let reason = if matches!(goal.proof, Criterion::Design(_)) {
+        let reason = if matches!(goal.criterion, Criterion::Design(_)) {
             self.audits.failure_reason().map(str::to_string)
         } else {
             None
@@ -444,7 +444,7 @@ impl Attempt {
         let judged_at = self.deadline(session).unwrap_or(Time(u64::MAX)).min(session.end().1);
         let reason = reason.or_else(|| {
             (is_tracked && !is_program)
-                .then(|| missed_goal_reason(session, &goal.proof, status, judged_at))
+                .then(|| missed_goal_reason(session, &goal.criterion, status, judged_at))
         });
         Some(MissedGoal { goal: goal.text.clone(), event: event.filter(|_| is_tracked), reason })
     }

@@ -154,8 +154,8 @@ pub fn reaches_goals(
 fn with_seed_offset(card: &Card, offset: u64) -> Card {
     let mut card = card.clone();
     card.script.setup.seed += offset;
-    if let Prompt::Try(task) = &mut card.then {
-        task.meanwhile.setup.seed += offset;
+    if let Prompt::Try(task) = &mut card.prompt {
+        task.background_script.setup.seed += offset;
     }
     card
 }
@@ -231,7 +231,7 @@ impl SeedTest {
         }
 
         let card = with_seed_offset(card, self.passed_seeds + 1);
-        let Prompt::Try(task) = &card.then else { return };
+        let Prompt::Try(task) = &card.prompt else { return };
 
         // Drop the action limit. The limit was already checked in the original attempt, where inputs applied together
         // counted as one action.

@@ -17,8 +17,8 @@ impl Lesson {
     /// lists the free actions as allowed.
     pub fn par(&self) -> Option<Par> {
         let actions = &self.outage.as_ref()?.actions;
-        let Prompt::Try(task) = &self.cards.first()?.then else { return None };
-        let Trigger::At(limit) = task.meanwhile.lines.last()?.trigger else { return None };
+        let Prompt::Try(task) = &self.cards.first()?.prompt else { return None };
+        let Trigger::At(limit) = task.background_script.lines.last()?.trigger else { return None };
         let is_free = std::array::from_fn(|index| {
             actions.get(index).is_some_and(|it| task.allowed.contains(&it.label))
         });
@@ -31,7 +31,7 @@ impl Lesson {
         let lines = vec![line_at(0, Action::Stop)];
         let script = Script { setup: file.outage.setup.clone(), lines, digest: None };
         let goal =
-            |text: &&str| Goal { line: 1, proof: Criterion::Given(false), text: text.to_string() };
+            |text: &&str| Goal { line: 1, criterion: Criterion::Given(false), text: text.to_string() };
         let mut task = Task::new(1, file.outage.alert.clone(), script.clone());
         task.goals = GOALS.iter().map(goal).collect();
 
@@ -39,7 +39,7 @@ impl Lesson {
             Some(par) => {
                 task.acts = Some(par.actions);
                 task.allowed = file.free_actions;
-                task.meanwhile.lines = vec![line_at(par.budget_seconds, Action::Stop)];
+                task.background_script.lines = vec![line_at(par.budget_seconds, Action::Stop)];
             }
             None => task.goals.truncate(1),
         }
@@ -47,14 +47,14 @@ impl Lesson {
         let (line, text) = file.question.unwrap_or_default();
         let choices = file.choices.into_iter().map(|choice| Choice {
             line: choice.line,
-            proof: Criterion::Given(choice.is_right),
+            criterion: Criterion::Given(choice.is_right),
             text: choice.text,
-            but: choice.feedback,
+            feedback: choice.feedback,
         });
 
         let offers = Offers::Choices(choices.collect());
         let question = Question { line, text, offers, until: script.clone(), answer: file.answer };
-        let card = |then| Card { then, ..Card::new(0, line, script.clone()) };
+        let card = |prompt| Card { prompt, ..Card::new(0, line, script.clone()) };
         Lesson {
             steps: vec![file.title.clone()],
             title: file.title,

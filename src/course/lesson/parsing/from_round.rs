@@ -36,10 +36,10 @@ impl Lesson {
         let mut digest = Digest::default();
         for card in &self.cards {
             card.texts.iter().for_each(|it| digest.write(it.as_bytes()));
-            if let Prompt::Ask(Question { offers: Offers::Choices(choices), .. }) = &card.then {
+            if let Prompt::Ask(Question { offers: Offers::Choices(choices), .. }) = &card.prompt {
                 choices
                     .iter()
-                    .for_each(|it| digest.write_u8((it.proof == Criterion::Given(true)).into()));
+                    .for_each(|it| digest.write_u8((it.criterion == Criterion::Given(true)).into()));
             }
         }
 
@@ -67,9 +67,9 @@ fn card(question: &practice::Question, step: usize) -> Card {
     // The same words for every sender let a teacher count the answers of a class.
     let choices = decision.choices.iter().enumerate().map(|(index, (_, label))| Choice {
         line: 0,
-        proof: Criterion::Given(index == question.answer),
+        criterion: Criterion::Given(index == question.answer),
         text: label.replace("{from}", "the sender"),
-        but: None,
+        feedback: None,
     });
 
     let ask = Question {
@@ -79,5 +79,5 @@ fn card(question: &practice::Question, step: usize) -> Card {
         until: script.clone(),
         answer: question.trap.iter().map(|_| mistake.harm.into()).collect(),
     };
-    Card { texts, then: Prompt::Ask(ask), ..Card::new(step, 0, script) }
+    Card { texts, prompt: Prompt::Ask(ask), ..Card::new(step, 0, script) }
 }

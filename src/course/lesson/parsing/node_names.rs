@@ -37,14 +37,14 @@ impl CardView {
 impl PaperCard {
     pub(crate) fn with_node_names(mut self, lab: &Lab) -> PaperCard {
         let mut texts: Vec<&mut String> = self.texts.iter_mut().collect();
-        match &mut self.then {
+        match &mut self.prompt {
             PaperPrompt::Nothing => {}
             PaperPrompt::Question(question) => {
                 texts.push(&mut question.text);
                 texts.extend(&mut question.answer);
                 for choice in &mut question.choices {
                     texts.push(&mut choice.text);
-                    texts.extend(&mut choice.but);
+                    texts.extend(&mut choice.feedback);
                 }
             }
             PaperPrompt::Task(task) => {

@@ -105,7 +105,7 @@ impl LessonPlayer {
 
     fn final_summary(&self) -> LessonSummary {
         let count = |is_it: fn(&Prompt) -> bool| {
-            self.lesson.cards.iter().filter(|card| is_it(&card.then)).count()
+            self.lesson.cards.iter().filter(|card| is_it(&card.prompt)).count()
         };
         let reached = |was_shown: bool| {
             self.recorder.work.values().filter(

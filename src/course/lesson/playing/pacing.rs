@@ -150,7 +150,7 @@ impl LessonPlayer {
     /// Returns the last moment at which the task's goals require a program to have recovered. The script may inject more
     /// faults from the goals' deadline on, so this is one millisecond earlier.
     pub fn program_recovery(&self) -> Option<Time> {
-        let criteria = self.task()?.goals.iter().map(|goal| &goal.proof);
+        let criteria = self.task()?.goals.iter().map(|goal| &goal.criterion);
         let recoveries =
             criteria.filter(|it| it.lab_goal().is_some_and(|name| RECOVERY_GOALS.contains(&name)));
         let deadline = recoveries.filter_map(|it| it.deadline()).max()?;
@@ -223,7 +223,7 @@ impl LessonPlayer {
     }
 
     fn solution(&self) -> &[SolutionStep] {
-        match self.paced_lesson.cards.get(self.card_index).map(|card| &card.then) {
+        match self.paced_lesson.cards.get(self.card_index).map(|card| &card.prompt) {
             Some(Prompt::Try(task)) => &task.solution,
             Some(Prompt::Read | Prompt::Ask(_)) | None => &[],
         }

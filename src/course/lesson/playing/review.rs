@@ -9,7 +9,7 @@ impl LessonPlayer {
     /// Returns the indexes of the cards whose questions have not been answered correctly yet.
     pub fn missed_questions(&self) -> Vec<usize> {
         let is_missed = |index: &usize| {
-            matches!(self.lesson.cards[*index].then, Prompt::Ask(_))
+            matches!(self.lesson.cards[*index].prompt, Prompt::Ask(_))
                 && self.first_answer_results.get(index) != Some(&true)
                 && !self.corrected.contains(index)
         };

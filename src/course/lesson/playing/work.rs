@@ -55,7 +55,7 @@ impl LessonPlayer {
             self.task().filter(|task| task.assignment.is_some() && !is_recorded && !is_given)
         {
             // A replay always plays up to the goals' deadlines. A goal without one may be reached at any time.
-            let is_open_ended = task.goals.iter().any(|goal| goal.proof.deadline().is_none());
+            let is_open_ended = task.goals.iter().any(|goal| goal.criterion.deadline().is_none());
             let begin = script_end(&given.script).map_or(Time::ZERO, |(time, _)| time);
             let until =
                 if is_open_ended { begin + task.time.unwrap_or(DEFAULT_DURATION) } else { begin };
@@ -164,7 +164,7 @@ impl LessonPlayer {
 pub(super) fn answer_results(lesson: &Lesson, work: &Work) -> BTreeMap<usize, bool> {
     let result = |(&index, done): (&usize, &CardWork)| {
         let card = lesson.cards.get(index)?;
-        let (CardWork::Answered(choice), Prompt::Ask(question)) = (done, &card.then) else {
+        let (CardWork::Answered(choice), Prompt::Ask(question)) = (done, &card.prompt) else {
             return None;
         };
         Some((index, answer_key(card, question).ok()?.correct_indexes.contains(choice)))

@@ -81,13 +81,13 @@ pub fn learner_program(text: &str) -> String {
 /// Returns the lines that keep the invariants of a task's starting program in force. The result is empty if the program
 /// has none.
 fn invariant_lines(task: &Task) -> String {
-    let setup = &task.meanwhile.setup;
+    let setup = &task.background_script.setup;
     let text = setup.program().unwrap_or_default();
     let appended = text.lines().filter(|line| line.starts_with(ASSIGNMENT_LINE_PREFIX));
     let appended: String = appended.flat_map(|line| ["\n", line]).collect();
 
     // The invariants of the lab's own example apply only if a goal asks for them.
-    let names_them = |goal: &Goal| matches!(&goal.proof, Criterion::Upheld(names, _) if names.contains(&"own-invariant"));
+    let names_them = |goal: &Goal| matches!(&goal.criterion, Criterion::Upheld(names, _) if names.contains(&"own-invariant"));
     let is_meant = setup.written_program().is_some() || task.goals.iter().any(names_them);
     if appended.is_empty() && is_meant && text.lines().any(|line| line.starts_with("def invariant"))
     {
@@ -114,7 +114,7 @@ impl Task {
     /// Returns whether the program has done nothing useful in `run`, and so earns no credit for doing no harm. A task
     /// that uses none of the lab's goals has its own idea of what is useful, and only requires that some node still runs.
     pub(crate) fn has_served_nobody(&self, run: &dyn Run) -> bool {
-        let uses_lab_goal = self.goals.iter().any(|goal| goal.proof.lab_goal().is_some());
+        let uses_lab_goal = self.goals.iter().any(|goal| goal.criterion.lab_goal().is_some());
         let requirement = if uses_lab_goal { "has-served" } else { "still-runs" };
         self.assignment.is_some() && run.holds(requirement) == Some(false)
     }
@@ -123,7 +123,7 @@ impl Task {
 impl Card {
     /// Returns the card's programming assignment, if any.
     pub fn assignment(&self) -> Option<&Assignment> {
-        match &self.then {
+        match &self.prompt {
             Prompt::Try(task) => task.assignment.as_ref(),
             Prompt::Read | Prompt::Ask(_) => None,
         }
@@ -133,19 +133,19 @@ impl Card {
     /// apply. Fails if the card is not an assignment.
     pub fn with_program(&self, text: &str) -> Result<Card, String> {
         let mut card = self.clone();
-        let task = match &mut card.then {
+        let task = match &mut card.prompt {
             Prompt::Try(task) if task.assignment.is_some() => task,
             _ => return Err(tr!("the program cannot be changed in this task").into()),
         };
         crate::lesson::judging::design::store_original_design(task);
 
         let invariants = invariant_lines(task);
-        let given = task.meanwhile.setup.program();
+        let given = task.background_script.setup.program();
         let mut text = learner_program(text);
-        task.meanwhile.setup.set_program(&text)?;
-        if !invariants.is_empty() && task.meanwhile.setup.program() != given {
+        task.background_script.setup.set_program(&text)?;
+        if !invariants.is_empty() && task.background_script.setup.program() != given {
             text = format!("{}{invariants}", text.trim_end());
-            task.meanwhile.setup.set_program(&text)?;
+            task.background_script.setup.set_program(&text)?;
         }
 
         card.script.setup.set_program(&text)?;
@@ -155,7 +155,7 @@ impl Card {
     /// Makes an assignment from an earlier release run by the rules of that release, so that its submissions keep their
     /// marks.
     pub(crate) fn use_released_rules(&mut self, release: Release) {
-        let Prompt::Try(Task { assignment: Some(assignment), meanwhile, .. }) = &mut self.then
+        let Prompt::Try(Task { assignment: Some(assignment), background_script, .. }) = &mut self.prompt
         else {
             return;
         };
@@ -170,7 +170,7 @@ impl Card {
         };
 
         assignment.allows_skipped_faults = release == Release::V0_1;
-        for setup in [&mut self.script.setup, &mut meanwhile.setup] {
+        for setup in [&mut self.script.setup, &mut background_script.setup] {
             if setup.lab().param("legacy").is_some() {
                 setup.set_param("legacy", legacy).expect("it has a value for each release");
             }

@@ -99,7 +99,7 @@ impl CheckRun {
     pub fn new(card: &Card, task: &Task, offset: u64) -> Result<CheckRun, ScriptError> {
         let mut task = task.clone();
         let assignment = task.assignment.take().unwrap_or_default();
-        task.meanwhile.setup.seed += offset;
+        task.background_script.setup.seed += offset;
 
         let recovery = assignment.recovery.filter(|it| it.applies_to(offset));
         let is_varied = offset > 0 && recovery.is_none();
@@ -114,7 +114,7 @@ impl CheckRun {
         };
 
         let kept = card.script.lines.len() - 1;
-        let begin = task.meanwhile.lines.iter().take(kept).fold(Time::ZERO, after);
+        let begin = task.background_script.lines.iter().take(kept).fold(Time::ZERO, after);
         let random_faults = recovery.map(|recovery| {
             RandomFaults::replace_script(
                 &mut task,
@@ -125,7 +125,7 @@ impl CheckRun {
             )
         });
 
-        let script = task.meanwhile.clone();
+        let script = task.background_script.clone();
         let run = runner::start_run(&script)?;
         let default_end =
             (begin + DEFAULT_DURATION).max(latest_goal_deadline(&task).unwrap_or_default());
@@ -223,7 +223,7 @@ impl CheckRun {
             (_, Some(watch)) => watch.update_statuses(run.now()),
             (_, None) if is_quiet => {
                 let mut watch = CriteriaTracker::new(
-                    self.task.goals.iter().map(|goal| &goal.proof),
+                    self.task.goals.iter().map(|goal| &goal.criterion),
                     self.script.setup.lab(),
                     run,
                 );
@@ -361,7 +361,7 @@ impl CheckRun {
         }
 
         let covers = |goal: &crate::lesson::Goal| {
-            run.violations()[known..].iter().any(|it| goal.proof.is_failed_by(it))
+            run.violations()[known..].iter().any(|it| goal.criterion.is_failed_by(it))
         };
         if let Some(index) = self.task.goals.iter().position(covers) {
             self.record_failure(index);
@@ -371,7 +371,7 @@ impl CheckRun {
 
     fn record_failure(&mut self, index: usize) {
         let goal = &self.task.goals[index];
-        let violation = self.run.violations().iter().find(|it| goal.proof.is_failed_by(it));
+        let violation = self.run.violations().iter().find(|it| goal.criterion.is_failed_by(it));
         let is_violation = violation.is_some();
         let follows_violation = self.result.failures.iter().flatten().any(|it| it.is_violation);
         let event = match violation {
@@ -405,7 +405,7 @@ impl CheckRun {
 
     /// Returns why a goal's condition is false now. Returns `None` if the goal cannot fail at the next event.
     fn current_reason(&self, index: usize) -> Option<Reason> {
-        let (condition, deadline) = match &self.task.goals[index].proof {
+        let (condition, deadline) = match &self.task.goals[index].criterion {
             Criterion::Holds(condition, _) => (condition, self.ends_at),
             Criterion::During(condition, begin, _) => (condition, self.ends_at.min(*begin)),
             _ => return None,

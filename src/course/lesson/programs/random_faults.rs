@@ -88,8 +88,8 @@ impl RandomFaults {
         recovery: Recovery,
         offset: u64,
     ) -> RandomFaults {
-        let mut rng = Rng::new(task.meanwhile.setup.seed, Purpose::Outside(47), 0);
-        let lines = task.meanwhile.lines.split_off(kept);
+        let mut rng = Rng::new(task.background_script.setup.seed, Purpose::Outside(47), 0);
+        let lines = task.background_script.lines.split_off(kept);
         let inputs: Vec<_> = lines
             .iter()
             .filter_map(|line| match &line.act {
@@ -154,10 +154,10 @@ impl RandomFaults {
         let end = recovered + RECOVERED_FOR;
         task.time = None;
         for goal in &mut task.goals {
-            let name = goal.proof.lab_goal().unwrap_or_default();
+            let name = goal.criterion.lab_goal().unwrap_or_default();
             let is_lasting =
                 !self.inputs.is_empty() && self.inputs.iter().all(|(_, it)| holds_during(name, it));
-            goal.proof = match goal.proof.clone() {
+            goal.criterion = match goal.criterion.clone() {
                 Criterion::Unviolated(_) => Criterion::Unviolated(end),
                 Criterion::Upheld(names, _) => Criterion::Upheld(names, end),
                 Criterion::During(it, from, _) if is_lasting => {

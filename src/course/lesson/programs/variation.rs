@@ -48,8 +48,8 @@ impl Variation {
 
 /// Returns the task with an assignment's variations applied. The task's seed selects the delays and the node swaps.
 pub(crate) fn apply_variations(mut task: Task, assignment: &Assignment) -> Task {
-    let seed = task.meanwhile.setup.seed;
-    let lab = task.meanwhile.setup.lab();
+    let seed = task.background_script.setup.seed;
+    let lab = task.background_script.setup.lab();
     let mut draws = 0;
     let mut below = |limit: u64| {
         draws += 1;
@@ -87,7 +87,7 @@ pub(crate) fn apply_variations(mut task: Task, assignment: &Assignment) -> Task 
         Some(text.split(' ').map(word).collect::<Vec<_>>().join(" ")).filter(|new| *new != text)
     };
 
-    for line in &mut task.meanwhile.lines {
+    for line in &mut task.background_script.lines {
         if let Some(Ok(swapped)) = swap(line.to_string()).map(|text| read_line(&text, lab)) {
             line.trigger = swapped.trigger;
             line.act = swapped.act;
@@ -98,14 +98,14 @@ pub(crate) fn apply_variations(mut task: Task, assignment: &Assignment) -> Task 
     }
 
     for goal in &mut task.goals {
-        if let Criterion::Holds(condition, _) | Criterion::During(condition, ..) = &mut goal.proof
+        if let Criterion::Holds(condition, _) | Criterion::During(condition, ..) = &mut goal.criterion
             && let Some(Ok(swapped)) =
                 swap(condition.to_string()).map(|it| read_condition(&it, lab))
         {
             *condition = swapped;
         }
 
-        match &mut goal.proof {
+        match &mut goal.criterion {
             Criterion::During(_, begin, end) => [begin, end].into_iter().for_each(delay),
             Criterion::Unviolated(end) | Criterion::Upheld(_, end) => delay(end),
             _ => {}

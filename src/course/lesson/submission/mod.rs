@@ -146,10 +146,10 @@ impl Lesson {
         self.outage = self.outage.map(|outage| Box::new(outage.with_seed(seed)));
         for card in &mut self.cards {
             card.script.setup.seed = seed;
-            match &mut card.then {
+            match &mut card.prompt {
                 Prompt::Read => {}
                 Prompt::Ask(question) => question.until.setup.seed = seed,
-                Prompt::Try(task) => task.meanwhile.setup.seed = seed,
+                Prompt::Try(task) => task.background_script.setup.seed = seed,
             }
         }
         self

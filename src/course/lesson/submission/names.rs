@@ -170,10 +170,10 @@ pub fn verifiable_error(lesson: &Lesson) -> Option<String> {
 
     let mut lesson = lesson.clone();
     for card in &mut lesson.cards {
-        if matches!(&card.then, Prompt::Try(task) if task.solution.is_empty())
+        if matches!(&card.prompt, Prompt::Try(task) if task.solution.is_empty())
             && card.solution().is_none()
         {
-            card.then = Prompt::Read;
+            card.prompt = Prompt::Read;
         }
     }
 
@@ -219,7 +219,7 @@ fn hard_coded_node_error(lesson: &Lesson, other: &Lesson) -> Option<ScriptError>
 /// Returns whether a card's text mentions this node.
 fn mentions_node(card: &Card, node: NodeId) -> bool {
     let mut texts: Vec<&String> = card.texts.iter().collect();
-    match &card.then {
+    match &card.prompt {
         Prompt::Read => {}
         Prompt::Ask(question) => {
             texts.push(&question.text);

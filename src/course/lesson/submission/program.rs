@@ -20,7 +20,7 @@ pub fn submit_program(name: &str, key: Key, program: &str) -> Result<(String, Fr
 
     let key = Rc::new(key);
     let mut cards = key.lesson.cards.iter().enumerate();
-    let assignment = cards.find_map(|(index, card)| match &card.then {
+    let assignment = cards.find_map(|(index, card)| match &card.prompt {
         Prompt::Try(task) if task.assignment.is_some() => Some((index, card, task)),
         Prompt::Try(_) | Prompt::Ask(_) | Prompt::Read => None,
     });

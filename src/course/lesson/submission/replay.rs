@@ -47,14 +47,14 @@ impl Key {
 
     fn answer_key_of(&self, card_index: usize) -> Option<&Result<AnswerKey, String>> {
         let card = &self.lesson.cards[card_index];
-        let Prompt::Ask(question) = &card.then else { return None };
+        let Prompt::Ask(question) = &card.prompt else { return None };
         Some(self.answers[card_index].get_or_init(|| in_english(|| answer_key(card, question))))
     }
 
     /// Returns the line of the first question that has no right choice, if there is one.
     pub(super) fn unanswerable_line(&self) -> Option<usize> {
         self.lesson.cards.iter().enumerate().find_map(|(index, card)| {
-            let Prompt::Ask(question) = &card.then else { return None };
+            let Prompt::Ask(question) = &card.prompt else { return None };
             let answer = self.answer_key_of(index)?.as_ref().ok()?;
             answer.correct_indexes.is_empty().then_some(question.line)
         })
@@ -145,7 +145,7 @@ impl Replay {
         let mut score = Score::default();
         let mut task_points = Fraction::default();
         for card in &key.lesson.cards {
-            match &card.then {
+            match &card.prompt {
                 Prompt::Read => {}
                 Prompt::Ask(_) => score.answers.of += 1,
                 Prompt::Try(task) => {
@@ -226,7 +226,7 @@ impl Replay {
     pub fn answers(&self) -> Vec<Answer> {
         let answer = |(&card_index, done): (&usize, &CardWork)| {
             let (CardWork::Answered(choice), Prompt::Ask(question)) =
-                (done, &self.key.lesson.cards.get(card_index)?.then)
+                (done, &self.key.lesson.cards.get(card_index)?.prompt)
             else {
                 return None;
             };
@@ -307,7 +307,7 @@ impl Replay {
         let Some(card) = self.key.lesson.cards.get(self.card_index) else { return Ok(false) };
 
         let heading = || format!("“{}”", self.key.lesson.steps[card.step]);
-        match (self.task_replay.take(), self.work.get(&self.card_index), &card.then) {
+        match (self.task_replay.take(), self.work.get(&self.card_index), &card.prompt) {
             (Some(mut replay), done, Prompt::Try(_)) => {
                 let over = replay.advance().map_err(|why| format!("{}: {why}", heading()))?;
                 if !over {
@@ -402,7 +402,7 @@ struct TaskReplay {
 impl TaskReplay {
     fn begin(card: &Card, tried: TaskWork) -> Result<TaskReplay, String> {
         let card = card.with_optional_program(tried.program.as_deref())?;
-        let Prompt::Try(task) = card.then.clone() else { return Err("this is not a task".into()) };
+        let Prompt::Try(task) = card.prompt.clone() else { return Err("this is not a task".into()) };
 
         let mut session = open_session(&card, None)?;
         let attempt = Attempt::begin(&task, &mut session);

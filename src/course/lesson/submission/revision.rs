@@ -86,7 +86,7 @@ pub(super) fn with_revised_choices(
     key: &Key,
     own_key: Option<&Key>,
 ) -> Option<Work> {
-    let questions = key.lesson.cards.iter().filter(|it| matches!(it.then, Prompt::Ask(_))).count();
+    let questions = key.lesson.cards.iter().filter(|it| matches!(it.prompt, Prompt::Ask(_))).count();
     let mut revised = work.clone();
     let mut texts = texts.iter();
     for (card, choice) in answered_choices(work) {
@@ -112,7 +112,7 @@ pub(super) fn contradicted_answer(
     let has_other_words = |((card, choice), text): ((usize, usize), &ChoiceText)| {
         // The rules that a question offers come from its run, and so may differ between releases.
         let key = key.filter(|key| {
-            matches!(&key.lesson.cards[card].then, Prompt::Ask(it) if matches!(it.offers, Offers::Choices(_)))
+            matches!(&key.lesson.cards[card].prompt, Prompt::Ask(it) if matches!(it.offers, Offers::Choices(_)))
         })?;
         let choices = offered_choices(key, card);
         let other = choices.iter().position(|it| text.begins_with(it))?;
@@ -135,11 +135,11 @@ pub(super) fn contradicted_answer(
 pub(super) fn has_same_runs(one: &Lesson, other: &Lesson) -> bool {
     let is_same_card = |(one, other): (&Card, &Card)| {
         is_same_run(&one.script, &other.script)
-            && match (&one.then, &other.then) {
+            && match (&one.prompt, &other.prompt) {
                 (Prompt::Read, Prompt::Read) => true,
                 (Prompt::Ask(one), Prompt::Ask(other)) => is_same_run(&one.until, &other.until),
                 (Prompt::Try(one), Prompt::Try(other)) => {
-                    is_same_run(&one.meanwhile, &other.meanwhile)
+                    is_same_run(&one.background_script, &other.background_script)
                         && (&one.allowed, one.acts, one.time)
                             == (&other.allowed, other.acts, other.time)
                         && one.goals.len() == other.goals.len()

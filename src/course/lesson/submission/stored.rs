@@ -224,7 +224,7 @@ fn replaced_questions(key: &Key, copy: &Submission) -> Vec<usize> {
 
 /// Returns a lesson's questions with the indexes of their cards.
 fn questions(lesson: &Lesson) -> impl Iterator<Item = (usize, &Question)> {
-    lesson.cards.iter().enumerate().filter_map(|(index, card)| match &card.then {
+    lesson.cards.iter().enumerate().filter_map(|(index, card)| match &card.prompt {
         Prompt::Ask(question) => Some((index, question)),
         Prompt::Read | Prompt::Try(_) => None,
     })
@@ -237,8 +237,8 @@ fn is_same_question(then: &Question, now: &Question) -> bool {
         (Offers::Choices(then), Offers::Choices(now)) => {
             let mut pairs = then.iter().zip(now);
             then.len() <= now.len()
-                && pairs.clone().all(|(a, b)| a.proof == b.proof)
-                && pairs.any(|(a, b)| !matches!(a.proof, Criterion::Given(_)) || a.text == b.text)
+                && pairs.clone().all(|(a, b)| a.criterion == b.criterion)
+                && pairs.any(|(a, b)| !matches!(a.criterion, Criterion::Given(_)) || a.text == b.text)
         }
         (then, now) => matches!((then, now), (Offers::Rule(_), Offers::Rule(_))),
     }
@@ -253,7 +253,7 @@ fn check(key: &Rc<Key>, index: usize, mut done: CardWork, is_revised: bool) -> O
     let is_outage = key.lesson.outage.is_some();
     let replay = Replay::new(key.clone(), Work::from([(index, done.clone())]));
 
-    let is_valid = match (&mut done, &card.then) {
+    let is_valid = match (&mut done, &card.prompt) {
         (CardWork::Answered(choice), _) => !is_revised || key.choice(index, *choice).is_some(),
         (CardWork::Tried(tried), Prompt::Try(task)) if is_revised && tried.program.is_none() => {
             let score = replay.finish().ok()?;

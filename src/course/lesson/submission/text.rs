@@ -208,7 +208,7 @@ fn format_work(lesson: &Lesson, work: &Work, feedback: &dyn Fn(usize, usize) -> 
     let mut tasks = 0;
 
     for (card_index, card) in lesson.cards.iter().enumerate() {
-        match card.then {
+        match card.prompt {
             Prompt::Read => continue,
             Prompt::Ask(_) => questions += 1,
             Prompt::Try(_) => tasks += 1,
@@ -478,7 +478,7 @@ impl Submission {
     /// Parses the recorded work against `lesson`, which must have the same questions and tasks.
     pub fn work(&self, lesson: &Lesson) -> Result<Work, String> {
         let card_indexes = |of: fn(&Prompt) -> bool| {
-            let cards = lesson.cards.iter().enumerate().filter(move |(_, card)| of(&card.then));
+            let cards = lesson.cards.iter().enumerate().filter(move |(_, card)| of(&card.prompt));
             cards.map(|(card_index, _)| card_index).collect::<Vec<usize>>()
         };
         let questions = card_indexes(|then| matches!(then, Prompt::Ask(_)));

@@ -91,7 +91,7 @@ pub fn check_parsed_lesson(lesson: &Lesson) -> Vec<ScriptError> {
             return vec![error_at_line(card.line, why)];
         }
 
-        let own = match &card.then {
+        let own = match &card.prompt {
             Prompt::Read => Vec::new(),
             Prompt::Ask(question) => check_question(card, question),
             Prompt::Try(task) => check_task(card, task),
@@ -108,7 +108,7 @@ pub fn check_parsed_lesson(lesson: &Lesson) -> Vec<ScriptError> {
 
 /// Returns errors for spotlights with unknown targets, and for buttons whose action the task forbids.
 fn check_spotlights_and_buttons(card: &Card) -> Vec<ScriptError> {
-    let task = if let Prompt::Try(task) = &card.then { Some(task) } else { None };
+    let task = if let Prompt::Try(task) = &card.prompt { Some(task) } else { None };
     if card.spotlight.is_empty()
         && task.is_none_or(|task| task.hints.is_empty() && task.buttons.is_empty())
     {
@@ -211,7 +211,7 @@ fn check_assignment(card: &Card, task: &Task, assignment: &Assignment) -> Vec<Sc
             Err(why) => return Some(error_at_line(version.line, why)),
         };
         let Some(checks) = AssignmentChecks::new(&card) else {
-            let Prompt::Try(task) = &card.then else { return None };
+            let Prompt::Try(task) = &card.prompt else { return None };
             return match reaches_goals(&card, task, &[]) {
                 Ok(passed) => (passed != passes).then(|| error_at_line(version.line, otherwise)),
                 Err((line, why)) => Some(error_at_line(line, why)),
@@ -261,14 +261,14 @@ fn solution_failure_message(task: &Task) -> String {
 
 /// Returns an error for each condition of a card that has an unknown name or an impossible value.
 pub fn condition_errors(card: &Card) -> Vec<ScriptError> {
-    let (script, criteria) = match &card.then {
+    let (script, criteria) = match &card.prompt {
         Prompt::Read => (&card.script, Vec::new()),
         Prompt::Ask(Question { until, offers: Offers::Choices(choices), .. }) => {
-            (until, choices.iter().map(|it| (it.line, &it.proof)).collect())
+            (until, choices.iter().map(|it| (it.line, &it.criterion)).collect())
         }
         Prompt::Ask(question) => (&question.until, Vec::new()),
         Prompt::Try(task) => {
-            (&task.meanwhile, task.goals.iter().map(|it| (it.line, &it.proof)).collect())
+            (&task.background_script, task.goals.iter().map(|it| (it.line, &it.criterion)).collect())
         }
     };
 

@@ -81,7 +81,7 @@ fn has_reason(choice: &str) -> bool {
 /// Returns a warning for each question whose right answer is recognizable by its form alone.
 pub fn giveaway_warnings(lesson: &Lesson) -> Vec<ScriptError> {
     let warning = |card: &Card| {
-        let Card { then: Prompt::Ask(question), .. } = card else { return None };
+        let Card { prompt: Prompt::Ask(question), .. } = card else { return None };
         let (Offers::Choices(choices), false) = (&question.offers, lesson.is_round()) else {
             return None;
         };

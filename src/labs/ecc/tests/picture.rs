@@ -56,7 +56,7 @@ fn no_two_flip_targets_overlap() {
             let mut targets =
                 fit_drawing_to_area(&crate::LAB, &scene, None, (width * scale, height * scale))
                     .touches;
-            targets.retain(|it| matches!(it.touch, ClickAction::Do(_)));
+            targets.retain(|it| matches!(it.action, ClickAction::Do(_)));
             assert!(!targets.is_empty() || !setup.is_empty() && layout != Layout::Wide, "{setup}");
 
             for (index, target) in targets.iter().enumerate() {

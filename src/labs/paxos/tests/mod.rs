@@ -154,7 +154,7 @@ fn each_delivery_in_a_solution_has_a_large_control_in_the_picture() {
             for layout in Layout::ALL {
                 let picture = fit_drawing_to_area(&LAB, &scene, None, layout.size());
                 let control =
-                    picture.touches.iter().find(|it| it.touch == ClickAction::Message(id));
+                    picture.touches.iter().find(|it| it.action == ClickAction::Message(id));
                 assert!(
                     control.is_some_and(|it| it.area.height() >= 44.0 && it.area.width() > 100.0),
                     "{layout:?}: {line}"

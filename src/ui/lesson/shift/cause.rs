@@ -28,7 +28,7 @@ pub fn split_choice<'a>(text: &'a str, map: &SystemMap) -> Option<(NodeId, &'a s
 /// Returns the text of the first right choice.
 pub fn right_cause(lesson: &Lesson) -> &str {
     let mut choices = root_cause_question(lesson).1.iter();
-    choices.find(|it| it.proof == Criterion::Given(true)).map_or("", |it| &it.text)
+    choices.find(|it| it.criterion == Criterion::Given(true)).map_or("", |it| &it.text)
 }
 
 pub fn render_question(state: &OnCallPage, send: &Callback<Msg>) -> Html {

@@ -166,9 +166,9 @@ pub fn menu_items(page: &LessonProps, can_submit: bool, send: &Callback<Msg>) ->
 
 fn render_cause_verdict(lesson: &Lesson, chosen_cause: Option<usize>) -> Html {
     let (question, choices) = root_cause_question(lesson);
-    let right = choices.iter().find(|choice| choice.proof == Criterion::Given(true));
+    let right = choices.iter().find(|choice| choice.criterion == Criterion::Given(true));
     let chosen_cause = chosen_cause.and_then(|index| choices.get(index));
-    let is_right = chosen_cause.is_some_and(|it| it.proof == Criterion::Given(true));
+    let is_right = chosen_cause.is_some_and(|it| it.criterion == Criterion::Given(true));
     let (icon, words) = if is_right {
         (Icon::Check, tr!("You named the cause"))
     } else {
@@ -190,7 +190,7 @@ fn render_cause_verdict(lesson: &Lesson, chosen_cause: Option<usize>) -> Html {
                     </div>
                 }
             </dl>
-            if let Some(reply) = chosen_cause.and_then(|choice| choice.but.as_ref()).filter(|_| !is_right) {
+            if let Some(reply) = chosen_cause.and_then(|choice| choice.feedback.as_ref()).filter(|_| !is_right) {
                 <p>{ render_prose(&translate_text(reply)) }</p>
             }
             <>{ for question.answer.iter().map(|text| html! { <p>{ render_prose(&translate_text(text)) }</p> }) }</>

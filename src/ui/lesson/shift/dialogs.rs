@@ -16,7 +16,7 @@ use crate::widgets::{render_dialog, render_prose};
 /// Returns the question about the outage's root cause, and its choices in the order in which the lesson file lists
 /// them.
 pub fn root_cause_question(lesson: &Lesson) -> (&Question, &[Choice]) {
-    let question = lesson.cards.iter().find_map(|card| match &card.then {
+    let question = lesson.cards.iter().find_map(|card| match &card.prompt {
         Prompt::Ask(question @ Question { offers: Offers::Choices(choices), .. }) => {
             Some((question, &choices[..]))
         }

@@ -183,7 +183,7 @@ fn the_first_hours_tasks_can_be_solved_by_hand_with_pauses() {
 
         for card in &lesson.cards {
             page.wait_for_text(&lesson.steps[card.step]);
-            match &card.then {
+            match &card.prompt {
                 Prompt::Read => {}
                 Prompt::Ask(_) => submit_first_choice(&page),
                 Prompt::Try(task) => {

@@ -73,7 +73,7 @@ fn every_outage_has_a_citation_an_unbiased_question_and_progressive_hints() {
         let lesson = read(outage_text(entry), ALL).unwrap();
         assert_eq!(giveaway_warnings(&lesson), [], "{id}");
 
-        let Prompt::Ask(question) = &lesson.cards[1].then else { panic!("{id} has no question") };
+        let Prompt::Ask(question) = &lesson.cards[1].prompt else { panic!("{id} has no question") };
         assert!(matches!(&question.offers, Offers::Choices(choices) if choices.len() >= 4), "{id}");
         let outage = lesson.outage.unwrap();
         let report = &outage.report;
@@ -128,7 +128,7 @@ fn dashboard_never_reveals_the_script_root_cause_or_company_name() {
             outage.runbook, entry.exercise.title, entry.setting
         );
 
-        let Prompt::Ask(question) = &lesson.cards[1].then else { panic!("no question") };
+        let Prompt::Ask(question) = &lesson.cards[1].prompt else { panic!("no question") };
         let inputs = outage.hidden_lines.iter().filter(|line| matches!(line.act, Action::Input(_)));
         let (source, _) = outage.report.source.as_ref().unwrap();
         let organization = source.split([',', ':']).next().unwrap().to_string();

@@ -33,7 +33,7 @@ impl LessonParser<'_> {
         }
 
         let timed = trigger.is_some();
-        match (verb, self.card.as_mut().map(|card| (&mut card.then, card.texts.len()))) {
+        match (verb, self.card.as_mut().map(|card| (&mut card.prompt, card.texts.len()))) {
             ("answer", Some((Prompt::Ask(question), _))) if question.answer.is_empty() => {
                 question.answer.push(text.clone());
                 self.push_script_line(
@@ -88,7 +88,7 @@ impl LessonParser<'_> {
 
         match verb {
             "ask" => {
-                card.then = Prompt::Ask(Question {
+                card.prompt = Prompt::Ask(Question {
                     line,
                     text,
                     offers: Offers::Choices(Vec::new()),
@@ -97,7 +97,7 @@ impl LessonParser<'_> {
                 });
             }
             "try" => {
-                card.then = Prompt::Try(Task::new(line, text, script));
+                card.prompt = Prompt::Try(Task::new(line, text, script));
                 self.lines_before_task = self.current_run.as_ref().map(|(_, lines)| lines.clone());
             }
             _ => card.texts.push(text),
@@ -115,7 +115,7 @@ impl LessonParser<'_> {
 
     pub(super) fn finish_card(&mut self) -> Result<(), IncompleteError> {
         let Some(mut card) = self.card.take() else { return Ok(()) };
-        match &mut card.then {
+        match &mut card.prompt {
             Prompt::Read => {}
             Prompt::Ask(question) => {
                 if let Offers::Choices(choices) = &question.offers
@@ -147,7 +147,7 @@ impl LessonParser<'_> {
                 if let (Some((_, lines)), Some(back)) =
                     (&mut self.current_run, self.lines_before_task.take())
                 {
-                    task.meanwhile.lines = std::mem::replace(lines, back);
+                    task.background_script.lines = std::mem::replace(lines, back);
                 }
             }
         }

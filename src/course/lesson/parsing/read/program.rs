@@ -24,7 +24,7 @@ impl LessonParser<'_> {
         if allowed != "program" {
             return error_at_column(first.column, PROGRAM_OR_ACTIONS_ERROR);
         }
-        if !task.meanwhile.lines.iter().all(is_timed) {
+        if !task.background_script.lines.iter().all(is_timed) {
             return error_at_column(
                 first.column,
                 "an assignment must begin at a time, not at a condition, which may never hold with another program",
@@ -84,7 +84,7 @@ impl LessonParser<'_> {
         let line = self.line_number;
         let text = lines.join("\n");
 
-        match (purpose, &mut self.current_run, self.card.as_mut().map(|card| &mut card.then)) {
+        match (purpose, &mut self.current_run, self.card.as_mut().map(|card| &mut card.prompt)) {
             (ProgramPurpose::Run, _, _) if text.is_empty() => {}
             (ProgramPurpose::Run, Some((setup, _)), _) => {
                 setup.set_program(&text).map_err(|why| (line, why))?

@@ -25,7 +25,7 @@ impl LessonParser<'_> {
                 error_at_column(column, "this choice comes after its `answer`")
             }
             Question { offers: Offers::Choices(choices), .. } => {
-                choices.push(Choice { line, proof: criterion, text, but: None });
+                choices.push(Choice { line, criterion, text, feedback: None });
                 Ok(())
             }
             Question { offers: Offers::Rule(_), .. } => {
@@ -45,7 +45,7 @@ impl LessonParser<'_> {
             return error_at_column(column, "`but` needs a choice above it");
         };
 
-        choice.but = Some(text);
+        choice.feedback = Some(text);
         Ok(())
     }
 
@@ -66,7 +66,7 @@ impl LessonParser<'_> {
     }
 
     pub(super) fn current_question(&mut self, column: usize) -> ParseResult<&mut Question> {
-        match self.card.as_mut().map(|card| &mut card.then) {
+        match self.card.as_mut().map(|card| &mut card.prompt) {
             Some(Prompt::Ask(question)) => Ok(question),
             Some(Prompt::Read | Prompt::Try(_)) | None => {
                 error_at_column(column, "this line needs an `ask` above it")

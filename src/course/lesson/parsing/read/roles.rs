@@ -51,7 +51,7 @@ impl LessonParser<'_> {
             return Ok(());
         };
 
-        match &card.then {
+        match &card.prompt {
             Prompt::Try(task) if task.seeds > 1 && line == card.line => error_at_column(
                 first.column,
                 format!(

@@ -15,7 +15,7 @@ const SEEDS_MAX: u64 = 20;
 
 impl LessonParser<'_> {
     pub(super) fn current_task(&mut self, verb: &str, column: usize) -> ParseResult<&mut Task> {
-        match self.card.as_mut().map(|card| &mut card.then) {
+        match self.card.as_mut().map(|card| &mut card.prompt) {
             Some(Prompt::Try(task)) => Ok(task),
             Some(Prompt::Read | Prompt::Ask(_)) | None => {
                 error_at_column(column, format!("`{verb}` needs a `try` above it"))
@@ -28,7 +28,7 @@ impl LessonParser<'_> {
         let line = self.line_number;
         let column = words[0].column;
         let (criterion, text) = parse_criterion_and_text(words, lab)?;
-        self.current_task("goal", column)?.goals.push(Goal { line, proof: criterion, text });
+        self.current_task("goal", column)?.goals.push(Goal { line, criterion, text });
         Ok(())
     }
 
