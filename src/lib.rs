@@ -19,10 +19,10 @@
 pub mod labs;
 
 pub use faultline_course as course;
-pub use faultline_draw as draw;
+pub use faultline_diagrams as diagrams;
 pub use faultline_kit as kit;
 pub use faultline_picture as picture;
-pub use faultline_play_core as play;
+pub use faultline_play as play;
 pub use faultline_sim as sim;
 
 /// The developer's manual.

@@ -10,7 +10,7 @@ mod faults;
 
 use faultline::labs;
 use faultline_kit::Run;
-use faultline_play_core::diagnostics::bench::{LAB, LONG_RUN, long_session};
+use faultline_play::diagnostics::bench::{LAB, LONG_RUN, long_session};
 use faultline_sim::{Input, Span, Time};
 use faultline_testkit::effort;
 

@@ -4,8 +4,8 @@ use std::hint::black_box;
 use std::time::Instant;
 
 use faultline_kit::{Lab, Setup};
-use faultline_play_core::analysis::search::{Attack, attack};
-use faultline_play_core::{Halt, Session};
+use faultline_play::analysis::search::{Attack, attack};
+use faultline_play::{Halt, Session};
 use faultline_sim::{Input, Span, Time};
 
 use crate::counting;

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use faultline_kit::{Definition, Lab, Placeholder, Run, Setup};
-use faultline_play_core::analysis::search::healing;
-use faultline_play_core::explain::headline::suggested_actions;
+use faultline_play::analysis::search::healing;
+use faultline_play::explain::headline::suggested_actions;
 use faultline_sim::{Input, Latency, LinkSettings, NodeId, Ppm, Span, Time};
 
 /// The delay of a slow node or disk.

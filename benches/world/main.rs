@@ -6,7 +6,7 @@ use std::hint::black_box;
 
 use criterion::{Criterion, Throughput};
 use faultline::labs;
-use faultline_play_core::diagnostics::bench::{LAB, LONG_RUN, WORKLOADS, long_session};
+use faultline_play::diagnostics::bench::{LAB, LONG_RUN, WORKLOADS, long_session};
 
 fn main() {
     let mut criterion = Criterion::default().configure_from_args();

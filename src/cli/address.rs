@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use faultline_kit::{Lab, catalogue};
-use faultline_play_core::script::{lab_named, no_scenario};
+use faultline_play::script::{lab_named, no_scenario};
 
 const STORY: &str = "story";
 

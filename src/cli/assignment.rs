@@ -6,7 +6,7 @@ use serde::Serialize;
 
 use faultline_course::lesson::{self, AssignmentChecks, Card, CheckReport, Failure, GoalReport};
 use faultline_kit::catalogue;
-use faultline_play_core::share::link::Link;
+use faultline_play::share::link::Link;
 use faultline_sim::program::ProgramError;
 
 use super::{ExitStatus, RunArgs, display_name, format_located_error, read_text};
@@ -55,7 +55,7 @@ pub(super) fn check_assignment(
     if args.json {
         print_json(report, site, out)?;
     } else {
-        for warning in faultline_play_core::program::warnings(&card.script.setup) {
+        for warning in faultline_play::program::warnings(&card.script.setup) {
             eprintln!(
                 "{}:{}: warning: {}",
                 display_name(file),

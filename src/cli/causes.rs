@@ -7,9 +7,9 @@ use clap::Args;
 use serde::Serialize;
 
 use faultline_kit::words::format_list;
-use faultline_play_core::analysis::causes::{Answer, Experiment, Question, Row, Verdict};
-use faultline_play_core::jobs::RunningTask;
-use faultline_play_core::{Limits, ProblemKind, STEPS_MAX, Session, run_script};
+use faultline_play::analysis::causes::{Answer, Experiment, Question, Row, Verdict};
+use faultline_play::jobs::RunningTask;
+use faultline_play::{Limits, ProblemKind, STEPS_MAX, Session, run_script};
 
 use super::{ExitStatus, display_name, format_located_error, load_script};
 

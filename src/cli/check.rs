@@ -8,8 +8,8 @@ use serde::{Deserialize, Serialize};
 use faultline_course::lesson;
 use faultline_kit::catalogue;
 use faultline_kit::{Lab, Rulebook};
-use faultline_play_core::jobs::Task;
-use faultline_play_core::{ScriptError, script};
+use faultline_play::jobs::Task;
+use faultline_play::{ScriptError, script};
 
 use super::progress::{self, TaskListJob};
 use super::{CheckArgs, ExitStatus, display_name, format_located_error, markdown, read_text};

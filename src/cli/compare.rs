@@ -3,9 +3,9 @@
 use std::io::{self, Write};
 
 use faultline_kit::catalogue;
-use faultline_play_core::analysis::compare::pairs::{PAIRS, find_pair};
-use faultline_play_core::analysis::compare::{Comparison, Figure, Request, Sweep};
-use faultline_play_core::script::lab_named;
+use faultline_play::analysis::compare::pairs::{PAIRS, find_pair};
+use faultline_play::analysis::compare::{Comparison, Figure, Request, Sweep};
+use faultline_play::script::lab_named;
 
 use super::{CompareArgs, ExitStatus, read_text};
 
@@ -48,7 +48,7 @@ fn query_from_args(args: &CompareArgs) -> Result<Vec<(String, String)>, String> 
     if let Some(file) = &args.script {
         let text = read_text(file)?;
         if let Ok(script) = text.parse() {
-            super::reject_errors(file, &faultline_play_core::script::condition_errors(&script))?;
+            super::reject_errors(file, &faultline_play::script::condition_errors(&script))?;
         }
         add("script", text);
     }

@@ -5,7 +5,7 @@ use std::io::{self, Write};
 
 use faultline_kit::Setup;
 use faultline_kit::design::DesignSearch;
-use faultline_play_core::analysis::search::DesignJob;
+use faultline_play::analysis::search::DesignJob;
 use serde_json::json;
 
 use super::{ExitStatus, progress};

@@ -7,7 +7,7 @@ use indicatif::ProgressBar;
 use serde_json::json;
 
 use faultline_kit::Setup;
-use faultline_play_core::analysis::orders::{self, Conclusion, OrderSearch, Report};
+use faultline_play::analysis::orders::{self, Conclusion, OrderSearch, Report};
 use faultline_sim::orders::Bounds;
 
 use super::ExitStatus;

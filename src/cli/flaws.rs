@@ -7,12 +7,12 @@ use std::io::{self, Write};
 use serde::{Deserialize, Serialize};
 
 use faultline_kit::{Lab, Setup, Variant, Witness, catalogue};
-use faultline_play_core::analysis::orders::{self, Conclusion, OrderSearch};
-use faultline_play_core::analysis::search::{
+use faultline_play::analysis::orders::{self, Conclusion, OrderSearch};
+use faultline_play::analysis::search::{
     DEFAULT_FAILURE_DURATION, Plan, Progress, RUNS_MAX, Search, Target,
 };
-use faultline_play_core::jobs::{Task, pause};
-use faultline_play_core::script::{Action, Script};
+use faultline_play::jobs::{Task, pause};
+use faultline_play::script::{Action, Script};
 
 use super::progress::{self, TaskListJob};
 

@@ -7,7 +7,7 @@ use std::time::Instant;
 use clap::Args;
 use faultline_course::outage::incident::{DESIGNS, LAB_ID, Level, built_in_design, generate};
 use faultline_kit::{Setup, catalogue};
-use faultline_play_core::script::read_with;
+use faultline_play::script::read_with;
 
 use super::{ExitStatus, format_located_error, read_text};
 

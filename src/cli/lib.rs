@@ -47,9 +47,9 @@ use std::process::ExitCode;
 
 use clap::{Args, Parser, Subcommand};
 
-use faultline_play_core::analysis::search::RUNS;
-use faultline_play_core::script::{TEXT_MAX, condition_errors};
-use faultline_play_core::{Limits, Script, ScriptError};
+use faultline_play::analysis::search::RUNS;
+use faultline_play::script::{TEXT_MAX, condition_errors};
+use faultline_play::{Limits, Script, ScriptError};
 
 use address::BuiltIn;
 
@@ -441,7 +441,7 @@ Exit status: 0 success; 2 the script is invalid or the file cannot be written.";
 
 /// Runs the command given by the program's arguments. `page` is the site that `faultline serve` serves; it may be empty.
 pub fn run(page: server::Files) -> ExitCode {
-    faultline_play_core::jobs::with_large_stack(|| run_command(page))
+    faultline_play::jobs::with_large_stack(|| run_command(page))
 }
 
 fn run_command(page: server::Files) -> ExitCode {

@@ -6,7 +6,7 @@ use serde::Serialize;
 
 use faultline_kit::catalogue;
 use faultline_kit::{Definition, Lab, VariantKind};
-use faultline_play_core::script::{ACTS, VERDICTS, lab_named};
+use faultline_play::script::{ACTS, VERDICTS, lab_named};
 
 use super::vocabulary::Vocabulary;
 use super::{ExitStatus, LabsArgs};

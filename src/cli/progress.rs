@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use indicatif::{ProgressBar, ProgressStyle};
 
-use faultline_play_core::jobs::{self, Job};
+use faultline_play::jobs::{self, Job};
 
 /// Returns a progress bar for `total` items. `unit` names the items, such as `runs`. The bar disappears when it is
 /// dropped.

@@ -3,19 +3,17 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
 
-use faultline_play_core::script::message_pattern::{MessagePattern, open_messages};
+use faultline_play::script::message_pattern::{MessagePattern, open_messages};
 use serde::Serialize;
 
 use faultline_course::lesson;
 use faultline_kit::{Definition, Lab, Run, catalogue};
-use faultline_play_core::analysis::tracing::{TraceLog, write_otlp, write_otlp_lines};
-use faultline_play_core::explain::headline::CheckedHeadline;
-use faultline_play_core::explain::narrate::{Narrator, PRINT_RULE};
-use faultline_play_core::script::{self, Finding};
-use faultline_play_core::share::export::{Exporter, FORMATS};
-use faultline_play_core::{
-    Limits, Outcome, Problem, ProblemKind, Script, ScriptError, watch_script,
-};
+use faultline_play::analysis::tracing::{TraceLog, write_otlp, write_otlp_lines};
+use faultline_play::explain::headline::CheckedHeadline;
+use faultline_play::explain::narrate::{Narrator, PRINT_RULE};
+use faultline_play::script::{self, Finding};
+use faultline_play::share::export::{Exporter, FORMATS};
+use faultline_play::{Limits, Outcome, Problem, ProblemKind, Script, ScriptError, watch_script};
 use faultline_sim::{Firing, Scene, Step, StepIndex, Time, Violation};
 
 use super::address::BuiltIn;
@@ -395,7 +393,7 @@ fn print_verdicts(scene: &Scene, out: &mut impl Write) -> io::Result<()> {
             out,
             "Fault {}, {}.",
             fault.id.0,
-            faultline_play_core::explain::strip::describe(fault)
+            faultline_play::explain::strip::describe(fault)
         )?;
     }
 

@@ -7,9 +7,9 @@ use serde::Serialize;
 
 use faultline_kit::catalogue;
 use faultline_kit::{Lab, Setup};
-use faultline_play_core::Script;
-use faultline_play_core::analysis::search::{Counterexample, Plan, Progress, Search, Target};
-use faultline_play_core::script::{self, lab_named, values};
+use faultline_play::Script;
+use faultline_play::analysis::search::{Counterexample, Plan, Progress, Search, Target};
+use faultline_play::script::{self, lab_named, values};
 use faultline_sim::{StepIndex, Time};
 
 use super::{BreakArgs, ExitStatus, design_search, flaws, progress};

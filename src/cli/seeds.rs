@@ -6,10 +6,10 @@ use std::io::{self, Write};
 use serde::Serialize;
 
 use faultline_kit::Setup;
-use faultline_play_core::analysis::batch::{
+use faultline_play::analysis::batch::{
     Batch, Buckets, Curves, Distribution, Measure, RunResult, Sweep, figures, setup_difference,
 };
-use faultline_play_core::{Limits, Script, script};
+use faultline_play::{Limits, Script, script};
 
 use super::{ExitStatus, RunArgs, format_located_error, progress};
 

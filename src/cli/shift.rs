@@ -8,7 +8,7 @@ use clap::Args;
 use faultline_course::lesson;
 use faultline_course::outage::{Dashboard, OnCallShift, Plan, Strategy, review_actions};
 use faultline_kit::catalogue;
-use faultline_play_core::ScriptError;
+use faultline_play::ScriptError;
 
 use super::{ExitStatus, format_located_error, read_text};
 

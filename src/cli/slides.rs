@@ -4,13 +4,13 @@ use std::fs;
 use std::io::{self, Write};
 use std::path::Path;
 
-use faultline_draw::slides::{
+use faultline_diagrams::slides::{
     Moments, PICTURES_MAX, Picture, Slide, caption_series, captions, moment_series, pictures,
     series, story_series,
 };
 use faultline_kit::Lab;
-use faultline_play_core::share::export::zip;
-use faultline_play_core::{Script, Session};
+use faultline_play::share::export::zip;
+use faultline_play::{Script, Session};
 use faultline_sim::{Span, Time};
 
 use super::address::BuiltIn;

@@ -4,10 +4,10 @@ use std::hint::black_box;
 use std::io::{self, Write};
 use std::time::Instant;
 
-use faultline_draw::slides::stage_elements;
+use faultline_diagrams::slides::stage_elements;
 use faultline_picture::{picture, svg};
-use faultline_play_core::Session;
-use faultline_play_core::explain::headline::{CheckedHeadline, suggested_actions};
+use faultline_play::Session;
+use faultline_play::explain::headline::{CheckedHeadline, suggested_actions};
 use faultline_sim::{Span, Time};
 
 use super::{ExitStatus, StageArgs, load_script};

@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
 
 use faultline_kit::{Lab, Setup};
-use faultline_play_core::script::{self, comparison};
-use faultline_play_core::{Limits, watch_script};
+use faultline_play::script::{self, comparison};
+use faultline_play::{Limits, watch_script};
 use faultline_sim::{FieldType, NodeId, view::SceneNode};
 use serde::Serialize;
 

@@ -2,9 +2,9 @@
 
 use std::io::{self, Write};
 
-use faultline_play_core::explain::moments::{Moment, Source, walk};
-use faultline_play_core::explain::words::format_clock;
-use faultline_play_core::{Limits, Script, Session, watch_script};
+use faultline_play::explain::moments::{Moment, Source, walk};
+use faultline_play::explain::words::format_clock;
+use faultline_play::{Limits, Script, Session, watch_script};
 use faultline_sim::{NodeId, Time};
 use serde::Serialize;
 

@@ -3,9 +3,9 @@
 use std::io::{self, Write};
 
 use faultline_course::lesson::{self, paper};
-use faultline_draw::worksheet::{Edition, document, worksheet as written};
+use faultline_diagrams::worksheet::{Edition, document, worksheet as written};
 use faultline_kit::catalogue;
-use faultline_play_core::ScriptError;
+use faultline_play::ScriptError;
 
 use super::{ExitStatus, WorksheetArgs, format_located_error, read_text, reject_errors};
 

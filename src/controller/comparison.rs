@@ -7,12 +7,12 @@ use std::mem::{replace, take};
 use std::rc::Rc;
 
 use faultline_kit::{Lab, Setup, Witness};
-use faultline_play_core::EditResult;
-use faultline_play_core::analysis::compare::{
+use faultline_play::EditResult;
+use faultline_play::analysis::compare::{
     Comparison, Difference, Divergence, Figure, Kind, Request, Side, Sweep,
 };
-use faultline_play_core::script::read_with;
-use faultline_play_core::share::link::Playhead;
+use faultline_play::script::read_with;
+use faultline_play::share::link::Playhead;
 use faultline_sim::language::join_sentences;
 use faultline_sim::{Span, Time, tr};
 

@@ -1,6 +1,6 @@
 //! The keyboard cursor in the diagram, which points at an event of one node.
 
-use faultline_draw::{Cursor, Direction};
+use faultline_diagrams::{Cursor, Direction};
 use faultline_sim::{Cause, NodeId, tr};
 
 use crate::selection::is_in_flight;

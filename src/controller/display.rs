@@ -1,10 +1,10 @@
 //! The scene and the headline of each run, as they were last rendered.
 
-use faultline_play_core::analysis::compare::{Comparison, Request};
-use faultline_play_core::explain::headline::{CheckedHeadline, HeadlinePacer};
-use faultline_play_core::explain::moments::{Moment, Moments, Source};
-use faultline_play_core::explain::press::Presses;
-use faultline_play_core::{RunId, Session};
+use faultline_play::analysis::compare::{Comparison, Request};
+use faultline_play::explain::headline::{CheckedHeadline, HeadlinePacer};
+use faultline_play::explain::moments::{Moment, Moments, Source};
+use faultline_play::explain::press::Presses;
+use faultline_play::{RunId, Session};
 use faultline_sim::{Condition, Scene, StepIndex, tr};
 
 use crate::{Controller, Selection, Shared, window_start};

@@ -42,9 +42,9 @@ mod travel;
 
 use std::rc::Rc;
 
-use faultline_play_core::Session;
-use faultline_play_core::analysis::compare::{Comparison, DesignBaseline};
-use faultline_play_core::explain::announce::Level;
+use faultline_play::Session;
+use faultline_play::analysis::compare::{Comparison, DesignBaseline};
+use faultline_play::explain::announce::Level;
 
 pub use comparison::ComparisonState;
 pub use descriptions::{join_phrases, to_sentence};

@@ -1,9 +1,9 @@
 //! The links that open what the player shows.
 
-use faultline_play_core::explain::moments::SentenceKey;
-use faultline_play_core::explain::story::StoryProgress;
-use faultline_play_core::share::link::{Link, Playhead};
-use faultline_play_core::{Origin, RunId, RunTab};
+use faultline_play::explain::moments::SentenceKey;
+use faultline_play::explain::story::StoryProgress;
+use faultline_play::share::link::{Link, Playhead};
+use faultline_play::{Origin, RunId, RunTab};
 
 use crate::Controller;
 

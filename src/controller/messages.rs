@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use faultline_kit::{Setup, Witness};
-use faultline_play_core::analysis::compare::{Move, Request};
-use faultline_play_core::{ChipEdit, RunId, Session};
+use faultline_play::analysis::compare::{Move, Request};
+use faultline_play::{ChipEdit, RunId, Session};
 use faultline_sim::{Input, MsgId, NodeId, Span, StepIndex, Time};
 
 pub use crate::comparison::ComparisonCall;
@@ -164,7 +164,7 @@ pub enum SelectionMsg {
     /// Highlights a hovered step in all views, or clears the highlight.
     HoverStep(Option<StepIndex>),
     /// Moves the diagram's cursor, and seeks to its event.
-    MoveCursor(faultline_draw::Direction),
+    MoveCursor(faultline_diagrams::Direction),
     /// Opens the form of the action at the cursor, or selects the message or the node there.
     SelectAtCursor,
 }

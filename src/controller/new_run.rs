@@ -1,10 +1,10 @@
 //! Starts another run: from a script, or with another setting, program or design.
 
 use faultline_kit::Setup;
-use faultline_play_core::analysis::search::Walkthrough;
-use faultline_play_core::script::Action;
-use faultline_play_core::share::link::Link;
-use faultline_play_core::{REPLAY_MAX, Script};
+use faultline_play::analysis::search::Walkthrough;
+use faultline_play::script::Action;
+use faultline_play::share::link::Link;
+use faultline_play::{REPLAY_MAX, Script};
 use faultline_sim::{Span, StepIndex, Time, tr};
 
 use crate::{Controller, Effect, Markers, Selection, SelectionState};

@@ -1,11 +1,11 @@
 //! Toasts, and announcements for screen readers. An [`Announcer`] paces the announcements.
 
-use faultline_play_core::RunId;
-use faultline_play_core::explain::actions::ACTION_HEADLINE;
-use faultline_play_core::explain::announce::{Announcer, PAUSE_MS};
-use faultline_play_core::explain::headline::CheckedHeadline;
-use faultline_play_core::explain::labels::{with_quotation_marks, with_setting_labels};
-use faultline_play_core::explain::moments::Moment;
+use faultline_play::RunId;
+use faultline_play::explain::actions::ACTION_HEADLINE;
+use faultline_play::explain::announce::{Announcer, PAUSE_MS};
+use faultline_play::explain::headline::CheckedHeadline;
+use faultline_play::explain::labels::{with_quotation_marks, with_setting_labels};
+use faultline_play::explain::moments::Moment;
 use faultline_sim::language::{join_sentences, translate};
 use faultline_sim::{NodeId, Time};
 

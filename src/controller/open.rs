@@ -4,15 +4,15 @@ use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use faultline_kit::words::capitalized;
-use faultline_play_core::analysis::compare::Comparison;
-use faultline_play_core::explain::headline::leader;
-use faultline_play_core::explain::labels::with_quotation_marks;
-use faultline_play_core::explain::moments::Moment;
-use faultline_play_core::explain::story::Story;
-use faultline_play_core::explain::words::SceneExt;
-use faultline_play_core::script::{comments, condition_errors};
-use faultline_play_core::share::link::CUT;
-use faultline_play_core::{Origin, RunId, Script, Session};
+use faultline_play::analysis::compare::Comparison;
+use faultline_play::explain::headline::leader;
+use faultline_play::explain::labels::with_quotation_marks;
+use faultline_play::explain::moments::Moment;
+use faultline_play::explain::story::Story;
+use faultline_play::explain::words::SceneExt;
+use faultline_play::script::{comments, condition_errors};
+use faultline_play::share::link::CUT;
+use faultline_play::{Origin, RunId, Script, Session};
 use faultline_sim::language::{join_sentences, translate};
 use faultline_sim::{Latency, Span, Time, msg, tr, trn};
 

@@ -1,6 +1,6 @@
 //! The speed of playback, and the span of time that the diagram shows.
 
-use faultline_play_core::{Rhythm, RunId};
+use faultline_play::{Rhythm, RunId};
 use faultline_sim::{Span, Time};
 
 use crate::Controller;

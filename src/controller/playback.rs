@@ -2,11 +2,11 @@
 
 use std::ops::Range;
 
-use faultline_play_core::analysis::compare::Move;
-use faultline_play_core::explain::announce::Level;
-use faultline_play_core::explain::moments::{self, Moment};
-use faultline_play_core::explain::words::format_clock;
-use faultline_play_core::{Halt, RunId};
+use faultline_play::analysis::compare::Move;
+use faultline_play::explain::announce::Level;
+use faultline_play::explain::moments::{self, Moment};
+use faultline_play::explain::words::format_clock;
+use faultline_play::{Halt, RunId};
 use faultline_sim::language::{join_sentences, translate};
 use faultline_sim::{Span, StepIndex, Time, msg, tr};
 

@@ -1,9 +1,9 @@
 //! The lab's story: the moves between its stops, and the choice between its bar and the dock.
 
-use faultline_play_core::Session;
-use faultline_play_core::explain::headline::suggested_actions;
-use faultline_play_core::explain::moments::Moment;
-use faultline_play_core::explain::story::{Caption, NextMove, Story, StoryAddress, StoryProgress};
+use faultline_play::Session;
+use faultline_play::explain::headline::suggested_actions;
+use faultline_play::explain::moments::Moment;
+use faultline_play::explain::story::{Caption, NextMove, Story, StoryAddress, StoryProgress};
 use faultline_sim::language::join_sentences;
 use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Time, tr};

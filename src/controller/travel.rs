@@ -1,9 +1,9 @@
 //! The moves of *Step*, *Back*, the story's button and a clicker. Each plays to a moment, stops, and says one sentence.
 
-use faultline_play_core::Halt;
-use faultline_play_core::analysis::compare::Move;
-use faultline_play_core::explain::headline::CheckedHeadline;
-use faultline_play_core::explain::moments::Moment;
+use faultline_play::Halt;
+use faultline_play::analysis::compare::Move;
+use faultline_play::explain::headline::CheckedHeadline;
+use faultline_play::explain::moments::Moment;
 use faultline_sim::{Span, Time, tr};
 
 use crate::playback::Driver;

@@ -14,10 +14,10 @@ mod buttons;
 mod validate;
 
 use faultline_kit::Lab;
-use faultline_play_core::analysis::compare::pairs::find_pair;
-use faultline_play_core::script::{self, Script, ScriptError};
-use faultline_play_core::share::embed::{Embed, Ui};
-use faultline_play_core::share::link::{
+use faultline_play::analysis::compare::pairs::find_pair;
+use faultline_play::script::{self, Script, ScriptError};
+use faultline_play::share::embed::{Embed, Ui};
+use faultline_play::share::link::{
     Link, Playhead, Reader, encode, pairs, read_actions, unpack,
 };
 

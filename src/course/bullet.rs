@@ -1,6 +1,6 @@
 //! Bullets, which a word processor may put before the lines of a lesson or an outage.
 
-use faultline_play_core::script::action::Word;
+use faultline_play::script::action::Word;
 
 /// Strips a leading bullet from a line's words.
 pub(crate) fn strip_bullet<'a, 'b>(words: &'a [Word<'b>]) -> &'a [Word<'b>] {

@@ -5,10 +5,10 @@ mod excerpt;
 mod slider;
 
 use faultline_kit::Lab;
-use faultline_play_core::script::{self, Action, Script, ScriptError, TIME_MAX};
-use faultline_play_core::share::embed::Embed;
-use faultline_play_core::share::embed::options::Open;
-use faultline_play_core::{Halt, STEPS_PER_MOVE_MAX, Session};
+use faultline_play::script::{self, Action, Script, ScriptError, TIME_MAX};
+use faultline_play::share::embed::Embed;
+use faultline_play::share::embed::options::Open;
+use faultline_play::{Halt, STEPS_PER_MOVE_MAX, Session};
 use faultline_sim::{Input, Panel, Scene, Span, Time};
 
 use crate::block::{Block, error_in_line};

@@ -1,4 +1,4 @@
-//! Teaching material built on the sessions and scripts of [`faultline_play_core`].
+//! Teaching material built on the sessions and scripts of [`faultline_play`].
 //!
 //! | module | contents |
 //! |---|---|

@@ -1,7 +1,7 @@
 //! Lists the displayed texts of a lab's lessons, challenges and outages for translators.
 
 use faultline_kit::{Lab, catalogue};
-use faultline_play_core::script::Action;
+use faultline_play::script::Action;
 use faultline_sim::language::{Message, in_english};
 
 use crate::lesson::{
@@ -12,11 +12,11 @@ use crate::practice;
 
 /// Returns all texts that are not marked in the source code, each list with the name of its PO file.
 pub fn by_file() -> Vec<(String, Vec<Message>)> {
-    let mut files = vec![("page".into(), faultline_play_core::explain::messages::shared())];
+    let mut files = vec![("page".into(), faultline_play::explain::messages::shared())];
     for lab in catalogue::labs() {
-        files.push((lab.id.into(), faultline_play_core::explain::messages::of_lab(lab)));
+        files.push((lab.id.into(), faultline_play::explain::messages::of_lab(lab)));
         files.push((lab.id.into(), of_lab(lab)));
-        files.push(("rules".into(), faultline_play_core::explain::messages::of_rules(lab)));
+        files.push(("rules".into(), faultline_play::explain::messages::of_rules(lab)));
     }
     files
 }

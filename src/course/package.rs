@@ -22,8 +22,8 @@ mod texts;
 
 use std::hash::Hasher;
 
-use faultline_play_core::share::export::zip;
-use faultline_play_core::share::link::pairs;
+use faultline_play::share::export::zip;
+use faultline_play::share::link::pairs;
 use faultline_sim::language::markup::escape_html;
 use faultline_sim::trace::Digest;
 
@@ -52,7 +52,7 @@ pub struct Task {
     /// The teacher's text. May be empty.
     pub text: String,
     /// One sentence per expectation of the script, in the order in which they are checked
-    /// ([`goals`](faultline_play_core::share::embed::goals())).
+    /// ([`goals`](faultline_play::share::embed::goals())).
     pub goals: Vec<String>,
 }
 

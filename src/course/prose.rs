@@ -2,11 +2,11 @@
 //! highlights.
 
 use faultline_kit::{Lab, Param};
-use faultline_play_core::Session;
-use faultline_play_core::explain::labels;
-use faultline_play_core::explain::words::format_metric;
-use faultline_play_core::script::ActionWords;
-use faultline_play_core::share::embed::messages::{LENGTH_MAX, NAMESPACE, Notice, VERSION};
+use faultline_play::Session;
+use faultline_play::explain::labels;
+use faultline_play::explain::words::format_metric;
+use faultline_play::script::ActionWords;
+use faultline_play::share::embed::messages::{LENGTH_MAX, NAMESPACE, Notice, VERSION};
 use faultline_sim::{Condition, Metric, NodeId, Scene, tr};
 use serde_json::{Map, Value, json};
 

@@ -4,7 +4,7 @@
 use std::cell::LazyCell;
 
 use faultline_kit::{Run, Setup, VariantKind};
-use faultline_play_core::analysis::search::{
+use faultline_play::analysis::search::{
     Attack, AttackResult, Failure, attack, healing, run_until, script, shrink,
 };
 use faultline_sim::rng::{Purpose, Rng};

@@ -3,13 +3,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use faultline_draw::Diagram;
+use faultline_diagrams::Diagram;
 use faultline_kit::words::capitalized;
 use faultline_kit::{Lab, Run};
-use faultline_play_core::analysis::compare::{Comparison, Kind, SideSetup};
-use faultline_play_core::explain::narrate::Narrator;
-use faultline_play_core::explain::words::format_span;
-use faultline_play_core::{Limits, Script, watch_script};
+use faultline_play::analysis::compare::{Comparison, Kind, SideSetup};
+use faultline_play::explain::narrate::Narrator;
+use faultline_play::explain::words::format_span;
+use faultline_play::{Limits, Script, watch_script};
 use faultline_sim::faults::{FaultRecord, FaultStage};
 use faultline_sim::{FaultId, Scene, Service, Span, Step, Time};
 

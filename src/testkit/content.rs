@@ -5,10 +5,10 @@ use std::collections::BTreeSet;
 use std::panic::Location;
 use std::path::Path;
 
-use faultline_draw::Ring;
+use faultline_diagrams::Ring;
 use faultline_kit::{Definition, Lab, Setup, VariantKind, Witness};
-use faultline_play_core::explain::narrate::Narrator;
-use faultline_play_core::{Limits, Outcome, Script, run_script, watch_script};
+use faultline_play::explain::narrate::Narrator;
+use faultline_play::{Limits, Outcome, Script, run_script, watch_script};
 use faultline_sim::{Cause, NodeId, Time};
 
 use crate::Suite;

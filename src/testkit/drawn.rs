@@ -5,7 +5,7 @@ use std::any::Any;
 use faultline_course::lesson::Spotlight;
 use faultline_kit::Lab;
 use faultline_picture::{Mark, MarkShape, Picture, Rect, Subject, fit_to_area, subject_of};
-use faultline_play_core::{STEPS_PER_MOVE_MAX, Script, Session};
+use faultline_play::{STEPS_PER_MOVE_MAX, Script, Session};
 use faultline_sim::stage::{Key, Sign};
 use faultline_sim::{NodeId, Scene};
 

@@ -3,8 +3,8 @@
 use faultline_course::lesson::{self, Card, LessonPlayer, Move, Prompt};
 use faultline_kit::Lab;
 use faultline_picture::Layout;
-use faultline_play_core::script::clean;
-use faultline_play_core::{REPLAY_MAX, Session};
+use faultline_play::script::clean;
+use faultline_play::{REPLAY_MAX, Session};
 use faultline_sim::Span;
 
 use crate::cases::{Assertion, Vocabulary};

@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
-use faultline_play_core::analysis::causes::{Experiment, Harm, Question};
-use faultline_play_core::explain::chain::{IncidentStep, incident_chain};
-use faultline_play_core::explain::faults::Fault;
-use faultline_play_core::explain::headline::{CheckedHeadline, false_claims};
-use faultline_play_core::explain::press::Presses;
-use faultline_play_core::jobs::RunningTask;
-use faultline_play_core::{Limits, REPLAY_MAX, Script, Session, watch_script};
+use faultline_play::analysis::causes::{Experiment, Harm, Question};
+use faultline_play::explain::chain::{IncidentStep, incident_chain};
+use faultline_play::explain::faults::Fault;
+use faultline_play::explain::headline::{CheckedHeadline, false_claims};
+use faultline_play::explain::press::Presses;
+use faultline_play::jobs::RunningTask;
+use faultline_play::{Limits, REPLAY_MAX, Script, Session, watch_script};
 use faultline_sim::Span;
 use faultline_sim::faults::FaultStage;
 

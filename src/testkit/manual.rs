@@ -1,9 +1,9 @@
 //! Plays random moves in a lab that offers the [manual network](faultline_sim::manual).
 
 use faultline_kit::{NETWORK, Param, run_until};
-use faultline_play_core::analysis::search::healing;
-use faultline_play_core::explain::headline::false_claims;
-use faultline_play_core::{REPLAY_MAX, Session};
+use faultline_play::analysis::search::healing;
+use faultline_play::explain::headline::false_claims;
+use faultline_play::{REPLAY_MAX, Session};
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{Condition, Input, Scene, Span};
 

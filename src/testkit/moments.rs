@@ -1,9 +1,9 @@
 //! Compares a lab's picture with the page's served count, at random moments of runs with overlapping faults.
 
 use faultline_kit::{Lab, Setup};
-use faultline_play_core::analysis::search;
-use faultline_play_core::explain::headline::suggested_actions;
-use faultline_play_core::{STEPS_PER_MOVE_MAX, Session};
+use faultline_play::analysis::search;
+use faultline_play::explain::headline::suggested_actions;
+use faultline_play::{STEPS_PER_MOVE_MAX, Session};
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{Input, Span, UserCount};
 

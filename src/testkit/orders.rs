@@ -2,8 +2,8 @@
 //! script, such as `paxos acceptors=4`.
 
 use faultline_kit::Setup;
-use faultline_play_core::Script;
-use faultline_play_core::analysis::orders::{Conclusion, OrderSearch};
+use faultline_play::Script;
+use faultline_play::analysis::orders::{Conclusion, OrderSearch};
 use faultline_sim::orders::{Bounds, Search, System};
 
 /// Parses a setup.

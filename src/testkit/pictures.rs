@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use faultline_draw::Rect;
+use faultline_diagrams::Rect;
 use faultline_kit::{Lab, Setup};
 use faultline_picture::{
     Layout, Mark, MarkShape, Paint, Picture, ZOOM_MIN, fit_to_area, subject_of,
 };
-use faultline_play_core::analysis::search::{Attack, attack};
-use faultline_play_core::{STEPS_PER_MOVE_MAX, Script, Session};
+use faultline_play::analysis::search::{Attack, attack};
+use faultline_play::{STEPS_PER_MOVE_MAX, Script, Session};
 use faultline_sim::stage::{Key, Look, Sign};
 use faultline_sim::{Condition, Scene, Span, Standing, Time};
 

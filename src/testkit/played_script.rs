@@ -1,7 +1,7 @@
 //! Helpers that run a script and query its steps.
 
 use faultline_kit::{Lab, Setup, catalogue};
-use faultline_play_core::{Limits, Script, watch_script};
+use faultline_play::{Limits, Script, watch_script};
 use faultline_sim::{Cause, Scene, Span, Step, Value};
 
 /// The result of running a script.

@@ -1,8 +1,8 @@
 //! Generates each of a lab's random runs once, and applies the checks of several modules to it.
 
 use faultline_kit::Run;
-use faultline_play_core::analysis::search::{Attack, attack};
-use faultline_play_core::{Limits, watch_script};
+use faultline_play::analysis::search::{Attack, attack};
+use faultline_play::{Limits, watch_script};
 use faultline_sim::{Span, Step};
 
 use crate::adversary::{assert_no_violation, assert_recovers};

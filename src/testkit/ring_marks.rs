@@ -1,6 +1,6 @@
 //! The ring as marks, so that assertions can look at a lab without a picture of its own.
 //!
-//! Like the page, this module renders the [`Disc`]s, the traffic and the shapes of the logs that `faultline_draw` lays
+//! Like the page, this module renders the [`Disc`]s, the traffic and the shapes of the logs that `faultline_diagrams` lays
 //! out. It leaves out links, flows, status icons and the traces of delivered messages.
 //!
 //! | place | content |
@@ -15,9 +15,9 @@
 
 use std::f64::consts::TAU;
 
-use faultline_draw::disc::{Content, Disc};
-use faultline_draw::logs::{Logs, PART_NAME, Shape, shapes_by_row};
-use faultline_draw::{FlightPath, LABEL_FONT_SIZE, Ring, label_rect, traffic};
+use faultline_diagrams::disc::{Content, Disc};
+use faultline_diagrams::logs::{Logs, PART_NAME, Shape, shapes_by_row};
+use faultline_diagrams::{FlightPath, LABEL_FONT_SIZE, Ring, label_rect, traffic};
 use faultline_kit::Lab;
 use faultline_picture::{
     Anchor, Box, Emblem, Glyph, Key, Mark, MarkShape, Paint, Point, Rect, arc_points, zigzag,

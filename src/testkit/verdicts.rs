@@ -2,8 +2,8 @@
 //! that these verdicts agree with the responses that clients received.
 
 use faultline_kit::Run;
-use faultline_play_core::script::{Action, Condition};
-use faultline_play_core::{Limits, Script, watch_script};
+use faultline_play::script::{Action, Condition};
+use faultline_play::{Limits, Script, watch_script};
 use faultline_sim::faults::{FaultRecord, FaultStage};
 use faultline_sim::{Cause, Span, Step, Time};
 
@@ -102,7 +102,7 @@ pub fn no_goal_or_selector_shadows_a_verdict(suite: &Suite) {
             verdict.name.split(' ').next() == Some(claim.name)
         };
         assert!(
-            !faultline_play_core::script::VERDICTS.iter().any(hides),
+            !faultline_play::script::VERDICTS.iter().any(hides),
             "`{}` is a verdict",
             claim.name
         );

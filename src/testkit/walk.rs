@@ -1,9 +1,9 @@
 //! Checks that every moment of a lab's walks is a short, written sentence.
 
 use faultline_kit::Lab;
-use faultline_play_core::explain::moments::{Moment, Source, walk};
-use faultline_play_core::explain::story::Story;
-use faultline_play_core::{Script, Session};
+use faultline_play::explain::moments::{Moment, Source, walk};
+use faultline_play::explain::story::Story;
+use faultline_play::{Script, Session};
 use faultline_sim::Time;
 use faultline_sim::rng::{Purpose, Rng};
 

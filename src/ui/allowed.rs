@@ -1,7 +1,7 @@
 //! The actions that a lesson allows. The page offers no control for any other action.
 
 use faultline_kit::{Definition, Lab};
-use faultline_play_core::script::{ActionWords, Verb};
+use faultline_play::script::{ActionWords, Verb};
 use faultline_sim::{Input, NodeId};
 
 /// The first words of each allowed action. The default allows everything.

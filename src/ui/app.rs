@@ -10,8 +10,8 @@ use faultline_course::practice;
 use faultline_course::store::Desk;
 use faultline_kit::Lab;
 use faultline_kit::words::capitalized;
-use faultline_play_core::analysis::compare::pairs::find_pair;
-use faultline_play_core::share::link::{is_packed, unpack};
+use faultline_play::analysis::compare::pairs::find_pair;
+use faultline_play::share::link::{is_packed, unpack};
 use faultline_sim::language::translate;
 use faultline_sim::{msg, tr};
 

@@ -7,12 +7,12 @@ use gloo_timers::callback::Timeout;
 use yew::prelude::{Callback, Component, Context, Html, MouseEvent, Properties, html};
 
 use faultline_controller::Shared;
-use faultline_draw::timeline::TimeScale;
+use faultline_diagrams::timeline::TimeScale;
 use faultline_kit::words::format_list;
-use faultline_play_core::analysis::causes::{Answer, Experiment, Question, Row};
-use faultline_play_core::explain::words::format_span;
-use faultline_play_core::jobs::RunningTask;
-use faultline_play_core::{Script, Session};
+use faultline_play::analysis::causes::{Answer, Experiment, Question, Row};
+use faultline_play::explain::words::format_span;
+use faultline_play::jobs::RunningTask;
+use faultline_play::{Script, Session};
 use faultline_sim::{Time, tr};
 
 use crate::browser;

@@ -6,8 +6,8 @@ use gloo_timers::callback::Timeout;
 use yew::prelude::{Component, Context, Html, Properties, html};
 
 use faultline_kit::Lab;
-use faultline_play_core::diagnostics::bench::{WORKLOADS, Workload};
-use faultline_play_core::diagnostics::selftest;
+use faultline_play::diagnostics::bench::{WORKLOADS, Workload};
+use faultline_play::diagnostics::selftest;
 
 use super::browser;
 use super::chunk::chunk;

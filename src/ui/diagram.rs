@@ -12,8 +12,8 @@ use yew::prelude::{
     Callback, Html, MouseEvent, NodeRef, PointerEvent, Properties, component, html, use_mut_ref,
 };
 
-use faultline_draw::{Cursor, Diagram};
-use faultline_play_core::WhyLink;
+use faultline_diagrams::{Cursor, Diagram};
+use faultline_play::WhyLink;
 use faultline_sim::{Span, StepIndex, Time, tr};
 
 use super::browser;

@@ -19,11 +19,11 @@ use faultline_controller::{
     Environment, FrameHost, Host, HostMessage, HostMsg, HostOptions, Message, Sender,
 };
 use faultline_course::lesson::Spotlight;
-use faultline_play_core::analysis::compare::pairs::find_pair;
-use faultline_play_core::share::embed::messages::Grade;
-use faultline_play_core::share::embed::options::{Action, Control, LOCKED, Part};
-use faultline_play_core::share::embed::{Embed, Keys, ParsedOptions, Public, Ui};
-use faultline_play_core::{ActionFilter, ExpectationResult, Recorded, Session};
+use faultline_play::analysis::compare::pairs::find_pair;
+use faultline_play::share::embed::messages::Grade;
+use faultline_play::share::embed::options::{Action, Control, LOCKED, Part};
+use faultline_play::share::embed::{Embed, Keys, ParsedOptions, Public, Ui};
+use faultline_play::{ActionFilter, ExpectationResult, Recorded, Session};
 use faultline_sim::language::translate;
 use faultline_sim::{Input, StepIndex, tr};
 

@@ -9,7 +9,7 @@ use js_sys::{Array, Function, Object, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, HtmlDialogElement, HtmlElement};
 
-use faultline_play_core::share::link::pairs;
+use faultline_play::share::link::pairs;
 use faultline_sim::rng::{Purpose, Rng};
 
 use super::browser;

@@ -2,7 +2,7 @@
 
 use yew::prelude::{Html, html};
 
-use faultline_play_core::explain::glossary::{Term, chapters};
+use faultline_play::explain::glossary::{Term, chapters};
 use faultline_sim::language::translate;
 use faultline_sim::tr;
 

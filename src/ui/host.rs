@@ -8,7 +8,7 @@ use yew::prelude::{Callback, Html};
 use faultline_controller::Host;
 use faultline_course::lesson::Spotlight;
 use faultline_kit::catalogue::Listed;
-use faultline_play_core::Session;
+use faultline_play::Session;
 use faultline_sim::Time;
 
 use super::allowed::AllowedActions;

@@ -1,9 +1,9 @@
 //! Keyboard navigation on the stage and keyboard actions on the selection, shared by all pages with a stage.
 
 use faultline_controller::Message;
-use faultline_draw::{Ring, Seat};
+use faultline_diagrams::{Ring, Seat};
 use faultline_kit::Lab;
-use faultline_play_core::explain::words::{SceneExt, describe_link, describe_node};
+use faultline_play::explain::words::{SceneExt, describe_link, describe_node};
 use faultline_sim::stage::Request;
 use faultline_sim::view::SceneLink;
 use faultline_sim::{Condition, Input, NodeId, Scene, msg, tr};

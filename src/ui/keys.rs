@@ -1,6 +1,6 @@
 //! The keyboard map: one table that drives both the key handler and the help dialog.
 
-use faultline_draw::Direction;
+use faultline_diagrams::Direction;
 use faultline_sim::{msg, tr};
 
 /// A command bound to a key.

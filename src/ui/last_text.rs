@@ -2,7 +2,7 @@
 
 use faultline_course::store::{Entry, Key};
 use faultline_kit::{Lab, Setup};
-use faultline_play_core::script::change_setup;
+use faultline_play::script::change_setup;
 
 use crate::browser;
 use crate::route::Route;

@@ -11,7 +11,7 @@ use yew::prelude::{
 };
 
 use faultline_kit::{Setup, VariantKind};
-use faultline_play_core::analysis::orders::{self, Conclusion, FailingOrder, OrderSearch, Report};
+use faultline_play::analysis::orders::{self, Conclusion, FailingOrder, OrderSearch, Report};
 use faultline_sim::language::{join_sentences, translate};
 use faultline_sim::orders::{Bounds, CRASHES_MAX, Scope};
 use faultline_sim::{Time, tr};

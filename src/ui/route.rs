@@ -4,7 +4,7 @@ use faultline_course::course::{Item, Record};
 use faultline_course::lesson::outline;
 use faultline_course::outage::{pack_text, unpack_text};
 use faultline_kit::{Lab, Listing, Scenario, Setup, catalogue};
-use faultline_play_core::share::link::{Link, pairs, percent_decode};
+use faultline_play::share::link::{Link, pairs, percent_decode};
 use faultline_sim::language::translate;
 
 use super::browser;
@@ -210,7 +210,7 @@ pub const PAGE_ME_HASH: &str = "/page-me";
 
 /// Returns the route of that form for the user's own design.
 pub fn page_me_hash(design: &str) -> String {
-    format!("{PAGE_ME_HASH}?text={}", faultline_play_core::share::link::encode(design))
+    format!("{PAGE_ME_HASH}?text={}", faultline_play::share::link::encode(design))
 }
 
 /// Returns the route of a lab's tile in the course.

@@ -8,11 +8,9 @@ mod tables;
 
 use faultline_kit::words::capitalized;
 use faultline_kit::{Lab, Study};
-use faultline_play_core::analysis::batch::{
-    Batch, BatchPart, Chart, Curves, Distribution, Measure,
-};
-use faultline_play_core::jobs::run_serialized;
-use faultline_play_core::script;
+use faultline_play::analysis::batch::{Batch, BatchPart, Chart, Curves, Distribution, Measure};
+use faultline_play::jobs::run_serialized;
+use faultline_play::script;
 use faultline_sim::language::translate;
 use faultline_sim::{tr, trn};
 use yew::prelude::{

@@ -1,7 +1,7 @@
 //! User preferences for all labs: theme, motion, shortcuts and announcements.
 
-use faultline_play_core::explain::announce::Level;
-use faultline_play_core::share::embed::options::Motion;
+use faultline_play::explain::announce::Level;
+use faultline_play::share::embed::options::Motion;
 use faultline_sim::tr;
 
 use super::browser;

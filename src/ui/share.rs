@@ -9,10 +9,10 @@ mod slides;
 mod widgets;
 
 use faultline_course::package::Lessons;
-use faultline_draw::slides::{Slide, caption_series, has_captions, moment_series, series};
+use faultline_diagrams::slides::{Slide, caption_series, has_captions, moment_series, series};
 use faultline_kit::Setup;
-use faultline_play_core::Session;
-use faultline_play_core::share::link::{Link, Look};
+use faultline_play::Session;
+use faultline_play::share::link::{Link, Look};
 use faultline_sim::{Time, tr};
 use web_sys::File;
 use yew::prelude::{Callback, Html, html};
@@ -91,7 +91,7 @@ pub struct ShareData {
 }
 
 /// Returns the run's script. A recording has no `say` lines, so the followed script is used if it has some.
-pub fn script_for_slides(session: &Session) -> faultline_play_core::Script {
+pub fn script_for_slides(session: &Session) -> faultline_play::Script {
     let followed = session.followed().filter(|it| session.is_untouched() && has_captions(it));
     followed.cloned().unwrap_or_else(|| session.shared())
 }

@@ -3,7 +3,7 @@
 mod cli;
 mod controller;
 mod course;
-mod draw;
+mod diagrams;
 mod labs;
 mod play;
 mod released;

@@ -10,12 +10,12 @@
 
 use anyhow::{Context, Result, anyhow, bail};
 use faultline::labs;
-use faultline_draw::slides::{self, Moments, Slide};
-use faultline_draw::svg::{self, DiagramOptions};
+use faultline_diagrams::slides::{self, Moments, Slide};
+use faultline_diagrams::svg::{self, DiagramOptions};
 use faultline_kit::Lab;
 use faultline_language::markup::{AuthorText, escape_html};
 use faultline_picture::text_metrics;
-use faultline_play_core::{Script, Session};
+use faultline_play::{Script, Session};
 use faultline_sim::Time;
 use faultline_sim::stage::Priority;
 use lol_html::html_content::ContentType;

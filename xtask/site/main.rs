@@ -55,7 +55,7 @@ enum Task {
 }
 
 fn main() -> ExitCode {
-    faultline_play_core::jobs::with_large_stack(run_task)
+    faultline_play::jobs::with_large_stack(run_task)
 }
 
 fn run_task() -> ExitCode {

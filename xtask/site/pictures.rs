@@ -6,12 +6,12 @@ use std::path::Path;
 use anyhow::{Result, anyhow};
 use faultline::labs;
 use faultline_build::{font, shell};
-use faultline_draw::slides::stage_elements;
+use faultline_diagrams::slides::stage_elements;
 use faultline_kit::Lab;
 use faultline_language::markup::escape_html;
 use faultline_picture::{Layout, fit_to_area, svg};
-use faultline_play_core::Session;
-use faultline_play_core::explain::story::{Part, Story};
+use faultline_play::Session;
+use faultline_play::explain::story::{Part, Story};
 
 const HEAD: &str = "<!doctype html><html lang=en><meta charset=utf-8><title>Pictures</title><style>\
     @font-face { font-family: Inter; font-weight: 100 900; src: url(inter.woff2) }\

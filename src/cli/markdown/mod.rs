@@ -8,8 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use faultline_course::block::{self, Block, Kind};
 use faultline_course::{figure, lesson};
 use faultline_kit::catalogue;
-use faultline_play_core::script::{self, TEXT_MAX};
-use faultline_play_core::{Limits, Problem, STEPS_MAX, Script, ScriptError, run_script};
+use faultline_play::script::{self, TEXT_MAX};
+use faultline_play::{Limits, Problem, STEPS_MAX, Script, ScriptError, run_script};
 
 use fences::{CodeBlock, Page};
 use tags::Tag;

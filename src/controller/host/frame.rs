@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use faultline_play_core::share::embed::options::{Control, Open, Part};
-use faultline_play_core::share::embed::{Embed, Ui};
-use faultline_play_core::{ActionFilter, Session};
+use faultline_play::share::embed::options::{Control, Open, Part};
+use faultline_play::share::embed::{Embed, Ui};
+use faultline_play::{ActionFilter, Session};
 use faultline_sim::{StepIndex, Time};
 
 use crate::open::POSITION_AHEAD_MESSAGE;

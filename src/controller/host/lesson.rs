@@ -3,7 +3,7 @@
 use std::cell::{Cell, Ref, RefCell, RefMut};
 
 use faultline_course::lesson::{ActionPlayback, CardView, Guidance, LessonPlayer, Move, Screen};
-use faultline_play_core::{ActionFilter, Rhythm, Session};
+use faultline_play::{ActionFilter, Rhythm, Session};
 use faultline_sim::{Span, StepIndex};
 
 use crate::{

@@ -7,7 +7,7 @@ mod options;
 use std::rc::Rc;
 
 use faultline_course::lesson::{ActionPlayback, Guidance};
-use faultline_play_core::{ActionFilter, Halt, REPLAY_MAX, Rhythm, Session};
+use faultline_play::{ActionFilter, Halt, REPLAY_MAX, Rhythm, Session};
 use faultline_sim::{Span, tr};
 
 pub use frame::FrameHost;

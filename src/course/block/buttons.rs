@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 
 use faultline_kit::Setup;
-use faultline_play_core::analysis::search::{self, Attack};
-use faultline_play_core::script::message_pattern::check_messages;
-use faultline_play_core::script::{self, Action, Script, suggest};
-use faultline_play_core::{Limits, watch_script};
+use faultline_play::analysis::search::{self, Attack};
+use faultline_play::script::message_pattern::check_messages;
+use faultline_play::script::{self, Action, Script, suggest};
+use faultline_play::{Limits, watch_script};
 use faultline_sim::Span;
 
 /// Number of runs with random actions in which a timer is sought.

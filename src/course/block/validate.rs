@@ -1,9 +1,9 @@
 //! Checks a block, and the prose that refers to it, against its lab.
 
 use faultline_kit::Lab;
-use faultline_play_core::analysis::compare;
-use faultline_play_core::analysis::compare::pairs::find_pair;
-use faultline_play_core::script::{self, ScriptError};
+use faultline_play::analysis::compare;
+use faultline_play::analysis::compare::pairs::find_pair;
+use faultline_play::script::{self, ScriptError};
 
 use super::{Block, Kind, buttons, error_in_line};
 use crate::figure::Figure;

@@ -11,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
 use faultline_kit::catalogue;
-use faultline_play_core::script::clean;
+use faultline_play::script::clean;
 use faultline_sim::tr;
 
 use super::{Item, Path, Place};

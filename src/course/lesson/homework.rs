@@ -1,6 +1,6 @@
 //! Turns a lesson into homework by removing its solutions.
 
-use faultline_play_core::script::clean;
+use faultline_play::script::clean;
 
 use super::submission::LessonRef;
 use super::{Lesson, Prompt};

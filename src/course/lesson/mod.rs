@@ -78,7 +78,7 @@ pub mod submission;
 mod validation;
 mod view;
 
-use faultline_play_core::script::{ActionWords, Condition, Script};
+use faultline_play::script::{ActionWords, Condition, Script};
 use faultline_sim::{NodeId, Span, Time};
 use serde::{Deserialize, Serialize};
 

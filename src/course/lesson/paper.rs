@@ -1,9 +1,9 @@
 //! The content of a printable worksheet: a lesson's cards with the results of their runs, including the answers.
 
-use faultline_play_core::Session;
-use faultline_play_core::explain::placeholders::expand_placeholders;
-use faultline_play_core::script::{Action, Script};
-use faultline_play_core::share::link::Link;
+use faultline_play::Session;
+use faultline_play::explain::placeholders::expand_placeholders;
+use faultline_play::script::{Action, Script};
+use faultline_play::share::link::Link;
 use faultline_sim::{Span, StepIndex, Time};
 
 use super::judging::judge::{Attempt, answer_key, open_session, perform_all};

@@ -13,9 +13,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::sync::Arc;
 
-use faultline_play_core::explain::placeholders::expand_placeholders;
-use faultline_play_core::script::{Condition, Script, Trigger};
-use faultline_play_core::{ActionFilter, Session};
+use faultline_play::explain::placeholders::expand_placeholders;
+use faultline_play::script::{Condition, Script, Trigger};
+use faultline_play::{ActionFilter, Session};
 use faultline_sim::language::translate;
 use faultline_sim::{Input, Span, StepIndex, Time, tr};
 
@@ -384,7 +384,7 @@ impl LessonPlayer {
         let failure = self.checks.as_ref()?.report.goals.get(goal)?.first_failure.as_ref()?;
         let mut session = Session::play_script(&failure.script).ok()?;
         let position = failure.missed.event.as_ref().map_or(0, |(step, _)| step + 1);
-        while session.seek_step(position).halt == faultline_play_core::Halt::Busy {}
+        while session.seek_step(position).halt == faultline_play::Halt::Busy {}
         session.forbid(self.forbids());
         self.displayed_failed_goal = Some(goal);
         Some(session)

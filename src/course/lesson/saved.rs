@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use faultline_play_core::share::link::packed::{Unpacked, pack, unpack};
+use faultline_play::share::link::packed::{Unpacked, pack, unpack};
 
 /// A key–value store that replaces the browser's local storage.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use faultline_play_core::script::read_line;
-use faultline_play_core::share::link::pairs;
+use faultline_play::script::read_line;
+use faultline_play::share::link::pairs;
 use faultline_sim::{Span, StepIndex, Time};
 use serde::{Deserialize, Serialize};
 

@@ -1,6 +1,6 @@
 //! The state of a card, as plain data for display.
 
-use faultline_play_core::share::embed::options::Action;
+use faultline_play::share::embed::options::Action;
 use faultline_sim::StepIndex;
 use serde::{Deserialize, Serialize};
 

@@ -1,7 +1,7 @@
 //! The lines of an outage file that arrange the page, and do not affect the run.
 
 use faultline_kit::Lab;
-use faultline_play_core::script::ScriptError;
+use faultline_play::script::ScriptError;
 use faultline_sim::NodeId;
 
 /// Messages from this author appear in the list of changes instead of the incident channel.

@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use faultline_play_core::script::ScriptError;
+use faultline_play::script::ScriptError;
 
 use super::shift::ALERT_DEADLINE_SECONDS;
 use super::{OnCallShift, Outage, Par, Plan, PlanStep, ShiftEnd};

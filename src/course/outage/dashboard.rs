@@ -3,7 +3,7 @@
 //! A [`Dashboard`] is made only from the metrics that the outage lists. It holds no scene, step or script line, so a
 //! view that draws only the dashboard cannot reveal the cause of the outage.
 
-use faultline_play_core::script::Action;
+use faultline_play::script::Action;
 use faultline_sim::language::translate_in;
 use faultline_sim::tr;
 

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_play_core::script::{Action, Line, Script};
+use faultline_play::script::{Action, Line, Script};
 use faultline_sim::{StepIndex, tr};
 
 use super::shift::{MILLION, line_at, time_of_line};

@@ -1,6 +1,6 @@
 //! Operators who press buttons without a diagnosis. A fair outage does not reward them.
 
-use faultline_play_core::script::{Action, Verb};
+use faultline_play::script::{Action, Verb};
 
 use super::{OnCallShift, OperatorAction, Outage, ShiftError, Sliced};
 

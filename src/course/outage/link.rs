@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use faultline_play_core::share::link::packed::{Unpacked, pack, unpack};
+use faultline_play::share::link::packed::{Unpacked, pack, unpack};
 use faultline_sim::tr;
 
 use super::IssuedAction;

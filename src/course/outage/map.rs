@@ -1,6 +1,6 @@
 //! Reads the health of a design's parts from its recorded metrics and traces.
 
-use faultline_play_core::analysis::tracing::Recorder;
+use faultline_play::analysis::tracing::Recorder;
 use faultline_sim::NodeId;
 use faultline_sim::system::MapPart;
 

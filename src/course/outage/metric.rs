@@ -2,8 +2,8 @@
 
 use faultline_kit::Setup;
 use faultline_kit::design::PART_METRICS_TITLE;
-use faultline_play_core::script::parse::parse_node_id;
-use faultline_play_core::script::suggest;
+use faultline_play::script::parse::parse_node_id;
+use faultline_play::script::suggest;
 use faultline_sim::view::SceneNode;
 use faultline_sim::{Condition, NodeId, Panel, Scene, Value};
 

@@ -33,7 +33,7 @@ mod shift;
 mod sliced;
 
 use faultline_kit::Setup;
-use faultline_play_core::script::Line;
+use faultline_play::script::Line;
 use faultline_sim::Ppm;
 
 use crate::hint::Hint;
@@ -196,7 +196,7 @@ impl Outage {
         let mut healthy = self.clone();
         healthy
             .hidden_lines
-            .retain(|line| matches!(line.act, faultline_play_core::script::Action::Say(_)));
+            .retain(|line| matches!(line.act, faultline_play::script::Action::Say(_)));
         healthy
     }
 }

@@ -1,6 +1,6 @@
 //! Par: the cost of a good shift, against which a learner's shift is graded.
 
-use faultline_play_core::script::values;
+use faultline_play::script::values;
 
 use super::plan::parse_whole_seconds;
 use super::read::ACTIONS_MAX;

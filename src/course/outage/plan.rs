@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use faultline_play_core::script::{suggest, values};
+use faultline_play::script::{suggest, values};
 use faultline_sim::{Span, tr};
 
 use super::{OperatorAction, Outage, translate_text};

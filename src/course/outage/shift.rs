@@ -8,10 +8,10 @@ use std::fmt;
 use std::rc::Rc;
 
 use faultline_kit::Run;
-use faultline_play_core::script::run::{PlaybackEvent, Recording, process_next_due};
-use faultline_play_core::script::runner::ScriptRunner;
-use faultline_play_core::script::{Action, Line, Script, Trigger};
-use faultline_play_core::{Limits, Recorded};
+use faultline_play::script::run::{PlaybackEvent, Recording, process_next_due};
+use faultline_play::script::runner::ScriptRunner;
+use faultline_play::script::{Action, Line, Script, Trigger};
+use faultline_play::{Limits, Recorded};
 use faultline_sim::requests::OutcomeCounts;
 use faultline_sim::{Input, Ppm, Span, StepIndex, Time, tr};
 use serde::{Deserialize, Serialize};

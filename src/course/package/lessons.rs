@@ -2,7 +2,7 @@
 //!
 //! With cmi5, each has its own page and result. With SCORM, one page lists them all and reports their total.
 
-use faultline_play_core::share::export::zip;
+use faultline_play::share::export::zip;
 use faultline_sim::language::markup::escape_html;
 use faultline_sim::tr;
 

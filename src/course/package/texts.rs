@@ -1,6 +1,6 @@
 //! The texts of a package's launch pages, in the language in which the package is made.
 
-use faultline_play_core::share::link::encode;
+use faultline_play::share::link::encode;
 use faultline_sim::language::markup::escape_html;
 use faultline_sim::language::{self, translate};
 use faultline_sim::{msg, tr};

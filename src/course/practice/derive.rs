@@ -4,8 +4,8 @@
 use std::rc::Rc;
 
 use faultline_kit::{Lab, Run};
-use faultline_play_core::script::run::{PlaybackEvent, ScriptPlayer};
-use faultline_play_core::{Limits, Script};
+use faultline_play::script::run::{PlaybackEvent, ScriptPlayer};
+use faultline_play::{Limits, Script};
 use faultline_sim::practice::Facts;
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{StepIndex, Time};

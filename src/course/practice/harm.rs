@@ -1,6 +1,6 @@
 //! Finds the moment at which the pictures of both runs show a mistake's harm.
 
-use faultline_play_core::{REPLAY_MAX, Script, Session};
+use faultline_play::{REPLAY_MAX, Script, Session};
 use faultline_sim::{Span, Time};
 
 use super::{Harm, Question, derive};

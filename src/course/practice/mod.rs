@@ -10,7 +10,7 @@ mod request;
 mod situation;
 
 use faultline_kit::{Lab, RuleText};
-use faultline_play_core::{Script, ScriptError};
+use faultline_play::{Script, ScriptError};
 
 use faultline_sim::language::{fill, in_english, translate};
 use faultline_sim::practice::Facts;

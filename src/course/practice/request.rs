@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use faultline_play_core::script::{ScriptError, clean, lab_named, values};
+use faultline_play::script::{ScriptError, clean, lab_named, values};
 
 use super::{LABS, MISTAKES_MAX};
 use crate::bullet::strip_bullet;

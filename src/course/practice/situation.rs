@@ -1,7 +1,7 @@
 //! Turns a situation and random draws into a script.
 
 use faultline_kit::Lab;
-use faultline_play_core::script::{Script, read_with};
+use faultline_play::script::{Script, read_with};
 use faultline_sim::rng::Rng;
 
 use crate::shuffle::shuffled;

@@ -7,7 +7,7 @@
 //! Only the lines in brackets are read. Together they are one [`SavedState`], with each key, the learner's name
 //! and a checksum.
 
-use faultline_play_core::script::{TEXT_MAX, TEXT_MAX_LABEL};
+use faultline_play::script::{TEXT_MAX, TEXT_MAX_LABEL};
 use faultline_sim::tr;
 
 use super::key::{Kind, checksum};

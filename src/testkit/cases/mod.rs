@@ -23,8 +23,8 @@ mod vocabulary;
 use std::path::Path;
 use std::{env, fs};
 
-use faultline_play_core::Script;
-use faultline_play_core::script::Action;
+use faultline_play::Script;
+use faultline_play::script::Action;
 
 use crate::Suite;
 pub(crate) use assertion::Assertion;

@@ -5,10 +5,10 @@ use std::collections::BTreeMap;
 
 use faultline_kit::Lab;
 use faultline_picture::{Mark, MarkShape, Paint};
-use faultline_play_core::explain::headline::CheckedHeadline;
-use faultline_play_core::explain::moments::{self, Moment};
-use faultline_play_core::explain::narrate::Narrator;
-use faultline_play_core::{Limits, Outcome, Script, Session, watch_script};
+use faultline_play::explain::headline::CheckedHeadline;
+use faultline_play::explain::moments::{self, Moment};
+use faultline_play::explain::narrate::Narrator;
+use faultline_play::{Limits, Outcome, Script, Session, watch_script};
 use faultline_sim::faults::FaultRecord;
 
 use super::recording::wrap;
@@ -30,7 +30,7 @@ pub struct PlayedCase {
 impl PlayedCase {
     /// Plays a script. An `expect` line that fails is an error, so an update cannot accept it.
     pub fn new(script: &Script) -> Result<PlayedCase, String> {
-        if let Some(error) = faultline_play_core::script::condition_errors(script).first() {
+        if let Some(error) = faultline_play::script::condition_errors(script).first() {
             return Err(error.to_string());
         }
 

@@ -9,9 +9,9 @@
 //! A name is a source such as `outcome`, an id such as `adopt_term`, or a pair: `outcome.leader`, `adopt_term.step_down`.
 
 use faultline_kit::headline::HeadlineFile;
-use faultline_play_core::explain::headline::GENERAL_HEADLINES;
-use faultline_play_core::explain::moments::{Moment, Topic};
-use faultline_play_core::explain::words::format_clock;
+use faultline_play::explain::headline::GENERAL_HEADLINES;
+use faultline_play::explain::moments::{Moment, Topic};
+use faultline_play::explain::words::format_clock;
 use faultline_rulebook::sentences;
 
 use super::played::PlayedCase;

@@ -7,9 +7,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use faultline_kit::headline::HeadlineFile;
 use faultline_kit::{Lab, Run, Setup, run_until};
-use faultline_play_core::analysis::search::{self, TimedInput, healing};
-use faultline_play_core::explain::headline::{CheckedHeadline, false_claims};
-use faultline_play_core::{Limits, Script, watch_script};
+use faultline_play::analysis::search::{self, TimedInput, healing};
+use faultline_play::explain::headline::{CheckedHeadline, false_claims};
+use faultline_play::{Limits, Script, watch_script};
 use faultline_sim::faults::FaultRecord;
 use faultline_sim::{Cause, Span, Step, Time};
 

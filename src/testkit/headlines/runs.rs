@@ -4,9 +4,9 @@ use std::fs;
 
 use faultline_course::lesson::{self, Card, Prompt};
 use faultline_kit::{Lab, Setup, run_until};
-use faultline_play_core::analysis::search::{self, Attack, AttackResult, TimedInput};
-use faultline_play_core::explain::headline::{CheckedHeadline, suggested_actions};
-use faultline_play_core::{STEPS_PER_MOVE_MAX, Script, Session};
+use faultline_play::analysis::search::{self, Attack, AttackResult, TimedInput};
+use faultline_play::explain::headline::{CheckedHeadline, suggested_actions};
+use faultline_play::{STEPS_PER_MOVE_MAX, Script, Session};
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{Input, Span, Time};
 

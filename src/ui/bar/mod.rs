@@ -9,7 +9,7 @@ use faultline_controller::{Shared, join_phrases};
 use faultline_course::course::lessons_of;
 use faultline_kit::catalogue::Listed;
 use faultline_kit::{Lab, Setup};
-use faultline_play_core::RunTab;
+use faultline_play::RunTab;
 use faultline_sim::language::translate;
 use faultline_sim::tr;
 

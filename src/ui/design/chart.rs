@@ -6,8 +6,8 @@ use std::ops::Range;
 use web_sys::Element;
 use yew::prelude::*;
 
-use faultline_draw::place_line_names;
-use faultline_play_core::analysis::tracing::{Part, Recorder, SecondMetrics, format_duration};
+use faultline_diagrams::place_line_names;
+use faultline_play::analysis::tracing::{Part, Recorder, SecondMetrics, format_duration};
 use faultline_sim::language::{number, translate};
 use faultline_sim::{NodeId, Span, msg, tr};
 

@@ -3,7 +3,7 @@
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
-use faultline_play_core::analysis::tracing::{Part, Recorder};
+use faultline_play::analysis::tracing::{Part, Recorder};
 use faultline_sim::tracing::TraceId;
 use faultline_sim::{NodeId, tr};
 

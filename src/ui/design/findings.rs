@@ -6,7 +6,7 @@ use faultline_controller::Shared;
 use faultline_kit::design::{Advice, GoalStatus, SearchReport};
 use faultline_kit::words::format_share;
 use faultline_kit::{Lab, Setup};
-use faultline_play_core::script::read_with;
+use faultline_play::script::read_with;
 use faultline_sim::language::number;
 use faultline_sim::requests::WINDOW;
 use faultline_sim::{Scene, Time, tr, trn};

@@ -17,7 +17,7 @@ use yew::prelude::{Callback, Html, MouseEvent, Properties, component, html};
 use faultline_controller::Shared;
 use faultline_kit::Setup;
 use faultline_kit::design::{Control, Designer, Form, FormSubject};
-use faultline_play_core::Recorded;
+use faultline_play::Recorded;
 use faultline_sim::{Scene, Time, tr};
 
 use crate::chunk::chunk;

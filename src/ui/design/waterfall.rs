@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use faultline_play_core::analysis::tracing::{
+use faultline_play::analysis::tracing::{
     Recorder, RequestResult, Trace, Waterfall, WaterfallRow, format_duration,
 };
 use faultline_sim::language::{number, translate};

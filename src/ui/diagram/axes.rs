@@ -2,7 +2,7 @@
 
 use yew::prelude::{Classes, Html, html};
 
-use faultline_draw::Diagram;
+use faultline_diagrams::Diagram;
 use faultline_sim::Time;
 
 use crate::browser;

@@ -2,8 +2,8 @@
 
 use yew::prelude::{Html, html};
 
-use faultline_draw::{Density, DensityBin, Diagram};
-use faultline_play_core::explain::words::format_span;
+use faultline_diagrams::{Density, DensityBin, Diagram};
+use faultline_play::explain::words::format_span;
 use faultline_sim::tr;
 
 use crate::number::px;

@@ -3,9 +3,9 @@
 use yew::prelude::{Callback, Html, PointerEvent, Properties, classes, component, html};
 
 use faultline_controller::Shared;
-use faultline_draw::{ArrowEnd, Diagram, LanePoint, MessageArrow, PointKind};
-use faultline_play_core::WhyLink;
-use faultline_play_core::explain::words::initials;
+use faultline_diagrams::{ArrowEnd, Diagram, LanePoint, MessageArrow, PointKind};
+use faultline_play::WhyLink;
+use faultline_play::explain::words::initials;
 use faultline_sim::view::DeliveryOutcome;
 use faultline_sim::{NodeId, StepIndex, Time, tr};
 

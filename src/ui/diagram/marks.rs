@@ -2,7 +2,7 @@
 
 use yew::prelude::{Html, classes, html};
 
-use faultline_draw::{Diagram, Lane, LaneState, Stretch};
+use faultline_diagrams::{Diagram, Lane, LaneState, Stretch};
 use faultline_sim::language::number;
 use faultline_sim::round::smallest_round;
 use faultline_sim::{Look, Span, Time};

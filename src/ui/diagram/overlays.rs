@@ -12,7 +12,7 @@ pub fn render_cursor(props: &DiagramViewProps, axes: Axes) -> Html {
     let diagram = &*props.diagram;
     let Some(cursor) = props.cursor else { return html! {} };
 
-    let at_step = |point: &&faultline_draw::LanePoint| Some(point.step) == cursor.step;
+    let at_step = |point: &&faultline_diagrams::LanePoint| Some(point.step) == cursor.step;
     let by_point = diagram.points.iter().find(at_step).map(|point| point.time);
     let by_slant = || {
         let ended = diagram.slants.iter().find(|arrow| arrow.step == cursor.step);

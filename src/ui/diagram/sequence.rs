@@ -5,8 +5,8 @@ use yew::prelude::{
 };
 
 use faultline_controller::{Shared, join_phrases};
-use faultline_draw::sequence::{EventKind, RowContent, Sequence, SequenceRow};
-use faultline_play_core::explain::words::{SceneExt, format_clock};
+use faultline_diagrams::sequence::{EventKind, RowContent, Sequence, SequenceRow};
+use faultline_play::explain::words::{SceneExt, format_clock};
 use faultline_sim::{Condition, Look, NodeId, Scene, tr};
 
 use crate::browser;

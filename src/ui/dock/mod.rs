@@ -10,9 +10,9 @@ use yew::prelude::{
 };
 
 use faultline_controller::Shared;
-use faultline_play_core::RunId;
-use faultline_play_core::explain::labels::input_label;
-use faultline_play_core::share::embed::options::Action;
+use faultline_play::RunId;
+use faultline_play::explain::labels::input_label;
+use faultline_play::share::embed::options::Action;
 use faultline_sim::language::translate;
 use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Input, Scene, msg, tr};

@@ -4,10 +4,10 @@ use yew::prelude::{Html, MouseEvent, classes, html};
 
 use faultline_controller::join_phrases;
 use faultline_kit::words::capitalized;
-use faultline_play_core::WhySubject;
-use faultline_play_core::explain::words::SceneExt;
-use faultline_play_core::script::Verb;
-use faultline_play_core::share::embed::options::Action;
+use faultline_play::WhySubject;
+use faultline_play::explain::words::SceneExt;
+use faultline_play::script::Verb;
+use faultline_play::share::embed::options::Action;
 use faultline_sim::language::translate;
 use faultline_sim::stage::Request;
 use faultline_sim::{Condition, Input, LinkSettings, Look, MsgId, NodeId, Ppm, Scene, Span, tr};
@@ -234,9 +234,8 @@ pub fn cut_both_directions(scene: &Scene, a: NodeId, b: NodeId) -> Option<Input>
 fn message_actions(props: &DockProps, id: MsgId) -> Html {
     let number = id.0;
     let kind = props.scene.messages.iter().find(|flight| flight.message.id == id);
-    let kind = faultline_play_core::explain::words::kind_name(
-        kind.map_or("", |flight| flight.message.kind),
-    );
+    let kind =
+        faultline_play::explain::words::kind_name(kind.map_or("", |flight| flight.message.kind));
 
     html! {
         <>

@@ -10,7 +10,7 @@ use faultline_course::block::{Block, Kind};
 use faultline_course::figure::Figure;
 use faultline_kit::Lab;
 use faultline_kit::words::capitalized;
-use faultline_play_core::ScriptError;
+use faultline_play::ScriptError;
 
 use super::figure::FigurePage;
 use crate::chunk::{AnyChunk, chunk, lazy_view};

@@ -9,8 +9,8 @@ use web_sys::MessageEvent;
 use faultline_controller::HostMessage;
 use faultline_course::lesson::Spotlight;
 use faultline_course::prose::Prose;
-use faultline_play_core::Session;
-use faultline_play_core::share::embed::messages::{NAMESPACE, Public, Topic};
+use faultline_play::Session;
+use faultline_play::share::embed::messages::{NAMESPACE, Public, Topic};
 
 use crate::browser;
 

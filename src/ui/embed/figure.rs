@@ -14,7 +14,7 @@ use faultline_controller::{HostMessage, PacedHeadline, Shared};
 use faultline_course::block::Block;
 use faultline_course::figure::Figure;
 use faultline_picture::height_range;
-use faultline_play_core::share::embed::Public;
+use faultline_play::share::embed::Public;
 use faultline_sim::Span;
 
 use super::channel::{self, Channel};

@@ -1,12 +1,12 @@
 //! The frame's side of the host protocol: handles requests and sends notifications.
 
 use faultline_controller::{HostMessage, Message};
-use faultline_play_core::analysis::compare::Move;
-use faultline_play_core::share::embed::messages::{
+use faultline_play::analysis::compare::Move;
+use faultline_play::share::embed::messages::{
     Grade, HostRequest, Notice, Request, RequestError, Verb, statement,
 };
-use faultline_play_core::share::link::{Link, Playhead};
-use faultline_play_core::{ExpectationResult, Session};
+use faultline_play::share::link::{Link, Playhead};
+use faultline_play::{ExpectationResult, Session};
 use faultline_sim::Time;
 use faultline_sim::faults::StageChange;
 use faultline_translation::find_language;

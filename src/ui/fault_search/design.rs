@@ -4,7 +4,7 @@ use yew::prelude::{Callback, Component, Context, Html, Properties, html};
 
 use faultline_kit::Setup;
 use faultline_kit::design::{Advice, DesignError, DesignSearch, SearchReport};
-use faultline_play_core::analysis::search::{DesignJob, DesignTrial};
+use faultline_play::analysis::search::{DesignJob, DesignTrial};
 use faultline_sim::tr;
 
 use crate::jobs::{JobRunner, TaskKind};

@@ -3,10 +3,10 @@
 use yew::prelude::{Callback, Component, Context, Event, Html, Properties, SubmitEvent, html};
 
 use faultline_kit::{Definition, Lab, Promise, Setup};
-use faultline_play_core::analysis::search::{
+use faultline_play::analysis::search::{
     DEFAULT_FAILURE_DURATION, Plan, RUNS_MAX, Search, Target, applicable_promises,
 };
-use faultline_play_core::script::values;
+use faultline_play::script::values;
 use faultline_sim::language::translate;
 use faultline_sim::{msg, tr};
 

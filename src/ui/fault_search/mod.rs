@@ -6,8 +6,8 @@ mod form;
 use yew::prelude::{Callback, Component, Context, Html, MouseEvent, Properties, html};
 
 use faultline_kit::Setup;
-use faultline_play_core::analysis::search::{DesignTrial, Progress, RUNS_MAX, Search, SearchRound};
-use faultline_play_core::jobs::run_serialized;
+use faultline_play::analysis::search::{DesignTrial, Progress, RUNS_MAX, Search, SearchRound};
+use faultline_play::jobs::run_serialized;
 use faultline_sim::language::join_sentences;
 use faultline_sim::{Time, tr, trn};
 

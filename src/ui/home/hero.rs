@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use faultline_controller::{Message, PacedHeadline};
 use faultline_kit::{Lab, Setup};
-use faultline_play_core::{Halt, Session};
+use faultline_play::{Halt, Session};
 use faultline_sim::{Condition, Input, Span, Time, tr};
 
 use crate::browser::{self, VisibilityObserver};

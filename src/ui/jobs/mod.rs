@@ -1,4 +1,4 @@
-//! Runs [jobs](faultline_play_core::jobs) in Web Workers, one per core.
+//! Runs [jobs](faultline_play::jobs) in Web Workers, one per core.
 //!
 //! Workers are not available in the single-file build or in a sandboxed frame, and a worker may fail to start. The same
 //! tasks then run on the page's thread, in short time slices that keep the page responsive.
@@ -8,7 +8,7 @@ mod pool;
 use gloo_timers::callback::Timeout;
 use yew::prelude::Callback;
 
-use faultline_play_core::jobs::{Job, RunningTask, Schedule, Task, decode, encode};
+use faultline_play::jobs::{Job, RunningTask, Schedule, Task, decode, encode};
 
 use crate::browser;
 use pool::{TaskId, WorkerPool};

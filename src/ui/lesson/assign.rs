@@ -12,7 +12,7 @@ use faultline_course::lesson::{
 use faultline_course::package::{Item, Lessons};
 use faultline_course::practice;
 use faultline_kit::catalogue;
-use faultline_play_core::share::embed::{Frame, SNIPPETS};
+use faultline_play::share::embed::{Frame, SNIPPETS};
 
 use crate::browser::{self, NoPublicUrl, is_checked, target_value};
 use crate::chunk::{AnyChunk, LOAD_ERROR_MESSAGE};

@@ -9,7 +9,7 @@ use faultline_course::lesson::{
     CardView, Listed, MissedGoal, Move, Outcome, QuestionView, SeedsView, TaskView,
 };
 use faultline_kit::{Lab, Param};
-use faultline_play_core::share::embed::options::Action;
+use faultline_play::share::embed::options::Action;
 use faultline_sim::language::markup::AuthorText;
 use faultline_sim::language::{join_sentences, translate};
 use faultline_sim::{StepIndex, msg, tr};
@@ -429,7 +429,7 @@ fn render_param_field(lab: &Lab, param: &'static Param, value: u64, link: &Link)
             if param.choices.is_empty() {
                 <span>
                     <input type="number" class="number" value={now} {onchange} />
-                    { format!(" {}", faultline_play_core::explain::labels::unit_label(param, value)) }
+                    { format!(" {}", faultline_play::explain::labels::unit_label(param, value)) }
                 </span>
             } else {
                 <select {onchange}>

@@ -8,7 +8,7 @@ use web_sys::KeyboardEvent;
 use yew::prelude::{Callback, Html, MouseEvent, classes, html};
 
 use faultline_course::lesson::{CardView, QuestionView};
-use faultline_play_core::share::link::pairs;
+use faultline_play::share::link::pairs;
 use faultline_sim::tr;
 
 use super::hints::lead_in;

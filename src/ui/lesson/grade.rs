@@ -13,7 +13,7 @@ use faultline_course::lesson::submission::{
     ClassList, ClassListError, FILE_MAX, FILE_TOO_LARGE, Grading, GradingTask, Row, csv,
     is_hidden_path,
 };
-use faultline_play_core::jobs::run_serialized;
+use faultline_play::jobs::run_serialized;
 
 use crate::chunk::{AnyChunk, LOAD_ERROR_MESSAGE, chunk};
 use crate::files::{download_text, dropped_items, list_files, read_bytes, selected_files};

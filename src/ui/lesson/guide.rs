@@ -11,7 +11,7 @@ use faultline_course::lesson::{
     CardView, LessonCheck, LessonPlayer, LessonSource, Listed, SolutionCheckJob, Spotlight,
 };
 use faultline_kit::Lab;
-use faultline_play_core::Session;
+use faultline_play::Session;
 
 use super::task_store::TaskStore;
 use crate::allowed::AllowedActions;

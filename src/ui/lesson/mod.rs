@@ -43,9 +43,9 @@ use faultline_course::lesson::{
 };
 use faultline_course::practice::is_request;
 use faultline_kit::Lab;
-use faultline_play_core::Session;
-use faultline_play_core::jobs::run_serialized;
-use faultline_play_core::script::values;
+use faultline_play::Session;
+use faultline_play::jobs::run_serialized;
+use faultline_play::script::values;
 use faultline_sim::{Input, StepIndex, tr};
 
 use super::browser;
@@ -151,7 +151,7 @@ pub struct Lesson {
     /// The recap for a class, which need not solve the last task.
     recap: Vec<String>,
     /// The first mistake in the conditions of a teacher's lesson.
-    invalid_condition: Option<faultline_play_core::ScriptError>,
+    invalid_condition: Option<faultline_play::ScriptError>,
     /// Whether the next card is the current one in another language.
     awaits_translation: bool,
     explanations: GoalExplanations,

@@ -7,7 +7,7 @@ use std::rc::{Rc, Weak};
 use gloo_timers::callback::Timeout;
 
 use faultline_course::lesson::submission::Replay;
-use faultline_play_core::share::embed::messages::{Progress, ProgressScore};
+use faultline_play::share::embed::messages::{Progress, ProgressScore};
 
 use crate::browser;
 use crate::route::{is_framed, query_param};

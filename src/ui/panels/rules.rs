@@ -4,9 +4,9 @@ use yew::prelude::{Callback, Html, MouseEvent, Properties, classes, component, h
 
 use faultline_controller::Shared;
 use faultline_kit::{Lab, RuleText, Rulebook};
-use faultline_play_core::WhySubject;
-use faultline_play_core::explain::words::{format_clock, format_span};
-use faultline_play_core::listing::SourceFile;
+use faultline_play::WhySubject;
+use faultline_play::explain::words::{format_clock, format_span};
+use faultline_play::listing::SourceFile;
 use faultline_sim::language::translate;
 use faultline_sim::{NodeId, StepIndex, Time, msg, tr};
 

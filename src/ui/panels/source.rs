@@ -9,7 +9,7 @@ use yew::prelude::{
 };
 
 use faultline_controller::Shared;
-use faultline_play_core::listing::{SourceFile, SourceLine};
+use faultline_play::listing::{SourceFile, SourceLine};
 use faultline_sim::tr;
 
 use crate::state::{Msg, PanelMsg};

@@ -2,7 +2,7 @@
 
 use yew::prelude::{Html, classes, html};
 
-use faultline_draw::{
+use faultline_diagrams::{
     BarFill, CHART_SAMPLE, CHART_WIDTH, Chart, ChartLabel, Limit, Polyline, VerticalLine, chart,
     describe_panel,
 };

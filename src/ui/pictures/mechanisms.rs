@@ -2,8 +2,8 @@
 
 use yew::prelude::{Html, classes, html};
 
-use faultline_draw::{Tank, count_call_results, describe_panel};
-use faultline_play_core::explain::words::format_clock;
+use faultline_diagrams::{Tank, count_call_results, describe_panel};
+use faultline_play::explain::words::format_clock;
 use faultline_sim::panel::{Block, BreakerState, Form, Passage, Pool};
 use faultline_sim::{Panel, Time};
 

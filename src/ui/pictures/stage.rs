@@ -1,4 +1,4 @@
-//! A lab-specific stage, with its elements laid out by [`faultline_draw::stage`].
+//! A lab-specific stage, with its elements laid out by [`faultline_diagrams::stage`].
 //!
 //! As on the ring, the SVG is hidden from screen readers. Labelled buttons overlay everything clickable.
 
@@ -12,10 +12,10 @@ use yew::prelude::{
 
 use faultline_controller::Shared;
 use faultline_course::lesson::Spotlight;
-use faultline_draw::{Point, Rect};
+use faultline_diagrams::{Point, Rect};
 use faultline_kit::Lab;
 use faultline_picture::{DrawnLink, Picture, Target, point_along};
-use faultline_play_core::explain::words::{SceneExt, describe_link, describe_node};
+use faultline_play::explain::words::{SceneExt, describe_link, describe_node};
 use faultline_sim::language::translate;
 use faultline_sim::stage::{ClickAction, Key};
 use faultline_sim::{Input, Scene, tr};

@@ -3,7 +3,7 @@
 use yew::prelude::{Context, Html, html};
 
 use faultline_controller::ComparisonState;
-use faultline_play_core::analysis::compare::Kind;
+use faultline_play::analysis::compare::Kind;
 use faultline_sim::language::translate;
 
 use crate::bar::{Bar, PlayerContent};

@@ -2,7 +2,7 @@
 
 use wasm_bindgen_futures::spawn_local;
 
-use faultline_play_core::share::embed::{Frame, SNIPPETS};
+use faultline_play::share::embed::{Frame, SNIPPETS};
 
 use crate::browser;
 use crate::chunk::{AnyChunk, LOAD_ERROR_MESSAGE};

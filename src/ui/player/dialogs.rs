@@ -4,11 +4,11 @@ use std::rc::Rc;
 
 use yew::prelude::{Context, Html, NodeRef, html};
 
-use faultline_draw::legend;
+use faultline_diagrams::legend;
 use faultline_kit::Scenario;
-use faultline_play_core::Chip;
-use faultline_play_core::script::read_with;
-use faultline_play_core::share::link::{Link, Look};
+use faultline_play::Chip;
+use faultline_play::script::read_with;
+use faultline_play::share::link::{Link, Look};
 use faultline_sim::language::translate;
 use faultline_sim::tr;
 

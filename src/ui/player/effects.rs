@@ -7,7 +7,7 @@ use gloo_timers::callback::Timeout;
 use faultline_controller::{
     self as controller, Effect, Environment, FocusTarget, Message, Preferences,
 };
-use faultline_play_core::explain::announce::Level;
+use faultline_play::explain::announce::Level;
 
 use crate::browser;
 use crate::host::navigate;

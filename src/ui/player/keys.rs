@@ -3,9 +3,9 @@
 use web_sys::KeyboardEvent;
 
 use faultline_controller::Message;
-use faultline_play_core::ChipEdit;
-use faultline_play_core::WhySubject;
-use faultline_play_core::analysis::compare::Move;
+use faultline_play::ChipEdit;
+use faultline_play::WhySubject;
+use faultline_play::analysis::compare::Move;
 use faultline_sim::{Input, Scene};
 
 use crate::diagram::is_vertical;

@@ -2,7 +2,7 @@
 
 use yew::prelude::{Callback, Context, Html, Properties, component, html, use_effect_with};
 
-use faultline_play_core::Session;
+use faultline_play::Session;
 
 use crate::chunk::{AnyChunk, chunk, lazy_view, loading_view};
 use crate::state::{BrowserEvent, Dialog, Msg};

@@ -53,8 +53,8 @@ use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
 use faultline_controller::{Controller, Message};
-use faultline_play_core::Session;
-use faultline_play_core::explain::announce::Level;
+use faultline_play::Session;
+use faultline_play::explain::announce::Level;
 use faultline_sim::StepIndex;
 
 use super::host::HostRef;

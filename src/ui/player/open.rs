@@ -8,8 +8,8 @@ use faultline_controller::{
     Controller, Effect, Environment, Host, LabRequest, Message, StoryRequest,
 };
 use faultline_kit::Lab;
-use faultline_play_core::analysis::compare::{self, Comparison};
-use faultline_play_core::share::link::other_version;
+use faultline_play::analysis::compare::{self, Comparison};
+use faultline_play::share::link::other_version;
 use faultline_sim::tr;
 
 use crate::browser;

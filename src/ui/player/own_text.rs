@@ -2,7 +2,7 @@
 
 use faultline_controller::{Edit, Message, NewRun, StartPosition};
 use faultline_kit::Setup;
-use faultline_play_core::Script;
+use faultline_play::Script;
 use faultline_sim::{Time, tr};
 
 use super::Player;

@@ -7,9 +7,9 @@ use yew::prelude::{Context, Html, MouseEvent, NodeRef, Properties, classes, comp
 use faultline_course::lesson::Button;
 use faultline_kit::{Lab, Param};
 use faultline_picture::text_metrics;
-use faultline_play_core::explain::announce::Level;
-use faultline_play_core::explain::headline::leader;
-use faultline_play_core::explain::words::format_clock;
+use faultline_play::explain::announce::Level;
+use faultline_play::explain::headline::leader;
+use faultline_play::explain::words::format_clock;
 use faultline_sim::language::translate;
 use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Input, Scene, tr};

@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 
 use faultline_controller::Shared;
-use faultline_draw::sequence::{Sequence, SequenceOptions};
-use faultline_play_core::explain::faults::Fault;
-use faultline_play_core::explain::labels;
-use faultline_play_core::explain::press::Presses;
-use faultline_play_core::explain::words::summary_with_count;
-use faultline_play_core::{Chip, Finder, LogFilter, RunId, RunTab, Samples, Session, WhyLink};
+use faultline_diagrams::sequence::{Sequence, SequenceOptions};
+use faultline_play::explain::faults::Fault;
+use faultline_play::explain::labels;
+use faultline_play::explain::press::Presses;
+use faultline_play::explain::words::summary_with_count;
+use faultline_play::{Chip, Finder, LogFilter, RunId, RunTab, Samples, Session, WhyLink};
 use faultline_sim::linearizability::ClientHistory;
 use faultline_sim::{Metric, Panel, Scene, Step, StepIndex};
 

@@ -5,9 +5,9 @@ use web_sys::Element;
 
 use faultline_controller::Shared;
 use faultline_kit::VariantKind;
-use faultline_play_core::explain::words::format_clock;
-use faultline_play_core::listing::{self, SourceFile};
-use faultline_play_core::{LogFilter, Session, WhySubject};
+use faultline_play::explain::words::format_clock;
+use faultline_play::listing::{self, SourceFile};
+use faultline_play::{LogFilter, Session, WhySubject};
 use faultline_sim::{StepIndex, tr};
 
 use crate::browser;

@@ -3,7 +3,7 @@
 use gloo_timers::callback::Timeout;
 
 use faultline_controller::Message;
-use faultline_draw::sequence::SequenceOptions;
+use faultline_diagrams::sequence::SequenceOptions;
 use faultline_sim::{Time, tr};
 
 use crate::chunk::AnyChunk;

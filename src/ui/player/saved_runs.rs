@@ -5,8 +5,8 @@ use wasm_bindgen::JsValue;
 
 use faultline_controller::SavedRun;
 use faultline_kit::Lab;
-use faultline_play_core::share::link::{Link, pairs};
-use faultline_play_core::{Origin, RunId};
+use faultline_play::share::link::{Link, pairs};
+use faultline_play::{Origin, RunId};
 use faultline_sim::Time;
 
 use crate::browser;

@@ -3,7 +3,7 @@
 use yew::prelude::{Html, classes, html};
 
 use faultline_kit::VariantKind;
-use faultline_play_core::analysis::compare::Move;
+use faultline_play::analysis::compare::Move;
 use faultline_sim::{msg, tr};
 
 use crate::diagram::SequenceView;

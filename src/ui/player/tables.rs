@@ -3,9 +3,9 @@
 use yew::prelude::{Html, MouseEvent, classes, html};
 
 use faultline_controller::ComparisonState;
-use faultline_play_core::Chip;
-use faultline_play_core::analysis::compare::{AspectRow, Figure, Kind, Measured, MeasuredRun};
-use faultline_play_core::explain::words::format_clock;
+use faultline_play::Chip;
+use faultline_play::analysis::compare::{AspectRow, Figure, Kind, Measured, MeasuredRun};
+use faultline_play::explain::words::format_clock;
 use faultline_sim::language::translate;
 use faultline_sim::{tr, trn};
 

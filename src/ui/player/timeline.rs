@@ -3,8 +3,8 @@
 use yew::prelude::{Html, classes, html};
 
 use faultline_controller::SOLVED_HEADLINE;
-use faultline_draw::timeline::TimeScale;
-use faultline_play_core::Rhythm;
+use faultline_diagrams::timeline::TimeScale;
+use faultline_play::Rhythm;
 use faultline_sim::{Time, tr};
 
 use crate::state::Layout;

@@ -6,8 +6,8 @@ use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 
 use faultline_controller::Controller;
-use faultline_play_core::RunId;
-use faultline_play_core::share::link::{Link, Look, Playhead};
+use faultline_play::RunId;
+use faultline_play::share::link::{Link, Look, Playhead};
 
 use crate::browser;
 use crate::chunk::AnyChunk;

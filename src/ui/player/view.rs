@@ -7,11 +7,11 @@ use web_sys::Element;
 use yew::prelude::{Callback, NodeRef};
 
 use faultline_controller::{Controller, Shared};
-use faultline_draw::{Diagram, DiagramReader, Flow, Ring, streams};
+use faultline_diagrams::{Diagram, DiagramReader, Flow, Ring, streams};
 use faultline_kit::Lab;
 use faultline_picture::{Picture, fit_to_area};
-use faultline_play_core::Session;
-use faultline_play_core::explain::headline::leader;
+use faultline_play::Session;
+use faultline_play::explain::headline::leader;
 use faultline_sim::stage::ClickAction;
 use faultline_sim::{Cause, Input, NodeId, Scene, Span, Step, StepIndex, Time};
 

@@ -7,7 +7,7 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::{Element, Response};
 use yew::prelude::Callback;
 
-use faultline_play_core::program::{Mark, marks_as_json};
+use faultline_play::program::{Mark, marks_as_json};
 
 use crate::browser;
 

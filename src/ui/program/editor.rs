@@ -14,7 +14,7 @@ use yew::prelude::{
 
 use faultline_course::lesson::learner_program;
 use faultline_kit::Setup;
-use faultline_play_core::program::{Mark, MarkKind, marks, marks_at_start};
+use faultline_play::program::{Mark, MarkKind, marks, marks_at_start};
 use faultline_sim::program::ProgramState;
 use faultline_sim::tr;
 

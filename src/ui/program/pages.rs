@@ -2,7 +2,7 @@
 
 use yew::prelude::{Html, html};
 
-use faultline_play_core::program::{self, DiffLine};
+use faultline_play::program::{self, DiffLine};
 use faultline_sim::language::translate;
 use faultline_sim::{msg, tr};
 

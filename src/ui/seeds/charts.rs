@@ -1,10 +1,10 @@
 //! Plots a batch's results.
 
 use faultline_kit::words::capitalized;
-use faultline_play_core::analysis::batch::{
+use faultline_play::analysis::batch::{
     Axes, Batch, Chart, Curve, Curves, Measure, Moment, SIDE, Shape, Tick,
 };
-use faultline_play_core::explain::labels;
+use faultline_play::explain::labels;
 use faultline_sim::language::translate;
 use faultline_sim::{Metric, tr};
 use yew::prelude::{Html, html};

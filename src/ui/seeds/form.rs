@@ -1,9 +1,9 @@
 //! The fields of the dialog's form, and the batch that they describe.
 
 use faultline_kit::{Lab, Setup, Study};
-use faultline_play_core::Limits;
-use faultline_play_core::analysis::batch::{Batch, Measure, Sweep, figures};
-use faultline_play_core::script::{self, values};
+use faultline_play::Limits;
+use faultline_play::analysis::batch::{Batch, Measure, Sweep, figures};
+use faultline_play::script::{self, values};
 use faultline_sim::tr;
 use yew::prelude::Event;
 

@@ -1,6 +1,6 @@
 //! Tabulates a batch's results.
 
-use faultline_play_core::analysis::batch::{
+use faultline_play::analysis::batch::{
     Axes, Batch, Curve, Curves, Distribution, Measure, setup_difference,
 };
 use faultline_sim::language::translate;
@@ -164,10 +164,7 @@ fn render_run_row(batch: &Batch, index: usize, measure: usize) -> Html {
         value.map_or(tr!("never").to_string(), |value| batch.measures()[measure].words(value));
 
     let wrong = played.violations.first().map(|broken| {
-        tr!(
-            "broke {invariant}",
-            invariant = faultline_play_core::explain::labels::keyword_label(broken)
-        )
+        tr!("broke {invariant}", invariant = faultline_play::explain::labels::keyword_label(broken))
     });
 
     let wrong = wrong.or(played.problems.first().cloned()).unwrap_or_default();

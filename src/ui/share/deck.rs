@@ -7,11 +7,11 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::{Callback, Component, Context, Html, Properties, html};
 
-use faultline_draw::slides::deck::{self, Page};
-use faultline_draw::slides::{WIDTH, pptx};
+use faultline_diagrams::slides::deck::{self, Page};
+use faultline_diagrams::slides::{WIDTH, pptx};
 use faultline_kit::Lab;
 use faultline_kit::words::capitalized;
-use faultline_play_core::Script;
+use faultline_play::Script;
 use faultline_sim::language::markup::escape_html;
 use faultline_sim::{tr, trn};
 

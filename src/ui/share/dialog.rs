@@ -2,9 +2,9 @@
 
 mod embed_tab;
 
-use faultline_play_core::share::embed::options::{Action, Part, Theme};
-use faultline_play_core::share::embed::{Embed, Ui};
-use faultline_play_core::share::link::{Link, Look};
+use faultline_play::share::embed::options::{Action, Part, Theme};
+use faultline_play::share::embed::{Embed, Ui};
+use faultline_play::share::link::{Link, Look};
 use faultline_sim::language::translate;
 use faultline_sim::{msg, tr};
 use yew::prelude::{Component, Context, Event, Html, MouseEvent, Properties, html};

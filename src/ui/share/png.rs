@@ -2,7 +2,7 @@
 //!
 //! The Content Security Policy forbids loading generated images, because `blob:` and `data:` URLs do not match
 //! `'self'`. The SVG is therefore drawn on a canvas shape by shape. Only the subset that `draw::svg` and `draw::slides`
-//! produce is supported. The tests in `tests/native/draw/slides.rs` list its elements and attributes.
+//! produce is supported. The tests in `tests/native/diagrams/slides.rs` list its elements and attributes.
 
 use js_sys::{Array, Number, Promise, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};

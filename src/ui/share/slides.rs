@@ -8,8 +8,8 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::Blob;
 use yew::prelude::{Callback, Component, Context, Event, Html, MouseEvent, Properties, html};
 
-use faultline_draw::slides::{Moments, PICTURES_MAX, Picture, Slide, captions, pictures};
-use faultline_play_core::share::export::zip;
+use faultline_diagrams::slides::{Moments, PICTURES_MAX, Picture, Slide, captions, pictures};
+use faultline_play::share::export::zip;
 use faultline_sim::language::translate;
 use faultline_sim::{msg, tr, trn};
 

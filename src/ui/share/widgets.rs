@@ -1,7 +1,7 @@
 //! Shows a link or a snippet: as text to copy, with its length, or as a QR code.
 
-use faultline_draw::qr;
-use faultline_play_core::share::link::HASH_MAX;
+use faultline_diagrams::qr;
+use faultline_play::share::link::HASH_MAX;
 use faultline_sim::{tr, trn};
 use yew::prelude::{Html, MouseEvent, html};
 

@@ -9,9 +9,9 @@ use yew::prelude::{
 };
 
 use faultline_controller::Shared;
-use faultline_draw::{Point, Ring, RingLink, Traffic};
+use faultline_diagrams::{Point, Ring, RingLink, Traffic};
 use faultline_kit::Lab;
-use faultline_play_core::explain::words::{describe_link, flight_name};
+use faultline_play::explain::words::{describe_link, flight_name};
 use faultline_sim::language::{join_sentences, translate};
 use faultline_sim::view::Flight;
 use faultline_sim::{Condition, Input, MsgId, NodeId, Scene, tr};

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use yew::prelude::{Html, Properties, classes, component, html};
 
 use faultline_controller::Shared;
-use faultline_draw::{
+use faultline_diagrams::{
     Amount, Flow, LABEL_FONT_SIZE, Label, Pill, Point, Ring, SingleMessage, Traffic, arrival_label,
     label_at, label_rect, loss_label_and_fraction, loss_position, message_path, stage_label,
 };

@@ -2,7 +2,7 @@
 
 use yew::prelude::{Html, Properties, component, html};
 
-use faultline_draw::Sign;
+use faultline_diagrams::Sign;
 use faultline_sim::{Look, tr};
 
 use crate::widgets::Icon;

@@ -4,8 +4,8 @@ use crate::number::{px, svg_polyline_path};
 use yew::prelude::{Callback, Html, Properties, classes, component, html};
 
 use faultline_controller::Shared;
-use faultline_draw::{LinkNote, Point, Ring, line as rim_to_rim, link_notes, zigzag};
-use faultline_play_core::explain::words::SceneExt;
+use faultline_diagrams::{LinkNote, Point, Ring, line as rim_to_rim, link_notes, zigzag};
+use faultline_play::explain::words::SceneExt;
 use faultline_sim::view::{SceneLink, SceneNode};
 use faultline_sim::{Condition, NodeId, Scene};
 

@@ -2,8 +2,8 @@
 
 use yew::prelude::{Html, Properties, component, html};
 
-use faultline_draw::Rect;
-use faultline_draw::logs::{Logs, Shape, describe_row, entries_area, shapes_by_row};
+use faultline_diagrams::Rect;
+use faultline_diagrams::logs::{Logs, Shape, describe_row, entries_area, shapes_by_row};
 use faultline_picture::{Anchor, Paint};
 use faultline_sim::{NodeId, Scene, tr};
 

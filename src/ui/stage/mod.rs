@@ -19,11 +19,11 @@ use crate::browser;
 
 use faultline_controller::Shared;
 use faultline_course::lesson::Spotlight;
-use faultline_draw::disc::Disc;
-use faultline_draw::logs::{Logs, PART_NAME};
-use faultline_draw::{Detail, Flow, NodeCard, Ring, Traffic, traffic};
+use faultline_diagrams::disc::Disc;
+use faultline_diagrams::logs::{Logs, PART_NAME};
+use faultline_diagrams::{Detail, Flow, NodeCard, Ring, Traffic, traffic};
 use faultline_kit::Lab;
-use faultline_play_core::explain::words::{describe_node, partition_groups};
+use faultline_play::explain::words::{describe_node, partition_groups};
 use faultline_sim::view::SceneNode;
 use faultline_sim::{Condition, NodeId, Scene, Step, tr};
 

@@ -2,8 +2,8 @@
 
 use yew::prelude::{Html, Properties, classes, component, html};
 
-use faultline_draw::disc::{Content, Disc};
-use faultline_draw::{CaptionLine, Label, Point, shows_suspicion};
+use faultline_diagrams::disc::{Content, Disc};
+use faultline_diagrams::{CaptionLine, Label, Point, shows_suspicion};
 use faultline_picture::Anchor;
 use faultline_sim::view::SceneNode;
 use faultline_sim::{Condition, Look, NodeId, Scene, Span, Standing};

@@ -6,9 +6,9 @@ use std::cell::{Cell, RefCell};
 use wasm_bindgen::JsCast;
 use web_sys::{CssStyleDeclaration, Element, HtmlElement};
 
-use faultline_draw::timeline::TimeScale;
-use faultline_draw::{FlightPath, Ring};
-use faultline_play_core::explain::words::format_clock;
+use faultline_diagrams::timeline::TimeScale;
+use faultline_diagrams::{FlightPath, Ring};
+use faultline_play::explain::words::format_clock;
 use faultline_sim::{MsgId, Scene, Time};
 
 use crate::browser;

@@ -1,6 +1,6 @@
 //! A row of the event log and of the event table.
 
-use faultline_play_core::Session;
+use faultline_play::Session;
 use faultline_sim::{NodeId, StepIndex, Time};
 
 /// One event with its description.

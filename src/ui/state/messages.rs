@@ -3,10 +3,10 @@
 use yew::prelude::Callback;
 
 use faultline_controller::Message;
-use faultline_draw::slides::{Moments, Slide};
+use faultline_diagrams::slides::{Moments, Slide};
 use faultline_kit::Setup;
-use faultline_play_core::share::link::Link;
-use faultline_play_core::{LogFilter, WhySubject};
+use faultline_play::share::link::Link;
+use faultline_play::{LogFilter, WhySubject};
 use faultline_sim::{MsgId, StepIndex, Time};
 
 use crate::keys::Command;

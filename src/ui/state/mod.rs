@@ -43,7 +43,7 @@ pub enum Dialog {
     Setup,
     Table,
     SendCommand(NodeId),
-    Causes(faultline_play_core::analysis::causes::Question),
+    Causes(faultline_play::analysis::causes::Question),
     /// The legend for the stage and the fault chain.
     Legend,
     /// Further actions on the selected node, link or message.

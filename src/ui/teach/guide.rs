@@ -5,7 +5,7 @@ use std::sync::OnceLock;
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd, html::push_html};
 use yew::prelude::{AttrValue, Html, html};
 
-use faultline_play_core::script::ACTS;
+use faultline_play::script::ACTS;
 
 use super::render_navigation;
 

@@ -4,7 +4,7 @@
 use yew::prelude::{AttrValue, Component, Context, Html, MouseEvent, Properties, html};
 
 use faultline_course::lesson::{Listed, check, paper, read, text_of};
-use faultline_draw::worksheet::{Edition, worksheet};
+use faultline_diagrams::worksheet::{Edition, worksheet};
 
 use crate::chunk::{AnyChunk, LOAD_ERROR_MESSAGE};
 use crate::route::learn_hash;

@@ -5,12 +5,12 @@ use yew::prelude::{
 };
 
 use faultline_kit::Lab;
-use faultline_play_core::analysis::causes::Question;
-use faultline_play_core::explain::chain::{IncidentStep, Occurrence, incident_chain};
-use faultline_play_core::explain::faults::Fault;
-use faultline_play_core::explain::labels::note_with_names;
-use faultline_play_core::explain::strip::stage_meaning;
-use faultline_play_core::explain::words::format_clock;
+use faultline_play::analysis::causes::Question;
+use faultline_play::explain::chain::{IncidentStep, Occurrence, incident_chain};
+use faultline_play::explain::faults::Fault;
+use faultline_play::explain::labels::note_with_names;
+use faultline_play::explain::strip::stage_meaning;
+use faultline_play::explain::words::format_clock;
 use faultline_sim::faults::FaultStage;
 use faultline_sim::{Scene, UserCount, tr};
 

@@ -4,15 +4,15 @@
 use yew::prelude::{Callback, FocusEvent, Html, MouseEvent, PointerEvent, classes, html};
 
 use faultline_controller::{Shared, join_phrases};
-use faultline_draw::timeline::{ActionEffect, TimeScale, group_overlapping};
+use faultline_diagrams::timeline::{ActionEffect, TimeScale, group_overlapping};
 use faultline_kit::Lab;
 use faultline_picture::text_metrics;
-use faultline_play_core::Chip;
-use faultline_play_core::explain::faults::Fault;
-use faultline_play_core::explain::labels;
-use faultline_play_core::explain::press::{Press, Presses};
-use faultline_play_core::explain::words::format_clock;
-use faultline_play_core::script::any_input;
+use faultline_play::Chip;
+use faultline_play::explain::faults::Fault;
+use faultline_play::explain::labels;
+use faultline_play::explain::press::{Press, Presses};
+use faultline_play::explain::words::format_clock;
+use faultline_play::script::any_input;
 use faultline_sim::{Scene, Time, tr};
 
 use crate::browser;

@@ -2,8 +2,8 @@
 
 use yew::prelude::{Html, InputEvent, Properties, classes, component, html, use_force_update};
 
-use faultline_draw::moves::MoveScale;
-use faultline_draw::timeline::TimeScale;
+use faultline_diagrams::moves::MoveScale;
+use faultline_diagrams::timeline::TimeScale;
 use faultline_sim::{Span, Time, tr};
 
 use crate::browser;

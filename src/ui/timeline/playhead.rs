@@ -3,8 +3,8 @@
 
 use yew::prelude::{Callback, Html, MouseEvent, SubmitEvent, html};
 
-use faultline_play_core::explain::words::format_clock;
-use faultline_play_core::script::values;
+use faultline_play::explain::words::format_clock;
+use faultline_play::script::values;
 use faultline_sim::tr;
 
 use crate::browser;

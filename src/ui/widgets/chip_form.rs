@@ -2,11 +2,11 @@
 
 use yew::prelude::{Callback, Html, MouseEvent, Properties, SubmitEvent, component, html};
 
-use faultline_draw::{ActionField, FieldKind, GROUPS, action_fields, action_text};
+use faultline_diagrams::{ActionField, FieldKind, GROUPS, action_fields, action_text};
 use faultline_kit::Lab;
-use faultline_play_core::explain::labels::with_quotation_marks;
-use faultline_play_core::script::{ACTS, Line, Trigger, Verb, read_line, values};
-use faultline_play_core::{Chip, ChipEdit};
+use faultline_play::explain::labels::with_quotation_marks;
+use faultline_play::script::{ACTS, Line, Trigger, Verb, read_line, values};
+use faultline_play::{Chip, ChipEdit};
 use faultline_sim::{Time, tr};
 
 use crate::browser;

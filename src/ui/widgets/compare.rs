@@ -3,10 +3,10 @@
 use yew::prelude::{Callback, Html, MouseEvent, Properties, SubmitEvent, component, html};
 
 use faultline_kit::{Lab, Setup, Variant, VariantKind};
-use faultline_play_core::analysis::compare::pairs::available_pairs;
-use faultline_play_core::analysis::compare::suggestions::{Suggestion, suggestions};
-use faultline_play_core::explain::labels::keyword_label;
-use faultline_play_core::script::change_setup;
+use faultline_play::analysis::compare::pairs::available_pairs;
+use faultline_play::analysis::compare::suggestions::{Suggestion, suggestions};
+use faultline_play::explain::labels::keyword_label;
+use faultline_play::script::change_setup;
 use faultline_sim::language::translate;
 use faultline_sim::{tr, trn};
 

@@ -3,7 +3,7 @@
 use yew::prelude::{Html, html};
 
 use faultline_kit::words::comma_list;
-use faultline_play_core::explain::headline::{CheckedHeadline, CountText, Emphasis};
+use faultline_play::explain::headline::{CheckedHeadline, CountText, Emphasis};
 use faultline_sim::{Service, UserCount, UserState, tr};
 
 /// Returns the class that colours a headline's emphasis.

@@ -3,10 +3,10 @@
 use yew::prelude::{Callback, Event, Html, MouseEvent, Properties, SubmitEvent, component, html};
 
 use faultline_kit::Lab;
-use faultline_play_core::explain::announce::Level;
-use faultline_play_core::explain::strip::{STAGES, stage_meaning};
-use faultline_play_core::script::Verb;
-use faultline_play_core::share::embed::options::Motion;
+use faultline_play::explain::announce::Level;
+use faultline_play::explain::strip::{STAGES, stage_meaning};
+use faultline_play::script::Verb;
+use faultline_play::share::embed::options::Motion;
 use faultline_sim::language::translate;
 use faultline_sim::{NodeId, tr};
 

@@ -2,7 +2,7 @@
 
 use yew::prelude::{Html, classes, html};
 
-use faultline_play_core::explain::faults::Fault;
+use faultline_play::explain::faults::Fault;
 
 /// Renders a fault's number, which identifies it on the timeline and in "What caused this?".
 pub fn render_fault_number(fault: &Fault) -> Html {

@@ -3,7 +3,7 @@
 use yew::prelude::{Callback, Event, Html, MouseEvent, Properties, SubmitEvent, component, html};
 
 use faultline_kit::{Lab, Param, Setup, Variant, VariantKind};
-use faultline_play_core::script::values;
+use faultline_play::script::values;
 use faultline_sim::language::translate;
 use faultline_sim::{Input, msg, tr, trn};
 

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use faultline_course::lesson::{self, LessonPlayer};
 use faultline_language::markup::AuthorText;
-use faultline_play_core::Session;
+use faultline_play::Session;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use regex::Regex;

@@ -2,8 +2,8 @@
 
 use faultline_controller::{ComparisonMsg, Edit, PlaybackMsg};
 use faultline_kit::Witness;
-use faultline_play_core::RunId;
-use faultline_play_core::analysis::compare::Move;
+use faultline_play::RunId;
+use faultline_play::analysis::compare::Move;
 use faultline_sim::Time;
 
 use super::player::{Player, STILL};

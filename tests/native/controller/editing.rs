@@ -1,8 +1,8 @@
 //! Actions, undo, and the runs that they save.
 
 use faultline_controller::{Edit, Selection, SelectionMsg};
-use faultline_play_core::RunId;
-use faultline_play_core::analysis::compare::Move;
+use faultline_play::RunId;
+use faultline_play::analysis::compare::Move;
 use faultline_sim::Input;
 use faultline_sim::view::DeliveryOutcome;
 

@@ -1,8 +1,8 @@
 //! The options in a frame's URL that direct playback or restrict the learner.
 
 use faultline_controller::{Direction, MarkerMsg, NoticeMsg, PlaybackMsg};
-use faultline_play_core::ChipEdit;
-use faultline_play_core::share::link::Link;
+use faultline_play::ChipEdit;
+use faultline_play::share::link::Link;
 use faultline_sim::{Span, Time};
 
 use super::player::{MOVING, Player, STILL};

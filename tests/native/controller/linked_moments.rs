@@ -3,11 +3,11 @@
 use faultline::labs::{ALL, find};
 use faultline_controller::{ComparisonMsg, Direction, Edit, PlaybackMsg, StoryMsg};
 use faultline_course::block::{self, Block};
-use faultline_draw::slides::deck;
-use faultline_play_core::RunId;
-use faultline_play_core::analysis::compare::{Figure, Move};
-use faultline_play_core::share::embed::Embed;
-use faultline_play_core::share::embed::generators::block_text;
+use faultline_diagrams::slides::deck;
+use faultline_play::RunId;
+use faultline_play::analysis::compare::{Figure, Move};
+use faultline_play::share::embed::Embed;
+use faultline_play::share::embed::generators::block_text;
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{Input, Scene, Span, Time};
 use faultline_testkit::effort;
@@ -273,7 +273,7 @@ fn each_slide_links_to_its_time_and_sentence() {
 
     for page in pages {
         let player = Player::open(&page.url.unwrap(), STILL);
-        let time = faultline_play_core::explain::words::format_clock(player.clock());
+        let time = faultline_play::explain::words::format_clock(player.clock());
         let text = &player.controller.display(0).headline.get().sentence.text;
         assert_eq!((time, text), (page.time, &page.title));
     }

@@ -1,9 +1,9 @@
 //! The run, the position and the notices with which a link opens.
 
 use faultline_controller::{PlaybackMsg, SPEEDS};
-use faultline_play_core::REPLAY_MAX;
-use faultline_play_core::analysis::compare::Move;
-use faultline_play_core::share::link::{Link, encode};
+use faultline_play::REPLAY_MAX;
+use faultline_play::analysis::compare::Move;
+use faultline_play::share::link::{Link, encode};
 
 use super::player::{FRAME_MS, Player, STILL};
 

@@ -1,7 +1,7 @@
 //! Edits of past actions, through their markers.
 
 use faultline_controller::MarkerMsg;
-use faultline_play_core::ChipEdit;
+use faultline_play::ChipEdit;
 use faultline_sim::{Span, Time};
 
 use super::player::{Player, RAFT_AFTER_ELECTION, STILL};

@@ -1,8 +1,8 @@
 //! Playing, stepping, and the announcements during playback.
 
 use faultline_controller::{Direction, Environment, PlaybackMsg};
-use faultline_play_core::analysis::compare::Move;
-use faultline_play_core::explain::announce::Level;
+use faultline_play::analysis::compare::Move;
+use faultline_play::explain::announce::Level;
 use faultline_sim::Time;
 
 use super::player::{FRAME_MS, MOVING, Player, STILL};

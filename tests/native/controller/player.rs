@@ -10,11 +10,11 @@ use faultline_controller::{
     LabRequest, LessonHost, Message, PlaybackMsg, Preferences, SavedRun, Toast,
 };
 use faultline_course::lesson::{self, LessonPlayer};
-use faultline_play_core::Session;
-use faultline_play_core::analysis::compare::{Move, Request};
-use faultline_play_core::explain::announce::Level;
-use faultline_play_core::share::embed::Embed;
-use faultline_play_core::share::link::{encode, pairs, unpack};
+use faultline_play::Session;
+use faultline_play::analysis::compare::{Move, Request};
+use faultline_play::explain::announce::Level;
+use faultline_play::share::embed::Embed;
+use faultline_play::share::link::{encode, pairs, unpack};
 use faultline_sim::{Condition, Time};
 
 /// Raft at 0.214 s: n4 has just been elected, and four replies are in flight.

@@ -9,8 +9,8 @@ use faultline_controller::{
     PartitionEdit, PartitionPreset, PlaybackMsg, Selection, SelectionMsg, StartPosition, StoryMsg,
 };
 use faultline_course::lesson;
-use faultline_play_core::analysis::compare::Move;
-use faultline_play_core::{ChipEdit, RunId, Session};
+use faultline_play::analysis::compare::Move;
+use faultline_play::{ChipEdit, RunId, Session};
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{Input, MsgId, NodeId, StepIndex, Time};
 use faultline_testkit::effort;
@@ -92,7 +92,7 @@ impl Monkey {
     }
 
     fn selection_message(&mut self) -> SelectionMsg {
-        use faultline_draw::Direction::{After, Before, Down, Up};
+        use faultline_diagrams::Direction::{After, Before, Down, Up};
 
         let message = MsgId(self.position());
         let choices = [
@@ -250,7 +250,7 @@ impl Monkey {
         self.player.step(Direction::Forward);
         let first = self.moment();
         // A step of the greatest length has found no moment.
-        let is_moment = self.player.clock() < start + faultline_play_core::CHANGE_MAX;
+        let is_moment = self.player.clock() < start + faultline_play::CHANGE_MAX;
 
         self.player.step(Direction::Forward);
         // A lesson returns to the moment at which its task was solved.

@@ -13,7 +13,7 @@ use faultline_course::lesson::submission::{
 use faultline_course::lesson::{
     Lesson, LessonPlayer, Prompt, SolutionStep, Task, check, read, text_of,
 };
-use faultline_play_core::script::{Trigger, read_line};
+use faultline_play::script::{Trigger, read_line};
 use faultline_sim::Span;
 
 use super::intake::grade_by;
@@ -85,7 +85,7 @@ impl OpenedLesson {
         let acts = steps.iter().map(|deed| {
             time = time + deed.after + Span::from_ms(delay_ms);
             let line = read_line(&format!("0s {}", deed.words), session.lab()).unwrap();
-            let line = faultline_play_core::script::Line { trigger: Trigger::At(time), ..line };
+            let line = faultline_play::script::Line { trigger: Trigger::At(time), ..line };
             TimedAction { line, joined: false }
         });
 

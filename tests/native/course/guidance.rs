@@ -6,10 +6,10 @@ use faultline_course::lesson::submission::{Key, LessonRef, Replay};
 use faultline_course::lesson::{
     GuessingStrategy, Lesson, LessonPlayer, Move, Prompt, check, giveaway_warnings, read, text_of,
 };
-use faultline_play_core::Session;
+use faultline_play::Session;
 use faultline_sim::{NodeId, Span};
 
-use crate::draw::picture_says;
+use crate::diagrams::picture_says;
 
 fn load_lesson(id: &str) -> Lesson {
     read(text_of(id).expect("it is listed"), ALL).expect("the text is valid")

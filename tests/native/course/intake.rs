@@ -175,7 +175,7 @@ fn many_duplicate_submissions_share_a_group_id_and_truncated_name_list() {
     grading.add("all.txt", &all);
 
     let mut reports = Vec::new();
-    faultline_play_core::jobs::run(&mut grading, 3, |grading| {
+    faultline_play::jobs::run(&mut grading, 3, |grading| {
         reports.push(grading.progress());
         std::ops::ControlFlow::Continue(())
     });

@@ -1,7 +1,7 @@
 //! Plays every lesson to its end, and checks the error messages for invalid lessons.
 
 use faultline::labs::{ALL, CHALLENGES, LESSONS};
-use faultline_play_core::Session;
+use faultline_play::Session;
 
 use faultline_course::lesson::submission::{Key, LessonRef};
 use faultline_course::lesson::*;
@@ -23,7 +23,7 @@ fn every_lesson_matches_its_catalogue_entry() {
     }
 }
 
-fn format_errors(errors: &[faultline_play_core::ScriptError]) -> String {
+fn format_errors(errors: &[faultline_play::ScriptError]) -> String {
     errors.iter().map(|error| format!("{error}\n")).collect()
 }
 

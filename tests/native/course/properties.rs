@@ -8,7 +8,7 @@ use faultline::labs::ALL;
 use faultline_course::course::{Place, Progress, tasks};
 use faultline_course::lesson::submission::{self, LessonRef};
 use faultline_course::lesson::{self, text_of};
-use faultline_play_core::share::embed::messages::{HostRequest, Request, RequestError};
+use faultline_play::share::embed::messages::{HostRequest, Request, RequestError};
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 use proptest::test_runner::RngSeed;

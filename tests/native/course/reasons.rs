@@ -5,7 +5,7 @@ use faultline_course::lesson::submission::LessonRef;
 use faultline_course::lesson::{
     GoalExplanations, LessonPlayer, Prompt, read, read_with_explanations, text_of,
 };
-use faultline_play_core::explain::headline::CheckedHeadline;
+use faultline_play::explain::headline::CheckedHeadline;
 use faultline_sim::{Span, Time};
 
 const CHALLENGE: &str = "challenge Idle\nlab raft seed=1 load=0\n1s try Stop it.\nallow crash\nlimit 3s\n\

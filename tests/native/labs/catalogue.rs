@@ -5,8 +5,8 @@ use std::fs;
 
 use faultline::labs::{ALL, LISTING, find};
 use faultline_kit::{Definition, Lab, Recipients, Setup, path, run_until};
-use faultline_play_core::diagnostics::selftest::{runs, setup};
-use faultline_play_core::script::lab_named;
+use faultline_play::diagnostics::selftest::{runs, setup};
+use faultline_play::script::lab_named;
 use faultline_sim::{Input, NodeId, Time};
 use faultline_testkit::{Suite, declarations};
 
@@ -119,7 +119,7 @@ fn every_lab_crate_is_in_the_catalogue_once() {
 fn metric_display_label_does_not_change_the_internal_name() {
     let lab = &faultline::labs::request::LAB;
     let metrics = faultline_kit::Setup::new(lab, 1).start().unwrap().scene().metrics;
-    let shown = faultline_play_core::explain::labels::metrics(lab, &metrics);
+    let shown = faultline_play::explain::labels::metrics(lab, &metrics);
     let names = metrics.iter().zip(&shown).map(|(metric, shown)| (metric.name, shown.name));
     assert_eq!(
         names.filter(|(name, label)| name != label).collect::<Vec<_>>(),
@@ -129,7 +129,7 @@ fn metric_display_label_does_not_change_the_internal_name() {
 
 #[test]
 fn another_policy_replays_the_same_actions_with_another_result() {
-    use faultline_play_core::Session;
+    use faultline_play::Session;
     use faultline_sim::Time;
 
     let script = "lab conflicts seed=1 policy=last-write shop_ms=0".parse().unwrap();

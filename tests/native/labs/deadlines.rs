@@ -1,6 +1,6 @@
 //! Shedding by deadline keeps the goodput of an overloaded service, at any latency and behind other services.
 
-use faultline_play_core::{Limits, run_script};
+use faultline_play::{Limits, run_script};
 
 /// Asserts that four threads, which each request holds for `held_ms`, reach 90 % of their capacity in ten seconds.
 fn assert_goodput(setup: &str, held_ms: u64) {

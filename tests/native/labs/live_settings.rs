@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use faultline::labs::ALL;
 use faultline_kit::{Run, Setup};
-use faultline_play_core::{Limits, Script, watch_script};
+use faultline_play::{Limits, Script, watch_script};
 use faultline_sim::{Cause, Input, Span, Step, Time};
 
 /// The two times at which a setting is changed.

@@ -3,7 +3,7 @@
 //! exposes the flaw) on the `as-printed` variant, which runs the course's code.
 
 use faultline::labs;
-use faultline_play_core::{Limits, Outcome, Script, watch_script};
+use faultline_play::{Limits, Outcome, Script, watch_script};
 use faultline_sim::trace::Cause;
 use faultline_sim::view::Value;
 use faultline_sim::{Input, Span, Step, Time};

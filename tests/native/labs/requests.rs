@@ -1,8 +1,8 @@
 //! Actions on a request that a server is processing or has queued.
 
 use faultline_kit::Run;
-use faultline_play_core::Script;
-use faultline_play_core::analysis::search::run_until;
+use faultline_play::Script;
+use faultline_play::analysis::search::run_until;
 use faultline_sim::faults::FaultRecord;
 use faultline_sim::stage::{Look, Request};
 use faultline_sim::{Input, Span, Time};

@@ -1,7 +1,7 @@
 //! How long the labs' scenarios take on screen.
 
 use faultline::labs::ALL;
-use faultline_play_core::{Limits, Script, Session, run_script};
+use faultline_play::{Limits, Script, Session, run_script};
 use faultline_sim::{Span, Time};
 
 #[test]

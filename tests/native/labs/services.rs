@@ -2,7 +2,7 @@
 
 use faultline::labs::find;
 use faultline_kit::Lab;
-use faultline_play_core::{Limits, Outcome, Script, Session, run_script};
+use faultline_play::{Limits, Outcome, Script, Session, run_script};
 use faultline_sim::faults::FaultStage;
 use faultline_sim::{Cause, Latency, Span, Step, Time};
 use faultline_testkit::played_script;
@@ -77,7 +77,7 @@ fn no_scenario_action_waits_for_a_condition() {
 }
 
 /// Continues the run for the longest trouble-free period that is needed to confirm a recovery, and returns the scene.
-fn scene_after_quiet_period(outcome: &faultline_play_core::Outcome) -> faultline_sim::Scene {
+fn scene_after_quiet_period(outcome: &faultline_play::Outcome) -> faultline_sim::Scene {
     let mut run = outcome.run.snapshot();
     let end = outcome.time + faultline_sim::faults::HOLD_MAX;
     while run.next_at().is_some_and(|next| next <= end) {

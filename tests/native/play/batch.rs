@@ -2,10 +2,8 @@
 
 use faultline::labs;
 use faultline_kit::Setup;
-use faultline_play_core::analysis::batch::{
-    Batch, Curves, Measure, Sweep, figures, setup_difference,
-};
-use faultline_play_core::{Limits, Script, Session, run_script, script};
+use faultline_play::analysis::batch::{Batch, Curves, Measure, Sweep, figures, setup_difference};
+use faultline_play::{Limits, Script, Session, run_script, script};
 use faultline_sim::faults::FaultStage;
 use faultline_sim::{Input, Span, Time};
 

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_play_core::{MarkKind, Script, Session};
+use faultline_play::{MarkKind, Script, Session};
 use faultline_sim::{Cause, Step};
 
 fn play(text: &str) -> Session {

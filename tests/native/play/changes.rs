@@ -2,7 +2,7 @@
 
 use faultline::labs::raft;
 use faultline_kit::Setup;
-use faultline_play_core::Session;
+use faultline_play::Session;
 use faultline_sim::Input;
 
 #[test]

@@ -2,11 +2,11 @@
 
 use faultline::labs;
 use faultline_kit::{Setup, VariantKind};
-use faultline_play_core::analysis::compare::pairs::{PAIRS, find_pair};
-use faultline_play_core::analysis::compare::{Comparison, Figure, Health, Kind, Request, Sweep};
-use faultline_play_core::script::read_action;
-use faultline_play_core::share::link::Playhead;
-use faultline_play_core::{Limits, Script, Session, run_script};
+use faultline_play::analysis::compare::pairs::{PAIRS, find_pair};
+use faultline_play::analysis::compare::{Comparison, Figure, Health, Kind, Request, Sweep};
+use faultline_play::script::read_action;
+use faultline_play::share::link::Playhead;
+use faultline_play::{Limits, Script, Session, run_script};
 use faultline_sim::view::Envelope;
 use faultline_sim::{Cause, Input, NodeId, Time};
 

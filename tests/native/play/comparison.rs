@@ -2,8 +2,8 @@
 
 use faultline::labs::raft;
 use faultline_kit::Setup;
-use faultline_play_core::Session;
-use faultline_play_core::analysis::compare::{Request, *};
+use faultline_play::Session;
+use faultline_play::analysis::compare::{Request, *};
 use faultline_sim::{Input, NodeId, Span, Time};
 
 fn raft_session() -> Session {

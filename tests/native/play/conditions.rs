@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use faultline::labs::ALL;
 use faultline_kit::{Lab, Run, Setup};
-use faultline_play_core::script::{Predicate, comparison, read_condition, started_run};
-use faultline_play_core::{Limits, ProblemKind, Script, watch_script};
+use faultline_play::script::{Predicate, comparison, read_condition, started_run};
+use faultline_play::{Limits, ProblemKind, Script, watch_script};
 use faultline_sim::{FieldType, Value};
 
 fn checked(text: &str, lab: &'static Lab, run: &dyn Run) -> Result<Predicate, String> {

@@ -2,9 +2,9 @@
 
 use faultline_course::lesson::{LessonPlayer, read};
 use faultline_kit::Setup;
-use faultline_play_core::analysis::compare::{Comparison, DesignBaseline, Request};
-use faultline_play_core::script::read_with;
-use faultline_play_core::{Script, Session};
+use faultline_play::analysis::compare::{Comparison, DesignBaseline, Request};
+use faultline_play::script::read_with;
+use faultline_play::{Script, Session};
 use faultline_sim::Time;
 use faultline_system::LAB;
 

@@ -1,6 +1,6 @@
 //! The manual and the `<fault-line>` element agree with the messages and options of a frame.
 
-use faultline_play_core::share::embed::messages::*;
+use faultline_play::share::embed::messages::*;
 use faultline_sim::Time;
 use serde_json::Value;
 

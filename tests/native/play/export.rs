@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use faultline::labs::ALL;
-use faultline_draw::svg::{self, DiagramOptions};
-use faultline_play_core::share::export::{Exporter, FORMATS, Format, metrics};
-use faultline_play_core::share::import::import;
-use faultline_play_core::{Limits, Script, Session, watch_script};
+use faultline_diagrams::svg::{self, DiagramOptions};
+use faultline_play::share::export::{Exporter, FORMATS, Format, metrics};
+use faultline_play::share::import::import;
+use faultline_play::{Limits, Script, Session, watch_script};
 use faultline_sim::{Span, Time};
 use regex::Regex;
 use serde_json::Value;

@@ -2,10 +2,10 @@
 
 use faultline::labs::find;
 use faultline_kit::Setup;
-use faultline_play_core::analysis::search::{
+use faultline_play::analysis::search::{
     Counterexample, Plan, RUNS, Search, Target, applicable_promises,
 };
-use faultline_play_core::{Limits, Outcome, Script, run_script};
+use faultline_play::{Limits, Outcome, Script, run_script};
 
 /// Returns a search plan for the setup in a script's first line.
 fn search_plan(setup: &str, target: &str) -> Plan {
@@ -63,7 +63,7 @@ fn liveness_counterexample_fails_only_the_flawed_variant() {
     assert_eq!(found.is_survived, Some(true));
     assert_eq!(
         found.end.since(found.time),
-        faultline_play_core::analysis::search::DEFAULT_FAILURE_DURATION
+        faultline_play::analysis::search::DEFAULT_FAILURE_DURATION
     );
     let flawed = replay_with_variant(&found, "no-write-back");
     assert!(!flawed.holds("all-right") && flawed.problems.is_empty(), "{:?}", flawed.problems);
@@ -167,8 +167,7 @@ fn every_lab_declares_valid_guarantees_to_search_against() {
                     && !promise.challenge.ends_with('.')
             );
             if let Some(faultline_kit::Assumption::WithoutSettings(settings)) = promise.assumption {
-                faultline_play_core::script::change_setup(&mut Setup::new(lab, 1), settings)
-                    .unwrap();
+                faultline_play::script::change_setup(&mut Setup::new(lab, 1), settings).unwrap();
             }
         }
     }

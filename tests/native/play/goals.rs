@@ -1,8 +1,8 @@
 //! The goals of an embedded exercise, as sentences.
 
 use faultline::labs;
-use faultline_play_core::script;
-use faultline_play_core::share::embed::goals;
+use faultline_play::script;
+use faultline_play::share::embed::goals;
 
 #[test]
 fn each_graded_expectation_has_a_readable_description() {

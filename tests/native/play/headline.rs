@@ -6,10 +6,10 @@ use std::collections::BTreeSet;
 use faultline::labs::ALL;
 use faultline_kit::Setup;
 use faultline_kit::headline::HeadlineFile;
-use faultline_play_core::explain::headline::{
+use faultline_play::explain::headline::{
     CheckedHeadline, GENERAL_HEADLINES, false_claims, leader, suggested_actions,
 };
-use faultline_play_core::{Limits, Script, watch_script};
+use faultline_play::{Limits, Script, watch_script};
 use faultline_sim::{Input, Span, Time, UserCount};
 
 /// The headlines and the served count at the end of a run.
@@ -108,7 +108,7 @@ fn the_headline_is_deterministic_and_suggests_only_valid_actions() {
     for lab in ALL {
         let mut run = Setup::new(lab, 7).start().expect("the defaults are valid");
         for second in 1..=4 {
-            faultline_play_core::analysis::search::run_until(
+            faultline_play::analysis::search::run_until(
                 run.as_mut(),
                 Time::ZERO + Span::from_secs(second),
             );
@@ -146,12 +146,12 @@ fn the_headline_is_deterministic_and_suggests_only_valid_actions() {
 fn headline_reports_the_newer_of_two_leaders() {
     let mut run =
         Setup::new(&faultline::labs::raft::LAB, 1).start().expect("the defaults are valid");
-    faultline_play_core::analysis::search::run_until(run.as_mut(), Time(2_000_000));
+    faultline_play::analysis::search::run_until(run.as_mut(), Time(2_000_000));
 
     let old = leader(&run.scene()).expect("a leader exists");
     let others = run.scene().nodes.iter().map(|node| node.id).filter(|id| *id != old).collect();
     run.apply(&Input::Partition(vec![vec![old], others])).expect("links can be cut");
-    faultline_play_core::analysis::search::run_until(run.as_mut(), Time(5_000_000));
+    faultline_play::analysis::search::run_until(run.as_mut(), Time(5_000_000));
 
     let scene = run.scene();
     let leading = scene.nodes.iter().filter(|node| node.view.role == "leader").count();

@@ -2,8 +2,8 @@
 
 use faultline::labs::{self, ALL};
 use faultline_course::lesson;
-use faultline_play_core::script::{self, Script};
-use faultline_play_core::share::link::{self, Link};
+use faultline_play::script::{self, Script};
+use faultline_play::share::link::{self, Link};
 
 const SCRIPT: &str = "lab raft seed=1 nodes=5\n1s crash n1\nwhen agreed: command c1 put x 1\n\
     +1s link n1 n2 latency=1s\nwhen sent AppendEntries n1 n2: drop it\n+1s expect n2 term > 1";

@@ -3,7 +3,7 @@
 
 use faultline::labs::ALL;
 use faultline_kit::Setup;
-use faultline_play_core::{Mark, Script, Session};
+use faultline_play::{Mark, Script, Session};
 use faultline_sim::{Step, Time};
 
 /// Length of a jump in steps. Most of these steps are recorded without text.
@@ -55,7 +55,7 @@ fn playback_formats_text_only_while_it_is_read() {
     };
     assert_eq!(formatted(&mut session, 0..100), 0);
 
-    let flows = |steps: Vec<_>| faultline_draw::streams(&steps, Time::ZERO, Time(1_000_000));
+    let flows = |steps: Vec<_>| faultline_diagrams::streams(&steps, Time::ZERO, Time(1_000_000));
     let from_outlines = flows(session.outlines(0..100));
     assert!(!from_outlines.is_empty() && from_outlines == flows(session.steps(0..100)));
     assert!(formatted(&mut session, 100..120) > 10);

@@ -2,12 +2,12 @@
 
 use faultline::labs::{ALL, find};
 use faultline_kit::{Lab, Setup};
-use faultline_play_core::analysis::search::{Attack, attack};
-use faultline_play_core::script::{Line, read_line, read_with};
-use faultline_play_core::share::link::{
+use faultline_play::analysis::search::{Attack, attack};
+use faultline_play::script::{Line, read_line, read_with};
+use faultline_play::share::link::{
     self, HASH_MAX, Link, Look, Reader, Reading, pairs, read_actions,
 };
-use faultline_play_core::{Halt, Limits, Script, Session, run_script};
+use faultline_play::{Halt, Limits, Script, Session, run_script};
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{Span, Time};
 

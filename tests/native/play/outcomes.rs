@@ -3,9 +3,9 @@
 use faultline::labs;
 use faultline_kit::Setup;
 use faultline_kit::headline::HeadlineFile;
-use faultline_play_core::explain::headline::false_claims;
-use faultline_play_core::explain::moments::{Source, walk};
-use faultline_play_core::{Script, Session};
+use faultline_play::explain::headline::false_claims;
+use faultline_play::explain::moments::{Source, walk};
+use faultline_play::{Script, Session};
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{NodeId, Time};
 use faultline_testkit::cases::describe_moment;

@@ -4,7 +4,7 @@ use faultline::labs::{ALL, CHALLENGES};
 use faultline_course::lesson::submission::{Key, LessonRef, Replay, Work};
 use faultline_course::lesson::{Lesson, LessonPlayer, Prompt, SolutionStep, Task, read, text_of};
 use faultline_kit::Setup;
-use faultline_play_core::Session;
+use faultline_play::Session;
 use faultline_sim::Span;
 use faultline_testkit::effort;
 

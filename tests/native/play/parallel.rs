@@ -9,10 +9,10 @@ use faultline_course::lesson::{
     LessonPlayer, LessonSource, Move, NameSeedCheck, SolutionCheckJob, TaskView, read, text_of,
 };
 use faultline_kit::Setup;
-use faultline_play_core::analysis::batch::{Batch, Measure, figures};
-use faultline_play_core::analysis::search::{DesignJob, Plan, Search, Target};
-use faultline_play_core::jobs::{self, Job};
-use faultline_play_core::{Limits, Script};
+use faultline_play::analysis::batch::{Batch, Measure, figures};
+use faultline_play::analysis::search::{DesignJob, Plan, Search, Target};
+use faultline_play::jobs::{self, Job};
+use faultline_play::{Limits, Script};
 use faultline_sim::Span;
 
 #[derive(Clone, Copy, Debug)]

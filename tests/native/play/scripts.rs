@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use faultline::labs::ALL;
 use faultline_kit::{Lab, Param, Run, Setup};
-use faultline_play_core::{Halt, Limits, Script, Session, run_script, script, watch_script};
+use faultline_play::{Halt, Limits, Script, Session, run_script, script, watch_script};
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{Input, Latency, LinkSettings, MsgId, NodeId, Ppm, Scene, Span, Time};
 use faultline_testkit::effort;
@@ -48,7 +48,7 @@ fn documented_example_script_passes_and_matches_the_module_docs() {
 
     let lines: Vec<String> =
         format!("lab {example}").lines().map(|l| format!("//! {l}\n")).collect();
-    let page = include_str!("../../../src/play-core/script/mod.rs");
+    let page = include_str!("../../../src/play/script/mod.rs");
     assert!(page.contains(&lines.concat()), "the module shows the same example");
 }
 

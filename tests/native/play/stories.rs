@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use faultline::labs::{self, ALL};
 use faultline_course::course::PATHS;
 use faultline_kit::{Lab, Setup};
-use faultline_play_core::Session;
-use faultline_play_core::explain::story::{Story, StoryProgress};
+use faultline_play::Session;
+use faultline_play::explain::story::{Story, StoryProgress};
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{Span, Time};
 

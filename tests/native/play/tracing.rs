@@ -2,11 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use faultline_play_core::analysis::tracing::{
+use faultline_play::analysis::tracing::{
     Recorder, SecondMetrics, TraceLog, Waterfall, write_otlp, write_otlp_lines,
 };
-use faultline_play_core::script::read_with;
-use faultline_play_core::{Limits, ProblemKind, Script, Session, watch_script};
+use faultline_play::script::read_with;
+use faultline_play::{Limits, ProblemKind, Script, Session, watch_script};
 use faultline_sim::tracing::SpanKind;
 use faultline_sim::{NodeId, Time};
 use faultline_system::LAB;

@@ -1,9 +1,9 @@
 //! Properties of walks under random actions: commits, violations and recurring failures are reported correctly.
 
 use faultline::labs;
-use faultline_play_core::Session;
-use faultline_play_core::explain::moments::{Moment, Moments, Source, walk};
-use faultline_play_core::explain::story::Story;
+use faultline_play::Session;
+use faultline_play::explain::moments::{Moment, Moments, Source, walk};
+use faultline_play::explain::story::Story;
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{Span, Time};
 use faultline_testkit::cases::describe_moment;

@@ -13,8 +13,8 @@ use std::fs;
 use std::process::Command;
 
 use faultline::labs::ALL;
-use faultline_play_core::Script;
-use faultline_play_core::script::LINES_MAX;
+use faultline_play::Script;
+use faultline_play::script::LINES_MAX;
 use faultline_sim::rng::{Purpose, Rng};
 use serde_json::Value;
 
@@ -181,7 +181,7 @@ fn a_description_finds_its_message_in_any_case() {
         let script =
             format!("lab paxos network=manual\n+10ms fire p1 ask\n+10ms {action}\n+0ms stop");
         let outcome =
-            faultline_play_core::run_script(&script.parse().unwrap(), Default::default()).unwrap();
+            faultline_play::run_script(&script.parse().unwrap(), Default::default()).unwrap();
         assert_eq!(outcome.problems, []);
         outcome.digest
     };

@@ -8,7 +8,7 @@ mod release_523e26e;
 mod saved_data;
 mod stored_work;
 
-use faultline_play_core::{Limits, Script, run_script};
+use faultline_play::{Limits, Script, run_script};
 
 fn run_digest(script: &Script) -> String {
     run_script(script, Limits::default()).expect("it starts").digest

@@ -6,10 +6,10 @@
 use std::fs;
 
 use faultline::labs::{ALL, find};
-use faultline_play_core::Script;
-use faultline_play_core::analysis::compare::Request;
-use faultline_play_core::share::embed::messages::HostRequest;
-use faultline_play_core::share::link::{Link, pairs, place, unpack};
+use faultline_play::Script;
+use faultline_play::analysis::compare::Request;
+use faultline_play::share::embed::messages::HostRequest;
+use faultline_play::share::link::{Link, pairs, place, unpack};
 
 use super::{expected_digest, run_digest};
 

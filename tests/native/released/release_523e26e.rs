@@ -9,9 +9,9 @@ use faultline::labs::{ALL, find};
 use faultline_course::course::Progress;
 use faultline_course::lesson::submission::LessonRef;
 use faultline_course::lesson::{self, LessonPlayer};
-use faultline_play_core::Script;
-use faultline_play_core::share::import::import;
-use faultline_play_core::share::link::{Link, pairs, unpack};
+use faultline_play::Script;
+use faultline_play::share::import::import;
+use faultline_play::share::link::{Link, pairs, unpack};
 
 use super::{expected_digest, run_digest};
 

@@ -16,9 +16,9 @@ use faultline_course::lesson::{self, LessonPlayer};
 use faultline_course::outage::incident::{built_in_design, generate};
 use faultline_course::outage::{OnCallShift, ShiftLink, unpack_text};
 use faultline_course::practice::Round;
-use faultline_play_core::Script;
-use faultline_play_core::share::import::import;
-use faultline_play_core::share::link::{Link, pairs, unpack};
+use faultline_play::Script;
+use faultline_play::share::import::import;
+use faultline_play::share::link::{Link, pairs, unpack};
 use faultline_testkit::effort;
 use serde_json::Value;
 

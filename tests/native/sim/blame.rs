@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use faultline::labs::ALL;
 use faultline_kit::{Run, Setup};
-use faultline_play_core::analysis::search::run_until;
-use faultline_play_core::{Limits, Script, run_script, watch_script};
+use faultline_play::analysis::search::run_until;
+use faultline_play::{Limits, Script, run_script, watch_script};
 use faultline_sim::faults::FaultStage;
 use faultline_sim::{Cause, Input, Look, NodeId, Scene, Span, Time};
 use faultline_testkit::effort;

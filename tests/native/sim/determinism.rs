@@ -2,8 +2,8 @@
 
 use faultline::labs::ALL;
 use faultline_kit::{Run, Setup};
-use faultline_play_core::analysis::search::{Attack, TimedInput, attack, replay};
-use faultline_play_core::diagnostics::selftest;
+use faultline_play::analysis::search::{Attack, TimedInput, attack, replay};
+use faultline_play::diagnostics::selftest;
 use faultline_sim::{Span, Time};
 
 #[test]

@@ -3,7 +3,7 @@
 //! the job's safeguard enabled, the same fault is masked.
 
 use faultline::labs;
-use faultline_play_core::{Limits, Outcome, Script, run_script};
+use faultline_play::{Limits, Outcome, Script, run_script};
 use faultline_sim::faults::{FaultRecord, FaultStage};
 
 /// Plays a lab's scenario with changed parameters.

@@ -1,6 +1,6 @@
 //! Regression tests of whole runs.
 
-use faultline_play_core::{Limits, Script, run_script};
+use faultline_play::{Limits, Script, run_script};
 use faultline_sim::{Span, Time};
 use faultline_testkit::ranges::problem_without_faults;
 

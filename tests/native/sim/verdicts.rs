@@ -1,9 +1,9 @@
 //! Regression tests of verdicts and narration.
 
-use faultline_play_core::explain::narrate::Narrator;
-use faultline_play_core::{Limits, Outcome, Script, watch_script};
+use faultline_play::explain::narrate::Narrator;
+use faultline_play::{Limits, Outcome, Script, watch_script};
 
-use crate::draw::picture_says;
+use crate::diagrams::picture_says;
 
 /// Plays a script, and returns its outcome and the narration of its notable steps.
 fn play_and_narrate(text: &str) -> (Outcome, Vec<String>) {
@@ -100,12 +100,12 @@ fn system_is_not_reported_healthy_while_many_clients_wait() {
     let (start, _) = script.split_once("+500ms").unwrap();
     let (outcome, _) = play_and_narrate(&format!("{start}550ms expect not recovered\n+0ms stop"));
     let retry = faultline::labs::find("retry").unwrap();
-    let headline = faultline_play_core::explain::headline::CheckedHeadline::of(
+    let headline = faultline_play::explain::headline::CheckedHeadline::of(
         retry,
         &*outcome.run,
         &outcome.scene(),
     );
     assert_eq!(outcome.problems, []);
-    assert!(faultline_play_core::explain::strip::concern(&outcome.scene()).is_some());
+    assert!(faultline_play::explain::strip::concern(&outcome.scene()).is_some());
     assert!(headline.priority > faultline_sim::stage::Priority::Calm, "{}", headline.sentence.text);
 }

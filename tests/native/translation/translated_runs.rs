@@ -4,12 +4,12 @@ use std::collections::BTreeSet;
 
 use faultline::labs::ALL;
 use faultline_kit::{Lab, Run, Setup};
-use faultline_play_core::explain::chain::incident_chain;
-use faultline_play_core::explain::faults::Fault;
-use faultline_play_core::explain::headline::{CheckedHeadline, CountText, suggested_actions};
-use faultline_play_core::explain::press::Presses;
-use faultline_play_core::share::export::{Exporter, Format};
-use faultline_play_core::{Limits, Script, Session, run_script};
+use faultline_play::explain::chain::incident_chain;
+use faultline_play::explain::faults::Fault;
+use faultline_play::explain::headline::{CheckedHeadline, CountText, suggested_actions};
+use faultline_play::explain::press::Presses;
+use faultline_play::share::export::{Exporter, Format};
+use faultline_play::{Limits, Script, Session, run_script};
 use faultline_sim::{Span, language};
 use faultline_testkit::{effort, languages};
 

@@ -36,11 +36,11 @@ fn checks_for_file(file: &str) -> Vec<Check> {
         ["src", "labs", lab, ..] => {
             (vec![Check::Lab(lab.into())], &["catalogue::", "exports::", "manual::", "tidy::"])
         }
-        ["src", "play" | "play-core", ..] => (shared("play-core"), &["links::", "tidy::"]),
+        ["src", "play", ..] => (shared("play"), &["links::", "tidy::"]),
         ["src", "course", ..] => {
             (vec![own("course")], &["lessons::", "grade::", "gradebook::", "outages::", "tidy::"])
         }
-        ["src", name @ ("draw" | "picture"), ..] => (shared(name), &["draw::", "tidy::"]),
+        ["src", name @ ("diagrams" | "picture"), ..] => (shared(name), &["diagrams::", "tidy::"]),
         ["src", name @ ("sim" | "kit" | "language" | "macros" | "rulebook" | "testkit"), ..] => {
             (shared(name), &["determinism::", "tidy::"])
         }
@@ -83,7 +83,7 @@ mod tests {
             ("src/sim/time.rs", Check::SampleLab("bully")),
             ("styles/lab.css", Check::Journey),
             ("README.md", Check::Native("markdown::".into())),
-            ("tests/native/draw/slides.rs", Check::Native("slides::".into())),
+            ("tests/native/diagrams/slides.rs", Check::Native("slides::".into())),
             ("unknown.txt", Check::Workspace),
         ];
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use faultline_kit::{Lab, Run};
-use faultline_play_core::script::Predicate;
+use faultline_play::script::Predicate;
 use faultline_sim::{Cause, NodeId, Span, Step, Time};
 
 use crate::lesson::Criterion;

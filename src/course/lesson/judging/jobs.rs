@@ -4,8 +4,8 @@
 use std::sync::Arc;
 
 use faultline_kit::catalogue;
-use faultline_play_core::analysis::search::DesignTrial;
-use faultline_play_core::jobs::{Job, Task, pause};
+use faultline_play::analysis::search::DesignTrial;
+use faultline_play::jobs::{Job, Task, pause};
 use serde::{Deserialize, Serialize};
 
 use super::trial::SeedTest;

@@ -1,8 +1,8 @@
 //! Explains why a try has missed a goal: in the lesson's words, with what was measured, and with the checked headline.
 
-use faultline_play_core::Session;
-use faultline_play_core::explain::headline::CheckedHeadline;
-use faultline_play_core::explain::words::{format_clock, format_span};
+use faultline_play::Session;
+use faultline_play::explain::headline::CheckedHeadline;
+use faultline_play::explain::words::{format_clock, format_span};
 use faultline_sim::language::join_sentences;
 use faultline_sim::{Span, Time, tr};
 

@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use faultline_play_core::{Halt, Session};
+use faultline_play::{Halt, Session};
 use faultline_sim::{Span, Time};
 
 use super::judge::{Attempt, action_filter, latest_goal_deadline, open_session};

@@ -1,11 +1,11 @@
 //! Parses the criterion of a choice or a goal.
 
 use faultline_kit::Lab;
-use faultline_play_core::script::action::{ParseError, ParseResult, Word};
-use faultline_play_core::script::parse::{
+use faultline_play::script::action::{ParseError, ParseResult, Word};
+use faultline_play::script::parse::{
     end_column, error_at_column, join_words, parse_condition_leniently, parse_node_id,
 };
-use faultline_play_core::script::{Condition, Predicate, suggest, values};
+use faultline_play::script::{Condition, Predicate, suggest, values};
 use faultline_sim::{NodeId, Span};
 
 use crate::lesson::{Criterion, DesignGoal};

@@ -1,6 +1,6 @@
 //! Wraps an outage in a lesson, so that links, packages, submissions and grading treat it like any challenge.
 
-use faultline_play_core::script::{Action, Script, Trigger};
+use faultline_play::script::{Action, Script, Trigger};
 
 use crate::lesson::{Card, Choice, Criterion, Goal, Lesson, Offers, Prompt, Question, Task};
 use crate::outage::{OutageFile, Par, line_at};

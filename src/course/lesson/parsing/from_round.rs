@@ -4,7 +4,7 @@
 
 use std::hash::Hasher;
 
-use faultline_play_core::script::{Action, Script};
+use faultline_play::script::{Action, Script};
 use faultline_sim::Digest;
 
 use crate::lesson::{Card, Choice, Criterion, Lesson, Offers, Prompt, Question};

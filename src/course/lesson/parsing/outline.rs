@@ -1,7 +1,7 @@
 //! Reads a lesson's metadata without loading its labs.
 
-use faultline_play_core::script::parse::{join_prose, join_words};
-use faultline_play_core::script::{clean, lab_of, values};
+use faultline_play::script::parse::{join_prose, join_words};
+use faultline_play::script::{clean, lab_of, values};
 
 use crate::bullet::strip_bullet;
 use crate::lesson::Release;

@@ -8,11 +8,11 @@ mod roles;
 mod task;
 
 use faultline_kit::{Lab, Setup};
-use faultline_play_core::script::action::{ParseError, ParseResult, Word};
-use faultline_play_core::script::parse::{
+use faultline_play::script::action::{ParseError, ParseResult, Word};
+use faultline_play::script::parse::{
     end_column, error_at_column, join_prose, join_words, match_text_statement, parse_line_leniently,
 };
-use faultline_play_core::script::{
+use faultline_play::script::{
     Action, LINES_MAX, Line, Script, ScriptError, TEXT_MAX, TEXT_MAX_LABEL, Trigger, clean, setup,
     values,
 };

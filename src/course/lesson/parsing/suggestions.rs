@@ -1,7 +1,7 @@
 //! "Did you mean" suggestions for lesson lines that fail to parse.
 
-use faultline_play_core::script::action::{ParseError, Word};
-use faultline_play_core::script::suggest;
+use faultline_play::script::action::{ParseError, Word};
+use faultline_play::script::suggest;
 
 use super::read::{LESSON_KEYWORDS, TIMED_KEYWORDS};
 

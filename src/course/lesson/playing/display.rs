@@ -1,10 +1,10 @@
 //! Builds the view of a lesson player's current card.
 
-use faultline_play_core::Session;
-use faultline_play_core::explain::labels;
-use faultline_play_core::explain::placeholders::expand_placeholders;
-use faultline_play_core::script::{ActionWords, Verb};
-use faultline_play_core::share::embed::options::Action;
+use faultline_play::Session;
+use faultline_play::explain::labels;
+use faultline_play::explain::placeholders::expand_placeholders;
+use faultline_play::script::{ActionWords, Verb};
+use faultline_play::share::embed::options::Action;
 use faultline_sim::language::translate;
 use faultline_sim::{Span, tr, trn};
 

@@ -5,8 +5,8 @@
 
 use std::rc::Rc;
 
-use faultline_play_core::explain::moments::Moments;
-use faultline_play_core::{Rhythm, Segment, Session};
+use faultline_play::explain::moments::Moments;
+use faultline_play::{Rhythm, Segment, Session};
 use faultline_sim::{Span, StepIndex, Time};
 
 use super::{LessonPlayer, Phase};
@@ -139,7 +139,7 @@ impl LessonPlayer {
         }
 
         let mut ahead = Session::play_script(session.followed()?).ok()?;
-        ahead.follow_script(faultline_play_core::REPLAY_MAX);
+        ahead.follow_script(faultline_play::REPLAY_MAX);
         let last_action = ahead.inputs().last()?.time;
         let mut times = RECOVERY_SECONDS.map(|seconds| last_action + Span::from_secs(seconds));
         let recovery =

@@ -1,6 +1,6 @@
 //! A second try at the missed questions. The recorded work keeps the first answers, so marks do not change.
 
-use faultline_play_core::Session;
+use faultline_play::Session;
 
 use super::{LessonPlayer, Move};
 use crate::lesson::Prompt;

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use faultline_play_core::script::Trigger;
-use faultline_play_core::{Halt, REPLAY_MAX, Session};
+use faultline_play::script::Trigger;
+use faultline_play::{Halt, REPLAY_MAX, Session};
 use faultline_sim::Time;
 
 use super::{LessonPlayer, Phase};

@@ -1,7 +1,7 @@
 //! Programming assignments: tasks in which the script injects the faults and the learner edits the program.
 
 use faultline_kit::{Run, Setup};
-use faultline_play_core::script::{self, Condition};
+use faultline_play::script::{self, Condition};
 use faultline_sim::{Span, Time, tr};
 
 use super::random_faults::Recovery;

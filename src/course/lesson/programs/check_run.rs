@@ -4,13 +4,13 @@
 use std::rc::Rc;
 
 use faultline_kit::Run;
-use faultline_play_core::analysis::search::{Adversary, Attack};
-use faultline_play_core::explain::headline::CheckedHeadline;
-use faultline_play_core::script::run as runner;
-use faultline_play_core::script::run::PlaybackEvent;
-use faultline_play_core::script::runner::ScriptRunner;
-use faultline_play_core::script::{Condition, Line, ScriptError, Trigger};
-use faultline_play_core::{ProblemKind, STEPS_MAX, Script};
+use faultline_play::analysis::search::{Adversary, Attack};
+use faultline_play::explain::headline::CheckedHeadline;
+use faultline_play::script::run as runner;
+use faultline_play::script::run::PlaybackEvent;
+use faultline_play::script::runner::ScriptRunner;
+use faultline_play::script::{Condition, Line, ScriptError, Trigger};
+use faultline_play::{ProblemKind, STEPS_MAX, Script};
 use faultline_sim::{Cause, Input, Span, StepIndex, Time, Violation, tr};
 use serde::{Deserialize, Serialize};
 

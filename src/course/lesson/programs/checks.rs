@@ -3,7 +3,7 @@
 
 use std::ops::RangeInclusive;
 
-use faultline_play_core::Script;
+use faultline_play::Script;
 use faultline_sim::program::ProgramError;
 use faultline_sim::{msg, tr};
 use serde::{Deserialize, Serialize};
@@ -73,7 +73,7 @@ pub struct ChecksView {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Failure {
     /// The script that repeats the run, with its seed and program.
-    #[serde(with = "faultline_play_core::jobs::wire::script")]
+    #[serde(with = "faultline_play::jobs::wire::script")]
     pub script: Script,
     /// The missed goal, and the event that caused the miss.
     pub missed: MissedGoal,

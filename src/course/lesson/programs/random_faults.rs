@@ -6,7 +6,7 @@ use std::collections::VecDeque;
 use std::mem::discriminant;
 
 use faultline_kit::Run;
-use faultline_play_core::script::{Action, values};
+use faultline_play::script::{Action, values};
 use faultline_sim::rng::{Purpose, Rng, mix};
 use faultline_sim::{Cause, Input, NodeId, Span, Step, Time};
 

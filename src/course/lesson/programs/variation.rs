@@ -1,7 +1,7 @@
 //! Varies the times and target nodes of an assignment's faults from seed to seed, so that a program cannot pass by
 //! hard-coding them.
 
-use faultline_play_core::script::{Trigger, read_condition, read_line, values};
+use faultline_play::script::{Trigger, read_condition, read_line, values};
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{NodeId, Span, Time};
 

@@ -26,7 +26,7 @@ pub use task::{GradingOutput, GradingTask};
 
 const PROGRAM_NOTE: &str = "it is a program, not a submission: ask for the output of `faultline run ASSIGNMENT --program FILE --submit NAME`";
 
-/// A queue of submissions and their results so far. Drive it as a [job](faultline_play_core::jobs), or with [`Grading::advance`].
+/// A queue of submissions and their results so far. Drive it as a [job](faultline_play::jobs), or with [`Grading::advance`].
 #[derive(Default)]
 pub struct Grading {
     keys: Keys,

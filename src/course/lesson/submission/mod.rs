@@ -42,7 +42,7 @@ mod work;
 
 use std::hash::Hasher;
 
-use faultline_play_core::script::clean;
+use faultline_play::script::clean;
 use faultline_sim::Digest;
 use serde::{Deserialize, Serialize};
 

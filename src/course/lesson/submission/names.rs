@@ -6,8 +6,8 @@
 use std::hash::Hasher;
 use std::rc::Rc;
 
-use faultline_play_core::Session;
-use faultline_play_core::script::ScriptError;
+use faultline_play::Session;
+use faultline_play::script::ScriptError;
 use faultline_sim::language::in_english;
 use faultline_sim::{Digest, NodeId, tr};
 use unicode_normalization::UnicodeNormalization;

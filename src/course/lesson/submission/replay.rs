@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, VecDeque};
 use std::hash::Hasher;
 use std::rc::Rc;
 
-use faultline_play_core::script::{Action, Template, Trigger};
-use faultline_play_core::{Halt, Session};
+use faultline_play::script::{Action, Template, Trigger};
+use faultline_play::{Halt, Session};
 use faultline_sim::language::in_english;
 use faultline_sim::program::ProgramError;
 use faultline_sim::{Digest, Span, Time};

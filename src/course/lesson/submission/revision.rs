@@ -1,6 +1,6 @@
 //! Compares answers by their words: with a lesson that the teacher has corrected since, and with their own numbers.
 
-use faultline_play_core::script::{Action, Script, Trigger};
+use faultline_play::script::{Action, Script, Trigger};
 use serde::{Deserialize, Serialize};
 
 use super::text::without_brackets;

@@ -6,8 +6,8 @@ use std::fmt;
 use std::hash::Hasher;
 
 use chrono::{DateTime, SecondsFormat};
-use faultline_play_core::script::{clean, read_line, values};
-use faultline_play_core::share::link::packed::{Unpacked, pack, unpack};
+use faultline_play::script::{clean, read_line, values};
+use faultline_play::share::link::packed::{Unpacked, pack, unpack};
 use faultline_sim::{Digest, Time};
 use serde::{Deserialize, Serialize};
 

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use faultline_kit::Setup;
-use faultline_play_core::Session;
-use faultline_play_core::script::{Action, Line, Trigger};
+use faultline_play::Session;
+use faultline_play::script::{Action, Line, Trigger};
 use faultline_sim::{Span, Time};
 
 use crate::outage::{IssuedAction, OnCallShift, ShiftEnd};

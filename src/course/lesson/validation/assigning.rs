@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use faultline_kit::catalogue;
-use faultline_play_core::jobs::Job;
+use faultline_play::jobs::Job;
 
 use crate::lesson::judging::jobs::{CheckKind, OutcomeKind};
 use crate::lesson::{CheckOutcome, LessonCheck, LessonPlayer, check, read, without_solutions};

@@ -1,7 +1,7 @@
 //! Validates a lesson by playing its runs and checking every claim that it makes about them.
 
 use faultline_kit::Lab;
-use faultline_play_core::script::{self, Party, ScriptError, clean};
+use faultline_play::script::{self, Party, ScriptError, clean};
 
 use crate::lesson::judging::judge::{action_filter, answer_key, open_session, script_end};
 use crate::lesson::judging::trial::reaches_goals;

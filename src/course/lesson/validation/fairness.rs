@@ -2,7 +2,7 @@
 
 use std::hash::Hasher;
 
-use faultline_play_core::script::ScriptError;
+use faultline_play::script::ScriptError;
 use faultline_sim::Digest;
 
 use crate::lesson::judging::judge::answer_key;

@@ -1,6 +1,6 @@
 //! Explains why the solution needs more than the removal of the cause.
 
-use faultline_play_core::analysis::tracing::{Recorder, Trace};
+use faultline_play::analysis::tracing::{Recorder, Trace};
 use faultline_sim::NodeId;
 use faultline_sim::tracing::SpanKind;
 

@@ -15,7 +15,7 @@ pub(crate) mod wording;
 use std::collections::VecDeque;
 
 use faultline_kit::{Lab, Setup};
-use faultline_play_core::script::read_with;
+use faultline_play::script::read_with;
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{msg, tr};
 

@@ -1,6 +1,6 @@
 //! Reads the lines that arrange an outage's charts and actions on the page.
 
-use faultline_play_core::script::ScriptError;
+use faultline_play::script::ScriptError;
 use faultline_sim::NodeId;
 
 use super::{KeywordLine, OutageFile, missing_parent_error, push_within_limit};

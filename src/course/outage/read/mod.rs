@@ -4,7 +4,7 @@ mod layout;
 mod script;
 
 use faultline_kit::{Lab, Setup, catalogue};
-use faultline_play_core::script::{Line, ScriptError, change_setup, lab_named, suggest, values};
+use faultline_play::script::{Line, ScriptError, change_setup, lab_named, suggest, values};
 use faultline_sim::{Ppm, Scene, Time};
 
 use super::plan::{is_same_label, parse_whole_seconds};

@@ -1,8 +1,8 @@
 //! Splits an outage file into keyword lines and script lines, and passes the script lines to the script parser.
 
 use faultline_kit::{Lab, Setup};
-use faultline_play_core::script::parse::{join_prose, join_words};
-use faultline_play_core::script::{Action, Line, ScriptError, Trigger, clean, read_with};
+use faultline_play::script::parse::{join_prose, join_words};
+use faultline_play::script::{Action, Line, ScriptError, Trigger, clean, read_with};
 use faultline_sim::{Span, Time};
 
 use super::super::shift::ALERT_DEADLINE_SECONDS;

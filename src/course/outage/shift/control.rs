@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use faultline_play_core::analysis::tracing::Recorder;
-use faultline_play_core::script::Line;
+use faultline_play::analysis::tracing::Recorder;
+use faultline_play::script::Line;
 use faultline_sim::{Span, Time};
 
 use super::{OnCallShift, ShiftEnd, delayed_line};

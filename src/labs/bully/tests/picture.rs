@@ -1,8 +1,8 @@
 //! Tests that the picture stays true while nodes are crashed, paused or cut off.
 
 use faultline_picture::{MarkShape, Sign};
-use faultline_play_core::explain::headline::CheckedHeadline;
-use faultline_play_core::{STEPS_PER_MOVE_MAX, Session};
+use faultline_play::explain::headline::CheckedHeadline;
+use faultline_play::{STEPS_PER_MOVE_MAX, Session};
 use faultline_testkit::drawn::Drawn;
 
 use crate::view::{Facts, State};

@@ -2,7 +2,7 @@
 //! not fire that rule.
 
 use faultline_kit::{Lab, Variant, VariantKind, Witness};
-use faultline_play_core::{Limits, Outcome, Script, watch_script};
+use faultline_play::{Limits, Outcome, Script, watch_script};
 
 fn bully_lab() -> &'static Lab {
     &crate::LAB

@@ -3,10 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use faultline_kit::{Run, Setup, run_until};
-use faultline_play_core::analysis::search::{
-    Attack, Plan, Search, Target, attack, heal_everything,
-};
-use faultline_play_core::{Limits, Outcome, Script, run_script};
+use faultline_play::analysis::search::{Attack, Plan, Search, Target, attack, heal_everything};
+use faultline_play::{Limits, Outcome, Script, run_script};
 use faultline_sim::rng::mix;
 use faultline_sim::{Input, Span};
 use faultline_testkit::drawn::Drawn;

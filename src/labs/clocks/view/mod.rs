@@ -253,7 +253,7 @@ impl Subject for Chat {
 #[cfg(test)]
 mod tests {
     use faultline_picture::MarkShape;
-    use faultline_play_core::Session;
+    use faultline_play::Session;
 
     use faultline_testkit::drawn::Drawn;
 

@@ -3,8 +3,8 @@
 mod picture;
 
 use faultline_kit::{Run, Setup, run_until};
-use faultline_play_core::analysis::search::{Plan, Search, Target};
-use faultline_play_core::{Limits, Outcome, Script, run_script};
+use faultline_play::analysis::search::{Plan, Search, Target};
+use faultline_play::{Limits, Outcome, Script, run_script};
 use faultline_sim::{Input, Time};
 use faultline_testkit::effort;
 use faultline_testkit::played_script::play_script;

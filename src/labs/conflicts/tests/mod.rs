@@ -3,11 +3,9 @@
 use faultline_kit::Setup;
 use faultline_picture::MarkShape;
 use faultline_picture::history::scope;
-use faultline_play_core::analysis::search::{
-    DEFAULT_FAILURE_DURATION, Plan, RUNS_MAX, Search, Target,
-};
-use faultline_play_core::explain::headline::CheckedHeadline;
-use faultline_play_core::{Limits, Outcome, Script, Session, run_script};
+use faultline_play::analysis::search::{DEFAULT_FAILURE_DURATION, Plan, RUNS_MAX, Search, Target};
+use faultline_play::explain::headline::CheckedHeadline;
+use faultline_play::{Limits, Outcome, Script, Session, run_script};
 use faultline_sim::Time;
 use faultline_sim::linearizability::{Finding, Object};
 use faultline_testkit::drawn::Drawn;

@@ -62,7 +62,7 @@ impl Model for Node {
 
 #[cfg(test)]
 mod tests {
-    use faultline_play_core::analysis::orders::{FailingOrder, OrderSearch};
+    use faultline_play::analysis::orders::{FailingOrder, OrderSearch};
     use faultline_sim::orders::{Move, Search, System, Verdict};
     use faultline_sim::{Latency, LinkSettings, Roster, World};
     use faultline_testkit::effort;

@@ -3,7 +3,7 @@
 use faultline_kit::Setup;
 use faultline_picture::{ClickAction, Layout, fit_drawing_to_area};
 
-use faultline_play_core::{Limits, Outcome, Script, run_script};
+use faultline_play::{Limits, Outcome, Script, run_script};
 use faultline_sim::{Input, Time};
 use faultline_testkit::effort;
 

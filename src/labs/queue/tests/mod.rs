@@ -1,8 +1,8 @@
 //! The reference figures, the challenges' solutions, and the search.
 
 use faultline_kit::Setup;
-use faultline_play_core::analysis::search::{Plan, Search, Target};
-use faultline_play_core::{Limits, Outcome, Script, run_script, watch_script};
+use faultline_play::analysis::search::{Plan, Search, Target};
+use faultline_play::{Limits, Outcome, Script, run_script, watch_script};
 use faultline_sim::{Fact, Step};
 use faultline_testkit::effort;
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use faultline_kit::Setup;
-use faultline_play_core::analysis::search::{
+use faultline_play::analysis::search::{
     Attack, AttackResult, attack, heal_everything, healing, script,
 };
 use faultline_sim::rng::{Purpose, Rng};

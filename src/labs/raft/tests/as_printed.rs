@@ -2,8 +2,8 @@
 //! corrected variant passes the same script.
 
 use faultline_kit::{Lab, Setup, Witness};
-use faultline_play_core::analysis::search::{Attack, TimedInput, attack, heal_everything};
-use faultline_play_core::{Limits, Outcome, Script, watch_script};
+use faultline_play::analysis::search::{Attack, TimedInput, attack, heal_everything};
+use faultline_play::{Limits, Outcome, Script, watch_script};
 use faultline_sim::Span;
 
 /// The rule of each flaw, RF-1 to RF-14.

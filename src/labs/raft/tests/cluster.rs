@@ -1,10 +1,10 @@
 //! Tests of each rule for snapshots and membership changes, with quotations from the sources, and tests with 25
 //! servers.
 
-use faultline_draw::{NodeCard, tag};
+use faultline_diagrams::{NodeCard, tag};
 use faultline_kit::Setup;
-use faultline_play_core::analysis::search::{Attack, attack, heal_everything, run_until};
-use faultline_play_core::explain::words::{format_kind, node_name};
+use faultline_play::analysis::search::{Attack, attack, heal_everything, run_until};
+use faultline_play::explain::words::{format_kind, node_name};
 use faultline_sim::{Condition, Panel, Span, Value};
 use faultline_testkit::played_script::{PlayedScript, message_text, play_script, recipients};
 

@@ -1,7 +1,7 @@
 //! Tests of each rule of Raft's extensions, with quotations from the sources.
 
 use faultline_kit::{Setup, VariantKind};
-use faultline_play_core::{Limits, Script, run_script};
+use faultline_play::{Limits, Script, run_script};
 use faultline_sim::{Panel, Span, Value};
 use faultline_testkit::played_script::{message_text, play_script, recipients, sets_timer};
 

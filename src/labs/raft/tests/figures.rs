@@ -1,7 +1,7 @@
 //! Reproduces the figures of the Raft paper (Ongaro and Ousterhout 2014) with scripts that use only faults and
 //! commands.
 
-use faultline_play_core::{Limits, Script, watch_script};
+use faultline_play::{Limits, Script, watch_script};
 use faultline_sim::{Panel, Scene, Step};
 
 /// Returns the term of each entry in a server's log.

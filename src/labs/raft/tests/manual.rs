@@ -1,7 +1,7 @@
 //! Raft with a manual network: scripts, deadlines, navigation and edits.
 
-use faultline_play_core::analysis::search::{Plan, Search};
-use faultline_play_core::{ChipEdit, Halt, REPLAY_MAX, Script, Session};
+use faultline_play::analysis::search::{Plan, Search};
+use faultline_play::{ChipEdit, Halt, REPLAY_MAX, Script, Session};
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{NodeId, Span};
 

@@ -6,7 +6,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use faultline_play_core::{Limits, Script, watch_script};
+use faultline_play::{Limits, Script, watch_script};
 use faultline_sim::view::SceneNode;
 use faultline_sim::{Cause, Condition, Panel, Span, Step, Value};
 use faultline_testkit::played_script::{

@@ -1,8 +1,8 @@
 //! Tests that the ring shows writes and terms on stages of every size.
 
-use faultline_draw::disc::Disc;
-use faultline_draw::logs::{Logs, Shape, shapes_by_row};
-use faultline_draw::{Rect, Ring};
+use faultline_diagrams::disc::Disc;
+use faultline_diagrams::logs::{Logs, Shape, shapes_by_row};
+use faultline_diagrams::{Rect, Ring};
 use faultline_picture::text_metrics;
 use faultline_sim::Scene;
 use faultline_testkit::drawn::Drawn;

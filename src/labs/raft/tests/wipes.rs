@@ -2,8 +2,8 @@
 
 use faultline_kit::scene::SceneExt;
 use faultline_kit::{Run, Setup};
-use faultline_play_core::analysis::search::{Attack, AttackResult, attack, script};
-use faultline_play_core::{Limits, watch_script};
+use faultline_play::analysis::search::{Attack, AttackResult, attack, script};
+use faultline_play::{Limits, watch_script};
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{Input, Latency, NodeId, Ppm, Span, Value};
 use faultline_testkit::seed_count;

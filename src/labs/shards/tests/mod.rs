@@ -1,8 +1,8 @@
 //! The reference figures, and the properties of the placements.
 
 use faultline_kit::{Run, Running};
-use faultline_play_core::Script;
-use faultline_play_core::analysis::search::{Plan, Search, Target};
+use faultline_play::Script;
+use faultline_play::analysis::search::{Plan, Search, Target};
 
 use faultline_sim::{Input, Span, Time};
 use faultline_testkit::drawn::Drawn;
@@ -259,12 +259,12 @@ fn a_customer_is_drawn_as_served_only_after_an_answer() {
 #[test]
 fn customers_are_harmed_at_their_deadline_even_if_every_node_has_stopped() {
     let mut run = crate::start(&"lab shards".parse::<Script>().unwrap().setup);
-    faultline_play_core::analysis::search::run_until(&mut run, Time(1_050_000));
+    faultline_play::analysis::search::run_until(&mut run, Time(1_050_000));
     for input in (1..=SERVERS).map(crash).chain([Input::Crash(ROUTER)]) {
         run.apply(&input).unwrap();
     }
     for (time, harmed) in [(1_950_000, 0), (2_060_000, 840)] {
-        faultline_play_core::analysis::search::run_until(&mut run, Time(time));
+        faultline_play::analysis::search::run_until(&mut run, Time(time));
         assert_eq!(run.service().failing, harmed, "{time}");
     }
 }
@@ -272,7 +272,7 @@ fn customers_are_harmed_at_their_deadline_even_if_every_node_has_stopped() {
 #[test]
 fn page_and_picture_serve_nobody_once_the_last_server_has_crashed() {
     let mut run = crate::start(&"lab shards seed=1".parse::<Script>().unwrap().setup);
-    faultline_play_core::analysis::search::run_until(&mut run, Time(1_050_000));
+    faultline_play::analysis::search::run_until(&mut run, Time(1_050_000));
     for server in [2, 7] {
         run.apply(&crash(server)).unwrap();
     }
@@ -373,9 +373,9 @@ fn the_picture_does_not_blame_a_hot_customer_for_the_wait_at_a_restarted_server(
 
 fn assert_headline_contains(lines: &str, words: &str) {
     let script = lines.replace("; ", "\n").parse().unwrap();
-    let mut session = faultline_play_core::Session::play_script(&script).unwrap();
-    session.follow_script(faultline_play_core::STEPS_PER_MOVE_MAX);
-    let headline = faultline_play_core::explain::headline::CheckedHeadline::of(
+    let mut session = faultline_play::Session::play_script(&script).unwrap();
+    session.follow_script(faultline_play::STEPS_PER_MOVE_MAX);
+    let headline = faultline_play::explain::headline::CheckedHeadline::of(
         &crate::LAB,
         session.run(),
         &session.scene(),

@@ -3,7 +3,7 @@
 use std::any::Any;
 
 use faultline_picture::subject_of;
-use faultline_play_core::{Script, Session};
+use faultline_play::{Script, Session};
 use faultline_testkit::drawn::Drawn;
 
 use crate::protocol::message::MemberStatus;
@@ -81,9 +81,9 @@ fn a_verdict_from_before_a_restart_is_not_listed_as_wrong() {
     ] {
         let script = lines.replace("; ", "\n").parse().unwrap();
         let mut session = Session::play_script(&script).unwrap();
-        session.follow_script(faultline_play_core::STEPS_PER_MOVE_MAX);
+        session.follow_script(faultline_play::STEPS_PER_MOVE_MAX);
 
-        let headline = faultline_play_core::explain::headline::CheckedHeadline::of(
+        let headline = faultline_play::explain::headline::CheckedHeadline::of(
             &crate::LAB,
             session.run(),
             &session.scene(),
@@ -105,8 +105,8 @@ fn an_old_message_puts_no_cut_mark_among_the_gossip() {
 fn a_slow_member_is_not_blamed_for_the_user_of_a_crashed_one() {
     let lines = "lab swim seed=6954; 3838ms crash n5; 4819ms slow n3 200ms; 10149ms stop";
     let mut session = Session::play_script(&lines.replace("; ", "\n").parse().unwrap()).unwrap();
-    session.follow_script(faultline_play_core::STEPS_PER_MOVE_MAX);
-    let headline = faultline_play_core::explain::headline::CheckedHeadline::of(
+    session.follow_script(faultline_play::STEPS_PER_MOVE_MAX);
+    let headline = faultline_play::explain::headline::CheckedHeadline::of(
         &crate::LAB,
         session.run(),
         &session.scene(),
@@ -119,8 +119,8 @@ fn a_slow_member_is_not_blamed_for_the_user_of_a_crashed_one() {
 fn a_cut_does_not_seem_to_cause_a_minoritys_verdict_on_a_slow_member() {
     let lines = "lab swim seed=607; 2255ms slow n8 200ms; 4008ms partition n1 | n2 n3 n4 n5 n6 n7 n8; 6428ms stop";
     let mut session = Session::play_script(&lines.replace("; ", "\n").parse().unwrap()).unwrap();
-    session.follow_script(faultline_play_core::STEPS_PER_MOVE_MAX);
-    let headline = faultline_play_core::explain::headline::CheckedHeadline::of(
+    session.follow_script(faultline_play::STEPS_PER_MOVE_MAX);
+    let headline = faultline_play::explain::headline::CheckedHeadline::of(
         &crate::LAB,
         session.run(),
         &session.scene(),

@@ -5,8 +5,8 @@
 //! within the range, with a tolerance of two percentage points or one second.
 
 use faultline_kit::Run;
-use faultline_play_core::script::Action;
-use faultline_play_core::{Limits, watch_script};
+use faultline_play::script::Action;
+use faultline_play::{Limits, watch_script};
 use faultline_testkit::effort;
 
 use super::{Example, example, node_named, play_script};
@@ -71,8 +71,8 @@ fn assert_matches_model(example: Example, end: u64, expected: [ExpectedRanges; 2
 
     let cured = example.script(true, 1);
     play_script(&cured, 60, |_, run| {
-        let is_now = |line: &&faultline_play_core::script::Line| {
-            line.trigger == faultline_play_core::script::Trigger::At(run.now())
+        let is_now = |line: &&faultline_play::script::Line| {
+            line.trigger == faultline_play::script::Trigger::At(run.now())
         };
         if cured.lines.iter().filter(is_now).any(|line| matches!(line.act, Action::Expect(_))) {
             assert_eq!(run.holds("goal-met"), Some(true), "{} at {}", example.name, run.now());

@@ -8,7 +8,7 @@ use crate::protocol::{RequestCounts, Role};
 
 const SEED_COUNT: u64 = 20;
 
-pub fn build_script(design: &str, actions: &str, seed: u64) -> faultline_play_core::Script {
+pub fn build_script(design: &str, actions: &str, seed: u64) -> faultline_play::Script {
     parse_script(&format!(
         "lab system seed={seed}\n| {}\n{actions}\n",
         design.replace("; ", "\n| ")

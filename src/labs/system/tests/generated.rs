@@ -2,7 +2,7 @@
 
 use faultline_kit::design::{Control, Form, FormSubject};
 use faultline_kit::{Run, Setup};
-use faultline_play_core::analysis::search::{Attack, attack};
+use faultline_play::analysis::search::{Attack, attack};
 use faultline_sim::Span;
 use faultline_testkit::{effort, pictures};
 use proptest::prelude::*;

@@ -13,8 +13,8 @@ mod search;
 mod spellings;
 
 use faultline_kit::{Run, Setup};
-use faultline_play_core::Script;
-use faultline_play_core::script::{Action, Trigger, read_with};
+use faultline_play::Script;
+use faultline_play::script::{Action, Trigger, read_with};
 use faultline_sim::NodeId;
 
 use crate::protocol::Node;

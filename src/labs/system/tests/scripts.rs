@@ -1,8 +1,8 @@
 //! Tests of designs in scripts: the names of parts, groups of replicas, and error messages.
 
 use faultline_kit::Run;
-use faultline_play_core::script::{lab_of, read_action, read_with, review};
-use faultline_play_core::{Limits, watch_script};
+use faultline_play::script::{lab_of, read_action, read_with, review};
+use faultline_play::{Limits, watch_script};
 use faultline_sim::Condition;
 
 use super::{parse_script, play_script};

@@ -1,7 +1,7 @@
 //! Tests of the search's verdicts on the examples, and of the lessons that depend on those verdicts.
 
 use faultline_kit::design::DesignSearch;
-use faultline_play_core::{Limits, watch_script};
+use faultline_play::{Limits, watch_script};
 
 use super::{Example, example, parse_script, setup_with_design};
 use crate::LAB;

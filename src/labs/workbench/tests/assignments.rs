@@ -6,9 +6,9 @@ use std::rc::Rc;
 use faultline_course::lesson::submission::{Grading, Key, LessonRef, Replay, write};
 use faultline_course::lesson::{Lesson, LessonPlayer, Move, TaskView, check, read, text_of};
 use faultline_kit::{Lab, Setup};
-use faultline_play_core::analysis::search::{Plan, Search, Target};
-use faultline_play_core::script::change_setup;
-use faultline_play_core::{Limits, Script, Session, run_script, watch_script};
+use faultline_play::analysis::search::{Plan, Search, Target};
+use faultline_play::script::change_setup;
+use faultline_play::{Limits, Script, Session, run_script, watch_script};
 use faultline_sim::{Span, Step};
 
 static LABS: &[&Lab] = &[&crate::LAB];

@@ -81,7 +81,7 @@ fn a_stale_read_is_reported_with_the_newer_write() {
 #[test]
 fn a_stale_read_is_shown_with_the_reply_that_it_contradicts() {
     let script = crate::LAB.scenario("a-stale-read").unwrap().script.parse().unwrap();
-    let outcome = faultline_play_core::run_script(&script, Default::default()).unwrap();
+    let outcome = faultline_play::run_script(&script, Default::default()).unwrap();
     let finding = outcome.run.client_history().unwrap().finding;
     assert!(matches!(finding, Finding::Contradiction { since: Some(_), .. }), "{finding:?}");
 }

@@ -129,5 +129,5 @@ fn a_warning_from_several_nodes_is_reported_once() {
     setup.set_param("nodes", 4).unwrap();
     // Neighbouring nodes make different mistakes.
     setup.set_program("def show():\n    return {'leader' if me % 2 else 'term': 'x'}\n").unwrap();
-    assert_eq!(faultline_play_core::program::warnings(&setup).len(), 2);
+    assert_eq!(faultline_play::program::warnings(&setup).len(), 2);
 }

@@ -8,8 +8,8 @@ use faultline_course::lesson::submission::{
 use faultline_course::lesson::{
     AssignmentChecks, CheckReport, Failure, Lesson, LessonPlayer, check, read, text_of,
 };
-use faultline_play_core::script::read_with;
-use faultline_play_core::{Limits, run_script};
+use faultline_play::script::read_with;
+use faultline_play::{Limits, run_script};
 use faultline_testkit::effort;
 
 use crate::LAB;
@@ -368,9 +368,9 @@ fn a_random_schedule_finds_what_the_script_misses_and_can_be_replayed() {
     ] {
         let Failure { script, missed, .. } =
             checks(text_of(id).unwrap(), program).fail_fast(1..=20).first_failure().expect(id);
-        let mut session = faultline_play_core::Session::play_script(&script).unwrap();
+        let mut session = faultline_play::Session::play_script(&script).unwrap();
         while session.seek_step(missed.event.as_ref().unwrap().0 + 1).halt
-            == faultline_play_core::Halt::Busy
+            == faultline_play::Halt::Busy
         {}
 
         let run = session.run();

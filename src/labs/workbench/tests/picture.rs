@@ -1,7 +1,7 @@
 //! Tests that the served count and the captions agree with the picture when nodes are paused.
 
 use faultline_kit::{Run, Setup};
-use faultline_play_core::script::change_setup;
+use faultline_play::script::change_setup;
 use faultline_sim::{Input, NodeId, Span};
 
 fn node(number: u8) -> NodeId {

@@ -1,7 +1,7 @@
 //! A figure's side of the host protocol.
 
 use faultline_controller::HostMessage;
-use faultline_play_core::share::embed::messages::{HostRequest, Notice, Request, RequestError};
+use faultline_play::share::embed::messages::{HostRequest, Notice, Request, RequestError};
 
 use super::FigurePage;
 use crate::browser;

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use faultline_course::course::Item;
 use faultline_course::lesson::{Outcome, QuestionView};
 use faultline_course::practice::{Book, Question, Wording};
-use faultline_play_core::explain::narrate::capitalized_unless_name;
+use faultline_play::explain::narrate::capitalized_unless_name;
 use faultline_sim::language::translate;
 use faultline_sim::tr;
 

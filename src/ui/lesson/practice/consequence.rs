@@ -8,8 +8,8 @@ use faultline_controller::{Environment, Host, HostOptions, Sender};
 use faultline_course::lesson::{Listed, Spotlight};
 use faultline_course::practice::{Harm, Question, VisibleHarm};
 use faultline_kit::words::capitalized;
-use faultline_play_core::Session;
-use faultline_play_core::analysis::compare::{Kind, Request};
+use faultline_play::Session;
+use faultline_play::analysis::compare::{Kind, Request};
 use faultline_sim::language::translate;
 use faultline_sim::{Time, tr};
 

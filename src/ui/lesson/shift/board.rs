@@ -5,7 +5,7 @@ use yew::prelude::{Callback, Html, html};
 use faultline_course::outage::{Dashboard, MapPart, SystemMap, translate_text};
 use faultline_kit::Setup;
 use faultline_kit::design::{Control, FormSubject};
-use faultline_play_core::analysis::tracing::Recorder;
+use faultline_play::analysis::tracing::Recorder;
 use faultline_sim::language::translate;
 use faultline_sim::{NodeId, tr, trn};
 

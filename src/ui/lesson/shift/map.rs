@@ -3,7 +3,7 @@
 use yew::prelude::{Callback, Html, classes, html};
 
 use faultline_course::outage::{Dashboard, MapPart, SystemMap, has_failed_call, silent_replicas};
-use faultline_play_core::analysis::tracing::{Recorder, format_duration};
+use faultline_play::analysis::tracing::{Recorder, format_duration};
 use faultline_sim::language::{number, translate};
 use faultline_sim::{NodeId, tr};
 

@@ -31,8 +31,8 @@ use faultline_course::outage::{
     Briefing, Dashboard, Debrief, OnCallShift, Outage, ShiftEnd, ShiftLink, SystemMap,
 };
 use faultline_kit::Lab;
-use faultline_play_core::analysis::tracing::Recorder;
-use faultline_play_core::share::link::pairs;
+use faultline_play::analysis::tracing::Recorder;
+use faultline_play::share::link::pairs;
 use faultline_sim::tr;
 
 use super::report::ScoreReport;

@@ -8,7 +8,7 @@ use yew::prelude::*;
 use faultline_controller::{Environment, Host, HostOptions, Sender};
 use faultline_course::outage::{Dashboard, RunSummary, Traffic};
 use faultline_kit::catalogue::Listed;
-use faultline_play_core::{REPLAY_MAX, Session};
+use faultline_play::{REPLAY_MAX, Session};
 use faultline_sim::{Span, Time, tr};
 
 use super::timeline::{render_traffic_track, track_minutes};

@@ -1,10 +1,10 @@
 //! The Embed tab: a frame's options, the code to paste and the course package.
 
-use faultline_play_core::script::values;
-use faultline_play_core::share::embed::generators::{GENERATORS, block_text};
-use faultline_play_core::share::embed::options::{Action, Part, Theme};
-use faultline_play_core::share::embed::{Frame, SNIPPETS, Ui};
-use faultline_play_core::share::link::Link;
+use faultline_play::script::values;
+use faultline_play::share::embed::generators::{GENERATORS, block_text};
+use faultline_play::share::embed::options::{Action, Part, Theme};
+use faultline_play::share::embed::{Frame, SNIPPETS, Ui};
+use faultline_play::share::link::Link;
 use faultline_sim::tr;
 use yew::prelude::{Context, Event, Html, InputEvent, html};
 

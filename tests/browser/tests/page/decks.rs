@@ -71,10 +71,8 @@ fn a_story_is_saved_and_printed_from_the_teachers_notes() {
 fn captions_with_markup_stay_text_in_a_deck() {
     let caption = "<b onclick=\"x\">a & b</b> ]]> </a:t>";
     let script = format!("lab bully seed=1\n1s say {caption}\n+1s stop");
-    let page = Page::open(&format!(
-        "#/lab/bully?script={}",
-        faultline_play_core::share::link::encode(&script)
-    ));
+    let page =
+        Page::open(&format!("#/lab/bully?script={}", faultline_play::share::link::encode(&script)));
     page.choose_menu_item("Share", "Slides…");
 
     let slides = save_slides(&page, "bully-run.pptx");

@@ -2,7 +2,7 @@
 
 use browser::Page;
 use faultline::labs;
-use faultline_play_core::diagnostics::selftest;
+use faultline_play::diagnostics::selftest;
 
 #[test]
 fn native_and_browser_digests_match_for_every_lab() {

@@ -1,7 +1,7 @@
 //! Operates every route at random, by pointer and by keyboard. The page must not crash or log an error.
 
 use browser::Page;
-use faultline_play_core::analysis::compare::pairs::PAIRS;
+use faultline_play::analysis::compare::pairs::PAIRS;
 use serde_json::json;
 use std::time::Duration;
 

@@ -1,7 +1,7 @@
 //! A shared run is reproduced exactly, whenever and however it was shared, including through the address bar.
 
 use browser::Page;
-use faultline_play_core::{Limits, Script, run_script};
+use faultline_play::{Limits, Script, run_script};
 use rqrr::{Grid, SimpleGrid};
 use serde_json::json;
 

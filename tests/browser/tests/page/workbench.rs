@@ -5,7 +5,7 @@ use std::hash::Hasher;
 use browser::Page;
 use faultline::labs::find;
 use faultline_kit::Setup;
-use faultline_play_core::share::link::Link;
+use faultline_play::share::link::Link;
 use faultline_sim::Digest;
 
 /// Waits for the editor, and moves the focus into it.

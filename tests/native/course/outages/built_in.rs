@@ -6,7 +6,7 @@ use faultline::labs::ALL;
 use faultline_course::lesson::{Offers, Prompt, giveaway_warnings, read, text_of};
 use faultline_course::outage::{OnCallShift, ShiftLink, check_seed};
 use faultline_kit::catalogue::{self, OutageEntry};
-use faultline_play_core::script::{Action, Trigger};
+use faultline_play::script::{Action, Trigger};
 use faultline_testkit::effort;
 
 use super::{parse_outage, play_shift};

@@ -18,9 +18,8 @@ fn assert_edit_causes_error(old: &str, new: &str, line: &str, words: &str) {
     let text = example_text().replacen(old, new, 1);
     let number = 1 + text.lines().position(|it| it.starts_with(line)).unwrap();
     let errors = check(&text, ALL);
-    let is_it = |error: &faultline_play_core::ScriptError| {
-        error.line == number && error.message.contains(words)
-    };
+    let is_it =
+        |error: &faultline_play::ScriptError| error.line == number && error.message.contains(words);
     assert!(errors.iter().any(is_it), "expected `{words}` on line {number}: {errors:?}");
 }
 

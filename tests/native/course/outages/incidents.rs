@@ -7,7 +7,7 @@ use faultline_course::lesson::check;
 use faultline_course::outage::incident::{DESIGNS, Level, built_in_design, generate};
 use faultline_course::outage::{ShiftEnd, Strategy, has_failed_call, silent_replicas};
 use faultline_kit::Setup;
-use faultline_play_core::analysis::tracing::Recorder;
+use faultline_play::analysis::tracing::Recorder;
 use faultline_sim::NodeId;
 use faultline_testkit::effort;
 

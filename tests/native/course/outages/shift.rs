@@ -3,8 +3,8 @@
 use faultline_course::outage::{
     Debrief, IssueActionError, IssuedAction, OnCallShift, ShiftEnd, ShiftLink,
 };
-use faultline_play_core::share::link::pairs;
-use faultline_play_core::{Limits, Script, run_script};
+use faultline_play::share::link::pairs;
+use faultline_play::{Limits, Script, run_script};
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed};
 

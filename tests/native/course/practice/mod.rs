@@ -9,7 +9,7 @@ use faultline::labs::{ALL, find};
 use faultline_course::lesson;
 use faultline_course::lesson::submission::{self, CardWork, Grading, Key, LessonRef, Replay, Work};
 use faultline_course::practice::{Book, Harm, LABS, Question, Request, Round, asking_order};
-use faultline_play_core::{Limits, Script, Session, run_script};
+use faultline_play::{Limits, Script, Session, run_script};
 use faultline_sim::{NodeId, Time};
 use faultline_testkit::effort;
 use proptest::prelude::*;
@@ -128,7 +128,7 @@ fair!(raft breaker bully retry shed heartbeat);
 
 fn played_until(script: &Script, time: Time) -> Session {
     let mut session = Session::play_script(script).unwrap();
-    session.follow_script(faultline_play_core::REPLAY_MAX);
+    session.follow_script(faultline_play::REPLAY_MAX);
     session.seek_time_fully(time).unwrap();
     session
 }

@@ -10,7 +10,7 @@ mod settings;
 mod swim;
 mod uptime;
 
-use faultline_play_core::{Limits, Outcome, Script, run_script, watch_script};
+use faultline_play::{Limits, Outcome, Script, run_script, watch_script};
 use faultline_sim::Time;
 
 fn assert_close(actual: f64, expected: f64, tolerance: f64) {

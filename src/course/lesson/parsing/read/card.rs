@@ -1,9 +1,9 @@
 //! Groups texts, questions and tasks into cards, and checks that each card is complete.
 
-use faultline_play_core::explain::placeholders::check_placeholders;
-use faultline_play_core::script::action::{ParseError, ParseResult, Word};
-use faultline_play_core::script::parse::error_at_column;
-use faultline_play_core::script::{Action, Trigger};
+use faultline_play::explain::placeholders::check_placeholders;
+use faultline_play::script::action::{ParseError, ParseResult, Word};
+use faultline_play::script::parse::error_at_column;
+use faultline_play::script::{Action, Trigger};
 use faultline_sim::Span;
 
 use super::{IncompleteError, LessonParser, PROGRAM_OR_ACTIONS_ERROR};

@@ -1,7 +1,7 @@
 //! Parses the lines that give help: hints, buttons, spotlights, panels, explanations of goals and the recap.
 
-use faultline_play_core::script::action::{ParseResult, Word};
-use faultline_play_core::script::parse::{end_column, error_at_column, join_words};
+use faultline_play::script::action::{ParseResult, Word};
+use faultline_play::script::parse::{end_column, error_at_column, join_words};
 
 use super::{LessonParser, text_after_keyword};
 use crate::lesson::{Button, Card, Hint, PANELS};

@@ -1,8 +1,8 @@
 //! Parses programs and the lines of a programming assignment.
 
-use faultline_play_core::script::action::{ParseError, ParseResult, Word};
-use faultline_play_core::script::parse::{error_at_column, join_words};
-use faultline_play_core::script::{Line, Trigger, values};
+use faultline_play::script::action::{ParseError, ParseResult, Word};
+use faultline_play::script::parse::{error_at_column, join_words};
+use faultline_play::script::{Line, Trigger, values};
 
 use super::{IncompleteError, LessonParser, PROGRAM_OR_ACTIONS_ERROR, ProgramPurpose};
 use crate::lesson::programs::assignment::{Assignment, Version, parse_program};

@@ -1,9 +1,9 @@
 //! Parses a question's choices.
 
-use faultline_play_core::explain::placeholders::check_placeholders;
-use faultline_play_core::script::action::{ParseError, ParseResult, Word};
-use faultline_play_core::script::parse::error_at_column;
-use faultline_play_core::script::values;
+use faultline_play::explain::placeholders::check_placeholders;
+use faultline_play::script::action::{ParseError, ParseResult, Word};
+use faultline_play::script::parse::error_at_column;
+use faultline_play::script::values;
 
 use super::{LessonParser, text_after_keyword};
 
@@ -53,7 +53,7 @@ impl LessonParser<'_> {
         let node = match rest {
             [rule, node] if rule.text.eq_ignore_ascii_case("rule") => match &self.current_run {
                 Some((setup, _)) if setup.lab().designer.is_some() => {
-                    faultline_play_core::script::parse::parse_node_id(setup.lab(), node.text)
+                    faultline_play::script::parse::parse_node_id(setup.lab(), node.text)
                 }
                 _ => values::node(node.text),
             },

@@ -3,9 +3,9 @@
 //! In actions and script conditions, a role refers to whichever node has that role at the moment. The lines handled
 //! here must refer to one fixed node, so their role is resolved only once.
 
-use faultline_play_core::script::Verb;
-use faultline_play_core::script::action::{ParseResult, Word};
-use faultline_play_core::script::parse::error_at_column;
+use faultline_play::script::Verb;
+use faultline_play::script::action::{ParseResult, Word};
+use faultline_play::script::parse::error_at_column;
 
 use super::LessonParser;
 use crate::lesson::Prompt;

@@ -1,10 +1,10 @@
 //! Parses a task's goals, allowed actions, limits and solution.
 
-use faultline_play_core::script::action::{ParseError, ParseResult, Word};
-use faultline_play_core::script::parse::{
+use faultline_play::script::action::{ParseError, ParseResult, Word};
+use faultline_play::script::parse::{
     end_column, error_at_column, join_words, parse_line_leniently,
 };
-use faultline_play_core::script::{Action, ActionWords, Trigger, Verb, suggest, values};
+use faultline_play::script::{Action, ActionWords, Trigger, Verb, suggest, values};
 
 use super::LessonParser;
 use crate::lesson::parsing::criterion::parse_criterion_and_text;

@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 
 use faultline_kit::catalogue;
-use faultline_play_core::jobs::{Job, Task, pause};
+use faultline_play::jobs::{Job, Task, pause};
 use serde::{Deserialize, Serialize};
 
 use super::keys::required_labs;

@@ -230,7 +230,7 @@ fn a_course_reports_its_total_and_says_what_the_platform_cannot_keep() {
 #[test]
 fn own_homework_with_a_seed_from_the_name_starts_in_a_package() {
     let text = without_solutions(include_str!("../../../../grading/homework-with-seed.txt"));
-    let hash = format!("/embed/learn?script={}", faultline_play_core::share::link::encode(&text));
+    let hash = format!("/embed/learn?script={}", faultline_play::share::link::encode(&text));
     let learner = Learner::with_scorm_again_runtime(vec![Item {
         title: "Own".into(),
         hash,
