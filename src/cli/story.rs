@@ -3,7 +3,7 @@
 use std::io::{self, Write};
 
 use faultline_kit::Lab;
-use faultline_play::explain::story::Story;
+use faultline_play::story::Story;
 
 use super::walk::print_moment;
 use super::{ExitStatus, RunArgs};

@@ -2,8 +2,8 @@
 
 use std::io::{self, Write};
 
-use faultline_play::explain::moments::{Moment, Source, walk};
-use faultline_play::explain::words::format_clock;
+use faultline_play::explain::names::words::format_clock;
+use faultline_play::explain::walk::{Moment, Source, walk};
 use faultline_play::{Limits, Script, Session, watch_script};
 use faultline_sim::{NodeId, Time};
 use serde::Serialize;

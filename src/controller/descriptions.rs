@@ -2,10 +2,10 @@
 
 use faultline_kit::Lab;
 use faultline_kit::words::capitalized;
-use faultline_play::explain::labels::{
+use faultline_play::explain::names::labels::{
     action_label, note_with_names, with_quotation_marks, with_setting_labels,
 };
-use faultline_play::explain::words::format_clock;
+use faultline_play::explain::names::words::format_clock;
 use faultline_sim::language::join_sentences;
 use faultline_sim::tr;
 

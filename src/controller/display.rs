@@ -2,8 +2,8 @@
 
 use faultline_play::analysis::compare::{Comparison, Request};
 use faultline_play::explain::headline::{CheckedHeadline, HeadlinePacer};
-use faultline_play::explain::moments::{Moment, Moments, Source};
 use faultline_play::explain::press::Presses;
+use faultline_play::explain::walk::{Moment, Moments, Source};
 use faultline_play::{RunId, Session};
 use faultline_sim::{Condition, Scene, StepIndex, tr};
 

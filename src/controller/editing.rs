@@ -1,9 +1,9 @@
 //! Actions, undo and redo.
 
 use faultline_play::explain::actions::tell_last_action;
-use faultline_play::explain::labels::{with_quotation_marks, with_setting_labels};
+use faultline_play::explain::names::labels::{with_quotation_marks, with_setting_labels};
+use faultline_play::explain::names::words::format_clock;
 use faultline_play::explain::press::Press;
-use faultline_play::explain::words::format_clock;
 use faultline_play::{RunEdit, RunId};
 use faultline_sim::language::join_sentences;
 use faultline_sim::{Input, tr};

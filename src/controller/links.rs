@@ -1,8 +1,8 @@
 //! The links that open what the player shows.
 
-use faultline_play::explain::moments::SentenceKey;
-use faultline_play::explain::story::StoryProgress;
+use faultline_play::explain::walk::SentenceKey;
 use faultline_play::share::link::{Link, Playhead};
+use faultline_play::story::StoryProgress;
 use faultline_play::{Origin, RunId, RunTab};
 
 use crate::Controller;

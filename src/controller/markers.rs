@@ -1,7 +1,7 @@
 //! Edits of past actions, through their markers on the timeline and in the diagram.
 
-use faultline_play::explain::labels::action_label;
-use faultline_play::explain::words::format_clock;
+use faultline_play::explain::names::labels::action_label;
+use faultline_play::explain::names::words::format_clock;
 use faultline_play::{Chip, ChipEdit, EditResult};
 use faultline_sim::language::join_sentences;
 use faultline_sim::{Span, StepIndex, Time, tr};

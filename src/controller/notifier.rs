@@ -4,8 +4,8 @@ use faultline_play::RunId;
 use faultline_play::explain::actions::ACTION_HEADLINE;
 use faultline_play::explain::announce::{Announcer, PAUSE_MS};
 use faultline_play::explain::headline::CheckedHeadline;
-use faultline_play::explain::labels::{with_quotation_marks, with_setting_labels};
-use faultline_play::explain::moments::Moment;
+use faultline_play::explain::names::labels::{with_quotation_marks, with_setting_labels};
+use faultline_play::explain::walk::Moment;
 use faultline_sim::language::{join_sentences, translate};
 use faultline_sim::{NodeId, Time};
 

@@ -4,8 +4,8 @@ use std::ops::Range;
 
 use faultline_play::analysis::compare::Move;
 use faultline_play::explain::announce::Level;
-use faultline_play::explain::moments::{self, Moment};
-use faultline_play::explain::words::format_clock;
+use faultline_play::explain::names::words::format_clock;
+use faultline_play::explain::walk::{self, Moment};
 use faultline_play::{Halt, RunId};
 use faultline_sim::language::{join_sentences, translate};
 use faultline_sim::{Span, StepIndex, Time, msg, tr};
@@ -243,7 +243,7 @@ impl Controller {
 
     /// Prepares the announcements of what happens next. The card has the captions and the outcome.
     fn narrate(&mut self, span: Span) {
-        self.notifier.untold = moments::events(self.session(0), self.runs.clock() + span);
+        self.notifier.untold = walk::events(self.session(0), self.runs.clock() + span);
     }
 
     fn pause_and_say_so(&mut self) {

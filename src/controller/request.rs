@@ -4,11 +4,11 @@ use std::ops::RangeInclusive;
 
 use faultline_kit::{Lab, Setup};
 use faultline_play::Script;
-use faultline_play::explain::story::StoryAddress;
 use faultline_play::script::read_with;
 use faultline_play::share::link::{
     Link, Look, Playhead, Reader, Reading, other_version, read_actions,
 };
+use faultline_play::story::StoryAddress;
 use faultline_sim::StepIndex;
 
 use crate::{SavedRun, Shared};

@@ -1,7 +1,7 @@
 //! The selection and the hovered step, which all views share.
 
 use faultline_diagrams::Cursor;
-use faultline_play::explain::words::SceneExt;
+use faultline_play::explain::names::words::SceneExt;
 use faultline_sim::stage::Request;
 use faultline_sim::{MsgId, NodeId, Scene, StepIndex, Time, tr};
 

@@ -2,8 +2,8 @@
 
 use faultline_play::Session;
 use faultline_play::explain::headline::suggested_actions;
-use faultline_play::explain::moments::Moment;
-use faultline_play::explain::story::{Caption, NextMove, Story, StoryAddress, StoryProgress};
+use faultline_play::explain::walk::Moment;
+use faultline_play::story::{Caption, NextMove, Story, StoryAddress, StoryProgress};
 use faultline_sim::language::join_sentences;
 use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Time, tr};

@@ -3,7 +3,7 @@
 use faultline_play::Halt;
 use faultline_play::analysis::compare::Move;
 use faultline_play::explain::headline::CheckedHeadline;
-use faultline_play::explain::moments::Moment;
+use faultline_play::explain::walk::Moment;
 use faultline_sim::{Span, Time, tr};
 
 use crate::playback::Driver;

@@ -4,9 +4,10 @@
 //! |---|---|
 //! | [`lesson`] | lessons and challenges: their parser, checker and player; [`lesson::submission`] grades them |
 //! | [`outage`] | on-call exercises |
-//! | `practice` | the generated rounds of *Be the node* |
+//! | [`practice`] | the generated rounds of *Be the node* |
 //! | [`course`] | the order of the labs, the plan of a term and a learner's progress |
-//! | `store` | a learner's stored work, shared by tabs and kept apart by name |
+//! | [`glossary`] | definitions of terms |
+//! | [`store`] | a learner's stored work, shared by tabs and kept apart by name |
 //! | [`messages`] | the texts of lessons and outages, for translators |
 //! | [`package`] | packages for learning management systems |
 //! | [`block`], [`figure`], [`prose`] | the code blocks of course pages, their figures and the text that refers to them |
@@ -17,6 +18,7 @@ pub mod block;
 mod bullet;
 pub mod course;
 pub mod figure;
+pub mod glossary;
 mod hint;
 pub mod lesson;
 mod library;

@@ -3,8 +3,8 @@
 
 use faultline_kit::{Lab, Param};
 use faultline_play::Session;
-use faultline_play::explain::labels;
-use faultline_play::explain::words::format_metric;
+use faultline_play::explain::names::labels;
+use faultline_play::explain::names::words::format_metric;
 use faultline_play::script::ActionWords;
 use faultline_play::share::embed::messages::{LENGTH_MAX, NAMESPACE, Notice, VERSION};
 use faultline_sim::{Condition, Metric, NodeId, Scene, tr};

@@ -1,9 +1,9 @@
 //! The caption next to a node on the ring: at most two lines, shortened to fit the available space.
 
 use faultline_kit::Lab;
-use faultline_play::explain::labels::{has_name, note_with_names};
+use faultline_play::explain::names::labels::{has_name, note_with_names};
+use faultline_play::explain::names::words::{SceneExt, cropped, describe_field};
 use faultline_play::explain::narrate::capitalized_unless_name;
-use faultline_play::explain::words::{SceneExt, cropped, describe_field};
 use faultline_sim::language::translate;
 use faultline_sim::view::{DeliveryOutcome, SceneNode};
 use faultline_sim::{Condition, Look, NodeCaption, Scene, Value, language, tr};

@@ -4,7 +4,7 @@ use faultline_sim::language::translate;
 use faultline_sim::view::SceneNode;
 use faultline_sim::{Belief, Condition, Look, Panel, Scene, Span, Standing, Value, tr};
 
-use faultline_play::explain::words::{SceneExt, impairments};
+use faultline_play::explain::names::words::{SceneExt, impairments};
 
 /// Number of entries shown in the miniature of a log.
 const LOG_ENTRIES_SHOWN: usize = 4;

@@ -10,7 +10,7 @@ use faultline_sim::view::{DeliveryOutcome, Envelope, SceneNode, Value};
 use faultline_sim::{Condition, Input, Look, MsgId, NodeId, Scene, StepIndex, Time, tr};
 
 use super::density::Density;
-use faultline_play::explain::words::initials;
+use faultline_play::explain::names::words::initials;
 
 /// Maximum number of message arrows in a diagram. The same limit applies separately to event points. The earliest
 /// arrows or points are dropped first.

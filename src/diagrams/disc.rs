@@ -1,13 +1,15 @@
 //! The appearance of one node in the ring. The page renders it, and the tests of a lab's picture read it.
 
 use faultline_kit::Lab;
-use faultline_play::explain::words::SceneExt;
+use faultline_play::explain::names::words::SceneExt;
 use faultline_sim::view::SceneNode;
 use faultline_sim::{Condition, Look, Scene};
 
 use crate::caption::term_label;
-use crate::{CaptionLine, Detail, LABEL_FONT_SIZE, Label, NodeCard, Rect, Ring, Seat};
-use crate::{caption_with_names, label_of_node};
+use crate::{
+    CaptionLine, Detail, LABEL_FONT_SIZE, Label, NodeCard, Rect, Ring, Seat, caption_with_names,
+    label_of_node,
+};
 use faultline_picture::text_metrics;
 
 /// Minimum radius at which the crown or the votes fit next to a node's name, at the default text size.

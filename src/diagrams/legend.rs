@@ -1,6 +1,6 @@
 //! The legend of the stage, which explains the symbols that are currently visible.
 
-use faultline_play::explain::words::SceneExt;
+use faultline_play::explain::names::words::SceneExt;
 use faultline_sim::language::translate;
 use faultline_sim::view::SceneNode;
 use faultline_sim::{Condition, Look, Scene, tr};

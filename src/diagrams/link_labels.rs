@@ -5,7 +5,7 @@ use faultline_sim::{NodeId, Scene};
 
 use super::ring::{Point, Rect, Ring, line, offset_sideways};
 use super::traffic::place_label;
-use faultline_play::explain::words::link_differences;
+use faultline_play::explain::names::words::link_differences;
 
 /// A positioned label on a link.
 #[derive(Clone, Debug, PartialEq)]

@@ -4,7 +4,7 @@ use faultline_sim::panel::{Block, Passage, Pool};
 use faultline_sim::{Panel, Span};
 
 use super::chart::round_step_size;
-use faultline_play::explain::words::format_span;
+use faultline_play::explain::names::words::format_span;
 
 /// Describes a panel in one sentence, for screen readers.
 pub fn describe_panel(panel: &Panel) -> String {

@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use faultline_kit::Lab;
-use faultline_play::explain::labels;
+use faultline_play::explain::names::labels;
+use faultline_play::explain::names::words::format_kind;
 use faultline_play::explain::narrate::capitalized_unless_name;
-use faultline_play::explain::words::format_kind;
 use faultline_sim::faults::FaultStage;
 use faultline_sim::language::translate;
 use faultline_sim::view::Envelope;

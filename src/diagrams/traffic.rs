@@ -12,10 +12,9 @@ use super::disc::fixed_label_areas;
 use super::link_labels::link_notes;
 use super::pills::{Pill, place_pills_with_backlogs};
 use super::ring::{Point, Rect, Ring, Seat, message_path};
-use faultline_picture::is_queued;
-use faultline_picture::text_metrics;
-use faultline_play::explain::labels;
-use faultline_play::explain::words::{SceneExt, format_kind, format_span, initials};
+use faultline_picture::{is_queued, text_metrics};
+use faultline_play::explain::names::labels;
+use faultline_play::explain::names::words::{SceneExt, format_kind, format_span, initials};
 
 /// If at least this many messages travel in one direction of a link, they are drawn as a flow instead of individually.
 const MIN_MESSAGES_FOR_FLOW: usize = 5;

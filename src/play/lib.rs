@@ -14,6 +14,7 @@
 //! |---|---|
 //! | [`script`] | the text form of a run, and its interpreter |
 //! | [`explain`] | everything that puts a run into words |
+//! | [`story`] | the presses, stops and figures of a lab's story |
 //! | [`analysis`] | comparisons, searches and other results of many runs |
 //! | [`share`] | links, frames, and files |
 //! | [`jobs`] | long computations on several threads |
@@ -48,8 +49,6 @@
 //! | a value in a form field | [`script::values`], which has a function for each type of value |
 //!
 //! [`Session::shared`] and [`share::link::Link::short_hash`] turn a run into a link with all its past and pending actions.
-//!
-//! The script parser and the script runner are public but hidden: `faultline-course` builds lessons on them.
 
 pub mod analysis;
 pub mod diagnostics;
@@ -59,6 +58,7 @@ pub mod program;
 pub mod script;
 mod session;
 pub mod share;
+pub mod story;
 #[cfg(test)]
 mod testing;
 

@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use faultline_play::analysis::causes::{Experiment, Harm, Question};
-use faultline_play::explain::chain::{IncidentStep, incident_chain};
 use faultline_play::explain::faults::Fault;
+use faultline_play::explain::faults::chain::{IncidentStep, incident_chain};
 use faultline_play::explain::headline::{CheckedHeadline, false_claims};
 use faultline_play::explain::press::Presses;
 use faultline_play::jobs::RunningTask;

@@ -3,7 +3,7 @@
 
 use faultline_kit::{Lab, Param, Setup};
 use faultline_play::analysis::search::{Attack, attack, run_until};
-use faultline_play::explain::strip::strip_row;
+use faultline_play::explain::faults::strip::strip_row;
 use faultline_sim::faults::FaultStage;
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{Scene, Span, Time};

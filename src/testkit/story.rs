@@ -7,7 +7,7 @@ use faultline_kit::headline::Facts;
 use faultline_kit::{Lab, Setup};
 use faultline_picture::Layout;
 use faultline_play::Session;
-use faultline_play::explain::story::{Caption, Story, StoryProgress};
+use faultline_play::story::{Caption, Story, StoryProgress};
 use faultline_sim::Fact;
 
 use crate::Suite;

@@ -1,8 +1,8 @@
 //! Checks that every moment of a lab's walks is a short, written sentence.
 
 use faultline_kit::Lab;
-use faultline_play::explain::moments::{Moment, Source, walk};
-use faultline_play::explain::story::Story;
+use faultline_play::explain::walk::{Moment, Source, walk};
+use faultline_play::story::Story;
 use faultline_play::{Script, Session};
 use faultline_sim::Time;
 use faultline_sim::rng::{Purpose, Rng};

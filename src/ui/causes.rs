@@ -10,7 +10,7 @@ use faultline_controller::Shared;
 use faultline_diagrams::timeline::TimeScale;
 use faultline_kit::words::format_list;
 use faultline_play::analysis::causes::{Answer, Experiment, Question, Row};
-use faultline_play::explain::words::format_span;
+use faultline_play::explain::names::words::format_span;
 use faultline_play::jobs::RunningTask;
 use faultline_play::{Script, Session};
 use faultline_sim::{Time, tr};

@@ -2,12 +2,11 @@
 
 use yew::prelude::{Html, html};
 
-use faultline_play::explain::glossary::{Term, chapters};
+use faultline_course::glossary::{Term, chapters};
 use faultline_sim::language::translate;
 use faultline_sim::tr;
 
-use super::route::find_listing;
-use super::route::lab_hash;
+use super::route::{find_listing, lab_hash};
 
 /// Renders the glossary, with the requested term at the top.
 pub fn glossary(requested_id: Option<String>) -> Html {

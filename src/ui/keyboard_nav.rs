@@ -3,7 +3,7 @@
 use faultline_controller::Message;
 use faultline_diagrams::{Ring, Seat};
 use faultline_kit::Lab;
-use faultline_play::explain::words::{SceneExt, describe_link, describe_node};
+use faultline_play::explain::names::words::{SceneExt, describe_link, describe_node};
 use faultline_sim::stage::Request;
 use faultline_sim::view::SceneLink;
 use faultline_sim::{Condition, Input, NodeId, Scene, msg, tr};

@@ -11,7 +11,7 @@ use faultline_diagrams::slides;
 use faultline_kit::{Lab, catalogue};
 use faultline_picture::{Paint, fit_to_area, svg};
 use faultline_play::explain::headline::CheckedHeadline;
-use faultline_play::explain::story::Story;
+use faultline_play::story::Story;
 use faultline_sim::Scene;
 
 use crate::home::{self, HomeProps};

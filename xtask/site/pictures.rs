@@ -11,7 +11,7 @@ use faultline_kit::Lab;
 use faultline_language::markup::escape_html;
 use faultline_picture::{Layout, fit_to_area, svg};
 use faultline_play::Session;
-use faultline_play::explain::story::{Part, Story};
+use faultline_play::story::{Part, Story};
 
 const HEAD: &str = "<!doctype html><html lang=en><meta charset=utf-8><title>Pictures</title><style>\
     @font-face { font-family: Inter; font-weight: 100 900; src: url(inter.woff2) }\

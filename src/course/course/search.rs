@@ -2,7 +2,7 @@
 
 use faultline_kit::Listing;
 use faultline_kit::catalogue::{self, Listed};
-use faultline_play::explain::glossary::{self, Term};
+use crate::glossary::{self, Term};
 use faultline_sim::language::{is_ideographic, translate};
 use faultline_sim::tr;
 

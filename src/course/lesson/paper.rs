@@ -1,7 +1,7 @@
 //! The content of a printable worksheet: a lesson's cards with the results of their runs, including the answers.
 
 use faultline_play::Session;
-use faultline_play::explain::placeholders::expand_placeholders;
+use faultline_play::explain::names::placeholders::expand_placeholders;
 use faultline_play::script::{Action, Script};
 use faultline_play::share::link::Link;
 use faultline_sim::{Span, StepIndex, Time};

@@ -13,7 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::sync::Arc;
 
-use faultline_play::explain::placeholders::expand_placeholders;
+use faultline_play::explain::names::placeholders::expand_placeholders;
 use faultline_play::script::{Condition, Script, Trigger};
 use faultline_play::{ActionFilter, Session};
 use faultline_sim::language::translate;

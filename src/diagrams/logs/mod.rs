@@ -7,7 +7,7 @@ use std::ops::RangeInclusive;
 
 use faultline_course::lesson::Spotlight;
 use faultline_picture::logs::{Entries, ServerLog};
-use faultline_play::explain::words::SceneExt;
+use faultline_play::explain::names::words::SceneExt;
 use faultline_sim::language::{join_sentences, translate};
 use faultline_sim::panel::LogEntry;
 use faultline_sim::view::SceneNode;

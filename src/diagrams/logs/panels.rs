@@ -1,6 +1,6 @@
 //! Reads a node's log from its panels, for a lab that supplies no table.
 
-use faultline_play::explain::words::cropped;
+use faultline_play::explain::names::words::cropped;
 use faultline_sim::Panel;
 use faultline_sim::panel::LogEntry;
 use faultline_sim::view::SceneNode;

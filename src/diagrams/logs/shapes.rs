@@ -4,7 +4,7 @@ use std::mem::take;
 use std::ops::RangeInclusive;
 
 use faultline_picture::xywh;
-use faultline_play::explain::words::cropped;
+use faultline_play::explain::names::words::cropped;
 use faultline_sim::{NodeId, tr};
 
 use super::{COLUMNS_MAX, Cell, LogTable, Logs, Row, ServerState, shortfall_label};

@@ -1,6 +1,6 @@
 //! The sides of a partition, each drawn as a separate region.
 
-use faultline_play::explain::words::SceneExt;
+use faultline_play::explain::names::words::SceneExt;
 use faultline_sim::{NodeId, Scene, tr};
 
 use super::{Point, Rect, Ring, message_path};

@@ -2,8 +2,8 @@
 
 use faultline_kit::Lab;
 use faultline_play::Script;
-use faultline_play::explain::moments::SentenceKey;
-use faultline_play::explain::words::{describe_node, format_clock};
+use faultline_play::explain::names::words::{describe_node, format_clock};
+use faultline_play::explain::walk::SentenceKey;
 use faultline_play::share::link::{Link, Playhead};
 use faultline_sim::language::join_sentences;
 use faultline_sim::tr;

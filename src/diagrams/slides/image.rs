@@ -5,7 +5,7 @@ use std::rc::Rc;
 use faultline_course::lesson::Spotlight;
 use faultline_kit::Lab;
 use faultline_picture::xywh;
-use faultline_play::explain::words::format_clock;
+use faultline_play::explain::names::words::format_clock;
 use faultline_sim::language::markup::escape_html;
 use faultline_sim::{Scene, Step};
 

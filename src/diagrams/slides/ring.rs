@@ -13,9 +13,8 @@ use crate::{
 };
 use faultline_course::lesson::Spotlight;
 use faultline_kit::Lab;
-use faultline_picture::xywh;
-use faultline_picture::{Anchor, Paint};
-use faultline_play::explain::words::SceneExt;
+use faultline_picture::{Anchor, Paint, xywh};
+use faultline_play::explain::names::words::SceneExt;
 use faultline_sim::view::{Flight, SceneNode};
 use faultline_sim::{Cause, Condition, Look, NodeId, Scene, Step, Time, Topic};
 

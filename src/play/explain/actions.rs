@@ -15,7 +15,7 @@ use faultline_sim::{
 
 use crate::Session;
 use crate::explain::headline::CheckedHeadline;
-use crate::explain::labels::{choice_label, find_label, lab_action_clause, setting_label};
+use crate::explain::names::labels::{choice_label, find_label, lab_action_clause, setting_label};
 use crate::explain::narrate::{capitalized_unless_name, describe_input};
 
 /// The id of a headline that only tells an action.

@@ -7,12 +7,11 @@ use faultline_kit::{Lab, LabelKey, Run, Setup};
 use faultline_rulebook::reasons;
 use faultline_sim::language::{Message, in_english};
 
-use crate::explain::glossary::{TERM_CONTEXT, english_chapters};
 use crate::explain::headline::{GENERAL_HEADLINES, audience_messages};
-use crate::explain::moments::{USER_SENTENCES, sentence_lines};
-use crate::explain::story::Story;
-use crate::explain::words::TIMER_CONTEXT;
+use crate::explain::names::words::TIMER_CONTEXT;
+use crate::explain::walk::{USER_SENTENCES, sentence_lines};
 use crate::script::{Action, comments, read_with};
+use crate::story::Story;
 
 /// Units that are the same in every language.
 const SYMBOLS: [&str; 6] = ["ms", "µs", "s", "/s", "ppm", "kB"];
@@ -72,7 +71,7 @@ pub fn of_rules(lab: &Lab) -> Vec<Message> {
     list.finish()
 }
 
-/// Returns the texts that belong to no lab: the general headlines, the nouns for users, the timers and the glossary.
+/// Returns the texts that belong to no lab: the general headlines, the nouns for users and the timers.
 pub fn shared() -> Vec<Message> {
     let (mut about_users, others): (Vec<_>, Vec<_>) =
         headlines(GENERAL_HEADLINES).into_iter().partition(|it| it.english.contains("{audience}"));
@@ -81,14 +80,6 @@ pub fn shared() -> Vec<Message> {
     let mut list = List([others, audience_messages(&about_users)].concat());
     for name in TIMER_NAMES.split(' ') {
         list.0.push(Message::new(name, "as in “the {timer} timer”").in_context(TIMER_CONTEXT));
-    }
-
-    for (title, terms) in english_chapters() {
-        list.add(title, "chapter of the glossary");
-        for term in terms {
-            list.0.push(Message::new(term.name, "term").in_context(TERM_CONTEXT));
-            list.add(term.means, &format!("definition of “{}”", term.name));
-        }
     }
     list.finish()
 }
@@ -156,7 +147,7 @@ impl List {
 
         for kind in run.kinds() {
             self.add(
-                &crate::explain::labels::message_kind_label(kind).text,
+                &crate::explain::names::labels::message_kind_label(kind).text,
                 "short label of a kind of message",
             );
         }
@@ -185,7 +176,7 @@ impl List {
         for param in lab.params {
             self.add(param.label, "label of a setting");
             self.add(param.unit, "unit after a number");
-            if let Some(unit) = super::labels::singular_unit(param) {
+            if let Some(unit) = crate::explain::names::labels::singular_unit(param) {
                 self.add(unit, "unit after the number 1");
             }
             self.add(param.meaning, "help for the setting");

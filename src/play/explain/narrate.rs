@@ -20,8 +20,8 @@ use faultline_sim::{
 
 use crate::explain::actions::setting_clause;
 use crate::explain::headline::note_without_requests;
-use crate::explain::labels::keyword_label;
-use crate::explain::words::{describe_field, field_name, kind_name, timer_name};
+use crate::explain::names::labels::keyword_label;
+use crate::explain::names::words::{describe_field, field_name, kind_name, timer_name};
 
 /// Maximum number of words for a node's reaction. Further rules are omitted.
 const REACTION_WORDS_MAX: usize = 10;

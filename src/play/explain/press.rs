@@ -8,7 +8,7 @@ use faultline_kit::{Lab, Run};
 use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Condition, Input, NodeId, StepIndex};
 
-use crate::explain::labels;
+use crate::explain::names::labels;
 use crate::{Recorded, Session};
 
 /// Number of presses per run for which scripted inputs are compared with the lab's suggestions. Each comparison replays

@@ -9,7 +9,7 @@ use super::parse::parse_node_id;
 use super::{
     Action, Line, Party, Predicate, Script, ScriptError, Trigger, clean, read_with, values,
 };
-use crate::explain::placeholders::check_placeholders;
+use crate::explain::names::placeholders::check_placeholders;
 
 /// A parsed script and the findings of the static checks.
 #[derive(Clone, Debug)]

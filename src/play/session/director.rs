@@ -4,7 +4,7 @@ use faultline_sim::{Span, Time};
 
 use super::pacing::{Rhythm, Segment};
 use super::{CHANGE_MAX, Session};
-use crate::explain::moments::Moments;
+use crate::explain::walk::Moments;
 
 /// Real microseconds from one moment to the next.
 const MOMENT_US: u64 = 1_200_000;

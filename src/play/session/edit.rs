@@ -5,7 +5,7 @@ use std::fmt;
 use faultline_kit::Lab;
 use faultline_sim::{Input, Time, tr};
 
-use crate::explain::labels::{action_label, note_with_names};
+use crate::explain::names::labels::{action_label, note_with_names};
 
 /// A change to a run. `Display` writes its actions in script syntax.
 #[derive(Clone, Debug, PartialEq)]

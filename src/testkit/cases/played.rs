@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 use faultline_kit::Lab;
 use faultline_picture::{Mark, MarkShape, Paint};
 use faultline_play::explain::headline::CheckedHeadline;
-use faultline_play::explain::moments::{self, Moment};
 use faultline_play::explain::narrate::Narrator;
+use faultline_play::explain::walk::{self, Moment};
 use faultline_play::{Limits, Outcome, Script, Session, watch_script};
 use faultline_sim::faults::FaultRecord;
 
@@ -69,7 +69,7 @@ impl PlayedCase {
         self.walk.get_or_init(|| {
             let session =
                 Session::play_script(&self.script).expect("the script has started before");
-            moments::walk(&session, self.outcome.time)
+            walk::walk(&session, self.outcome.time)
         })
     }
 

@@ -10,8 +10,8 @@
 
 use faultline_kit::headline::HeadlineFile;
 use faultline_play::explain::headline::GENERAL_HEADLINES;
-use faultline_play::explain::moments::{Moment, Topic};
-use faultline_play::explain::words::format_clock;
+use faultline_play::explain::names::words::format_clock;
+use faultline_play::explain::walk::{Moment, Topic};
 use faultline_rulebook::sentences;
 
 use super::played::PlayedCase;

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use faultline_kit::Setup;
 use faultline_kit::design::{Control, Form, FormSubject, Section};
 use faultline_play::Recorded;
-use faultline_play::explain::words::format_clock;
+use faultline_play::explain::names::words::format_clock;
 use faultline_sim::language::translate;
 use faultline_sim::{Input, msg, tr};
 

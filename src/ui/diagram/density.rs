@@ -3,7 +3,7 @@
 use yew::prelude::{Html, html};
 
 use faultline_diagrams::{Density, DensityBin, Diagram};
-use faultline_play::explain::words::format_span;
+use faultline_play::explain::names::words::format_span;
 use faultline_sim::tr;
 
 use crate::number::px;

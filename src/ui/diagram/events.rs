@@ -5,7 +5,7 @@ use yew::prelude::{Callback, Html, PointerEvent, Properties, classes, component,
 use faultline_controller::Shared;
 use faultline_diagrams::{ArrowEnd, Diagram, LanePoint, MessageArrow, PointKind};
 use faultline_play::WhyLink;
-use faultline_play::explain::words::initials;
+use faultline_play::explain::names::words::initials;
 use faultline_sim::view::DeliveryOutcome;
 use faultline_sim::{NodeId, StepIndex, Time, tr};
 

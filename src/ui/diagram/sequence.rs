@@ -6,7 +6,7 @@ use yew::prelude::{
 
 use faultline_controller::{Shared, join_phrases};
 use faultline_diagrams::sequence::{EventKind, RowContent, Sequence, SequenceRow};
-use faultline_play::explain::words::{SceneExt, format_clock};
+use faultline_play::explain::names::words::{SceneExt, format_clock};
 use faultline_sim::{Condition, Look, NodeId, Scene, tr};
 
 use crate::browser;

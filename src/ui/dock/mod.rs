@@ -11,7 +11,7 @@ use yew::prelude::{
 
 use faultline_controller::Shared;
 use faultline_play::RunId;
-use faultline_play::explain::labels::input_label;
+use faultline_play::explain::names::labels::input_label;
 use faultline_play::share::embed::options::Action;
 use faultline_sim::language::translate;
 use faultline_sim::stage::SuggestedAction;

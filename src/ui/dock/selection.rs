@@ -5,7 +5,7 @@ use yew::prelude::{Html, MouseEvent, classes, html};
 use faultline_controller::join_phrases;
 use faultline_kit::words::capitalized;
 use faultline_play::WhySubject;
-use faultline_play::explain::words::SceneExt;
+use faultline_play::explain::names::words::SceneExt;
 use faultline_play::script::Verb;
 use faultline_play::share::embed::options::Action;
 use faultline_sim::language::translate;
@@ -234,8 +234,9 @@ pub fn cut_both_directions(scene: &Scene, a: NodeId, b: NodeId) -> Option<Input>
 fn message_actions(props: &DockProps, id: MsgId) -> Html {
     let number = id.0;
     let kind = props.scene.messages.iter().find(|flight| flight.message.id == id);
-    let kind =
-        faultline_play::explain::words::kind_name(kind.map_or("", |flight| flight.message.kind));
+    let kind = faultline_play::explain::names::words::kind_name(
+        kind.map_or("", |flight| flight.message.kind),
+    );
 
     html! {
         <>

@@ -3,7 +3,7 @@
 use yew::prelude::{Callback, Html, MouseEvent, Properties, component, html};
 
 use faultline_kit::{Lab, NETWORK, Param, Setup, VariantKind};
-use faultline_play::explain::labels::choice_label;
+use faultline_play::explain::names::labels::choice_label;
 use faultline_sim::language::translate;
 use faultline_sim::{Input, msg, tr};
 

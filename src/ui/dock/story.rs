@@ -4,7 +4,7 @@ use yew::prelude::{Callback, Html, MouseEvent, classes, html};
 
 use faultline_controller::Direction;
 use faultline_play::Session;
-use faultline_play::explain::story::{Figure, NextMove, Part};
+use faultline_play::story::{Figure, NextMove, Part};
 use faultline_sim::language::translate;
 use faultline_sim::{tr, trn};
 

@@ -3,7 +3,7 @@
 use yew::prelude::{Callback, Html, MouseEvent, html};
 
 use faultline_play::Session;
-use faultline_play::explain::labels::message_label;
+use faultline_play::explain::names::labels::message_label;
 use faultline_sim::language::translate;
 use faultline_sim::manual::WaitingTimer;
 use faultline_sim::view::Envelope;
@@ -118,7 +118,7 @@ impl WaitingControls<'_> {
 
     fn timer_row(&self, timer: &WaitingTimer) -> Row {
         let node = self.session.lab().node_name(timer.node);
-        let name = faultline_play::explain::words::timer_name(&timer.name);
+        let name = faultline_play::explain::names::words::timer_name(&timer.name);
         let title =
             tr!("{label}: {value}", label = node, value = timer.label.map_or(&*name, translate));
         Row {

@@ -18,8 +18,7 @@ use crate::browser::{self, target_value};
 use crate::route::{is_framed, lab_hash};
 use crate::widgets::{Icon, render_choice_options, render_prose};
 
-use super::classroom;
-use super::{Lesson, LessonMsg, LessonProps, assignment, ending, hints, task_page};
+use super::{Lesson, LessonMsg, LessonProps, assignment, classroom, ending, hints, task_page};
 
 type Link = Scope<Lesson>;
 
@@ -429,7 +428,7 @@ fn render_param_field(lab: &Lab, param: &'static Param, value: u64, link: &Link)
             if param.choices.is_empty() {
                 <span>
                     <input type="number" class="number" value={now} {onchange} />
-                    { format!(" {}", faultline_play::explain::labels::unit_label(param, value)) }
+                    { format!(" {}", faultline_play::explain::names::labels::unit_label(param, value)) }
                 </span>
             } else {
                 <select {onchange}>

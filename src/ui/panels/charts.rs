@@ -5,7 +5,7 @@ use yew::prelude::{Html, Properties, component, html};
 use faultline_controller::Shared;
 use faultline_diagrams::spark_line;
 use faultline_play::METRICS_MAX;
-use faultline_play::explain::words::format_metric;
+use faultline_play::explain::names::words::format_metric;
 use faultline_sim::language::translate;
 use faultline_sim::{Metric, Panel, tr};
 

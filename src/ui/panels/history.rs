@@ -7,7 +7,7 @@ use faultline_kit::Lab;
 use faultline_picture::history::{HistoryPanel, explanation, scope};
 use faultline_picture::svg;
 use faultline_play::Session;
-use faultline_play::explain::words::format_clock;
+use faultline_play::explain::names::words::format_clock;
 use faultline_sim::language::join_sentences;
 use faultline_sim::linearizability::{Bar, ClientHistory, Finding};
 use faultline_sim::{Scene, tr};

@@ -5,8 +5,8 @@ use yew::prelude::{Callback, Html, MouseEvent, Properties, component, html};
 use faultline_controller::Shared;
 use faultline_kit::Lab;
 use faultline_play::WhySubject;
-use faultline_play::explain::labels::has_name;
-use faultline_play::explain::words::{SceneExt, format_span};
+use faultline_play::explain::names::labels::has_name;
+use faultline_play::explain::names::words::{SceneExt, format_span};
 use faultline_sim::language::{number, translate};
 use faultline_sim::view::{DeliveryOutcome, Flight, SceneNode, SceneTimer};
 use faultline_sim::{Belief, Condition, Input, MsgId, NodeId, Scene, Time, tr};
@@ -281,7 +281,7 @@ fn timer_line(props: &SelectionDetailsProps, node: &SceneNode, timer: &SceneTime
             <button type="button" class="button small" onclick={fire}
                 aria-label={tr!(
                     "Fire {timer} timer of {node}",
-                    timer = faultline_play::explain::words::timer_name(&timer.name),
+                    timer = faultline_play::explain::names::words::timer_name(&timer.name),
                     node = props.lab.node_in_sentence(node.id)
                 )}>{ tr!("action on a timer" => "Fire") }
             </button>

@@ -6,7 +6,7 @@ use yew::prelude::{
 
 use faultline_controller::Shared;
 use faultline_kit::Lab;
-use faultline_play::explain::words::format_clock;
+use faultline_play::explain::names::words::format_clock;
 use faultline_play::{LogFilter, MarkKind};
 use faultline_sim::language::translate;
 use faultline_sim::{NodeId, StepIndex, Time, msg, tr};

@@ -5,7 +5,7 @@ use yew::prelude::{Callback, Html, MouseEvent, Properties, component, html};
 use faultline_controller::Shared;
 use faultline_kit::Lab;
 use faultline_play::WhySubject;
-use faultline_play::explain::labels::note_with_names;
+use faultline_play::explain::names::labels::note_with_names;
 use faultline_sim::language::translate;
 use faultline_sim::linearizability::ClientHistory;
 use faultline_sim::view::SceneNode;
@@ -110,7 +110,7 @@ fn node_line(props: &OverviewProps, node: &SceneNode) -> Html {
                 <span class="unseen">{ tr!("Inspect") }{ " " }</span>
                 <strong>{ props.lab.node_name(id) }</strong>
                 <span>{ condition }</span>
-                <span class="soft">{ faultline_play::explain::words::role_badge(node) }</span>
+                <span class="soft">{ faultline_play::explain::names::words::role_badge(node) }</span>
             </button>
         </li>
     }

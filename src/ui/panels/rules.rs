@@ -5,7 +5,7 @@ use yew::prelude::{Callback, Html, MouseEvent, Properties, classes, component, h
 use faultline_controller::Shared;
 use faultline_kit::{Lab, RuleText, Rulebook};
 use faultline_play::WhySubject;
-use faultline_play::explain::words::{format_clock, format_span};
+use faultline_play::explain::names::words::{format_clock, format_span};
 use faultline_play::listing::SourceFile;
 use faultline_sim::language::translate;
 use faultline_sim::{NodeId, StepIndex, Time, msg, tr};

@@ -5,8 +5,8 @@ use yew::prelude::{Callback, Html, MouseEvent, Properties, component, html};
 use faultline_controller::Shared;
 use faultline_kit::Lab;
 use faultline_play::Chip;
-use faultline_play::explain::labels;
-use faultline_play::explain::words::format_clock;
+use faultline_play::explain::names::labels;
+use faultline_play::explain::names::words::format_clock;
 use faultline_sim::tr;
 
 use crate::state::{Copied, Dialog, MarkerMsg, Msg, NotifyMsg, PanelMsg};

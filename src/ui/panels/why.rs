@@ -4,7 +4,7 @@ use yew::prelude::{Callback, Html, MouseEvent, Properties, component, html};
 
 use faultline_controller::Shared;
 use faultline_play::WhyLink;
-use faultline_play::explain::words::format_clock;
+use faultline_play::explain::names::words::format_clock;
 use faultline_sim::{StepIndex, tr};
 
 use crate::state::{Msg, PanelMsg};

@@ -3,7 +3,7 @@
 use yew::prelude::{Html, classes, html};
 
 use faultline_diagrams::{Tank, count_call_results, describe_panel};
-use faultline_play::explain::words::format_clock;
+use faultline_play::explain::names::words::format_clock;
 use faultline_sim::panel::{Block, BreakerState, Form, Passage, Pool};
 use faultline_sim::{Panel, Time};
 

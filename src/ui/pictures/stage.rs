@@ -15,7 +15,7 @@ use faultline_course::lesson::Spotlight;
 use faultline_diagrams::{Point, Rect};
 use faultline_kit::Lab;
 use faultline_picture::{DrawnLink, Picture, Target, point_along};
-use faultline_play::explain::words::{SceneExt, describe_link, describe_node};
+use faultline_play::explain::names::words::{SceneExt, describe_link, describe_node};
 use faultline_sim::language::translate;
 use faultline_sim::stage::{ClickAction, Key};
 use faultline_sim::{Input, Scene, tr};

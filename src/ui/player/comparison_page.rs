@@ -4,7 +4,7 @@ use yew::prelude::{Context, Html, MouseEvent, html};
 
 use faultline_controller::ComparisonState;
 use faultline_play::analysis::compare::{Health, Kind, NOT_APPLICABLE, story_for};
-use faultline_play::explain::words::format_clock;
+use faultline_play::explain::names::words::format_clock;
 use faultline_sim::language::translate;
 use faultline_sim::{Time, tr};
 

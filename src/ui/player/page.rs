@@ -9,7 +9,7 @@ use faultline_kit::{Lab, Param};
 use faultline_picture::text_metrics;
 use faultline_play::explain::announce::Level;
 use faultline_play::explain::headline::leader;
-use faultline_play::explain::words::format_clock;
+use faultline_play::explain::names::words::format_clock;
 use faultline_sim::language::translate;
 use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Input, Scene, tr};

@@ -5,7 +5,7 @@ use web_sys::Element;
 
 use faultline_controller::Shared;
 use faultline_kit::VariantKind;
-use faultline_play::explain::words::format_clock;
+use faultline_play::explain::names::words::format_clock;
 use faultline_play::listing::{self, SourceFile};
 use faultline_play::{LogFilter, Session, WhySubject};
 use faultline_sim::{StepIndex, tr};

@@ -5,7 +5,7 @@
 
 use yew::prelude::{Html, html};
 
-use faultline_play::explain::words::format_clock;
+use faultline_play::explain::names::words::format_clock;
 use faultline_sim::language::translate;
 use faultline_sim::tr;
 

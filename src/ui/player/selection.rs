@@ -1,7 +1,7 @@
 //! Selecting in a diagram, which needs its arrows, and descriptions of the selection.
 
 use faultline_play::MarkKind;
-use faultline_play::explain::words::{SceneExt, summary_with_count};
+use faultline_play::explain::names::words::{SceneExt, summary_with_count};
 use faultline_sim::language::join_sentences;
 use faultline_sim::{Cause, Time, tr};
 

@@ -4,7 +4,7 @@ use yew::prelude::{Html, html};
 
 use faultline_course::lesson::Spotlight;
 use faultline_picture::text_metrics;
-use faultline_play::explain::story::{NextMove, Story};
+use faultline_play::story::{NextMove, Story};
 use faultline_sim::language::markup::AuthorText;
 use faultline_sim::language::{join_sentences, translate};
 use faultline_sim::tr;

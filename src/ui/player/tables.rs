@@ -5,7 +5,7 @@ use yew::prelude::{Html, MouseEvent, classes, html};
 use faultline_controller::ComparisonState;
 use faultline_play::Chip;
 use faultline_play::analysis::compare::{AspectRow, Figure, Kind, Measured, MeasuredRun};
-use faultline_play::explain::words::format_clock;
+use faultline_play::explain::names::words::format_clock;
 use faultline_sim::language::translate;
 use faultline_sim::{tr, trn};
 

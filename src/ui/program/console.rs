@@ -2,7 +2,7 @@
 
 use yew::prelude::{Component, Context, Html, MouseEvent, Properties, html};
 
-use faultline_play::explain::words::format_clock;
+use faultline_play::explain::names::words::format_clock;
 use faultline_sim::program::OutputLine;
 use faultline_sim::{SharedVec, tr, trn};
 

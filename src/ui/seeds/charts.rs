@@ -4,7 +4,7 @@ use faultline_kit::words::capitalized;
 use faultline_play::analysis::batch::{
     Axes, Batch, Chart, Curve, Curves, Measure, Moment, SIDE, Shape, Tick,
 };
-use faultline_play::explain::labels;
+use faultline_play::explain::names::labels;
 use faultline_sim::language::translate;
 use faultline_sim::{Metric, tr};
 use yew::prelude::{Html, html};

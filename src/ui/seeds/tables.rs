@@ -164,7 +164,10 @@ fn render_run_row(batch: &Batch, index: usize, measure: usize) -> Html {
         value.map_or(tr!("never").to_string(), |value| batch.measures()[measure].words(value));
 
     let wrong = played.violations.first().map(|broken| {
-        tr!("broke {invariant}", invariant = faultline_play::explain::labels::keyword_label(broken))
+        tr!(
+            "broke {invariant}",
+            invariant = faultline_play::explain::names::labels::keyword_label(broken)
+        )
     });
 
     let wrong = wrong.or(played.problems.first().cloned()).unwrap_or_default();

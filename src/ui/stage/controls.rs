@@ -11,7 +11,7 @@ use yew::prelude::{
 use faultline_controller::Shared;
 use faultline_diagrams::{Point, Ring, RingLink, Traffic};
 use faultline_kit::Lab;
-use faultline_play::explain::words::{describe_link, flight_name};
+use faultline_play::explain::names::words::{describe_link, flight_name};
 use faultline_sim::language::{join_sentences, translate};
 use faultline_sim::view::Flight;
 use faultline_sim::{Condition, Input, MsgId, NodeId, Scene, tr};

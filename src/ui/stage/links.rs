@@ -5,7 +5,7 @@ use yew::prelude::{Callback, Html, Properties, classes, component, html};
 
 use faultline_controller::Shared;
 use faultline_diagrams::{LinkNote, Point, Ring, line as rim_to_rim, link_notes, zigzag};
-use faultline_play::explain::words::SceneExt;
+use faultline_play::explain::names::words::SceneExt;
 use faultline_sim::view::{SceneLink, SceneNode};
 use faultline_sim::{Condition, NodeId, Scene};
 

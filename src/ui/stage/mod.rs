@@ -23,7 +23,7 @@ use faultline_diagrams::disc::Disc;
 use faultline_diagrams::logs::{Logs, PART_NAME};
 use faultline_diagrams::{Detail, Flow, NodeCard, Ring, Traffic, traffic};
 use faultline_kit::Lab;
-use faultline_play::explain::words::{describe_node, partition_groups};
+use faultline_play::explain::names::words::{describe_node, partition_groups};
 use faultline_sim::view::SceneNode;
 use faultline_sim::{Condition, NodeId, Scene, Step, tr};
 

@@ -8,7 +8,7 @@ use web_sys::{CssStyleDeclaration, Element, HtmlElement};
 
 use faultline_diagrams::timeline::TimeScale;
 use faultline_diagrams::{FlightPath, Ring};
-use faultline_play::explain::words::format_clock;
+use faultline_play::explain::names::words::format_clock;
 use faultline_sim::{MsgId, Scene, Time};
 
 use crate::browser;

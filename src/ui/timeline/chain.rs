@@ -6,11 +6,11 @@ use yew::prelude::{
 
 use faultline_kit::Lab;
 use faultline_play::analysis::causes::Question;
-use faultline_play::explain::chain::{IncidentStep, Occurrence, incident_chain};
 use faultline_play::explain::faults::Fault;
-use faultline_play::explain::labels::note_with_names;
-use faultline_play::explain::strip::stage_meaning;
-use faultline_play::explain::words::format_clock;
+use faultline_play::explain::faults::chain::{IncidentStep, Occurrence, incident_chain};
+use faultline_play::explain::faults::strip::stage_meaning;
+use faultline_play::explain::names::labels::note_with_names;
+use faultline_play::explain::names::words::format_clock;
 use faultline_sim::faults::FaultStage;
 use faultline_sim::{Scene, UserCount, tr};
 

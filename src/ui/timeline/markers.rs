@@ -9,9 +9,9 @@ use faultline_kit::Lab;
 use faultline_picture::text_metrics;
 use faultline_play::Chip;
 use faultline_play::explain::faults::Fault;
-use faultline_play::explain::labels;
+use faultline_play::explain::names::labels;
+use faultline_play::explain::names::words::format_clock;
 use faultline_play::explain::press::{Press, Presses};
-use faultline_play::explain::words::format_clock;
 use faultline_play::script::any_input;
 use faultline_sim::{Scene, Time, tr};
 

@@ -3,7 +3,7 @@
 
 use yew::prelude::{Callback, Html, MouseEvent, SubmitEvent, html};
 
-use faultline_play::explain::words::format_clock;
+use faultline_play::explain::names::words::format_clock;
 use faultline_play::script::values;
 use faultline_sim::tr;
 

@@ -2,7 +2,7 @@
 
 use yew::prelude::{Callback, Html, InputEvent, Properties, component, html};
 
-use faultline_play::explain::labels;
+use faultline_play::explain::names::labels;
 use faultline_sim::{Span, msg, tr};
 
 use crate::browser;

@@ -9,7 +9,7 @@ use yew::prelude::*;
 use faultline_controller::Shared;
 use faultline_diagrams::timeline::{RequestBar, TimeScale, silent_outages};
 use faultline_play::analysis::compare::Move;
-use faultline_play::explain::words::format_clock;
+use faultline_play::explain::names::words::format_clock;
 use faultline_sim::{Scene, Time, tr};
 
 use crate::browser::{self, SizeObserver};

@@ -4,7 +4,7 @@ use yew::prelude::{Callback, Html, MouseEvent, Properties, SubmitEvent, componen
 
 use faultline_diagrams::{ActionField, FieldKind, GROUPS, action_fields, action_text};
 use faultline_kit::Lab;
-use faultline_play::explain::labels::with_quotation_marks;
+use faultline_play::explain::names::labels::with_quotation_marks;
 use faultline_play::script::{ACTS, Line, Trigger, Verb, read_line, values};
 use faultline_play::{Chip, ChipEdit};
 use faultline_sim::{Time, tr};

@@ -5,7 +5,7 @@ use yew::prelude::{Callback, Html, MouseEvent, Properties, SubmitEvent, componen
 use faultline_kit::{Lab, Setup, Variant, VariantKind};
 use faultline_play::analysis::compare::pairs::available_pairs;
 use faultline_play::analysis::compare::suggestions::{Suggestion, suggestions};
-use faultline_play::explain::labels::keyword_label;
+use faultline_play::explain::names::labels::keyword_label;
 use faultline_play::script::change_setup;
 use faultline_sim::language::translate;
 use faultline_sim::{tr, trn};

@@ -4,7 +4,7 @@ use yew::prelude::{Callback, Event, Html, MouseEvent, Properties, SubmitEvent, c
 
 use faultline_kit::Lab;
 use faultline_play::explain::announce::Level;
-use faultline_play::explain::strip::{STAGES, stage_meaning};
+use faultline_play::explain::faults::strip::{STAGES, stage_meaning};
 use faultline_play::script::Verb;
 use faultline_play::share::embed::options::Motion;
 use faultline_sim::language::translate;

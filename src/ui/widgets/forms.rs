@@ -4,7 +4,7 @@ use yew::prelude::{Callback, Html, MouseEvent, Properties, SubmitEvent, componen
 
 use faultline_controller::Shared;
 use faultline_kit::{Definition, Lab};
-use faultline_play::explain::labels;
+use faultline_play::explain::names::labels;
 use faultline_play::script::{Verb, values};
 use faultline_sim::language::translate;
 use faultline_sim::{Input, LinkSettings, NodeId, Scene, tr};

@@ -4,7 +4,7 @@ use yew::prelude::{Callback, Html, MouseEvent, Properties, SubmitEvent, componen
 
 use faultline_controller::Shared;
 use faultline_kit::Lab;
-use faultline_play::explain::words::{SceneExt, format_span};
+use faultline_play::explain::names::words::{SceneExt, format_span};
 use faultline_play::script::{Verb, values};
 use faultline_sim::view::{SceneNode, SceneTimer};
 use faultline_sim::{Condition, Input, MsgId, Scene, tr};
@@ -57,7 +57,7 @@ fn render_node_actions(props: &MoreActionsProps, node: &SceneNode) -> Html {
                 <button type="button" class="button small" onclick={fire}>
                     { tr!(
                         "Fire {timer} timer of {node}",
-                        timer = faultline_play::explain::words::timer_name(&timer.name),
+                        timer = faultline_play::explain::names::words::timer_name(&timer.name),
                         node = props.lab.node_in_sentence(node.id)
                     ) }
                 </button>

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use faultline_controller::join_phrases;
 use faultline_kit::words::capitalized;
 use faultline_kit::{Lab, Param};
-use faultline_play::explain::labels;
+use faultline_play::explain::names::labels;
 use faultline_play::script::values;
 use faultline_sim::language::translate;
 use faultline_sim::tr;
@@ -165,7 +165,7 @@ fn render_number_field(param: &Param, value: u64, onchange: Callback<Event>) -> 
         <span class="value">
             <input type="text" inputmode="numeric" maxlength="40" ~style={format!("--digits:{}", text.len())}
                 value={text.clone()} aria-label={name} {onchange} />
-            { faultline_play::explain::labels::unit_label(param, value) }
+            { faultline_play::explain::names::labels::unit_label(param, value) }
         </span>
     }
 }

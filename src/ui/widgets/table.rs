@@ -5,7 +5,7 @@ use yew::prelude::{Callback, Html, MouseEvent, Properties, component, html};
 use faultline_controller::Shared;
 use faultline_kit::Lab;
 use faultline_play::explain::faults::Fault;
-use faultline_play::explain::words::{
+use faultline_play::explain::names::words::{
     SceneExt, format_clock, format_metric, format_span, link_differences, node_states,
 };
 use faultline_sim::language::translate;

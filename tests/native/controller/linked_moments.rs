@@ -273,7 +273,7 @@ fn each_slide_links_to_its_time_and_sentence() {
 
     for page in pages {
         let player = Player::open(&page.url.unwrap(), STILL);
-        let time = faultline_play::explain::words::format_clock(player.clock());
+        let time = faultline_play::explain::names::words::format_clock(player.clock());
         let text = &player.controller.display(0).headline.get().sentence.text;
         assert_eq!((time, text), (page.time, &page.title));
     }

@@ -4,7 +4,7 @@ use faultline_controller::{
     Direction, Edit, Environment, PlaybackMsg, Selection, SelectionMsg, StoryMsg,
 };
 use faultline_course::course::{Item, PATHS};
-use faultline_play::explain::story::NextMove;
+use faultline_play::story::NextMove;
 use faultline_sim::{Input, NodeId, Time};
 
 use super::player::{FRAME_MS, MOVING, Player, STILL};

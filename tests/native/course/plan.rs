@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use faultline::labs::{CHALLENGES, LESSONS, LISTING, find};
 use faultline_course::course::{Item, Matches, PATHS, Path, Record, Week, schedule, search, *};
+use faultline_course::glossary;
 use faultline_kit::Listing;
-use faultline_play::explain::glossary;
 
 #[test]
 fn the_course_lists_each_task_once_and_each_section_is_contiguous() {

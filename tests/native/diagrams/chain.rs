@@ -2,8 +2,8 @@
 
 use faultline::labs::{ALL, heartbeat};
 use faultline_kit::{Lab, Setup};
-use faultline_play::explain::chain::{IncidentStep, incident_chain};
 use faultline_play::explain::faults::Fault;
+use faultline_play::explain::faults::chain::{IncidentStep, incident_chain};
 use faultline_play::explain::press::Presses;
 use faultline_play::{Script, Session};
 use faultline_sim::faults::FaultStage;
@@ -135,6 +135,6 @@ fn a_fault_is_detected_when_a_mechanism_reacts_to_it() {
 fn a_one_way_cut_adds_no_group_to_a_partition() {
     let script = "lab saga seed=1\n1s partition o1 | s1 s2 s3 s4\n2s cut s1 s4";
     let groups =
-        faultline_play::explain::words::partition_groups(&session_at(script, 3_000).scene());
+        faultline_play::explain::names::words::partition_groups(&session_at(script, 3_000).scene());
     assert_eq!(groups.iter().map(|(_, letter)| letter).collect::<String>(), "ABBBB");
 }

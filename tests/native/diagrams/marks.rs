@@ -3,7 +3,7 @@
 use faultline_diagrams::timeline::silent_outages;
 use faultline_diagrams::{Ring, shows_suspicion, traffic};
 use faultline_picture::{MarkShape, Paint, picture};
-use faultline_play::explain::words::SceneExt;
+use faultline_play::explain::names::words::SceneExt;
 use faultline_sim::NodeId;
 use faultline_sim::stage::Look;
 

@@ -8,7 +8,7 @@ use faultline_diagrams::slides::{
     HEIGHT, Moments, PICTURES_MAX, Picture, Slide, WIDTH, caption_series, captions, deck,
     moment_series, pictures, series,
 };
-use faultline_play::explain::moments::walk;
+use faultline_play::explain::walk::walk;
 use faultline_play::{Limits, Script, Session, watch_script};
 use faultline_sim::Time;
 

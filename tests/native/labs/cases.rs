@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use faultline::labs::{ALL, breaker};
-use faultline_play::explain::story::Story;
+use faultline_play::story::Story;
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_testkit::cases::{Vocabulary, read_runs, with_actual_results};
 use faultline_testkit::story::written_story_problems;

@@ -119,7 +119,7 @@ fn every_lab_crate_is_in_the_catalogue_once() {
 fn metric_display_label_does_not_change_the_internal_name() {
     let lab = &faultline::labs::request::LAB;
     let metrics = faultline_kit::Setup::new(lab, 1).start().unwrap().scene().metrics;
-    let shown = faultline_play::explain::labels::metrics(lab, &metrics);
+    let shown = faultline_play::explain::names::labels::metrics(lab, &metrics);
     let names = metrics.iter().zip(&shown).map(|(metric, shown)| (metric.name, shown.name));
     assert_eq!(
         names.filter(|(name, label)| name != label).collect::<Vec<_>>(),

@@ -1,8 +1,8 @@
 //! Incidents, the count and "What caused this?". Each lab's random runs check the same properties.
 
 use faultline_play::analysis::causes::Question;
-use faultline_play::explain::chain::incident_chain;
 use faultline_play::explain::faults::Fault;
+use faultline_play::explain::faults::chain::incident_chain;
 use faultline_play::explain::press::Presses;
 use faultline_sim::faults::FaultStage::{
     self, Detected, Error, Failure, Introduced, Masked, Recovered,
@@ -130,6 +130,7 @@ fn each_client_has_the_first_state_that_applies() {
 #[test]
 fn a_setting_of_one_has_its_unit_in_the_singular() {
     let param = faultline::labs::find("replication").unwrap().param("write_quorum").unwrap();
-    let labels = [1, 2].map(|value| faultline_play::explain::labels::setting_label(param, value));
+    let labels =
+        [1, 2].map(|value| faultline_play::explain::names::labels::setting_label(param, value));
     assert_eq!(labels, ["1 replica", "2 replicas"]);
 }

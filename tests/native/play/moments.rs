@@ -1,13 +1,13 @@
 //! The walk of a run. Each lab also has text cases for the facts that its walks must tell.
 
 use faultline::labs;
-use faultline_play::explain::chain::{IncidentStep, incident_chain};
 use faultline_play::explain::faults::Fault;
+use faultline_play::explain::faults::chain::{IncidentStep, incident_chain};
 use faultline_play::explain::headline::suggested_actions;
-use faultline_play::explain::moments::{Moment, Moments, Source, walk};
 use faultline_play::explain::press::Presses;
-use faultline_play::explain::story::Story;
+use faultline_play::explain::walk::{Moment, Moments, Source, walk};
 use faultline_play::script::read_with;
+use faultline_play::story::Story;
 use faultline_play::{Script, Session};
 use faultline_sim::faults::FaultStage;
 use faultline_sim::{Input, Span, Time};

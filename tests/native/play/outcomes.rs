@@ -4,7 +4,7 @@ use faultline::labs;
 use faultline_kit::Setup;
 use faultline_kit::headline::HeadlineFile;
 use faultline_play::explain::headline::false_claims;
-use faultline_play::explain::moments::{Source, walk};
+use faultline_play::explain::walk::{Source, walk};
 use faultline_play::{Script, Session};
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{NodeId, Time};

@@ -6,7 +6,7 @@ use faultline::labs::{self, ALL};
 use faultline_course::course::PATHS;
 use faultline_kit::{Lab, Setup};
 use faultline_play::Session;
-use faultline_play::explain::story::{Story, StoryProgress};
+use faultline_play::story::{Story, StoryProgress};
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{Span, Time};
 

@@ -2,8 +2,8 @@
 
 use faultline::labs;
 use faultline_play::Session;
-use faultline_play::explain::moments::{Moment, Moments, Source, walk};
-use faultline_play::explain::story::Story;
+use faultline_play::explain::walk::{Moment, Moments, Source, walk};
+use faultline_play::story::Story;
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{Span, Time};
 use faultline_testkit::cases::describe_moment;

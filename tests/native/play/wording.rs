@@ -3,12 +3,12 @@
 use faultline::labs::ALL;
 use faultline_kit::Lab;
 use faultline_play::explain::actions::tell_inputs;
-use faultline_play::explain::chain::incident_chain;
 use faultline_play::explain::faults::Fault;
+use faultline_play::explain::faults::chain::incident_chain;
 use faultline_play::explain::headline::{CheckedHeadline, CountText, Emphasis, suggested_actions};
-use faultline_play::explain::moments::{Moment, Source, walk};
+use faultline_play::explain::names::words::summary_with_count;
 use faultline_play::explain::press::Presses;
-use faultline_play::explain::words::summary_with_count;
+use faultline_play::explain::walk::{Moment, Source, walk};
 use faultline_play::{Script, Session};
 use faultline_sim::{Input, Time};
 use faultline_testkit::explanation::session_after;

@@ -1,6 +1,6 @@
 //! Links to a moment, as a release wrote them.
 
-use faultline_play::explain::words::format_clock;
+use faultline_play::explain::names::words::format_clock;
 
 use crate::controller::player::{Player, STILL};
 

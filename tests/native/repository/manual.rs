@@ -5,10 +5,10 @@ use std::path::{Path, PathBuf};
 
 use faultline::labs::{ALL, find, request};
 use faultline_course::lesson;
-use faultline_play::explain::story::Story;
 use faultline_play::script::ACTS;
 use faultline_play::share::embed::Embed;
 use faultline_play::share::link::{Link, pairs};
+use faultline_play::story::Story;
 use faultline_play::{Limits, Script, run_script};
 use faultline_testkit::cases::Vocabulary;
 use faultline_testkit::story::written_story_problems;

@@ -3,7 +3,7 @@
 
 use faultline::labs::ALL;
 use faultline_kit::{Run, Setup};
-use faultline_play::explain::strip::{CellState, strip_row};
+use faultline_play::explain::faults::strip::{CellState, strip_row};
 use faultline_play::{Limits, Outcome, Script, Session, run_script, watch_script};
 use faultline_sim::faults::{FaultRecord, FaultStage, SETUP};
 use faultline_sim::{Condition, Look, NodeId, Scene, Step, Time};

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use faultline_diagrams::{Ring, caption_with_names};
 use faultline_kit::{Lab, Setup};
 use faultline_picture::{fit_to_area, subject_of};
-use faultline_play::explain::story::{Story, StoryProgress};
+use faultline_play::story::{Story, StoryProgress};
 use faultline_play::{STEPS_PER_MOVE_MAX, Session};
 use faultline_sim::language::{self, Catalogue};
 use faultline_sim::{Input, Scene, Span, Time};

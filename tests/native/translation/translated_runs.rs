@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use faultline::labs::ALL;
 use faultline_kit::{Lab, Run, Setup};
-use faultline_play::explain::chain::incident_chain;
 use faultline_play::explain::faults::Fault;
+use faultline_play::explain::faults::chain::incident_chain;
 use faultline_play::explain::headline::{CheckedHeadline, CountText, suggested_actions};
 use faultline_play::explain::press::Presses;
 use faultline_play::share::export::{Exporter, Format};

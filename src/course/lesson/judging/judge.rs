@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use faultline_kit::{Run, say_why};
 use faultline_play::analysis::search::DesignTrial;
-use faultline_play::explain::placeholders::expand_placeholders;
+use faultline_play::explain::names::placeholders::expand_placeholders;
 use faultline_play::script::run::{PlaybackEvent, ScriptPlayer};
 use faultline_play::script::{Action, ActionWords, Script, condition_errors};
 use faultline_play::{
@@ -428,7 +428,7 @@ impl Attempt {
         let earlier = self.initial_run.violations().iter().find(|it| goal.criterion.is_failed_by(it));
         let event = event.or_else(|| {
             let it = earlier?;
-            let why = faultline_play::explain::labels::note_with_names(session.lab(), &it.why);
+            let why = faultline_play::explain::names::labels::note_with_names(session.lab(), &it.why);
             Some((it.step, timed_event(it.time, &why)))
         });
 

@@ -2,7 +2,7 @@
 
 use faultline_play::Session;
 use faultline_play::explain::headline::CheckedHeadline;
-use faultline_play::explain::words::{format_clock, format_span};
+use faultline_play::explain::names::words::{format_clock, format_span};
 use faultline_sim::language::join_sentences;
 use faultline_sim::{Span, Time, tr};
 

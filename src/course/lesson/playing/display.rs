@@ -1,8 +1,8 @@
 //! Builds the view of a lesson player's current card.
 
 use faultline_play::Session;
-use faultline_play::explain::labels;
-use faultline_play::explain::placeholders::expand_placeholders;
+use faultline_play::explain::names::labels;
+use faultline_play::explain::names::placeholders::expand_placeholders;
 use faultline_play::script::{ActionWords, Verb};
 use faultline_play::share::embed::options::Action;
 use faultline_sim::language::translate;

@@ -5,7 +5,7 @@
 
 use std::rc::Rc;
 
-use faultline_play::explain::moments::Moments;
+use faultline_play::explain::walk::Moments;
 use faultline_play::{Rhythm, Segment, Session};
 use faultline_sim::{Span, StepIndex, Time};
 

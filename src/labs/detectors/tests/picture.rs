@@ -1,7 +1,7 @@
 //! Tests that the picture stays true when nodes are crashed, paused or cut off.
 
 use faultline_picture::MarkShape;
-use faultline_play::explain::moments::Moments;
+use faultline_play::explain::walk::Moments;
 use faultline_play::{STEPS_PER_MOVE_MAX, Session};
 use faultline_sim::Time;
 use faultline_testkit::drawn::Drawn;

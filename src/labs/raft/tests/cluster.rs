@@ -4,7 +4,7 @@
 use faultline_diagrams::{NodeCard, tag};
 use faultline_kit::Setup;
 use faultline_play::analysis::search::{Attack, attack, heal_everything, run_until};
-use faultline_play::explain::words::{format_kind, node_name};
+use faultline_play::explain::names::words::{format_kind, node_name};
 use faultline_sim::{Condition, Panel, Span, Value};
 use faultline_testkit::played_script::{PlayedScript, message_text, play_script, recipients};
 

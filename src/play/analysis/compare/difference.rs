@@ -1,6 +1,6 @@
 //! Finds where runs diverge: the first differing step, and the first differing outcome.
 
-use crate::explain::words::format_clock;
+use crate::explain::names::words::format_clock;
 use faultline_sim::{Cause, Change, Held, NodeId, Step, StepIndex, Time, tr, trn};
 
 use super::{Comparison, Outcome, Side};

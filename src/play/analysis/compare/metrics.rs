@@ -1,8 +1,8 @@
 //! The comparison table: metrics and verdicts of all runs, side by side.
 
 use crate::explain::headline::state_without_requests;
-use crate::explain::labels::{fault_label, keyword_in_words, labelled, metric_label};
-use crate::explain::words::{format_clock, format_span};
+use crate::explain::names::labels::{fault_label, keyword_in_words, labelled, metric_label};
+use crate::explain::names::words::{format_clock, format_span};
 use faultline_kit::Lab;
 use faultline_kit::jobs::WRITES_LOST_METRIC;
 use faultline_kit::words::without_full_stop;

@@ -14,13 +14,12 @@
 //! An unknown parameter produces a notice and stays in the URL.
 
 use crate::analysis::compare::pairs::{PAIRS, Pair, Story, find_pair};
-use crate::explain::labels::keyword_label;
+use crate::explain::names::labels::keyword_label;
 use crate::script::{change_setup, choose, no_scenario, read_with, values};
 use crate::share::embed::Embed;
 use crate::share::link::{Arrival, CUT, Playhead, seal, unseal};
 use crate::{RunId, Script, Session};
-use faultline_kit::catalogue;
-use faultline_kit::{Lab, Setup, Variant, VariantKind};
+use faultline_kit::{Lab, Setup, Variant, VariantKind, catalogue};
 use faultline_sim::language::translate;
 use faultline_sim::{Time, tr};
 
@@ -433,7 +432,7 @@ fn distinguishing_name(setup: &Setup, all: &[Setup]) -> String {
                 "{} {} {}",
                 translate(param.label),
                 value_label(&param.text(value)),
-                crate::explain::labels::unit_label(param, value)
+                crate::explain::names::labels::unit_label(param, value)
             );
             words.push(text.trim_end().to_string());
         }

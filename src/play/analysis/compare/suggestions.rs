@@ -1,6 +1,6 @@
 //! Suggests the few comparisons that are most instructive for a lab.
 
-use crate::explain::labels::{keyword_in_words, labelled, setting_label};
+use crate::explain::names::labels::{keyword_in_words, labelled, setting_label};
 
 use faultline_kit::{Setup, VariantKind, Witness};
 use faultline_sim::language::translate;

@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 
 use crate::analysis::compare::pairs::{Aspect, Measure, Pair};
-use crate::explain::words::format_span;
+use crate::explain::names::words::format_span;
 use crate::script::{Action, read_with};
 use crate::{Limits, Problem, ProblemKind, Script, watch_script};
 use faultline_kit::{Lab, Run};

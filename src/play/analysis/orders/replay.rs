@@ -93,7 +93,7 @@ impl Recorder {
 
                 // Words select the oldest message that contains them.
                 let name = if age == 0 { words } else { message.id.to_string() };
-                let kind = crate::explain::words::kind_name(kind);
+                let kind = crate::explain::names::words::kind_name(kind);
                 if keeps_copy {
                     let step =
                         tr!("The network duplicates {kind} ({content}) from {from} to {to}.");

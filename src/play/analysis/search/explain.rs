@@ -9,8 +9,8 @@ use super::objective::SearchObjective;
 use super::shrink::FailingTrace;
 use crate::Rhythm;
 use crate::explain::headline::CheckedHeadline;
-use crate::explain::labels;
-use crate::explain::words::violated_invariant;
+use crate::explain::names::labels;
+use crate::explain::names::words::violated_invariant;
 use crate::session::Segment;
 
 /// Maximum number of action kinds that the explanation lists. If there are more kinds, the explanation gives only the
@@ -208,7 +208,7 @@ fn describe_action(input: &Input, step: &Step, lab: &Lab) -> ActionPhrase {
         Input::FireTimer(node, timer) => (
             msg!("an early timeout {targets}"),
             msg!("early timeouts {targets}"),
-            tr!("at {node} ({timer})", timer = crate::explain::words::timer_name(timer)),
+            tr!("at {node} ({timer})", timer = crate::explain::names::words::timer_name(timer)),
         ),
         _ => ("{targets}", "{targets}", tr!("“{text}”", text = labels::input_label(lab, input))),
     };

@@ -4,8 +4,8 @@ use faultline_kit::Lab;
 use faultline_kit::words::{comma_list, format_list};
 use faultline_sim::{Input, NodeId, tr, trn};
 
-use crate::explain::labels::{input_label, lab_action_clause, note_with_names};
-use crate::explain::words::{format_percent, format_span, timer_name};
+use crate::explain::names::labels::{input_label, lab_action_clause, note_with_names};
+use crate::explain::names::words::{format_percent, format_span, timer_name};
 
 /// Describes inputs that were applied together: "n4 crashed", "3 links cut".
 pub(crate) fn describe(lab: &Lab, inputs: &[&Input]) -> String {

@@ -1,6 +1,8 @@
 //! The faults of a run as a learner counts them: one for each press.
 
+pub mod chain;
 mod description;
+pub mod strip;
 
 use std::collections::BTreeMap;
 
@@ -10,7 +12,7 @@ use faultline_sim::faults::incident::Instant;
 use faultline_sim::{FaultId, Input, Scene, StepIndex, Time, tr};
 
 use crate::explain::actions::tell_inputs;
-use crate::explain::labels::note_with_names;
+use crate::explain::names::labels::note_with_names;
 use crate::explain::narrate::capitalized_unless_name;
 use crate::explain::press::Presses;
 

@@ -6,7 +6,7 @@ use faultline_sim::stage::SuggestedAction;
 use faultline_sim::view::SceneNode;
 use faultline_sim::{Condition, Input, Look, Scene, Span, tr};
 
-use crate::explain::labels::input_label;
+use crate::explain::names::labels::input_label;
 
 /// Maximum number of suggested actions.
 pub const SUGGESTIONS_MAX: usize = 3;

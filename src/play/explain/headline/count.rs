@@ -7,7 +7,7 @@ use faultline_sim::language::translate;
 use faultline_sim::{Service, UserCount, UserState, tr};
 
 use super::audience::REQUESTERS;
-use crate::explain::words::format_span;
+use crate::explain::names::words::format_span;
 
 /// A count in words: "Latest requests: 1 served, 1 failed".
 #[derive(Clone, Debug, PartialEq)]

@@ -10,7 +10,7 @@ use faultline_sim::{
 
 use super::user_noun;
 use crate::explain::actions::tell_inputs;
-use crate::explain::words::violated_invariant;
+use crate::explain::names::words::violated_invariant;
 
 /// How long an invariant violation stays in the headline.
 const VIOLATION_DISPLAY_TIME: Span = Span::from_secs(5);

@@ -10,7 +10,7 @@ use faultline_kit::Run;
 use faultline_sim::view::Envelope;
 use faultline_sim::{Cause, Input, Step, StepIndex, Time, tr};
 
-use crate::explain::placeholders::expand_caption;
+use crate::explain::names::placeholders::expand_caption;
 use crate::script::{Action, Condition, Line, Predicate, Script, Trigger};
 pub(crate) use names::resolve_input;
 use names::{Subject, resolve_action};

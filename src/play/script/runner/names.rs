@@ -49,7 +49,10 @@ impl Names for RunNames<'_> {
             if word == DOWN.name {
                 tr!("no node is down now").into()
             } else {
-                tr!("there is no {role} now", role = crate::explain::labels::keyword_label(word))
+                tr!(
+                    "there is no {role} now",
+                    role = crate::explain::names::labels::keyword_label(word)
+                )
             }
         })
     }

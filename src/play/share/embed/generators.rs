@@ -1,9 +1,9 @@
 //! The code that puts a run into a page that loads `embed.js`, and the set-up lines for each site generator.
 
 use super::Embed;
-use crate::explain::story::Story;
 use crate::script::Script;
 use crate::share::link::Link;
+use crate::story::Story;
 use faultline_sim::language::markup::escape_html;
 
 /// A tool that makes a single file would inline a script with `src`, which then no longer knows its site.

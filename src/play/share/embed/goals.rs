@@ -42,7 +42,7 @@ fn describe_condition(lab: &Lab, condition: &Condition) -> String {
             let kind = format!("{} {content}", kind.as_deref().unwrap_or("*"));
             tr!(
                 "{from} sends {kind} to {to}.",
-                kind = crate::explain::words::kind_name(kind.trim_end())
+                kind = crate::explain::names::words::kind_name(kind.trim_end())
             )
         }
         Condition::Comparison(None, what) => tr!("The run shows “{what}”."),

@@ -25,8 +25,8 @@ use std::ops::RangeInclusive;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
 use crate::Session;
-use crate::explain::story::StoryAddress;
 use crate::share::embed::Embed;
+use crate::story::StoryAddress;
 use faultline_kit::{Lab, Scenario, Setup};
 use faultline_sim::language::translate;
 use faultline_sim::quotation::abridge;

@@ -12,7 +12,7 @@ use faultline_sim::{StepIndex, Time};
 
 use super::compact::format_ms;
 use crate::Session;
-use crate::explain::moments::SentenceKey;
+use crate::explain::walk::SentenceKey;
 use crate::script::values;
 
 /// A moment of a run, as a link names it.

@@ -6,9 +6,9 @@ use faultline_course::figure::{Chart, Slider};
 use faultline_course::lesson::Button;
 use faultline_diagrams::logs::{COLUMNS_MAX, Cell, Logs, Row, ServerState, column_label};
 use faultline_kit::words::capitalized;
-use faultline_play::explain::chain::incident_chain;
-use faultline_play::explain::labels;
-use faultline_play::explain::words::{format_metric, format_span, summary_with_count};
+use faultline_play::explain::faults::chain::incident_chain;
+use faultline_play::explain::names::labels;
+use faultline_play::explain::names::words::{format_metric, format_span, summary_with_count};
 use faultline_sim::language::translate;
 use faultline_sim::{Metric, Span, Time, msg, tr};
 

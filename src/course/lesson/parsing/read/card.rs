@@ -1,6 +1,6 @@
 //! Groups texts, questions and tasks into cards, and checks that each card is complete.
 
-use faultline_play::explain::placeholders::check_placeholders;
+use faultline_play::explain::names::placeholders::check_placeholders;
 use faultline_play::script::action::{ParseError, ParseResult, Word};
 use faultline_play::script::parse::error_at_column;
 use faultline_play::script::{Action, Trigger};

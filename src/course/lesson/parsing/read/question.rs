@@ -1,6 +1,6 @@
 //! Parses a question's choices.
 
-use faultline_play::explain::placeholders::check_placeholders;
+use faultline_play::explain::names::placeholders::check_placeholders;
 use faultline_play::script::action::{ParseError, ParseResult, Word};
 use faultline_play::script::parse::error_at_column;
 use faultline_play::script::values;

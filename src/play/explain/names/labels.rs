@@ -6,8 +6,8 @@ use faultline_sim::language::{self, translate};
 use faultline_sim::view::Envelope;
 use faultline_sim::{Input, MessageLabel, Metric, NodeId, Span, Topic, msg, tr, trn};
 
+use crate::explain::names::words::{field_name, format_percent, kind_name, timer_name};
 use crate::explain::narrate::capitalized_unless_name;
-use crate::explain::words::{field_name, format_percent, kind_name, timer_name};
 use crate::script::{ActionWords, Verb};
 
 /// Returns the label of an action given in script syntax: "Kill n4" for `crash n4`. Nodes have their
@@ -266,7 +266,7 @@ const COMMON_LABELS: &[(LabelKey, &str)] = &[
     (LabelKey::Action("clock-back"), msg!("Set the clock of {0} back")),
 ];
 
-pub(super) fn find_label(lab: &Lab, key: LabelKey) -> Option<&'static str> {
+pub(crate) fn find_label(lab: &Lab, key: LabelKey) -> Option<&'static str> {
     lab.label(key).or_else(|| Some(COMMON_LABELS.iter().find(|it| it.0 == key)?.1))
 }
 

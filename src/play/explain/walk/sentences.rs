@@ -9,8 +9,8 @@ use faultline_sim::{NodeId, Outcome, Scene, Step, claim, msg};
 
 use crate::Session;
 use crate::explain::headline::{CheckedHeadline, HARMED, WORKS_AGAIN, unmet_need, user_noun};
-use crate::explain::placeholders::expand_placeholders;
-use crate::explain::story::Caption;
+use crate::explain::names::placeholders::expand_placeholders;
+use crate::story::Caption;
 
 const NOT_SERVED: &str = "*Not every {audience} was served.*";
 const SERVED_AGAIN: &str = "*{Audiences} are served again.*";

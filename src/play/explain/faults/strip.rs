@@ -4,7 +4,7 @@ use faultline_sim::faults::{FaultRecord, FaultStage, HistoryEntry};
 use faultline_sim::language::translate;
 use faultline_sim::{Scene, Span, StepIndex, tr};
 
-use super::words::{format_clock, format_span};
+use crate::explain::names::words::{format_clock, format_span};
 
 /// One fault's row in the fault strip: the six main stages, and at most one stage off the main path (latent, masked or
 /// false alarm).

@@ -14,7 +14,7 @@ use faultline_kit::Lab;
 use faultline_sim::{Span, Time};
 
 use super::{Part, Stop, Story};
-use crate::explain::placeholders::check_placeholders;
+use crate::explain::names::placeholders::check_placeholders;
 use crate::script::{Action, Line, any_input, read_with};
 use crate::{Recorded, Session};
 

@@ -26,7 +26,7 @@ use faultline_sim::{Span, Time};
 use serde::Serialize;
 
 use crate::explain::headline::CheckedHeadline;
-use crate::explain::story::Caption;
+use crate::story::Caption;
 use crate::{CHANGE_MAX, RunId, Session};
 use news::News;
 use scanner::Scanner;

@@ -7,9 +7,9 @@ use faultline_sim::faults::{FaultStage, NOT_SERVED};
 use faultline_sim::{FaultId, Scene, StepIndex, Time, tr};
 
 use crate::explain::faults::Fault;
-use crate::explain::labels::{keyword_in_words, note_with_names};
-use crate::explain::moments::harm_sentence;
-use crate::explain::words::{format_clock, format_span, violated_invariant};
+use crate::explain::names::labels::{keyword_in_words, note_with_names};
+use crate::explain::names::words::{format_clock, format_span, violated_invariant};
+use crate::explain::walk::harm_sentence;
 
 /// One step of an incident's chain.
 #[derive(Clone, Debug, PartialEq)]

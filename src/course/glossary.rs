@@ -1,11 +1,11 @@
 //! The glossary shown on the page: first the standard terms of distributed systems, then Faultline's own terms.
 
-use faultline_sim::language::{in_english, translate, translate_in};
+use faultline_sim::language::{Message, in_english, translate, translate_in};
 
-use crate::explain::strip::{STAGES, stage_meaning};
+use faultline_play::explain::faults::strip::{STAGES, stage_meaning};
 
 /// The context in which the names of terms are translated.
-pub(crate) const TERM_CONTEXT: &str = "glossary";
+const TERM_CONTEXT: &str = "glossary";
 
 /// A group of related terms.
 struct Chapter {
@@ -580,7 +580,7 @@ pub fn chapters() -> Vec<(&'static str, Vec<Term>)> {
     english_chapters().into_iter().map(translated).collect()
 }
 
-pub(crate) fn english_chapters() -> Vec<(&'static str, Vec<Term>)> {
+fn english_chapters() -> Vec<(&'static str, Vec<Term>)> {
     let mut all: Vec<_> =
         CHAPTERS.iter().map(|chapter| (chapter.title, chapter.terms.to_vec())).collect();
     if let Some((_, first)) = all.first_mut() {
@@ -589,6 +589,19 @@ pub(crate) fn english_chapters() -> Vec<(&'static str, Vec<Term>)> {
         first.extend(rest);
     }
     all
+}
+
+/// Returns the glossary's texts for translators.
+pub(crate) fn messages() -> Vec<Message> {
+    let mut messages = Vec::new();
+    for (title, terms) in english_chapters() {
+        messages.push(Message::new(title, "chapter of the glossary"));
+        for term in terms {
+            messages.push(Message::new(term.name, "term").in_context(TERM_CONTEXT));
+            messages.push(Message::new(term.means, &format!("definition of “{}”", term.name)));
+        }
+    }
+    messages
 }
 
 #[cfg(test)]

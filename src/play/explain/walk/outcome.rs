@@ -5,7 +5,7 @@ use faultline_sim::{Time, tr};
 use super::{Moment, Source, Topic};
 use crate::Session;
 use crate::explain::headline::CheckedHeadline;
-use crate::explain::words::format_span;
+use crate::explain::names::words::format_span;
 
 /// The number of separate failures since an action from which a calm outcome mentions them.
 const REPEATED_FAILURES_MIN: usize = 3;

@@ -6,7 +6,7 @@ use faultline_sim::stage::SuggestedAction;
 
 use super::written::Rehearsal;
 use super::{Caption, Figure, Part, Story};
-use crate::explain::moments::Moment;
+use crate::explain::walk::Moment;
 use crate::script::change_setup;
 use crate::{Recorded, Session};
 
