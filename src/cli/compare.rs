@@ -4,12 +4,12 @@ use std::io::{self, Write};
 
 use faultline_kit::catalogue;
 use faultline_play::analysis::compare::pairs::{PAIRS, find_pair};
-use faultline_play::analysis::compare::{Comparison, Figure, Request, Sweep};
+use faultline_play::analysis::compare::{Figure, Request, Runs, Sweep};
 use faultline_play::script::lab_named;
 
 use super::{CompareArgs, ExitStatus, read_text};
 
-/// Number of steps simulated per call of `Comparison::prepare`.
+/// Number of steps simulated per call of `Runs::prepare`.
 const STEPS_PER_SLICE: u64 = 100_000;
 
 pub(super) fn compare(args: &CompareArgs, out: &mut impl Write) -> io::Result<ExitStatus> {
@@ -37,7 +37,7 @@ fn compare_runs(args: &CompareArgs, out: &mut impl Write) -> CommandResult {
         eprintln!("{notice}");
     }
 
-    let mut comparison = Comparison::new(request.kind, &request.parts)?;
+    let mut comparison = Runs::new(request.kind, &request.parts)?;
     while !comparison.prepare(STEPS_PER_SLICE) {}
     Ok(print_comparison(&comparison, out))
 }
@@ -73,7 +73,7 @@ fn query_from_args(args: &CompareArgs) -> Result<Vec<(String, String)>, String> 
     Ok(query)
 }
 
-fn print_comparison(comparison: &Comparison, out: &mut impl Write) -> io::Result<()> {
+fn print_comparison(comparison: &Runs, out: &mut impl Write) -> io::Result<()> {
     let sides = comparison.sides();
     for side in sides {
         writeln!(out, "{}: {}", side.name, side.session().setup())?;

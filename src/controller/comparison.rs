@@ -9,7 +9,7 @@ use std::rc::Rc;
 use faultline_kit::{Lab, Setup, Witness};
 use faultline_play::EditResult;
 use faultline_play::analysis::compare::{
-    Comparison, Difference, Divergence, Figure, Kind, Request, Side, Sweep,
+    Difference, Divergence, Figure, Kind, Request, Runs, Side, Sweep,
 };
 use faultline_play::script::read_with;
 use faultline_play::share::link::Playhead;
@@ -67,7 +67,7 @@ pub struct ComparisonState {
     /// For each run, the time and description of its first difference from the first run. The first run's own entry is
     /// the earliest of these differences.
     pub differences: Vec<Option<(Time, String)>>,
-    update_results: fn(&mut ComparisonState, &Comparison),
+    update_results: fn(&mut ComparisonState, &Runs),
     close: fn(&mut Controller),
     retranslate: fn(&mut Controller, Option<&Request>),
 }
@@ -91,7 +91,7 @@ impl ComparisonState {
 
 /// The state of a lab that is suspended while a comparison is open.
 pub struct SuspendedLab {
-    pub runs: Comparison,
+    pub runs: Runs,
     displays: Vec<RunDisplay>,
     playback: Playback,
     selection: SelectionState,
@@ -106,7 +106,7 @@ impl Controller {
         host: Option<Rc<dyn Host>>,
         environment: Environment,
     ) -> Result<(Controller, Vec<Effect>), String> {
-        let runs = Comparison::new(request.kind, &request.parts)?;
+        let runs = Runs::new(request.kind, &request.parts)?;
         let mut controller = Controller::new(runs, initial_playback(), host, environment);
         controller.show_notices(&request.notices);
         controller.begin_comparison(request.clone());
@@ -186,7 +186,7 @@ impl Controller {
 
     /// Opens a comparison in place of the lab. The lab's state is kept until the comparison closes.
     fn suspend_lab_for(&mut self, request: Request) {
-        let runs = match Comparison::new(request.kind, &request.parts) {
+        let runs = match Runs::new(request.kind, &request.parts) {
             Ok(runs) => runs,
             Err(why) => return self.show_input_error(&why),
         };
@@ -322,7 +322,7 @@ impl Controller {
 }
 
 /// Runs a time slice towards a link's playheads, which may lie beyond the prepared runs. Returns whether that is done.
-fn extend_to_playheads(runs: &mut Comparison, request: &Request) -> bool {
+fn extend_to_playheads(runs: &mut Runs, request: &Request) -> bool {
     let Some(time) = request.at.filter(|_| !request.playheads.is_empty()) else {
         return true;
     };
@@ -338,7 +338,7 @@ fn initial_playback() -> Playback {
     Playback::new(pace, (0, Time::ZERO))
 }
 
-fn update_results(comparison: &mut ComparisonState, runs: &Comparison) {
+fn update_results(comparison: &mut ComparisonState, runs: &Runs) {
     comparison.metrics = runs.labelled_figures();
     comparison.verdicts = runs.verdicts();
     comparison.divergence = runs.first_divergence();

@@ -1,6 +1,6 @@
 //! The scene and the headline of each run, as they were last rendered.
 
-use faultline_play::analysis::compare::{Comparison, Request};
+use faultline_play::analysis::compare::{Request, Runs};
 use faultline_play::explain::headline::{CheckedHeadline, HeadlinePacer};
 use faultline_play::explain::press::Presses;
 use faultline_play::explain::walk::{Moment, Moments, Source};
@@ -59,7 +59,7 @@ pub struct RunDisplay {
 }
 
 impl RunDisplay {
-    pub(crate) fn of_each(runs: &Comparison) -> Vec<RunDisplay> {
+    pub(crate) fn of_each(runs: &Runs) -> Vec<RunDisplay> {
         runs.sides().iter().map(|side| RunDisplay::new(side.session())).collect()
     }
 

@@ -43,7 +43,7 @@ mod travel;
 use std::rc::Rc;
 
 use faultline_play::Session;
-use faultline_play::analysis::compare::{Comparison, DesignBaseline};
+use faultline_play::analysis::compare::{DesignBaseline, Runs};
 use faultline_play::explain::announce::Level;
 
 pub use comparison::ComparisonState;
@@ -71,7 +71,7 @@ use story::StoryState;
 /// The state of a player. Only [`update`](Controller::update) changes what it shows. A reader may fill a session's cache
 /// through [`session_for_reading`](Controller::session_for_reading).
 pub struct Controller {
-    runs: Comparison,
+    runs: Runs,
     /// One for each run.
     displays: Vec<RunDisplay>,
     playback: Playback,
@@ -188,7 +188,7 @@ impl Controller {
     }
 
     /// Returns the runs.
-    pub fn runs(&self) -> &Comparison {
+    pub fn runs(&self) -> &Runs {
         &self.runs
     }
 

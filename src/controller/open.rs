@@ -4,7 +4,7 @@ use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use faultline_kit::words::capitalized;
-use faultline_play::analysis::compare::Comparison;
+use faultline_play::analysis::compare::Runs;
 use faultline_play::explain::headline::leader;
 use faultline_play::explain::names::labels::with_quotation_marks;
 use faultline_play::explain::names::words::SceneExt;
@@ -50,8 +50,7 @@ impl Controller {
         let mut playback = Playback::new(initial_pace(request, &session), start);
         playback.has_warned_of_mismatch = is_mismatch;
 
-        let mut controller =
-            Controller::new(Comparison::of_one(session), playback, host, environment);
+        let mut controller = Controller::new(Runs::of_one(session), playback, host, environment);
         controller.story = story;
         controller.scenario_id = request.scenario;
         controller.captions = scenario.map_or_else(Vec::new, |scenario| comments(scenario.script));
@@ -88,7 +87,7 @@ impl Controller {
 
     /// Creates a paused controller without a story.
     pub(crate) fn new(
-        runs: Comparison,
+        runs: Runs,
         playback: Playback,
         host: Option<Rc<dyn Host>>,
         environment: Environment,

@@ -8,7 +8,7 @@ use faultline_controller::{
     Controller, Effect, Environment, Host, LabRequest, Message, StoryRequest,
 };
 use faultline_kit::Lab;
-use faultline_play::analysis::compare::{self, Comparison};
+use faultline_play::analysis::compare::{self, Runs};
 use faultline_play::share::link::other_version;
 use faultline_sim::tr;
 
@@ -126,7 +126,7 @@ fn render_comparison(
 ) -> Result<Html, String> {
     let mut request = compare::Request::read(&at.id, &at.query, &at.labs)?;
     // Check now that the runs can start. If they cannot, an error page is shown instead of the player.
-    Comparison::new(request.kind, &request.parts)?;
+    Runs::new(request.kind, &request.parts)?;
     request.notices.extend(at.notices.into_iter().chain(other_version(&at.query)));
     let key = format!("{:?}", request.address);
     Ok(render_player(key, OpenRequest::Comparison(Box::new(request)), settings, set_settings, host))

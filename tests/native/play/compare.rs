@@ -3,7 +3,7 @@
 use faultline::labs;
 use faultline_kit::{Setup, VariantKind};
 use faultline_play::analysis::compare::pairs::{PAIRS, find_pair};
-use faultline_play::analysis::compare::{Comparison, Figure, Health, Kind, Request, Sweep};
+use faultline_play::analysis::compare::{Figure, Health, Kind, Request, Runs, Sweep};
 use faultline_play::script::read_action;
 use faultline_play::share::link::Playhead;
 use faultline_play::{Limits, Script, Session, run_script};
@@ -16,8 +16,8 @@ fn time_from_ms(ms: u64) -> Time {
     Time(ms * 1_000)
 }
 
-fn prepared_comparison(request: &Request) -> Comparison {
-    let mut comparison = Comparison::new(request.kind, &request.parts).expect("it starts");
+fn prepared_comparison(request: &Request) -> Runs {
+    let mut comparison = Runs::new(request.kind, &request.parts).expect("it starts");
     while !comparison.prepare(STEP_BUDGET) {}
     comparison
 }
@@ -27,7 +27,7 @@ fn parse_request(subject: &str, query: &[(&str, &str)]) -> Request {
     Request::read(subject, &query, labs::ALL).unwrap_or_else(|why| panic!("{why}"))
 }
 
-fn find_metric(comparison: &Comparison, name: &str) -> Figure {
+fn find_metric(comparison: &Runs, name: &str) -> Figure {
     let mut all = comparison.figures().into_iter().chain(comparison.verdicts());
     all.find(|figure| figure.name == name).unwrap_or_else(|| panic!("there is no metric {name}"))
 }
@@ -36,7 +36,7 @@ fn cell_texts(figure: &Figure) -> Vec<&str> {
     figure.cells.iter().map(|cell| cell.text.as_str()).collect()
 }
 
-fn side_clocks(comparison: &Comparison) -> Vec<Time> {
+fn side_clocks(comparison: &Runs) -> Vec<Time> {
     comparison.sides().iter().map(|side| side.session().clock()).collect()
 }
 
@@ -245,7 +245,7 @@ fn an_action_applies_to_all_runs_or_is_rejected_with_a_reason() {
 }
 
 /// Returns the comparison's clock, end time, digests and metrics.
-fn comparison_state(comparison: &Comparison) -> (Time, Time, Vec<String>, Vec<Figure>) {
+fn comparison_state(comparison: &Runs) -> (Time, Time, Vec<String>, Vec<Figure>) {
     let digests = comparison.sides().iter().map(|side| side.session().digest()).collect();
     (comparison.clock(), comparison.end(), digests, comparison.figures())
 }
@@ -342,7 +342,7 @@ fn stepping_by_message_keeps_the_clocks_synchronized() {
     comparison.seek(time_from_ms(1_000), STEP_BUDGET);
 
     let node = NodeId::server(3);
-    let delivered = |comparison: &mut Comparison| {
+    let delivered = |comparison: &mut Runs| {
         let clock = comparison.clock();
         [0, 1].into_iter().any(|side| {
             let session = comparison.session(side);
@@ -477,7 +477,7 @@ fn comparison_url_includes_actions_applied_after_loading() {
 
         let mut again = prepared_comparison(&again);
         again.seek(time_from_ms(1_500), STEP_BUDGET);
-        let told = |comparison: &Comparison| {
+        let told = |comparison: &Runs| {
             let sides = comparison.sides().iter();
             sides.map(|side| (side.name.clone(), side.session().digest())).collect::<Vec<_>>()
         };

@@ -2,7 +2,7 @@
 
 use faultline_course::lesson::{LessonPlayer, read};
 use faultline_kit::Setup;
-use faultline_play::analysis::compare::{Comparison, DesignBaseline, Request};
+use faultline_play::analysis::compare::{DesignBaseline, Request, Runs};
 use faultline_play::script::read_with;
 use faultline_play::{Script, Session};
 use faultline_sim::Time;
@@ -16,7 +16,7 @@ fn retry_storm(queue: u32) -> Script {
 #[test]
 fn the_cure_of_the_retry_storm_is_reported_as_an_improvement() {
     let request = Request::of_designs(&retry_storm(15), &retry_storm(200).setup);
-    let mut runs = Comparison::new(request.kind, &request.parts).unwrap();
+    let mut runs = Runs::new(request.kind, &request.parts).unwrap();
     while !runs.prepare(5_000) {}
 
     let names: Vec<&str> = runs.sides().iter().map(|side| side.name.as_str()).collect();
@@ -74,11 +74,11 @@ const WITH_JOBS: &str = "users people\nservice web\nservice api\nqueue jobs\nser
     goal 99% within 500ms\ngoal jobs 95% within 1s\n";
 
 /// Applies an action to a design, edits the design as the page does, and compares both.
-fn compared(design: &str, action: &str, edited: &str) -> Comparison {
+fn compared(design: &str, action: &str, edited: &str) -> Runs {
     let [before, after] = [design, edited].map(|text| read_with(text, &[&LAB]).unwrap().setup);
     let script = read_with(&format!("{before}\n1s {action}\n"), &[&LAB]).unwrap();
     let request = Request::of_designs(&script.for_design(after), &before);
-    let mut runs = Comparison::new(request.kind, &request.parts).unwrap();
+    let mut runs = Runs::new(request.kind, &request.parts).unwrap();
     while !runs.prepare(5_000) {}
     runs
 }
@@ -128,7 +128,7 @@ fn a_comparison_leads_with_damage_that_only_one_design_has() {
     };
 
     let request = Request::of_designs(&script(" delay=1s"), &script(" deliveries=1").setup);
-    let mut runs = Comparison::new(request.kind, &request.parts).unwrap();
+    let mut runs = Runs::new(request.kind, &request.parts).unwrap();
     while !runs.prepare(5_000) {}
 
     let dropped = runs.sides()[0].session().scene().damage.unwrap();

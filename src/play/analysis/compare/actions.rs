@@ -4,7 +4,7 @@ use crate::{RunId, STEPS_PER_MOVE_MAX, ScheduledAction, Session};
 use faultline_sim::view::Envelope;
 use faultline_sim::{Input, InputError, StepIndex, Time};
 
-use super::{Comparison, Side};
+use super::{Runs, Side};
 
 /// The result of applying an action to all runs.
 pub struct ActionResults {
@@ -21,7 +21,7 @@ impl ActionResults {
     }
 }
 
-impl Comparison {
+impl Runs {
     /// Applies `inputs` to all runs at the current time, as a single action. `side` is the index of the side on which
     /// the learner acted. If an input targets a message of that side, the other runs apply the input to their
     /// corresponding message. If no input is valid in a run, that run's result gives the reason. In a manual network,

@@ -7,7 +7,7 @@ use faultline_kit::design::GoalStatus;
 use faultline_kit::words::format_share;
 use faultline_sim::{Look, Span, Time, tr};
 
-use super::{Comparison, Request};
+use super::{Request, Runs};
 use crate::{RunId, Script, Session};
 
 /// Simulated time for which designs are compared after the last action, to show whether they recover.
@@ -57,7 +57,7 @@ impl Request {
     }
 }
 
-impl Comparison {
+impl Runs {
     /// Returns the texts of the previous and the current design, if two different designs are compared.
     pub fn designs(&self) -> Option<[Arc<str>; 2]> {
         let [before, now] = self.sides() else { return None };
@@ -90,7 +90,7 @@ impl Comparison {
     }
 
     /// Returns a sentence about the lasting damage, if only one design has any. Otherwise it has the share that each
-    /// design has served in time so far, by the [decisive goal](Comparison::decisive_goal).
+    /// design has served in time so far, by the [decisive goal](Runs::decisive_goal).
     pub fn design_result(&self) -> Option<String> {
         self.designs()?;
         if !self.has_same_actions() {

@@ -3,7 +3,7 @@
 use crate::explain::names::words::format_clock;
 use faultline_sim::{Cause, Change, Held, NodeId, Step, StepIndex, Time, tr, trn};
 
-use super::{Comparison, Outcome, Side};
+use super::{Outcome, Runs, Side};
 
 /// The first step that differs between two runs.
 #[derive(Clone, Debug, PartialEq)]
@@ -81,7 +81,7 @@ pub enum Health {
     Ill,
 }
 
-impl Comparison {
+impl Runs {
     /// Returns the health of one of the runs at the current time.
     pub fn health(&self, side: &Side) -> Health {
         let Outcome { leaders, failed, broken } = side.outcome();

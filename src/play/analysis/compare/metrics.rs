@@ -10,7 +10,7 @@ use faultline_sim::faults::FaultRecord;
 use faultline_sim::language::translate;
 use faultline_sim::{Metric, Scene, Service, Span, Violation, msg, tr, trn};
 
-use super::{Comparison, Kind, Side, Tally};
+use super::{Kind, Runs, Side, Tally};
 
 /// Cell text for a metric that does not apply to a run. It is translated where it is shown.
 pub const NOT_APPLICABLE: &str = msg!("not applicable");
@@ -49,7 +49,7 @@ enum MetricUnit {
     Time,
 }
 
-impl Comparison {
+impl Runs {
     /// Returns whether all compared labs have leaders.
     pub fn has_leaders(&self) -> bool {
         let leads = |side: &Side| side.session.lab().selectors.iter().any(|s| s.name == "leader");
@@ -61,7 +61,7 @@ impl Comparison {
         self.figures_named(|_, metric| metric.name)
     }
 
-    /// Like [`Comparison::figures`], but names the labs' own metrics by their labels, as the Charts panel does.
+    /// Like [`Runs::figures`], but names the labs' own metrics by their labels, as the Charts panel does.
     pub fn labelled_figures(&self) -> Vec<Figure> {
         self.figures_named(metric_label)
     }

@@ -1,6 +1,6 @@
 //! Side-by-side comparison of runs on a shared clock.
 //!
-//! A [`Comparison`] plays up to four [`SideSetup`]s together. It can compare runs that were forked from each other by
+//! [`Runs`] plays up to four [`SideSetup`]s together. It can compare runs that were forked from each other by
 //! acting in the past, one script under several setups (variant, parameter or seed), or one script in two labs. Each
 //! side has its own session. Time advances in all sessions together, and the learner's actions apply to all sessions.
 //! The results are computed from the runs: the first [difference](Difference), the [outcome](Outcome) over time, and
@@ -75,7 +75,7 @@ pub enum Kind {
 }
 
 /// One to four runs that share a clock.
-pub struct Comparison {
+pub struct Runs {
     /// How the sides are related.
     pub kind: Kind,
     sides: Vec<Side>,
@@ -92,7 +92,7 @@ pub struct Side {
     /// Short description, from [`SideSetup::what`].
     pub what: String,
     session: Session,
-    /// The history of the current run's outcome and counters. Recording starts with the first [`Comparison::seek`], so
+    /// The history of the current run's outcome and counters. Recording starts with the first [`Runs::seek`], so
     /// there is no cost if only one run is played.
     track: OutcomeHistory,
     /// The outcome histories of the session's other runs, to which undo and redo may return.
@@ -102,21 +102,21 @@ pub struct Side {
     first_difference: Option<Difference>,
 }
 
-impl Comparison {
+impl Runs {
     /// Starts a run for each side. Fails if there are fewer than two sides or a setup is invalid.
-    pub fn new(kind: Kind, parts: &[SideSetup]) -> Result<Comparison, String> {
+    pub fn new(kind: Kind, parts: &[SideSetup]) -> Result<Runs, String> {
         if parts.len() < 2 {
             return Err(tr!("A comparison needs at least two runs").into());
         }
         let parts = &parts[..parts.len().min(SIDES_MAX)];
         let sides = parts.iter().map(Side::new).collect::<Result<Vec<Side>, String>>()?;
-        Ok(Comparison { kind, sides, action_count: 0, precompute_target: None })
+        Ok(Runs { kind, sides, action_count: 0, precompute_target: None })
     }
 
     /// Wraps a single session as a comparison with one side.
-    pub fn of_one(session: Session) -> Comparison {
+    pub fn of_one(session: Session) -> Runs {
         let sides = vec![Side::from_session(String::new(), String::new(), session)];
-        Comparison { kind: Kind::Runs, sides, action_count: 0, precompute_target: None }
+        Runs { kind: Kind::Runs, sides, action_count: 0, precompute_target: None }
     }
 
     /// Puts all runs into the current language, and takes their new names from `parts`.

@@ -6,7 +6,7 @@
 use crate::{Halt, Session};
 use faultline_sim::{NodeId, Span, StepIndex, Time};
 
-use super::Comparison;
+use super::Runs;
 
 /// A navigation command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -25,7 +25,7 @@ pub enum Move {
     LastChange,
 }
 
-impl Comparison {
+impl Runs {
     /// Returns the session if there is only one side.
     pub fn single_session(&mut self) -> Option<&mut Session> {
         match self.sides.as_mut_slice() {

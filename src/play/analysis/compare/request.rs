@@ -1,4 +1,4 @@
-//! Comparison requests, parsed from a URL or built from a session or the learner's choices.
+//! Runs requests, parsed from a URL or built from a session or the learner's choices.
 //!
 //! ```text
 //! raft?a=SCRIPT&b=SCRIPT                         complete scripts of forked runs
@@ -23,7 +23,7 @@ use faultline_kit::{Lab, Setup, Variant, VariantKind, catalogue};
 use faultline_sim::language::translate;
 use faultline_sim::{Time, tr};
 
-use super::{Comparison, Kind, SIDES_MAX, SideSetup};
+use super::{Kind, Runs, SIDES_MAX, SideSetup};
 
 /// The query parameters that hold the sides.
 const SIDE_PARAMS: [&str; SIDES_MAX] = ["a", "b", "c", "d"];
@@ -207,7 +207,7 @@ impl Request {
     }
 }
 
-impl Comparison {
+impl Runs {
     /// Returns the query parameters that reproduce the current runs at these playheads. Until the learner acts, the
     /// runs have the shorter parameters that the comparison was `opened` with.
     pub fn query(

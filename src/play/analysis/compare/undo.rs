@@ -3,7 +3,7 @@
 
 use faultline_sim::{InputError, StepIndex, Time, tr};
 
-use super::Comparison;
+use super::Runs;
 use crate::session::LearnerAction;
 use crate::{RunEdit, RunId, Session};
 
@@ -17,7 +17,7 @@ pub struct Reversal<Change = String> {
     pub refused: Vec<(String, String)>,
 }
 
-impl Comparison {
+impl Runs {
     /// Undoes the learner's last action in all runs and returns its description. Scripted actions are unaffected.
     pub(crate) fn undo_in_all(&mut self) -> Option<RunEdit> {
         let mut actions = self.actions_by_side(Session::last_action);

@@ -6,11 +6,11 @@ use proptest::test_runner::RngSeed;
 use faultline_sim::{Input, NodeId, Time};
 
 use crate::RUNS_MAX;
-use crate::analysis::compare::{Comparison, Figure, Kind, SideSetup};
+use crate::analysis::compare::{Figure, Kind, Runs, SideSetup};
 use crate::testing::{ms, parse_ring_script};
 
 /// Returns two prepared runs. Only the second run has a node n4, so the first run rejects actions on n4.
-fn prepared_comparison() -> Comparison {
+fn prepared_comparison() -> Runs {
     let side = |nodes: u8| SideSetup {
         name: format!("{nodes} nodes"),
         what: String::new(),
@@ -20,7 +20,7 @@ fn prepared_comparison() -> Comparison {
         .unwrap(),
     };
 
-    let mut runs = Comparison::new(Kind::Setups, &[side(3), side(4)]).unwrap();
+    let mut runs = Runs::new(Kind::Setups, &[side(3), side(4)]).unwrap();
     while !runs.prepare(10_000) {}
     runs
 }
@@ -34,7 +34,7 @@ fn restart(node: u8) -> Input {
 }
 
 /// Returns the number of the learner's inputs in each run.
-fn learner_input_counts(runs: &Comparison) -> Vec<usize> {
+fn learner_input_counts(runs: &Runs) -> Vec<usize> {
     let own = |side: &crate::analysis::compare::Side| {
         side.session().inputs().filter(|it| !it.is_scripted()).count()
     };
@@ -42,7 +42,7 @@ fn learner_input_counts(runs: &Comparison) -> Vec<usize> {
 }
 
 /// Returns the digests, the metrics and the step of the first difference, after all actions of these tests.
-fn final_results(runs: &mut Comparison) -> (Vec<String>, Vec<Figure>, Option<u64>) {
+fn final_results(runs: &mut Runs) -> (Vec<String>, Vec<Figure>, Option<u64>) {
     runs.seek(ms(5_000), u64::MAX);
     assert_eq!(runs.end(), ms(5_000));
     let digests = runs.sides().iter().map(|side| side.session().digest()).collect();
