@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 
 use serde::Serialize;
 
-use faultline_course::lesson::submission::{
+use faultline_grading::{
     AttemptPolicy, ClassList, FILE_MAX, FILE_TOO_LARGE, GradebookError, GradebookOptions, Grading,
     Row, csv, gradebook, is_hidden_path, questions_csv, read_lesson_file, time_of_row,
 };

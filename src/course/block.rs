@@ -17,9 +17,7 @@ use faultline_kit::Lab;
 use faultline_play::analysis::compare::pairs::find_pair;
 use faultline_play::script::{self, Script, ScriptError};
 use faultline_play::share::embed::{Embed, Ui};
-use faultline_play::share::link::{
-    Link, Playhead, Reader, encode, pairs, read_actions, unpack,
-};
+use faultline_play::share::link::{Link, Playhead, Reader, encode, pairs, read_actions, unpack};
 
 use crate::lesson::{self, Button};
 use crate::practice;

@@ -2,7 +2,7 @@
 //!
 //! | module | contents |
 //! |---|---|
-//! | [`lesson`] | lessons and challenges: their parser, checker and player; [`lesson::submission`] grades them |
+//! | [`lesson`] | lessons and challenges: their parser, checker and player, and [`lesson::submission`] |
 //! | [`outage`] | on-call exercises |
 //! | [`practice`] | the generated rounds of *Be the node* |
 //! | [`course`] | the order of the labs, the plan of a term and a learner's progress |

@@ -12,7 +12,10 @@ use crate::{glossary, practice};
 
 /// Returns all texts that are not marked in the source code, each list with the name of its PO file.
 pub fn by_file() -> Vec<(String, Vec<Message>)> {
-    let mut files = vec![("page".into(), faultline_play::explain::messages::shared()), ("page".into(), glossary::messages())];
+    let mut files = vec![
+        ("page".into(), faultline_play::explain::messages::shared()),
+        ("page".into(), glossary::messages()),
+    ];
     for lab in catalogue::labs() {
         files.push((lab.id.into(), faultline_play::explain::messages::of_lab(lab)));
         files.push((lab.id.into(), of_lab(lab)));

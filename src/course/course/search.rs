@@ -1,8 +1,8 @@
 //! Finds labs, lessons, challenges and glossary terms by their words.
 
+use crate::glossary::{self, Term};
 use faultline_kit::Listing;
 use faultline_kit::catalogue::{self, Listed};
-use crate::glossary::{self, Term};
 use faultline_sim::language::{is_ideographic, translate};
 use faultline_sim::tr;
 

@@ -31,7 +31,7 @@ impl Release {
     }
 
     /// Returns whether this is the version of this build or of a release before it.
-    pub(crate) fn is_known(self) -> bool {
+    pub fn is_known(self) -> bool {
         self == Release::current() || Release::EARLIER.contains(&self)
     }
 }

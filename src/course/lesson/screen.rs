@@ -135,8 +135,7 @@ impl Screen {
             screen.at_card(step.saturating_add(usize::from(step > 0 && lesson.steps.len() == 1)))
         } else if is_done {
             let last = lesson.cards.len() - 1;
-            let is_assignment =
-                matches!(&lesson.cards[last].prompt, Prompt::Try(task) if task.assignment.is_some());
+            let is_assignment = matches!(&lesson.cards[last].prompt, Prompt::Try(task) if task.assignment.is_some());
             let shows_ending = lesson.steps.len() > 1 && !is_assignment;
             Screen { shows_ending, is_finished: true, ..screen.at_card(last) }
         } else {

@@ -89,7 +89,7 @@ impl Request {
     }
 
     /// Returns the round's name in a gradebook, such as `Be the node: raft, round 7`.
-    pub(crate) fn title(&self) -> String {
+    pub fn title(&self) -> String {
         let mut title = format!("{}: {}", super::TITLE, self.lab);
         title.extend(self.mistakes.iter().map(|(mistake, _)| format!(", {mistake}")));
         title.extend(self.number.map(|number| format!(", round {number}")));

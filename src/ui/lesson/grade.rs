@@ -9,7 +9,7 @@ use yew::prelude::{
 };
 
 use faultline_controller::Shared;
-use faultline_course::lesson::submission::{
+use faultline_grading::{
     ClassList, ClassListError, FILE_MAX, FILE_TOO_LARGE, Grading, GradingTask, Row, csv,
     is_hidden_path,
 };

@@ -7,7 +7,7 @@ use yew::prelude::{
 };
 
 use faultline_course::lesson::outline;
-use faultline_course::lesson::submission::read_lesson_file;
+use faultline_grading::read_lesson_file;
 
 use super::grade::read_with_size_limit;
 use crate::browser;

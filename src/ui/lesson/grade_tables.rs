@@ -2,7 +2,8 @@
 
 use yew::prelude::{Html, html};
 
-use faultline_course::lesson::submission::{Fraction, Row, questions, time_of_row};
+use faultline_course::lesson::submission::Fraction;
+use faultline_grading::{Row, questions, time_of_row};
 
 use crate::widgets::Icon;
 

@@ -3,9 +3,7 @@
 use std::collections::BTreeSet;
 
 use faultline_controller::Shared;
-use faultline_course::lesson::submission::{
-    AttemptPolicy, ClassList, GradebookOptions, Row, gradebook,
-};
+use faultline_grading::{AttemptPolicy, ClassList, GradebookOptions, Row, gradebook};
 use yew::prelude::{
     Callback, Event, Html, InputEvent, MouseEvent, Properties, UseStateHandle, component, html,
     use_state,

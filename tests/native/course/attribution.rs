@@ -2,8 +2,9 @@
 
 use std::process::{Command, Output};
 
-use faultline_course::lesson::submission::{
-    AttemptPolicy, ClassList, Fraction, GradebookError, GradebookOptions, Row, gradebook,
+use faultline_course::lesson::submission::Fraction;
+use faultline_grading::{
+    AttemptPolicy, ClassList, GradebookError, GradebookOptions, Row, gradebook,
 };
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed};

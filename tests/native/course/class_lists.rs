@@ -3,7 +3,8 @@
 use std::io::Write;
 use std::process::{Command, Output, Stdio};
 
-use faultline_course::lesson::submission::{ClassList, Fraction, GradebookOptions, Row, gradebook};
+use faultline_course::lesson::submission::Fraction;
+use faultline_grading::{ClassList, GradebookOptions, Row, gradebook};
 use proptest::prelude::*;
 use proptest::sample::select;
 use proptest::test_runner::{Config, RngSeed};

@@ -7,12 +7,13 @@ use std::rc::Rc;
 
 use faultline::labs::ALL;
 use faultline_course::lesson::submission::{
-    CardWork, Grading, Key, LessonRef, Replay, Row, Score, TaskWork, TimedAction, Work, find,
-    for_name, saved_work, write,
+    CardWork, Key, LessonRef, Replay, Score, TaskWork, TimedAction, Work, for_name, saved_work,
+    write,
 };
 use faultline_course::lesson::{
     Lesson, LessonPlayer, Prompt, SolutionStep, Task, check, read, text_of,
 };
+use faultline_grading::{Grading, Row, find};
 use faultline_play::script::{Trigger, read_line};
 use faultline_sim::Span;
 

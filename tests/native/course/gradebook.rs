@@ -5,10 +5,10 @@ use std::rc::Rc;
 
 use faultline::labs::ALL;
 use faultline_course::lesson::submission::{
-    AttemptPolicy, CardWork, ClassList, Fraction, GradebookOptions, Key, LessonRef, Replay, Row,
-    Work, gradebook, questions, write,
+    CardWork, Fraction, Key, LessonRef, Replay, Work, write,
 };
 use faultline_course::lesson::{Prompt, read};
+use faultline_grading::{AttemptPolicy, ClassList, GradebookOptions, Row, gradebook, questions};
 
 use crate::course::intake::{fixture_path, fixture_text, grade_by, grade_fixtures};
 
@@ -251,7 +251,7 @@ fn the_table_of_questions_has_no_markup() {
 #[test]
 fn the_table_of_marks_ends_with_the_time_of_each_submission() {
     let rows = [graded_row("Ada", "", "A", 4), graded_row("Bo", "", "A", 1)];
-    let csv = faultline_course::lesson::submission::csv(&rows, &[Some(86_400), None]);
+    let csv = faultline_grading::csv(&rows, &[Some(86_400), None]);
     let times: Vec<_> = csv.lines().map(|line| line.rsplit(',').next().unwrap()).collect();
     assert_eq!(times, ["time", "1970-01-02T00:00:00Z", ""]);
 }

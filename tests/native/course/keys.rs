@@ -3,8 +3,9 @@
 use std::process::Command;
 
 use faultline::labs::{ALL, CHALLENGES, LESSONS};
-use faultline_course::lesson::submission::{Fraction, LessonRef, Row};
+use faultline_course::lesson::submission::{Fraction, LessonRef};
 use faultline_course::lesson::{outline, text_of};
+use faultline_grading::Row;
 
 use super::gradebook::quiz_submission;
 use super::intake::{

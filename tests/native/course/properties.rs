@@ -104,12 +104,12 @@ proptest! {
         around in "[A-Za-z ,.\n]{0,60}",
     ) {
         let sent = format!("{around}\n{}\n{around}", wrap_and_quote(&text, width, prefix));
-        prop_assert_eq!(submission::find(&sent), submission::find(&text));
+        prop_assert_eq!(faultline_grading::find(&sent), faultline_grading::find(&text));
     }
 
     #[test]
     fn corrupt_submission_parses_or_fails_with_an_error_message(text in arbitrary_submission(), edits in arbitrary_edits()) {
-        for found in submission::find(&apply_edits(&text, &edits)) {
+        for found in faultline_grading::find(&apply_edits(&text, &edits)) {
             let work = found.map_err(|broken| broken.why).and_then(|found| {
                 let Some(text) = text_of(&found.about.id) else { return Ok(()) };
                 found.work(&lesson::read(text, ALL).unwrap()).map(drop)
@@ -129,7 +129,7 @@ proptest! {
             "Subject: Homework\r\nContent-Type: text/plain; charset=utf-8\r\n\
              Content-Transfer-Encoding: {encoding}\r\n\r\n{body}"
         );
-        prop_assert_eq!(submission::find(&mail), submission::find(&text));
+        prop_assert_eq!(faultline_grading::find(&mail), faultline_grading::find(&text));
     }
 
     #[test]

@@ -1,10 +1,10 @@
 //! A teacher corrects a lesson after the deadline, and students submit more than once.
 
-use faultline_course::lesson::submission::{
-    AttemptPolicy, ClassList, ClassListError, GradebookOptions, Grading, LessonRef, gradebook,
-    with_time,
-};
+use faultline_course::lesson::submission::{LessonRef, with_time};
 use faultline_course::lesson::{is_lesson, text_of};
+use faultline_grading::{
+    AttemptPolicy, ClassList, ClassListError, GradebookOptions, Grading, gradebook,
+};
 
 const LESSON: &str = include_str!("../../authoring/grading/lesson.txt");
 /// These earn 1 and 8 points. They answer the first question with "About 1 in 6" and "About 1 in 8".

@@ -4,10 +4,10 @@ use std::fmt::Debug;
 use std::ops::ControlFlow;
 
 use faultline::labs::{ALL, find};
-use faultline_course::lesson::submission::Grading;
 use faultline_course::lesson::{
     LessonPlayer, LessonSource, Move, NameSeedCheck, SolutionCheckJob, TaskView, read, text_of,
 };
+use faultline_grading::Grading;
 use faultline_kit::Setup;
 use faultline_play::analysis::batch::{Batch, Measure, figures};
 use faultline_play::analysis::search::{DesignJob, Plan, Search, Target};

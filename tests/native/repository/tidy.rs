@@ -100,8 +100,18 @@ fn a_protocol_imports_nothing_about_checking_or_drawing() {
 }
 
 /// The folders whose code must behave identically natively and in wasm.
-const PORTABLE_FOLDERS: [&str; 9] =
-    ["sim", "rulebook", "kit", "picture", "labs", "play", "course", "diagrams", "controller"];
+const PORTABLE_FOLDERS: [&str; 10] = [
+    "sim",
+    "rulebook",
+    "kit",
+    "picture",
+    "labs",
+    "play",
+    "course",
+    "grading",
+    "diagrams",
+    "controller",
+];
 
 #[test]
 fn portable_code_reads_no_wall_clock() {

@@ -5,13 +5,14 @@ use std::rc::Rc;
 use faultline::labs::ALL;
 use faultline_course::course;
 use faultline_course::lesson::submission::{
-    CardWork, Grading, Key, LessonRef, Replay, Score, TaskWork, Work, write,
+    CardWork, Key, LessonRef, Replay, Score, TaskWork, Work, write,
 };
 use faultline_course::lesson::{
     CardView, Lesson, LessonPlayer, Move, Offers, Prompt, read, text_of,
 };
 use faultline_course::outage::incident::{DESIGNS, LAB_ID, Level, built_in_design, generate};
 use faultline_course::outage::{Briefing, OnCallShift, translate_text};
+use faultline_grading::Grading;
 use faultline_kit::catalogue;
 use faultline_sim::Span;
 use faultline_sim::language::{self, Catalogue};

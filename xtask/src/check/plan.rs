@@ -37,8 +37,8 @@ fn checks_for_file(file: &str) -> Vec<Check> {
             (vec![Check::Lab(lab.into())], &["catalogue::", "exports::", "manual::", "tidy::"])
         }
         ["src", "play", ..] => (shared("play"), &["links::", "tidy::"]),
-        ["src", "course", ..] => {
-            (vec![own("course")], &["lessons::", "grade::", "gradebook::", "outages::", "tidy::"])
+        ["src", name @ ("course" | "grading" | "encoding"), ..] => {
+            (vec![own(name)], &["lessons::", "grade::", "gradebook::", "outages::", "tidy::"])
         }
         ["src", name @ ("diagrams" | "picture"), ..] => (shared(name), &["diagrams::", "tidy::"]),
         ["src", name @ ("sim" | "kit" | "language" | "macros" | "rulebook" | "testkit"), ..] => {

@@ -47,7 +47,8 @@ impl DesignGoal {
 /// Stores the task's current design as the `original_design` of each design goal that has no original design yet.
 pub(crate) fn store_original_design(task: &mut Task) {
     for goal in &mut task.goals {
-        if let Criterion::Design(DesignGoal { original_design: given @ None, .. }) = &mut goal.criterion
+        if let Criterion::Design(DesignGoal { original_design: given @ None, .. }) =
+            &mut goal.criterion
         {
             *given = task.background_script.setup.program();
         }
@@ -64,10 +65,13 @@ pub(crate) struct DesignAudits {
 
 impl DesignAudits {
     pub fn new(task: &Task) -> DesignAudits {
-        let pending = task.goals.iter().enumerate().filter_map(|(index, goal)| match &goal.criterion {
-            Criterion::Design(design) => Some((index, design.start_audit(&task.background_script.setup))),
-            _ => None,
-        });
+        let pending =
+            task.goals.iter().enumerate().filter_map(|(index, goal)| match &goal.criterion {
+                Criterion::Design(design) => {
+                    Some((index, design.start_audit(&task.background_script.setup)))
+                }
+                _ => None,
+            });
         DesignAudits { pending: pending.collect(), results: Vec::new() }
     }
 

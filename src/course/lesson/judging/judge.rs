@@ -425,10 +425,12 @@ impl Attempt {
             .map(|step| (step.index, timed_event(step.time, &session.sentence(step))));
 
         // The violation may precede the task: a program with a syntax error stops as soon as it starts.
-        let earlier = self.initial_run.violations().iter().find(|it| goal.criterion.is_failed_by(it));
+        let earlier =
+            self.initial_run.violations().iter().find(|it| goal.criterion.is_failed_by(it));
         let event = event.or_else(|| {
             let it = earlier?;
-            let why = faultline_play::explain::names::labels::note_with_names(session.lab(), &it.why);
+            let why =
+                faultline_play::explain::names::labels::note_with_names(session.lab(), &it.why);
             Some((it.step, timed_event(it.time, &why)))
         });
 

@@ -30,8 +30,11 @@ impl Lesson {
     pub(crate) fn from_outage(file: OutageFile) -> Lesson {
         let lines = vec![line_at(0, Action::Stop)];
         let script = Script { setup: file.outage.setup.clone(), lines, digest: None };
-        let goal =
-            |text: &&str| Goal { line: 1, criterion: Criterion::Given(false), text: text.to_string() };
+        let goal = |text: &&str| Goal {
+            line: 1,
+            criterion: Criterion::Given(false),
+            text: text.to_string(),
+        };
         let mut task = Task::new(1, file.outage.alert.clone(), script.clone());
         task.goals = GOALS.iter().map(goal).collect();
 

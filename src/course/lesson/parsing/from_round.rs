@@ -37,9 +37,9 @@ impl Lesson {
         for card in &self.cards {
             card.texts.iter().for_each(|it| digest.write(it.as_bytes()));
             if let Prompt::Ask(Question { offers: Offers::Choices(choices), .. }) = &card.prompt {
-                choices
-                    .iter()
-                    .for_each(|it| digest.write_u8((it.criterion == Criterion::Given(true)).into()));
+                choices.iter().for_each(|it| {
+                    digest.write_u8((it.criterion == Criterion::Given(true)).into())
+                });
             }
         }
 

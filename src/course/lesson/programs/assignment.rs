@@ -155,7 +155,8 @@ impl Card {
     /// Makes an assignment from an earlier release run by the rules of that release, so that its submissions keep their
     /// marks.
     pub(crate) fn use_released_rules(&mut self, release: Release) {
-        let Prompt::Try(Task { assignment: Some(assignment), background_script, .. }) = &mut self.prompt
+        let Prompt::Try(Task { assignment: Some(assignment), background_script, .. }) =
+            &mut self.prompt
         else {
             return;
         };

@@ -90,7 +90,9 @@ impl AssignmentChecks {
         if card.script.setup.lab().designer.is_some() {
             return None;
         }
-        let Prompt::Try(task @ Task { assignment: Some(_), .. }) = &card.prompt else { return None };
+        let Prompt::Try(task @ Task { assignment: Some(_), .. }) = &card.prompt else {
+            return None;
+        };
 
         let goal = |goal: &crate::lesson::Goal| GoalReport {
             text: goal.text.clone(),

@@ -98,7 +98,8 @@ pub(crate) fn apply_variations(mut task: Task, assignment: &Assignment) -> Task 
     }
 
     for goal in &mut task.goals {
-        if let Criterion::Holds(condition, _) | Criterion::During(condition, ..) = &mut goal.criterion
+        if let Criterion::Holds(condition, _) | Criterion::During(condition, ..) =
+            &mut goal.criterion
             && let Some(Ok(swapped)) =
                 swap(condition.to_string()).map(|it| read_condition(&it, lab))
         {

@@ -25,19 +25,12 @@
 //! submission always matches. The checksum after the digest reveals an edit even if the lesson or the simulation has
 //! been corrected since. Neither verifies the identity of the author.
 
-mod attribution;
-mod class_list;
-mod copies;
-mod gradebook;
-mod grading;
-mod intake;
-mod names;
+pub mod names;
 mod program;
-mod replay;
-mod revision;
+pub mod replay;
+pub mod revision;
 mod stored;
-mod tables;
-mod text;
+pub mod text;
 mod work;
 
 use std::hash::Hasher;
@@ -50,21 +43,14 @@ use super::{Lesson, Prompt, outline};
 use crate::outage::incident::wording::{QUESTION, RELEASED_QUESTION};
 use crate::practice::{Request, Round};
 
-pub use class_list::{ClassList, ClassListError};
-pub use gradebook::{AttemptPolicy, Gradebook, GradebookError, GradebookOptions, gradebook};
-pub use grading::{Grading, GradingOutput, GradingTask};
-pub use intake::{FILE_MAX, FILE_TOO_LARGE, is_hidden_path, read_lesson_file};
 pub use names::is_seed_of_spelling;
 pub use names::{SEEDS_TRIED, for_name, name_seed_error, name_seed_error_with};
 pub use program::submit_program;
 pub use replay::{Answer, Fraction, Key, Replay, Score};
 pub(crate) use stored::restore;
 pub use stored::{Change, Restored};
-pub use tables::time_of_row;
-pub use tables::{QuestionRow, Row, csv, questions, questions_csv};
 pub use text::{
-    InvalidSubmission, Submission, find, find_in_plain, normalize_name, saved_work, with_time,
-    write,
+    InvalidSubmission, Submission, find_in_plain, normalize_name, saved_work, with_time, write,
 };
 pub use work::{CardWork, TaskWork, TimedAction, Work, WorkRecorder};
 pub use work::{is_settled, record_attempt};
@@ -104,7 +90,7 @@ impl LessonRef {
 }
 
 /// Converts a title to lowercase alphanumeric words joined by `-`.
-fn slug(title: &str) -> String {
+pub fn slug(title: &str) -> String {
     let title: String = title.chars().filter(|c| !clean::is_invisible(*c)).collect();
     let words = title.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
     words.collect::<Vec<_>>().join("-").to_lowercase()

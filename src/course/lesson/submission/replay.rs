@@ -52,7 +52,7 @@ impl Key {
     }
 
     /// Returns the line of the first question that has no right choice, if there is one.
-    pub(super) fn unanswerable_line(&self) -> Option<usize> {
+    pub fn unanswerable_line(&self) -> Option<usize> {
         self.lesson.cards.iter().enumerate().find_map(|(index, card)| {
             let Prompt::Ask(question) = &card.prompt else { return None };
             let answer = self.answer_key_of(index)?.as_ref().ok()?;
@@ -127,9 +127,9 @@ pub struct Replay {
     /// The points for tasks. One whose solution was shown earns none.
     task_points: Fraction,
     /// The first error that stopped one of the learner's programs.
-    pub(super) program_error: Option<ProgramError>,
+    pub program_error: Option<ProgramError>,
     /// The points that copies of a solution have earned without being marked as shown, if there are such copies.
-    pub(super) copied_points: Option<u64>,
+    pub copied_points: Option<u64>,
     /// The choice for each question's card, as numbered in the text that the learner had.
     submitted_choices: BTreeMap<usize, usize>,
 }
@@ -141,7 +141,7 @@ impl Replay {
     }
 
     /// Like [`Replay::new`], for work that was `submitted` in the lesson's version with this checksum.
-    pub(super) fn of_version(sum: &str, submitted: &Work, key: Rc<Key>, work: Work) -> Replay {
+    pub fn of_version(sum: &str, submitted: &Work, key: Rc<Key>, work: Work) -> Replay {
         let mut score = Score::default();
         let mut task_points = Fraction::default();
         for card in &key.lesson.cards {
@@ -189,7 +189,7 @@ impl Replay {
     }
 
     /// Returns the digest that the work has if the key counts this many answers as right.
-    pub(super) fn digest_with(&self, Fraction { got, of }: Fraction) -> String {
+    pub fn digest_with(&self, Fraction { got, of }: Fraction) -> String {
         let mut digest = self.digest.clone();
         [got, of].into_iter().for_each(|count| digest.write_u64(count));
         digest.text()
@@ -402,7 +402,9 @@ struct TaskReplay {
 impl TaskReplay {
     fn begin(card: &Card, tried: TaskWork) -> Result<TaskReplay, String> {
         let card = card.with_optional_program(tried.program.as_deref())?;
-        let Prompt::Try(task) = card.prompt.clone() else { return Err("this is not a task".into()) };
+        let Prompt::Try(task) = card.prompt.clone() else {
+            return Err("this is not a task".into());
+        };
 
         let mut session = open_session(&card, None)?;
         let attempt = Attempt::begin(&task, &mut session);

@@ -12,7 +12,7 @@ const CHOICE_CHARS_MAX: usize = 300;
 
 /// The text beside an answer.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(super) struct ChoiceText {
+pub struct ChoiceText {
     /// The words of the choice, in lower case and each followed by a space. In a submission, other words may follow.
     words: String,
     /// Whether the submission calls the answer right, if it says so.
@@ -72,21 +72,22 @@ fn offered_choices(key: &Key, card: usize) -> Vec<ChoiceText> {
 }
 
 /// Returns the words of each answer in the text that the student had.
-pub(super) fn choice_texts(work: &Work, key: &Key) -> Option<Vec<ChoiceText>> {
+pub fn choice_texts(work: &Work, key: &Key) -> Option<Vec<ChoiceText>> {
     let text = |(card, choice)| Some(ChoiceText::new(key.choice(card, choice)?.0));
     answered_choices(work).map(text).collect()
 }
 
 /// Returns the work with each answer moved to the choice with its text in another version, or `None` if that asks other
 /// questions. `own_key` is that of the student's text, if it is known.
-pub(super) fn with_revised_choices(
+pub fn with_revised_choices(
     submission: &Submission,
     work: &Work,
     texts: &[ChoiceText],
     key: &Key,
     own_key: Option<&Key>,
 ) -> Option<Work> {
-    let questions = key.lesson.cards.iter().filter(|it| matches!(it.prompt, Prompt::Ask(_))).count();
+    let questions =
+        key.lesson.cards.iter().filter(|it| matches!(it.prompt, Prompt::Ask(_))).count();
     let mut revised = work.clone();
     let mut texts = texts.iter();
     for (card, choice) in answered_choices(work) {
@@ -103,7 +104,7 @@ pub(super) fn with_revised_choices(
 
 /// Describes how the words beside the answers contradict their numbers or their total, if they do. `key` is that of the
 /// student's own text.
-pub(super) fn contradicted_answer(
+pub fn contradicted_answer(
     submission: &Submission,
     work: &Work,
     key: Option<&Key>,
@@ -132,7 +133,7 @@ pub(super) fn contradicted_answer(
 
 /// Returns whether two versions of a lesson have the same runs and tasks, whatever their words, their key and their
 /// goals' conditions.
-pub(super) fn has_same_runs(one: &Lesson, other: &Lesson) -> bool {
+pub fn has_same_runs(one: &Lesson, other: &Lesson) -> bool {
     let is_same_card = |(one, other): (&Card, &Card)| {
         is_same_run(&one.script, &other.script)
             && match (&one.prompt, &other.prompt) {

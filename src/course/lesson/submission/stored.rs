@@ -238,7 +238,8 @@ fn is_same_question(then: &Question, now: &Question) -> bool {
             let mut pairs = then.iter().zip(now);
             then.len() <= now.len()
                 && pairs.clone().all(|(a, b)| a.criterion == b.criterion)
-                && pairs.any(|(a, b)| !matches!(a.criterion, Criterion::Given(_)) || a.text == b.text)
+                && pairs
+                    .any(|(a, b)| !matches!(a.criterion, Criterion::Given(_)) || a.text == b.text)
         }
         (then, now) => matches!((then, now), (Offers::Rule(_), Offers::Rule(_))),
     }

@@ -12,8 +12,6 @@ use faultline_sim::{Digest, Time};
 use serde::{Deserialize, Serialize};
 
 use super::LessonRef;
-use super::grading::verdict::newer_version_note;
-use super::intake::read_documents;
 use super::replay::{Fraction, Key, Score};
 use super::revision::ChoiceText;
 use super::work::{CardWork, TaskWork, TimedAction, Work};
@@ -34,7 +32,7 @@ const DUPLICATE_LOOKBACK: usize = 16;
 const PACKED_LINE_LENGTH: usize = 60;
 
 /// The version that this build writes.
-pub(super) const VERSION: &str = env!("CARGO_PKG_VERSION");
+pub const VERSION: &str = env!("CARGO_PKG_VERSION");
 
 /// Stands for the name in saved work that has none.
 pub(super) const NO_NAME: &str = "?";
@@ -55,9 +53,9 @@ pub struct Submission {
     pub claims: Score,
     pub(super) done: Vec<WorkEntry>,
     /// When it was made, in seconds since 1970, by the learner's clock.
-    pub(super) time: Option<i64>,
+    pub time: Option<i64>,
     /// The text after each answer, which begins with the words of the choice.
-    pub(super) choice_texts: Vec<ChoiceText>,
+    pub choice_texts: Vec<ChoiceText>,
     /// The checksum that follows the digest, or an empty string. See [`Submission::expected_seal`].
     pub(super) seal: String,
 }
@@ -256,20 +254,20 @@ fn format_task_work(number: usize, tried: &TaskWork, lesson: &Lesson) -> String 
 
 // ---- reading ----
 
-/// Returns every submission in a text, which may be an email or HTML. Quoted duplicates are skipped.
-pub fn find(text: &str) -> Vec<Result<Submission, InvalidSubmission>> {
-    let texts =
-        read_documents("", text.as_bytes()).into_iter().filter_map(|document| document.text.ok());
-    find_in_plain(&texts.collect::<Vec<_>>().join("\n"))
+/// Returns the advice to update, if a submission was made with a newer version than this one.
+pub fn newer_version_note(submission: &Submission) -> Option<String> {
+    let release = submission.release().filter(|it| *it > Release::current())?;
+    Some(format!(
+        "it was made with Faultline {release}, which is newer than this version, {VERSION}: update Faultline and grade again"
+    ))
 }
 
 /// Returns whether a plain text contains at least the header of a submission.
-pub(super) fn has_submission(text: &str) -> bool {
+pub fn has_submission(text: &str) -> bool {
     !find_in_plain(text).is_empty()
 }
 
-/// Like [`find`], but for plain text only. A page that calls only this function does not need to download the email and
-/// HTML parsers.
+/// Returns every submission in a plain text. Quoted duplicates are skipped.
 pub fn find_in_plain(text: &str) -> Vec<Result<Submission, InvalidSubmission>> {
     let mut found: Vec<Result<Submission, InvalidSubmission>> = Vec::new();
     let mut by_name: BTreeMap<(String, String), Vec<usize>> = BTreeMap::new();
@@ -439,16 +437,16 @@ fn parse_fraction(text: &str) -> Option<Fraction> {
 
 impl Submission {
     /// Returns the version in the header, if it is a version number.
-    pub(super) fn release(&self) -> Option<Release> {
+    pub fn release(&self) -> Option<Release> {
         self.version.parse().ok()
     }
 
     /// Returns whether the submission has a seal, or a version that always writes one.
-    pub(super) fn is_sealed(&self) -> bool {
+    pub fn is_sealed(&self) -> bool {
         !self.seal.is_empty() || self.release() >= Some(Release::V0_7)
     }
 
-    pub(super) fn has_valid_seal(&self) -> bool {
+    pub fn has_valid_seal(&self) -> bool {
         self.seal == self.expected_seal()
     }
 

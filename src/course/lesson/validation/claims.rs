@@ -267,9 +267,10 @@ pub fn condition_errors(card: &Card) -> Vec<ScriptError> {
             (until, choices.iter().map(|it| (it.line, &it.criterion)).collect())
         }
         Prompt::Ask(question) => (&question.until, Vec::new()),
-        Prompt::Try(task) => {
-            (&task.background_script, task.goals.iter().map(|it| (it.line, &it.criterion)).collect())
-        }
+        Prompt::Try(task) => (
+            &task.background_script,
+            task.goals.iter().map(|it| (it.line, &it.criterion)).collect(),
+        ),
     };
 
     let Ok(run) = script::started_run(&script.setup) else { return Vec::new() };

@@ -3,8 +3,9 @@
 
 use std::rc::Rc;
 
-use faultline_course::lesson::submission::{Grading, Key, LessonRef, Replay, write};
+use faultline_course::lesson::submission::{Key, LessonRef, Replay, write};
 use faultline_course::lesson::{Lesson, LessonPlayer, Move, TaskView, check, read, text_of};
+use faultline_grading::Grading;
 use faultline_kit::{Lab, Setup};
 use faultline_play::analysis::search::{Plan, Search, Target};
 use faultline_play::script::change_setup;

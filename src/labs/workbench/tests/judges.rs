@@ -3,11 +3,12 @@
 use std::rc::Rc;
 
 use faultline_course::lesson::submission::{
-    CardWork, Grading, Key, LessonRef, Replay, Score, TaskWork, Work, submit_program,
+    CardWork, Key, LessonRef, Replay, Score, TaskWork, Work, submit_program,
 };
 use faultline_course::lesson::{
     AssignmentChecks, CheckReport, Failure, Lesson, LessonPlayer, check, read, text_of,
 };
+use faultline_grading::Grading;
 use faultline_play::script::read_with;
 use faultline_play::{Limits, run_script};
 use faultline_testkit::effort;

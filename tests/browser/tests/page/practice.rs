@@ -1,7 +1,7 @@
 //! A round of *Be the node*.
 
 use browser::Page;
-use faultline_course::lesson::submission::Grading;
+use faultline_grading::Grading;
 
 #[test]
 fn a_round_is_played_on_a_phone_survives_a_reload_and_is_graded_natively() {

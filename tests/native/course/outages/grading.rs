@@ -4,9 +4,10 @@ use std::rc::Rc;
 
 use faultline::labs::ALL;
 use faultline_course::lesson::submission::{
-    CardWork, Grading, Key, LessonRef, Replay, Row, TaskWork, Work, write,
+    CardWork, Key, LessonRef, Replay, TaskWork, Work, write,
 };
 use faultline_course::lesson::{read, without_solutions};
+use faultline_grading::{Grading, Row};
 
 use super::{FIXING_ACTION, example_text, parse_outage, play_shift};
 

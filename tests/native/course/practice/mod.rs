@@ -7,8 +7,9 @@ use std::rc::Rc;
 
 use faultline::labs::{ALL, find};
 use faultline_course::lesson;
-use faultline_course::lesson::submission::{self, CardWork, Grading, Key, LessonRef, Replay, Work};
+use faultline_course::lesson::submission::{self, CardWork, Key, LessonRef, Replay, Work};
 use faultline_course::practice::{Book, Harm, LABS, Question, Request, Round, asking_order};
+use faultline_grading::Grading;
 use faultline_play::{Limits, Script, Session, run_script};
 use faultline_sim::{NodeId, Time};
 use faultline_testkit::effort;
@@ -288,7 +289,7 @@ fn the_grader_generates_each_round_again_and_groups_the_answers_by_mistake() {
         [(None, false), (None, false), (Some((2, 2)), true), (Some((1, 2)), true)]
     );
 
-    let table = submission::questions(&rows);
+    let table = faultline_grading::questions(&rows);
     assert_eq!(
         table.iter().map(|it| (it.answered, it.wrong > 0)).collect::<Vec<_>>(),
         [(4, true), (4, false)]

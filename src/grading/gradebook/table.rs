@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use super::super::Row;
-use super::super::intake::uploader::{Platform, Uploader};
-use super::super::names::{is_name_in_file_name, loose_name_key, name_key};
-use super::super::tables::{escape_formula, write_csv};
 use super::{Fraction, Marks, share};
+use crate::Row;
+use crate::intake::uploader::{Platform, Uploader};
+use crate::names::{is_name_in_file_name, loose_name_key, name_key};
+use crate::tables::{escape_formula, write_csv};
 
 /// Returns the table as CSV, and whether everybody in it has a mark.
 pub(super) fn write(marks: &Marks<'_>, remarks: &mut Vec<String>) -> (String, bool) {

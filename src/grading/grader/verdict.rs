@@ -1,20 +1,13 @@
 //! Compares a submission with its replay, and decides whether it gets a grade.
 
-use super::super::names::{is_seed_of_name, verifiable_error};
-use super::super::revision::contradicted_answer;
-use super::super::tables::{add_note, withhold};
-use super::super::text::VERSION;
-use super::super::{CardWork, Fraction, Replay, Row, Score, Submission};
 use super::keys::{Basis, Marking, UNKNOWN_VERSION_NOTE};
-use crate::lesson::{Release, listed};
-
-/// Returns the advice to update, if a submission was made with a newer version than this one.
-pub(in super::super) fn newer_version_note(submission: &Submission) -> Option<String> {
-    let release = submission.release().filter(|it| *it > Release::current())?;
-    Some(format!(
-        "it was made with Faultline {release}, which is newer than this version, {VERSION}: update Faultline and grade again"
-    ))
-}
+use crate::Row;
+use crate::tables::{add_note, withhold};
+use faultline_course::lesson::submission::names::{is_seed_of_name, verifiable_error};
+use faultline_course::lesson::submission::revision::contradicted_answer;
+use faultline_course::lesson::submission::text::{VERSION, newer_version_note};
+use faultline_course::lesson::submission::{CardWork, Fraction, Replay, Score, Submission};
+use faultline_course::lesson::{Release, listed};
 
 /// A submission beside the result of its replay.
 pub(super) struct Verdict<'a> {

@@ -3,24 +3,26 @@
 mod keys;
 mod majority;
 mod task;
-pub(super) mod verdict;
+pub(crate) mod verdict;
 
 use std::collections::{BTreeMap, VecDeque};
 
 use faultline_kit::Lab;
 use serde::{Deserialize, Serialize};
 
-use super::Row;
-use super::copies::{self, Fingerprint};
-use super::intake::{Document, DocumentSource, read_documents};
-use super::names::to_nfc;
-use super::replay::{Replay, Score};
-use super::text::{InvalidSubmission, Submission, find_in_plain};
-use crate::lesson::{Release, is_lesson, outline};
-use crate::practice;
+use crate::Row;
+use crate::copies::{self, Fingerprint};
+use crate::intake::{Document, DocumentSource, read_documents};
+use faultline_course::lesson::submission::names::to_nfc;
+use faultline_course::lesson::submission::replay::{Replay, Score};
+use faultline_course::lesson::submission::text::{
+    InvalidSubmission, Submission, find_in_plain, newer_version_note,
+};
+use faultline_course::lesson::{Release, is_lesson, outline};
+use faultline_course::practice;
 use keys::{Basis, HOW_TO_NAME_A_LESSON, Keys, Marking, NamedLesson};
 use majority::BuiltInText;
-use verdict::{Verdict, newer_version_note};
+use verdict::Verdict;
 
 pub use task::{GradingOutput, GradingTask};
 

@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::super::Row;
-use super::super::attribution::Attribution;
-use super::super::intake::uploader::Uploader;
-use super::super::names::is_name_in_file_name;
+use crate::Row;
+use crate::attribution::Attribution;
+use crate::intake::uploader::Uploader;
+use crate::names::is_name_in_file_name;
 
 /// A submission, and the students that it belongs to.
 pub(super) type Credit<'a> = (&'a Row, &'a Attribution);

@@ -1,6 +1,6 @@
 //! The ways in which platforms write the header of a column of grades.
 
-use super::super::class_list::find_column;
+use crate::class_list::find_column;
 
 /// The suffix of the title of a Brightspace item that is graded in points.
 const BRIGHTSPACE_POINTS: &str = " Points Grade";

@@ -3,14 +3,15 @@
 mod archive;
 mod mail;
 mod markup;
-pub(super) mod table;
-pub(super) mod uploader;
+pub(crate) mod table;
+pub(crate) mod uploader;
 
 use serde::{Deserialize, Serialize};
 
 use faultline_encoding::decode_text;
 
-use crate::lesson::is_lesson;
+use faultline_course::lesson::is_lesson;
+use faultline_course::lesson::submission::{InvalidSubmission, Submission, find_in_plain};
 use uploader::{Platform, Uploader, is_sakai_boilerplate};
 
 /// Maximum size of an input file, in bytes.
@@ -98,6 +99,13 @@ pub fn read_documents(path: &str, bytes: &[u8]) -> Vec<Document> {
         !text.as_ref().is_ok_and(|text| is_sakai_boilerplate(&source.place, text))
     });
     documents
+}
+
+/// Returns every submission in a text, which may be an email or HTML. Quoted duplicates are skipped.
+pub fn find(text: &str) -> Vec<Result<Submission, InvalidSubmission>> {
+    let texts =
+        read_documents("", text.as_bytes()).into_iter().filter_map(|document| document.text.ok());
+    find_in_plain(&texts.collect::<Vec<_>>().join("\n"))
 }
 
 /// Returns the text of a lesson that the teacher has saved as plain text, or in a word processor.

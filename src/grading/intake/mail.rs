@@ -3,8 +3,8 @@
 use mail_parser::mailbox::mbox::MessageIterator;
 use mail_parser::{Message, MessageParser, MimeHeaders, PartType};
 
-use super::super::text::has_submission;
 use super::{Document, DocumentReader, DocumentSource, markup};
+use faultline_course::lesson::submission::text::has_submission;
 
 impl DocumentReader {
     /// Returns the documents in an email or a mailbox, or `None` if the file is neither.

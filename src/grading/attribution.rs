@@ -4,17 +4,17 @@
 //! or an email records. If they point to different students, the submission belongs to nobody. The decision depends
 //! only on the submission and the class list, never on other submissions.
 
-use super::class_list::{ClassList, group_key};
-use super::intake::uploader::{Platform, Uploader};
-use super::names::{authors, bare_name, is_name_in_file_name, name_key, squash};
-use super::tables::{Row, add_note};
+use crate::class_list::{ClassList, group_key};
+use crate::intake::uploader::{Platform, Uploader};
+use crate::names::{authors, bare_name, is_name_in_file_name, name_key, squash};
+use crate::tables::{Row, add_note};
 
 /// The [squashed](squash) name that Moodle gives every folder of an anonymous assignment.
 const MOODLE_ANONYMOUS_NAME: &str = "participant";
 
 /// The students that a submission belongs to. Students are indexes into the class list.
 #[derive(Default)]
-pub(super) struct Attribution {
+pub(crate) struct Attribution {
     /// The students who get the mark.
     pub credited: Vec<usize>,
     /// The students whom some evidence points to, but who do not get the mark.
@@ -85,7 +85,7 @@ impl ClassList {
         }));
     }
 
-    pub(super) fn attribute(&self, row: &Row) -> Attribution {
+    pub(crate) fn attribute(&self, row: &Row) -> Attribution {
         let named = |name| (name, self.students_named(name));
         let authors: Vec<(&str, &[usize])> = match named(row.name.as_str()) {
             whole @ (_, [_, ..]) => vec![whole],

@@ -10,10 +10,11 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
-use super::class_list::ClassList;
-use super::{Fraction, Row, slug};
-use crate::lesson::listed;
-use crate::practice::Request;
+use crate::Row;
+use crate::class_list::ClassList;
+use faultline_course::lesson::listed;
+use faultline_course::lesson::submission::{Fraction, slug};
+use faultline_course::practice::Request;
 use maximum::Maximum;
 
 /// Which submission counts when a student has several for one task.
@@ -38,7 +39,7 @@ pub struct GradebookOptions {
     pub column: Option<String>,
     /// The grade for perfect work, as the teacher typed it: `100` or `12,5`. It replaces the sheet's own maximum.
     pub out_of: Option<String>,
-    /// When each row's submission was made, from [`Grading::times`](super::Grading::times).
+    /// When each row's submission was made, from [`Grading::times`](faultline_course::lesson::submission::Grading::times).
     pub times: Vec<Option<i64>>,
 }
 
@@ -204,7 +205,7 @@ fn named_tasks(
 
         if !found.is_empty() {
             tasks.extend(found.into_iter().map(|(task, of)| (task.clone(), *of)));
-        } else if crate::course::tracked_tasks().any(|task| task.title == title) {
+        } else if faultline_course::course::tracked_tasks().any(|task| task.title == title) {
             tasks.insert(title.to_string(), 0);
         } else {
             let titles = submitted.keys().map(|task| column_title(task)).collect();

@@ -4,9 +4,9 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use super::super::intake::table::{Table, is_email_address};
-use super::super::intake::uploader::Platform;
-use super::super::names::{bare_name, name_key, squash};
+use crate::intake::table::{Table, is_email_address};
+use crate::intake::uploader::Platform;
+use crate::names::{bare_name, name_key, squash};
 
 /// Recognized column headers, in lower case and with all characters other than letters removed.
 const NAME_HEADERS: [&str; 10] = [

@@ -7,10 +7,10 @@ use faultline_sim::language::fill;
 use faultline_sim::language::markup::AuthorText;
 use serde::{Deserialize, Serialize};
 
-use super::intake::uploader::Uploader;
-use super::names::name_key;
-use super::replay::{Answer, Fraction, Score};
-use crate::practice::Request;
+use crate::intake::uploader::Uploader;
+use crate::names::name_key;
+use faultline_course::lesson::submission::replay::{Answer, Fraction, Score};
+use faultline_course::practice::Request;
 
 /// The grading result for one submission.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -38,7 +38,7 @@ pub struct Row {
     pub file: String,
     /// The student's platform id or email address. Empty if neither is known.
     pub id: String,
-    /// The grade: see [`Replay::points`](super::Replay::points). `None` if the teacher has to decide it.
+    /// The grade: see [`Replay::points`](faultline_course::lesson::submission::Replay::points). `None` if the teacher has to decide it.
     pub points: Option<Fraction>,
     /// The points that the replay earns, even if the submission gets no grade.
     pub replay_points: Option<Fraction>,
@@ -64,7 +64,7 @@ impl Row {
 
     /// Returns what one student's rows share: the platform's id, or else the name. An email address is not used,
     /// because several students' work may be forwarded from it.
-    pub(super) fn student(&self) -> String {
+    pub(crate) fn student(&self) -> String {
         match Uploader::with_number(&self.file, &self.id) {
             Some(uploader) => format!("{} {}", uploader.number, uploader.name),
             None => name_key(&self.name),
@@ -72,12 +72,12 @@ impl Row {
     }
 }
 
-pub(super) fn add_note(row: &mut Row, note: &str) {
+pub(crate) fn add_note(row: &mut Row, note: &str) {
     row.note = if row.note.is_empty() { note.into() } else { format!("{}; {note}", row.note) };
 }
 
 /// Takes a row's grade away, and notes the reason and the points that its replay earns.
-pub(super) fn withhold(row: &mut Row, why: &str) {
+pub(crate) fn withhold(row: &mut Row, why: &str) {
     row.answers_given.clear();
     match row.points.take() {
         Some(Fraction { got, of }) => {
@@ -109,7 +109,7 @@ const SUBMISSION_COLUMNS: [&str; 19] = [
     "group",
 ];
 
-/// Returns the table of submissions as CSV, with a last column for the [time](super::Grading::times) of each row.
+/// Returns the table of submissions as CSV, with a last column for the [time](faultline_course::lesson::submission::Grading::times) of each row.
 pub fn csv(rows: &[Row], times: &[Option<i64>]) -> String {
     let mut table = submission_table(rows);
     table[0].push("time".into());
@@ -244,7 +244,7 @@ pub fn questions_csv(rows: &[Row]) -> String {
 }
 
 /// Formats rows as CSV (RFC 4180) in UTF-8, with a byte order mark so that Excel detects the encoding.
-pub(super) fn write_csv(separator: u8, rows: impl IntoIterator<Item = Vec<String>>) -> String {
+pub(crate) fn write_csv(separator: u8, rows: impl IntoIterator<Item = Vec<String>>) -> String {
     let mut builder = csv::WriterBuilder::new();
     let mut writer = builder
         .delimiter(separator)
@@ -260,7 +260,7 @@ pub(super) fn write_csv(separator: u8, rows: impl IntoIterator<Item = Vec<String
 
 /// Escapes a cell so that no spreadsheet treats it as a formula. Text after each `;` is escaped too, because in locales
 /// with a decimal comma, spreadsheets treat `;` as the cell separator.
-pub(super) fn escape_formula(cell: &str) -> String {
+pub(crate) fn escape_formula(cell: &str) -> String {
     let formula = ['=', '+', '-', '@', '＝', '＋', '－', '＠'];
     let part = |part: &str| {
         if part.trim_start().starts_with(formula) { format!("'{part}") } else { part.to_string() }

@@ -4,9 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
-use super::super::Row;
-use super::super::tables::{add_note, withhold};
-use crate::lesson::Release;
+use crate::Row;
+use crate::tables::{add_note, withhold};
+use faultline_course::lesson::Release;
 
 /// A text of a built-in task.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

@@ -1,11 +1,12 @@
 //! Fills marks into the sheet of a class list.
 
-use super::super::class_list::{ClassList, find_column, is_computed, is_points_row};
-use super::super::intake::uploader::Platform;
-use super::super::tables::{escape_formula, write_csv};
-use super::super::{Fraction, Row};
 use super::header::HeaderFormat;
 use super::{GradebookError, Marks, Maximum, conflicts, share};
+use crate::Row;
+use crate::class_list::{ClassList, find_column, is_computed, is_points_row};
+use crate::intake::uploader::Platform;
+use crate::tables::{escape_formula, write_csv};
+use faultline_course::lesson::submission::Fraction;
 
 /// Returns the sheet as CSV, the headers of the filled columns, and whether it is
 /// [complete](super::Gradebook::is_complete).

@@ -8,12 +8,13 @@ use std::fmt;
 
 use faultline_encoding::decode_text;
 
-use super::intake::table::{Table, is_email_address};
-use super::intake::uploader::Platform;
-use super::names::{bare_name, loose_name_key, name_key, squash, squashed_spellings, to_nfc};
+use crate::intake::table::{Table, is_email_address};
+use crate::intake::uploader::Platform;
+use crate::names::{bare_name, loose_name_key, name_key, squash, squashed_spellings};
 use columns::{Columns, find_header, find_unknown_header, is_personal, platform_of};
+use faultline_course::lesson::submission::names::to_nfc;
 
-pub(super) use columns::{find_column, is_computed, is_points_row};
+pub(crate) use columns::{find_column, is_computed, is_points_row};
 
 /// The [`name_key`] of the account that Canvas adds to a course for the teacher's *Student View*.
 const CANVAS_TEST_STUDENT: &str = "test student";
@@ -25,32 +26,32 @@ const CELLS_MAX: usize = 2_000_000;
 /// A class roster, with the original sheet so that grades can be filled in.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ClassList {
-    pub(super) sheet: Table,
+    pub(crate) sheet: Table,
     /// The index of the header row.
-    pub(super) header_row: usize,
+    pub(crate) header_row: usize,
     columns: Columns,
     /// Whether the file is a plain list of names, to which the header was added.
     is_plain: bool,
-    pub(super) students: Vec<Student>,
+    pub(crate) students: Vec<Student>,
     /// The platform whose numbers the id column holds, if any.
-    pub(super) platform: Option<Platform>,
-    pub(super) allows_teams: bool,
+    pub(crate) platform: Option<Platform>,
+    pub(crate) allows_teams: bool,
     /// Students by id and by email address.
-    pub(super) by_id: StudentIndex,
+    pub(crate) by_id: StudentIndex,
     /// Students by [`name_key`].
     by_name: StudentIndex,
     /// Students by the [`name_key`] of their [`bare_name`], and of the name in their GitHub profile.
     by_other_name: StudentIndex,
     by_loose_name: StudentIndex,
     /// Students by the [squashed](squash) names that a platform may give their files.
-    pub(super) by_file_name: StudentIndex,
+    pub(crate) by_file_name: StudentIndex,
     /// The members of each Moodle group, by [`group_key`].
-    pub(super) by_group: StudentIndex,
+    pub(crate) by_group: StudentIndex,
 }
 
 /// Maps a key to the indexes of the students who have it.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(super) struct StudentIndex(BTreeMap<String, Vec<usize>>);
+pub(crate) struct StudentIndex(BTreeMap<String, Vec<usize>>);
 
 impl StudentIndex {
     fn add(&mut self, keys: impl IntoIterator<Item = String>, student: usize) {
@@ -68,7 +69,7 @@ impl StudentIndex {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct Student {
+pub(crate) struct Student {
     pub name: String,
     pub id: String,
     /// The index of the student's row in the sheet.
@@ -191,7 +192,7 @@ impl ClassList {
     }
 
     /// Returns the students with exactly this name, or else those with a similar one.
-    pub(super) fn students_named(&self, name: &str) -> &[usize] {
+    pub(crate) fn students_named(&self, name: &str) -> &[usize] {
         let key = name_key(name);
         let found = [
             self.by_name.get(&key),
@@ -207,7 +208,7 @@ impl ClassList {
         self.grade_column_indexes().map(|column| headers[column].clone()).collect()
     }
 
-    pub(super) fn grade_column_indexes(&self) -> impl Iterator<Item = usize> {
+    pub(crate) fn grade_column_indexes(&self) -> impl Iterator<Item = usize> {
         let headers = &self.sheet.rows[self.header_row];
         let maximums = self.sheet.rows.iter().find(|row| is_points_row(row));
 
@@ -289,7 +290,7 @@ impl ClassList {
 }
 
 /// Returns a group's name without the characters that Moodle removes from file names.
-pub(super) fn group_key(name: &str) -> String {
+pub(crate) fn group_key(name: &str) -> String {
     let name = to_nfc(name).replace('_', " ").replace(|c| "&<>\"`|':\\/".contains(c), "");
     name.split_whitespace().collect::<Vec<_>>().join(" ")
 }

@@ -2,8 +2,8 @@
 
 use csv::ReaderBuilder;
 
-use super::super::text::has_submission;
 use super::{Document, DocumentSource, markup};
+use faultline_course::lesson::submission::text::has_submission;
 
 /// The start of the header of each table that Faultline writes. These tables are recognized and skipped, because they
 /// may be in the same folder as the submissions.

@@ -8,10 +8,12 @@ use std::rc::Rc;
 use faultline_kit::Lab;
 use serde::{Deserialize, Serialize};
 
-use super::super::revision::{choice_texts, has_same_runs, with_revised_choices};
-use super::super::{Key, LessonRef, Submission, Work, slug};
-use crate::lesson::{Release, earlier_texts, listed, outline, read, text_of};
-use crate::practice;
+use faultline_course::lesson::submission::revision::{
+    choice_texts, has_same_runs, with_revised_choices,
+};
+use faultline_course::lesson::submission::{Key, LessonRef, Submission, Work, slug};
+use faultline_course::lesson::{Release, earlier_texts, listed, outline, read, text_of};
+use faultline_course::practice;
 
 pub(super) const HOW_TO_NAME_A_LESSON: &str =
     "name it with --lesson, or under “Your own lesson” on the page";

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use super::super::names::{bare_name, squash};
-use super::super::tables::Row;
 use super::{ClassList, Student, StudentIndex, quoted_cells};
+use crate::names::{bare_name, squash};
+use crate::tables::Row;
 
 /// Finds the students whose row has all the words of a name, in any of its cells.
 pub struct Lookalikes(StudentIndex);
@@ -66,7 +66,7 @@ impl ClassList {
     }
 
     /// Indexes the rows of these students, who must be in ascending order.
-    pub(in super::super) fn lookalikes(&self, students: impl Iterator<Item = usize>) -> Lookalikes {
+    pub(crate) fn lookalikes(&self, students: impl Iterator<Item = usize>) -> Lookalikes {
         let mut index = StudentIndex::default();
         for student in students {
             let row = &self.sheet.rows[self.students[student].row_index];
@@ -76,7 +76,7 @@ impl ClassList {
     }
 
     /// Says which name was read for a student, and from where.
-    pub(in super::super) fn describe_reading(&self, student: usize) -> String {
+    pub(crate) fn describe_reading(&self, student: usize) -> String {
         let student = &self.students[student];
         let line = self.sheet.lines[student.row_index];
         let name = quoted_cells(std::slice::from_ref(&student.name));

@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
-use super::Row;
-use super::names::name_key;
+use crate::Row;
+use crate::names::name_key;
 
 /// Maximum number of students that one result row lists as having equal, or similar, submissions.
 const SIMILAR_NAMES_MAX: usize = 20;
